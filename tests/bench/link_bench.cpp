@@ -2,9 +2,9 @@
 // tests/bench/link.py creates the znodes and measures the time.
 //
 // Usage: link_bench HOST:PORT sort|names|values|copy|delete|select
-#include "acts/search.h"
 #include "base/assert.h"
 #include "net/dialer.h"
+#include "queries/search.h"
 #include "tests/core/znodes/plan/producing.h"
 
 #include <future>

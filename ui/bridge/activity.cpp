@@ -10,7 +10,7 @@ namespace viv {
 
 ActivityFeed::ActivityFeed(Session& connection, zk::ensemble::Dialer& dialer, zk::client::Options options,
                            const std::string& root, QObject* parent)
-    : QObject(parent), activity_(std::make_shared<zk::acts::Activity>(
+    : QObject(parent), activity_(std::make_shared<zk::queries::Activity>(
                            root, [] { return zk::WallTime{QDateTime::currentMSecsSinceEpoch()}; })) {
     options.readOnly = true;
     session_ = new Session(dialer, std::move(options), Session::Begins::Now, &connection);
@@ -41,7 +41,7 @@ void ActivityFeed::start() {
 void ActivityFeed::poll() {
     if (!session_) return;
     const auto back =
-        guarded(this, [this](const zk::acts::Activity::Update& update) { Q_EMIT updated(update); });
+        guarded(this, [this](const zk::queries::Activity::Update& update) { Q_EMIT updated(update); });
     session_->use(
         [activity = activity_, back](zk::client::Client& client) { back(activity->collectUpdate(client)); });
 }

@@ -1,4 +1,4 @@
-// ActivityFeed runs an acts::Activity on a session of its own, and delivers its updates to the GUI thread
+// ActivityFeed runs an queries::Activity on a session of its own, and delivers its updates to the GUI thread
 // five times a second. Destroying the feed closes that session, which removes the watch. GUI thread only.
 #pragma once
 
@@ -6,7 +6,7 @@
 #include <QPointer>
 #include <QTimer>
 
-#include "acts/activity.h"
+#include "queries/activity.h"
 #include "ui/bridge/session.h"
 
 namespace viv {
@@ -26,14 +26,14 @@ class ActivityFeed : public QObject {
     void resetCounts();
 
   Q_SIGNALS:
-    void updated(const zk::acts::Activity::Update& update);
+    void updated(const zk::queries::Activity::Update& update);
 
   private:
     void start();
     void poll();
     void followConnection(const Session& connection);
 
-    const std::shared_ptr<zk::acts::Activity> activity_;
+    const std::shared_ptr<zk::queries::Activity> activity_;
     QPointer<Session> session_;
     QTimer timer_;
 };

@@ -12,18 +12,18 @@ using zk::client::Client;
 void setValueOf(Session& session, const std::string& path, zk::Buffer bytes, const zk::jute::Stat& read,
                 QObject* receiver, Session::Done<zk::jute::Stat> done) {
     session.write([path, bytes = std::move(bytes), read, back = guarded(receiver, std::move(done))](
-                      Client& client) { zk::acts::setValueOf(client, path, bytes, read, back); });
+                      Client& client) { zk::writes::setValueOf(client, path, bytes, read, back); });
 }
 
 void setAclOf(Session& session, const std::string& path, std::vector<zk::jute::Acl> acl,
               const zk::jute::Stat& read, QObject* receiver, Session::Done<zk::jute::Stat> done) {
     session.write([path, acl = std::move(acl), read, back = guarded(receiver, std::move(done))](
-                      Client& client) { zk::acts::setAclOf(client, path, acl, read, back); });
+                      Client& client) { zk::writes::setAclOf(client, path, acl, read, back); });
 }
 
 void readQuota(Session& session, const std::string& path, QObject* receiver, Session::Done<Quota> done) {
     session.use([path, back = guarded(receiver, std::move(done))](Client& client) {
-        zk::acts::readQuota(client, path, back);
+        zk::subtrees::readQuota(client, path, back);
     });
 }
 
@@ -44,16 +44,16 @@ static zk::Result<void> writtenBeside(const std::string& path, const zk::Result<
 void writeQuota(Session& session, const std::string& path, const QuotaLimits& limits, const Quota& known,
                 QObject* receiver, Session::Done<void> done) {
     session.write([path, limits, known, back = guarded(receiver, std::move(done))](Client& client) {
-        zk::acts::writeQuota(client, path, limits, known, [path, back](const zk::Result<std::string>& other) {
-            back(writtenBeside(path, other));
-        });
+        zk::subtrees::writeQuota(
+            client, path, limits, known,
+            [path, back](const zk::Result<std::string>& other) { back(writtenBeside(path, other)); });
     });
 }
 
 void removeQuota(Session& session, const std::string& path, const Quota& known, QObject* receiver,
                  Session::Done<void> done) {
     session.write([path, known, back = guarded(receiver, std::move(done))](Client& client) {
-        zk::acts::removeQuota(client, path, known, back);
+        zk::subtrees::removeQuota(client, path, known, back);
     });
 }
 

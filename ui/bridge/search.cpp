@@ -13,7 +13,7 @@ namespace viv {
 namespace {
 
 using zk::matching::Matcher;
-using Excerpt = zk::acts::Search::Excerpt;
+using Excerpt = zk::queries::Search::Excerpt;
 
 constexpr qsizetype kAround = 30; // letters of an excerpt, to either side
 
@@ -94,14 +94,14 @@ QString Search::matchIn(const Query& query, const QString& text) {
 
 Search::Search(Session& session, const Query& query, QObject* parent) : QObject(parent) {
     const Matcher matcher = Matcher::compile(query.pattern()).value();
-    zk::acts::Search::Query where = static_cast<const zk::acts::Search::Query&>(query);
+    zk::queries::Search::Query where = static_cast<const zk::queries::Search::Query&>(query);
     where.matchValue = std::bind_front(valueExcerpt, query, matcher);
     if (query.text.isEmpty()) { // A search by age alone lists each znode once, and reads no values.
         where.names = true;
         where.values = false;
     }
 
-    const auto search = std::make_shared<zk::acts::Search>(
+    const auto search = std::make_shared<zk::queries::Search>(
         where, std::bind_front(nameExcerpt, matcher), [cancelled = cancelled_] { return cancelled->load(); });
     session.use([search](zk::client::Client& client) { search->start(client); });
     follow(

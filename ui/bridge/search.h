@@ -1,10 +1,10 @@
-// Search: looks for znodes on the dialer's thread (acts/search.h), by substring or regular expression, and
+// Search: looks for znodes on the dialer's thread (queries/search.h), by substring or regular expression, and
 // tells the GUI thread what it finds, thirty times a second at most.
 #pragma once
 
 #include <QObject>
 
-#include "acts/search.h"
+#include "queries/search.h"
 #include "summary/secrets.h"
 #include "ui/bridge/session.h"
 #include "values/value_search.h"
@@ -17,10 +17,10 @@ class Search : public QObject {
     Q_OBJECT
 
   public:
-    using Stage = zk::acts::Search::Stage;
-    using Budget = zk::acts::Search::Budget;
-    using Hit = zk::acts::Search::Hit;
-    struct Query : zk::acts::Search::Query {
+    using Stage = zk::queries::Search::Stage;
+    using Budget = zk::queries::Search::Budget;
+    using Hit = zk::queries::Search::Hit;
+    struct Query : zk::queries::Search::Query {
         QString text;
         bool isExpression = false, capitalsCount = false;
         // Returns a value as the views display it. It runs on the dialer's thread.
@@ -44,7 +44,7 @@ class Search : public QObject {
     Stage stage() const { return report_.stage; }
     Budget budget() const { return report_.budget; }
     std::size_t znodes() const { return report_.znodes; }
-    const zk::acts::SearchScope& scope() const { return report_.scope; }
+    const zk::queries::SearchScope& scope() const { return report_.scope; }
     std::int64_t bytes() const { return report_.bytes; }
     QString problem() const; // after Failed
     // Returns the result of a search that has ended, with everything that it has not searched.
@@ -57,7 +57,7 @@ class Search : public QObject {
     void ended();
 
   private:
-    using Report = zk::acts::Search::Report;
+    using Report = zk::queries::Search::Report;
     bool take(const Report& report, const std::vector<Hit>& hits);
 
     const std::shared_ptr<std::atomic<bool>> cancelled_ = std::make_shared<std::atomic<bool>>(false);

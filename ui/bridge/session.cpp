@@ -1,8 +1,8 @@
 #include "ui/bridge/session.h"
 
-#include "acts/resolving_client.h"
 #include "tree/quota.h"
 #include "ui/bridge/unlock_hold.h"
+#include "writes/resolving_client.h"
 
 #include <algorithm>
 #include <atomic>
@@ -34,8 +34,8 @@ struct Session::Asking {
 
 Session::Session(zk::ensemble::Dialer& dialer, zk::client::Options options, Begins begins, QObject* parent)
     : QObject(parent), dialer_(dialer), options_(std::move(options)) {
-    writer_ = std::make_shared<zk::acts::ResolvingClient>(
-        zk::acts::Evidence::MatchingState,
+    writer_ = std::make_shared<zk::writes::ResolvingClient>(
+        zk::writes::Evidence::MatchingState,
         guarded(this,
                 [this](std::vector<std::string> waiting, const std::vector<std::string>& unresolved) {
                     unknownWrites_ = std::move(waiting);

@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-namespace zk::acts {
+namespace zk::writes {
 class ResolvingClient;
 }
 
@@ -106,7 +106,7 @@ class Session : public QObject {
     // For work of many requests: runs on the dialer's thread.
     void use(Work work);
     // Like use(), but for work that writes. If a response is lost, the write's callback receives the true
-    // result after reconnecting. See acts/resolving_client.h.
+    // result after reconnecting. See writes/resolving_client.h.
     void write(Work work);
     // Returns the client that write() passes to its work. Call it only from work on the dialer's thread.
     std::shared_ptr<zk::client::Client> writer() const;
@@ -162,7 +162,7 @@ class Session : public QObject {
     zk::ensemble::Dialer& dialer_;
     zk::client::Options options_;
     std::shared_ptr<zk::ensemble::Dialer::Connection> connection_;
-    std::shared_ptr<zk::acts::ResolvingClient> writer_;
+    std::shared_ptr<zk::writes::ResolvingClient> writer_;
     std::vector<std::string> unknownWrites_, unresolvedWrites_;
     std::optional<QDateTime> unlockedUntil_;
     zk::client::RequestNumber completed_ = 0; // The number of completed requests at the last poll.

@@ -16,15 +16,15 @@ static constexpr int kScanStepMs = 50;
 // The state that is shared with the I/O thread.
 struct SpaceScanner::Work {
     std::atomic<bool> cancelled = false;
-    zk::acts::SpaceCollector collector; // Used on the I/O thread only.
+    zk::queries::SpaceCollector collector; // Used on the I/O thread only.
 };
 
 SpaceScanner::SpaceScanner(Session& session, std::string root, int rate, QObject* parent)
     : QObject(parent), session_(session), root_(std::move(root)), work_(std::make_shared<Work>()),
       rate_(rate) {
-    scan_ = std::make_shared<zk::acts::SpaceScan>(
+    scan_ = std::make_shared<zk::queries::SpaceScan>(
         root_,
-        [work = work_](const zk::acts::ZnodeUsage& znode, std::size_t depth) {
+        [work = work_](const zk::queries::ZnodeUsage& znode, std::size_t depth) {
             work->collector.add(znode, depth);
         },
         nullptr, [work = work_] { return work->cancelled.load(); });
@@ -49,7 +49,7 @@ void SpaceScanner::cancel() {
 std::size_t SpaceScanner::nextGrant() {
     // Limiting the time prevents a burst after the GUI thread was delayed or the computer was asleep.
     const qint64 elapsedMs = std::min<qint64>(sinceGrant_.restart(), 4 * kScanStepMs);
-    if (rate_ <= 0) return zk::acts::SpaceScan::kUnlimited;
+    if (rate_ <= 0) return zk::queries::SpaceScan::kUnlimited;
     credit_ += rate_ * static_cast<double>(elapsedMs) / 1000;
     const auto requests = static_cast<std::size_t>(credit_);
     credit_ -= static_cast<double>(requests);
@@ -62,15 +62,15 @@ void SpaceScanner::step() {
         guarded(this, [this](const auto& status, const auto& summary) { receiveStatus(status, summary); });
     session_.use([scan = scan_, work = work_, requests = nextGrant(), back](zk::client::Client& client) {
         scan->grant(client, requests);
-        std::shared_ptr<zk::acts::SpaceSummary> summary;
-        if (scan->status().stage != zk::acts::SpaceScan::Stage::Running)
-            summary = std::make_shared<zk::acts::SpaceSummary>(work->collector.summary());
+        std::shared_ptr<zk::queries::SpaceSummary> summary;
+        if (scan->status().stage != zk::queries::SpaceScan::Stage::Running)
+            summary = std::make_shared<zk::queries::SpaceSummary>(work->collector.summary());
         back(scan->status(), std::move(summary));
     });
 }
 
-void SpaceScanner::receiveStatus(const zk::acts::SpaceScan::Status& status,
-                                 const std::shared_ptr<zk::acts::SpaceSummary>& summary) {
+void SpaceScanner::receiveStatus(const zk::queries::SpaceScan::Status& status,
+                                 const std::shared_ptr<zk::queries::SpaceSummary>& summary) {
     if (!scan_) return;
 
     measured_ = status.znodes;
@@ -82,7 +82,7 @@ void SpaceScanner::receiveStatus(const zk::acts::SpaceScan::Status& status,
 
     summary->root = root_;
     summary->time = {QDateTime::currentMSecsSinceEpoch()};
-    summary->complete = status.stage == zk::acts::SpaceScan::Stage::Complete;
+    summary->complete = status.stage == zk::queries::SpaceScan::Stage::Complete;
     summary->unreadable = status.unreadable;
 
     if (summary->complete) result_ = {};
@@ -93,7 +93,7 @@ void SpaceScanner::receiveStatus(const zk::acts::SpaceScan::Status& status,
     end(summary->znodes.empty() ? nullptr : summary);
 }
 
-void SpaceScanner::end(const std::shared_ptr<zk::acts::SpaceSummary>& summary) {
+void SpaceScanner::end(const std::shared_ptr<zk::queries::SpaceSummary>& summary) {
     if (std::exchange(scan_, nullptr)) Q_EMIT ended(summary, result_);
 }
 

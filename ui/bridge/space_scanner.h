@@ -1,5 +1,5 @@
-// SpaceScanner runs a SpaceScan (acts/space_scan.h) on a session's I/O thread, limits its rate, and delivers
-// its progress and its summary. It must be destroyed before the session. GUI thread only.
+// SpaceScanner runs a SpaceScan (queries/space_scan.h) on a session's I/O thread, limits its rate, and
+// delivers its progress and its summary. It must be destroyed before the session. GUI thread only.
 #pragma once
 
 #include "ui/bridge/result_signal.h"
@@ -7,7 +7,7 @@
 #include <QElapsedTimer>
 #include <QObject>
 
-#include "acts/space_summary.h"
+#include "queries/space_summary.h"
 #include "ui/bridge/session.h"
 
 namespace viv {
@@ -31,21 +31,21 @@ class SpaceScanner : public QObject {
   Q_SIGNALS:
     void progressed();
     // Emitted once. The summary is null if nothing was measured. A failed scan may have a partial one.
-    void ended(const std::shared_ptr<zk::acts::SpaceSummary>& summary, const zk::Result<void>& result);
+    void ended(const std::shared_ptr<zk::queries::SpaceSummary>& summary, const zk::Result<void>& result);
 
   private:
     struct Work;
 
     std::size_t nextGrant();
     void step();
-    void receiveStatus(const zk::acts::SpaceScan::Status& status,
-                       const std::shared_ptr<zk::acts::SpaceSummary>& summary);
-    void end(const std::shared_ptr<zk::acts::SpaceSummary>& summary);
+    void receiveStatus(const zk::queries::SpaceScan::Status& status,
+                       const std::shared_ptr<zk::queries::SpaceSummary>& summary);
+    void end(const std::shared_ptr<zk::queries::SpaceSummary>& summary);
 
     Session& session_;
     const std::string root_;
     const std::shared_ptr<Work> work_;
-    std::shared_ptr<zk::acts::SpaceScan> scan_; // Null once the scan has ended.
+    std::shared_ptr<zk::queries::SpaceScan> scan_; // Null once the scan has ended.
     int rate_;
     double credit_ = 0; // The rate limiter carries this fraction of a request over to the next step.
     QElapsedTimer sinceGrant_;

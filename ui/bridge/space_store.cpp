@@ -43,7 +43,7 @@ void SpaceStore::load() {
             const QString file = files.filePath(name);
             auto scan = zk::formats::openSpaceFile(file.toStdString());
             if (scan)
-                read.push_back({std::make_shared<const zk::acts::SpaceSummary>(std::move(*scan)), file});
+                read.push_back({std::make_shared<const zk::queries::SpaceSummary>(std::move(*scan)), file});
             else if (!problem)
                 problem = scan.error().sentence();
         }
@@ -51,7 +51,7 @@ void SpaceStore::load() {
     });
 }
 
-void SpaceStore::add(const std::shared_ptr<zk::acts::SpaceSummary>& scan) {
+void SpaceStore::add(const std::shared_ptr<zk::queries::SpaceSummary>& scan) {
     if (!saved_.empty()) scan->time.ms = std::max(scan->time.ms, saved_.front().scan->time.ms + 1);
     const QString name = QStringLiteral("space-%1.json").arg(qint64(scan->time.ms));
     const QString file = directory_.isEmpty() ? QString() : QDir(directory_).filePath(name);

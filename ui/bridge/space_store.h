@@ -5,11 +5,11 @@
 #include <QObject>
 #include <QThreadPool>
 
-#include "acts/space_summary.h"
+#include "queries/space_summary.h"
 
 namespace viv {
 
-using SpaceScanResult = std::shared_ptr<const zk::acts::SpaceSummary>;
+using SpaceScanResult = std::shared_ptr<const zk::queries::SpaceSummary>;
 
 class SpaceStore : public QObject {
     Q_OBJECT
@@ -25,7 +25,7 @@ class SpaceStore : public QObject {
     // Returns the scans, newest first.
     std::vector<SpaceScanResult> scans() const;
     // Saves a complete scan as the newest one. Its time is advanced if that is needed to keep the order.
-    void add(const std::shared_ptr<zk::acts::SpaceSummary>& scan);
+    void add(const std::shared_ptr<zk::queries::SpaceSummary>& scan);
 
   Q_SIGNALS:
     // Emitted once the files have been read, unless there is no directory.

@@ -1,8 +1,8 @@
-// Reads subtrees (acts/subtree_reading.h) on the session's I/O thread (the dialer's thread) and delivers them
-// to the GUI thread.
+// Reads subtrees (subtrees/subtree_reading.h) on the session's I/O thread (the dialer's thread) and delivers
+// them to the GUI thread.
 #pragma once
 
-#include "acts/subtree_reading.h"
+#include "subtrees/subtree_reading.h"
 #include "ui/bridge/acts.h"
 #include "ui/bridge/session.h"
 

@@ -1,8 +1,8 @@
 #include "ui/bridge/text.h"
 
-#include "acts/overwrite.h"
-#include "acts/request_limit.h"
 #include "base/time_format.h"
+#include "writes/overwrite.h"
+#include "writes/request_limit.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -45,7 +45,7 @@ QString whatHappened(OperationType operationType, const QString& path) {
 }
 
 bool isUnknownResult(OperationType operationType, const zk::Error& error) {
-    return zk::acts::isInDoubt(error) &&
+    return zk::writes::isInDoubt(error) &&
            (operationType == OperationType::Create || operationType == OperationType::Write ||
             operationType == OperationType::Delete);
 }
@@ -167,7 +167,7 @@ QString failureSentence(const zk::acts::Failure& failure) {
 
 QString failureSentence(OperationType operationType, const std::string& path, const zk::Error& error,
                         std::size_t bytes) {
-    return failureSentence(operationType, path, zk::acts::explainOversizedWrite(error, path, bytes));
+    return failureSentence(operationType, path, zk::writes::explainOversizedWrite(error, path, bytes));
 }
 
 } // namespace viv

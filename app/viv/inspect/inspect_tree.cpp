@@ -3,7 +3,6 @@
 
 #include "viv/common/terminal.h"
 
-#include "acts/protection.h"
 #include "base/path.h"
 #include "formats/subtree_file.h"
 #include "inspect/moment.h"
@@ -11,6 +10,7 @@
 #include "shell/print.h"
 #include "shell/text.h"
 #include "storage/disk.h"
+#include "subtrees/protection.h"
 
 #include <boost/json/serialize.hpp>
 #include <fmt/format.h>
@@ -207,7 +207,7 @@ int exportPastSubtree(const PastArguments& arguments, const PastTree& past, cons
     const auto form = asJson ? formats::ExportForm::Json : formats::ExportForm::Text;
 
     if (branch->ephemerals > 0) std::cerr << "Ephemeral znodes skipped: " << branch->ephemerals << ".\n";
-    if (const Sentence warning = acts::omittedQuotasWarning(*branch)) std::cerr << warning << "\n";
+    if (const Sentence warning = subtrees::omittedQuotasWarning(*branch)) std::cerr << warning << "\n";
     if (toFile)
         if (const auto unused = checkPastExportFile(arguments.file); !unused)
             return failInspection(unused.error());
@@ -220,7 +220,8 @@ int exportPastSubtree(const PastArguments& arguments, const PastTree& past, cons
         std::cerr << "Warning: The export is too large for import. Export smaller subtrees instead.\n";
     if (!toFile) return 0;
 
-    if (const auto counts = acts::protectionOf(branch->znodes); counts.unreadable + counts.withDigests > 0)
+    if (const auto counts = subtrees::protectionOf(branch->znodes);
+        counts.unreadable + counts.withDigests > 0)
         std::cerr << Core::tr("The export contains protected data: %1 {value|values} with restricted read "
                               "access and %2 {ACL|ACLs} with password digests.",
                               counts.unreadable, counts.withDigests)

@@ -1,7 +1,7 @@
 #include "viv/shell/shell_session.h"
 
-#include "acts/resolving_client.h"
 #include "shell/print.h"
+#include "writes/resolving_client.h"
 
 #include <atomic>
 #include <condition_variable>
@@ -30,15 +30,15 @@ void onInterrupt(int number) {
 }
 
 // Scripts use create, delete and conditional writes to find out which of several clients came first.
-acts::Evidence evidenceFor(const shell::Command& command) {
+writes::Evidence evidenceFor(const shell::Command& command) {
     const shell::Verb verb = command.spec->verb;
     const bool competes =
         verb == shell::Verb::Create || verb == shell::Verb::Delete || command.number("v", -1) != -1;
-    return competes ? acts::Evidence::Proof : acts::Evidence::MatchingState;
+    return competes ? writes::Evidence::Proof : writes::Evidence::MatchingState;
 }
 
 // Runs a command through `writer`, which checks a write whose response is lost.
-void runResolvingWrite(const shell::Runner& runner, const std::shared_ptr<acts::ResolvingClient>& writer,
+void runResolvingWrite(const shell::Runner& runner, const std::shared_ptr<writes::ResolvingClient>& writer,
                        const shell::Command& command, const shell::Finish& finish) {
     client::Client& client = runner.client;
     const auto run = [=, &client] {
@@ -79,7 +79,7 @@ struct ShellSession::Running {
     std::function<void()> work, then; // See shell::Environment::background.
     bool checksWrite = false;         // True once the response to a write has been lost.
 
-    std::shared_ptr<acts::ResolvingClient> writer; // Null unless the command is a single write.
+    std::shared_ptr<writes::ResolvingClient> writer; // Null unless the command is a single write.
     std::atomic<bool> abandoned = false;
     client::RequestNumber first = 0; // The first request that was not cancelled. For the dialer's thread.
 
@@ -137,7 +137,7 @@ std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command&
         if (const auto state = weak.lock()) change(*state);
         shared->changed.notify_all();
     };
-    const acts::Stopped stopped = [weak = std::weak_ptr(running)] {
+    const scheduling::Stopped stopped = [weak = std::weak_ptr(running)] {
         const auto state = weak.lock();
         return !state || state->abandoned || InterruptScope::requested();
     };
@@ -154,7 +154,7 @@ std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command&
         update([&](Running& state) { state.work = std::move(work), state.then = std::move(then); });
     };
     if (shell::writesZnodes(command.spec->verb) && !command.has("R"))
-        running->writer = std::make_shared<acts::ResolvingClient>(
+        running->writer = std::make_shared<writes::ResolvingClient>(
             evidenceFor(command), [update](const auto& waiting, const auto&) {
                 if (!waiting.empty()) update([](Running& state) { state.checksWrite = true; });
             });

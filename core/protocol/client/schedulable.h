@@ -1,6 +1,6 @@
-// Schedulable marks a Client whose bulk operations share one scheduler (acts/scheduler.h), and whose requests
-// may be combined into multi and multiRead requests. A wrapper that must see each write separately does not
-// derive from it. Use it on the client's thread only.
+// Schedulable marks a Client whose bulk operations share one scheduler (scheduling/scheduler.h), and whose
+// requests may be combined into multi and multiRead requests. A wrapper that must see each write separately
+// does not derive from it. Use it on the client's thread only.
 #pragma once
 
 #include "jute/client_records.h"

@@ -213,13 +213,14 @@ bool PastTree::hasTtlZnodes() const {
     return false;
 }
 
-Result<acts::SubtreeContents> PastTree::subtree(const std::string& path, const OnProgress& progress) const {
+Result<subtrees::SubtreeContents> PastTree::subtree(const std::string& path,
+                                                    const OnProgress& progress) const {
     const tree::Znode* const root = tree::isValidPath(path) ? tree_->find(path) : nullptr;
     if (root == nullptr)
         return Error{client::toErrorCode(jute::ErrorCode::NoNode),
                      Core::tr("%1 does not exist at zxid %2.", path, hex(zxid_))};
 
-    acts::SubtreeContents copy;
+    subtrees::SubtreeContents copy;
     copy.roots = {path};
     copy.znodes.reserve(root->descendantCount() + 1);
     Progress state{Core::tr("Copying the subtree"), 0, root->descendantCount() + 1};

@@ -6,8 +6,8 @@
 // transaction was committed: a server's log can end with proposals that the ensemble later discarded.
 #pragma once
 
-#include "acts/subtree_contents.h"
 #include "inspect/directory.h"
+#include "subtrees/subtree_contents.h"
 #include "tree/data_tree.h"
 
 namespace zk::inspect {
@@ -46,7 +46,7 @@ class PastTree {
 
     // Copies a subtree for an export or a restore. Ephemeral znodes are counted and left out, and /zookeeper
     // is left out. Containers and TTL znodes keep their type. Fails with NoNode if the path does not exist.
-    Result<acts::SubtreeContents> subtree(const std::string& path, const OnProgress& progress = {}) const;
+    Result<subtrees::SubtreeContents> subtree(const std::string& path, const OnProgress& progress = {}) const;
     // Writes the tree as a snapshot and epoch files into a new dataDir, from which a server can start,
     // standalone or as any member of a new ensemble. Only this user can read the files. The directory may
     // exist, but its version-2 must be empty. /zookeeper/config is reset, so it names no server. Ephemeral

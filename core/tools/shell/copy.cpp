@@ -36,7 +36,7 @@ plan::Choices choicesOf(const Command& command) {
     return choices;
 }
 
-WriteCommand copyCommand(const Command& command, acts::SubtreeContents source,
+WriteCommand copyCommand(const Command& command, subtrees::SubtreeContents source,
                          const std::vector<std::string>& targets, const Sentence& warning) {
     acts::Images znodes = std::exchange(source.znodes, {});
     WriteCommand write{command, {}, source, targets};
@@ -51,18 +51,18 @@ WriteCommand copyCommand(const Command& command, acts::SubtreeContents source,
 }
 
 // Writes the source so that `place`, which is the common ancestor of its roots, becomes `target`.
-void copyTo(const Task& task, acts::SubtreeContents source, const std::string& place,
+void copyTo(const Task& task, subtrees::SubtreeContents source, const std::string& place,
             const std::string& target, const Sentence& warning) {
     if (!isOrdinaryZnode(task, target)) return;
-    if (target == "/" && acts::reachesReserved(source, place, target) && !isOrdinaryZnode(task, "/zookeeper"))
+    if (target == "/" && subtrees::reachesReserved(source, place, target) &&
+        !isOrdinaryZnode(task, "/zookeeper"))
         return;
 
-    const auto shared = std::make_shared<acts::SubtreeContents>(std::move(source));
+    const auto shared = std::make_shared<subtrees::SubtreeContents>(std::move(source));
     offload(
         task,
-        [command = task.command, shared, targets = acts::movedFrom(place, shared->roots, target), warning] {
-            return copyCommand(command, std::move(*shared), targets, warning);
-        },
+        [command = task.command, shared, targets = subtrees::movedFrom(place, shared->roots, target),
+         warning] { return copyCommand(command, std::move(*shared), targets, warning); },
         [task, warning](WriteCommand write) {
             if (write.request.findsExtras && write.request.extrasProblem)
                 return task.fail("Refused", formats::joinWarnings(write.request.extrasProblem, warning));
@@ -92,7 +92,7 @@ void runCp(const Task& given) {
             Core::tr("Cannot copy %1 into itself (%2). Choose another target.", *source, *target));
     if (!mayCopy(task)) return;
 
-    readSubtree(task, *source, recursive, [task, to = *target, recursive](acts::SubtreeContents read) {
+    readSubtree(task, *source, recursive, [task, to = *target, recursive](subtrees::SubtreeContents read) {
         Sentence warning;
         if (!recursive && read.znodes.front().stat.numChildren > 0)
             warning = Core::tr("The children of %1 are not copied. To copy them, use -r.", task.path);
@@ -105,7 +105,7 @@ void runImport(const Task& task) {
     if ((given.size() > 1 && !znodeArgument(task, given[1])) || !mayCopy(task)) return;
     readExportFile(task, given[0], [task](formats::SubtreeFile file) {
         const std::vector<std::string>& arguments = task.command.arguments;
-        const std::string place = acts::commonParent(file.branch.roots);
+        const std::string place = subtrees::commonParent(file.branch.roots);
         // As in cp(1), "folder/." means the folder's contents, so its name is not appended to the target.
         const std::string named = arguments[0].ends_with("/.") ? "/" : place;
         const std::string target = arguments.size() > 1 ? *targetArgument(task, arguments[1], named) : place;

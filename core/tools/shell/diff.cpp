@@ -1,6 +1,6 @@
 // diff: compares two subtrees, each on the server, in an export file or in a folder.
-#include "acts/compare.h"
 #include "base/verdict_json.h"
+#include "queries/compare.h"
 #include "shell/subtrees.h"
 #include "tree/path.h"
 
@@ -15,7 +15,7 @@ namespace {
 
 struct DiffOperand {
     std::string name; // The path of the znode or the name of the file.
-    acts::CompareSide side;
+    queries::CompareSide side;
     Sentence warning = {};
 };
 using DiffOperands = std::array<DiffOperand, 2>;
@@ -24,8 +24,8 @@ struct DifferenceName {
     std::string_view json, text;
 };
 
-DifferenceName differenceName(acts::Difference::Kind kind) {
-    using Kind = acts::Difference::Kind;
+DifferenceName differenceName(queries::Difference::Kind kind) {
+    using Kind = queries::Difference::Kind;
     switch (kind) {
     case Kind::OnlyLeft: return {"onlyLeft", "Only in"};
     case Kind::OnlyRight: return {"onlyRight", "Only in"};
@@ -41,17 +41,17 @@ std::string absolutePath(const DiffOperand& operand, const std::string& relative
     return operand.side.root == "/" && !relative.empty() ? relative : operand.side.root + relative;
 }
 
-Outcome diffOutcome(const DiffOperands& operands, const acts::CompareResult& result, bool json) {
-    using Kind = acts::Difference::Kind;
+Outcome diffOutcome(const DiffOperands& operands, const queries::CompareResult& result, bool json) {
+    using Kind = queries::Difference::Kind;
     Outcome outcome;
     outcome.status = result.differing == 0 ? kStatusOk : kStatusDifferent;
     const bool hasUncomparedZnodes =
         result.differing > result.confirmed ||
-        std::ranges::count(result.differences, Kind::Unreadable, &acts::Difference::kind) > 0;
+        std::ranges::count(result.differences, Kind::Unreadable, &queries::Difference::kind) > 0;
     if (hasUncomparedZnodes || result.fileIsPartial) outcome.status = kStatusNotCompared;
 
     boost::json::array differences;
-    for (const acts::Difference& difference : result.differences) {
+    for (const queries::Difference& difference : result.differences) {
         const DifferenceName name = differenceName(difference.kind);
         const DiffOperand& operand = operands[difference.kind == Kind::OnlyRight ? 1 : 0];
         const std::string path = absolutePath(operand, difference.path);
@@ -99,16 +99,16 @@ Outcome diffOutcome(const DiffOperands& operands, const acts::CompareResult& res
 void compareOperands(const Task& task, DiffOperands operands, const Finish& report) {
     // If the znode on the other side is within the file's subtree, only that part of the file is compared.
     for (std::size_t index = 0; index < operands.size(); ++index) {
-        acts::CompareSide& side = operands[index].side;
-        const acts::CompareSide& other = operands[1 - index].side;
+        queries::CompareSide& side = operands[index].side;
+        const queries::CompareSide& other = operands[1 - index].side;
         const bool isExport = side.file && !side.file->isFolder;
         if (isExport && other.client && tree::isAtOrBelow(other.root, side.root)) side.root = other.root;
     }
-    acts::compareSubtrees(operands[0].side, operands[1].side, task.stopped,
-                          [task, operands, report](const Result<acts::CompareResult>& result) {
-                              if (!result) return failAt(task, operands[0].side.root, result.error());
-                              report(diffOutcome(operands, *result, task.json));
-                          });
+    queries::compareSubtrees(operands[0].side, operands[1].side, task.stopped,
+                             [task, operands, report](const Result<queries::CompareResult>& result) {
+                                 if (!result) return failAt(task, operands[0].side.root, result.error());
+                                 report(diffOutcome(operands, *result, task.json));
+                             });
 }
 
 void openZnodeOperand(const Task& task, const std::string& argument,
@@ -140,8 +140,8 @@ void openOperand(const Task& task, const std::string& argument,
         name = argument.substr(5);
 
     readExportFile(task, name, [name, then](formats::SubtreeFile file) {
-        const auto source = std::make_shared<const acts::SubtreeContents>(std::move(file.branch));
-        then({name, {acts::commonParent(source->roots), nullptr, source}, file.warning});
+        const auto source = std::make_shared<const subtrees::SubtreeContents>(std::move(file.branch));
+        then({name, {subtrees::commonParent(source->roots), nullptr, source}, file.warning});
     });
 }
 

@@ -1,5 +1,5 @@
 // du: the sizes of subtrees.
-#include "acts/space.h"
+#include "queries/space.h"
 #include "shell/subtrees.h"
 
 #include <boost/json/array.hpp>
@@ -21,14 +21,14 @@ std::string humanSize(std::int64_t bytes) {
     return fmt::format("{:.1f} GiB", size);
 }
 
-Outcome usageOutcome(const Task& task, acts::Usage& usage) {
+Outcome usageOutcome(const Task& task, queries::Usage& usage) {
     if (task.command.has("S"))
-        std::ranges::stable_sort(usage.subtrees, std::greater(), &acts::SubtreeSize::valueBytes);
+        std::ranges::stable_sort(usage.subtrees, std::greater(), &queries::SubtreeSize::valueBytes);
 
     Outcome outcome;
     if (task.json) {
         boost::json::array subtrees;
-        for (const acts::SubtreeSize& size : usage.subtrees)
+        for (const queries::SubtreeSize& size : usage.subtrees)
             subtrees.push_back(boost::json::object{{"path", size.path},
                                                    {"bytes", size.valueBytes},
                                                    {"znodes", size.znodes},
@@ -42,7 +42,7 @@ Outcome usageOutcome(const Task& task, acts::Usage& usage) {
             outcome.out += fmt::format("{:>12} {:>9} {:>10}  {}\n", bytes, znodes, ephemerals, path);
         };
         addRow(human ? "SIZE" : "BYTES", "ZNODES", "EPHEMERALS", "PATH");
-        for (const acts::SubtreeSize& size : usage.subtrees)
+        for (const queries::SubtreeSize& size : usage.subtrees)
             addRow(human ? humanSize(size.valueBytes) : std::to_string(size.valueBytes), size.znodes,
                    size.ephemerals, size.path);
     }
@@ -66,12 +66,13 @@ void runDu(const Task& given) {
     if (depth < 0) return given.misuse(Core::tr("-d argument must not be negative"));
     Task task = given;
     task.path = *root;
-    acts::measureUsage(task.client, task.path, static_cast<std::size_t>(depth), task.stopped,
-                       [task](Result<acts::Usage> result) {
-                           if (!result) return failAt(task, task.path, result.error());
-                           const auto usage = std::make_shared<acts::Usage>(std::move(*result));
-                           offload(task, [task, usage] { return usageOutcome(task, *usage); }, task.finish);
-                       });
+    queries::measureUsage(task.client, task.path, static_cast<std::size_t>(depth), task.stopped,
+                          [task](Result<queries::Usage> result) {
+                              if (!result) return failAt(task, task.path, result.error());
+                              const auto usage = std::make_shared<queries::Usage>(std::move(*result));
+                              offload(
+                                  task, [task, usage] { return usageOutcome(task, *usage); }, task.finish);
+                          });
 }
 
 } // namespace zk::shell

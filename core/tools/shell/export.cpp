@@ -1,11 +1,11 @@
 // export: writes a subtree to a file, a folder or standard output.
-#include "acts/protection.h"
-#include "acts/sequence_counter.h"
 #include "base/path.h"
 #include "formats/folder.h"
 #include "shell/subtrees.h"
 #include "shell/value_file.h"
 #include "storage/file_readers.h"
+#include "subtrees/protection.h"
+#include "subtrees/sequence_counter.h"
 
 #include <boost/json/array.hpp>
 #include <fmt/format.h>
@@ -22,14 +22,15 @@ formats::ExportForm requestedForm(const Task& task, const std::string& file) {
     return json ? formats::ExportForm::Json : formats::ExportForm::Text;
 }
 
-Outcome omissionsOutcome(const acts::SubtreeContents& source) {
+Outcome omissionsOutcome(const subtrees::SubtreeContents& source) {
     Outcome outcome{source.leftOut > 0 ? kStatusFailed : kStatusOk, {}, skippedText(source)};
-    if (const Sentence warning = acts::omittedQuotasWarning(source)) outcome.err += warning.english() + "\n";
+    if (const Sentence warning = subtrees::omittedQuotasWarning(source))
+        outcome.err += warning.english() + "\n";
     return outcome;
 }
 
 // `fields` are added to the JSON output.
-std::string exportSummary(const Task& task, const acts::SubtreeContents& source, const std::string& file,
+std::string exportSummary(const Task& task, const subtrees::SubtreeContents& source, const std::string& file,
                           std::size_t znodes, std::uint64_t bytes, const boost::json::object& fields = {}) {
     const bool dryRun = task.command.has("n");
     if (!task.json)
@@ -50,7 +51,7 @@ std::string exportSummary(const Task& task, const acts::SubtreeContents& source,
     return jsonLine(out);
 }
 
-Outcome exportToOutput(const Task& task, const std::shared_ptr<const acts::SubtreeContents>& source) {
+Outcome exportToOutput(const Task& task, const std::shared_ptr<const subtrees::SubtreeContents>& source) {
     Outcome outcome = omissionsOutcome(*source);
     const Outcome::Stream stream = [source, form = requestedForm(task, {}),
                                     oneLine = task.json](const formats::TextSink& print) {
@@ -72,7 +73,7 @@ Outcome exportToOutput(const Task& task, const std::shared_ptr<const acts::Subtr
     return outcome;
 }
 
-Result<std::uint64_t> writeExportFile(const Task& task, const acts::SubtreeContents& source,
+Result<std::uint64_t> writeExportFile(const Task& task, const subtrees::SubtreeContents& source,
                                       const std::string& file) {
     if (task.command.has("n")) return formats::writeSubtree(source, requestedForm(task, file), {});
     // The file may have appeared while the subtree was being read.
@@ -81,17 +82,19 @@ Result<std::uint64_t> writeExportFile(const Task& task, const acts::SubtreeConte
     return formats::saveSubtreeFile(file, source, requestedForm(task, file), task.stopped);
 }
 
-Result<Outcome> exportToFile(const Task& task, const acts::SubtreeContents& source, const std::string& file) {
+Result<Outcome> exportToFile(const Task& task, const subtrees::SubtreeContents& source,
+                             const std::string& file) {
     const auto bytes = writeExportFile(task, source, file);
     if (!bytes) return bytes.error();
     Outcome outcome = omissionsOutcome(source);
-    const acts::Protection protection = acts::protectionOf(source.znodes);
+    const subtrees::Protection protection = subtrees::protectionOf(source.znodes);
     if (protection.unreadable + protection.withDigests > 0) {
         outcome.err += Core::tr("The export contains protected data: %1 {value|values} with restricted read "
                                 "access and %2 {ACL|ACLs} with password digests.\n",
                                 protection.unreadable, protection.withDigests)
                            .english();
-        if (storage::isReadableByOthers(file)) outcome.err += acts::exposedFileWarning(file).english() + "\n";
+        if (storage::isReadableByOthers(file))
+            outcome.err += subtrees::exposedFileWarning(file).english() + "\n";
     }
     outcome.out = exportSummary(task, source, file, source.znodes.size(), *bytes);
     return outcome;
@@ -112,8 +115,8 @@ std::string folderWarnings(const Task& task, const formats::FolderReport& report
 
 // Adds the znodes that the folder cannot hold to the omissions of `source`. Sets `shared` to the replaced
 // files that other users can read.
-Result<Outcome> exportToFolder(const Task& task, acts::SubtreeContents& source, const std::string& folder,
-                               std::vector<acts::SharedFile>& shared) {
+Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& source, const std::string& folder,
+                               std::vector<subtrees::SharedFile>& shared) {
     const bool dryRun = task.command.has("n"), replaces = task.command.has("f");
     bool differs = false;
     const auto mayReplace = [&](const std::string&) {
@@ -160,13 +163,13 @@ Result<void> checkExportFile(const std::string& file, bool replaces) {
 }
 
 void readAndExport(const Task& task, const std::string& file) {
-    readSubtree(task, task.path, true, [task, file](acts::SubtreeContents read) {
+    readSubtree(task, task.path, true, [task, file](subtrees::SubtreeContents read) {
         if (const auto allowed = formats::checkFolderDeletion(read); !allowed && task.command.has("delete"))
             return task.fail("Refused", allowed.error().sentence());
-        if (task.command.has("no-counters")) acts::forgetCounters(read.znodes);
+        if (task.command.has("no-counters")) subtrees::forgetCounters(read.znodes);
 
-        const auto source = std::make_shared<acts::SubtreeContents>(std::move(read));
-        const auto shared = std::make_shared<std::vector<acts::SharedFile>>();
+        const auto source = std::make_shared<subtrees::SubtreeContents>(std::move(read));
+        const auto shared = std::make_shared<std::vector<subtrees::SharedFile>>();
         offload(
             task,
             [task, source, file, shared]() -> Result<Outcome> {

@@ -1,12 +1,12 @@
 // find: lists the znodes that pass a set of tests. It reads a value only if the znode has passed all other
 // tests.
 #include "acts/glob.h"
-#include "acts/search_scope.h"
 #include "acts/znode_kind.h"
 #include "base/error_message.h"
 #include "base/parse.h"
 #include "base/session_id.h"
 #include "base/verdict_json.h"
+#include "queries/search_scope.h"
 #include "shell/decoding.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
@@ -134,18 +134,19 @@ class Finder : public std::enable_shared_from_this<Finder> {
 
     void start() {
         const auto self = shared_from_this();
-        acts::walk(task_.client, {task_.path},
-                   {.deepFirst = true,
-                    .needsStats = !query_.stat.empty() || !query_.value.empty() || task_.json ||
-                                  task_.command.has("ls"),
-                    .stopped = [self] { return self->problem_ || acts::isStopped(self->task_.stopped); },
-                    .listed = [self](const std::string& path,
-                                     Result<client::Children>& children) { self->listed(path, children); },
-                    .wantsValue = [self](const std::string& path) { return self->wantsValue(path); },
-                    .valueRead = [self](const std::string& path,
-                                        const Result<client::Data>& data) { self->testValue(path, data); },
-                    .over = [self](bool whole) { self->end(whole); },
-                    .retries = acts::kLossRetries});
+        subtrees::walk(
+            task_.client, {task_.path},
+            {.deepFirst = true,
+             .needsStats =
+                 !query_.stat.empty() || !query_.value.empty() || task_.json || task_.command.has("ls"),
+             .stopped = [self] { return self->problem_ || scheduling::isStopped(self->task_.stopped); },
+             .listed = [self](const std::string& path,
+                              Result<client::Children>& children) { self->listed(path, children); },
+             .wantsValue = [self](const std::string& path) { return self->wantsValue(path); },
+             .valueRead = [self](const std::string& path,
+                                 const Result<client::Data>& data) { self->testValue(path, data); },
+             .over = [self](bool whole) { self->end(whole); },
+             .retries = scheduling::kLossRetries});
     }
 
   private:
@@ -183,7 +184,7 @@ class Finder : public std::enable_shared_from_this<Finder> {
     }
 
     bool wantsValue(const std::string& path) const {
-        return candidates_.contains(path) && !problem_ && !acts::isStopped(task_.stopped);
+        return candidates_.contains(path) && !problem_ && !scheduling::isStopped(task_.stopped);
     }
 
     // Decodes on the client's thread, so that values cannot arrive faster than they are tested.
@@ -248,7 +249,7 @@ class Finder : public std::enable_shared_from_this<Finder> {
         scope_.matches = matches_.size();
 
         const bool isCut = problem_ || !whole_;
-        const bool isInterrupted = isCut && acts::isStopped(task_.stopped);
+        const bool isInterrupted = isCut && scheduling::isStopped(task_.stopped);
         Outcome result;
         if (isInterrupted || (isCut && !problem_)) {
             scope_.stop();
@@ -313,7 +314,7 @@ class Finder : public std::enable_shared_from_this<Finder> {
     const FindQuery query_;
     const values::Decode decode_;
     std::vector<Match> matches_;
-    acts::SearchScope scope_;
+    queries::SearchScope scope_;
     std::optional<acts::Failure> problem_;              // The error that has ended the search.
     std::unordered_map<std::string, Match> candidates_; // These match if their values do.
     std::size_t undecoded_ = 0; // The number of values that were searched only as they are stored.

@@ -53,7 +53,7 @@ enum class Verb {
     Quit, // from History on: what the loop itself carries out
 };
 
-// Returns true for the commands whose lost writes acts::ResolvingClient must check after a reconnection.
+// Returns true for the commands whose lost writes writes::ResolvingClient must check after a reconnection.
 constexpr bool writesZnodes(Verb verb) {
     return verb == Verb::Create || verb == Verb::Set || verb == Verb::SetAcl || verb == Verb::Delete ||
            verb == Verb::SetQuota || verb == Verb::DelQuota;

@@ -1,5 +1,5 @@
 // setquota, listquota and delquota.
-#include "acts/quota.h"
+#include "subtrees/quota.h"
 #include "shell/print.h"
 #include "shell/task.h"
 
@@ -7,8 +7,8 @@
 
 namespace zk::shell {
 
-using acts::Quota;
-using acts::QuotaLimits;
+using subtrees::Quota;
+using subtrees::QuotaLimits;
 
 namespace {
 
@@ -60,7 +60,7 @@ void written(const Task& task, const QuotaLimits& limits, const Result<std::stri
         return task.fail("Refused", task.path.starts_with(*other)
                                         ? Core::tr("%1 has a parent %2 which has a quota", task.path, *other)
                                         : Core::tr("%1 has a child %2 which has a quota", task.path, *other));
-    acts::readQuota(task.client, task.path, [task, limits](const Result<Quota>& now) {
+    subtrees::readQuota(task.client, task.path, [task, limits](const Result<Quota>& now) {
         tellLimits(task, now ? warnings(limits, *now) : std::string(), limits);
     });
 }
@@ -72,16 +72,17 @@ void Task::setQuota() const {
         return misuse(Core::tr("Missing required option: [-n num soft quota, -b bytes soft quota, -N num "
                                "hard quota, -B bytes hard quota]\n%1",
                                usageLine(*command.spec)));
-    if (const auto valid = acts::checkQuotaPath(path); !valid) return misuse(valid.error().sentence());
-    acts::readQuota(client, path, answer<Quota>([](const Task& task, const Quota& known) {
-                        const QuotaLimits limits = merged(task.command, known.limits);
-                        acts::writeQuota(task.client, task.path, limits, known,
-                                         [task, limits](const auto& other) { written(task, limits, other); });
-                    }));
+    if (const auto valid = subtrees::checkQuotaPath(path); !valid) return misuse(valid.error().sentence());
+    subtrees::readQuota(client, path, answer<Quota>([](const Task& task, const Quota& known) {
+                            const QuotaLimits limits = merged(task.command, known.limits);
+                            subtrees::writeQuota(
+                                task.client, task.path, limits, known,
+                                [task, limits](const auto& other) { written(task, limits, other); });
+                        }));
 }
 
 void Task::listQuota() const {
-    acts::readQuota(
+    subtrees::readQuota(
         client, path, answer<Quota>([](const Task& task, const Quota& quota) {
             const std::string head = "absolute path is " + tree::quotaLimitsPath(task.path) + "\n";
             const Sentence none = Core::tr("quota for %1 does not exist.", task.path);
@@ -96,16 +97,16 @@ void Task::listQuota() const {
 }
 
 void Task::delQuota() const {
-    acts::readQuota(
+    subtrees::readQuota(
         client, path, answer<Quota>([](const Task& task, const Quota& known) {
             if (!known.set) return task.fail("NoQuota", Core::tr("Quota does not exist for %1", task.path));
             if (!task.command.options.empty()) {
                 const QuotaLimits limits = without(task.command, known.limits);
-                return acts::changeQuota(
+                return subtrees::changeQuota(
                     task.client, task.path, limits, known,
                     task.answer<void>([limits](const Task& then) { tellLimits(then, {}, limits); }));
             }
-            acts::removeQuota(task.client, task.path, known, task.answer<void>([](const Task& then) {
+            subtrees::removeQuota(task.client, task.path, known, task.answer<void>([](const Task& then) {
                 then.print("", {{"path", then.path}, {"deleted", true}});
             }));
         }));

@@ -66,8 +66,8 @@ Outcome aclOutcome(const Task& task, const plan::Executor& executor, const plan:
         return outcome;
     }
 
-    Error error = acts::stoppedError(Core::tr("run the command again to change the remaining ACLs"));
-    if (!acts::isStopped(task.stopped)) error = acts::refusal(jute::ErrorCode::SessionExpired, {});
+    Error error = subtrees::stoppedError(Core::tr("run the command again to change the remaining ACLs"));
+    if (!scheduling::isStopped(task.stopped)) error = acts::refusal(jute::ErrorCode::SessionExpired, {});
     if (!errors.empty()) error = errors.begin()->second;
     const std::string& path = errors.empty() ? task.path : executor.plan().rows[errors.begin()->first].path;
 
@@ -93,8 +93,8 @@ Outcome aclOutcome(const Task& task, const plan::Executor& executor, const plan:
 
 void runRecursiveAcl(const Task& task, const std::vector<jute::Acl>& acl) {
     plan::planAcl(task.client, {task.path}, acl, {task.stopped}, [task](acts::OrFailure<plan::Plan> plan) {
-        if (acts::isStopped(task.stopped))
-            return task.fail(acts::stoppedError(Core::tr("no ACL was changed")));
+        if (scheduling::isStopped(task.stopped))
+            return task.fail(subtrees::stoppedError(Core::tr("no ACL was changed")));
         if (!plan) return failAt(task, plan.error().path, plan.error().error);
         if (!selectAclRows(task, *plan)) return task.fail(acts::refusal(jute::ErrorCode::BadVersion, {}));
 

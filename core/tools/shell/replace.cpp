@@ -9,10 +9,10 @@ namespace zk::shell {
 namespace {
 
 // This function blocks.
-Result<WriteCommand> replacementCommand(const Task& task, acts::SubtreeContents source,
+Result<WriteCommand> replacementCommand(const Task& task, subtrees::SubtreeContents source,
                                         const matching::Replacer& replacer) {
-    acts::PathSet unread;
-    for (const acts::Omission& omission : source.omissions)
+    subtrees::PathSet unread;
+    for (const subtrees::Omission& omission : source.omissions)
         unread.insert(omission.path);
 
     WriteCommand write{task.command, {}, {source.roots, {}, source.ephemerals, {}, 0}, source.roots};
@@ -54,10 +54,10 @@ void runReplace(const Task& given) {
     Task task = given;
     task.path = *root;
     task.command.options["values-only"];
-    readSubtree(task, *root, true, [task, replacer = *compiled](acts::SubtreeContents read) {
+    readSubtree(task, *root, true, [task, replacer = *compiled](subtrees::SubtreeContents read) {
         offload(
             task,
-            [task, replacer, source = std::make_shared<acts::SubtreeContents>(std::move(read))] {
+            [task, replacer, source = std::make_shared<subtrees::SubtreeContents>(std::move(read))] {
                 return replacementCommand(task, std::move(*source), replacer);
             },
             [task](Result<WriteCommand> write) {

@@ -1,6 +1,3 @@
-#include "acts/delete_subtree.h"
-#include "acts/lost_write.h"
-#include "acts/request_limit.h"
 #include "base/base64.h"
 #include "shell/decoding.h"
 #include "shell/print.h"
@@ -8,6 +5,9 @@
 #include "shell/task.h"
 #include "shell/text.h"
 #include "shell/value_file.h"
+#include "subtrees/delete_subtree.h"
+#include "writes/lost_write.h"
+#include "writes/request_limit.h"
 
 #include "formats/packing.h"
 #include "tree/path.h"
@@ -40,9 +40,9 @@ Outcome requestFailed(const Error& error, const std::string& path, bool json) {
 }
 
 void Task::fail(const Error& cause) const {
-    Error error = acts::explainOversizedWrite(cause, path, writtenBytes(command));
+    Error error = writes::explainOversizedWrite(cause, path, writtenBytes(command));
     // Scripts expect ConnectionLoss for a lost write, even if it is known not to have been applied.
-    if (acts::isNotApplied(error)) error.code = client::toErrorCode(jute::ErrorCode::ConnectionLoss);
+    if (writes::isNotApplied(error)) error.code = client::toErrorCode(jute::ErrorCode::ConnectionLoss);
     finish(requestFailed(error, path, json));
 }
 
@@ -61,7 +61,7 @@ void printStat(const Task& task, const jute::Stat& stat, bool wanted) {
 
 void Task::ls() const {
     if (command.has("R"))
-        return acts::listSubtree(
+        return subtrees::listSubtree(
             client, path, stopped,
             answer<std::vector<std::string>>([](const Task& task, const std::vector<std::string>& paths) {
                 std::string out;
@@ -169,7 +169,7 @@ void Task::remove() const {
 void Task::removeAll() const {
     const std::int64_t batch = command.number("b", std::numeric_limits<std::int32_t>::max());
     if (batch < 1) return misuse(Core::tr("-b argument must be greater than 0"));
-    acts::deleteSubtree(
+    subtrees::deleteSubtree(
         client, path, static_cast<std::size_t>(batch), stopped,
         answer<std::size_t>([](const Task& task, std::size_t count) {
             Outcome outcome = done("", {{"path", task.path}, {"deleted", count}}, task.json);

@@ -4,8 +4,8 @@
 
 #include "shell/grammar.h"
 
-#include "acts/subtree_contents.h"
-#include "acts/walk.h"
+#include "subtrees/subtree_contents.h"
+#include "subtrees/walk.h"
 
 #include <boost/json/object.hpp>
 
@@ -66,7 +66,7 @@ struct Runner {
     client::Client& client;
     bool json = false;
     client::Watcher watched;    // for -w; may be called long after the command
-    acts::Stopped stopped = {}; // for those that send many requests
+    scheduling::Stopped stopped = {}; // for those that send many requests
     Environment environment = {};
 
     // Verbs of the interactive shell (history, connect, ...) are not for this function. Every callback of the

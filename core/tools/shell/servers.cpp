@@ -80,7 +80,7 @@ std::variant<Outcome, ServerRequest> serverRequest(const Command& command, bool 
     return request;
 }
 
-void askServers(health::Monitor& monitor, ServerRequest request, acts::Stopped stopped, Finish finish) {
+void askServers(health::Monitor& monitor, ServerRequest request, scheduling::Stopped stopped, Finish finish) {
     if (!request.id) return sendRequest(monitor, request, finish);
 
     struct Lookup {
@@ -96,7 +96,7 @@ void askServers(health::Monitor& monitor, ServerRequest request, acts::Stopped s
         [&monitor, request, stopped = std::move(stopped), finish, lookup](const health::Reply& reply) {
             if (reply.member.id != request.id) return lookup->others.push_back(memberLabel(reply.member));
             if (std::exchange(lookup->found, true)) return;
-            if (acts::isStopped(stopped)) return finish(interrupted(request.json));
+            if (scheduling::isStopped(stopped)) return finish(interrupted(request.json));
 
             ServerRequest addressed = request;
             addressed.address = reply.member.address;

@@ -25,7 +25,7 @@ std::variant<Outcome, ServerRequest> serverRequest(const Command& command, bool 
 // Sends the request. `finish` is called once on the monitor's thread, unless the monitor is destroyed first.
 // To find a member by its ID, the function first sends `srvr` to all members. If `stopped` returns true by
 // then, the request itself is not sent.
-void askServers(health::Monitor& monitor, ServerRequest request, acts::Stopped stopped, Finish finish);
+void askServers(health::Monitor& monitor, ServerRequest request, scheduling::Stopped stopped, Finish finish);
 
 // Formats the replies: as a table with one column per member if they are lists of values, and otherwise one
 // after the other. The reply of a single member is printed unchanged. The status is kStatusFailed if any

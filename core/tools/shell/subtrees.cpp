@@ -1,10 +1,10 @@
 #include "shell/subtrees.h"
 
-#include "acts/subtree_reading.h"
 #include "acts/znode_kind.h"
 #include "base/path.h"
 #include "formats/folder.h"
 #include "plan/executor.h"
+#include "subtrees/subtree_reading.h"
 #include "tree/path.h"
 
 #include <fmt/format.h>
@@ -27,9 +27,9 @@ void failToRead(Task task, const std::string& root, const Error& error, bool has
     failAt(task, root, error);
 }
 
-void deliverSubtree(const Task& task, acts::SubtreeContents source,
-                    const std::function<void(acts::SubtreeContents)>& then) {
-    if (acts::isStopped(task.stopped)) return task.finish(interrupted(task.json));
+void deliverSubtree(const Task& task, subtrees::SubtreeContents source,
+                    const std::function<void(subtrees::SubtreeContents)>& then) {
+    if (scheduling::isStopped(task.stopped)) return task.finish(interrupted(task.json));
     if (!source.znodes.empty()) return then(std::move(source));
     const std::string& root = source.roots.front();
     if (!source.unread.empty())
@@ -81,7 +81,7 @@ std::filesystem::path fileArgument(const std::string& argument) {
 }
 
 void failAt(const Task& task, const std::string& path, const Error& error) {
-    if (acts::isStopped(task.stopped)) return task.finish(interrupted(task.json));
+    if (scheduling::isStopped(task.stopped)) return task.finish(interrupted(task.json));
     Task located = task;
     located.path = path;
     located.fail(error);
@@ -112,20 +112,20 @@ void applyPlan(const Task& task, std::shared_ptr<const plan::Plan> plan,
     const auto sessionEnded = std::make_shared<bool>(false);
     const auto executor = std::make_shared<plan::Executor>(
         std::move(plan), std::move(undo),
-        [stopped = task.stopped, sessionEnded] { return *sessionEnded || acts::isStopped(stopped); });
+        [stopped = task.stopped, sessionEnded] { return *sessionEnded || scheduling::isStopped(stopped); });
 
     executor->start(task.client);
     awaitExecutor(task.client, executor, sessionEnded, then);
 }
 
 void readSubtree(const Task& task, const std::string& root, bool recursive,
-                 std::function<void(acts::SubtreeContents)> then) {
+                 std::function<void(subtrees::SubtreeContents)> then) {
     if (!isOrdinaryZnode(task, root)) return;
-    acts::readSubtrees(task.client, {root}, {task.stopped, recursive, task.command.has("values-only")},
-                       [task, then = std::move(then)](acts::OrFailure<acts::SubtreeContents> read) {
-                           if (!read) return failAt(task, read.error().path, read.error().error);
-                           deliverSubtree(task, std::move(*read), then);
-                       });
+    subtrees::readSubtrees(task.client, {root}, {task.stopped, recursive, task.command.has("values-only")},
+                           [task, then = std::move(then)](acts::OrFailure<subtrees::SubtreeContents> read) {
+                               if (!read) return failAt(task, read.error().path, read.error().error);
+                               deliverSubtree(task, std::move(*read), then);
+                           });
 }
 
 bool mayReadFile(const Task& task, const std::string& name) {
@@ -155,16 +155,16 @@ void readExportFile(const Task& task, const std::string& name,
             return formats::openFileOrFolder(file, task.stopped);
         },
         [task, then = std::move(then)](formats::SubtreeFile file) {
-            if (acts::isStopped(task.stopped)) return task.finish(interrupted(task.json));
+            if (scheduling::isStopped(task.stopped)) return task.finish(interrupted(task.json));
             if (file.problem) return task.fail("File", file.problem);
             then(std::move(file));
         });
 }
 
-std::string skippedText(const acts::SubtreeContents& source) {
+std::string skippedText(const subtrees::SubtreeContents& source) {
     std::string text;
     if (source.ephemerals > 0) text += fmt::format("Ephemeral znodes skipped: {}.\n", source.ephemerals);
-    for (const acts::Omission& omission : source.omissions)
+    for (const subtrees::Omission& omission : source.omissions)
         if (!omission.expected)
             text += fmt::format("Omitted {}: {}\n", omission.path, omission.reason.english());
     if (!source.unread.empty())

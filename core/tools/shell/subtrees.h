@@ -64,11 +64,11 @@ void applyPlan(const Task& task, std::shared_ptr<const plan::Plan> plan,
 // Reads a subtree, or only its root if `recursive` is false. If nothing can be read, the function ends the
 // task with an error and does not call `then`.
 void readSubtree(const Task& task, const std::string& root, bool recursive,
-                 std::function<void(acts::SubtreeContents)> then);
+                 std::function<void(subtrees::SubtreeContents)> then);
 // Reads an export file or a folder in the background. It fails in the same way as readSubtree().
 void readExportFile(const Task& task, const std::string& name,
                     std::function<void(formats::SubtreeFile)> then);
 // Returns the number of ephemeral znodes that were skipped, and a line for each other omission.
-std::string skippedText(const acts::SubtreeContents& source);
+std::string skippedText(const subtrees::SubtreeContents& source);
 
 } // namespace zk::shell

@@ -15,7 +15,7 @@ struct Task {
     client::Client& client;
     bool json = false;
     client::Watcher watched;
-    acts::Stopped stopped;
+    scheduling::Stopped stopped;
     Command command;
     Finish finish;
     std::string path; // the first argument, where that is a path and there is one

@@ -36,7 +36,7 @@ void runWithValueFile(const Task& task, void (Task::*write)() const) {
             return readBytes(file, formats::kValueFileLimit);
         },
         [task, write](Result<std::string> bytes) {
-            if (acts::isStopped(task.stopped)) return task.finish(interrupted(task.json));
+            if (scheduling::isStopped(task.stopped)) return task.finish(interrupted(task.json));
             if (!bytes) return task.fail("File", bytes.error().sentence());
 
             Task loaded = task;
@@ -45,13 +45,14 @@ void runWithValueFile(const Task& task, void (Task::*write)() const) {
         });
 }
 
-void finishWithExposures(const Task& task, Outcome outcome, std::vector<acts::SharedFile> files) {
-    auto warn = [task, outcome = std::move(outcome)](const std::vector<acts::SharedFile>& exposed) mutable {
-        for (const acts::SharedFile& each : exposed)
-            outcome.err += acts::exposedFileWarning(each.file).english() + "\n";
+void finishWithExposures(const Task& task, Outcome outcome, std::vector<subtrees::SharedFile> files) {
+    auto warn = [task,
+                 outcome = std::move(outcome)](const std::vector<subtrees::SharedFile>& exposed) mutable {
+        for (const subtrees::SharedFile& each : exposed)
+            outcome.err += subtrees::exposedFileWarning(each.file).english() + "\n";
         task.finish(std::move(outcome));
     };
-    acts::findExposedFiles(task.client, std::move(files), std::move(warn));
+    subtrees::findExposedFiles(task.client, std::move(files), std::move(warn));
 }
 
 // Writes the file, and returns true if other users can read it. This function blocks.

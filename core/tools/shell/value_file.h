@@ -2,9 +2,9 @@
 // client's thread, except for checkOutputFile().
 #pragma once
 
-#include "acts/protection.h"
 #include "base/result.h"
 #include "shell/task.h"
+#include "subtrees/protection.h"
 
 namespace zk::shell {
 
@@ -14,7 +14,7 @@ void runWithValueFile(const Task& task, void (Task::*write)() const);
 void saveValueFile(const Task& task, const client::Data& value);
 
 // Ends the task with this outcome, and with a warning for each of the files that exposes a protected value.
-void finishWithExposures(const Task& task, Outcome outcome, std::vector<acts::SharedFile> files);
+void finishWithExposures(const Task& task, Outcome outcome, std::vector<subtrees::SharedFile> files);
 
 // Fails if a command must not write this file. `replaces` is true if -f was given.
 // This function blocks.

@@ -19,7 +19,7 @@ struct Task;
 struct WriteCommand {
     Command command;
     plan::WriteRequest request;       // It has the choices that the command's options imply.
-    acts::SubtreeContents source;     // It has the source's roots, omissions and totals, but no znodes.
+    subtrees::SubtreeContents source; // It has the source's roots, omissions and totals, but no znodes.
     std::vector<std::string> targets; // The destination of each root of `source`.
 
     std::optional<Verdict> search = {};                   // For replace, it states what was searched.

@@ -45,7 +45,7 @@ class WriteReport {
             skipped_.count > vanished_ || failed_.count + unknown_.count + source_.leftOut > 0;
 
         Outcome result{hasFailed || isUnfinished ? kStatusFailed : kStatusOk, {}, {}, nullptr, !dryRun_};
-        if (isUnfinished && acts::isStopped(task_.stopped)) result.status = kStatusInterrupted;
+        if (isUnfinished && scheduling::isStopped(task_.stopped)) result.status = kStatusInterrupted;
         result.out = task_.json ? json() : std::move(text_) + totals();
         result.err = skippedText(source_) + accessWarnings_ + valueWarnings_;
         for (const Sentence& note : notes(isUnfinished))
@@ -146,7 +146,7 @@ class WriteReport {
     }
 
     void addUnselectedChange(const plan::Row& row) {
-        if (row.caution == plan::Caution::Changed) return addFailure(row, acts::changedSince());
+        if (row.caution == plan::Caution::Changed) return addFailure(row, writes::changedSince());
         if (task_.command.has("f")) {
             const char* const advice = row.widening == plan::Widening::NewReaders
                                            ? ". To accept that, use --prefer-acl parent."
@@ -271,7 +271,7 @@ class WriteReport {
 
     const Task& task_;
     const WriteCommand& write_;
-    const acts::SubtreeContents& source_;
+    const subtrees::SubtreeContents& source_;
     const plan::Plan& plan_;
     const plan::Executor* const executor_;
     const bool dryRun_;

@@ -1,6 +1,5 @@
 #include "acts/image.h"
 
-#include "acts/bulk_client.h"
 #include "acts/znode_kind.h"
 #include "tree/acl.h"
 #include "tree/path.h"
@@ -16,8 +15,8 @@ void sortParentsFirst(Images& images) {
     std::ranges::sort(images, tree::inTreeOrder, &Image::path);
 }
 
-static Result<Image> imageFrom(const std::string& path, Result<client::Data> value,
-                               const Result<client::AclAndStat>& acl) {
+Result<Image> imageFrom(const std::string& path, Result<client::Data> value,
+                        const Result<client::AclAndStat>& acl) {
     if (!value) return value.error();
     if (!acl) return acl.error();
     // The value and its stat are read together, so only a change of the ACL can make the image inconsistent.
@@ -32,15 +31,6 @@ void readImage(client::Client& client, const std::string& path, client::Callback
     client.getData(path, nullptr, [value](Result<client::Data> read) { *value = std::move(read); });
     client.getAcl(path, [path, value, done = std::move(done)](const Result<client::AclAndStat>& acl) {
         done(imageFrom(path, std::move(*value), acl));
-    });
-}
-
-void readImageOfUnknownSize(BulkClient& client, const std::string& path, client::Callback<Image> done) {
-    client.getAcl(path, [&client, path, done = std::move(done)](const Result<client::AclAndStat>& acl) {
-        if (!acl) return done(acl.error());
-        client.getValue(path, acl->stat.dataLength, [path, acl, done](Result<client::Data> value) {
-            done(imageFrom(path, std::move(value), acl));
-        });
     });
 }
 

@@ -8,8 +8,6 @@
 
 namespace zk::acts {
 
-class BulkClient;
-
 struct Image {
     std::string path;
     Buffer bytes;
@@ -32,8 +30,9 @@ void sortParentsFirst(Images& images);
 
 // The znode as it is now. Fails with BadVersion if it was recreated or got another ACL during the read.
 void readImage(client::Client& client, const std::string& path, client::Callback<Image> done);
-// Like readImage(), but it reads the ACL first, so that the scheduler knows the size of the value.
-void readImageOfUnknownSize(BulkClient& client, const std::string& path, client::Callback<Image> done);
+// Combines the two responses of such a read, and fails in the same way.
+Result<Image> imageFrom(const std::string& path, Result<client::Data> value,
+                        const Result<client::AclAndStat>& acl);
 // Servers show no hash of a digest to who may not administer the znode.
 bool hidesAcl(const Image& image);
 bool hidesDigests(const std::vector<jute::Acl>& acl);

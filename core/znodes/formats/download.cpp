@@ -28,7 +28,7 @@ class DownloadPlanner {
   public:
     DownloadPlanner(Download& download, const FolderRecord& record) : download_(download), record_(record) {}
 
-    Result<plan::Plan> run(const acts::Stopped& stopped) {
+    Result<plan::Plan> run(const scheduling::Stopped& stopped) {
         const FolderOptions options{
             .dryRun = true,
             .mayReplace = [](const std::string&) { return true; },
@@ -104,7 +104,7 @@ class DownloadPlanner {
     }
 
     plan::Plan assemble(const FolderReport& report) {
-        const acts::SubtreeContents& source = *download_.source;
+        const subtrees::SubtreeContents& source = *download_.source;
         const auto wanted = std::make_shared<plan::WantedZnodes>();
         for (const acts::Image& znode : source.znodes)
             if (rows_.contains(znode.path)) wanted->push_back({.path = znode.path, .value = znode.bytes});
@@ -120,7 +120,7 @@ class DownloadPlanner {
         std::ranges::sort(made.rows, tree::inTreeOrder, &plan::Row::path);
 
         // The deletion of a subfolder depends on that of its contents, and a new file on its new subfolder.
-        acts::PathSet newFolders;
+        subtrees::PathSet newFolders;
         for (const std::string& folder : report.createdFolders)
             newFolders.insert(znodeOfFile(downloadedRoot(download_), folder));
         for (plan::Row& row : made.rows) {
@@ -156,12 +156,12 @@ class DownloadPlanner {
 } // namespace
 
 Result<plan::Plan> planDownload(Download& download, const FolderRecord& record,
-                                const acts::Stopped& stopped) {
+                                const scheduling::Stopped& stopped) {
     return DownloadPlanner(download, record).run(stopped);
 }
 
 Result<DownloadResult> applyDownload(const Download& download, const plan::Plan& plan,
-                                     const acts::Stopped& stopped) {
+                                     const scheduling::Stopped& stopped) {
     const std::string& root = downloadedRoot(download);
     const auto isSelected = [&](const std::string& file) {
         const plan::Row* const row = findRow(plan, znodeOfFile(root, file));
@@ -180,11 +180,11 @@ Result<DownloadResult> applyDownload(const Download& download, const plan::Plan&
                                                .mayCreate = isSelected});
     if (!report) return report.error();
 
-    acts::PathSet done, announced;
+    subtrees::PathSet done, announced;
     for (const auto* files : {&report->createdFolders, &report->created, &report->replaced, &report->deleted})
         for (const std::string& file : *files)
             done.insert(znodeOfFile(root, file));
-    for (const acts::Omission& omission : plan.omissions)
+    for (const subtrees::Omission& omission : plan.omissions)
         announced.insert(omission.path);
 
     DownloadResult result;
@@ -194,7 +194,7 @@ Result<DownloadResult> applyDownload(const Download& download, const plan::Plan&
         if (row.selected && !done.contains(row.path) && row.action == plan::Action::Delete)
             result.problems.push_back({row.path, Core::tr("it has changed in the meantime")});
     }
-    for (const acts::Omission& omission : report->omissions)
+    for (const subtrees::Omission& omission : report->omissions)
         if (!announced.contains(omission.path)) result.problems.push_back(omission);
 
     result.report = std::move(*report);
@@ -202,7 +202,7 @@ Result<DownloadResult> applyDownload(const Download& download, const plan::Plan&
 }
 
 Result<Buffer> readDownloadedValue(const Download& download, const std::string& path) {
-    std::string file = download.folder + acts::movedFrom(downloadedRoot(download), {path}, "/").front();
+    std::string file = download.folder + subtrees::movedFrom(downloadedRoot(download), {path}, "/").front();
 
     std::error_code ignored; // Reading the file reports the problem.
     if (std::filesystem::is_directory(pathOf(file), ignored)) {

@@ -15,27 +15,29 @@ namespace zk::formats {
 // What a download knows in addition to its plan.
 struct Download {
     std::string folder;
-    std::shared_ptr<const acts::SubtreeContents> source; // It has one root.
+    std::shared_ptr<const subtrees::SubtreeContents> source; // It has one root.
 
     // planDownload() sets these members.
     std::map<std::string, std::string> hashes = {}; // The existing files that it may replace or delete.
-    std::vector<acts::SharedFile> shared = {};      // The files to replace that other users can read.
+    std::vector<subtrees::SharedFile> shared = {};  // The files to replace that other users can read.
     std::size_t unchanged = 0;                      // The number of files that are up to date.
 };
 
 // Compares the folder with the source, and writes nothing. It fails like writeFolder().
-Result<plan::Plan> planDownload(Download& download, const FolderRecord& record, const acts::Stopped& stopped);
+Result<plan::Plan> planDownload(Download& download, const FolderRecord& record,
+                                const scheduling::Stopped& stopped);
 
 // The result of applyDownload().
 struct DownloadResult {
     FolderReport report;
-    std::size_t applied = 0;              // The number of selected rows that were applied.
-    std::vector<acts::Omission> problems; // What was not done, unless the plan or the selection implied that.
+    std::size_t applied = 0; // The number of selected rows that were applied.
+    std::vector<subtrees::Omission>
+        problems; // What was not done, unless the plan or the selection implied that.
 };
 // Applies the selected rows of a plan from planDownload(). It keeps each file that has changed since then. It
 // fails like writeFolder().
 Result<DownloadResult> applyDownload(const Download& download, const plan::Plan& plan,
-                                     const acts::Stopped& stopped);
+                                     const scheduling::Stopped& stopped);
 
 // Returns the value that the folder has for a znode of the source's subtree. It is null for a subfolder
 // without a value.

@@ -6,9 +6,9 @@
 // The functions block, keep no state and may be called on any thread.
 #pragma once
 
-#include "acts/protection.h"
 #include "formats/file_names.h"
 #include "formats/subtree_file.h"
+#include "subtrees/protection.h"
 
 namespace zk::formats {
 
@@ -19,14 +19,14 @@ inline constexpr std::uint64_t kFolderLimit = std::uint64_t{256} << 20;
 
 // Reads a folder as a subtree without ACLs, whose root is "/" followed by the folder's name. The paths of the
 // omissions are relative to the folder. If `path` is not a folder, the function calls openSubtreeFile().
-SubtreeFile openFileOrFolder(const std::string& path, const acts::Stopped& stopped = {});
+SubtreeFile openFileOrFolder(const std::string& path, const scheduling::Stopped& stopped = {});
 
 // The options of writeFolder(). The functions receive names as they appear in a FolderReport.
 struct FolderOptions {
     bool dryRun = false; // If true, nothing is written, and the report is a prediction.
     // Returns true if this existing file may be replaced. If it is null, none may.
     std::function<bool(const std::string& file)> mayReplace = {};
-    acts::Stopped stopped = {};
+    scheduling::Stopped stopped = {};
     // Returns true if this file or subfolder, which has no znode, may be deleted. If it is null, none may.
     // Links, nested Git repositories, names that an upload skips, and the files of znodes that the source
     // omits are never deleted. Nothing is deleted if checkFolderDeletion() fails.
@@ -41,23 +41,23 @@ struct FolderReport {
     // The files and subfolders that remain although they have no znode, without their contents.
     std::vector<std::string> stale;
     std::vector<std::string> createdFolders, emptyFolders;
-    std::size_t unchanged = 0;             // The number of files that already had the right contents.
-    std::size_t znodes = 0;                // The number of znodes that the folder now represents.
-    std::uint64_t bytes = 0;               // The total size of their values.
-    std::vector<acts::Omission> omissions; // The znodes and files that could not be written or deleted.
-    std::vector<acts::SharedFile> shared;  // The replaced files that other users can read.
+    std::size_t unchanged = 0;                 // The number of files that already had the right contents.
+    std::size_t znodes = 0;                    // The number of znodes that the folder now represents.
+    std::uint64_t bytes = 0;                   // The total size of their values.
+    std::vector<subtrees::Omission> omissions; // The znodes and files that could not be written or deleted.
+    std::vector<subtrees::SharedFile> shared;  // The replaced files that other users can read.
 };
 // Writes a subtree into a folder, which represents the first znode and is created if it is missing. Only this
 // user can read new files, and replaced files keep their owner and mode. Fails if the folder cannot be used,
 // or if the operation is stopped. `source` must have one root, and be in tree order.
-Result<FolderReport> writeFolder(const std::string& folder, const acts::SubtreeContents& source,
+Result<FolderReport> writeFolder(const std::string& folder, const subtrees::SubtreeContents& source,
                                  const FolderOptions& options);
 
 // Returns the path of the znode to which a name in a FolderReport belongs, if the folder represents `root`.
 std::string znodeOfFile(const std::string& root, std::string_view file);
 
 // Fails if a download of this subtree must not delete files.
-Result<void> checkFolderDeletion(const acts::SubtreeContents& source);
+Result<void> checkFolderDeletion(const subtrees::SubtreeContents& source);
 // Returns a warning that names the report's empty folders, or an empty message if it has none.
 Sentence emptyFoldersWarning(const FolderReport& report);
 

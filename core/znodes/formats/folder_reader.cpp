@@ -19,7 +19,7 @@ namespace fs = std::filesystem;
 
 class FolderReader {
   public:
-    explicit FolderReader(acts::Stopped stopped) : stopped_(std::move(stopped)) {}
+    explicit FolderReader(scheduling::Stopped stopped) : stopped_(std::move(stopped)) {}
 
     SubtreeFile read(const fs::path& folder) {
         std::string root = "/" + pathText(folder.filename());
@@ -34,7 +34,7 @@ class FolderReader {
         branch_.valuesOnly = branch_.isFolder = true;
         branch_.excludesName = excludedNames();
         acts::sortParentsFirst(branch_.znodes);
-        std::ranges::sort(branch_.omissions, tree::inTreeOrder, &acts::Omission::path);
+        std::ranges::sort(branch_.omissions, tree::inTreeOrder, &subtrees::Omission::path);
 
         const Sentence warning = joinWarnings(ignoredFilesWarning(), decomposedNamesWarning());
         const Sentence importWarning =
@@ -45,7 +45,7 @@ class FolderReader {
   private:
     Result<void> addFolder(const fs::path& folder, const std::string& path) {
         const std::size_t index = branch_.znodes.size();
-        branch_.znodes.push_back(acts::placeholderAt(path));
+        branch_.znodes.push_back(subtrees::placeholderAt(path));
 
         std::error_code error;
         openFolders_.push_back(folder);
@@ -58,7 +58,7 @@ class FolderReader {
 
     // `parent` is the index of the znode that represents the entry's folder.
     Result<void> addEntry(const fs::path& entry, std::size_t parent) {
-        if (acts::isStopped(stopped_)) return makeError(Core::tr("The operation was cancelled."));
+        if (scheduling::isStopped(stopped_)) return makeError(Core::tr("The operation was cancelled."));
         const std::string name = pathText(entry.filename()),
                           path = tree::join(branch_.znodes[parent].path, name);
         if (!checkImportLimits(branch_.znodes.size() + branch_.omissions.size() + 1, path))
@@ -88,7 +88,7 @@ class FolderReader {
         noteSpelling(entry, name, path);
         if (fs::is_directory(status)) return addFolder(target, path);
         if (name == kFolderValueFile) return loadValue(target, branch_.znodes[parent]);
-        return loadValue(target, branch_.znodes.emplace_back(acts::placeholderAt(path)));
+        return loadValue(target, branch_.znodes.emplace_back(subtrees::placeholderAt(path)));
     }
 
     // Ignoring a damaged list would allow an upload to delete its znodes.
@@ -196,7 +196,7 @@ class FolderReader {
 
     // A znode may also lack a file because the folder spells its name differently.
     std::function<bool(std::string_view)> excludedNames() const {
-        const auto spellings = std::make_shared<std::map<std::string, acts::PathSet>>();
+        const auto spellings = std::make_shared<std::map<std::string, subtrees::PathSet>>();
         if (ignoresCase_.value_or(false))
             for (const acts::Image& znode : branch_.znodes)
                 (*spellings)[lowered(tree::nameOf(znode.path))].emplace(tree::nameOf(znode.path));
@@ -213,7 +213,7 @@ class FolderReader {
 
     Sentence ignoredFilesWarning() const {
         std::vector<std::string_view> names;
-        for (const acts::Omission& omission : branch_.omissions)
+        for (const subtrees::Omission& omission : branch_.omissions)
             if (omission.expected && !undownloaded_.contains(omission.path)) names.push_back(omission.path);
         if (names.empty()) return {};
         return Core::tr("Hidden, backup and system files are skipped: %1.",
@@ -228,18 +228,18 @@ class FolderReader {
             shortened(joinWith(decomposed_, ", "), 300));
     }
 
-    const acts::Stopped stopped_;
-    acts::SubtreeContents branch_;
+    const scheduling::Stopped stopped_;
+    subtrees::SubtreeContents branch_;
     std::uint64_t bytes_ = 0;
     std::vector<fs::path> openFolders_; // The canonical paths from the root to the current folder.
     std::vector<std::string> decomposed_;
-    acts::PathSet undownloaded_;      // The omissions that a download has recorded.
+    subtrees::PathSet undownloaded_;  // The omissions that a download has recorded.
     std::optional<bool> ignoresCase_; // It is empty until the file system has been tested.
 };
 
 } // namespace
 
-SubtreeFile openFileOrFolder(const std::string& path, const acts::Stopped& stopped) {
+SubtreeFile openFileOrFolder(const std::string& path, const scheduling::Stopped& stopped) {
     std::error_code error; // Opening the path as a file reports the problem.
     fs::path folder = pathOf(path);
     if (!fs::is_directory(folder, error)) return openSubtreeFile(path);

@@ -58,12 +58,12 @@ void markServerChanges(plan::Plan& plan, const FolderRecord& record) {
     evaluate(plan);
 }
 
-FolderRecord recordAfterDownload(const FolderRecord& before, const acts::SubtreeContents& source,
+FolderRecord recordAfterDownload(const FolderRecord& before, const subtrees::SubtreeContents& source,
                                  const FolderReport& report) {
     const std::string& root = source.znodes.front().path;
-    acts::PathSet untouched, written;
+    subtrees::PathSet untouched, written;
     for (const auto* omissions : {&source.omissions, &report.omissions})
-        for (const acts::Omission& omission : *omissions)
+        for (const subtrees::Omission& omission : *omissions)
             untouched.insert(omission.path);
     for (const std::string& file : report.stale)
         untouched.insert(znodeOfFile(root, file));
@@ -73,7 +73,7 @@ FolderRecord recordAfterDownload(const FolderRecord& before, const acts::Subtree
 
     FolderRecord record;
     for (const auto& entry : before)
-        if (acts::containsAncestor(untouched, entry.first)) record.insert(entry);
+        if (subtrees::containsAncestor(untouched, entry.first)) record.insert(entry);
 
     for (const acts::Image& znode : source.znodes) {
         if (untouched.contains(znode.path)) continue;
@@ -86,9 +86,9 @@ FolderRecord recordAfterDownload(const FolderRecord& before, const acts::Subtree
 
 FolderRecord recordAfterUpload(const FolderRecord& before, const plan::Executor& upload,
                                const acts::Images& undo) {
-    std::map<std::string_view, acts::Revision> written;
+    std::map<std::string_view, writes::Revision> written;
     for (const acts::Image& image : undo)
-        written[image.path] = acts::revisionOf(image.stat);
+        written[image.path] = writes::revisionOf(image.stat);
 
     FolderRecord record;
     for (std::size_t index = 0; index < upload.plan().rows.size(); ++index) {
@@ -99,7 +99,7 @@ FolderRecord recordAfterUpload(const FolderRecord& before, const plan::Executor&
         }
         if (row.goal != plan::Goal::Write) continue;
 
-        acts::Revision revision = row.seen.revision;
+        writes::Revision revision = row.seen.revision;
         if (row.action == plan::Action::Change) ++revision.version;
         if (const auto exact = written.find(row.path); exact != written.end()) revision = exact->second;
         if (!row.wanted->value && row.seen.bytes > 0) revision.version = -1;
@@ -110,7 +110,7 @@ FolderRecord recordAfterUpload(const FolderRecord& before, const plan::Executor&
     return record;
 }
 
-FolderRecord recordAfterUndo(FolderRecord record, const acts::PathSet& undone) {
+FolderRecord recordAfterUndo(FolderRecord record, const subtrees::PathSet& undone) {
     const std::string hashOfNoFile(64, '0');
     for (auto& [path, agreed] : record)
         if (undone.contains(path) && !agreed.isDownloaded) agreed.hash = hashOfNoFile;

@@ -41,7 +41,7 @@ std::string valueHashOf(const std::string& path, const Buffer& value);
 void markServerChanges(plan::Plan& plan, const FolderRecord& record);
 
 // Returns the record after writeFolder() has written `source` with this report.
-FolderRecord recordAfterDownload(const FolderRecord& before, const acts::SubtreeContents& source,
+FolderRecord recordAfterDownload(const FolderRecord& before, const subtrees::SubtreeContents& source,
                                  const FolderReport& report);
 // Returns the record after an upload that has ended. `undo` has the images of its UndoRecord, if it had one.
 FolderRecord recordAfterUpload(const FolderRecord& before, const plan::Executor& upload,
@@ -49,7 +49,7 @@ FolderRecord recordAfterUpload(const FolderRecord& before, const plan::Executor&
 
 // Returns the record after the upload of these znodes has been undone. The files that the user wrote count as
 // edits again. The undo itself is a change on the server, so the next upload does not select these znodes.
-FolderRecord recordAfterUndo(FolderRecord record, const acts::PathSet& undone);
+FolderRecord recordAfterUndo(FolderRecord record, const subtrees::PathSet& undone);
 
 // Keeps each record in a file that only this user can read. The manual page formats.md has the format.
 class FolderStore {

@@ -25,7 +25,7 @@ class FolderWriter {
     FolderWriter(const std::string& folder, const FolderOptions& options)
         : folder_(pathOf(folder)), options_(options) {}
 
-    Result<FolderReport> write(const acts::SubtreeContents& source) {
+    Result<FolderReport> write(const subtrees::SubtreeContents& source) {
         const acts::Images& znodes = source.znodes;
         std::error_code error;
         if (fs::exists(folder_, error) && !fs::is_directory(folder_, error))
@@ -33,7 +33,7 @@ class FolderWriter {
                          Core::tr("%1 exists, but is not a folder.", pathText(folder_))};
 
         for (std::size_t at = 0; at < znodes.size(); ++at) {
-            if (acts::isStopped(options_.stopped)) return interruption();
+            if (scheduling::isStopped(options_.stopped)) return interruption();
             const acts::Image& znode = znodes[at];
             const bool hasChildren =
                 at + 1 < znodes.size() && tree::parentOf(znodes[at + 1].path) == znode.path;
@@ -51,7 +51,7 @@ class FolderWriter {
             leaveFolder();
         if (const auto recorded = recordOmissions(source); !recorded) return recorded.error();
         handleStaleFiles(source);
-        if (acts::isStopped(options_.stopped)) return interruption();
+        if (scheduling::isStopped(options_.stopped)) return interruption();
         return std::move(report_);
     }
 
@@ -66,7 +66,8 @@ class FolderWriter {
 
     Error interruption() const {
         const std::size_t files = report_.created.size() + report_.replaced.size() + report_.deleted.size();
-        return acts::stoppedError(Core::tr("%1 {file was|files were} changed", options_.dryRun ? 0 : files));
+        return subtrees::stoppedError(
+            Core::tr("%1 {file was|files were} changed", options_.dryRun ? 0 : files));
     }
 
     static std::string_view valueOf(const acts::Image& znode) {
@@ -164,17 +165,17 @@ class FolderWriter {
     }
 
     // Each omission is listed in the nearest folder, so that an upload of a subfolder spares it too.
-    Result<void> recordOmissions(const acts::SubtreeContents& source) {
+    Result<void> recordOmissions(const subtrees::SubtreeContents& source) {
         if (options_.dryRun) return {};
 
         std::map<std::string, std::string> lists;
-        for (const acts::Omission& omission : source.omissions)
+        for (const subtrees::Omission& omission : source.omissions)
             if (!omission.expected) listOmission(omission.path, lists);
 
         // A file that was merely not replaced still represents its znode.
-        for (const acts::Omission& omission : report_.omissions) {
+        for (const subtrees::Omission& omission : report_.omissions) {
             const std::string file =
-                acts::movedFrom(source.znodes.front().path, {omission.path}, "/").front().substr(1);
+                subtrees::movedFrom(source.znodes.front().path, {omission.path}, "/").front().substr(1);
             if (!fs::exists(statusOf(file))) listOmission(omission.path, lists);
         }
 
@@ -205,10 +206,10 @@ class FolderWriter {
     }
 
     // Deletes or lists the entries that have no znode, and lists the folders that are empty afterwards.
-    void handleStaleFiles(const acts::SubtreeContents& source) {
+    void handleStaleFiles(const subtrees::SubtreeContents& source) {
         const bool deletes = options_.mayDelete && checkFolderDeletion(source);
-        acts::PathSet omitted{"/zookeeper"};
-        for (const acts::Omission& omission : source.omissions)
+        subtrees::PathSet omitted{"/zookeeper"};
+        for (const subtrees::Omission& omission : source.omissions)
             omitted.insert(omission.path);
 
         for (const Parent& parent : unsettled_) {
@@ -233,7 +234,7 @@ class FolderWriter {
     // Deletes only what a download could have written. Returns true if nothing remains of the entry.
     bool deleteEntry(const std::string& prefix, const std::string& name) {
         const bool isForeign = reasonToIgnore(name) || (name != kFolderValueFile && !checkFileName(name));
-        if ((isForeign && name != kOmissionsFile) || acts::isStopped(options_.stopped)) return false;
+        if ((isForeign && name != kOmissionsFile) || scheduling::isStopped(options_.stopped)) return false;
 
         const std::string file = prefix + name, reported = reportedName(file);
         const fs::file_status status = statusOf(file);
@@ -316,7 +317,7 @@ class FolderWriter {
 
 } // namespace
 
-Result<FolderReport> writeFolder(const std::string& folder, const acts::SubtreeContents& source,
+Result<FolderReport> writeFolder(const std::string& folder, const subtrees::SubtreeContents& source,
                                  const FolderOptions& options) {
     return FolderWriter(folder, options).write(source);
 }
@@ -330,7 +331,7 @@ std::string znodeOfFile(const std::string& root, std::string_view file) {
     return describesFolder ? std::string(tree::parentOf(path)) : path;
 }
 
-Result<void> checkFolderDeletion(const acts::SubtreeContents& source) {
+Result<void> checkFolderDeletion(const subtrees::SubtreeContents& source) {
     if (source.znodes.size() > 1) return {};
     return makeError(Core::tr("The source is empty, so no files are deleted. Check the path of the znode."));
 }

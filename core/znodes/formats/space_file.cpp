@@ -14,7 +14,7 @@ namespace {
 
 constexpr const char* kSpaceFormatName = "vivarium-space";
 
-boost::json::object usageAsJson(const acts::ZnodeUsage& znode) {
+boost::json::object usageAsJson(const queries::ZnodeUsage& znode) {
     return {{"path", znode.subtree.path},
             {"znodes", znode.subtree.znodes},
             {"subtreeBytes", znode.subtree.valueBytes},
@@ -45,7 +45,7 @@ class SpaceFields {
         reject(key);
         return {};
     }
-    acts::ZnodeUsage usage(const boost::json::value& object) {
+    queries::ZnodeUsage usage(const boost::json::value& object) {
         return {{text(object, "path"), number(object, "znodes"), number(object, "subtreeBytes"),
                  number(object, "ephemerals")},
                 number(object, "valueBytes"),
@@ -64,7 +64,7 @@ class SpaceFields {
 
 // Returns true if the root is first, and is followed by its descendants in tree order. The characters of the
 // names are not checked, because some servers accept more of them than Apache ZooKeeper does.
-bool hasOrderedSubtree(const acts::SpaceSummary& scan) {
+bool hasOrderedSubtree(const queries::SpaceSummary& scan) {
     if (!scan.root.starts_with('/') || scan.znodes.empty() || scan.znodes.front().subtree.path != scan.root)
         return false;
     for (std::size_t index = 1; index < scan.znodes.size(); ++index) {
@@ -78,9 +78,9 @@ bool hasOrderedSubtree(const acts::SpaceSummary& scan) {
 
 } // namespace
 
-std::string writeSpaceFile(const acts::SpaceSummary& scan) {
+std::string writeSpaceFile(const queries::SpaceSummary& scan) {
     boost::json::array znodes;
-    for (const acts::ZnodeUsage& znode : scan.znodes)
+    for (const queries::ZnodeUsage& znode : scan.znodes)
         znodes.push_back(usageAsJson(znode));
     boost::json::object file{{"format", kSpaceFormatName},
                              {"version", kSpaceFileVersion},
@@ -92,7 +92,7 @@ std::string writeSpaceFile(const acts::SpaceSummary& scan) {
     return boost::json::serialize(file) + '\n';
 }
 
-Result<acts::SpaceSummary> readSpaceFile(std::string_view text) {
+Result<queries::SpaceSummary> readSpaceFile(std::string_view text) {
     boost::json::parse_options options;
     options.allow_invalid_utf8 = true; // Names are stored as the server sent them.
     boost::system::error_code error;
@@ -106,13 +106,14 @@ Result<acts::SpaceSummary> readSpaceFile(std::string_view text) {
                      Core::tr("the scan has format version %1. Upgrade Vivarium to read it.", version)};
     if (version == 0) fields.reject("version");
 
-    acts::SpaceSummary scan;
+    queries::SpaceSummary scan;
     scan.root = fields.text(file, "root");
     scan.time = {fields.number(file, "time")};
     scan.complete = true;
     scan.unreadable = fields.number(file, "unreadable");
     scan.omitted = fields.usage(fields.member(file, "omitted"));
-    constexpr std::size_t kMostZnodes = 3 * acts::SpaceSummary::kSubtrees + 2 * acts::SpaceSummary::kLargest;
+    constexpr std::size_t kMostZnodes =
+        3 * queries::SpaceSummary::kSubtrees + 2 * queries::SpaceSummary::kLargest;
     const boost::json::array* znodes = fields.member(file, "largest").if_array();
     if (znodes != nullptr && znodes->size() <= kMostZnodes)
         for (const boost::json::value& znode : *znodes)
@@ -124,7 +125,7 @@ Result<acts::SpaceSummary> readSpaceFile(std::string_view text) {
         Core::tr("the key \"%1\" is missing or has an invalid value. Delete the file.", fields.invalidKey())};
 }
 
-Result<acts::SpaceSummary> openSpaceFile(const std::string& file) {
+Result<queries::SpaceSummary> openSpaceFile(const std::string& file) {
     const auto text = readTextFile(file, kSpaceFileLimit);
     if (!text) return text.error();
     auto scan = readSpaceFile(*text);

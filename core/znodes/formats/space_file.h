@@ -2,8 +2,8 @@
 // keys. It has paths and sizes, but no values. The functions keep no state and may be called on any thread.
 #pragma once
 
-#include "acts/space_summary.h"
 #include "base/text_file.h"
+#include "queries/space_summary.h"
 
 namespace zk::formats {
 
@@ -12,10 +12,10 @@ inline constexpr int kSpaceFileVersion = 1;
 inline constexpr std::uint64_t kSpaceFileLimit = 32 * kMiB;
 
 // Returns the contents of the file for a complete scan.
-std::string writeSpaceFile(const acts::SpaceSummary& scan);
+std::string writeSpaceFile(const queries::SpaceSummary& scan);
 // Parses the contents of a file. Fails with Errc::Malformed if they are invalid or have a newer version.
-Result<acts::SpaceSummary> readSpaceFile(std::string_view text);
+Result<queries::SpaceSummary> readSpaceFile(std::string_view text);
 // Reads a file from the disk. Every error names the file. This function blocks.
-Result<acts::SpaceSummary> openSpaceFile(const std::string& file);
+Result<queries::SpaceSummary> openSpaceFile(const std::string& file);
 
 } // namespace zk::formats

@@ -36,7 +36,7 @@ struct EntriesRead {
     std::vector<int> lines; // The first line of each entry. Empty for JSON.
     Sentence problem;       // The first error, with its position.
     Sentence warning;       // The user should see this before importing the entries.
-    std::vector<acts::Omission> omissions = {};
+    std::vector<subtrees::Omission> omissions = {};
     std::vector<std::string> quotas = {};
     Counters counters = Counters::Unknown;
     bool valuesOnly = false;

@@ -2,7 +2,6 @@
 // branch_*.cpp file.
 #include "formats/subtree_file.h"
 
-#include "acts/sequence_counter.h"
 #include "acts/znode_kind.h"
 #include "base/characters.h"
 #include "base/error_message.h"
@@ -10,6 +9,7 @@
 #include "formats/packing.h"
 #include "formats/subtree_entry.h"
 #include "formats/znode_text.h"
+#include "subtrees/sequence_counter.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -169,8 +169,8 @@ void addOmission(EntriesRead& read, std::string_view path, bool isEphemeral) {
 }
 
 bool hasSequentialNames(const acts::Images& znodes) {
-    return std::ranges::any_of(znodes,
-                               [](const acts::Image& znode) { return acts::sequenceOf(znode.path) >= 0; });
+    return std::ranges::any_of(
+        znodes, [](const acts::Image& znode) { return subtrees::sequenceOf(znode.path) >= 0; });
 }
 
 Sentence missingCountersWarning() {
@@ -184,9 +184,10 @@ Result<void> setCounter(acts::Image& image, std::int64_t counter, std::string_vi
     if (counter < 0 || counter > INT32_MAX)
         return makeError(
             Core::tr("\"%1\" is not a valid sequence counter. Use a number from 0 to %2.", text, INT32_MAX));
-    if (acts::recordedCounter(image)) return makeError(Core::tr("a znode can have only one \"counter\"."));
+    if (subtrees::recordedCounter(image))
+        return makeError(Core::tr("a znode can have only one \"counter\"."));
 
-    acts::recordCounter(image, static_cast<std::int32_t>(counter));
+    subtrees::recordCounter(image, static_cast<std::int32_t>(counter));
     return {};
 }
 

@@ -3,7 +3,7 @@
 // describes all formats. The functions keep no state and may be called on any thread.
 #pragma once
 
-#include "acts/subtree_contents.h"
+#include "subtrees/subtree_contents.h"
 
 #include <boost/json/fwd.hpp>
 
@@ -27,21 +27,21 @@ enum class ExportForm { Text, Json };
 using TextSink = std::function<bool(std::string_view piece)>;
 
 // Returns an object with "path", "reason" and "expected" for each omission.
-boost::json::array omissionsJson(const std::vector<acts::Omission>& omissions);
+boost::json::array omissionsJson(const std::vector<subtrees::Omission>& omissions);
 // Returns the form that the extension of a file name selects.
 ExportForm exportFormOf(std::string_view file);
 // Passes an export to `sink` in pieces of whole znodes, so that its text is never in memory as a whole.
 // Returns the number of bytes. If `sink` is null, the bytes are only counted.
-std::uint64_t writeSubtree(const acts::SubtreeContents& branch, ExportForm form, const TextSink& sink);
+std::uint64_t writeSubtree(const subtrees::SubtreeContents& branch, ExportForm form, const TextSink& sink);
 // Writes an export file, and returns its size. Only this user can read a new file, and a replaced one keeps
 // its owner and mode. If writing fails or is stopped, an existing file is unchanged. This function blocks.
-Result<std::uint64_t> saveSubtreeFile(const std::string& file, const acts::SubtreeContents& branch,
-                                      ExportForm form, const acts::Stopped& stopped = {});
+Result<std::uint64_t> saveSubtreeFile(const std::string& file, const subtrees::SubtreeContents& branch,
+                                      ExportForm form, const scheduling::Stopped& stopped = {});
 
 struct SubtreeFile {
     // The znodes of a zkui file, a folder or a values-only export have an empty ACL, which means "not
     // specified". A comparison ignores it. An export from a chroot may contain /zookeeper.
-    acts::SubtreeContents branch;
+    subtrees::SubtreeContents branch;
     Sentence problem;            // Says what is wrong and where. If it is set, the subtree is empty.
     Sentence warning = {};       // Describes what is skipped, or is valid but probably a mistake.
     Sentence importWarning = {}; // Describes a problem that arises only if the znodes are written.

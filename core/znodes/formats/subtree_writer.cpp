@@ -1,10 +1,10 @@
 // Writes the text and JSON forms of an exported subtree.
-#include "acts/sequence_counter.h"
 #include "base/base64.h"
 #include "base/characters.h"
 #include "formats/subtree_entry.h"
 #include "formats/znode_text.h"
 #include "storage/disk.h"
+#include "subtrees/sequence_counter.h"
 
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
@@ -58,12 +58,12 @@ ExportedCounters countersToExport(const acts::Images& znodes) {
         if (znode.path == "/") continue;
         Children& children = parents[tree::parentOf(znode.path)];
         ++children.count;
-        if (acts::sequenceOf(znode.path) >= 0) children.areSequential = true;
+        if (subtrees::sequenceOf(znode.path) >= 0) children.areSequential = true;
     }
 
     ExportedCounters counters;
     for (const acts::Image& znode : znodes) {
-        const std::int64_t counter = acts::recordedCounter(znode).value_or(0);
+        const std::int64_t counter = subtrees::recordedCounter(znode).value_or(0);
         if (counter == 0) continue;
         const Children& children = parents[znode.path];
         if (counter > children.count || children.areSequential) counters[znode.path] = counter;
@@ -71,9 +71,10 @@ ExportedCounters countersToExport(const acts::Images& znodes) {
     return counters;
 }
 
-int versionToExport(const acts::SubtreeContents& branch, const ExportedCounters& counters, ExportForm form) {
+int versionToExport(const subtrees::SubtreeContents& branch, const ExportedCounters& counters,
+                    ExportForm form) {
     if (!counters.empty()) return kVersionWithCounters;
-    const bool isIncomplete = !std::ranges::all_of(branch.omissions, &acts::Omission::expected);
+    const bool isIncomplete = !std::ranges::all_of(branch.omissions, &subtrees::Omission::expected);
     return branch.valuesOnly || (form == ExportForm::Json && isIncomplete) ? 2 : 1;
 }
 
@@ -105,13 +106,14 @@ std::string znodeAsJson(const acts::Image& one, const ExportedCounters& counters
     return boost::json::serialize(out);
 }
 
-void writeLinesForm(const acts::SubtreeContents& branch, const TextSink& add) {
+void writeLinesForm(const subtrees::SubtreeContents& branch, const TextSink& add) {
     const auto addLine = [&add](std::string_view line) { return add(std::string(line) + "\n"); };
     const ExportedCounters counters = countersToExport(branch.znodes);
     addLine(std::string(kLinesBegin) + std::to_string(versionToExport(branch, counters, ExportForm::Text)));
     if (branch.valuesOnly) addLine(kLinesValuesOnly);
     addLine(kLinesEndNotice);
-    if (!branch.znodes.empty() && acts::recordedCounter(branch.znodes.back())) addLine(kLinesCountersNotice);
+    if (!branch.znodes.empty() && subtrees::recordedCounter(branch.znodes.back()))
+        addLine(kLinesCountersNotice);
 
     for (const auto& [path, reason, isEphemeral] : branch.omissions)
         addLine(withoutControls(isEphemeral ? std::string(kLinesEphemeral) + path
@@ -125,7 +127,7 @@ void writeLinesForm(const acts::SubtreeContents& branch, const TextSink& add) {
     addLine(kLinesEnd);
 }
 
-void writeJsonForm(const acts::SubtreeContents& branch, const TextSink& add) {
+void writeJsonForm(const subtrees::SubtreeContents& branch, const TextSink& add) {
     const ExportedCounters counters = countersToExport(branch.znodes);
     const int version = versionToExport(branch, counters, ExportForm::Json);
     add("{\"" + std::string(kJsonVersion) + "\": " + std::to_string(version) + ", ");
@@ -140,7 +142,7 @@ void writeJsonForm(const acts::SubtreeContents& branch, const TextSink& add) {
 
 } // namespace
 
-boost::json::array omissionsJson(const std::vector<acts::Omission>& omissions) {
+boost::json::array omissionsJson(const std::vector<subtrees::Omission>& omissions) {
     boost::json::array list;
     for (const auto& [path, reason, expected] : omissions)
         list.push_back(
@@ -152,7 +154,7 @@ ExportForm exportFormOf(std::string_view file) {
     return lowered(file).ends_with(".json") ? ExportForm::Json : ExportForm::Text;
 }
 
-std::uint64_t writeSubtree(const acts::SubtreeContents& branch, ExportForm form, const TextSink& sink) {
+std::uint64_t writeSubtree(const subtrees::SubtreeContents& branch, ExportForm form, const TextSink& sink) {
     std::string piece;
     std::uint64_t bytes = 0;
     bool continues = true;
@@ -172,15 +174,16 @@ std::uint64_t writeSubtree(const acts::SubtreeContents& branch, ExportForm form,
     return bytes;
 }
 
-Result<std::uint64_t> saveSubtreeFile(const std::string& file, const acts::SubtreeContents& branch,
-                                      ExportForm form, const acts::Stopped& stopped) {
+Result<std::uint64_t> saveSubtreeFile(const std::string& file, const subtrees::SubtreeContents& branch,
+                                      ExportForm form, const scheduling::Stopped& stopped) {
     std::uint64_t size = 0;
     const auto fill = [&](storage::File& target) {
         Result<void> written;
         writeSubtree(branch, form, [&](std::string_view piece) {
             written = target.write(size, piece);
             size += piece.size();
-            if (acts::isStopped(stopped)) written = acts::stoppedError(Core::tr("the file was not written"));
+            if (scheduling::isStopped(stopped))
+                written = subtrees::stoppedError(Core::tr("the file was not written"));
             return written.has_value();
         });
         return written;

@@ -2,4 +2,4 @@
 zk_module(plan
   SOURCES access.cpp actions.cpp comparison.cpp counters.cpp decisions.cpp executor.cpp forecast.cpp messages.cpp move.cpp
           plan.cpp planner.cpp producers.cpp row_write.cpp sources.cpp summary.cpp transaction.cpp undo_record.cpp wanted.cpp
-  DEPENDS acts)
+  DEPENDS subtrees)

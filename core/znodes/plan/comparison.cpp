@@ -37,7 +37,7 @@ Verdict verdictOf(const Plan& comparison) {
     Coverage counts;
     for (const Row& row : comparison.rows)
         counts.add(row);
-    for (const acts::Omission& omission : comparison.omissions)
+    for (const subtrees::Omission& omission : comparison.omissions)
         ++(omission.expected ? counts.excluded : counts.incomplete);
 
     Verdict verdict;

@@ -1,7 +1,7 @@
 #include "plan/counters.h"
 
-#include "acts/sequence_counter.h"
 #include "plan/evaluation.h"
+#include "subtrees/sequence_counter.h"
 
 #include <algorithm>
 
@@ -25,7 +25,7 @@ bool willExistAsCopy(const Row& row) {
 
 // Returns the number that a server has generated for the row's name, or -1.
 std::int64_t generatedNumber(const Plan& plan, const Row& row) {
-    const std::int64_t number = acts::sequenceOf(row.path);
+    const std::int64_t number = subtrees::sequenceOf(row.path);
     if (number < 0) return -1;
 
     const Row& parent = plan.rows[row.parent];
@@ -36,7 +36,7 @@ std::int64_t generatedNumber(const Plan& plan, const Row& row) {
 
     // More than ten digits, as in a timestamp in milliseconds, are unlikely to end in a sequence number.
     const bool hasMoreDigits = row.path.size() - row.path.find_last_not_of("0123456789") > 11;
-    return hasMoreDigits && number - parent.seen.counter >= acts::kMaxCounterSteps ? -1 : number;
+    return hasMoreDigits && number - parent.seen.counter >= subtrees::kMaxCounterSteps ? -1 : number;
 }
 
 // Servers do not report this type to clients, so only the source can reveal it.
@@ -62,7 +62,7 @@ LaggingCounters findLaggingCounters(const Plan& plan) {
         CounterLevels& levels = lagging.try_emplace(index, CounterLevels{now, now, now}).first->second;
         levels.complete = std::max(levels.complete, counter);
         levels.isUnusedContainer = now == 0 && isContainer(rows[index]);
-        if (isForChild && counter - now <= acts::kMaxCounterSteps)
+        if (isForChild && counter - now <= subtrees::kMaxCounterSteps)
             levels.beyondChildren = std::max(levels.beyondChildren, counter);
     };
 
@@ -85,8 +85,8 @@ std::int64_t reachableLevel(const Plan& plan, const Row& row, const CounterLevel
         row.action == Action::Create || (riskBelow(plan, row, jute::kPermCreate) == Risk::None &&
                                          riskBelow(plan, row, jute::kPermDelete) == Risk::None);
     if (!allowsSteps) return levels.unadvanced;
-    return levels.complete - levels.unadvanced > acts::kMaxCounterSteps ? levels.beyondChildren
-                                                                        : levels.complete;
+    return levels.complete - levels.unadvanced > subtrees::kMaxCounterSteps ? levels.beyondChildren
+                                                                            : levels.complete;
 }
 
 // Returns the paths of the first rows.
@@ -155,7 +155,7 @@ void planCounters(Plan& plan) {
             Core::tr("%1 sequence {counter|counters} cannot be advanced far enough, because of an ACL or the "
                      "limit of %2 steps: %3. The numbers of sequential znodes there may repeat. To keep all "
                      "counters, copy the servers' data directory instead.",
-                     unreachable.size(), acts::kMaxCounterSteps, examplePaths(plan, unreachable)));
+                     unreachable.size(), subtrees::kMaxCounterSteps, examplePaths(plan, unreachable)));
 }
 
 } // namespace zk::plan

@@ -1,4 +1,4 @@
-// A znode's sequence counter (acts/sequence_counter.h) is part of its data: if a copy has a lower counter
+// A znode's sequence counter (subtrees/sequence_counter.h) is part of its data: if a copy has a lower counter
 // than its source, an application receives numbers that it has used before. Advancing a counter costs writes
 // and triggers watches, so CounterRule::Affordable limits it:
 //

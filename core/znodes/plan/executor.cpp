@@ -1,9 +1,9 @@
 #include "plan/executor.h"
 
-#include "acts/job_queue.h"
-#include "acts/sequence_counter.h"
 #include "base/assert.h"
 #include "plan/transaction.h"
+#include "scheduling/job_queue.h"
+#include "subtrees/sequence_counter.h"
 
 #include <utility>
 
@@ -13,7 +13,8 @@ using client::Client;
 using client::SessionState;
 using Stage = Progress::Stage;
 
-Executor::Executor(std::shared_ptr<const Plan> plan, std::shared_ptr<UndoRecord> undo, acts::Stopped stopped)
+Executor::Executor(std::shared_ptr<const Plan> plan, std::shared_ptr<UndoRecord> undo,
+                   scheduling::Stopped stopped)
     : plan_(std::move(plan)), undo_(std::move(undo)), stopped_(std::move(stopped)),
       outcomes_(plan_->rows.size()), hasFailedChild_(plan_->rows.size()) {
     ZK_ASSERT(!plan_->needsAclChoice() && !plan_->isForFolder);
@@ -79,8 +80,8 @@ void Executor::work(Client& client) {
     if (progress_.stage == Stage::Waiting) return settle();
 
     const auto self = shared_from_this();
-    acts::Job job;
-    job.next = [self, isSynchronised = false](acts::BulkClient& bulk) mutable {
+    scheduling::Job job;
+    job.next = [self, isSynchronised = false](scheduling::BulkClient& bulk) mutable {
         // The server may lag behind the leader. After this request, each write brings it up to date.
         if (!self->mustStop() && !std::exchange(isSynchronised, true)) bulk.sync("/", [](const auto&) {});
         return self->startNext(bulk);
@@ -92,14 +93,14 @@ void Executor::work(Client& client) {
         self->progress_.stage = Stage::Waiting;
         if (client::is(error, jute::ErrorCode::SessionExpired)) self->progress_.sessionEnded = true;
     };
-    job.suspended = [self, &client](std::shared_ptr<acts::JobQueue> queue) {
+    job.suspended = [self, &client](std::shared_ptr<scheduling::JobQueue> queue) {
         self->suspended_ = std::move(queue);
         self->work(client); // The session may have reconnected already.
     };
-    wake_ = acts::schedule(client, std::move(job), std::exchange(suspended_, nullptr));
+    wake_ = scheduling::schedule(client, std::move(job), std::exchange(suspended_, nullptr));
 }
 
-bool Executor::startNext(acts::BulkClient& client) {
+bool Executor::startNext(scheduling::BulkClient& client) {
     const bool stops = mustStop();
     if (stops && pass_ == Pass::Counters) client.refuseWrites(acts::withheldWrite()); // One can take minutes.
     if (stops || progress_.stage == Stage::Waiting || !findNext()) return false;
@@ -140,7 +141,7 @@ bool Executor::belongsToPass(std::size_t index) const {
     return pass_ == (outcomes_[index] == Outcome::Unfinished ? Pass::LateAcls : Pass::Values);
 }
 
-void Executor::write(acts::BulkClient& client, std::size_t index) {
+void Executor::write(scheduling::BulkClient& client, std::size_t index) {
     const Row& row = plan_->rows[index];
     RowWrite& rowWrite = writes_.try_emplace(index, *plan_, row, undo_.get()).first->second;
     if (row.seen.presence == Presence::Present) client.expectValue(row.path, row.seen.bytes);
@@ -159,7 +160,7 @@ void Executor::write(acts::BulkClient& client, std::size_t index) {
     });
 }
 
-void Executor::advance(acts::BulkClient& client, const CounterAdvance& counter) {
+void Executor::advance(scheduling::BulkClient& client, const CounterAdvance& counter) {
     const auto advanced = [this, index = counter.row](const Result<void>& result) {
         --inFlight_;
         if (result || client::is(result.error(), jute::ErrorCode::NoNode)) {
@@ -169,7 +170,7 @@ void Executor::advance(acts::BulkClient& client, const CounterAdvance& counter) 
             errors_.try_emplace(index, result.error());
         }
     };
-    acts::advanceCounter(client, plan_->rows[counter.row].path, counter.target, advanced);
+    subtrees::advanceCounter(client, plan_->rows[counter.row].path, counter.target, advanced);
 }
 
 void Executor::noteResult(std::size_t index, const Result<Outcome>& result) {
@@ -182,10 +183,10 @@ void Executor::noteResult(std::size_t index, const Result<Outcome>& result) {
             index, Outcome::Changed,
             acts::refusal(jute::ErrorCode::NodeExists,
                           Core::tr("another client created it in the meantime, so it was skipped.")));
-    if (result) return setOutcome(index, Outcome::Changed, acts::changedSince());
+    if (result) return setOutcome(index, Outcome::Changed, writes::changedSince());
 
     const Error& error = result.error();
-    if (acts::isInDoubt(error) || acts::isUnverifiable(error) || acts::isCancelled(error))
+    if (writes::isInDoubt(error) || acts::isUnverifiable(error) || acts::isCancelled(error))
         setOutcome(index, Outcome::Unknown, acts::unverifiableWrite());
     else if (client::is(error, jute::ErrorCode::NotEmpty) && hasFailedChild_[index])
         setOutcome(index, Outcome::ChildRemains);
@@ -203,7 +204,7 @@ void Executor::setOutcome(std::size_t index, Outcome outcome, std::optional<Erro
 // Ends the executor if nothing remains to be done or waited for. No request is in flight.
 void Executor::settle() {
     if (suspended_ && mustStop() && suspended_->lostWrites() == 0) giveUp();
-    if (suspended_ && !acts::isStopped(stopped_)) return;
+    if (suspended_ && !scheduling::isStopped(stopped_)) return;
     progress_.unverified = suspended_ ? suspended_->lostWrites() : 0;
 
     const bool rowsRemain = progress_.count(Outcome::NotAttempted) + progress_.count(Outcome::Unfinished) > 0;

@@ -1,6 +1,7 @@
 // An Executor applies the selected rows of a plan, for both the console and the shell. It keeps many requests
 // in flight, and a failure of one row does not stop the others. After a lost connection, it continues once
-// the session has reconnected, and first checks the writes that have lost their responses (acts/job_queue.h).
+// the session has reconnected, and first checks the writes that have lost their responses
+// (scheduling/job_queue.h).
 //
 // Create it with std::make_shared, and use it on the client's thread only. Other threads may read it once it
 // has ended and has nothing to verify.
@@ -39,11 +40,11 @@ class Executor : public std::enable_shared_from_this<Executor> {
     static constexpr std::size_t kMaxFailures = 500'000;
 
     // The plan must not need a choice of ACLs. If `undo` is null, no previous states are read or kept.
-    Executor(std::shared_ptr<const Plan> plan, std::shared_ptr<UndoRecord> undo, acts::Stopped stopped);
+    Executor(std::shared_ptr<const Plan> plan, std::shared_ptr<UndoRecord> undo, scheduling::Stopped stopped);
 
     // Starts applying the plan. `ended` may be null; it is called once, when Progress::hasEnded() first
     // becomes true. A transaction cannot be stopped, and its lost response is checked only if the client is
-    // an acts::ResolvingClient.
+    // an writes::ResolvingClient.
     void start(client::Client& client, std::function<void()> ended = {});
     // Call this once `stopped` returns true. Otherwise a waiting executor would not notice it.
     void stop(client::Client& client);
@@ -62,7 +63,7 @@ class Executor : public std::enable_shared_from_this<Executor> {
     bool overwroteChange(std::size_t index) const;
     // Returns the revision that this row's znode has now, unless another client has changed it since it was
     // seen. The writes of a transaction are not included.
-    acts::Revision expectedRevision(std::size_t index) const { return revisions_[index]; }
+    writes::Revision expectedRevision(std::size_t index) const { return revisions_[index]; }
     // Returns the first errors of the rows that are Changed, Failed or Unknown, and of sequence counters. The
     // key is the index of the row.
     const std::map<std::size_t, Error>& errors() const { return errors_; }
@@ -82,26 +83,26 @@ class Executor : public std::enable_shared_from_this<Executor> {
     void commit(client::Client& client);
     void follow(client::Client& client);
     void work(client::Client& client);
-    bool startNext(acts::BulkClient& client);
+    bool startNext(scheduling::BulkClient& client);
     bool findNext();
     std::size_t rowAt(std::size_t turn) const;
     bool belongsToPass(std::size_t index) const;
-    void write(acts::BulkClient& client, std::size_t index);
-    void advance(acts::BulkClient& client, const CounterAdvance& counter);
+    void write(scheduling::BulkClient& client, std::size_t index);
+    void advance(scheduling::BulkClient& client, const CounterAdvance& counter);
     void noteResult(std::size_t index, const Result<Outcome>& result);
     void setOutcome(std::size_t index, Outcome outcome, std::optional<Error> error = {});
     void settle();
     void end(Progress::Stage stage);
-    bool mustStop() const { return progress_.sessionEnded || acts::isStopped(stopped_); }
+    bool mustStop() const { return progress_.sessionEnded || scheduling::isStopped(stopped_); }
 
     const std::shared_ptr<const Plan> plan_;
     const std::shared_ptr<UndoRecord> undo_;
-    const acts::Stopped stopped_;
+    const scheduling::Stopped stopped_;
     std::function<void()> ended_;
 
     Progress progress_;
     std::vector<Outcome> outcomes_;
-    std::vector<acts::Revision> revisions_;
+    std::vector<writes::Revision> revisions_;
     std::vector<bool> hasFailedChild_;
     std::set<std::size_t> changedRows_; // The rows whose znodes were not in the state that the plan has.
     std::map<std::size_t, Error> errors_;
@@ -109,8 +110,8 @@ class Executor : public std::enable_shared_from_this<Executor> {
     Pass pass_ = Pass::EarlyAcls;
     std::size_t turn_ = 0, inFlight_ = 0;
     std::unordered_map<std::size_t, RowWrite> writes_; // The rows that are in flight or unfinished.
-    acts::WakeJob wake_;
-    std::shared_ptr<acts::JobQueue> suspended_; // The requests that are waiting for a connection.
+    scheduling::WakeJob wake_;
+    std::shared_ptr<scheduling::JobQueue> suspended_; // The requests that are waiting for a connection.
     client::Subscription connection_;
 };
 

@@ -1,6 +1,6 @@
 #include "plan/move.h"
 
-#include "acts/walk.h"
+#include "subtrees/walk.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -44,10 +44,10 @@ WantedZnodes deletionsOf(const SourceStates& source) {
     return deletions;
 }
 
-void checkIdenticalRows(client::Client& client, std::shared_ptr<const Plan> plan, acts::Stopped stopped,
+void checkIdenticalRows(client::Client& client, std::shared_ptr<const Plan> plan, scheduling::Stopped stopped,
                         std::function<void(bool areIntact)> done) {
     std::vector<std::string> paths;
-    std::vector<acts::Revision> seen;
+    std::vector<writes::Revision> seen;
     for (const Row& row : plan->rows) {
         if (!row.isIdentical()) continue;
         paths.push_back(row.path);
@@ -55,13 +55,13 @@ void checkIdenticalRows(client::Client& client, std::shared_ptr<const Plan> plan
     }
 
     const auto areIntact = std::make_shared<bool>(true);
-    acts::ZnodeReading reading;
+    subtrees::ZnodeReading reading;
     reading.stopped = std::move(stopped);
     reading.read = [seen, areIntact](std::size_t index, const Result<client::Data>& now) {
-        if (!now || acts::revisionOf(now->stat) != seen[index]) *areIntact = false;
+        if (!now || writes::revisionOf(now->stat) != seen[index]) *areIntact = false;
     };
     reading.ended = [areIntact, done = std::move(done)] { done(*areIntact); };
-    acts::readZnodes(client, std::move(paths), std::move(reading));
+    subtrees::readZnodes(client, std::move(paths), std::move(reading));
 }
 
 void keepUncopiedSources(const Executor& copy, Plan& deletion) {
@@ -76,7 +76,7 @@ void keepUncopiedSources(const Executor& copy, Plan& deletion) {
 void findRemainder(client::Client& client, const std::vector<std::string>& roots, const SourceStates& source,
                    const Executor& copy, client::Callback<Remainder> done) {
     struct Tally {
-        acts::Revisions copied;
+        writes::Revisions copied;
         Remainder remainder;
         std::optional<Error> error;
     };
@@ -95,7 +95,7 @@ void findRemainder(client::Client& client, const std::vector<std::string>& roots
         const auto read = tally->copied.find(path);
         if (read == tally->copied.end())
             tally->remainder.onlyAtSource.push_back(path);
-        else if (children && acts::revisionOf(children->stat) != read->second)
+        else if (children && writes::revisionOf(children->stat) != read->second)
             tally->remainder.modified.push_back(path);
     };
 
@@ -106,11 +106,11 @@ void findRemainder(client::Client& client, const std::vector<std::string>& roots
         done(std::move(tally->remainder));
     };
 
-    acts::walk(client, roots,
-               {.stopped = [tally] { return tally->error.has_value(); },
-                .listed = listed,
-                .over = over,
-                .retries = acts::kLossRetries});
+    subtrees::walk(client, roots,
+                   {.stopped = [tally] { return tally->error.has_value(); },
+                    .listed = listed,
+                    .over = over,
+                    .retries = scheduling::kLossRetries});
 }
 
 } // namespace zk::plan

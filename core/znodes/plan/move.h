@@ -14,7 +14,7 @@ WantedZnodes deletionsOf(const SourceStates& source);
 
 // Reads the znodes of the plan's identical rows again, because an executor does not look at them. It calls
 // back with true if all of them are still as they were seen.
-void checkIdenticalRows(client::Client& client, std::shared_ptr<const Plan> plan, acts::Stopped stopped,
+void checkIdenticalRows(client::Client& client, std::shared_ptr<const Plan> plan, scheduling::Stopped stopped,
                         std::function<void(bool areIntact)> done);
 
 // Deselects the rows of `deletion` that must remain after `copy` has ended, and evaluates it.

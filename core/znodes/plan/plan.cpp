@@ -1,10 +1,10 @@
 #include "plan/plan.h"
 
-#include "acts/sequence_counter.h"
 #include "acts/znode_kind.h"
 #include "plan/counters.h"
 #include "plan/evaluation.h"
 #include "plan/transaction.h"
+#include "subtrees/sequence_counter.h"
 #include "tree/acl.h"
 #include "tree/path.h"
 
@@ -47,7 +47,7 @@ const Buffer& Row::value() const {
 }
 
 Expected Plan::expectationOf(const Row& row) const {
-    const acts::Revision& seen = row.seen.revision;
+    const writes::Revision& seen = row.seen.revision;
 
     // A transaction cannot change ACLs, so a new ACL does not conflict with it.
     if (!transaction.empty()) return Versions{seen.czxid, seen.version};
@@ -55,11 +55,11 @@ Expected Plan::expectationOf(const Row& row) const {
 }
 
 SeenState Plan::stateOf(const jute::Stat& stat, const Acl& acl) {
-    SeenState state{acts::revisionOf(stat),
+    SeenState state{writes::revisionOf(stat),
                     intern(acl),
                     stat.dataLength,
                     stat.numChildren,
-                    static_cast<std::int32_t>(acts::counterOf(stat)),
+                    static_cast<std::int32_t>(subtrees::counterOf(stat)),
                     Presence::Present};
     state.ctime = stat.ctime;
     if (acts::isEphemeral(stat))

@@ -6,9 +6,9 @@
 // may be called on any thread. Copies of a plan share `acls`, so only one thread may update their states.
 #pragma once
 
-#include "acts/quota.h"
-#include "acts/subtree_contents.h"
 #include "plan/access.h"
+#include "subtrees/quota.h"
+#include "subtrees/subtree_contents.h"
 
 #include <span>
 
@@ -77,7 +77,7 @@ struct Plan {
     Choices choices;
     Summary summary;
 
-    std::vector<acts::Omission> omissions;         // What the source lacks, with its paths at the source.
+    std::vector<subtrees::Omission> omissions;     // What the source lacks, with its paths at the source.
     std::vector<Sentence> sourceWarnings;          // Summary::warnings starts with these.
     Sentence extrasProblem;                        // If set, it explains why no extra znodes are listed.
     std::map<std::string, Sentence> valueProblems; // The results of the ValueCheck, by path.
@@ -92,7 +92,7 @@ struct Plan {
     std::string chroot;
     const Acl* aclAboveChroot = nullptr; // It is read only if the chroot is missing, and is null if unknown.
     Access access;
-    acts::Quotas quotas;
+    subtrees::Quotas quotas;
 
     // These members own the data to which the rows point.
     SharedWanted wanted;

@@ -18,8 +18,8 @@ void sortRows(std::vector<Row>& rows) {
 }
 
 // Sets the parents of sorted rows. Returns the paths of the ancestors that have no row.
-acts::PathSet linkRows(std::vector<Row>& rows) {
-    acts::PathSet missing;
+subtrees::PathSet linkRows(std::vector<Row>& rows) {
+    subtrees::PathSet missing;
     std::vector<std::uint32_t> ancestors;
     for (std::uint32_t index = 0; index < rows.size(); ++index) {
         Row& row = rows[index];
@@ -40,7 +40,7 @@ void arrangeRows(std::vector<Row>& rows, bool createsAncestors) {
     static const Wanted kEmptyZnode{.path = {}, .goal = Goal::Ancestor, .value = Buffer(std::string())};
 
     sortRows(rows);
-    const acts::PathSet missing = linkRows(rows);
+    const subtrees::PathSet missing = linkRows(rows);
     if (missing.empty()) return;
 
     std::vector<Row> ancestors;
@@ -82,7 +82,7 @@ void Planner::run(client::Client& client, Request request, PlanningOptions optio
 
 void Planner::proceed() {
     if (--running_ > 0) return;
-    if (acts::isStopped(options_.stopped)) return done_(acts::cancellation());
+    if (scheduling::isStopped(options_.stopped)) return done_(acts::cancellation());
     if (failure_) return done_(*failure_);
 
     const Step step = steps_.front();
@@ -108,13 +108,13 @@ void Planner::inspectRows() {
             written.push_back(row.path);
     if (!written.empty()) {
         ++running_;
-        acts::findQuotas(client_, written, [self = shared_from_this()](const acts::Quotas& quotas) {
+        subtrees::findQuotas(client_, written, [self = shared_from_this()](const subtrees::Quotas& quotas) {
             self->plan_.quotas = quotas;
             self->proceed();
         });
     }
 
-    forEachRow([this](acts::BulkClient& bulk, Row& row) { inspect(bulk, row); });
+    forEachRow([this](scheduling::BulkClient& bulk, Row& row) { inspect(bulk, row); });
 }
 
 // A chroot that does not exist yet can take its parent's ACL, like any other new znode.
@@ -150,16 +150,18 @@ void Planner::findExtraChildren() {
             if (!hasRow && !acts::isReserved(plan_.chroot, path)) extraRoots_.push_back(std::move(path));
         }
     };
-    forEachRow([this, addExtras, known = existingChildren(plan_.rows)](acts::BulkClient& bulk, Row& row) {
-        const auto index = static_cast<std::size_t>(&row - plan_.rows.data());
-        const bool isCopy = row.goal == Goal::Write && row.exclusion == Skip::None;
-        if (!isCopy || row.seen.presence != Presence::Present || row.seen.children <= known[index]) return;
+    forEachRow(
+        [this, addExtras, known = existingChildren(plan_.rows)](scheduling::BulkClient& bulk, Row& row) {
+            const auto index = static_cast<std::size_t>(&row - plan_.rows.data());
+            const bool isCopy = row.goal == Goal::Write && row.exclusion == Skip::None;
+            if (!isCopy || row.seen.presence != Presence::Present || row.seen.children <= known[index])
+                return;
 
-        bulk.getNames(row.path, [this, addExtras, &row](const Result<client::Children>& children) {
-            if (!children) return noteError(row, children.error());
-            addExtras(row, children->names);
+            bulk.getNames(row.path, [this, addExtras, &row](const Result<client::Children>& children) {
+                if (!children) return noteError(row, children.error());
+                addExtras(row, children->names);
+            });
         });
-    });
 }
 
 void Planner::listExtras() {
@@ -168,7 +170,7 @@ void Planner::listExtras() {
     const auto listed = [this, self = shared_from_this(), rows = plan_.rows.size()](const auto& result) {
         if (result) {
             arrangeRows(plan_.rows, false);
-            return forEachRow([this](acts::BulkClient& bulk, Row& row) { inspect(bulk, row); });
+            return forEachRow([this](scheduling::BulkClient& bulk, Row& row) { inspect(bulk, row); });
         }
 
         if (acts::isTooLarge(result.error().error)) {
@@ -191,7 +193,8 @@ void Planner::identify() {
     if (!request_.roots.empty() || std::ranges::all_of(*plan_.acls, isOpen)) return proceed();
 
     client_.whoAmI([this, self = shared_from_this()](const auto& identities) {
-        if (!identities && acts::isInDoubt(identities.error()) && lostIdentifications_++ < acts::kLossRetries)
+        if (!identities && writes::isInDoubt(identities.error()) &&
+            lostIdentifications_++ < scheduling::kLossRetries)
             return identify();
 
         plan_.access.isUnreported = !identities;
@@ -223,7 +226,7 @@ void Planner::finish() {
 }
 
 void Planner::list(const std::vector<std::string>& roots, const Row& pattern, acts::OnFinished<void> done) {
-    acts::ZnodeListing listing{options_.stopped, options_.maxZnodes};
+    subtrees::ZnodeListing listing{options_.stopped, options_.maxZnodes};
     listing.includesReserved = pattern.goal == Goal::SetAcl;
     listing.found = [this, pattern](const std::string& path, const std::optional<jute::Stat>& stat) {
         Row& row = plan_.rows.emplace_back(pattern);
@@ -232,23 +235,24 @@ void Planner::list(const std::vector<std::string>& roots, const Row& pattern, ac
         report(row);
     };
     listing.aclRead = [this](const Acl& acl) { plan_.rows.back().seen.acl = plan_.intern(acl); };
-    acts::listZnodes(client_, roots, std::move(listing), std::move(done));
+    subtrees::listZnodes(client_, roots, std::move(listing), std::move(done));
 }
 
 // Calls `visit` whenever the link has room, and proceed() after the last response.
-void Planner::forEachRow(std::function<void(acts::BulkClient&, Row&)> visit) {
-    auto next = [this, visit = std::move(visit), index = std::size_t{0}](acts::BulkClient& bulk) mutable {
-        if (failure_ || index == plan_.rows.size() || acts::isStopped(options_.stopped)) return false;
+void Planner::forEachRow(std::function<void(scheduling::BulkClient&, Row&)> visit) {
+    auto next = [this, visit = std::move(visit),
+                 index = std::size_t{0}](scheduling::BulkClient& bulk) mutable {
+        if (failure_ || index == plan_.rows.size() || scheduling::isStopped(options_.stopped)) return false;
         visit(bulk, plan_.rows[index++]);
         return true;
     };
-    acts::schedule(client_, {.next = std::move(next),
-                             .ended = [self = shared_from_this()] { self->proceed(); },
-                             .retries = acts::kLossRetries,
-                             .abandoned = options_.stopped});
+    scheduling::schedule(client_, {.next = std::move(next),
+                                   .ended = [self = shared_from_this()] { self->proceed(); },
+                                   .retries = scheduling::kLossRetries,
+                                   .abandoned = options_.stopped});
 }
 
-void Planner::inspect(acts::BulkClient& bulk, Row& row) {
+void Planner::inspect(scheduling::BulkClient& bulk, Row& row) {
     const Presence listed = row.seen.presence;
     const bool needsAcl =
         row.goal == Goal::SetAcl || (row.goal == Goal::DeleteExtra && row.seen.children > 0);
@@ -273,7 +277,7 @@ void Planner::inspect(acts::BulkClient& bulk, Row& row) {
 }
 
 // If the znode is recreated or gets another ACL between the two requests, the executor finds it changed.
-void Planner::compareValue(acts::BulkClient& bulk, Row& row) {
+void Planner::compareValue(scheduling::BulkClient& bulk, Row& row) {
     bulk.getValue(row.path, row.seen.bytes, [this, &row](const Result<client::Data>& value) {
         if (value) {
             row.seen.revision.version = value->stat.version;

@@ -2,8 +2,8 @@
 // lists its steps. Use it on the client's thread only.
 #pragma once
 
-#include "acts/subtree_reading.h"
 #include "plan/producers.h"
+#include "subtrees/subtree_reading.h"
 
 #include <deque>
 
@@ -41,9 +41,9 @@ class Planner : public std::enable_shared_from_this<Planner> {
     void finish();
 
     void list(const std::vector<std::string>& roots, const Row& pattern, acts::OnFinished<void> done);
-    void forEachRow(std::function<void(acts::BulkClient&, Row&)> visit);
-    void inspect(acts::BulkClient& bulk, Row& row);
-    void compareValue(acts::BulkClient& bulk, Row& row);
+    void forEachRow(std::function<void(scheduling::BulkClient&, Row&)> visit);
+    void inspect(scheduling::BulkClient& bulk, Row& row);
+    void compareValue(scheduling::BulkClient& bulk, Row& row);
     void checkValue(Row& row, const Buffer* current);
     void checkExpectation(Row& row) const;
     void noteError(Row& row, const Error& error);

@@ -1,8 +1,8 @@
 #include "plan/producers.h"
 
-#include "acts/sequence_counter.h"
 #include "acts/znode_kind.h"
 #include "plan/planner.h"
+#include "subtrees/sequence_counter.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -34,7 +34,7 @@ bool mayBeUnrelated(const Plan& plan, const Row& row) {
     const std::optional<Identity>& origin = row.wanted->origin;
     if (!row.seen.valueDiffers || (origin && origin->czxid == row.seen.revision.czxid)) return false;
 
-    const std::int64_t number = acts::sequenceOf(row.path);
+    const std::int64_t number = subtrees::sequenceOf(row.path);
     return number >= 0 && number < plan.rows[row.parent].seen.counter;
 }
 
@@ -61,11 +61,12 @@ void deselectDoubtfulChanges(Plan& plan) {
 
 } // namespace
 
-WriteRequest requestToWrite(acts::SubtreeContents source, const std::vector<std::string>& targets,
+WriteRequest requestToWrite(subtrees::SubtreeContents source, const std::vector<std::string>& targets,
                             const Expectations& expected) {
     WriteRequest request;
     request.excludesName = source.excludesName;
-    if (Sentence warning = acts::omittedQuotasWarning(source)) request.warnings.push_back(std::move(warning));
+    if (Sentence warning = subtrees::omittedQuotasWarning(source))
+        request.warnings.push_back(std::move(warning));
     if (source.znodes.size() > 1 && source.znodes.size() == source.roots.size())
         request.extrasProblem =
             Core::tr("The source has only single znodes without their parents, so no znodes are deleted.");
@@ -73,11 +74,11 @@ WriteRequest requestToWrite(acts::SubtreeContents source, const std::vector<std:
         request.extrasProblem = Core::tr("The source is empty, so no znodes are deleted. To empty the "
                                          "destination, delete its children instead.");
 
-    for (const std::string& path : acts::omittedPaths(source))
+    for (const std::string& path : subtrees::omittedPaths(source))
         for (std::size_t index = 0; index < source.roots.size(); ++index) {
             const std::string& root = source.roots[index];
             if (tree::isAtOrBelow(path, root))
-                request.spared.insert(acts::movedFrom(root, {path}, targets[index]).front());
+                request.spared.insert(subtrees::movedFrom(root, {path}, targets[index]).front());
         }
 
     // A copy of a whole tree has skipped /zookeeper without listing it.
@@ -86,7 +87,7 @@ WriteRequest requestToWrite(acts::SubtreeContents source, const std::vector<std:
         request.spared.insert(tree::join(targets.front(), "zookeeper"));
 
     request.omissions = std::move(source.omissions);
-    WantedZnodes writes = writesOf(acts::placedAt(std::move(source), targets));
+    WantedZnodes writes = writesOf(subtrees::placedAt(std::move(source), targets));
     for (Wanted& wanted : writes)
         if (const auto known = expected.find(wanted.path); known != expected.end())
             wanted.expected = known->second;
@@ -111,7 +112,7 @@ void planWrite(client::Client& client, WriteRequest write, PlanningOptions optio
     if (write.findsExtras && !write.extrasProblem)
         request.sparesExtra = [spared = std::move(write.spared),
                                excludes = write.excludesName](const std::string& path) {
-            return acts::containsAncestor(spared, path) || (excludes && excludes(tree::nameOf(path)));
+            return subtrees::containsAncestor(spared, path) || (excludes && excludes(tree::nameOf(path)));
         };
 
     Planner::run(client, std::move(request), std::move(options),
@@ -124,7 +125,7 @@ void planWrite(client::Client& client, WriteRequest write, PlanningOptions optio
 void planDeletion(client::Client& client, std::vector<std::string> roots, PlanningOptions options,
                   OnPlan done, Expectations expected) {
     Planner::Request request;
-    request.roots = acts::withoutDescendants(std::move(roots));
+    request.roots = subtrees::withoutDescendants(std::move(roots));
     request.expectedOfListed = std::move(expected);
     request.listedRow.goal = Goal::Delete;
     Planner::run(client, std::move(request), std::move(options), std::move(done));
@@ -141,13 +142,13 @@ void planAcl(client::Client& client, std::vector<std::string> roots, const Acl& 
                                   acts::refusal(jute::ErrorCode::InvalidAcl, {})});
 
     Planner::Request request;
-    request.roots = acts::withoutDescendants(std::move(roots));
+    request.roots = subtrees::withoutDescendants(std::move(roots));
     request.listedRow.goal = Goal::SetAcl;
     request.listedRow.sourceAcl = request.plan.intern(acl);
     Planner::run(client, std::move(request), std::move(options), std::move(done));
 }
 
-void findMissedAcls(client::Client& client, std::shared_ptr<const Plan> applied, acts::Stopped stopped,
+void findMissedAcls(client::Client& client, std::shared_ptr<const Plan> applied, scheduling::Stopped stopped,
                     acts::OnFinished<MissedAcls> done) {
     std::vector<std::string> roots;
     const Acl* acl = nullptr;

@@ -19,7 +19,7 @@ using ValueCheck =
 
 // The options that all producers share.
 struct PlanningOptions {
-    acts::Stopped stopped = {};
+    scheduling::Stopped stopped = {};
     // If set, this is called for each znode that has been inspected, with its probable action.
     std::function<void(const std::string& path, Action action)> inspected = {};
     std::size_t maxZnodes = 4'000'000; // The limit for the znodes that are found by listing subtrees.
@@ -43,18 +43,18 @@ struct WriteRequest {
     bool findsExtras = false;
     // These subtrees of the destination, and those with a name that `excludesName` accepts, are never
     // deleted. If the source is below the destination, add its roots.
-    acts::PathSet spared = {};
+    subtrees::PathSet spared = {};
     std::function<bool(std::string_view name)> excludesName = {};
 
     // The plan takes these unchanged. If `extrasProblem` is set, it lists no extra znodes.
-    std::vector<acts::Omission> omissions = {};
+    std::vector<subtrees::Omission> omissions = {};
     std::vector<Sentence> warnings = {};
     Sentence extrasProblem = {};
 };
 // Returns the request that writes each root of the source at its target. It spares whatever the source has
 // omitted, and an empty source deletes nothing. `expected` has paths at the destination. The function may be
 // called on any thread.
-WriteRequest requestToWrite(acts::SubtreeContents source, const std::vector<std::string>& targets,
+WriteRequest requestToWrite(subtrees::SubtreeContents source, const std::vector<std::string>& targets,
                             const Expectations& expected = {});
 // Plans a write, and the creation of any missing ancestors.
 void planWrite(client::Client& client, WriteRequest request, PlanningOptions options, OnPlan done);
@@ -76,7 +76,7 @@ struct MissedAcls {
     std::size_t unlisted = 0;       // The number of znodes whose children the session cannot list now.
 };
 // Lists the roots again after a plan of planAcl() has been applied. It fails in the same way as planAcl().
-void findMissedAcls(client::Client& client, std::shared_ptr<const Plan> applied, acts::Stopped stopped,
+void findMissedAcls(client::Client& client, std::shared_ptr<const Plan> applied, scheduling::Stopped stopped,
                     acts::OnFinished<MissedAcls> done);
 
 // Plans to give each znode its previous state; see reversalOf() in undo_record.h. A znode that has changed

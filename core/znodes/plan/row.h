@@ -69,7 +69,7 @@ struct SeenState {
     enum class Presence : std::uint8_t { Unknown, Missing, Present, Unreadable };
     enum class Owner : std::uint8_t { None, ThisSession, OtherSession };
 
-    acts::Revision revision = {};
+    writes::Revision revision = {};
     const Acl* acl = nullptr; // It is null if the ACL is unknown.
     std::int32_t bytes = 0, children = 0;
     std::int32_t counter = 0; // The number of the next sequential child.

@@ -9,10 +9,10 @@
 namespace zk::plan {
 
 using acts::Image;
-using acts::isInDoubt;
 using client::is;
 using jute::ErrorCode;
 using jute::Stat;
+using writes::isInDoubt;
 
 client::CreateOp creationOf(const Row& row) {
     return {row.path, row.value(), *row.acl, row.wanted->lifetime.mode, row.wanted->lifetime.ttl};
@@ -29,9 +29,9 @@ void RowWrite::run(client::Client& client, client::Callback<Outcome> done) {
     readThen(row_.action == Action::Delete ? &RowWrite::remove : &RowWrite::change);
 }
 
-acts::Revision RowWrite::revision() const {
+writes::Revision RowWrite::revision() const {
     if (!hasWritten_) return row_.seen.revision;
-    return before_.deleted ? acts::Revision() : acts::revisionOf(before_.stat);
+    return before_.deleted ? writes::Revision() : writes::revisionOf(before_.stat);
 }
 
 void RowWrite::create() {
@@ -55,7 +55,7 @@ void RowWrite::create() {
 void RowWrite::resumeCreation() {
     client_->getAcl(row_.path, [this](const Result<client::AclAndStat>& now) {
         if (!now) return fail(now.error());
-        if (acts::revisionOf(now->stat) != row_.seen.revision) return end(Outcome::Changed);
+        if (writes::revisionOf(now->stat) != row_.seen.revision) return end(Outcome::Changed);
         if (prepareUndo()) created(now->stat);
     });
 }
@@ -113,7 +113,7 @@ void RowWrite::check(Result<Image> now, Step step) {
     const bool isReadable =
         (undo_ != nullptr && row_.goal != Goal::SetAcl) || acts::letsEveryoneRead(now->acl);
     const bool hasChanged =
-        wasUnreadable ? isReadable : !matches(plan_.expectationOf(row_), acts::revisionOf(now->stat));
+        wasUnreadable ? isReadable : !matches(plan_.expectationOf(row_), writes::revisionOf(now->stat));
 
     // Even if the user accepts changes, a value is not written for readers whom the user has not seen.
     const bool hasNewReaders = row_.seen.valueDiffers && row_.seen.acl != nullptr &&

@@ -29,7 +29,7 @@ class RowWrite {
     // Returns true if the znode was no longer in the state that the plan has.
     bool foundChange() const { return foundChange_; }
     // Returns the revision after the latest write, or the one that the plan has if nothing was written.
-    acts::Revision revision() const;
+    writes::Revision revision() const;
 
   private:
     using Step = void (RowWrite::*)();

@@ -6,7 +6,7 @@ namespace zk::plan {
 
 static bool hasContentsOf(const Wanted& wanted, const acts::Image& image) {
     const bool hasSameValue =
-        acts::isPlaceholder(image) ? !wanted.value : wanted.value && *wanted.value == image.bytes;
+        subtrees::isPlaceholder(image) ? !wanted.value : wanted.value && *wanted.value == image.bytes;
     return hasSameValue && (wanted.acl ? *wanted.acl == image.acl : image.acl.empty());
 }
 
@@ -14,7 +14,7 @@ SourceStates statesOf(const acts::Images& source) {
     SourceStates states;
     states.reserve(source.size());
     for (const acts::Image& znode : source)
-        states.push_back({znode.path, acts::revisionOf(znode.stat)});
+        states.push_back({znode.path, writes::revisionOf(znode.stat)});
     return states;
 }
 
@@ -42,7 +42,7 @@ std::vector<std::string> changedSources(const Plan& shown, const SourceStates& r
             advance(true);
 
         if (next < read.size() && read[next].path == image.path)
-            advance(read[next].revision != acts::revisionOf(image.stat) ||
+            advance(read[next].revision != writes::revisionOf(image.stat) ||
                     !hasContentsOf((*shown.wanted)[next], image));
         else if (needsAdditions)
             paths.push_back(image.path);

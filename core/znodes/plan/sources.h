@@ -9,7 +9,7 @@ namespace zk::plan {
 // A znode of a source as it was read. Its value and its ACL are in the Wanted with the same sourceIndex.
 struct SourceState {
     std::string path;
-    acts::Revision revision;
+    writes::Revision revision;
 };
 using SourceStates = std::vector<SourceState>; // They are in tree order.
 

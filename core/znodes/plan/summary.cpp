@@ -1,8 +1,8 @@
 // Counts the rows of a plan, and collects the warnings that concern several of them.
 #include "plan/evaluation.h"
 
-#include "acts/request_limit.h"
 #include "tree/path.h"
+#include "writes/request_limit.h"
 
 #include <algorithm>
 
@@ -43,7 +43,7 @@ void countRow(Summary& summary, const Row& row) {
 }
 
 // Apache counts only the writes that it has applied, so writes that are in flight can exceed a hard limit.
-void checkQuota(Plan& plan, const std::string& path, const acts::Quota& quota) {
+void checkQuota(Plan& plan, const std::string& path, const subtrees::Quota& quota) {
     if (quota.limits.hardCount < 0 && quota.limits.hardBytes < 0) return;
 
     // Deletions do not make room, because they are applied last.
@@ -76,9 +76,9 @@ void noteOversizedValues(Plan& plan) {
     for (const Row& row : plan.rows) {
         if (!row.isApplied() || row.goal != Goal::Write) continue;
         const auto bytes = static_cast<std::size_t>(bytesAfter(row));
-        if (acts::exceedsDefaultLimit(row.path, bytes) && ++count <= kListed)
+        if (writes::exceedsDefaultLimit(row.path, bytes) && ++count <= kListed)
             plan.summary.details.push_back(
-                Core::tr("Writing %1 will probably fail: %2", row.path, acts::oversizedValueText(bytes)));
+                Core::tr("Writing %1 will probably fail: %2", row.path, writes::oversizedValueText(bytes)));
     }
 
     if (count > kListed)

@@ -1,9 +1,9 @@
 #include "plan/transaction.h"
 
-#include "acts/lost_write.h"
 #include "plan/producers.h"
 #include "plan/row_write.h"
 #include "tree/path.h"
+#include "writes/lost_write.h"
 
 #include <algorithm>
 
@@ -74,7 +74,7 @@ struct Commit {
             return;
         }
 
-        if (!matches(plan->expectationOf(row), acts::revisionOf(now->stat))) {
+        if (!matches(plan->expectationOf(row), writes::revisionOf(now->stat))) {
             changed.insert(rows[position]);
             if (!plan->choices.evenIfChanged) results.emplace(rows[position], Outcome::Changed);
         }
@@ -86,7 +86,7 @@ struct Commit {
         if (client::is(error, ErrorCode::BadVersion))
             results.emplace(rows[position], Outcome::Changed);
         else
-            results.emplace(rows[position], acts::isInDoubt(error) ? acts::notApplied() : error);
+            results.emplace(rows[position], writes::isInDoubt(error) ? writes::notApplied() : error);
     }
 
     void receive(const Result<std::vector<client::OpOutcome>>& outcomes, UndoRecord* undo) {
@@ -115,7 +115,7 @@ struct Commit {
 
 // Returns the row of a step, and fills `wanted` with its value.
 Row rowOfStep(Plan& plan, const TransactionStep& step, Wanted& wanted) {
-    Row row{.path = acts::pathOfOp(step.op), .wanted = &wanted, .goal = Goal::Write};
+    Row row{.path = writes::pathOfOp(step.op), .wanted = &wanted, .goal = Goal::Write};
     wanted.path = row.path;
     if (const auto* create = std::get_if<client::CreateOp>(&step.op)) {
         wanted.value = create->data;
@@ -184,7 +184,7 @@ void commitTransaction(client::Client& client, std::shared_ptr<const Plan> plan,
     for (std::size_t position = 0; position < commit->ops.size(); ++position)
         if (!std::holds_alternative<client::CreateOp>(commit->ops[position]))
             acts::readImage(
-                client, acts::pathOfOp(commit->ops[position]),
+                client, writes::pathOfOp(commit->ops[position]),
                 [commit, position](Result<acts::Image> now) { commit->check(position, std::move(now)); });
 
     // Responses arrive in order, so this one follows all of the checks.

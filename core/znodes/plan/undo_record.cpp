@@ -1,8 +1,8 @@
 #include "plan/undo_record.h"
 
 #include "acts/failure.h"
-#include "acts/sequence_counter.h"
-#include "acts/subtree_contents.h"
+#include "subtrees/sequence_counter.h"
+#include "subtrees/subtree_contents.h"
 #include "tree/owner.h"
 
 namespace zk::plan {
@@ -22,7 +22,7 @@ WantedZnodes reversalOf(RecordKind kind, acts::Images before) {
     std::vector<std::pair<Goal, Expected>> reversals;
     reversals.reserve(before.size());
     for (const acts::Image& image : before) {
-        const acts::Revision after = acts::revisionOf(image.stat);
+        const writes::Revision after = writes::revisionOf(image.stat);
 
         // The records of single deletions, and those of earlier releases, do not set Image::deleted.
         if (kind == RecordKind::Deletions || image.deleted)
@@ -41,7 +41,7 @@ WantedZnodes reversalOf(RecordKind kind, acts::Images before) {
 }
 
 acts::Image intentOf(const Row& row) {
-    acts::Image intent = acts::placeholderAt(row.path);
+    acts::Image intent = subtrees::placeholderAt(row.path);
     if (row.action == Action::Create || row.setsAcl()) intent.acl = *row.acl;
     if (row.goal == Goal::SetAcl) return intent;
 
@@ -58,7 +58,7 @@ acts::Image intentOf(const Row& row) {
     intent.bytes = row.value();
     if (row.goal == Goal::Write && wanted.value) intent.stat = {};
     if (wanted.origin) intent.stat.czxid = wanted.origin->czxid;
-    if (wanted.counter) acts::recordCounter(intent, *wanted.counter);
+    if (wanted.counter) subtrees::recordCounter(intent, *wanted.counter);
 
     if (wanted.lifetime.mode == jute::CreateMode::Container)
         intent.stat.ephemeralOwner = tree::kContainerOwner;
@@ -67,17 +67,17 @@ acts::Image intentOf(const Row& row) {
     return intent;
 }
 
-WantedZnodes intentsOf(RecordKind kind, acts::Images logged, const std::vector<acts::Revision>& seen) {
+WantedZnodes intentsOf(RecordKind kind, acts::Images logged, const std::vector<writes::Revision>& seen) {
     std::vector<std::pair<Goal, Expected>> intents;
     intents.reserve(logged.size());
     for (acts::Image& image : logged) {
         const std::size_t index = intents.size();
-        const bool isPlaceholder = acts::isPlaceholder(image);
+        const bool isPlaceholder = subtrees::isPlaceholder(image);
 
         if (kind == RecordKind::Acls) {
             intents.emplace_back(Goal::SetAcl, Anything());
         } else if (kind == RecordKind::Deletions || (image.deleted && isPlaceholder)) {
-            intents.emplace_back(Goal::Delete, unchangedSince(acts::revisionOf(image.stat), Goal::Delete));
+            intents.emplace_back(Goal::Delete, unchangedSince(writes::revisionOf(image.stat), Goal::Delete));
         } else if (isPlaceholder && image.bytes) {
             intents.emplace_back(Goal::Ancestor, Anything());
             image.stat = {}; // This keeps its empty value.

@@ -46,6 +46,6 @@ WantedZnodes reversalOf(RecordKind kind, acts::Images before);
 acts::Image intentOf(const Row& row);
 // Converts the results of intentOf() back, for planIntents(). `seen` has the revision of each value that the
 // user agreed to replace. If it is empty, each value that differs gets Caution::Changed.
-WantedZnodes intentsOf(RecordKind kind, acts::Images logged, const std::vector<acts::Revision>& seen);
+WantedZnodes intentsOf(RecordKind kind, acts::Images logged, const std::vector<writes::Revision>& seen);
 
 } // namespace zk::plan

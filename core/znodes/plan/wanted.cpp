@@ -1,7 +1,7 @@
 #include "plan/wanted.h"
 
-#include "acts/sequence_counter.h"
-#include "acts/subtree_contents.h"
+#include "subtrees/sequence_counter.h"
+#include "subtrees/subtree_contents.h"
 
 namespace zk::plan {
 
@@ -10,18 +10,18 @@ static Lifetime lifetimeOf(const jute::Stat& stat) {
     return {type.mode, type.ttl, type.mode == jute::CreateMode::Ephemeral ? stat.ephemeralOwner : 0};
 }
 
-Expected unchangedSince(const acts::Revision& seen, Goal goal) {
-    if (seen == acts::Revision()) return Missing();
+Expected unchangedSince(const writes::Revision& seen, Goal goal) {
+    if (seen == writes::Revision()) return Missing();
     if (goal == Goal::SetAcl) return Versions{.czxid = seen.czxid, .acl = seen.aversion};
     return Versions{seen.czxid, seen.version, seen.aversion};
 }
 
-bool matches(const Expected& expected, const acts::Revision& now) {
+bool matches(const Expected& expected, const writes::Revision& now) {
     if (const auto* versions = std::get_if<Versions>(&expected))
         return versions->czxid == now.czxid && versions->value.value_or(now.version) == now.version &&
                versions->acl.value_or(now.aversion) == now.aversion;
 
-    if (std::holds_alternative<Missing>(expected)) return now == acts::Revision();
+    if (std::holds_alternative<Missing>(expected)) return now == writes::Revision();
     return std::holds_alternative<Anything>(expected);
 }
 
@@ -34,7 +34,7 @@ WantedZnodes writesOf(acts::Images images) {
         const auto index = static_cast<std::uint32_t>(writes.size());
         Wanted& wanted = writes.emplace_back(
             Wanted{.path = std::move(image.path), .sourceIndex = index, .lifetime = lifetimeOf(image.stat)});
-        if (!acts::isPlaceholder(image)) wanted.value = std::move(image.bytes);
+        if (!subtrees::isPlaceholder(image)) wanted.value = std::move(image.bytes);
 
         if (!image.acl.empty()) {
             const auto [entry, isNew] = acls.try_emplace(std::exchange(image.acl, {}));
@@ -42,7 +42,7 @@ WantedZnodes writesOf(acts::Images images) {
             wanted.acl = entry->second;
         }
 
-        if (const auto counter = acts::recordedCounter(image))
+        if (const auto counter = subtrees::recordedCounter(image))
             wanted.counter = static_cast<std::int32_t>(*counter);
         if (image.parentCounter >= 0) wanted.parentCounter = image.parentCounter;
         if (image.stat.czxid != Zxid()) wanted.origin = Identity{image.stat.czxid, image.stat.ctime};

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "acts/image.h"
-#include "acts/overwrite.h"
+#include "writes/overwrite.h"
 
 #include <variant>
 
@@ -37,9 +37,9 @@ using Expected = std::variant<Anything, Missing, Versions, Conflict>;
 using Expectations = std::map<std::string, Expected>; // The key is the path.
 
 // Returns the expectation that a znode still has this revision, in everything that matters to the goal.
-Expected unchangedSince(const acts::Revision& seen, Goal goal);
+Expected unchangedSince(const writes::Revision& seen, Goal goal);
 // Returns true if a znode with this revision is as expected.
-bool matches(const Expected& expected, const acts::Revision& now);
+bool matches(const Expected& expected, const writes::Revision& now);
 
 // Identifies a znode across connections. The znodes of one multi have the same identity, and so do those of
 // an ensemble and its clone.

@@ -20,15 +20,15 @@ constexpr std::size_t kRequestsInFlight = 64;
 // Runs the structures in turn, and sends the reads that they leave pending in the Reader.
 class Fetcher : public std::enable_shared_from_this<Fetcher> {
   public:
-    Fetcher(client::Client& client, std::string path, acts::Stopped stopped,
+    Fetcher(client::Client& client, std::string path, scheduling::Stopped stopped,
             client::Callback<Summarised> done, Fallback fallback)
         : client_(client), path_(std::move(path)), stopped_(std::move(stopped)), done_(std::move(done)),
           fallback_(fallback) {}
 
     void proceed() {
         while (window_.fill([this] { return startNextZnode(); })) {
-            if (acts::isStopped(stopped_))
-                return done_(acts::stoppedError(Core::tr("the summary is incomplete")));
+            if (scheduling::isStopped(stopped_))
+                return done_(subtrees::stoppedError(Core::tr("the summary is incomplete")));
             if (failure_) return done_(*failure_);
             if (kStructures[structure_] == summariseChildren && fallback_ == Fallback::Empty)
                 return done_(Summarised{{}, requests_});
@@ -46,7 +46,7 @@ class Fetcher : public std::enable_shared_from_this<Fetcher> {
 
   private:
     bool startNextZnode() {
-        if (reader_.queue_.empty() || failure_ || acts::isStopped(stopped_)) return false;
+        if (reader_.queue_.empty() || failure_ || scheduling::isStopped(stopped_)) return false;
         Reader::Entry& entry = *reader_.queue_.front();
         reader_.queue_.pop_front();
         fetch(entry);
@@ -56,7 +56,7 @@ class Fetcher : public std::enable_shared_from_this<Fetcher> {
     // Sends the znode's next request. Its stat comes first, because it shows the cost of the other reads.
     void fetch(Reader::Entry& entry) {
         Reader::Znode& znode = entry.second;
-        const bool proceeds = !failure_ && !acts::isStopped(stopped_);
+        const bool proceeds = !failure_ && !scheduling::isStopped(stopped_);
         if (proceeds && znode.stat.access == Access::Pending)
             return client_.exists(entry.first, nullptr, store<std::optional<jute::Stat>>(entry, znode.stat));
 
@@ -122,16 +122,16 @@ class Fetcher : public std::enable_shared_from_this<Fetcher> {
 
     client::Client& client_;
     const std::string path_;
-    const acts::Stopped stopped_;
+    const scheduling::Stopped stopped_;
     const client::Callback<Summarised> done_;
     const Fallback fallback_;
     Reader reader_;
-    acts::Window window_{kRequestsInFlight};
+    subtrees::Window window_{kRequestsInFlight};
     std::size_t structure_ = 0, requests_ = 0, bytes_ = 0;
     std::optional<Error> failure_;
 };
 
-void summarise(client::Client& client, const std::string& path, acts::Stopped stopped,
+void summarise(client::Client& client, const std::string& path, scheduling::Stopped stopped,
                client::Callback<Summarised> done, Fallback fallback) {
     std::make_shared<Fetcher>(client, path, std::move(stopped), std::move(done), fallback)->proceed();
 }

@@ -2,7 +2,7 @@
 // reader.h. Call it on the client's thread. No callback runs after the client has been destroyed.
 #pragma once
 
-#include "acts/walk.h"
+#include "subtrees/walk.h"
 #include "summary/summary.h"
 
 namespace zk::summary {
@@ -18,7 +18,7 @@ enum class Fallback { Children, Empty };
 // Recognises the structure at `path` and summarises it.
 // The function fails if `path` itself is missing or protected, if the connection is lost, or if it is
 // stopped. Other znodes that cannot be read are reported in Summary::gaps.
-void summarise(client::Client& client, const std::string& path, acts::Stopped stopped,
+void summarise(client::Client& client, const std::string& path, scheduling::Stopped stopped,
                client::Callback<Summarised> done, Fallback fallback = Fallback::Children);
 
 } // namespace zk::summary

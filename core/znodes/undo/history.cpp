@@ -25,9 +25,9 @@ Change::Mark readMark(jute::Reader& in) {
     return {Zxid(in.i64()), in.i32()};
 }
 
-std::optional<acts::QuotaLimits> readLimits(jute::Reader& in) {
+std::optional<subtrees::QuotaLimits> readLimits(jute::Reader& in) {
     const auto text = in.buffer();
-    return text ? std::optional(acts::parseQuota(*text)) : std::nullopt;
+    return text ? std::optional(subtrees::parseQuota(*text)) : std::nullopt;
 }
 
 std::string encodeChange(const Change& change) {
@@ -42,7 +42,7 @@ std::string encodeChange(const Change& change) {
     writeMark(out, change.left);
     writeMark(out, change.stoodOn);
     for (const auto& limits : {change.quotaBefore, change.quotaAfter})
-        jute::write(out, limits ? Buffer(acts::toText(*limits)) : Buffer());
+        jute::write(out, limits ? Buffer(subtrees::toText(*limits)) : Buffer());
     out.bytes(change.movedTo);
     out.bytes(change.copy);
     out.boolean(change.reverts);

@@ -5,8 +5,8 @@
 #pragma once
 
 #include "acts/image.h"
-#include "acts/overwrite.h"
-#include "acts/quota.h"
+#include "subtrees/quota.h"
+#include "writes/overwrite.h"
 
 #include <chrono>
 
@@ -37,7 +37,7 @@ struct Change {
     std::shared_ptr<acts::Images> before{}; // The previous znodes. Null if none existed or none are kept.
     // `left` is the version after a Set or Create. `stoodOn` is the version before a Set.
     Mark left{}, stoodOn{};
-    std::optional<acts::QuotaLimits> quotaBefore{}, quotaAfter{};
+    std::optional<subtrees::QuotaLimits> quotaBefore{}, quotaAfter{};
     std::string movedTo{}; // If this change removed the source of a move, this is the target path.
     std::string copy{};    // With `movedTo`, the `name` of the change that wrote the target; see reversal.h.
     Stage stage = Stage::Done;
@@ -47,7 +47,7 @@ struct Change {
     Origin origin{};
     // Undoing a later change updates the revisions in `before`. The next older change still refers to the
     // original ones, which are kept here.
-    acts::Revisions originalRevisions{};
+    writes::Revisions originalRevisions{};
 };
 
 // The limits of each connection's history. The oldest changes are deleted first.

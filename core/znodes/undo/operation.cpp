@@ -91,10 +91,10 @@ std::vector<Operation> OperationLog::findInterrupted(const std::string& home) {
 }
 
 Result<void> OperationLog::plan(std::size_t count, const std::function<acts::Image()>& next,
-                                const std::vector<acts::Revision>& seen) {
+                                const std::vector<writes::Revision>& seen) {
     std::string revisions;
     jute::Writer out(revisions);
-    for (const acts::Revision& revision : seen)
+    for (const writes::Revision& revision : seen)
         writeRevision(out, revision);
 
     std::string bytes;

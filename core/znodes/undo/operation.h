@@ -41,13 +41,13 @@ class OperationLog {
     // most once, before announce(). planRemainder() in recovery.h interprets the images. `seen` has the
     // revision in which the user saw each znode.
     Result<void> plan(std::size_t count, const std::function<acts::Image()>& next,
-                      const std::vector<acts::Revision>& seen = {});
+                      const std::vector<writes::Revision>& seen = {});
     // Records a znode's state before it is changed. See plan::UndoRecord::beforeChange.
     Result<void> announce(const acts::Image& before);
 
     struct Contents {
         acts::Images wanted, announced;
-        std::vector<acts::Revision> seen = {}; // It is empty in the logs of earlier releases.
+        std::vector<writes::Revision> seen = {}; // It is empty in the logs of earlier releases.
     };
     // Reads what plan() and announce() have recorded.
     Contents read() const;

@@ -149,13 +149,13 @@ acts::Images readStoredImages(jute::Reader& in) {
     return images;
 }
 
-void writeRevision(jute::Writer& out, const acts::Revision& revision) {
+void writeRevision(jute::Writer& out, const writes::Revision& revision) {
     out.i64(revision.czxid.value);
     out.i32(revision.version);
     out.i32(revision.aversion);
 }
 
-acts::Revision readRevision(jute::Reader& in) {
+writes::Revision readRevision(jute::Reader& in) {
     return {Zxid(in.i64()), in.i32(), in.i32()};
 }
 

@@ -52,8 +52,8 @@ acts::Image readStoredImage(jute::Reader& in);
 void writeImages(jute::Writer& out, const acts::Images& images);
 acts::Images readStoredImages(jute::Reader& in);
 // A revision consists of the czxid, the version and the ACL version.
-void writeRevision(jute::Writer& out, const acts::Revision& revision);
-acts::Revision readRevision(jute::Reader& in);
+void writeRevision(jute::Writer& out, const writes::Revision& revision);
+writes::Revision readRevision(jute::Reader& in);
 // An origin consists of its kind and its source. It is unknown if the record has ended, as those of earlier
 // releases do.
 void writeOrigin(jute::Writer& out, const Origin& origin);

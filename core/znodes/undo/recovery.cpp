@@ -1,6 +1,7 @@
 #include "undo/recovery.h"
 
 #include "plan/undo_record.h"
+#include "subtrees/subtree_reading.h"
 
 #include <algorithm>
 #include <unordered_map>
@@ -37,11 +38,11 @@ struct Comparison {
         if (was.isAbsent())
             return planned != nullptr &&
                    (plan::isUnfinished(planned->bytes, planned->acl,
-                                       {acts::revisionOf(now.stat), &now.acl, now.stat.dataLength}) ||
+                                       {writes::revisionOf(now.stat), &now.acl, now.stat.dataLength}) ||
                     (now.stat.version <= std::min(now.stat.aversion, 1) && now.bytes == planned->bytes));
         if (now.stat.czxid != was.stat.czxid) return false;
         const int values = now.stat.version - was.stat.version, acls = now.stat.aversion - was.stat.aversion;
-        if (planned == nullptr || acts::isPlaceholder(*planned)) return acls == 1;
+        if (planned == nullptr || subtrees::isPlaceholder(*planned)) return acls == 1;
         return values + acls > 0 && (values == 0 || (values == 1 && now.bytes == planned->bytes)) &&
                (acls == 0 || (acls <= 2 && acts::looksLikeAcl(now.acl, planned->acl)) ||
                 (acls == 1 && now.acl.back().perms == plan::kTemporaryPermissions));
@@ -74,9 +75,9 @@ void findAppliedChange(client::Client& client, const Operation& operation, Opera
     for (const Image& image : state->contents.announced)
         if (state->before.emplace(image.path, &image).second) paths.push_back(image.path);
 
-    const auto compare = [state](acts::BulkClient& bulk, const std::string& path,
+    const auto compare = [state](scheduling::BulkClient& bulk, const std::string& path,
                                  const client::Callback<void>& next) {
-        acts::readImageOfUnknownSize(bulk, path, [state, path, next](const Result<Image>& now) {
+        subtrees::readImageOfUnknownSize(bulk, path, [state, path, next](const Result<Image>& now) {
             const auto failedWith = [&](jute::ErrorCode code) {
                 return !now && client::is(now.error(), code);
             };
@@ -92,15 +93,15 @@ void findAppliedChange(client::Client& client, const Operation& operation, Opera
     };
 
     client.sync("/", [](const auto&) {}); // The server that responds may lag behind the leader.
-    acts::forEach(client, std::move(paths), {}, compare,
-                  [state, operation, done = std::move(done)](const Result<bool>& finished) {
-                      if (!finished) return done(finished.error());
-                      done(AppliedChange{changeOf(operation, std::move(state->done)), state->unknown});
-                  });
+    subtrees::forEach(client, std::move(paths), {}, compare,
+                      [state, operation, done = std::move(done)](const Result<bool>& finished) {
+                          if (!finished) return done(finished.error());
+                          done(AppliedChange{changeOf(operation, std::move(state->done)), state->unknown});
+                      });
 }
 
 void planRemainder(client::Client& client, const Operation& operation, const acts::Images& wanted,
-                   const std::vector<acts::Revision>& seen, plan::PlanningOptions options,
+                   const std::vector<writes::Revision>& seen, plan::PlanningOptions options,
                    plan::OnPlan done) {
     plan::RecordKind kind = plan::RecordKind::Writes;
     if (operation.kind == Kind::SetAcl) kind = plan::RecordKind::Acls;
@@ -111,7 +112,7 @@ void planRemainder(client::Client& client, const Operation& operation, const act
     // rows for a deletion, so a deletion without rows is reviewed again as a whole.
     if (operation.kind == Kind::Delete && wanted.empty())
         return plan::planDeletion(client, operation.roots, std::move(options), std::move(done));
-    if (operation.kind == Kind::SetAcl && wanted.size() == 1 && !acts::isPlaceholder(wanted.front()))
+    if (operation.kind == Kind::SetAcl && wanted.size() == 1 && !subtrees::isPlaceholder(wanted.front()))
         return plan::planAcl(client, operation.roots, wanted.front().acl, std::move(options),
                              std::move(done));
 

@@ -24,6 +24,7 @@ void findAppliedChange(client::Client& client, const Operation& operation, Opera
 // Plans the rows of an interrupted operation that have not been applied. `wanted` and `seen` are from its
 // log. It runs on the client's thread, and fails like the functions of plan/producers.h.
 void planRemainder(client::Client& client, const Operation& operation, const acts::Images& wanted,
-                   const std::vector<acts::Revision>& seen, plan::PlanningOptions options, plan::OnPlan done);
+                   const std::vector<writes::Revision>& seen, plan::PlanningOptions options,
+                   plan::OnPlan done);
 
 } // namespace zk::undo

@@ -37,7 +37,7 @@ void SharedLog::startLocked() {
     log_ = std::move(*log);
 
     const auto plan = std::exchange(plan_, nullptr);
-    std::vector<acts::Revision> seen;
+    std::vector<writes::Revision> seen;
     for (const plan::Row& each : plan->rows)
         if (each.isApplied()) seen.push_back(each.seen.revision);
 

@@ -1,8 +1,8 @@
 #include "values/replacement.h"
 
-#include "acts/search_scope.h"
-#include "acts/subtree_reading.h"
 #include "formats/escapes.h"
+#include "queries/search_scope.h"
+#include "subtrees/subtree_reading.h"
 #include "syntax/check.h"
 #include "syntax/json_text.h"
 #include "tree/path.h"
@@ -35,8 +35,8 @@ EditableValue openWithoutCodecs(const std::string& bytes) {
 struct ValueRewriter {
     const matching::Replacer& replacer;
     const ReplaceOptions& options;
-    std::vector<acts::Omission>& omissions;
-    acts::SearchScope& scope;
+    std::vector<subtrees::Omission>& omissions;
+    queries::SearchScope& scope;
 
     // Returns the znode's new bytes, or null if it is not to be written.
     Buffer rewrite(const acts::Image& znode) const {
@@ -156,8 +156,8 @@ struct ValueRewriter {
 };
 
 // Returns a scope that lists what could not be read.
-acts::SearchScope scopeOfReading(const acts::SubtreeContents& source) {
-    acts::SearchScope scope;
+queries::SearchScope scopeOfReading(const subtrees::SubtreeContents& source) {
+    queries::SearchScope scope;
     scope.ephemerals = source.ephemerals;
     for (const acts::Failure& failure : source.unread) {
         const bool isProtected = client::is(failure.error, jute::ErrorCode::NoAuth);
@@ -169,9 +169,10 @@ acts::SearchScope scopeOfReading(const acts::SubtreeContents& source) {
 
 } // namespace
 
-Result<SubtreeReplacement> replaceInSubtrees(acts::SubtreeContents source, const matching::Replacer& replacer,
+Result<SubtreeReplacement> replaceInSubtrees(subtrees::SubtreeContents source,
+                                             const matching::Replacer& replacer,
                                              const ReplaceOptions& options) {
-    acts::SearchScope scope = scopeOfReading(source);
+    queries::SearchScope scope = scopeOfReading(source);
     plan::WriteRequest request;
     request.omissions = std::move(source.omissions);
     const ValueRewriter rewriter{replacer, options, request.omissions, scope};
@@ -179,25 +180,26 @@ Result<SubtreeReplacement> replaceInSubtrees(acts::SubtreeContents source, const
     plan::WantedZnodes writes;
     std::int64_t totalBytes = 0;
     for (acts::Image& znode : source.znodes) {
-        if (acts::isStopped(options.stopped)) return acts::cancellation().error;
+        if (scheduling::isStopped(options.stopped)) return acts::cancellation().error;
         Buffer bytes = rewriter.rewrite(znode);
         znode.bytes.reset();
         if (!bytes) continue;
 
         totalBytes += static_cast<std::int64_t>(bytes->size());
-        if (totalBytes > acts::kMaxReadBytes)
+        if (totalBytes > subtrees::kMaxReadBytes)
             return acts::tooLarge(Core::tr("The new values total more than %1 MiB. Choose a smaller subtree.",
-                                           acts::kMaxReadBytes >> 20));
+                                           subtrees::kMaxReadBytes >> 20));
 
         // The origin shows that a sequential name belongs to the same znode. No counter has to be advanced.
-        writes.push_back({.path = znode.path,
-                          .value = std::move(bytes),
-                          .parentCounter = 0,
-                          .origin = plan::Identity{znode.stat.czxid, znode.stat.ctime},
-                          .expected = plan::unchangedSince(acts::revisionOf(znode.stat), plan::Goal::Write)});
+        writes.push_back(
+            {.path = znode.path,
+             .value = std::move(bytes),
+             .parentCounter = 0,
+             .origin = plan::Identity{znode.stat.czxid, znode.stat.ctime},
+             .expected = plan::unchangedSince(writes::revisionOf(znode.stat), plan::Goal::Write)});
     }
 
-    std::ranges::sort(request.omissions, tree::inTreeOrder, &acts::Omission::path);
+    std::ranges::sort(request.omissions, tree::inTreeOrder, &subtrees::Omission::path);
     request.znodes = std::make_shared<const plan::WantedZnodes>(std::move(writes));
     return SubtreeReplacement{std::move(request), scope.verdict()};
 }

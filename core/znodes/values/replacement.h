@@ -14,7 +14,7 @@ struct ReplaceOptions {
     Decode decode = {};
     Encode encode = {};
     Layouts layouts = Layouts::Stored; // Indented JSON takes precedence, and is stored on one line again.
-    acts::Stopped stopped = {};
+    scheduling::Stopped stopped = {};
     // If set, this receives the old and the new text of each value that changes.
     std::function<void(const std::string& path, std::string_view before, std::string_view after)> changed =
         {};
@@ -31,7 +31,8 @@ struct SubtreeReplacement {
 
 // Computes the new values. Fails if they are too large, or if it is stopped. It blocks, and may be called on
 // any thread.
-Result<SubtreeReplacement> replaceInSubtrees(acts::SubtreeContents source, const matching::Replacer& replacer,
+Result<SubtreeReplacement> replaceInSubtrees(subtrees::SubtreeContents source,
+                                             const matching::Replacer& replacer,
                                              const ReplaceOptions& options);
 
 } // namespace zk::values

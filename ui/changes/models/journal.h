@@ -135,7 +135,7 @@ class Journal : public TableModel {
         bool complete = false;              // True if nothing remains to be done.
         int change = 0;                     // The id of the change that a rollback undoes, or 0.
         std::size_t unknown = 0;            // The number of znodes that could not be checked.
-        std::vector<zk::acts::Revision> seen = {}; // See OperationLog::plan().
+        std::vector<zk::writes::Revision> seen = {}; // See OperationLog::plan().
     };
     const std::optional<Interruption>& interruption() const { return interruption_; }
     // Undoes the interrupted operation, with the usual preview or confirmation.

@@ -2,9 +2,9 @@
 // from a log that an earlier run left behind. All disk access happens on the HistoryFolder's thread.
 #include "ui/changes/models/journal.h"
 
-#include "acts/protection.h"
-#include "acts/sequence_counter.h"
 #include "plan/undo_record.h"
+#include "subtrees/protection.h"
+#include "subtrees/sequence_counter.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/known_folders.h"

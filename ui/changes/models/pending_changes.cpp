@@ -1,12 +1,12 @@
 #include "ui/changes/models/pending_changes.h"
 
-#include "acts/lost_write.h"
 #include "ui/bridge/requests.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/review.h"
 #include "ui/changes/models/session_models.h"
 #include "ui/changes/models/znode_edits.h"
 #include "ui/value/models/value_display.h"
+#include "writes/lost_write.h"
 
 #include <algorithm>
 

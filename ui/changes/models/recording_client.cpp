@@ -1,8 +1,8 @@
 #include "ui/changes/models/recording_client.h"
 
-#include "acts/lost_write.h"
 #include "tree/path.h"
 #include "tree/quota.h"
+#include "writes/lost_write.h"
 
 namespace viv {
 

@@ -1,6 +1,6 @@
 #include "ui/changes/models/replace_review.h"
 
-#include "acts/search_scope.h"
+#include "queries/search_scope.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/subtree_reader.h"
@@ -59,7 +59,7 @@ QStringList ReplaceReview::notes() const {
 }
 
 QString ReplaceReview::warning() const {
-    using zk::acts::SearchScope;
+    using zk::queries::SearchScope;
     const bool isIncomplete =
         verdict_.hasOmission(SearchScope::kProtected) || verdict_.hasOmission(SearchScope::kUnreadable);
     return isIncomplete ? fromCore(verdict_.summary()) : QString();

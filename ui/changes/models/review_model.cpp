@@ -93,7 +93,7 @@ void ReviewModel::setPlan(plan::Plan shown, std::string base, std::set<std::size
     const QString skipped = actionText(plan::Action::None);
     std::vector<Annotation> annotations;
     annotations.reserve(shown.omissions.size());
-    for (const zk::acts::Omission& omission : shown.omissions)
+    for (const zk::subtrees::Omission& omission : shown.omissions)
         annotations.push_back({omission.path, skipped, omission.reason});
 
     base_ = std::move(base);

@@ -1,8 +1,8 @@
 #include "ui/changes/models/review_text.h"
 
-#include "acts/sequence_counter.h"
 #include "plan/comparison.h"
 #include "plan/messages.h"
+#include "subtrees/sequence_counter.h"
 #include "tree/acl.h"
 #include "ui/bridge/text.h"
 #include "ui/value/models/acl_model.h"
@@ -117,7 +117,7 @@ bool countersMayAffectApplications(const plan::Plan& shown) {
         return shown.rows[advance.row].seen.presence != plan::Presence::Missing;
     };
     const auto isSequential = [](const plan::Row& row) {
-        return row.isApplied() && zk::acts::sequenceOf(row.path) >= 0;
+        return row.isApplied() && zk::subtrees::sequenceOf(row.path) >= 0;
     };
     return std::ranges::any_of(shown.summary.advances, advancesExistingZnode) ||
            (shown.summary.counterSteps > 0 && std::ranges::any_of(shown.rows, isSequential));

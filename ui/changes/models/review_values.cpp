@@ -1,5 +1,6 @@
 #include "ui/changes/models/review_values.h"
 
+#include "subtrees/subtree_reading.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"

@@ -1,6 +1,6 @@
 #include "ui/history/views/restore_dialog.h"
 
-#include "acts/subtree_reading.h"
+#include "subtrees/subtree_reading.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/browser/views/browser.h"

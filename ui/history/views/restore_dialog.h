@@ -47,7 +47,7 @@ class RestoreDialog : public DirectoryForm {
     Browser* chosenBrowser() const;
     void showConnection();
     void validate();
-    void showPlanFor(zk::acts::SubtreeContents branch);
+    void showPlanFor(zk::subtrees::SubtreeContents branch);
 
     std::shared_ptr<const zk::inspect::PastTree> tree_;
     const std::string path_;

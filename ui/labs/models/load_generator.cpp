@@ -1,8 +1,8 @@
 #include "ui/labs/models/load_generator.h"
 
-#include "acts/lost_write.h"
 #include "ui/bridge/text.h"
 #include "ui/labs/models/open_lab.h"
+#include "writes/lost_write.h"
 
 #include <algorithm>
 
@@ -82,7 +82,7 @@ void LoadGenerator::write() {
 void LoadGenerator::fail(const zk::Error& error) {
     using zk::jute::ErrorCode;
     const ErrorCode code = zk::client::toErrorCode(error);
-    if (code == ErrorCode::ConnectionLoss || zk::acts::isNotApplied(error)) return;
+    if (code == ErrorCode::ConnectionLoss || zk::writes::isNotApplied(error)) return;
     if (code == ErrorCode::NoNode || code == ErrorCode::SessionExpired) return path_.clear();
     setRunning(false);
     Q_EMIT failed(tr("The load was stopped, because a write failed: %1").arg(fromCore(error.sentence())));

@@ -5,7 +5,7 @@
 namespace viv {
 
 // Returns the kept bytes, without a last character that the size limit may have cut.
-static zk::Buffer wholeCharactersOf(const zk::acts::ObservedValue& value) {
+static zk::Buffer wholeCharactersOf(const zk::queries::ObservedValue& value) {
     if (value.isNull) return {};
     if (value.bytes.empty() || std::size_t(value.stat.dataLength) <= value.bytes.size()) return value.bytes;
     std::size_t end = value.bytes.size() - 1;
@@ -14,14 +14,14 @@ static zk::Buffer wholeCharactersOf(const zk::acts::ObservedValue& value) {
     return value.bytes.substr(0, end);
 }
 
-std::size_t decodingCostOf(const zk::acts::ActivityEntry& entry) {
+std::size_t decodingCostOf(const zk::queries::ActivityEntry& entry) {
     return (entry.before ? decodingCostOf(entry.before->bytes) : 0) +
            (entry.after ? decodingCostOf(entry.after->bytes) : 0);
 }
 
-PerSide<QString> activityPreviews(const zk::acts::ActivityEntry& entry, const ValueDecoder& decode) {
+PerSide<QString> activityPreviews(const zk::queries::ActivityEntry& entry, const ValueDecoder& decode) {
     constexpr qsizetype kSearched = 16'384, kContext = 6, kLength = 200; // In characters.
-    const auto lineOf = [&](const zk::acts::SharedValue& value) {
+    const auto lineOf = [&](const zk::queries::SharedValue& value) {
         return value ? valueLine(decode(wholeCharactersOf(*value), entry.path), kSearched) : QString();
     };
     const QString before = lineOf(entry.before), after = lineOf(entry.after), cut(QChar(0x2026));
@@ -35,7 +35,7 @@ PerSide<QString> activityPreviews(const zk::acts::ActivityEntry& entry, const Va
     return {partOf(before), partOf(after)};
 }
 
-PerSide<AlignedText> activityDifference(const zk::acts::ActivityEntry& entry, const ValueDecoder& decode) {
+PerSide<AlignedText> activityDifference(const zk::queries::ActivityEntry& entry, const ValueDecoder& decode) {
     if (!entry.before && !entry.after) return {};
     const PerSide<DisplayText> texts = textsForComparison(
         {decode(wholeCharactersOf(entry.before ? *entry.before : *entry.after), entry.path),

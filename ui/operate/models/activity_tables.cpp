@@ -14,14 +14,14 @@
 namespace viv {
 namespace {
 
-std::size_t activityEntryBytes(const zk::acts::ActivityEntry& entry) {
+std::size_t activityEntryBytes(const zk::queries::ActivityEntry& entry) {
     return entry.path.size() + (entry.before ? entry.before->bytes.size() : 0) +
            (entry.after ? entry.after->bytes.size() : 0);
 }
 
 } // namespace
 
-void ActivityTable::Entries::push(const zk::acts::ActivityEntry& entry) {
+void ActivityTable::Entries::push(const zk::queries::ActivityEntry& entry) {
     bytes += activityEntryBytes(entry);
     all.push_back({entry, nullptr});
 }
@@ -38,9 +38,9 @@ std::size_t ActivityTable::Entries::excess() const {
     return count;
 }
 
-void ActivityTable::append(const std::vector<zk::acts::ActivityEntry>& entries) {
+void ActivityTable::append(const std::vector<zk::queries::ActivityEntry>& entries) {
     if (paused_) {
-        for (const zk::acts::ActivityEntry& entry : entries)
+        for (const zk::queries::ActivityEntry& entry : entries)
             held_.push(entry);
         for (std::size_t count = held_.excess(); count > 0; --count) {
             held_.pop();
@@ -50,7 +50,7 @@ void ActivityTable::append(const std::vector<zk::acts::ActivityEntry>& entries) 
     }
 
     std::vector<const Row*> added;
-    for (const zk::acts::ActivityEntry& entry : entries) {
+    for (const zk::queries::ActivityEntry& entry : entries) {
         shown_.push(entry);
         if (accepts(entry)) added.push_back(&shown_.all.back());
     }
@@ -98,14 +98,14 @@ void ActivityTable::setPaused(bool paused) {
     append({held.all.begin(), held.all.end()});
 }
 
-bool ActivityTable::accepts(const zk::acts::ActivityEntry& entry) const {
+bool ActivityTable::accepts(const zk::queries::ActivityEntry& entry) const {
     const auto containsFilter = [this](std::string_view path) {
         return fromUtf8(path).contains(filter_, Qt::CaseInsensitive);
     };
     return filter_.isEmpty() || !entry.isChange() || zk::acts::matchesName(entry.path, containsFilter);
 }
 
-const zk::acts::ActivityEntry* ActivityTable::at(const QModelIndex& index) const {
+const zk::queries::ActivityEntry* ActivityTable::at(const QModelIndex& index) const {
     return index.isValid() && index.row() < rowCount() ? rows_[std::size_t(index.row())] : nullptr;
 }
 
@@ -136,7 +136,7 @@ const PerSide<QString>& ActivityTable::previewsOf(const Row& row) const {
 }
 
 QString ActivityTable::cell(const Row& entry, int column) const {
-    using Type = zk::acts::ActivityEntry::Kind;
+    using Type = zk::queries::ActivityEntry::Kind;
     switch (column) {
     case Time: return QDateTime::fromMSecsSinceEpoch(entry.time.ms).toString(QStringLiteral("HH:mm:ss.zzz"));
     case Kind:
@@ -158,11 +158,11 @@ QString ActivityTable::cell(const Row& entry, int column) const {
     }
 }
 
-static QVariant copiedActivityCell(const zk::acts::ActivityEntry& entry, int column,
+static QVariant copiedActivityCell(const zk::queries::ActivityEntry& entry, int column,
                                    const ValueDecoder& decode) {
     if (column == ActivityTable::Path && entry.isChange()) return fromUtf8(entry.path);
     if (column != ActivityTable::OldValue && column != ActivityTable::NewValue) return {};
-    const zk::acts::SharedValue& value = column == ActivityTable::OldValue ? entry.before : entry.after;
+    const zk::queries::SharedValue& value = column == ActivityTable::OldValue ? entry.before : entry.after;
     if (!value) return {};
     if (std::size_t(value->stat.dataLength) > value->bytes.size()) return false;
     return clipboardText(decode(value->bytes, entry.path));
@@ -187,13 +187,13 @@ QVariant ActivityTable::headerData(int section, Qt::Orientation orientation, int
     return titles.value(section);
 }
 
-void BusiestTable::setPaths(std::vector<zk::acts::BusyPath> paths) {
+void BusiestTable::setPaths(std::vector<zk::queries::BusyPath> paths) {
     Q_EMIT layoutAboutToBeChanged();
     const QModelIndexList before = persistentIndexList();
     paths_.swap(paths);
     QModelIndexList after;
     for (const QModelIndex& each : before) {
-        const zk::acts::BusyPath& old = paths[std::size_t(each.row())];
+        const zk::queries::BusyPath& old = paths[std::size_t(each.row())];
         const auto found = std::ranges::find_if(
             paths_, [&](const auto& busy) { return busy.path == old.path && busy.isGroup == old.isGroup; });
         after += index(int(found - paths_.begin()), each.column()); // Invalid if the path is not listed.
@@ -202,12 +202,12 @@ void BusiestTable::setPaths(std::vector<zk::acts::BusyPath> paths) {
     Q_EMIT layoutChanged();
 }
 
-const zk::acts::BusyPath* BusiestTable::at(const QModelIndex& index) const {
+const zk::queries::BusyPath* BusiestTable::at(const QModelIndex& index) const {
     return index.isValid() && index.row() < rowCount() ? &paths_[std::size_t(index.row())] : nullptr;
 }
 
 QVariant BusiestTable::data(const QModelIndex& index, int role) const {
-    const zk::acts::BusyPath* const busy = at(index);
+    const zk::queries::BusyPath* const busy = at(index);
     if (busy == nullptr) return {};
 
     if (role == Qt::TextAlignmentRole) return headerData(index.column(), Qt::Horizontal, role);

@@ -20,7 +20,7 @@ class ActivityTable : public TableModel {
     explicit ActivityTable(QObject* parent = nullptr) : TableModel(Columns, parent) {}
 
     // Adds entries, which are given oldest first.
-    void append(const std::vector<zk::acts::ActivityEntry>& entries);
+    void append(const std::vector<zk::queries::ActivityEntry>& entries);
     void clear();
     // Sets the decoder of the values, and discards the previews that were made with the previous one.
     void setDecoder(ValueDecoder decoder);
@@ -30,7 +30,7 @@ class ActivityTable : public TableModel {
     // While the table is paused, its rows do not change. New entries are held back, within the same limits.
     void setPaused(bool paused);
     // Returns the entry in a row, or null. The pointer is valid until the rows change.
-    const zk::acts::ActivityEntry* at(const QModelIndex& index) const;
+    const zk::queries::ActivityEntry* at(const QModelIndex& index) const;
 
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
@@ -38,12 +38,12 @@ class ActivityTable : public TableModel {
   private:
     int countRows() const override { return int(rows_.size()); }
 
-    struct Row : zk::acts::ActivityEntry {
+    struct Row : zk::queries::ActivityEntry {
         mutable std::shared_ptr<PerSide<QString>> previews; // Null until the row is first displayed.
     };
     // Holds entries, oldest first, and their total size in bytes.
     struct Entries {
-        void push(const zk::acts::ActivityEntry& entry);
+        void push(const zk::queries::ActivityEntry& entry);
         void pop();
         // Returns the number of old entries that exceed the limits.
         std::size_t excess() const;
@@ -52,7 +52,7 @@ class ActivityTable : public TableModel {
         std::size_t bytes = 0;
     };
 
-    bool accepts(const zk::acts::ActivityEntry& entry) const;
+    bool accepts(const zk::queries::ActivityEntry& entry) const;
     const PerSide<QString>& previewsOf(const Row& row) const;
     QString cell(const Row& entry, int column) const;
 
@@ -72,9 +72,9 @@ class BusiestTable : public TableModel {
 
     explicit BusiestTable(QObject* parent = nullptr) : TableModel(Columns, parent) {}
 
-    void setPaths(std::vector<zk::acts::BusyPath> paths);
+    void setPaths(std::vector<zk::queries::BusyPath> paths);
     // Returns the path in a row, or null.
-    const zk::acts::BusyPath* at(const QModelIndex& index) const;
+    const zk::queries::BusyPath* at(const QModelIndex& index) const;
 
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
@@ -82,7 +82,7 @@ class BusiestTable : public TableModel {
   private:
     int countRows() const override { return int(paths_.size()); }
 
-    std::vector<zk::acts::BusyPath> paths_;
+    std::vector<zk::queries::BusyPath> paths_;
 };
 
 } // namespace viv

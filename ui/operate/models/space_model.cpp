@@ -25,12 +25,12 @@ QString spaceCountText(qint64 count) {
     return QLocale().toString(count);
 }
 
-QString spaceGrowthText(zk::acts::Growth growth, QString (*format)(qint64)) {
-    if (growth.kind == zk::acts::Growth::Kind::Unknown) return QStringLiteral("\u2013");
+QString spaceGrowthText(zk::queries::Growth growth, QString (*format)(qint64)) {
+    if (growth.kind == zk::queries::Growth::Kind::Unknown) return QStringLiteral("\u2013");
     if (growth.amount == 0) return spaceCountText(0);
     const QString amount = (growth.amount > 0 ? QStringLiteral("+") : QStringLiteral("\u2212")) +
                            format(std::abs(growth.amount));
-    return growth.kind == zk::acts::Growth::Kind::AtLeast ? QStringLiteral("\u2265 ") + amount : amount;
+    return growth.kind == zk::queries::Growth::Kind::AtLeast ? QStringLiteral("\u2265 ") + amount : amount;
 }
 
 std::int64_t spaceSortKey(const SpaceRow& row, SpaceModel::Column column) {
@@ -66,14 +66,14 @@ void SpaceModel::setContents(Contents contents) {
     endResetModel();
 }
 
-zk::acts::Growth SpaceModel::growthOf(const zk::acts::ZnodeUsage& znode,
-                                      zk::acts::SpaceSummary::Figure figure) const {
-    return contents_.baseline ? contents_.baseline->growthTo(znode, figure) : zk::acts::Growth();
+zk::queries::Growth SpaceModel::growthOf(const zk::queries::ZnodeUsage& znode,
+                                         zk::queries::SpaceSummary::Figure figure) const {
+    return contents_.baseline ? contents_.baseline->growthTo(znode, figure) : zk::queries::Growth();
 }
 
 std::vector<SpaceRow> SpaceModel::rowsBelow(const std::string& parent) const {
-    using Figure = zk::acts::SpaceSummary::Figure;
-    const zk::acts::ZnodeUsage* whole = contents_.scan ? contents_.scan->find(parent) : nullptr;
+    using Figure = zk::queries::SpaceSummary::Figure;
+    const zk::queries::ZnodeUsage* whole = contents_.scan ? contents_.scan->find(parent) : nullptr;
     if (whole == nullptr) return {};
 
     SpaceRow others;
@@ -84,8 +84,8 @@ std::vector<SpaceRow> SpaceModel::rowsBelow(const std::string& parent) const {
     others.ephemerals = whole->subtree.ephemerals;
 
     std::vector<SpaceRow> below;
-    for (const zk::acts::ZnodeUsage* child : contents_.scan->childrenOf(parent)) {
-        const zk::acts::SubtreeSize& subtree = child->subtree;
+    for (const zk::queries::ZnodeUsage* child : contents_.scan->childrenOf(parent)) {
+        const zk::queries::SubtreeSize& subtree = child->subtree;
         below.push_back({SpaceRow::Kind::Znode, subtree.path, spacePathLabel(zk::tree::nameOf(subtree.path)),
                          subtree.znodes, subtree.valueBytes, growthOf(*child, Figure::Znodes),
                          growthOf(*child, Figure::SubtreeBytes), subtree.ephemerals, 0, subtree.znodes > 1});
@@ -102,12 +102,12 @@ std::vector<SpaceRow> SpaceModel::rowsBelow(const std::string& parent) const {
     }
     if (whole->ownBytes > 0 || below.empty())
         below.push_back({SpaceRow::Kind::OwnValue, parent, tr("(this znode)"), 1, whole->ownBytes,
-                         zk::acts::Growth(), growthOf(*whole, Figure::OwnBytes), 0, 0, false});
+                         zk::queries::Growth(), growthOf(*whole, Figure::OwnBytes), 0, 0, false});
     return below;
 }
 
 std::vector<SpaceRow> SpaceModel::largestRows() const {
-    using Figure = zk::acts::SpaceSummary::Figure;
+    using Figure = zk::queries::SpaceSummary::Figure;
     if (!contents_.scan) return {};
 
     const bool values = contents_.view == View::Values;
@@ -119,7 +119,7 @@ std::vector<SpaceRow> SpaceModel::largestRows() const {
         if (values) {
             row.bytes = znode->ownBytes;
             row.bytesGrowth = growthOf(*znode, Figure::OwnBytes);
-            row.packetBytes = zk::acts::valueResponseBytes(znode->ownBytes);
+            row.packetBytes = zk::queries::valueResponseBytes(znode->ownBytes);
         } else {
             row.count = znode->children;
             row.countGrowth = growthOf(*znode, Figure::Children);
@@ -166,7 +166,7 @@ double SpaceModel::limitShare(const SpaceRow& row) const {
 }
 
 QString SpaceModel::text(const SpaceRow& row, Column column) const {
-    const bool unmeasured = row.packetBytes == zk::acts::kListTooLarge;
+    const bool unmeasured = row.packetBytes == zk::queries::kListTooLarge;
     switch (column) {
     case Column::Name: return row.label;
     case Column::Count: return spaceCountText(row.count);
@@ -186,12 +186,12 @@ QString SpaceModel::text(const SpaceRow& row, Column column) const {
 }
 
 QString SpaceModel::remainingText(const SpaceRow& row) const {
-    if (row.packetBytes == zk::acts::kListTooLarge)
+    if (row.packetBytes == zk::queries::kListTooLarge)
         return tr(
             "The list exceeds the console's reply limit, so the children were counted but not measured.");
     const std::int64_t remaining = contents_.packetLimit - row.packetBytes;
     if (remaining < 0) return tr("Clients that use this packet limit cannot read the response.");
-    const std::int64_t namesBytes = row.packetBytes - zk::acts::listResponseBytes(0, 0);
+    const std::int64_t namesBytes = row.packetBytes - zk::queries::listResponseBytes(0, 0);
     if (contents_.view != View::ChildLists || row.count <= 0 || namesBytes <= 0) return {};
     const double children = double(remaining) * double(row.count) / double(namesBytes);
     return tr("Room for about %Ln more children.", nullptr, static_cast<int>(std::min(children, 1e9)));
@@ -203,7 +203,7 @@ QString SpaceModel::describe(const SpaceRow& row) const {
     for (const Column column : columns_)
         if (column != Column::Name) lines += tr("%1: %2").arg(longTitle(column), text(row, column));
     if (row.packetBytes == 0) return lines.join(QLatin1Char('\n'));
-    if (row.packetBytes != zk::acts::kListTooLarge)
+    if (row.packetBytes != zk::queries::kListTooLarge)
         lines += tr("The response has %1 of at most %2 bytes.")
                      .arg(spaceCountText(row.packetBytes), spaceCountText(contents_.packetLimit));
     if (const QString remaining = remainingText(row); !remaining.isEmpty()) lines += remaining;

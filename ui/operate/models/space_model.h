@@ -23,7 +23,7 @@ struct SpaceRow {
     // For a subtree, these are the number of znodes and the total size of their values. For a value, `bytes`
     // is its size. For a child list, they are the number of children and the size of the response.
     std::int64_t count = 0, bytes = 0;
-    zk::acts::Growth countGrowth, bytesGrowth;
+    zk::queries::Growth countGrowth, bytesGrowth;
     std::int64_t ephemerals = 0;
     std::int64_t packetBytes = 0; // The size of the response that has the value or the child list.
     bool hasChildren = false;     // True if the table can drill down into this row.
@@ -80,7 +80,8 @@ class SpaceModel : public QAbstractTableModel {
     void sort(int section, Qt::SortOrder order) override;
 
   private:
-    zk::acts::Growth growthOf(const zk::acts::ZnodeUsage& znode, zk::acts::SpaceSummary::Figure figure) const;
+    zk::queries::Growth growthOf(const zk::queries::ZnodeUsage& znode,
+                                 zk::queries::SpaceSummary::Figure figure) const;
     std::vector<SpaceRow> largestRows() const;
     std::vector<Column> chooseColumns() const;
     QString title(Column column) const;

@@ -10,7 +10,7 @@
 
 namespace viv {
 
-using zk::acts::SpaceSummary;
+using zk::queries::SpaceSummary;
 
 SpaceScans& SpaceScans::of(EnsembleHealth& health) {
     if (health.spaceScans_ == nullptr) health.spaceScans_ = new SpaceScans(health);

@@ -57,8 +57,8 @@ class SpaceScans : public QObject {
 
   private:
     explicit SpaceScans(EnsembleHealth& health);
-    SpaceScanResult latest(const std::function<bool(const zk::acts::SpaceSummary&)>& matches) const;
-    void receiveSummary(const std::shared_ptr<zk::acts::SpaceSummary>& summary,
+    SpaceScanResult latest(const std::function<bool(const zk::queries::SpaceSummary&)>& matches) const;
+    void receiveSummary(const std::shared_ptr<zk::queries::SpaceSummary>& summary,
                         const zk::Result<void>& result);
     void setProblem(const QString& problem);
 

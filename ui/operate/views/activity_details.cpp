@@ -96,7 +96,7 @@ ActivityDetails::ActivityDetails(const ViewChoices* choices, QWidget* parent)
     setEntry(nullptr);
 }
 
-void ActivityDetails::setEntry(const zk::acts::ActivityEntry* entry) {
+void ActivityDetails::setEntry(const zk::queries::ActivityEntry* entry) {
     entry_ = entry != nullptr ? std::optional(*entry) : std::nullopt;
     title_->setText(entry_ ? displayedName(entry_->path) : QString());
     oldCaption_->setText(oldCaption());
@@ -106,7 +106,8 @@ void ActivityDetails::setEntry(const zk::acts::ActivityEntry* entry) {
 
     session_->setEnabled(entry_ && entry_->owner() != 0);
     session_->setVisible(session_->isEnabled());
-    open_->setEnabled(entry_ && entry_->isChange() && entry_->kind != zk::acts::ActivityEntry::Kind::Deleted);
+    open_->setEnabled(entry_ && entry_->isChange() &&
+                      entry_->kind != zk::queries::ActivityEntry::Kind::Deleted);
 
     display({});
     const int current = ++shown_;
@@ -134,7 +135,7 @@ QString ActivityDetails::newCaption() const {
 }
 
 QString ActivityDetails::explanation() const {
-    using Kind = zk::acts::ActivityEntry::Kind;
+    using Kind = zk::queries::ActivityEntry::Kind;
     if (!entry_) return tr("Select a change to compare its old and new value.");
     if (entry_->kind == Kind::Skipped)
         return tr("The changes came too fast to list them all. They are counted in the busiest paths. To see "
@@ -149,12 +150,12 @@ QString ActivityDetails::explanation() const {
         sentences += tr("The znode may have had other values after the earlier one. They were not read.");
     if (entry_->kind != Kind::Deleted && !entry_->after) sentences += whyUnread();
 
-    const auto isCut = [](const zk::acts::SharedValue& value) {
+    const auto isCut = [](const zk::queries::SharedValue& value) {
         return value && std::size_t(value->stat.dataLength) > value->bytes.size();
     };
     if (isCut(entry_->before) || isCut(entry_->after))
         sentences += tr("Only the first %1 of each value were compared.")
-                         .arg(sizeText(zk::acts::ObservedValue::kBytesKept));
+                         .arg(sizeText(zk::queries::ObservedValue::kBytesKept));
     else if (entry_->before && entry_->after && entry_->before->bytes == entry_->after->bytes &&
              entry_->before->isNull == entry_->after->isNull)
         sentences += tr("The values are the same.");
@@ -162,7 +163,7 @@ QString ActivityDetails::explanation() const {
 }
 
 QString ActivityDetails::whyUnread() const {
-    using Unread = zk::acts::ActivityEntry::Unread;
+    using Unread = zk::queries::ActivityEntry::Unread;
     switch (entry_->unread) {
     case Unread::Overwritten: return tr("The new value was overwritten before it could be read.");
     case Unread::Deleted: return tr("The znode was deleted before its value could be read.");

@@ -4,7 +4,7 @@
 
 #include <QWidget>
 
-#include "acts/activity.h"
+#include "queries/activity.h"
 #include "ui/operate/models/activity_difference.h"
 
 class QLabel;
@@ -22,7 +22,7 @@ class ActivityDetails : public QWidget {
     explicit ActivityDetails(const ViewChoices* choices, QWidget* parent = nullptr);
 
     // Shows a copy of the entry, or a hint if it is null.
-    void setEntry(const zk::acts::ActivityEntry* entry);
+    void setEntry(const zk::queries::ActivityEntry* entry);
 
   Q_SIGNALS:
     void znodeRequested(const std::string& path);
@@ -35,7 +35,7 @@ class ActivityDetails : public QWidget {
     QString whyUnread() const;
     void display(const PerSide<AlignedText>& texts);
 
-    std::optional<zk::acts::ActivityEntry> entry_;
+    std::optional<zk::queries::ActivityEntry> entry_;
     const ViewChoices* choices_;
     int shown_ = 0; // Numbers the selections, so that a late result for an earlier entry is ignored.
     QLabel *title_, *oldCaption_, *newCaption_, *explanation_;

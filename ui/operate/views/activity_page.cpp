@@ -47,7 +47,7 @@ struct ActivityPage::State : QObject {
         if (health.activityState_ == nullptr) health.activityState_ = new State(&health);
         return dynamic_cast<State&>(*health.activityState_);
     }
-    void record(const zk::acts::Activity::Update& update) const {
+    void record(const zk::queries::Activity::Update& update) const {
         changes->append(update.entries);
         if (update.busiest && !paused) busiest->setPaths(*update.busiest);
     }
@@ -146,13 +146,13 @@ void ActivityPage::setUpTables() {
             [this](const QModelIndex& index) { details_->setEntry(state_.changes->at(index)); });
     connect(state_.changes, &ActivityTable::modelReset, this, [this] { details_->setEntry(nullptr); });
     connect(changesView_, &Table::activated, this, [this](const QModelIndex& index) {
-        const zk::acts::ActivityEntry* entry = state_.changes->at(index);
+        const zk::queries::ActivityEntry* entry = state_.changes->at(index);
         if (entry == nullptr || !entry->isChange()) return;
-        const bool isDeleted = entry->kind == zk::acts::ActivityEntry::Kind::Deleted && entry->path != "/";
+        const bool isDeleted = entry->kind == zk::queries::ActivityEntry::Kind::Deleted && entry->path != "/";
         Q_EMIT znodeRequested(std::string(isDeleted ? zk::tree::parentOf(entry->path) : entry->path));
     });
     connect(busiestView_, &Table::activated, this, [this](const QModelIndex& index) {
-        if (const zk::acts::BusyPath* busy = state_.busiest->at(index))
+        if (const zk::queries::BusyPath* busy = state_.busiest->at(index))
             Q_EMIT znodeRequested(std::string(busy->path));
     });
     connect(details_, &ActivityDetails::znodeRequested, this, &ActivityPage::znodeRequested);
@@ -215,7 +215,7 @@ void ActivityPage::start() {
     state_.feed = new ActivityFeed(health_.session(), health_.dialer(),
                                    activityFeedOptions(health_.session()), state_.root, &state_);
     connect(state_.feed, &ActivityFeed::updated, &state_,
-            [&state = state_](const zk::acts::Activity::Update& update) {
+            [&state = state_](const zk::queries::Activity::Update& update) {
                 if (state.page)
                     state.page->receiveUpdate(update);
                 else
@@ -263,20 +263,20 @@ void ActivityPage::refreshControls() {
         changesView_->setEmptyText(tr("Enter a path and click Start to see the changes in its subtree."));
 }
 
-void ActivityPage::receiveUpdate(const zk::acts::Activity::Update& update) {
+void ActivityPage::receiveUpdate(const zk::queries::Activity::Update& update) {
     // If the user has scrolled down, the rows in view stay there while new ones are added above.
     const bool isScrolled = changesView_->verticalScrollBar()->value() > 0 && !update.entries.empty();
     const QPersistentModelIndex top = isScrolled ? changesView_->indexAt({0, 0}) : QModelIndex();
     state_.record(update);
     if (top.isValid()) changesView_->scrollTo(top, QAbstractItemView::PositionAtTop);
-    if (update.status.stage != zk::acts::Activity::Stage::Failed)
+    if (update.status.stage != zk::queries::Activity::Stage::Failed)
         return status_->setText(statusText(update.status));
     stop();
     notice_->setText(fromCore(update.status.problem));
 }
 
-QString ActivityPage::statusText(const zk::acts::Activity::Status& status) const {
-    using Stage = zk::acts::Activity::Stage;
+QString ActivityPage::statusText(const zk::queries::Activity::Status& status) const {
+    using Stage = zk::queries::Activity::Stage;
     if (status.stage == Stage::Starting)
         return oneAfterTheOther({tr("Connecting\u2026"), state_.feed->connectionError()});
     if (status.stage == Stage::Disconnected)

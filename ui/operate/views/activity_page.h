@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "acts/activity.h"
+#include "queries/activity.h"
 #include "ui/monitoring/models/ensemble_health.h"
 
 class QLabel;
@@ -44,8 +44,8 @@ class ActivityPage : public QWidget {
     void setPaused(bool paused);
     void clear();
     void refreshControls();
-    void receiveUpdate(const zk::acts::Activity::Update& update);
-    QString statusText(const zk::acts::Activity::Status& status) const;
+    void receiveUpdate(const zk::queries::Activity::Update& update);
+    QString statusText(const zk::queries::Activity::Status& status) const;
 
     EnsembleHealth& health_;
     State& state_;

@@ -222,7 +222,7 @@ void SpacePage::updateStatus() {
 QString SpacePage::summaryText() const {
     const SpaceScanResult& scan = scans_->current();
     if (!scan) return scans_->isLoaded() ? QString() : tr("Reading the saved scans…");
-    const zk::acts::SubtreeSize& total = scan->znodes.front().subtree;
+    const zk::queries::SubtreeSize& total = scan->znodes.front().subtree;
     const QString heading = scan->complete ? tr("Scan of %1 from %2.")
                                            : tr("Partial scan of %1 from %2: the real totals may be larger.");
     QStringList sentences{

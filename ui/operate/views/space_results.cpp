@@ -197,9 +197,9 @@ void SpaceResults::listEarlierScans(const SpaceScanResult& scan, std::vector<Spa
 
 void SpaceResults::reveal(const std::string& path) {
     const SpaceScanResult scan = rows_->contents().scan;
-    const zk::acts::ZnodeUsage* znode = scan ? scan->find(path) : nullptr;
+    const zk::queries::ZnodeUsage* znode = scan ? scan->find(path) : nullptr;
     if (znode == nullptr) return;
-    const bool valueIsLarger = zk::acts::valueResponseBytes(znode->ownBytes) > znode->listBytes;
+    const bool valueIsLarger = zk::queries::valueResponseBytes(znode->ownBytes) > znode->listBytes;
     displayView(valueIsLarger ? SpaceModel::View::Values : SpaceModel::View::ChildLists);
     // The root is not a row of the Subtrees view, and neither is a znode whose parent was not kept.
     if (path == "/" || rows_->rowOf(path) < 0) {

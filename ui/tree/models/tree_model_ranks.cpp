@@ -1,6 +1,6 @@
 // Implements the sort orders that need each child's stat. A stat is requested once, when the child first
 // appears. The children of a znode are sorted by name until the responses have arrived.
-#include "acts/walk.h"
+#include "subtrees/walk.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/tree/models/tree_model.h"
@@ -56,8 +56,8 @@ void TreeModel::askRanks(TreeNode* node) {
         const auto rank = [ranked, order](std::size_t at, const zk::Result<zk::client::Data>& znode) {
             if (znode) (*ranked)[at].second = rankOf(order, znode->stat);
         };
-        zk::acts::readZnodes(client, std::move(paths),
-                             {.read = rank, .ended = [ranked, back] { back(*ranked); }});
+        zk::subtrees::readZnodes(client, std::move(paths),
+                                 {.read = rank, .ended = [ranked, back] { back(*ranked); }});
     });
 }
 

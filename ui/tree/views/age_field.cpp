@@ -44,7 +44,7 @@ bool AgeField::isSet() const {
     return rule_->currentIndex() != AnyAge;
 }
 
-void AgeField::applyTo(zk::acts::Search::Query& query) const {
+void AgeField::applyTo(zk::queries::Search::Query& query) const {
     const qint64 limitMs =
         QDateTime::currentMSecsSinceEpoch() - amount_->value() * unit_->currentData().toLongLong();
     if (rule_->currentIndex() == OlderThan) query.modifiedBeforeMs = limitMs;

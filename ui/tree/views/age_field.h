@@ -2,7 +2,7 @@
 // only.
 #pragma once
 
-#include "acts/search.h"
+#include "queries/search.h"
 
 #include <QWidget>
 
@@ -18,7 +18,7 @@ class AgeField : public QWidget {
     explicit AgeField(QWidget* parent);
 
     // Sets the query's range of modification times, relative to this computer's clock.
-    void applyTo(zk::acts::Search::Query& query) const;
+    void applyTo(zk::queries::Search::Query& query) const;
     // Returns true if the field restricts the search.
     bool isSet() const;
 

@@ -1,6 +1,6 @@
 // Exporting subtrees to a file or a folder, and importing them from one.
-#include "acts/protection.h"
 #include "storage/file_readers.h"
+#include "subtrees/protection.h"
 #include "tree/path.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/subtree_file.h"

@@ -40,10 +40,11 @@ class PathListModel : public QAbstractTableModel {
 
 } // namespace
 
-std::vector<PathListDialog::Row> PathListDialog::rowsOf(const std::vector<zk::acts::Omission>& omissions) {
+std::vector<PathListDialog::Row>
+PathListDialog::rowsOf(const std::vector<zk::subtrees::Omission>& omissions) {
     std::vector<Row> rows;
     for (const bool expected : {false, true})
-        for (const zk::acts::Omission& omission : omissions)
+        for (const zk::subtrees::Omission& omission : omissions)
             if (omission.expected == expected)
                 rows.push_back({omission.path, zk::Core::tr("Skipped: %1", omission.reason)});
     return rows;

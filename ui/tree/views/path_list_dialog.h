@@ -4,7 +4,7 @@
 
 #include <QDialog>
 
-#include "acts/subtree_contents.h"
+#include "subtrees/subtree_contents.h"
 
 class QDialogButtonBox;
 
@@ -19,7 +19,7 @@ class PathListDialog : public QDialog {
         zk::Sentence status;
     };
     // Returns a row for each omission. The unexpected ones are first.
-    static std::vector<Row> rowsOf(const std::vector<zk::acts::Omission>& omissions);
+    static std::vector<Row> rowsOf(const std::vector<zk::subtrees::Omission>& omissions);
 
     // `text` explains the list.
     PathListDialog(const QString& title, const QString& text, std::vector<Row> rows, QWidget* parent);

@@ -18,7 +18,7 @@ static std::vector<std::string> subtreesOfHits(const std::vector<Search::Hit>& h
     std::vector<std::string> paths;
     for (const Search::Hit& hit : hits)
         paths.push_back(hit.path);
-    return zk::acts::outermostPaths(std::move(paths));
+    return zk::queries::outermostPaths(std::move(paths));
 }
 
 SearchActions::SearchActions(Table& results, std::function<NodeTree&()> tree, QWidget* parent)
@@ -67,7 +67,7 @@ void SearchActions::remove() {
     if (hits.empty())
         return Q_EMIT tree.missing(tr("The selected znodes belong to ZooKeeper, and cannot be deleted."));
 
-    const zk::acts::ResultSelection selection = zk::acts::classifyResults(hits);
+    const zk::queries::ResultSelection selection = zk::queries::classifyResults(hits);
     if (selection.incomplete.empty()) return previewDeletion(tree, selection.complete);
 
     std::vector<PathListDialog::Row> rows;
@@ -96,7 +96,7 @@ void SearchActions::previewDeletion(NodeTree& tree, const std::vector<std::strin
     for (const Search::Hit& hit : selectedHits())
         if (hit.revision) found[hit.path] = plan::Versions{hit.revision->czxid, hit.revision->version};
 
-    const QDialog* const dialog = tree.confirmDelete(zk::acts::outermostPaths(paths), found);
+    const QDialog* const dialog = tree.confirmDelete(zk::queries::outermostPaths(paths), found);
     connect(dialog, &QDialog::accepted, this, [this, session = QPointer(tree.session())] {
         if (session) Q_EMIT deleted(session);
     });

@@ -2,7 +2,7 @@
 // tree performs these operations, with its usual previews and undo. GUI thread only.
 #pragma once
 
-#include "acts/search.h"
+#include "queries/search.h"
 
 #include <QWidget>
 
@@ -27,7 +27,7 @@ class SearchActions : public QWidget {
     void deleted(viv::Session* session);
 
   private:
-    std::vector<zk::acts::Search::Hit> selectedHits() const;
+    std::vector<zk::queries::Search::Hit> selectedHits() const;
     void remove();
     void previewDeletion(NodeTree& tree, const std::vector<std::string>& paths);
 

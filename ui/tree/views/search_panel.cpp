@@ -324,15 +324,15 @@ void SearchPanel::tell() {
 
 // A remedy is a button if the panel can apply it, and otherwise a sentence.
 void SearchPanel::showVerdict(const Search& search, const Search::Query& query) {
-    using zk::acts::SearchScope;
+    using zk::queries::SearchScope;
     const zk::Verdict verdict = search.verdict();
     authenticate_->setVisible(verdict.hasOmission(SearchScope::kProtected));
     further_->setVisible(reachedLimit() != nullptr);
 
     QStringList sentences{fromCore(verdict.summary()), search.problem()};
     for (const zk::Verdict::Omission& omission : verdict.omissions())
-        if (omission.id == SearchScope::kUnreadable || omission.id == zk::acts::Search::kMatchLimit ||
-            omission.id == zk::acts::Search::kConnectionLost)
+        if (omission.id == SearchScope::kUnreadable || omission.id == zk::queries::Search::kMatchLimit ||
+            omission.id == zk::queries::Search::kConnectionLost)
             sentences += fromCore(omission.remedy);
     state_->setText(oneAfterTheOther(sentences));
     markAsProblem(*state_, !verdict.omissions().empty());
@@ -353,8 +353,8 @@ QSpinBox* SearchPanel::reachedLimit() const {
     if (!hasSearch()) return nullptr;
 
     const zk::Verdict verdict = results_.at(session_).search->verdict();
-    if (verdict.hasOmission(zk::acts::Search::kZnodeLimit)) return znodes_;
-    return verdict.hasOmission(zk::acts::Search::kSizeLimit) ? megabytes_ : nullptr;
+    if (verdict.hasOmission(zk::queries::Search::kZnodeLimit)) return znodes_;
+    return verdict.hasOmission(zk::queries::Search::kSizeLimit) ? megabytes_ : nullptr;
 }
 
 void SearchPanel::searchFurther() {

@@ -1,6 +1,6 @@
 #include "ui/tree/views/source_reading.h"
 
-#include "acts/sequence_counter.h"
+#include "subtrees/sequence_counter.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
 #include "ui/tree/views/node_tree.h"
@@ -51,7 +51,7 @@ void readSource(NodeTree& front, const SourceRequest& request, const SourceRecei
     };
     const auto finished = [=, &front](SubtreeContents contents, const zk::Result<void>& result) {
         stop();
-        if (request.omitsCounters) zk::acts::forgetCounters(contents.znodes);
+        if (request.omitsCounters) zk::subtrees::forgetCounters(contents.znodes);
         const auto branch = std::make_shared<const SubtreeContents>(std::move(contents));
         if (!result && !offersValuesOnly(request, *branch)) return Q_EMIT front.said(errorText(result));
         if (branch->leftOut > 0) return askAboutOmissions(front, request, branch, then);

@@ -4,7 +4,7 @@
 
 #include <QString>
 
-#include "acts/compare.h"
+#include "queries/compare.h"
 #include "ui/bridge/acts.h"
 #include "ui/value/models/value_display.h"
 

@@ -1,6 +1,6 @@
 #include "ui/znode/models/children_model.h"
 
-#include "acts/walk.h"
+#include "subtrees/walk.h"
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
@@ -389,7 +389,7 @@ void ChildrenModel::readForSort(ChildRows children) {
         paths.push_back(zk::tree::join(path_, child->name));
     sortRows_ = std::make_shared<const ChildRows>(std::move(children));
 
-    zk::acts::ZnodeReading reading;
+    zk::subtrees::ZnodeReading reading;
     if (sortColumn_ == Value) reading.maxValueBytes = kSortedBytes;
     reading.stopped = [wanted = std::weak_ptr(sortRows_)] { return wanted.expired(); };
     reading.read = guarded(receiver_.get(), [this, most = reading.maxValueBytes](
@@ -399,7 +399,7 @@ void ChildrenModel::readForSort(ChildRows children) {
     });
 
     session_->use([paths = std::move(paths), reading](zk::client::Client& client) {
-        zk::acts::readZnodes(client, paths, reading);
+        zk::subtrees::readZnodes(client, paths, reading);
     });
 }
 

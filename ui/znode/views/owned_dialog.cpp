@@ -1,6 +1,6 @@
 #include "ui/znode/views/owned_dialog.h"
 
-#include "acts/subtree_reading.h"
+#include "subtrees/subtree_reading.h"
 #include "ui/bridge/progress.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/style.h"

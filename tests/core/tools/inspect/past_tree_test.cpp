@@ -281,7 +281,7 @@ TEST(PastTrees, ABranchKeepsTypesAndOmitsEphemerals) {
     builder.snapshot();
 
     const auto past = pastTreeAt(builder, builder.last());
-    const acts::SubtreeContents branch = past->subtree("/app").value();
+    const subtrees::SubtreeContents branch = past->subtree("/app").value();
     ASSERT_EQ(branch.znodes.size(), 3U);
     EXPECT_EQ(branch.ephemerals, 1U);
     EXPECT_FALSE(branch.znodes[0].bytes);

@@ -12,7 +12,7 @@ struct Bench {
     acts::FakeClient client;
     std::vector<std::string> events;
     bool json = false;
-    acts::Stopped stopped;
+    scheduling::Stopped stopped;
     Environment environment;
 
     Outcome run(const Words& words) {

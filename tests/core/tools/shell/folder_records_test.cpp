@@ -1,12 +1,12 @@
 // The records that distinguish edits in a folder from changes on the server.
 #include "formats/folder_records.h"
 
-#include "acts/subtree_reading.h"
 #include "base/text_file.h"
 #include "formats/download.h"
 #include "plan/executor.h"
 #include "plan/producers.h"
 #include "simulated_shell.h"
+#include "subtrees/subtree_reading.h"
 #include "tests/seeds.h"
 
 #include <boost/json/serialize.hpp>
@@ -15,17 +15,17 @@ namespace zk::shell {
 namespace {
 
 struct RecordedFolder : SimulatedShell {
-    acts::SubtreeContents read() {
-        std::optional<acts::SubtreeContents> source;
+    subtrees::SubtreeContents read() {
+        std::optional<subtrees::SubtreeContents> source;
         session->use([&](client::Client& client) {
-            acts::readSubtrees(client, {"/app"}, {}, [&](auto read) { source = read.value(); });
+            subtrees::readSubtrees(client, {"/app"}, {}, [&](auto read) { source = read.value(); });
         });
         until([&] { return source.has_value(); });
         return source.value();
     }
 
     void download() {
-        const acts::SubtreeContents source = read();
+        const subtrees::SubtreeContents source = read();
         const auto report = formats::writeFolder(link.folder, source, {}).value();
         EXPECT_TRUE(store.save(link, recordAfterDownload(store.load(link).value(), source, report)));
     }
@@ -33,7 +33,7 @@ struct RecordedFolder : SimulatedShell {
     // Downloads with the default selection, and with every deletion that is offered.
     void review() {
         const formats::FolderRecord record = store.load(link).value();
-        formats::Download download{link.folder, std::make_shared<const acts::SubtreeContents>(read())};
+        formats::Download download{link.folder, std::make_shared<const subtrees::SubtreeContents>(read())};
         plan::Plan plan = planDownload(download, record, {}).value();
         selectIf(plan, [](const plan::Row& row) { return row.action == plan::Action::Delete; }, true);
 
@@ -90,7 +90,7 @@ TEST(FolderRecords, ADownloadCreatesExactlyTheRowsThatAreApplied) {
         }
 
         formats::Download download{folder.link.folder,
-                                   std::make_shared<const acts::SubtreeContents>(folder.read())};
+                                   std::make_shared<const subtrees::SubtreeContents>(folder.read())};
         plan::Plan plan = planDownload(download, {}, {}).value();
         ASSERT_EQ(plan.rows.size(), 8U) << "seed " << seed;
         selectIf(plan, [&](const plan::Row& row) { return row.path == paths[1 + seed % 8]; }, false);
@@ -127,14 +127,14 @@ TEST(FolderRecords, AfterAnUndoNeitherSideIsOverwrittenByDefault) {
             folder.asOther("create -p " + path + " first");
         folder.download();
 
-        acts::PathSet edited, hotfixed;
+        subtrees::PathSet edited, hotfixed;
         for (const std::string& path : paths) {
             if (random() % 2 && edited.insert(path).second) folder.editFile(path, "mine", false);
             if (random() % 2 && hotfixed.insert(path).second) folder.editZnode(path, false);
         }
         folder.upload(false);
 
-        acts::PathSet undone = edited;
+        subtrees::PathSet undone = edited;
         undone.insert(hotfixed.begin(), hotfixed.end());
         for (const std::string& path : undone)
             folder.asOther("set " + path + (hotfixed.contains(path) ? " server" : " first"));
@@ -142,7 +142,7 @@ TEST(FolderRecords, AfterAnUndoNeitherSideIsOverwrittenByDefault) {
         ASSERT_TRUE(folder.store.save(folder.link, record));
 
         formats::Download download{folder.link.folder,
-                                   std::make_shared<const acts::SubtreeContents>(folder.read())};
+                                   std::make_shared<const subtrees::SubtreeContents>(folder.read())};
         const plan::Plan downloaded = planDownload(download, record, {}).value();
         for (const plan::Row& row : downloaded.rows)
             EXPECT_EQ(row.selected, !edited.contains(row.path)) << "seed " << seed << ", " << row.path;
@@ -216,7 +216,7 @@ TEST(FolderRecords, ADownloadLosesNoFileOfTheUser) {
             std::mt19937_64 random(seed);
             folder.asOther("create -p /app/always x");
             std::filesystem::create_directories(pathOf(folder.link.folder));
-            acts::PathSet edited, downloaded; // An uploaded edit remains an edit.
+            subtrees::PathSet edited, downloaded; // An uploaded edit remains an edit.
 
             for (int round = 0; round < 16; ++round) {
                 const std::string name =

@@ -10,7 +10,7 @@ namespace {
 // Creates random znodes as the other client. If `special` is given, some are ephemeral or unreadable for the
 // shell, and their relative paths are added to it.
 void growTree(SimulatedShell& shell, std::mt19937_64& random, const std::string& root,
-              const std::vector<std::string>& names, acts::PathSet* special) {
+              const std::vector<std::string>& names, subtrees::PathSet* special) {
     shell.asOther("create " + root + " top");
     shell.asOther("create " + root + "/always x");
     std::vector<std::string> parents{"", ""};
@@ -32,7 +32,7 @@ TEST(ShellMirror, DeletesExactlyWhatTheSourceIsKnownToLack) {
     zk::test::forEachSeed([](std::uint64_t seed) {
         SimulatedShell shell;
         std::mt19937_64 random(seed);
-        acts::PathSet spared, sparedAtTarget;
+        subtrees::PathSet spared, sparedAtTarget;
         growTree(shell, random, "/source", {"a", "b", "c: d", "e "}, &spared);
         growTree(shell, random, "/target", {"a", "b", "c: d", "e "}, &sparedAtTarget);
         spared.insert(sparedAtTarget.begin(), sparedAtTarget.end());
@@ -64,7 +64,7 @@ TEST(ShellMirror, DeletesExactlyWhatTheSourceIsKnownToLack) {
             const std::string& path = entry.first;
             const bool stays = std::ranges::any_of(before, [&](const auto& below) {
                 return (below.first + "/").starts_with(path + "/") &&
-                       (source.contains(below.first) || acts::containsAncestor(spared, below.first));
+                       (source.contains(below.first) || subtrees::containsAncestor(spared, below.first));
             });
             EXPECT_EQ(shell.find("/target" + path) != nullptr, stays) << path << "\n" << output;
             EXPECT_EQ(!mentions(preview, "Would delete /target" + path + "\n"), stays) << path;
@@ -153,7 +153,7 @@ TEST(ShellMirror, AnInterruptedDownloadNeverCausesADeletion) {
             std::mt19937_64 random(seed);
             growTree(shell, random, "/app", {"a", "b", "c"}, nullptr);
             const auto before = shell.values("/app");
-            acts::SubtreeContents source{{"/app"}, {}, 0, {}, 0};
+            subtrees::SubtreeContents source{{"/app"}, {}, 0, {}, 0};
             for (const auto& [path, value] : before)
                 source.znodes.push_back({"/app" + path, value, {}, {}});
             acts::sortParentsFirst(source.znodes);

@@ -1,4 +1,4 @@
-#include "acts/quota.h"
+#include "subtrees/quota.h"
 
 #include "bench.h"
 
@@ -6,7 +6,7 @@
 
 namespace zk::shell {
 
-using acts::QuotaLimits;
+using subtrees::QuotaLimits;
 
 namespace {
 
@@ -15,7 +15,7 @@ constexpr const char* kStats = "/zookeeper/quota/a/zookeeper_stats";
 
 struct QuotaBench : Bench {
     QuotaBench() { add({"/a", "/a/b", "/c"}); }
-    QuotaLimits limits() { return acts::parseQuota(client.znodes.at(kLimits).data.value_or("")); }
+    QuotaLimits limits() { return subtrees::parseQuota(client.znodes.at(kLimits).data.value_or("")); }
 };
 
 } // namespace

@@ -143,7 +143,7 @@ TEST(ShellRun, DeleteAllStopsAtARefusal) {
     EXPECT_EQ(bench.run({"deleteall", "/a"}).err, "Insufficient permission : /a\n");
     bench.client.refusals.clear();
     bench.add({"/m"});
-    for (std::size_t index = 0; index < 3 * acts::LinkBudget::kMaxRequests; ++index)
+    for (std::size_t index = 0; index < 3 * scheduling::LinkBudget::kMaxRequests; ++index)
         bench.client.znodes["/m/" + std::to_string(index)] = {};
     EXPECT_EQ(bench.run({"deleteall", "/m"}).status, kStatusOk);
     EXPECT_FALSE(bench.client.znodes.contains("/m"));

@@ -78,7 +78,7 @@ TEST_F(Folders, EveryZnodeSurvivesARoundTripOrIsListed) {
 
         Images expected = all;
         std::erase_if(expected, [&](const Image& one) {
-            return std::ranges::count(report.omissions, one.path, &acts::Omission::path) > 0;
+            return std::ranges::count(report.omissions, one.path, &subtrees::Omission::path) > 0;
         });
         ASSERT_EQ(shown(upload().branch.znodes), shown(expected));
         ASSERT_EQ(report.znodes, expected.size());
@@ -86,7 +86,7 @@ TEST_F(Folders, EveryZnodeSurvivesARoundTripOrIsListed) {
         ASSERT_EQ(download(all).unchanged, report.created.size());
 #ifdef __linux__
         ASSERT_EQ(preview.created, report.created);
-        for (const acts::Omission& omission : report.omissions)
+        for (const subtrees::Omission& omission : report.omissions)
             ASSERT_TRUE(omission.path.find("/zknode.data") != std::string::npos ||
                         omission.path.find("/.git") != std::string::npos ||
                         omission.path.find("/nnn") != std::string::npos)
@@ -169,7 +169,7 @@ TEST_F(Folders, LeftoversAreSkippedAndListed) {
         for (const char* name : names)
             std::ofstream(folder / name) << "x";
 
-    const acts::SubtreeContents read = upload().branch;
+    const subtrees::SubtreeContents read = upload().branch;
     EXPECT_EQ(read.znodes.size(), ordinary.size() + 1);
     EXPECT_EQ(read.omissions.size(), leftovers.size());
     EXPECT_EQ(read.leftOut, 0U);

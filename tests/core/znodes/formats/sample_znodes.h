@@ -34,7 +34,7 @@ inline Images everyKind() {
     return all;
 }
 
-inline std::string exported(const acts::SubtreeContents& branch, ExportForm form) {
+inline std::string exported(const subtrees::SubtreeContents& branch, ExportForm form) {
     std::string text;
     writeSubtree(branch, form, [&text](std::string_view piece) {
         text += piece;

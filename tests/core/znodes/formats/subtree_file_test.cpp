@@ -147,7 +147,8 @@ TEST(SubtreeFile, OnlyAPathWithoutItsParentHasADepthLimit) {
 }
 
 TEST(SubtreeFile, ALargeExportIsWrittenInSmallPieces) {
-    const acts::SubtreeContents branch{{}, Images(500, {"/a", std::string(1000, 'x'), kOpen, {}}), 0, {}, 0};
+    const subtrees::SubtreeContents branch{
+        {}, Images(500, {"/a", std::string(1000, 'x'), kOpen, {}}), 0, {}, 0};
     for (const ExportForm form : {ExportForm::Text, ExportForm::Json}) {
         std::size_t largest = 0;
         const std::uint64_t size = writeSubtree(branch, form, [&](std::string_view piece) {

@@ -1,4 +1,4 @@
-#include "acts/sequence_counter.h"
+#include "subtrees/sequence_counter.h"
 
 #include "slow_link.h"
 #include "tree/owner.h"

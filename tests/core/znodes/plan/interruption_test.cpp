@@ -1,5 +1,5 @@
 // Interrupts operations at random moments, and compares their reports with the server.
-#include "acts/search.h"
+#include "queries/search.h"
 #include "slow_link.h"
 #include "tests/seeds.h"
 
@@ -129,8 +129,8 @@ TEST(Interruptions, ASearchResumesOrIsMarkedAsIncomplete) {
                 return text == "key7" || text == "8x" ? std::optional(std::string(text)) : std::nullopt;
             };
             const bool values = seed % 2 == 0, expires = seed % 3 == 0;
-            const auto search =
-                std::make_shared<Search>(Search::Query{.root = "/app", .values = values}, look, Stopped());
+            const auto search = std::make_shared<queries::Search>(
+                queries::Search::Query{.root = "/app", .values = values}, look, Stopped());
 
             user.session->use([&](client::Client& client) { search->start(client); });
             user.world.runFor(1ms * static_cast<int>(user.rng.below(700)));
@@ -138,9 +138,9 @@ TEST(Interruptions, ASearchResumesOrIsMarkedAsIncomplete) {
                 user.session->expire();
             else
                 user.session->mend();
-            user.until([&] { return search->report().stage != Search::Stage::Looking; });
+            user.until([&] { return search->report().stage != queries::Search::Stage::Looking; });
 
-            EXPECT_EQ(search->report().verdict().hasOmission(Search::kConnectionLost), expires);
+            EXPECT_EQ(search->report().verdict().hasOmission(queries::Search::kConnectionLost), expires);
             if (expires) return;
             EXPECT_EQ(search->report().znodes, 1006U);
             EXPECT_EQ(search->report().scope.matches, values ? 10U : 5U);

@@ -1,14 +1,17 @@
 // Binds the arguments of each producer, so that tests can pass it around.
 #pragma once
 
-#include "acts/subtree_reading.h"
 #include "plan/executor.h"
 #include "plan/move.h"
 #include "plan/producers.h"
+#include "subtrees/subtree_reading.h"
 
 namespace zk::plan {
 
 using namespace acts;
+using namespace scheduling;
+using namespace subtrees;
+using namespace writes;
 using SharedImages = std::shared_ptr<const Images>;
 using Producer = std::function<void(client::Client&, OnPlan)>;
 

@@ -1,10 +1,10 @@
 // Runs every producer on random protected trees in a simulated ensemble, with a random selection, another
 // writer and lost connections. The results are compared with the leader's log and tree, which are read
 // without regard to ACLs. To run more seeds, set VIV_SEEDS.
-#include "acts/sequence_counter.h"
 #include "acts/znode_kind.h"
 #include "jute/txn.h"
 #include "slow_link.h"
+#include "subtrees/sequence_counter.h"
 #include "tests/core/protocol/client/recipes/room.h"
 #include "tests/seeds.h"
 #include "tree/acl.h"

@@ -1,6 +1,6 @@
 // The scheduler on a simulated link. All times are virtual, so the results do not depend on the machine.
-#include "acts/delete_subtree.h"
 #include "slow_link.h"
+#include "subtrees/delete_subtree.h"
 #include "tests/seeds.h"
 
 namespace zk::plan {

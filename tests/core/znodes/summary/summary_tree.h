@@ -46,7 +46,7 @@ class SummaryTree : public acts::FakeClient {
         }
         return file.at("reported").as_object();
     }
-    Result<Summarised> attempt(const std::string& path, const acts::Stopped& stopped = {}) {
+    Result<Summarised> attempt(const std::string& path, const scheduling::Stopped& stopped = {}) {
         std::vector<Result<Summarised>> results;
         summarise(*this, path, stopped,
                   [&](Result<Summarised> result) { results.push_back(std::move(result)); });

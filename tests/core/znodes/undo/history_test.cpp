@@ -118,7 +118,7 @@ TEST_F(HistoryOnDisk, RestoresEveryField) {
                         .before = std::make_shared<acts::Images>(images),
                         .left = {Zxid(1), 2},
                         .stoodOn = {Zxid(3), 4},
-                        .quotaBefore = acts::parseQuota("count=5,bytes=-1"),
+                        .quotaBefore = subtrees::parseQuota("count=5,bytes=-1"),
                         .movedTo = "/b",
                         .copy = "other",
                         .stage = Change::Stage::Partial,

@@ -51,9 +51,9 @@ class Scenario {
         if (kind_ != Kind::Import && !client.znodes.contains("/src")) return true;
         if (kind_ == Kind::Delete) return perform(plan::deleting("/src"), Operation{Kind::Delete, {"/src"}});
 
-        acts::SubtreeContents source = file_;
+        subtrees::SubtreeContents source = file_;
         if (kind_ != Kind::Import) {
-            acts::readSubtrees(client, {"/src"}, {}, [&](const auto& read) { source = read.value(); });
+            subtrees::readSubtrees(client, {"/src"}, {}, [&](const auto& read) { source = read.value(); });
             if (!exchange()) return false;
         }
 
@@ -134,7 +134,7 @@ class Scenario {
 
         if (operation) log.start();
 
-        const auto executor = std::make_shared<plan::Executor>(planned, record, acts::Stopped());
+        const auto executor = std::make_shared<plan::Executor>(planned, record, scheduling::Stopped());
         executor->start(client);
         if (!exchange()) return false;
         EXPECT_TRUE(executor->hasSucceeded());
@@ -153,10 +153,10 @@ class Scenario {
 
     const Kind kind_;
     ChangeHistory history_;
-    acts::SubtreeContents file_;
+    subtrees::SubtreeContents file_;
     std::optional<Operation> interrupted_; // It is set if recover() found a log.
     plan::SharedImages loggedPlan_;
-    std::vector<acts::Revision> loggedRevisions_;
+    std::vector<writes::Revision> loggedRevisions_;
 };
 
 } // namespace zk::undo

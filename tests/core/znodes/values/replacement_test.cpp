@@ -8,7 +8,7 @@ namespace {
 // Returns the new text of a value that the console would display with indentation.
 std::string afterReplacing(const matching::Pattern& pattern, const std::string& newText, Layouts layouts) {
     const std::string padding = R"({"padding":")" + std::string(80, 'x') + "\",";
-    acts::SubtreeContents source;
+    subtrees::SubtreeContents source;
     source.znodes.push_back({"/a", padding + "\"host\":\"db\",\"max\":16}\n", {}, {}});
 
     std::string result = padding + "unchanged";

@@ -2,8 +2,8 @@
 // seen by a second client.
 #include "tests/ui/support/lab_window.h"
 
-#include "acts/sequence_counter.h"
 #include "formats/packing.h"
+#include "subtrees/sequence_counter.h"
 #include "tests/seeds.h"
 #include "tests/ui/support/reviews.h"
 #include "tree/acl.h"

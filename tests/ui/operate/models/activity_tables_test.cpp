@@ -9,15 +9,15 @@
 namespace viv::test {
 namespace {
 
-zk::acts::SharedValue activityValue(const std::string& bytes) {
-    zk::acts::ObservedValue value;
+zk::queries::SharedValue activityValue(const std::string& bytes) {
+    zk::queries::ObservedValue value;
     value.bytes = bytes;
     value.stat.dataLength = std::int32_t(bytes.size());
-    return std::make_shared<const zk::acts::ObservedValue>(std::move(value));
+    return std::make_shared<const zk::queries::ObservedValue>(std::move(value));
 }
 
-zk::acts::ActivityEntry activityChange(const zk::Buffer& before, const zk::Buffer& after) {
-    zk::acts::ActivityEntry entry;
+zk::queries::ActivityEntry activityChange(const zk::Buffer& before, const zk::Buffer& after) {
+    zk::queries::ActivityEntry entry;
     if (before) entry.before = activityValue(*before);
     if (after) entry.after = activityValue(*after);
     return entry;
@@ -57,8 +57,8 @@ TEST(ActivityRows, DoNotPresentTheOwnerAsTheAuthor) {
 TEST(ActivityRows, AreBoundedFilteredAndHeldWhilePaused) {
     ActivityTable table;
     const QAbstractItemModelTester tester(&table, QAbstractItemModelTester::FailureReportingMode::Fatal);
-    const auto append = [&](std::size_t count, const char* path, const zk::acts::SharedValue& value) {
-        zk::acts::ActivityEntry entry;
+    const auto append = [&](std::size_t count, const char* path, const zk::queries::SharedValue& value) {
+        zk::queries::ActivityEntry entry;
         entry.path = path;
         entry.after = value;
         table.append(std::vector(count, entry));

@@ -248,7 +248,7 @@ TEST_F(SpacePages, DeletesTheOldestScansButNeverAFileThatItCannotRead) {
         SpaceStore store(directory());
         EXPECT_TRUE(QTest::qWaitFor([&] { return store.isLoaded(); }, kPatienceMs));
         for (std::size_t index = 0; index < count; ++index) {
-            const auto summary = std::make_shared<zk::acts::SpaceSummary>();
+            const auto summary = std::make_shared<zk::queries::SpaceSummary>();
             summary->root = differentRoots ? "/r" + std::to_string(index) : "/";
             summary->time = {1'700'000'000'000};
             summary->znodes.push_back({{summary->root, 1, 0, 0}, 0, 0, 0});
@@ -362,7 +362,7 @@ TEST_F(SpaceOnAServer, TheSizesAreThoseOfTheResponses) {
     SpaceScans& scans = SpaceScans::of(health());
     operate<SpacePage>(OperatePage::Space).showPath("/q");
     ASSERT_TRUE(wait([&] { return scans.current() != nullptr; })) << scans.problem().toStdString();
-    const zk::acts::ZnodeUsage queue = scans.current()->znodes.front();
+    const zk::queries::ZnodeUsage queue = scans.current()->znodes.front();
     EXPECT_EQ(queue.subtree.znodes, 4);
 
     // The client rejects a response that is even one byte larger than its limit.
@@ -382,8 +382,8 @@ TEST_F(SpaceOnAServer, TheSizesAreThoseOfTheResponses) {
     };
     EXPECT_FALSE(canList(queue.listBytes - 1));
     EXPECT_TRUE(canList(queue.listBytes));
-    EXPECT_FALSE(canRead(zk::acts::valueResponseBytes(queue.ownBytes) - 1));
-    EXPECT_TRUE(canRead(zk::acts::valueResponseBytes(queue.ownBytes)));
+    EXPECT_FALSE(canRead(zk::queries::valueResponseBytes(queue.ownBytes) - 1));
+    EXPECT_TRUE(canRead(zk::queries::valueResponseBytes(queue.ownBytes)));
 }
 
 TEST_F(SpacePages, EachViewKeepsItsOrder) {

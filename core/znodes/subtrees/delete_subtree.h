@@ -1,0 +1,17 @@
+// Deletes a subtree without holding all of its paths in memory.
+//
+// The first pass lists the children of every znode; if an ACL denies that, nothing is deleted. The second
+// pass deletes each znode. If a znode has children, it is listed again, and they are deleted first.
+#pragma once
+
+#include "subtrees/walk.h"
+
+namespace zk::subtrees {
+
+// Calls back with the number of deleted znodes. For "/", deletes the descendants except /zookeeper. Stops at
+// the first error. A missing `path` is an error, but a descendant that disappears is not. `window` is the
+// user's limit on the operations in flight, and must be positive.
+void deleteSubtree(client::Client& client, const std::string& path, std::size_t window,
+                   const scheduling::Stopped& stopped, client::Callback<std::size_t> done);
+
+} // namespace zk::subtrees

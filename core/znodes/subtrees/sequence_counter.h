@@ -1,0 +1,32 @@
+// A server names a sequential znode after its parent's counter, which counts the children ever created there.
+// If a sequential znode is recreated under its old name, the counter can be lower than the number in that
+// name. When the counter reaches that number, every sequential create fails with NodeExists, because a failed
+// create does not advance the counter. No request sets a counter, so it is advanced by creating and deleting
+// a child. A plan (plan/counters.h) decides which counters are advanced, and never exceeds the source's.
+#pragma once
+
+#include "acts/image.h"
+
+namespace zk::subtrees {
+
+// The maximum number by which one parent's counter is advanced. Each step adds two operations to the log.
+inline constexpr std::int64_t kMaxCounterSteps = 100'000;
+
+// Returns the number in the last ten characters of a path, or -1 if no server could have generated them.
+std::int64_t sequenceOf(std::string_view path);
+// Returns the number that the next sequential child of a znode with this stat will get.
+std::int64_t counterOf(const jute::Stat& stat);
+// Returns the counter that the znode had at its source, or nothing if the source did not record it.
+std::optional<std::int64_t> recordedCounter(const acts::Image& image);
+// Records a positive counter in the stat of an image that was read from a file.
+void recordCounter(acts::Image& image, std::int32_t counter);
+// Clears the stats except for the znodes' types, so that an export of these znodes has no counters.
+void forgetCounters(acts::Images& znodes);
+
+// Advances the counter of `parent` to `target`, and reads it back. Does nothing if the counter is high
+// enough, or would need more than kMaxCounterSteps steps. The temporary child is created and deleted within
+// one multi, so no client can list it. Call the function on the client's thread.
+void advanceCounter(client::Client& client, const std::string& parent, std::int64_t target,
+                    const client::Callback<void>& done);
+
+} // namespace zk::subtrees

@@ -1,0 +1,126 @@
+#include "queries/search.h"
+
+#include "fake_client.h"
+#include "tests/seeds.h"
+
+#include <gtest/gtest.h>
+
+#include <random>
+
+namespace zk::queries {
+namespace {
+
+class Searches : public testing::Test {
+  protected:
+    using Budget = Search::Budget;
+    using Stage = Search::Stage;
+
+    Searches() {
+        for (const char* path : {"/a", "/a/needle", "/a/b", "/a/b/c"})
+            client.znodes[path] = {"value of " + std::string(path), {}, {}};
+    }
+    std::vector<std::string> find(Search::Query query) {
+        query.root = "/a";
+        const auto search = std::make_shared<Search>(
+            query,
+            [](std::string_view text) -> std::optional<std::string> {
+                if (text.find("needle") == std::string_view::npos) return {};
+                return std::string(text);
+            },
+            [this] { return stopped; });
+        search->start(client);
+        report = search->report();
+        std::vector<std::string> found;
+        for (const Search::Hit& hit : search->takeHits())
+            found.push_back(hit.path + (hit.inName ? " name" : " " + hit.excerpt));
+        EXPECT_TRUE(search->takeHits().empty()) << "they were taken";
+        return found;
+    }
+
+    acts::FakeClient client;
+    Search::Report report;
+    bool stopped = false;
+};
+
+TEST_F(Searches, LooksInNamesAndValues) {
+    EXPECT_EQ(find({.values = true}),
+              (std::vector<std::string>{"/a/needle name", "/a/needle value of /a/needle"}));
+    EXPECT_EQ(report.stage, Stage::Finished);
+    EXPECT_EQ(report.budget, Budget::Enough);
+    EXPECT_EQ(report.znodes, 4U);
+}
+
+TEST_F(Searches, NeverGoesBeyondItsBudget) {
+    find({.mostZnodes = 4});
+    EXPECT_EQ(report.budget, Budget::Enough) << "exactly as many as there are";
+    find({.mostZnodes = 3});
+    EXPECT_EQ(report.budget, Budget::Znodes);
+    EXPECT_EQ(report.znodes, 3U);
+    EXPECT_EQ(find({.values = true, .mostHits = 1}).size(), 1U);
+    EXPECT_EQ(report.budget, Budget::Hits);
+    find({.values = true, .mostBytes = 1});
+    EXPECT_EQ(report.budget, Budget::Bytes);
+}
+
+TEST_F(Searches, CountsWhatItMayNotSeeAndFailsWhereThereIsNothing) {
+    client.refusals["/a/b"] = jute::ErrorCode::NoAuth;
+    find({.values = true});
+    EXPECT_EQ(report.stage, Stage::Finished);
+    EXPECT_EQ(report.scope.protectedSubtrees.count, 1U);
+    EXPECT_EQ(report.verdict().summary(),
+              "2 matches. 2 znodes were searched. 1 protected subtree was not searched.");
+    stopped = true;
+    find({});
+    EXPECT_EQ(report.stage, Stage::Cancelled);
+    stopped = false;
+    client.znodes.erase("/a");
+    find({});
+    EXPECT_EQ(report.stage, Stage::Failed);
+    EXPECT_EQ(report.problem->path, "/a");
+}
+
+TEST_F(Searches, AnAgeLimitsNamesAndValuesAndSkipsOtherReads) {
+    client.znodes["/a/needle"].stat.mtime = 100;
+    EXPECT_EQ(find({.modifiedBeforeMs = 101}).size(), 1U);
+    EXPECT_EQ(find({.values = true, .modifiedBeforeMs = 100}).size(), 0U);
+    EXPECT_EQ(find({.values = true, .modifiedSinceMs = 100}).size(), 2U);
+    EXPECT_EQ(find({.values = true, .modifiedSinceMs = 101}).size(), 0U);
+    EXPECT_EQ(report.bytes, 0);
+}
+
+TEST_F(Searches, AProtectedZnodeMatchesByNameButHasNoAge) {
+    client.refusals["/a/needle"] = jute::ErrorCode::NoAuth;
+    EXPECT_EQ(find({}).size(), 1U);
+    EXPECT_EQ(find({.modifiedBeforeMs = 100}).size(), 0U);
+    EXPECT_EQ(classifyResults({{"/a/needle", true, {}}}).incomplete.size(), 1U);
+}
+
+TEST(SelectedResults, AreCompleteExactlyIfAllTheirDescendantsAreSelected) {
+    for (const unsigned seed : zk::test::SeedRange(200, 0)) {
+        std::mt19937 random(seed);
+        acts::FakeClient server;
+        for (int count = 0; count < 15; ++count) {
+            const auto parent = std::next(server.znodes.begin(), long(random() % server.znodes.size()));
+            server.znodes[tree::join(parent->first, "a" + std::string(random() % 3, '-'))] = {};
+        }
+
+        std::vector<Search::Hit> selected;
+        std::vector<std::string> others;
+        for (const auto& [path, znode] : server.znodes) {
+            const std::size_t rows = random() % 3; // Both the name and the value can match.
+            selected.insert(selected.end(), rows, {path, true, {}, server.childrenOf(path).size()});
+            if (rows == 0) others.push_back(path);
+        }
+
+        const std::vector<std::string> roots = outermostPaths(classifyResults(selected).complete);
+        for (const auto& entry : server.znodes) {
+            const auto isInside = [&](const auto& other) { return tree::isAtOrBelow(other, entry.first); };
+            const auto covers = [&](const auto& root) { return tree::isAtOrBelow(entry.first, root); };
+            ASSERT_EQ(std::ranges::count_if(roots, covers), std::ranges::none_of(others, isInside) ? 1 : 0)
+                << entry.first << ", seed " << seed;
+        }
+    }
+}
+
+} // namespace
+} // namespace zk::queries

@@ -1,0 +1,3 @@
+zk_test(subtrees
+  SOURCES delete_subtree_test.cpp quota_test.cpp walk_test.cpp
+  DEPENDS subtrees sim)

@@ -1,0 +1,3 @@
+zk_test(writes
+  SOURCES resolving_client_test.cpp
+  DEPENDS writes sim)
