@@ -172,13 +172,4 @@ ResultSelection classifyResults(const std::vector<Search::Hit>& selected) {
     return result;
 }
 
-std::vector<std::string> outermostPaths(std::vector<std::string> paths) {
-    std::ranges::sort(paths, tree::inTreeOrder);
-
-    std::vector<std::string> roots;
-    for (std::string& path : paths)
-        if (roots.empty() || !tree::isAtOrBelow(path, roots.back())) roots.push_back(std::move(path));
-    return roots;
-}
-
 } // namespace zk::queries

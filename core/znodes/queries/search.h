@@ -100,7 +100,4 @@ struct ResultSelection {
 };
 ResultSelection classifyResults(const std::vector<Search::Hit>& selected);
 
-// Returns the paths in tree order, without duplicates and without those that are below another one.
-std::vector<std::string> outermostPaths(std::vector<std::string> paths);
-
 } // namespace zk::queries

@@ -18,7 +18,7 @@ static std::vector<std::string> subtreesOfHits(const std::vector<Search::Hit>& h
     std::vector<std::string> paths;
     for (const Search::Hit& hit : hits)
         paths.push_back(hit.path);
-    return zk::queries::outermostPaths(std::move(paths));
+    return withoutDescendants(std::move(paths));
 }
 
 SearchActions::SearchActions(Table& results, std::function<NodeTree&()> tree, QWidget* parent)
@@ -96,7 +96,7 @@ void SearchActions::previewDeletion(NodeTree& tree, const std::vector<std::strin
     for (const Search::Hit& hit : selectedHits())
         if (hit.revision) found[hit.path] = plan::Versions{hit.revision->czxid, hit.revision->version};
 
-    const QDialog* const dialog = tree.confirmDelete(zk::queries::outermostPaths(paths), found);
+    const QDialog* const dialog = tree.confirmDelete(withoutDescendants(paths), found);
     connect(dialog, &QDialog::accepted, this, [this, session = QPointer(tree.session())] {
         if (session) Q_EMIT deleted(session);
     });

@@ -1,6 +1,7 @@
 #include "queries/search.h"
+#include "subtrees/subtree_contents.h"
 
-#include "fake_client.h"
+#include "tests/core/znodes/acts/fake_client.h"
 #include "tests/seeds.h"
 
 #include <gtest/gtest.h>
@@ -112,7 +113,8 @@ TEST(SelectedResults, AreCompleteExactlyIfAllTheirDescendantsAreSelected) {
             if (rows == 0) others.push_back(path);
         }
 
-        const std::vector<std::string> roots = outermostPaths(classifyResults(selected).complete);
+        const std::vector<std::string> roots =
+            subtrees::withoutDescendants(classifyResults(selected).complete);
         for (const auto& entry : server.znodes) {
             const auto isInside = [&](const auto& other) { return tree::isAtOrBelow(other, entry.first); };
             const auto covers = [&](const auto& root) { return tree::isAtOrBelow(entry.first, root); };
