@@ -361,60 +361,82 @@ class StateTracker {
     std::optional<std::set<Sid>> learners_;
 };
 
-bool hasLastingOutage(const Server& server) {
-    constexpr int kManyFailedElections = 3;
-    struct Wait {
-        LogTime time{};
-        int failedElections = 0;
+bool hasRole(const Status& status) {
+    return status.state == ServerState::Following || status.state == ServerState::Leading ||
+           status.state == ServerState::Observing;
+}
 
-        bool lasts() const { return time >= kLongElection || failedElections >= kManyFailedElections; }
-    } wait;
-    const auto hasRole = [](const Status& status) {
-        return status.state == ServerState::Following || status.state == ServerState::Leading ||
-               status.state == ServerState::Observing;
-    };
-
-    bool isWaiting = false;
-    LogTime unconfirmed{};
-    for (std::size_t index = 0; index < server.entries.size(); ++index) {
-        const Entry& entry = server.entries[index];
-        const Status &before = server.statuses[index], &after = server.statuses[index + 1];
-        const LogTime step = index == 0 ? LogTime() : server.timeAfter(index - 1) - server.timeAfter(index);
-
-        // A new process may log other lines before the one that shows its start.
-        const bool precedesStart = entry.kind == Kind::Routine && index + 1 < server.entries.size() &&
-                                   server.entries[index + 1].kind == Kind::Starting;
-        if (entry.kind == Kind::Starting || precedesStart || entry.followsGap) isWaiting = false;
-
-        // Other messages than those of an election do not show that the wait has continued.
-        unconfirmed = isWaiting ? unconfirmed + step : LogTime();
-        if (showsElection(entry)) wait.time += std::exchange(unconfirmed, {});
-
-        // A log of warnings cannot show a recovery, except by no longer showing the outage.
-        const bool hasFaded =
-            server.omitsStates && (!after.hasJoined || (entry.followsGap && step > kUnrelatedTime));
-        if (after.hasJoined.value_or(hasRole(after)) || hasFaded || (entry.followsGap && !wait.lasts()))
-            wait = {};
-
-        const bool isLooking = after.state == ServerState::Looking;
-        if (isLooking && hasRole(before) && before.hasJoined == false && !entry.followsGap)
-            ++wait.failedElections;
-        if (entry.kind == Kind::NoVotes && LogTime(entry.ms) > kLongElection) wait.time += kLongElection;
-
-        const bool isDown = after.state == ServerState::Stopped || after.state == ServerState::Crashed;
-        isWaiting =
-            after.hasJoined == false && !isDown && (isWaiting || isLooking || entry.kind == Kind::NotServing);
+// Measures how long a server has been trying to join a leader at the end of its log.
+class JoinWait {
+  public:
+    explicit JoinWait(const Server& server) : server_(server) {
+        for (std::size_t index = 0; index < server.entries.size(); ++index)
+            add(index);
     }
 
-    const bool isFirstAttemptToJoin = hasRole(server.status()) && wait.failedElections == 0;
-    return wait.lasts() && !isFirstAttemptToJoin;
-}
+    bool isLastingOutage() const {
+        const bool isFirstAttemptToJoin = hasRole(server_.status()) && failedElections_ == 0;
+        return lasts() && !isFirstAttemptToJoin;
+    }
+
+  private:
+    static constexpr int kManyFailedElections = 3;
+
+    bool lasts() const { return time_ >= kLongElection || failedElections_ >= kManyFailedElections; }
+
+    void add(std::size_t index) {
+        const Entry& entry = server_.entries[index];
+        const Status &before = server_.statuses[index], &after = server_.statuses[index + 1];
+        const LogTime step = index == 0 ? LogTime() : server_.timeAfter(index - 1) - server_.timeAfter(index);
+
+        // Other messages than those of an election do not show that the wait has continued.
+        if (startsProcess(index) || entry.followsGap) isWaiting_ = false;
+        unconfirmed_ = isWaiting_ ? unconfirmed_ + step : LogTime();
+        if (showsElection(entry)) time_ += std::exchange(unconfirmed_, {});
+
+        if (endsWait(entry, after, step)) {
+            time_ = {};
+            failedElections_ = 0;
+        }
+
+        const bool isLooking = after.state == ServerState::Looking;
+        const bool wasJoining = hasRole(before) && before.hasJoined == false;
+        if (isLooking && wasJoining && !entry.followsGap) ++failedElections_;
+        if (entry.kind == Kind::NoVotes && LogTime(entry.ms) > kLongElection) time_ += kLongElection;
+
+        const bool isDown = after.state == ServerState::Stopped || after.state == ServerState::Crashed;
+        const bool beginsToWait = isLooking || entry.kind == Kind::NotServing;
+        isWaiting_ = (isWaiting_ || beginsToWait) && after.hasJoined == false && !isDown;
+    }
+
+    // A new process may log other lines before the one that shows its start.
+    bool startsProcess(std::size_t index) const {
+        const std::vector<Entry>& entries = server_.entries;
+        if (entries[index].kind != Kind::Routine) return entries[index].kind == Kind::Starting;
+        return index + 1 < entries.size() && entries[index + 1].kind == Kind::Starting;
+    }
+
+    bool endsWait(const Entry& entry, const Status& after, LogTime step) const {
+        if (after.hasJoined.value_or(hasRole(after))) return true;
+        // The missing lines may show the end of a short wait.
+        if (entry.followsGap && !lasts()) return true;
+
+        // A log of warnings cannot show a recovery, except by no longer showing the outage.
+        const bool followsLongGap = entry.followsGap && step > kUnrelatedTime;
+        return server_.omitsStates && (!after.hasJoined || followsLongGap);
+    }
+
+    const Server& server_;
+    LogTime time_{}, unconfirmed_{};
+    int failedElections_ = 0;
+    bool isWaiting_ = false;
+};
 
 } // namespace
 
 void followStates(Server& server, const std::vector<Server>& all) {
     StateTracker(server, all).run();
-    server.hasLastingOutage = hasLastingOutage(server);
+    server.hasLastingOutage = JoinWait(server).isLastingOutage();
 }
 
 } // namespace zk::explain

@@ -86,18 +86,19 @@ void SessionTracker::recordConnection(const client::Address& member, const Sampl
 
     // After a client has reconnected, its old connection may still be listed. The newer one counts.
     const bool isListed = !isNew && info.status == SessionInfo::Status::Connected;
-    if (isListed && (info.server != member || entry.sample == samples_) &&
-        connection.established.ms <= entry.established.ms)
-        return;
+    const bool isSecondConnection = isListed && (info.server != member || entry.sample == samples_);
+    if (isSecondConnection && connection.established.ms <= entry.established.ms) return;
 
-    const bool continues = !isNew && info.server == member && info.port == connection.port &&
-                           entry.established.ms == connection.established.ms && entry.received >= 0 &&
-                           connection.received >= entry.received && sample.at > entry.seen;
+    // A rate needs two counts of one connection, without a reset of its statistics between them.
+    const bool isSameConnection = !isNew && info.server == member && info.port == connection.port &&
+                                  entry.established.ms == connection.established.ms;
+    const bool hasKeptCounting = entry.received >= 0 && connection.received >= entry.received;
     const auto previousRate = std::exchange(info.requestsPerSecond, std::nullopt);
-    if (continues)
+    if (isSameConnection && hasKeptCounting && sample.at > entry.seen)
         info.requestsPerSecond = static_cast<double>(connection.received - entry.received) /
                                  std::chrono::duration<double>(sample.at - entry.seen).count();
     info.sustainedRequestsPerSecond = std::min(previousRate, info.requestsPerSecond);
+
     if (isNew) info.firstSeen = sample.time;
     info.id = connection.session;
     info.host = connection.host;
@@ -109,6 +110,7 @@ void SessionTracker::recordConnection(const client::Address& member, const Sampl
     info.lastSeen = sample.time;
     info.status = SessionInfo::Status::Connected;
     info.isMonitor = info.isMonitor || info.id == monitor_;
+
     entry.sample = samples_;
     entry.seen = sample.at;
     entry.received = connection.received;

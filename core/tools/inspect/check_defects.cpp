@@ -67,32 +67,43 @@ void DefectFinder::checkSnapshot() {
     }
 }
 
-std::string DefectFinder::failingZnode(const TxnPart& part) {
-    const bool creates = part.kind == OpKind::Create, deletes = part.kind == OpKind::Delete;
-    if (part.rolledBack || !(creates || deletes || part.kind == OpKind::SetData)) return {};
-    const std::string_view path = part.path;
-    if (!tree::isValidPath(path) || path == "/") return {};
+// Returns true if the operation creates or deletes a limit that belongs to no subtree.
+static bool changesLimitOfRoot(const TxnPart& part) {
+    if (tree::nameOf(part.path) != tree::kQuotaLimits) return false;
+    const std::string_view parent = tree::parentOf(part.path);
+    if (part.kind == OpKind::Create) return parent == tree::kQuotaRoot;
 
-    if (tree::nameOf(path) == tree::kQuotaLimits) {
-        // A deletion needs only the prefix "/zookeeper" to be treated as that of a quota.
-        const std::string_view parent = tree::parentOf(path);
-        const bool createsAtRoot = creates && parent == tree::kQuotaRoot;
-        const bool deletesNearRoot =
-            deletes && parent.starts_with("/zookeeper") && parent.size() <= tree::kQuotaRoot.size();
-        if (createsAtRoot || deletesNearRoot) return std::string(path);
-    }
+    // A deletion needs only the prefix "/zookeeper" to be treated as that of a quota.
+    const bool isNearRoot = parent.starts_with("/zookeeper") && parent.size() <= tree::kQuotaRoot.size();
+    return part.kind == OpKind::Delete && isNearRoot;
+}
 
-    if (const auto subtree = tree::quotaSubject(path); subtree && tree::nameOf(path) == tree::kQuotaStats) {
+void DefectFinder::trackInvalidStats(const TxnPart& part) {
+    const auto subtree = tree::quotaSubject(part.path);
+    if (!subtree) return;
+
+    if (tree::nameOf(part.path) == tree::kQuotaStats) {
         const auto* const set = std::get_if<jute::SetDataTxn>(part.body);
         if (set != nullptr && !isValidQuotaData(set->data))
             invalidStats_.emplace(*subtree);
         else
             invalidStats_.erase(std::string(*subtree));
-    } else if (subtree && creates) {
+    } else if (part.kind == OpKind::Create) {
         const tree::Znode* const stats = tree_.find(tree::quotaStatsPath(*subtree));
         if (stats != nullptr && !isValidQuotaData(stats->data())) invalidStats_.emplace(*subtree);
     }
+}
 
+std::string DefectFinder::failingZnode(const TxnPart& part) {
+    const bool changesUsage =
+        part.kind == OpKind::Create || part.kind == OpKind::Delete || part.kind == OpKind::SetData;
+    if (part.rolledBack || !changesUsage) return {};
+    const std::string_view path = part.path;
+    if (!tree::isValidPath(path) || path == "/") return {};
+
+    if (changesLimitOfRoot(part)) return std::string(path);
+
+    trackInvalidStats(part);
     if (invalidStats_.empty()) return {};
     const std::string_view counted = tree_.quotaOf(path);
     return !counted.empty() && invalidStats_.contains(counted) ? tree::quotaStatsPath(counted)

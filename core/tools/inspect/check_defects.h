@@ -32,6 +32,8 @@ class DefectFinder {
   private:
     // Returns the quota znode that makes Apache ZooKeeper fail in this operation, or an empty string.
     std::string failingZnode(const TxnPart& part);
+    // Records which subtrees have a usage that Apache ZooKeeper cannot parse after this operation.
+    void trackInvalidStats(const TxnPart& part);
     // Returns the znodes in /zookeeper/quota whose location or value is invalid.
     std::vector<std::string> invalidZnodes() const;
     Finding findingInTree(Finding::Kind kind, Sentence problem) const;

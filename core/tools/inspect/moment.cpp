@@ -258,21 +258,32 @@ Result<RangeEnd> readRangeEnd(std::string_view text, const DataDirectory& direct
             shortened(text, 100))};
 }
 
+// Returns false if a time of day had to move to another day only because the user has swapped the ends.
+bool isPlausibleRange(const RangeEnd& from, const RangeEnd& to, const TimePeriod& logs) {
+    const bool hasTimeOfDay = from.isTimeOfDay() || to.isTimeOfDay();
+    if (!hasTimeOfDay || from.period->day == to.period->day) return true;
+
+    // A zxid does not show its day, so the user cannot be expected to stay within that day.
+    const bool isWithinLogs = from.period->distanceTo(logs) + to.period->distanceTo(logs) == 0;
+    if ((from.zxid || to.zxid) && isWithinLogs) return true;
+
+    // "23:00 to 01:00" crosses midnight, but in "15:00 to 13:00" the ends have been swapped.
+    return to.period->first - from.period->last < kDayMs / 2;
+}
+
 // Moves a time of day to the day that fits the other end. Returns false if the range runs backwards.
 bool joinRangeEnds(RangeEnd& from, RangeEnd& to, const TimePeriod& logs) {
     if (from.zxid && to.zxid) return *from.zxid <= *to.zxid;
     if (!from.period || !to.period) return true;
+
     if (from.time && from.isTimeOfDay())
         from.period = occurrenceBefore(*from.time, to.isTimeOfDay() ? logs.last : to.period->last);
-    if (from.period && to.time && (to.isTimeOfDay() || to.time->year))
+    if (!from.period) return false;
+
+    if (to.time && (to.isTimeOfDay() || to.time->year))
         to.period = occurrenceAfter(*to.time, from.period->first);
-    if (!from.period || !to.period || from.period->first > to.period->last) return false;
-    if (from.period->day == to.period->day || (!from.isTimeOfDay() && !to.isTimeOfDay())) return true;
-    // A zxid does not show its day, so the user cannot be expected to stay within that day.
-    if ((from.zxid || to.zxid) && from.period->distanceTo(logs) + to.period->distanceTo(logs) == 0)
-        return true;
-    // "23:00 to 01:00" crosses midnight, but in "15:00 to 13:00" the ends have been swapped.
-    return to.period->first - from.period->last < kDayMs / 2;
+    if (!to.period || from.period->first > to.period->last) return false;
+    return isPlausibleRange(from, to, logs);
 }
 
 } // namespace

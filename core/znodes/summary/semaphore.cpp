@@ -35,6 +35,22 @@ std::optional<SemaphorePaths> semaphoreAt(Reader& reader, const std::string& pat
     return std::nullopt;
 }
 
+enum class Lease { Holding, Waiting, Unknown };
+
+// Curator creates a lease before it is granted. Its client keeps the internal lock until then.
+Lease stateOfLastLease(const Read<jute::Stat>& lease, const Read<jute::Stat>& lockHolder) {
+    if (!lease || !lockHolder) return Lease::Unknown;
+
+    const bool isOfLockHolder = lease->ephemeralOwner == lockHolder->ephemeralOwner;
+    return isOfLockHolder && lease->czxid > lockHolder->czxid ? Lease::Waiting : Lease::Holding;
+}
+
+Cell leaseCell(Lease state) {
+    if (state == Lease::Unknown) return unknownCell();
+    return state == Lease::Waiting ? statusCell(Core::tr("waiting"))
+                                   : statusCell(Core::tr("holding"), Tone::Good);
+}
+
 } // namespace
 
 std::optional<Summary> summariseSemaphore(Reader& reader, const std::string& path) {
@@ -44,7 +60,7 @@ std::optional<Summary> summariseSemaphore(Reader& reader, const std::string& pat
     const auto lockNames = reader.children(paths->lock);
     const std::vector<Sequenced> line = lockNames ? inSequence(*lockNames) : std::vector<Sequenced>();
     const auto head = line.empty() ? Read<jute::Stat>() : reader.stat(tree::join(paths->lock, line[0].name));
-    const bool lineKnown = lockNames.known() && (line.empty() || head);
+    const bool isLockFree = lockNames.known() && line.empty();
 
     Names leases;
     for (const Sequenced& lease : inSequence(*reader.children(paths->leases)))
@@ -58,19 +74,14 @@ std::optional<Summary> summariseSemaphore(Reader& reader, const std::string& pat
         const std::string lease = tree::join(paths->leases, name);
         const auto stat = reader.stat(lease);
 
-        // Curator creates a lease before it is granted. Its client keeps the internal lock until then.
-        const bool mayWait = paths->isCurator && &name == &leases.back() && !(lineKnown && line.empty());
-        const bool unknown = mayWait && !(stat && head);
-        const bool waits =
-            mayWait && !unknown && stat->ephemeralOwner == head->ephemeralOwner && stat->czxid > head->czxid;
-        holders -= stat.missing() || unknown || waits;
+        const bool mayWait = paths->isCurator && &name == &leases.back() && !isLockFree;
+        const Lease state = mayWait ? stateOfLastLease(stat, head) : Lease::Holding;
+        holders -= stat.missing() || state != Lease::Holding;
         if (stat.missing()) continue;
 
-        certain = certain && !unknown;
-        headIsListed = headIsListed || waits;
-        const Cell state =
-            waits ? statusCell(Core::tr("waiting")) : statusCell(Core::tr("holding"), Tone::Good);
-        addContender(table, reader, lease, unknown ? unknownCell() : state);
+        certain = certain && state != Lease::Unknown;
+        headIsListed = headIsListed || state == Lease::Waiting;
+        addContender(table, reader, lease, leaseCell(state));
     }
 
     for (const Sequenced& waiter : reader.limited(line)) {
