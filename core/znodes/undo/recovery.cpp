@@ -13,6 +13,37 @@ namespace {
 using acts::Image;
 using Kind = Operation::Kind;
 
+// Returns true if the znode is in a state that the planned creation passes through.
+bool wasCreated(const Image& now, const Image& planned) {
+    if (plan::isUnfinished(planned.bytes, planned.acl,
+                           {writes::revisionOf(now.stat), &now.acl, now.stat.dataLength}))
+        return true;
+
+    // A value that was withheld is written after the creation, together with the final ACL.
+    return now.stat.version <= std::min(now.stat.aversion, 1) && now.bytes == planned.bytes;
+}
+
+// Returns true if the planned overwrite, or its first steps, explain every change of the znode.
+bool wasOverwritten(const Image& was, const Image& now, const Image& planned) {
+    const int values = now.stat.version - was.stat.version, acls = now.stat.aversion - was.stat.aversion;
+    if (values + acls <= 0) return false;
+
+    const bool explainsValue = values == 0 || (values == 1 && now.bytes == planned.bytes);
+    // A temporary ACL may precede the final one.
+    const bool hasFinalAcl = acls <= 2 && acts::looksLikeAcl(now.acl, planned.acl);
+    const bool hasTemporaryAcl = acls == 1 && now.acl.back().perms == plan::kTemporaryPermissions;
+    return explainsValue && (acls == 0 || hasFinalAcl || hasTemporaryAcl);
+}
+
+// `planned` is null or a placeholder for a change of the ACL alone.
+bool wasWritten(const Image& was, const Image& now, const Image* planned) {
+    if (was.isAbsent()) return planned != nullptr && wasCreated(now, *planned);
+    if (now.stat.czxid != was.stat.czxid) return false;
+    if (planned == nullptr || subtrees::isPlaceholder(*planned))
+        return now.stat.aversion - was.stat.aversion == 1;
+    return wasOverwritten(was, now, *planned);
+}
+
 struct Comparison {
     OperationLog::Contents contents;
     std::unordered_map<std::string_view, const Image*> wanted, before;
@@ -30,22 +61,6 @@ struct Comparison {
             return;
         done.push_back(was);
         done.back().stat = now->stat;
-    }
-
-    // `planned` is null or a placeholder for a change of the ACL alone.
-    static bool wasWritten(const Image& was, const Image& now, const Image* planned) {
-        // A value that was withheld is written after the creation, together with the final ACL.
-        if (was.isAbsent())
-            return planned != nullptr &&
-                   (plan::isUnfinished(planned->bytes, planned->acl,
-                                       {writes::revisionOf(now.stat), &now.acl, now.stat.dataLength}) ||
-                    (now.stat.version <= std::min(now.stat.aversion, 1) && now.bytes == planned->bytes));
-        if (now.stat.czxid != was.stat.czxid) return false;
-        const int values = now.stat.version - was.stat.version, acls = now.stat.aversion - was.stat.aversion;
-        if (planned == nullptr || subtrees::isPlaceholder(*planned)) return acls == 1;
-        return values + acls > 0 && (values == 0 || (values == 1 && now.bytes == planned->bytes)) &&
-               (acls == 0 || (acls <= 2 && acts::looksLikeAcl(now.acl, planned->acl)) ||
-                (acls == 1 && now.acl.back().perms == plan::kTemporaryPermissions));
     }
 };
 
