@@ -12381,10 +12381,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>有 %1 个值未比较，因为源中没有对应的值。</translation>
     </message>
     <message>
-        <source>%1 {ACL was|ACLs were} not compared, because the source has none.</source>
-        <translation>有 %1 个 ACL 未比较，因为源中没有 ACL。</translation>
-    </message>
-    <message>
         <source>The passwords in %1 {ACL|ACLs} were not compared, because the server hides them.</source>
         <translation>有 %1 个 ACL 中的密码未比较，因为服务器隐藏了这些密码。</translation>
     </message>
@@ -12415,6 +12411,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>All servers of this lab are stopped, crashed or paused.</source>
         <translation>此实验集群的所有服务器都已停止、崩溃或暂停。</translation>
+    </message>
+    <message>
+        <source>%1 {ACL was|ACLs were} not compared, because only values were read from the source.</source>
+        <translation>有 %1 个 ACL 未比较，因为只从源中读取了值。</translation>
     </message>
 </context>
 <context>
@@ -15047,6 +15047,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
             <numerusform>正在读取 %1：已读取 %2 个，共 %Ln 个节点。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <translation>%1 不存在。</translation>
+    </message>
 </context>
 <context>
     <name>TimelinePanel</name>
@@ -17637,10 +17641,6 @@ The rest of the value cannot be shown. %1</source>
 <context>
     <name>viv::ConflictDialog</name>
     <message>
-        <source>Version %1 of the deleted znode</source>
-        <translation>已删除节点的版本 %1</translation>
-    </message>
-    <message>
         <source>&amp;Discard mine, take theirs</source>
         <translation>放弃我的，采用对方的(&amp;D)</translation>
     </message>
@@ -17655,10 +17655,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Mine</source>
         <translation>我的</translation>
-    </message>
-    <message>
-        <source>Theirs, version %1</source>
-        <translation>对方的，版本 %1</translation>
     </message>
     <message>
         <source>Choose…</source>
@@ -17695,10 +17691,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>You edited version %1 of %2, but the server now has version %3, written at %4. Your changes have not been saved.</source>
         <translation>您编辑的是 %2 的版本 %1，但服务器上现在是版本 %3（写入于 %4）。您的更改尚未保存。</translation>
-    </message>
-    <message>
-        <source>Original, version %1</source>
-        <translation>原始值，版本 %1</translation>
     </message>
     <message>
         <source>&amp;Keep editing</source>
@@ -17747,6 +17739,14 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>&amp;Overwrite any version</source>
         <translation>覆盖任意版本(&amp;O)</translation>
+    </message>
+    <message>
+        <source>My changes</source>
+        <translation>我的更改</translation>
+    </message>
+    <message>
+        <source>Their changes, version %1</source>
+        <translation>对方的更改，版本 %1</translation>
     </message>
 </context>
 <context>
@@ -18261,6 +18261,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>Replay the last election</source>
         <translation>回放上一次选举</translation>
+    </message>
+    <message>
+        <source>Open a recording…</source>
+        <translation>打开录制文件…</translation>
     </message>
 </context>
 <context>
@@ -20465,6 +20469,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>
             <numerusform>已创建 %Ln 个节点</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 (replaced %2)</source>
+        <translation>%1（替换：%2）</translation>
     </message>
 </context>
 <context>
@@ -25353,6 +25361,14 @@ You see a preview before anything is written.</source>
         <source>The source has %1.</source>
         <translation>源节点的 ACL 为 %1。</translation>
     </message>
+    <message>
+        <source>Compared at %1.</source>
+        <translation>比较时间：%1。</translation>
+    </message>
+    <message>
+        <source>Waiting for “%1”, which is not connected. Its tab shows the reason.</source>
+        <translation>“%1”未连接，正在等待。原因请查看它的标签页。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewDialog</name>
@@ -25492,10 +25508,6 @@ You see a preview before anything is written.</source>
         <translation>逐行差异</translation>
     </message>
     <message>
-        <source>Only here %1</source>
-        <translation>仅目标有 %1</translation>
-    </message>
-    <message>
         <source>To delete %1</source>
         <translation>待删除 %1</translation>
     </message>
@@ -25538,6 +25550,10 @@ You see a preview before anything is written.</source>
     <message>
         <source>Only the ACL differs %1</source>
         <translation>仅 ACL 不同 %1</translation>
+    </message>
+    <message>
+        <source>Only at the destination %1</source>
+        <translation>仅目标有 %1</translation>
     </message>
 </context>
 <context>

@@ -4,8 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
-#include "ui/value/models/line_diff.h"
-#include "ui/value/views/code_editor.h"
+#include "ui/value/views/diff_dialog.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -13,117 +12,25 @@
 #include <QFormLayout>
 #include <QHBoxLayout>
 #include <QLabel>
-#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
-#include <QTextBlock>
 #include <QVBoxLayout>
 
 #include <algorithm>
 
 namespace viv {
 
-// What is shown of the three.
+// The changes that each side has made to the original, and the result of merging them.
 struct ComparedSides {
-    struct Side {
-        QString text;
-        std::vector<int> changed; // lines that stand otherwise than in what both began with
-
-        // A changed word. Its position and its length within the line count UTF-16 code units.
-        struct Word {
-            int line, start, length;
-        };
-        std::vector<Word> words;
-    };
-    Side base, mine, theirs;
+    Differences mine, theirs;
     std::optional<ValueMerge> merge; // of texts with as many conflicts as somebody would go through
     std::string merged;              // The merged text as it is displayed.
 };
 
 namespace {
 
-constexpr std::size_t kAskedAtMost = 50;        // conflicts; with more of them somebody chooses a side
-constexpr std::size_t kShownWhole = 256 * 1024; // bytes of a text; of a larger one what differs
-constexpr std::size_t kShownAround = 3;         // lines of what is the same, beside each change
-
-void fill(QPlainTextEdit& box, const ComparedSides::Side& side) {
-    // Wrapping keeps a change at the end of a long line visible, but is slow for a large text.
-    constexpr qsizetype kLargestWrapped = 16 * 1024;
-    if (side.text.size() <= kLargestWrapped) box.setLineWrapMode(QPlainTextEdit::WidgetWidth);
-    box.setPlainText(side.text);
-    QList<QTextEdit::ExtraSelection> marks;
-    for (const int line : side.changed) {
-        const QTextBlock block = box.document()->findBlockByNumber(line);
-        if (!block.isValid()) break;
-        QTextEdit::ExtraSelection mark;
-        mark.cursor = QTextCursor(block);
-        mark.cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
-        mark.format.setProperty(QTextFormat::FullWidthSelection, true);
-        const Theme& theme = themeOf(box);
-        mark.format.setBackground(mixed(theme.ground, theme.looking, 0.25));
-        marks += mark;
-    }
-
-    for (const auto& [line, start, length] : side.words) {
-        const QTextBlock block = box.document()->findBlockByNumber(line);
-        if (!block.isValid() || start + length >= block.length()) continue;
-
-        QTextEdit::ExtraSelection mark;
-        mark.cursor = QTextCursor(block);
-        mark.cursor.setPosition(block.position() + start);
-        mark.cursor.setPosition(block.position() + start + length, QTextCursor::KeepAnchor);
-        mark.format.setBackground(mixed(themeOf(box).ground, themeOf(box).looking, 0.55));
-        marks += mark;
-    }
-    box.setExtraSelections(marks);
-    if (marks.isEmpty()) return;
-    box.setTextCursor(QTextCursor(marks.constFirst().cursor.block()));
-    box.centerCursor();
-}
-
-using Lines = std::vector<std::string_view>;
-
-// Appends the words in which a line differs from its original. `row` is its position in the displayed text.
-void addChangedWords(std::vector<ComparedSides::Side::Word>& words, int row, std::string_view line,
-                     std::string_view original) {
-    constexpr std::size_t kMaxWords = 500;
-    if (words.size() >= kMaxWords) return;
-
-    for (const std::string_view word : changedWords(line, original)) {
-        if (words.size() == kMaxWords) break;
-        const QString before = fromUtf8(std::string_view(line.data(), word.data()));
-        words.push_back({row, int(before.size()), int(fromUtf8(word).remove(u'\n').remove(u'\r').size())});
-    }
-}
-
-// These stretches of the lines, which stand otherwise where `changes` say so.
-ComparedSides::Side excerpt(const Lines& lines, const Lines& base, const std::vector<Change>& changes,
-                            const std::vector<MergePlace::Lines>& stretches) {
-    std::string text;
-    std::vector<int> changed;
-    std::vector<ComparedSides::Side::Word> words;
-    int line = 0;
-    std::size_t at = 0;
-    auto change = changes.begin();
-    for (const auto& [from, to] : stretches) {
-        if (from > at) text += "\u2026\n", ++line;
-        for (at = from; at < to && text.size() <= kShownWhole; ++at, ++line) {
-            while (change != changes.end() && std::max(change->bTo, change->bFrom + 1) <= at)
-                ++change;
-            if (change != changes.end() && at >= change->bFrom) {
-                changed.push_back(line);
-                const std::size_t original = change->aFrom + at - change->bFrom;
-                if (at < change->bTo && original < change->aTo)
-                    addChangedWords(words, line, lines[at], base[original]);
-            }
-            text += lines[at];
-        }
-    }
-    if (at < lines.size()) text += "\u2026";
-    if (change != changes.end() && change->bFrom == lines.size()) changed.push_back(line);
-    return {fromUtf8(text), std::move(changed), std::move(words)};
-}
+constexpr std::size_t kAskedAtMost = 50; // conflicts; with more of them somebody chooses a side
 
 // On any thread.
 ComparedSides compared(ConflictDialog::Sides sides) {
@@ -134,27 +41,13 @@ ComparedSides compared(ConflictDialog::Sides sides) {
             *text = merge->displayed(*text);
         if (merge->conflicts() > kAskedAtMost) merge.reset();
     }
-    const Lines base = linesOf(sides.base), mine = linesOf(sides.mine), theirs = linesOf(sides.theirs);
-    const auto ours = changesBetween(base, mine), others = changesBetween(base, theirs);
-    std::vector<MergePlace::Lines> shown[3] = {{{0, base.size()}}, {{0, mine.size()}}, {{0, theirs.size()}}};
-    if (std::max({sides.base.size(), sides.mine.size(), sides.theirs.size()}) > kShownWhole) {
-        for (auto& each : shown)
-            each.clear();
-        const auto places = placesThatDiffer(ours, others);
-        for (std::size_t i = 0, end = 0; i < places.size(); ++i) {
-            const MergePlace& place = places[i];
-            const std::size_t next = i + 1 < places.size() ? places[i + 1].base.from : base.size();
-            const std::size_t before = std::min(kShownAround, place.base.from - end);
-            const std::size_t behind = std::min(kShownAround, next - place.base.to);
-            end = place.base.to + behind;
-            shown[0].push_back({place.base.from - before, place.base.to + behind});
-            shown[1].push_back({place.mine.from - before, place.mine.to + behind});
-            shown[2].push_back({place.theirs.from - before, place.theirs.to + behind});
-        }
-    }
+
+    // Secrets are not masked, because the user must see them to choose a side.
+    const auto unmasked = [](const std::string& text) { return DisplayText(text, text); };
+    const DisplayText base = unmasked(sides.base);
     std::string merged = merge ? merge->displayed(merge->text()) : std::string();
-    return {excerpt(base, base, {}, shown[0]), excerpt(mine, base, ours, shown[1]),
-            excerpt(theirs, base, others, shown[2]), std::move(merge), std::move(merged)};
+    return {differencesOf(base, unmasked(sides.mine)), differencesOf(base, unmasked(sides.theirs)),
+            std::move(merge), std::move(merged)};
 }
 
 } // namespace
@@ -187,10 +80,7 @@ ConflictDialog::ConflictDialog(const QString& path, Sides sides, const zk::jute:
     what->setMinimumWidth(200); // A long name must not widen the dialog.
     what->setObjectName(QStringLiteral("what"));
     column_->addWidget(what);
-    column_->addWidget(makeSides(anew ? tr("Version %1 of the deleted znode").arg(mine)
-                                      : tr("Original, version %1").arg(mine),
-                                 version),
-                       1);
+    column_->addWidget(makeSides(version), 1);
     buttons_->setSpacing(8);
     discard_ = makeButton(tr("&Discard mine, take theirs"), Choice::Discard, QStringLiteral("discard"));
     buttons_->addStretch(1);
@@ -238,9 +128,8 @@ bool ConflictDialog::overwritesAnyVersion() const {
 }
 
 void ConflictDialog::display(ComparedSides found) {
-    fill(*base_, found.base);
-    fill(*mine_, found.mine);
-    fill(*theirs_, found.theirs);
+    showDifferences(*mine_, found.mine);
+    showDifferences(*theirs_, found.theirs);
     discard_->setEnabled(true);
     overwrite_->setEnabled(true);
     merge_ = std::move(found.merge);
@@ -266,17 +155,14 @@ void ConflictDialog::display(ComparedSides found) {
     makePrimary(isAcl_ ? *take_ : *save_);
 }
 
-QWidget* ConflictDialog::makeSides(const QString& baseTitle, const QString& theirVersion) {
+QWidget* ConflictDialog::makeSides(const QString& theirVersion) {
     auto* place = new QWidget(this);
     auto* row = makeInnerRow(place, 12);
     const auto side = [&](const QString& title, const QString& name) {
         auto* label = new QLabel(title, place);
         makeCaption(*label);
-        auto* box = new QPlainTextEdit(place);
+        auto* box = new CodeEditor(title, place);
         box->setReadOnly(true);
-        box->setFont(fixedFont());
-        box->setLineWrapMode(QPlainTextEdit::NoWrap);
-        box->setAccessibleName(title);
         box->setObjectName(name);
         auto* column = new QVBoxLayout;
         column->setSpacing(4);
@@ -285,9 +171,8 @@ QWidget* ConflictDialog::makeSides(const QString& baseTitle, const QString& thei
         row->addLayout(column);
         return box;
     };
-    base_ = side(baseTitle, QStringLiteral("base"));
-    mine_ = side(tr("Mine"), QStringLiteral("mine"));
-    theirs_ = side(tr("Theirs, version %1").arg(theirVersion), QStringLiteral("theirs"));
+    mine_ = side(tr("My changes"), QStringLiteral("mine"));
+    theirs_ = side(tr("Their changes, version %1").arg(theirVersion), QStringLiteral("theirs"));
     return place;
 }
 

@@ -1,8 +1,8 @@
 // ConflictDialog: the znode was changed by somebody else since it was read, or deleted and made anew. Shows
-// what both began with, mine and theirs, and the two brought together: what only one side changed is taken,
+// each side's changes to the original, and the merged result: what only one side changed is taken,
 // where both did somebody chooses. Nothing is written without a choice, and what is written carries the
 // version that is shown here. Who goes on editing (rejected) has agreed to nothing: the next save asks again.
-// Large texts are compared beside the GUI thread, and of them what differs is shown, a moment later.
+// Large texts are compared in the background.
 #pragma once
 
 #include <QDialog>
@@ -12,7 +12,6 @@
 
 class QCheckBox;
 class QHBoxLayout;
-class QPlainTextEdit;
 class QPushButton;
 class QVBoxLayout;
 
@@ -54,7 +53,7 @@ class ConflictDialog : public QDialog {
     QPushButton* makeButton(const QString& text, std::optional<Choice> choice, const QString& name);
     void addAnyVersionOption();
     void choose(Choice choice);
-    QWidget* makeSides(const QString& baseTitle, const QString& theirVersion);
+    QWidget* makeSides(const QString& theirVersion);
     void display(ComparedSides found);
     QWidget* makeMerge();
     QWidget* makeChoices(QWidget* parent);
@@ -62,7 +61,7 @@ class ConflictDialog : public QDialog {
 
     QVBoxLayout* column_;
     QHBoxLayout* buttons_;
-    QPlainTextEdit *base_, *mine_, *theirs_;
+    CodeEditor *mine_, *theirs_;
     QPushButton *discard_, *overwrite_, *keep_;
     QCheckBox* anyVersion_ = nullptr;
     std::optional<ValueMerge> merge_; // of texts, once they are compared

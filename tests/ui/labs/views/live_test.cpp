@@ -1,5 +1,6 @@
 // The whole window on real servers and sockets, on free ports: a lab is started through it, a second client
 // looks at what it did, the leader crashes, and all the while the GUI thread's heart is listened to.
+#include "tests/ui/support/conflicts.h"
 #include "tests/ui/support/patience.h"
 #include "vivarium/console.h"
 
@@ -144,8 +145,7 @@ TEST_F(Live, TheWholeMainJob) {
     setByOther("/config", "theirs");
     page().save();
     ASSERT_TRUE(wait([this] { return page().findChild<QDialog*>(QStringLiteral("conflict")) != nullptr; }));
-    EXPECT_EQ(page().findChild<QPlainTextEdit*>(QStringLiteral("theirs"))->toPlainText(),
-              QStringLiteral("theirs"));
+    EXPECT_EQ(conflictVersion(page(), "theirs"), "theirs");
     EXPECT_EQ(bytesOf("/config"), "theirs");
     press("overwrite");
     ASSERT_TRUE(wait([this] { return !page().editor().modified() && page().version() == 3; }));

@@ -1,4 +1,5 @@
 // Znodes in the window on fakes: the tree, the open znode, and what is created, edited and deleted there.
+#include "tests/ui/support/conflicts.h"
 #include "tests/ui/support/fake_window.h"
 
 #include "tests/ui/support/reviews.h"
@@ -86,8 +87,8 @@ class Conflict : public FakeWindow {
         dialer.inZooKeeper([](FakeZooKeeper& keeper) { keeper.set("/app", "theirs", -1, nullptr); });
         page().save();
         ASSERT_TRUE(wait([this] { return child<QDialog>(&page(), "conflict") != nullptr; }));
-        EXPECT_EQ(child<QPlainTextEdit>(&page(), "mine")->toPlainText(), QStringLiteral("mine"));
-        EXPECT_EQ(child<QPlainTextEdit>(&page(), "theirs")->toPlainText(), QStringLiteral("theirs"));
+        EXPECT_EQ(conflictVersion(page(), "mine"), "mine");
+        EXPECT_EQ(conflictVersion(page(), "theirs"), "theirs");
         EXPECT_EQ(bytesOf("/app"), "theirs") << "nothing is written unasked";
     }
 };
@@ -103,9 +104,9 @@ TEST_F(Conflict, AThirdChangeMeanwhileIsShownAgain) {
     dialer.inZooKeeper([](FakeZooKeeper& keeper) { keeper.set("/app", "third", -1, nullptr); });
     press("overwrite");
     ASSERT_TRUE(wait([this] {
-        const auto boxes = page().findChildren<QPlainTextEdit*>(QStringLiteral("theirs"));
-        return std::any_of(boxes.begin(), boxes.end(),
-                           [](auto* box) { return box->toPlainText() == QStringLiteral("third"); });
+        return std::ranges::any_of(page().findChildren<ConflictDialog*>(), [](auto* dialog) {
+            return conflictVersion(*dialog, "theirs") == "third";
+        });
     }));
     EXPECT_EQ(bytesOf("/app"), "third");
 }
@@ -124,9 +125,9 @@ TEST_F(Conflict, WhoKeepsEditingIsAskedAgain) {
     page().editor().edit().setPlainText(QStringLiteral("mine, longer"));
     page().save();
     ASSERT_TRUE(wait([this] {
-        const auto boxes = page().findChildren<QPlainTextEdit*>(QStringLiteral("mine"));
-        return std::any_of(boxes.begin(), boxes.end(),
-                           [](auto* box) { return box->toPlainText() == QStringLiteral("mine, longer"); });
+        return std::ranges::any_of(page().findChildren<ConflictDialog*>(), [](auto* dialog) {
+            return conflictVersion(*dialog, "mine") == "mine, longer";
+        });
     }));
     EXPECT_EQ(bytesOf("/app"), "theirs") << "they have agreed to nothing";
 }

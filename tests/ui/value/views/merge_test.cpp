@@ -1,12 +1,11 @@
 // Tests the conflict dialog and "Merge and save" against a real server.
+#include "tests/ui/support/conflicts.h"
 #include "tests/ui/support/lab_window.h"
 
 #include "ui/value/views/conflict_dialog.h"
 
 #include <QComboBox>
-#include <QPlainTextEdit>
 #include <QPushButton>
-#include <QTextBlock>
 
 namespace viv::test {
 namespace {
@@ -34,10 +33,8 @@ class MergeAndSave : public LabWindow {
 TEST_F(MergeAndSave, SavesShortJsonThatKeepsChanging) {
     auto* dialog = provokeConflict(config(10, 0), config(25, 0), config(10, 1));
     ASSERT_NE(dialog, nullptr);
-    const auto marks = child<QPlainTextEdit>("theirs", dialog)->extraSelections();
-    ASSERT_EQ(marks.size(), 2) << "The line and its changed word are marked.";
-    EXPECT_EQ(marks.last().cursor.selectedText(), QStringLiteral("1"));
-    EXPECT_EQ(marks.first().cursor.block().text(), QStringLiteral("  \"heartbeat\": 1"));
+    EXPECT_NE(conflictChanges(*dialog, "theirs").find("-   \"heartbeat\": 0\n+   \"heartbeat\": 1\n"),
+              std::string::npos);
     EXPECT_EQ(dialog->findChild<QComboBox*>(), nullptr);
     QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
     ASSERT_TRUE(dialog->isVisible()) << "Enter must not write";
@@ -47,6 +44,13 @@ TEST_F(MergeAndSave, SavesShortJsonThatKeepsChanging) {
     ASSERT_TRUE(saved());
     EXPECT_EQ(bytesOf("/config"), config(25, 2));
     EXPECT_FALSE(child<QPushButton>("stopMerging")->isVisible());
+}
+
+TEST_F(MergeAndSave, ShowsWhiteSpaceThatOneSideHasAdded) {
+    auto* dialog = provokeConflict("mode=on\n", "mode=off\n", "mode=on \n");
+    ASSERT_NE(dialog, nullptr);
+    EXPECT_EQ(conflictChanges(*dialog, "mine"), "- mode=on\n+ mode=off\n");
+    EXPECT_EQ(conflictChanges(*dialog, "theirs"), "- mode=on\n+ mode=on␣\n");
 }
 
 TEST_F(MergeAndSave, AsksForEachCollidingKey) {

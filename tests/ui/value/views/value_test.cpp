@@ -1,4 +1,5 @@
 // Looking at values and editing them, on a real server, with a second client that sees what was written.
+#include "tests/ui/support/conflicts.h"
 #include "tests/ui/support/lab_window.h"
 
 #include "ui/value/views/conflict_dialog.h"
@@ -322,10 +323,10 @@ TEST_F(Value, AllThatDiffersIsShownOfLargeTexts) {
     ConflictDialog* conflict = nullptr;
     ASSERT_TRUE(wait([&] { return (conflict = page().findChild<ConflictDialog*>()) != nullptr; }));
     ASSERT_TRUE(wait([&] { return child<QPushButton>("overwrite", conflict)->isEnabled(); }));
-    const QString theirs = child<QPlainTextEdit>("theirs", conflict)->toPlainText();
-    EXPECT_TRUE(theirs.startsWith(QStringLiteral("first\nline 0\n"))) << theirs.toStdString();
-    EXPECT_TRUE(theirs.endsWith(QStringLiteral("\ntheirs\n"))) << theirs.toStdString();
-    EXPECT_LT(theirs.size(), 1000);
+    const std::string theirs = conflictChanges(*conflict, "theirs");
+    EXPECT_TRUE(conflictChanges(*conflict, "mine").starts_with("- first\n+ mine\n  line 0\n"));
+    EXPECT_TRUE(theirs.ends_with("\n- last\n+ theirs\n")) << theirs;
+    EXPECT_LT(theirs.size(), 1000U);
     press("merge");
     ASSERT_TRUE(wait([this] { return !editor().edit().isReadOnly(); }));
     save();
@@ -345,8 +346,8 @@ TEST_F(Value, WhatBothChangedInOneLineOfJsonIsMergedByKey) {
     page().save();
     auto* dialog = shown<ConflictDialog>();
     ASSERT_NE(dialog, nullptr);
-    EXPECT_FALSE(child<QPlainTextEdit>("theirs", dialog)->extraSelections().isEmpty())
-        << "what differs is marked";
+    EXPECT_NE(conflictChanges(*dialog, "theirs").find("-     \"max\": 8\n+     \"max\": 16\n"),
+              std::string::npos);
     EXPECT_EQ(dialog->findChild<QComboBox*>(), nullptr) << "no conflict: they are two keys";
     child<QPushButton>("merge", dialog)->click();
     save();
@@ -431,7 +432,7 @@ TEST_F(Value, WhatTwoChangedIsBroughtTogether) {
     setByOther("/config", "a=1\nb=1\nc=theirs\nd=1\ne=theirs\n");
     page().save();
     ASSERT_TRUE(wait([this] { return page().findChild<ConflictDialog*>() != nullptr; }));
-    EXPECT_EQ(child<QPlainTextEdit>("base")->toPlainText(), QStringLiteral("a=1\nb=1\nc=1\nd=1\ne=1\n"));
+    EXPECT_EQ(conflictChanges(page(), "mine"), "- a=1\n+ a=mine\n  b=1\n- c=1\n+ c=mine\n  d=1\n  e=1\n");
     auto* take = child<QPushButton>("merge");
     EXPECT_FALSE(take->isEnabled()) << "a conflict is not decided yet";
     child<QComboBox>("conflict0")->setCurrentIndex(2); // theirs

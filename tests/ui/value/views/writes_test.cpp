@@ -1,5 +1,6 @@
 // Nothing is written over what somebody else has made, also where that is another znode at the same path, in
 // the same version: on a real server, with a second client that deletes and makes anew in between.
+#include "tests/ui/support/conflicts.h"
 #include "tests/ui/support/lab_window.h"
 
 #include "tests/ui/support/reviews.h"
@@ -34,7 +35,7 @@ class Writes : public LabWindow {
         ConflictDialog* found = nullptr;
         EXPECT_TRUE(wait([&] {
             for (auto* each : page().findChildren<ConflictDialog*>())
-                if (child<QPlainTextEdit>("theirs", each)->toPlainText().toStdString() == lines) found = each;
+                if (fromUtf8(conflictVersion(*each, "theirs")) == fromUtf8(lines).trimmed()) found = each;
             return found != nullptr;
         })) << notice().toStdString();
         return found;
@@ -109,7 +110,9 @@ TEST_F(Writes, AnAclIsNotAppliedToAZnodeMadeAnew) {
     add(mine.back());
     makeAnew("/config", "");
     press("aclApply");
-    ASSERT_NE(conflictWith(aclLines(zk::jute::openAcl())), nullptr);
+    const auto* dialog = shown<ConflictDialog>();
+    ASSERT_NE(dialog, nullptr);
+    EXPECT_EQ(conflictChanges(*dialog, "theirs"), "… 1 identical line\n");
     EXPECT_EQ(aclOf("/config").acl, zk::jute::openAcl());
     press("overwrite");
     EXPECT_TRUE(wait([&] { return aclOf("/config").acl == mine; })) << notice().toStdString();
