@@ -582,12 +582,14 @@ void ZnodeEdit::mergeAgain(const Conflict& conflict) {
 void ZnodeEdit::applyMerge(const zk::client::Data& theirs,
                            std::function<std::optional<std::string>()> merge) {
     job_ = Job::ReplacesTyped;
+
+    // A plain capture of `theirs` would be const, so each move of the callback would copy the value.
     BackgroundTask::run(
         size() + (theirs.bytes ? theirs.bytes->size() : 0), this,
         [merge = std::move(merge), bytes = theirs.bytes, reading = reading()] {
             return mergedValueOf(merge(), ValueDocument(bytes, reading));
         },
-        [this, theirs, edits = generation_.edits, mine = ++decoding_](const MergedValue& merged) {
+        [this, theirs = theirs, edits = generation_.edits, mine = ++decoding_](const MergedValue& merged) {
             if (mine != decoding_) return stopMerging();
             job_ = Job::None;
             if (edits != generation_.edits) return Q_EMIT changed();

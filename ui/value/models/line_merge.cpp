@@ -106,9 +106,18 @@ void LineMerge::choose(std::size_t index, Side side) {
 }
 
 std::string LineMerge::text() const {
-    std::string text;
+    std::size_t size = 0;
     for (const MergePiece& piece : pieces_)
-        text += piece.text();
+        size += piece.mine.size() + piece.theirs.size();
+
+    // The text can have many megabytes, and the GUI thread waits for it, so it is copied only once.
+    std::string text;
+    text.reserve(size);
+    for (const MergePiece& piece : pieces_)
+        if (piece.conflict)
+            text += piece.text();
+        else
+            text += piece.mine;
     return text;
 }
 

@@ -187,7 +187,7 @@ bool NodePage::keep(const ZnodeEdit& edit, zk::client::Op op) {
     return true;
 }
 
-// Shows the three versions after a conflict. Nothing is written until the user chooses.
+// Shows both sides' changes after a conflict. Nothing is written until the user chooses.
 void NodePage::compare(ZnodeEdit& edit, const ZnodeEdit::Conflict& conflict) {
     const auto& [current, isText, baseText, mineText, theirText] = conflict;
     auto* dialog = new ConflictDialog(fromUtf8(edit.path()), {baseText, mineText, theirText, isText},
@@ -203,13 +203,13 @@ void NodePage::compare(ZnodeEdit& edit, const ZnodeEdit::Conflict& conflict) {
 
 void NodePage::resolveConflict(ZnodeEdit& target, ConflictDialog::Choice choice,
                                const zk::client::Data& theirs, const ConflictDialog& dialog) {
-    const std::string merged = dialog.merged();
     if (choice == ConflictDialog::Choice::Discard) return target.acceptTheirs(theirs);
-    if (choice == ConflictDialog::Choice::TakeMerged) return target.acceptMerged(theirs, merged);
+    if (choice == ConflictDialog::Choice::TakeMerged) return target.acceptMerged(theirs, dialog.merged());
     if (!session_) return;
 
     // The user may have pasted a mask while the conflicting write was in flight.
     const bool merges = choice == ConflictDialog::Choice::SaveMerged;
+    const std::string merged = dialog.merged();
     const bool anyVersion = dialog.overwritesAnyVersion();
     const auto write = [edit = QPointer(&target), merges, anyVersion, theirs, merged] {
         if (!edit) return;
