@@ -17,7 +17,8 @@ struct Origin {
     enum class Kind { Unknown, Copy, Move, Import, Restore, Replace, Commit, Create };
 
     Kind kind = Kind::Unknown;
-    std::string source = {}; // Names the connection and the path, or the file. It may be empty.
+    // Names the connection and the path, the file, or the two texts of a replacement. It may be empty.
+    std::string source = {};
 };
 
 // A Change holds the data needed to undo one edit. The enumerators' values are part of the file format.

@@ -23,6 +23,12 @@ static std::shared_ptr<Images> shared(Images images) {
     return images.empty() ? nullptr : std::make_shared<Images>(std::move(images));
 }
 
+// Returns the paths that the history displays. The roots of a change to one znode can be its ancestors.
+static std::vector<std::string> displayedPaths(const zk::undo::Change& change) {
+    const bool isOneZnode = change.count == 1 && change.before && change.before->size() == 1;
+    return isOneZnode ? std::vector{change.before->front().path} : change.roots;
+}
+
 Journal::Journal(Session& session, QObject* parent) : TableModel(ColumnCount, parent), session_(session) {
     connect(&session, &Session::renewed, this, &Journal::examineInterruption);
     connect(&session, &Session::identified, this, &Journal::examineInterruption);
@@ -49,7 +55,8 @@ void Journal::add(zk::undo::Change change) {
     beginInsertRows({}, 0, 0);
     entries_.push_front(std::move(entry));
     endInsertRows();
-    Q_EMIT entered(tr("%1 \u00b7 %2").arg(rootsText(entries_.front().roots), whatText(entries_.front())));
+    const Entry& added = entries_.front();
+    Q_EMIT entered(tr("%1 \u00b7 %2").arg(rootsText(displayedPaths(added)), whatText(added)));
     trim();
 }
 
@@ -317,7 +324,7 @@ QString Journal::beforeText(const Entry& entry) const {
 QVariant Journal::copiedCell(const Entry& entry, int column) const {
     if (column == Path) {
         QStringList paths;
-        for (const std::string& root : entry.roots)
+        for (const std::string& root : displayedPaths(entry))
             paths += fromUtf8(root);
         return paths.join(u' ');
     }
@@ -330,14 +337,15 @@ QVariant Journal::copiedCell(const Entry& entry, int column) const {
 
 static QString withOrigin(const QString& change, const zk::undo::Origin& origin) {
     using enum zk::undo::Origin::Kind;
-    if (origin.kind == Replace) return Journal::tr("%1 (text replaced)").arg(change);
-    if (origin.source.empty()) return change;
+    if (origin.source.empty())
+        return origin.kind == Replace ? Journal::tr("%1 (text replaced)").arg(change) : change;
 
     const QString source = fromUtf8(origin.source);
     switch (origin.kind) {
     case Copy: return Journal::tr("%1 (copied from %2)").arg(change, source);
     case Move: return Journal::tr("%1 (moved from %2)").arg(change, source);
     case Import: return Journal::tr("%1 (imported from %2)").arg(change, source);
+    case Replace: return Journal::tr("%1 (replaced %2)").arg(change, source);
     case Restore: return Journal::tr("%1 (restored from %2)").arg(change, source);
     default: return change;
     }
@@ -353,7 +361,7 @@ QVariant Journal::data(const QModelIndex& index, int role) const {
     switch (index.column()) {
     case When: return momentText({entry.atMs});
     case What: return withOrigin(whatText(entry), entry.origin);
-    case Path: return rootsText(entry.roots);
+    case Path: return rootsText(displayedPaths(entry));
     case Before: return beforeText(entry);
     default:
         switch (entry.stage) {

@@ -7,10 +7,27 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/review_requests.h"
 #include "ui/changes/models/znode_edits.h"
+#include "ui/value/models/line_diff.h"
 #include "ui/value/models/value_display.h"
 #include "values/replacement.h"
 
 namespace viv {
+
+static bool changesSecret(const std::string& path, std::string_view before, std::string_view after) {
+    const DisplayText from{std::string(before)}, to{std::string(after)};
+    return zk::summary::isSecretZnode(path) ||
+           maskedPartsOf(from.revealed, from.masked) != maskedPartsOf(to.revealed, to.masked);
+}
+
+// Returns both texts for the undo history, with their secrets masked.
+static std::string replacementText(const std::string& from, const std::string& to) {
+    constexpr qsizetype kMaxLength = 40;
+    const auto shortened = [](const std::string& text) {
+        const QString masked = fromUtf8(zk::summary::withoutSecrets(text));
+        return masked.size() > kMaxLength ? masked.left(kMaxLength) + u'…' : masked;
+    };
+    return QStringLiteral("“%1” → “%2”").arg(shortened(from), shortened(to)).toStdString();
+}
 
 ReplaceReview::ReplaceReview(Session& session, const std::vector<std::string>& roots)
     : Review(session, writingRequest(Kind::Replace, withoutDescendants(roots))) {}
@@ -88,19 +105,32 @@ void ReplaceReview::planReplacement(const zk::matching::Replacer& replacer) {
     const auto encode = [codecs](const std::string& path, const std::string& bytes, const std::string& text) {
         return shellBytes(codecs(bytes, path), text);
     };
-    const zk::values::ReplaceOptions options{contentDecoder(codecs), encode,
-                                             zk::values::displayedLayoutsFor(pattern_), stopped()};
+    zk::values::ReplaceOptions options{contentDecoder(codecs), encode,
+                                       zk::values::displayedLayoutsFor(pattern_), stopped()};
+
+    // The history must not display the texts if they are parts of a secret.
+    const auto isSecret = std::make_shared<bool>(false);
+    options.changed = [isSecret](const std::string& path, std::string_view before, std::string_view after) {
+        *isSecret = *isSecret || changesSecret(path, before, after);
+    };
 
     const auto replace = [values = values_, done = replaced_, replacer, options] {
         SubtreeContents source = *values;
         std::erase_if(source.znodes, [&](const Image& znode) { return done.contains(znode.path); });
         return replaceInSubtrees(std::move(source), replacer, options);
     };
-    BackgroundTask::run(attempt(), replace, [this](zk::Result<zk::values::SubtreeReplacement> result) {
-        if (!result) return setStage(Stage::Idle, fromCore(result.error().sentence()));
-        verdict_ = std::move(result->verdict);
-        planWith(producerOf(std::move(result->request)));
-    });
+    BackgroundTask::run(attempt(), replace,
+                        [this, isSecret](zk::Result<zk::values::SubtreeReplacement> result) {
+                            if (!result) return setStage(Stage::Idle, fromCore(result.error().sentence()));
+                            verdict_ = std::move(result->verdict);
+
+                            const zk::undo::Origin origin{
+                                zk::undo::Origin::Kind::Replace,
+                                *isSecret ? std::string() : replacementText(pattern_.text, newText_)};
+                            editRequest().operation = {
+                                .kind = Operation::Kind::Import, .roots = request().roots, .origin = origin};
+                            planWith(producerOf(std::move(result->request)));
+                        });
 }
 
 void ReplaceReview::conclude(const RunResult& result) {
