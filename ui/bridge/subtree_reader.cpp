@@ -21,7 +21,7 @@ struct SubtreeReader : QObject {
 };
 
 QString emptySourceText(const SubtreeContents& contents) {
-    if (!contents.unread.empty()) return failureSentence(contents.unread.front());
+    if (!contents.unread.empty()) return readingFailureText(contents.unread.front());
     return contents.ephemerals > 0
                ? SubtreeReader::tr("There is nothing to copy, because ephemeral znodes cannot be copied.")
                : SubtreeReader::tr("The znodes no longer exist, or are reserved for ZooKeeper.");
@@ -44,6 +44,8 @@ QString skippedZnodesText(const SubtreeContents& branch) {
 }
 
 QString readingFailureText(const Failure& failure) {
+    if (zk::client::is(failure.error, zk::jute::ErrorCode::NoNode))
+        return SubtreeReader::tr("%1 does not exist.").arg(fromUtf8(failure.path));
     return isTooLarge(failure.error) ? fromCore(failure.error.sentence()) : failureSentence(failure);
 }
 

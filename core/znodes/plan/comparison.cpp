@@ -36,7 +36,7 @@ void makeComparison(Plan& plan) {
 Verdict verdictOf(const Plan& comparison) {
     Coverage counts;
     for (const Row& row : comparison.rows)
-        counts.add(row);
+        if (!comparison.repeatsOmission(row)) counts.add(row);
     for (const acts::Omission& omission : comparison.omissions)
         ++(omission.expected ? counts.excluded : counts.incomplete);
 
@@ -61,7 +61,8 @@ Verdict verdictOf(const Plan& comparison) {
            Core::tr("%1 {value was|values were} not compared, because the source has none.",
                     counts.withoutValue));
     narrow("no-acls", counts.withoutAcl,
-           Core::tr("%1 {ACL was|ACLs were} not compared, because the source has none.", counts.withoutAcl));
+           Core::tr("%1 {ACL was|ACLs were} not compared, because only values were read from the source.",
+                    counts.withoutAcl));
     narrow("hidden-acls", counts.withHiddenAcl,
            Core::tr("The passwords in %1 {ACL|ACLs} were not compared, because the server hides them.",
                     counts.withHiddenAcl));

@@ -78,6 +78,7 @@ struct Plan {
     Summary summary;
 
     std::vector<acts::Omission> omissions;         // What the source lacks, with its paths at the source.
+    acts::PathSet omittedTargets;                  // The paths of the omissions at the destination.
     std::vector<Sentence> sourceWarnings;          // Summary::warnings starts with these.
     Sentence extrasProblem;                        // If set, it explains why no extra znodes are listed.
     std::map<std::string, Sentence> valueProblems; // The results of the ValueCheck, by path.
@@ -100,6 +101,10 @@ struct Plan {
 
     // Returns true if the plan must not be applied before the user has chosen another AclRule.
     bool needsAclChoice() const { return choices.acls == AclRule::Protect && summary.aclConflicts > 0; }
+    // Returns true if the row only spares a znode that `omissions` lists with its reason.
+    bool repeatsOmission(const Row& row) const {
+        return row.skip == Skip::Omitted && omittedTargets.contains(row.path);
+    }
     // Returns the plan's only copy of an ACL, or null for an empty one.
     const Acl* intern(const Acl& acl) { return acl.empty() ? nullptr : &*acls->insert(acl).first; }
     // Returns the state of an existing znode. `acl` is empty if it is unknown.

@@ -77,8 +77,9 @@ WriteRequest requestToWrite(acts::SubtreeContents source, const std::vector<std:
         for (std::size_t index = 0; index < source.roots.size(); ++index) {
             const std::string& root = source.roots[index];
             if (tree::isAtOrBelow(path, root))
-                request.spared.insert(acts::movedFrom(root, {path}, targets[index]).front());
+                request.omittedTargets.insert(acts::movedFrom(root, {path}, targets[index]).front());
         }
+    request.spared = request.omittedTargets;
 
     // A copy of a whole tree has skipped /zookeeper without listing it.
     const bool isWholeTree = !source.roots.empty() && source.roots.front() == "/";
@@ -101,6 +102,7 @@ void planWrite(client::Client& client, WriteRequest write, PlanningOptions optio
     request.relation = write.relation;
     request.plan.choices = write.choices;
     request.plan.omissions = std::move(write.omissions);
+    request.plan.omittedTargets = std::move(write.omittedTargets);
     request.plan.sourceWarnings = std::move(write.warnings);
     request.plan.extrasProblem = write.extrasProblem;
 

@@ -48,6 +48,7 @@ struct WriteRequest {
 
     // The plan takes these unchanged. If `extrasProblem` is set, it lists no extra znodes.
     std::vector<acts::Omission> omissions = {};
+    acts::PathSet omittedTargets = {};
     std::vector<Sentence> warnings = {};
     Sentence extrasProblem = {};
 };

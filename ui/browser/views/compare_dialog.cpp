@@ -8,6 +8,7 @@
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/transfer.h"
 
+#include <QApplication>
 #include <QBoxLayout>
 #include <QLabel>
 #include <QPushButton>
@@ -17,6 +18,7 @@ namespace viv {
 CompareDialog::CompareDialog(ConnectionTabs& tabs)
     : ReviewDialog(tabs.window()), tabs_(tabs), ends_(new CompareEnds(tabs, this)),
       resultRow_(new QWidget(this)), result_(new QLabel(resultRow_)) {
+    setWindowFlags(Qt::Window); // A dialog would always cover the main window.
     setWindowTitle(tr("Compare"));
     layout()->addWidget(ends_);
     layout()->addWidget(resultRow_);
@@ -32,7 +34,7 @@ CompareDialog::CompareDialog(ConnectionTabs& tabs)
     update_.setSingleShot(true);
     connect(&update_, &QTimer::timeout, this, &CompareDialog::updateRows);
     connect(this, &ReviewDialog::znodeRequested, this, &CompareDialog::browse);
-    connect(ends_, &CompareEnds::compareRequested, this, &CompareDialog::compare);
+    connect(ends_, &CompareEnds::compareRequested, this, &CompareDialog::refreshComparison);
     connect(ends_, &CompareEnds::edited, this, [this] { suspend(tr("Press Enter to compare.")); });
     connect(ends_, &CompareEnds::sourceClosed, this, [this] {
         if (!isBusy()) compare();
@@ -63,8 +65,12 @@ void CompareDialog::showFor(ConnectionTabs& tabs, const ComparisonSource& source
     }
 
     dialog->show();
-    dialog->raise();
-    dialog->activateWindow();
+    dialog->bringToFront();
+}
+
+void CompareDialog::bringToFront() {
+    raise();
+    activateWindow();
 }
 
 bool CompareDialog::isBusy() const {
@@ -78,6 +84,7 @@ void CompareDialog::compare() {
     const std::optional<ComparisonSource> source = ends_->source();
     if (!source) return suspend(tr("The source has been closed. Choose another one."));
     display(comparisonOf(*source, *destination, ends_->destinationPath()));
+    comparedSource_ = source;
 
     // The user can change either end in the window while the comparison is open.
     for (Session* end : {source->session, destination}) {
@@ -88,6 +95,21 @@ void CompareDialog::compare() {
             scheduleUpdate();
         });
     }
+}
+
+// Restarting a review keeps its selection, and marks the rows that have changed.
+void CompareDialog::refreshComparison() {
+    const Review::Stage stage = review().stage();
+    const bool mayHaveSelection =
+        stage == Review::Stage::Reading || (stage == Review::Stage::Ready && review().count() > 0);
+    const bool hasSameEnds = ends_->source() == comparedSource_ &&
+                             ends_->destination() == review().session() &&
+                             ends_->destinationPath() == review().request().roots.front();
+
+    if (mayHaveSelection && hasSameEnds)
+        review().start();
+    else
+        compare();
 }
 
 // Rows that no longer belong to the displayed ends must not remain available.
@@ -139,19 +161,20 @@ void CompareDialog::undoApplied() {
                 QTimer::singleShot(0, this, &CompareDialog::compare);
         });
     journal.undo(journal.rowOf(applied_.id));
+
+    // The review of the undo belongs to the main window, which would otherwise become active after it.
+    if (const QWidget* undoReview = QApplication::activeModalWidget())
+        connect(undoReview, &QObject::destroyed, this, &CompareDialog::bringToFront, Qt::QueuedConnection);
 }
 
 void CompareDialog::scheduleUpdate() {
     if (!isBusy()) update_.start();
 }
 
-// Restarting keeps the selection, and marks the rows that have changed. The result of a run stays visible.
+// The result of a run stays visible.
 void CompareDialog::updateRows() {
     const Review::Stage stage = review().stage();
-    if (stage == Review::Stage::Reading || (stage == Review::Stage::Ready && review().count() > 0))
-        review().start();
-    else if (stage == Review::Stage::Ready)
-        compare();
+    if (stage == Review::Stage::Reading || stage == Review::Stage::Ready) refreshComparison();
 }
 
 void CompareDialog::browse(const std::string& path) {
@@ -159,6 +182,7 @@ void CompareDialog::browse(const std::string& path) {
 
     tabs_.bringToFront(review().session());
     tabs_.current().tree().goExactly(path);
+    tabs_.window()->raise();
     tabs_.window()->activateWindow();
 }
 

@@ -25,7 +25,9 @@ class CompareDialog : public ReviewDialog {
     explicit CompareDialog(ConnectionTabs& tabs);
 
     bool isBusy() const;
+    void bringToFront();
     void compare();
+    void refreshComparison();
     void suspend(const QString& status);
     void display(std::unique_ptr<Review> comparison);
     void recordResult();
@@ -38,7 +40,8 @@ class CompareDialog : public ReviewDialog {
     CompareEnds* const ends_;
     QWidget* const resultRow_;
     QLabel* const result_;
-    RecordedChange applied_; // The change that the Undo button reverts.
+    std::optional<ComparisonSource> comparedSource_; // The source that compare() has used last.
+    RecordedChange applied_;                         // The change that the Undo button reverts.
     QTimer update_;
     QString suspension_; // The status of the current review if suspend() has created it.
 };

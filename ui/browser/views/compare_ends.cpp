@@ -49,10 +49,11 @@ void CompareEnds::makeLayout() {
         label->setBuddy(box);
         // Qt measures "To" with kerning, but draws the underlined letter without it.
         label->setMinimumWidth(label->sizeHint().width() + label->fontMetrics().averageCharWidth() / 2);
-        box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+        box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
         box->setMinimumContentsLength(12);
+        box->setMaximumWidth(zoomed(360)); // The paths need room too.
         row->addWidget(label);
-        row->addWidget(box, 2);
+        row->addWidget(box);
     };
 
     addEnd(tr("&From"), from_);

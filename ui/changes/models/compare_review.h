@@ -13,6 +13,8 @@ struct ComparisonSource {
     // For an export file, the default is the destination's path if the file has it, and else the file's root.
     std::string path = {};
     QString warning = {}; // States why the source may be inexact.
+
+    bool operator==(const ComparisonSource&) const = default;
 };
 
 // Returns the review that compares the source with this path. If a path is invalid or the ends are the same,

@@ -9,6 +9,8 @@
 #include "ui/changes/models/review_text.h"
 #include "ui/changes/models/value_check.h"
 
+#include <QDateTime>
+
 namespace viv {
 namespace {
 
@@ -58,6 +60,7 @@ Review::Review(Session& session, ReviewRequest request)
     });
 
     connect(&session, &Session::lockChanged, this, &Review::changed);
+    connect(&session, &Session::statusChanged, this, &Review::changed);
     connect(&session, &Session::renewed, this, [this] {
         if (stage_ == Stage::Reading || stage_ == Stage::Checking) start();
     });
@@ -137,6 +140,7 @@ void Review::planWith(const PlanProducer& producer, const QString& status) {
 }
 
 void Review::showPlan(plan::Plan produced, const QString& status) {
+    plannedAt_ = {QDateTime::currentMSecsSinceEpoch()};
     std::set<std::size_t> dropped = decisions_.applyTo(produced);
     model_->setPlan(std::move(produced), commonParent(request_.roots), std::move(dropped));
     setStage(Stage::Ready, status);
@@ -185,7 +189,7 @@ std::vector<Review::Option> Review::options() {
     const QString allWrites =
         countText(std::size_t(2 * (summary.counterSteps + summary.offeredCounterSteps)));
     return {{"extras", extras.arg(countText(plainExtras)), plainExtras > 0, totals.selectedExtras > 0,
-             setExtras, true},
+             setExtras, true, totals.selectedExtras < plainExtras},
             {"evenIfChanged", tr("Include each znode &even if it changes"), hasPlan && mayForce,
              choices.evenIfChanged, setForced},
             {"counters", tr("Advance se&quence counters"),
@@ -200,6 +204,10 @@ std::vector<Review::Option> Review::options() {
 
 Session* Review::lockedSession() const {
     return session_ && session_->readOnly() && request_.kind != Kind::Download ? session_.data() : nullptr;
+}
+
+Session* Review::disconnectedSession() const {
+    return session_ && !session_->connected() ? session_.data() : nullptr;
 }
 
 bool Review::canApply() const {

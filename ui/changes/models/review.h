@@ -79,6 +79,7 @@ class Review : public QObject {
         bool isOffered, isChecked;
         std::function<void(bool)> set;
         bool isAboveList = false;
+        bool isPartial = false; // True if a checked option applies to only some of its rows.
     };
     struct Field {
         const char* name;
@@ -109,6 +110,8 @@ class Review : public QObject {
     const QString& status() const { return status_; }
     // Returns the finished and the total steps of the run. Both are 0 if they are unknown.
     std::pair<int, int> progress() const;
+    // Returns the time at which the current plan was completed.
+    zk::WallTime plannedAt() const { return plannedAt_; }
     // Returns the number of rows that all attempts have applied.
     std::size_t performed() const { return performed_; }
 
@@ -124,6 +127,8 @@ class Review : public QObject {
     virtual ValueReader valueReader() const { return {}; }
     // Returns a connection that must be unlocked before the plan can be applied, or null.
     virtual Session* lockedSession() const;
+    // Returns a connection that the review needs and that is not connected, or null.
+    virtual Session* disconnectedSession() const;
 
     virtual bool canApply() const;
     virtual bool canRetry() const { return stage_ == Stage::Ended && !run_ && !isComplete_; }
@@ -195,6 +200,7 @@ class Review : public QObject {
     ReviewModel* model_;
     Stage stage_ = Stage::Idle;
     QString status_;
+    zk::WallTime plannedAt_;
     std::unique_ptr<QObject> attempt_;
     std::shared_ptr<std::atomic<bool>> stopped_ = std::make_shared<std::atomic<bool>>(false);
     QPointer<PlanRun> run_;

@@ -161,7 +161,8 @@ void ReviewModel::filterSlice() {
         const plan::Row& row = plan_->rows[entry];
         if (category_ == Warnings) return hasReviewWarning(*plan_, row);
         if (category_ == OtherAcl) return row.keepsOtherAcl;
-        return row.isListed() && (category_ == All || category_ == reviewCategoryOf(row));
+        return row.isListed() && !plan_->repeatsOmission(row) &&
+               (category_ == All || category_ == reviewCategoryOf(row));
     };
 
     const QDeadlineTimer deadline(kSliceMs);
@@ -196,7 +197,7 @@ void ReviewModel::count() {
     for (std::size_t at = 0; at < rows.size(); ++at) {
         const plan::Row& row = rows[at];
         totals_.listed[OtherAcl] += row.keepsOtherAcl;
-        if (!row.isListed()) continue;
+        if (!row.isListed() || plan_->repeatsOmission(row)) continue;
 
         const bool warns = hasReviewWarning(*plan_, row);
         ++totals_.listed[All];
@@ -305,6 +306,10 @@ QVariant ReviewModel::data(const QModelIndex& cell, int role) const {
         if (role == kCopyRole) return fromUtf8(path);
         if (role == kZnodeNameRole) return displayedName(std::string_view(path).substr(path.rfind('/') + 1));
     }
+
+    // A sentence is readable without its end, but "old → new" is not.
+    if (role == kElideRole && cell.column() == ValueColumn)
+        return int(cell.data().toString().contains(u" → ") ? Qt::ElideMiddle : Qt::ElideRight);
     if (entry < plan_->rows.size()) return rowData(entry, cell.column(), role);
 
     const Annotation& annotation = annotations_[entry - plan_->rows.size()];

@@ -108,7 +108,8 @@ QString comparisonVerdictText(const Review& review) {
     if (verdict.outcome() != zk::Verdict::Outcome::Found) sentences += fromCore(verdict.headline());
     for (const zk::Verdict::Omission& omission : verdict.omissions())
         sentences += fromCore(omission.reason);
-    return oneAfterTheOther(sentences << fromCore(verdict.remedy()));
+    sentences += fromCore(verdict.remedy());
+    return oneAfterTheOther(sentences << Review::tr("Compared at %1.").arg(momentText(review.plannedAt())));
 }
 
 // An application can notice the additional writes only if it creates sequential znodes at the destination.
@@ -267,7 +268,14 @@ QStringList reviewWarnings(const Review& review) {
 }
 
 QString reviewBannerText(const Review& review) {
-    QStringList sentences{review.stage() == Review::Stage::Ready ? review.status() : QString()};
+    if (review.stage() == Review::Stage::Ended) return review.status();
+    if (review.stage() == Review::Stage::Reading || review.stage() == Review::Stage::Checking)
+        if (const Session* absent = review.disconnectedSession())
+            return Review::tr("Waiting for “%1”, which is not connected. Its tab shows the reason.")
+                .arg(absent->name());
+    if (review.stage() != Review::Stage::Ready || review.session() == nullptr) return {};
+
+    QStringList sentences{review.status()};
     if (review.plan().needsAclChoice())
         sentences += Review::tr(
             "The source and the destination have different ACLs. Choose the ACL for %Ln new znodes above.",

@@ -54,6 +54,7 @@ class CopyReview : public SourceReview {
     std::vector<Option> options() override;
     std::vector<Field> fields() override;
     QStringList notes() const override;
+    Session* disconnectedSession() const override;
     const std::vector<std::string>& sourceRoots() const { return sourceRoots_; }
 
   protected:

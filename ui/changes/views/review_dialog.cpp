@@ -196,8 +196,8 @@ void ReviewDialog::addOptions(QBoxLayout& place, bool aboveList) {
         auto* box = options_[index] = new QCheckBox(body_);
         box->setObjectName(QLatin1String(options[index].name));
         place.addWidget(box, 0, Qt::AlignLeft);
-        connect(box, &QCheckBox::toggled, this,
-                [this, index](bool on) { review_->options()[index].set(on); });
+        connect(box, &QCheckBox::stateChanged, this,
+                [this, index](int state) { review_->options()[index].set(state != Qt::Unchecked); });
     }
 }
 
@@ -216,6 +216,10 @@ void ReviewDialog::addBanner(QBoxLayout& column) {
     row->addWidget(banner_, 1);
     showWarnings_ = appendButton(*row, tr("Show"), "showWarnings");
     makeLink(*showWarnings_);
+    row->addStrut(showWarnings_->sizeHint().height());
+
+    // In a comparison, any click on a row can cause the first warning, which must not move the rows.
+    showInStablePlace(*frame, review_->request().isComparison);
     connect(showWarnings_, &QPushButton::clicked, this, [this] {
         list_->showCategory(ReviewModel::Warnings);
         list_->table().setFocus();
@@ -325,12 +329,9 @@ void ReviewDialog::refresh() {
     // The outcome of an operation belongs in the banner, so that it cannot be overlooked.
     const bool isReady = shownStage_ == Review::Stage::Ready && session != nullptr;
     const bool hasEnded = shownStage_ == Review::Stage::Ended;
-    QString banner = hasEnded ? review_->status() : QString(),
-            notes = hasEnded ? QString() : review_->status();
-    if (isReady) {
-        banner = reviewBannerText(*review_);
-        notes = reviewNotesText(*review_);
-    }
+    const QString banner = reviewBannerText(*review_);
+    QString notes = hasEnded ? QString() : review_->status();
+    if (isReady) notes = reviewNotesText(*review_);
     banner_->setText(breakableText(banner));
     showInStablePlace(*banner_->parentWidget(), !banner.isEmpty());
     showWarnings_->setVisible(totals.listed[ReviewModel::Warnings] > 0 && !list_->isCompact());
@@ -373,7 +374,9 @@ void ReviewDialog::showInputs() {
         const QSignalBlocker blocker(box);
         if (box->hasFocus() && !options[index].isOffered) list_->table().setFocus();
         box->setText(options[index].label);
-        box->setChecked(options[index].isChecked);
+        const Qt::CheckState checked = options[index].isPartial ? Qt::PartiallyChecked : Qt::Checked;
+        box->setCheckState(options[index].isChecked ? checked : Qt::Unchecked);
+        box->setTristate(box->checkState() == Qt::PartiallyChecked);
         box->setVisible(options[index].isOffered);
         box->setEnabled(isEnabled);
     }
@@ -410,6 +413,8 @@ void ReviewDialog::showButtons() {
     const bool isLocked = review_->lockedSession() != nullptr;
     if (!isLocked && unlock_->hasFocus()) list_->table().setFocus();
     unlock_->setText(tr("U&nlock, then apply %Ln changes", nullptr, int(review_->count())));
+    unlock_->setEnabled(review_->count() > 0 || review_->plan().summary.counterSteps > 0 ||
+                        !review_->request().completionLabel.isEmpty());
     unlock_->setVisible(isLocked && shownStage_ < Review::Stage::Applying);
 
     const bool isBlocked = kind == Review::Kind::Commit && !review_->model().dropped().empty();

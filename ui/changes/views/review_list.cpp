@@ -178,7 +178,8 @@ void ReviewList::applyFilter() {
 
 void ReviewList::showTotals() {
     const ReviewModel::Totals& totals = model_.totals();
-    const QString deleted = model_.plan().summary.extras > 0 ? tr("Only here %1") : tr("To delete %1");
+    const QString deleted =
+        model_.plan().summary.extras > 0 ? tr("Only at the destination %1") : tr("To delete %1");
 
     // Once the user has chosen to copy the ACLs, these znodes are among the ordinary changes.
     const bool hasLeftCategory = categories_->checkedId() == ReviewModel::OtherAcl && !model_.isFiltering() &&

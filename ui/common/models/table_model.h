@@ -13,6 +13,8 @@ inline constexpr int kHighlightRole = Qt::UserRole + 100;
 inline constexpr int kCopyRole = Qt::UserRole + 101;
 // A cell whose text ends with a znode's name returns that name for this role. It is elided as in the tree.
 inline constexpr int kZnodeNameRole = Qt::UserRole + 102;
+// The Qt::TextElideMode of a cell, as an int. It overrides the mode of the table.
+inline constexpr int kElideRole = Qt::UserRole + 103;
 
 class TableModel : public QAbstractTableModel {
   public:

@@ -31,6 +31,8 @@ std::optional<QString> copiedTextOf(const QModelIndex& cell) {
 // Shortens the cell's text to `width` pixels. In a path, the last name gets most of the width.
 QString elidedCellText(const QModelIndex& cell, const QFontMetrics& metrics, Qt::TextElideMode mode,
                        int width) {
+    if (const QVariant own = cell.data(kElideRole); own.isValid()) mode = Qt::TextElideMode(own.toInt());
+
     const QString whole = cell.data().toString(), name = cell.data(kZnodeNameRole).toString();
     if (name.isEmpty() || metrics.horizontalAdvance(whole) <= width)
         return metrics.elidedText(whole, mode, width);

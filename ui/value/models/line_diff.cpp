@@ -149,7 +149,7 @@ std::vector<std::string_view> changedWords(std::string_view line, std::string_vi
 // Returns the symbols for a text that has only white space, and otherwise an empty string.
 static std::string symbolsForSpace(std::string_view text) {
     static constexpr std::pair<std::string_view, std::string_view> kSymbols[] = {
-        {" ", "␣"},      {"\t", "→"},     {"\r", "␍"},     {"\n", "↵\n"},
+        {" ", "␣"},      {"\t", "→"},     {"\r", "←"},     {"\n", "↵\n"},
         {"\u00a0", "⍽"}, {"\u3000", "□"}, {"\u200b", "¦"}, {"\ufeff", "¦"}};
 
     std::string symbols;

@@ -65,7 +65,7 @@ static QString previewLine(const QString& whole, qsizetype length, Syntax syntax
     const auto mark = [](QChar& each) {
         if (!each.isSpace()) return false;
         const qsizetype kind = QStringView(u"\n\r\t").indexOf(each);
-        each = kind < 0 ? QChar(u'␣') : QStringView(u"↵␍→")[kind];
+        each = kind < 0 ? QChar(u'␣') : QStringView(u"↵←→")[kind];
         return true;
     };
 
@@ -76,7 +76,7 @@ static QString previewLine(const QString& whole, qsizetype length, Syntax syntax
         --at;
 
     const bool hasLines = line.contains(u'\n');
-    if (syntax != Syntax::Json) line.replace(u'\r', u'␍').replace(u'\n', QStringLiteral(" ↵ "));
+    if (syntax != Syntax::Json) line.replace(u'\r', u'←').replace(u'\n', QStringLiteral(" ↵ "));
     return hasLines ? line.simplified() : line.replace(u'\t', u'→');
 }
 

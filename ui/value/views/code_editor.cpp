@@ -210,6 +210,7 @@ void CodeEditor::showMasked(const zk::summary::DisplayText& text,
                             const zk::summary::DisplayText& counterpart) {
     sci_->setCaretLineVisible(false); // It would cover the colour of a marked line.
     const auto display = [this, marks](const std::string& shown, const std::string& other) {
+        if (reveal_ != nullptr && reveal_->hasFocus()) setFocus();
         if (reveal_ != nullptr) reveal_->hide();
         clearMarks();
         setText(shown);
@@ -223,6 +224,7 @@ void CodeEditor::showMasked(const zk::summary::DisplayText& text,
     if (reveal_ == nullptr) {
         reveal_ = new QPushButton(tr("Reveal secrets"), this);
         reveal_->setAutoDefault(false);
+        reveal_->setFocusPolicy(Qt::TabFocus); // A click leaves the focus where the user is working.
         makeLink(*reveal_);
         static_cast<QVBoxLayout*>(layout())->addWidget(reveal_, 0, Qt::AlignRight);
     }

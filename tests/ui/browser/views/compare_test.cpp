@@ -77,6 +77,7 @@ TEST_F(CompareWindow, PromotesThreeSettingsToLockedProductionInSixActions) {
     command->refresh();
     command->trigger(); // Action 2.
     ASSERT_NE(visibleReview(), nullptr);
+    EXPECT_FALSE(reviewPart<QPushButton>("unlock").isEnabled()) << "Nothing is selected yet.";
     for (const char* path : {"/app/a", "/app/b", "/app/c"})
         toggleReviewRow(path); // Actions 3 to 5.
     EXPECT_EQ(QApplication::activeModalWidget(), nullptr);
@@ -213,6 +214,112 @@ TEST_F(CompareWindow, ChangingAnEndDiscardsTheSelection) {
     EXPECT_TRUE(wait([this] { return tree().openPath() == "/a/config"; }));
 }
 
+TEST_F(CompareWindow, ComparingTheSameEndsAgainKeepsTheSelection) {
+    open();
+    toggleReviewRow("/b/config");
+    make("/a/added");
+    clickInReview("runComparison");
+    EXPECT_TRUE(reviewRows().starts_with("(Create /b/added), Change /b/config, ")) << reviewRows();
+
+    comparePaths("/a", "/b");
+    EXPECT_EQ(settledReview().review().count(), 1);
+    comparePaths("/a/config", "/b/config");
+    EXPECT_TRUE(lists("(Change /b/config)"));
+}
+
+TEST_F(CompareWindow, TheHistoryNamesTheOnlyChangedZnodeAndItsUndoReturnsToTheComparison) {
+    open();
+    const ReviewDialog* const comparison = &settledReview();
+    toggleReviewRow("/b/config");
+    clickInReview("write");
+    ASSERT_TRUE(reviewShows("Applied 1 change."));
+    EXPECT_EQ(Journal::of(*console->session()).index(0, Journal::Path).data().toString(), u"/b/config");
+
+    clickInReview("undoApplied");
+    clickInReview("undo");
+    console->window().activateWindow(); // A window manager activates the parent of a dialog that closes.
+    ASSERT_TRUE(wait([this] { return bytesOf("/b/config") == "host=db2\nport=5432\n"; }));
+    EXPECT_TRUE(wait([&] { return QApplication::activeWindow() == comparison; }));
+}
+
+TEST_F(CompareWindow, OpeningAZnodeLetsTheMainWindowCoverTheComparison) {
+    open();
+    clickInReview("openZnode");
+    EXPECT_TRUE(wait([this] { return QApplication::activeWindow() == &console->window(); }));
+    EXPECT_EQ(settledReview().windowType(), Qt::Window) << "A dialog would stay on top of its parent.";
+}
+
+TEST_F(CompareWindow, RevealingSecretsLeavesTheFocusInTheList) {
+    setByOther("/a/config", "password=one\n");
+    open();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&settledReview()));
+    auto& table = reviewPart<QTreeView>("first");
+    table.setFocus();
+
+    auto* const lines = settledReview().findChild<CodeEditor*>();
+    ASSERT_TRUE(wait([&] { return lines->findChild<QPushButton*>() != nullptr; }));
+    QTest::mouseClick(lines->findChild<QPushButton*>(), Qt::LeftButton);
+    EXPECT_TRUE(lines->toPlainText().contains(u"password=one"));
+    EXPECT_EQ(settledReview().focusWidget(), &table);
+}
+
+TEST_F(CompareWindow, TheOptionToDeleteShowsAPartialSelection) {
+    open();
+    const auto& extras = reviewPart<QCheckBox>("extras");
+    toggleReviewRow("/b/old/one");
+    EXPECT_EQ(extras.checkState(), Qt::PartiallyChecked);
+
+    for (const int selected : {3, 0, 3}) {
+        clickInReview("extras");
+        EXPECT_EQ(settledReview().review().count(), selected);
+        EXPECT_EQ(extras.checkState(), selected == 0 ? Qt::Unchecked : Qt::Checked);
+    }
+}
+
+TEST_F(CompareWindow, TheFirstWarningDoesNotMoveTheRows) {
+    open();
+    const auto topOfRows = [] {
+        QCoreApplication::sendPostedEvents();
+        return reviewPart<QTreeView>("first").mapToGlobal(QPoint()).y();
+    };
+    ASSERT_FALSE(reviewPart<QLabel>("banner").isVisible()) << reviewText();
+    const int top = topOfRows();
+
+    toggleReviewRow("/b/config");
+    setByOther("/b/config", "hotfix");
+    ASSERT_TRUE(reviewShows("was changed by another client"));
+    EXPECT_EQ(topOfRows(), top);
+}
+
+TEST_F(CompareWindow, AZnodeThatTheSourceSkipsIsListedOnceWithItsReason) {
+    make("/c");
+    make("/c/one", "", zk::jute::CreateMode::Ephemeral);
+    make("/c/two");
+    open("/c", "/b/old");
+    EXPECT_TRUE(lists("Skip /c/one"));
+    EXPECT_TRUE(reviewShows("1 skipped item was not compared."));
+    EXPECT_EQ(goToReviewRow("/c/one").data(kElideRole), int(Qt::ElideRight));
+}
+
+TEST_F(CompareWindow, ALongConnectionNameIsNotCutOff) {
+    Connection connection;
+    connection.name = QStringLiteral("orders-staging-europe-west-1");
+    console->connectTo(options(), connection);
+    ASSERT_TRUE(connected());
+    open();
+
+    const auto& sources = reviewPart<QComboBox>("compareFrom");
+    ASSERT_EQ(sources.currentText(), connection.name);
+    EXPECT_GT(sources.width(), sources.fontMetrics().horizontalAdvance(connection.name) + 30);
+}
+
+TEST_F(CompareWindow, NamesTheConnectionThatItWaitsFor) {
+    console->ensemble()->act(zk::ensemble::Verb::Crash, 1);
+    ASSERT_TRUE(wait([this] { return !console->session()->connected(); }));
+    open();
+    EXPECT_TRUE(reviewShows("which is not connected"));
+}
+
 TEST_F(CompareWindow, AnUnselectedZnodeDoesNotAffectSequenceCounters) {
     make("/a/gone");
     ASSERT_TRUE(ask<void>([](auto& client, auto done) { client.remove("/a/gone", -1, done); }));
@@ -248,14 +355,14 @@ TEST_F(CompareWindow, RestoresFromAnExportFileOrAFolder) {
     comparePaths("", "/b/old");
     chooseSource("Folder", "compareFolder", folder.filePath(QStringLiteral("files")));
     EXPECT_TRUE(lists("(Change /b/old/one), (Delete /b/old/two)"));
-    EXPECT_TRUE(reviewShows("ACLs were not compared"));
+    EXPECT_TRUE(reviewShows("ACLs were not compared, because only values were read"));
 }
 
 TEST_F(CompareWindow, StatesWhatItDidNotExamine) {
     for (const char* path : {"/c", "/c/one", "/c/two"})
         make(path);
     open("/b/old", "/c");
-    EXPECT_TRUE(reviewShows("The two subtrees have the same znodes, values and ACLs."));
+    EXPECT_TRUE(reviewShows("The two subtrees have the same znodes, values and ACLs. Compared at "));
 
     giveToJoe("/c/one");
     for (const char* button : {"runComparison", "swapEnds"}) {
@@ -279,6 +386,7 @@ TEST_F(CompareWindow, ReportsBadInputAndClosedConnections) {
     EXPECT_TRUE(reviewShows("“a” is not a valid path"));
     comparePaths("/none", "/b");
     EXPECT_EQ(settledReview().review().stage(), Review::Stage::Ended);
+    EXPECT_EQ(settledReview().review().status(), u"/none does not exist.");
 
     comparePaths("/a", "/b");
     toggleReviewRow("/b/config");

@@ -122,6 +122,7 @@ TEST_F(Changes, ArePendingUntilTheyAreCommittedAsOne) {
     press("commitPending");
     ASSERT_TRUE(reviewShows("/b is not selected"));
     EXPECT_FALSE(reviewPart<QPushButton>("commit").isEnabled()) << "The transaction must not be split.";
+    EXPECT_TRUE(reviewShows("A commit writes the selected changes")) << "It must not report a commit.";
     clickInReview("cancel");
     commitPendingChanges(*console->session());
     ASSERT_TRUE(wait([this] { return notice().contains(QStringLiteral("Nothing was written")); }));

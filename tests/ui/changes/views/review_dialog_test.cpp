@@ -271,6 +271,21 @@ TEST_F(ReviewJobs, ReplacingAHostNameKeepsCompression) {
     EXPECT_EQ(aclOf("/app/other").stat.version, 0);
 }
 
+TEST_F(ReviewJobs, TheHistoryShowsWhatWasReplacedUnlessItIsASecret) {
+    make("/app", "host=db1\npassword=hunter2\n");
+    ASSERT_TRUE(go("/app"));
+    const auto replace = [this](const char* from, const char* to) {
+        runCommand("znode.replace");
+        reviewPart<QLineEdit>("oldText").setText(QLatin1String(from));
+        reviewPart<QLineEdit>("newText").setText(QLatin1String(to));
+        EXPECT_TRUE(applyReview("write"));
+        return Journal::of(*console->session()).index(0, Journal::What).data().toString().toStdString();
+    };
+
+    EXPECT_EQ(replace("db1", "pg7"), "1 znode written (replaced “db1” → “pg7”)");
+    EXPECT_EQ(replace("hunter2", "swordfish"), "1 znode written (text replaced)");
+}
+
 TEST_F(ReviewJobs, ARetriedReplacementUsesTheNewerValueAndReplacesNothingTwice) {
     make("/app", "db");
     make("/app/busy", "db");
@@ -528,7 +543,7 @@ TEST(ReviewedLines, ShowWhiteSpaceThatDiffers) {
     };
     EXPECT_EQ(listed("a b", "a b "), "- a b\n+ a b␣\n");
     EXPECT_EQ(listed("on", "on\n"), "- on\n+ on↵\n");
-    EXPECT_EQ(listed("on\r\n", "on\n"), "- on␍\n+ on\n");
+    EXPECT_EQ(listed("on\r\n", "on\n"), "- on←\n+ on\n");
     EXPECT_EQ(listed("  a: 1", "\u00a0\u00a0a: 1"), "- ␣␣a: 1\n+ ⍽⍽a: 1\n");
 }
 

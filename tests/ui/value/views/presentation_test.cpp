@@ -161,7 +161,7 @@ INSTANTIATE_TEST_SUITE_P(Seeds, Presentation,
 TEST(ValuePresentation, APreviewShowsInvisibleDifferencesAndTheClipboardHasTheValue) {
     const std::pair<zk::Buffer, std::string> cases[] = {
         {std::nullopt, "(null)"}, {"", "(empty)"},   {" ", "␣"},
-        {" on ", "␣on␣"},         {"on\n", "on↵"},   {"on\r\n", "on␍↵"},
+        {" on ", "␣on␣"},         {"on\n", "on↵"},   {"on\r\n", "on←↵"},
         {"a  b\tc", "a  b→c"},    {"a\nb", "a ↵ b"}, {"12345678 0", "12345678 …"}};
     for (const auto& [bytes, line] : cases) {
         EXPECT_EQ(valueLine(documentOf(bytes, "/a", {}), 9).toStdString(), line);
