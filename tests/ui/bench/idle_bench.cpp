@@ -22,8 +22,8 @@
 namespace viv::test {
 namespace {
 
-constexpr int kSettledMs = 5000, kStarts = 5;
-const QString kFirstPicture = QStringLiteral("first-picture");
+constexpr int kSettledMs = 5000, kStarts = 11;
+const QString kFirstPicture = QStringLiteral("first-picture"), kEmptyWindow = QStringLiteral("empty-window");
 
 double processorMs() {
     return double(std::clock()) * 1000 / CLOCKS_PER_SEC;
@@ -67,40 +67,66 @@ class FirstPicture : public QObject {
     }
 };
 
-int paintOnce() {
-    const QTemporaryDir folder;
+void waitForFirstPicture(QWidget& window) {
     FirstPicture first;
-    Window window(choicesIn(folder));
-    window.console.window().installEventFilter(&first);
-    window.console.open();
+    window.installEventFilter(&first);
     QApplication::exec();
     std::printf("%.1f\n", processorMs());
     std::fflush(stdout);
+}
+
+int paintOnce() {
+    const QTemporaryDir folder;
+    Window window(choicesIn(folder));
+    window.console.open();
+    waitForFirstPicture(window.console.window());
     return 0;
 }
 
-// The middle one of some starts.
-std::pair<double, double> firstPicture() {
+int paintEmptyWindow() {
+    QMainWindow window;
+    window.resize(1280, 800);
+    window.show();
+    waitForFirstPicture(window);
+    return 0;
+}
+
+// The times in milliseconds from the launch of a process to its first frame.
+struct StartTimes {
     std::vector<double> whole, processor;
-    for (int each = 0; each < kStarts; ++each) {
+
+    void measure(const QString& option) {
         QElapsedTimer clock;
         clock.start();
         QProcess process;
-        process.start(QCoreApplication::applicationFilePath(), {QStringLiteral("--") + kFirstPicture});
+        process.start(QCoreApplication::applicationFilePath(), {QStringLiteral("--") + option});
         process.waitForReadyRead();
         whole.push_back(double(clock.nsecsElapsed()) / 1e6);
         processor.push_back(process.readLine().toDouble());
         process.waitForFinished();
     }
-    std::sort(whole.begin(), whole.end());
-    std::sort(processor.begin(), processor.end());
-    return {whole[kStarts / 2], processor[kStarts / 2]};
+};
+
+double medianOf(std::vector<double> values) {
+    std::ranges::sort(values);
+    return values[values.size() / 2];
+}
+
+// The two kinds of window alternate, so that other load on the machine affects both alike.
+std::vector<Figure> measureStart() {
+    StartTimes console, empty;
+    for (int each = 0; each < kStarts; ++each) {
+        console.measure(kFirstPicture);
+        empty.measure(kEmptyWindow);
+    }
+    return {{"first frame of the console", medianOf(console.whole), 300, "ms"},
+            {"processor time until then", medianOf(console.processor), 300, "ms"},
+            {"first frame of an empty window", medianOf(empty.whole), 0, "ms"},
+            {"ratio of the two", medianOf(console.whole) / medianOf(empty.whole), 3, ""}};
 }
 
 std::vector<Figure> run(int seconds) {
-    const auto [whole, processor] = firstPicture();
-    std::vector<Figure> figures = {{"first picture after the start", whole, 300, "ms"},
-                                   {"processor time until then", processor, 300, "ms"}};
+    std::vector<Figure> figures = measureStart();
     const QTemporaryDir folder;
     Window window(choicesIn(folder));
     window.console.open();
@@ -123,11 +149,14 @@ std::vector<Figure> run(int seconds) {
 int main(int argc, char** argv) {
     viv::test::Program program(argc, argv, {"seconds", "How long nothing is done.", "30"});
     QApplication::setQuitOnLastWindowClosed(false);
-    QCommandLineOption first(viv::test::kFirstPicture);
-    first.setFlags(QCommandLineOption::HiddenFromHelp);
-    program.parser.addOption(first);
+    QCommandLineOption first(viv::test::kFirstPicture), empty(viv::test::kEmptyWindow);
+    for (QCommandLineOption* option : {&first, &empty}) {
+        option->setFlags(QCommandLineOption::HiddenFromHelp);
+        program.parser.addOption(*option);
+    }
     const int seconds = std::max(1, program.begin());
     if (program.parser.isSet(first)) return viv::test::paintOnce();
+    if (program.parser.isSet(empty)) return viv::test::paintEmptyWindow();
     return program.print(
         viv::test::run(seconds),
         QStringLiteral("The console with three servers and one connection, idle for %1 s").arg(seconds));
