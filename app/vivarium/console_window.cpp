@@ -32,7 +32,9 @@
 
 namespace viv {
 
-ConsoleWindow::ConsoleWindow(Console& console, ClassroomModel& classroom, ViewChoices& choices)
+static constexpr const char* kClassroomId = "workspace.classroom";
+
+ConsoleWindow::ConsoleWindow(Console& console, ClassroomModel& model, ViewChoices& choices)
     : MainWindow(console.settings()), console_(console),
       browse_(new BrowseWorkspace(*this, console.settings(), console.saved())) {
     connections().setViewChoices(&choices);
@@ -45,14 +47,14 @@ ConsoleWindow::ConsoleWindow(Console& console, ClassroomModel& classroom, ViewCh
     addPanels();
     addShell();
     addFaults();
-    addClassroom(classroom);
+    addClassroom(model);
 
     if (console.monitored() != nullptr) {
         operate_ = new OperateWorkspace(*this, *browse_, *console.monitored(), console.directories(),
                                         console.saved(), console.finder());
-        connect(&operate_->logs(), &LogsPage::replayRequested, this,
+        connect(operate_, &OperateWorkspace::replayRequested, this,
                 [this](const auto& recorded, const QString& name) {
-                    RecordingMenu& menu = classroom_->recordingMenu();
+                    RecordingMenu& menu = classroom().recordingMenu();
                     menu.confirmDiscard([&menu, recorded, name] { Q_EMIT menu.opened(recorded, name); });
                 });
         connect(this, &ConsoleWindow::frontChanged, operate_, &OperateWorkspace::setLabs);
@@ -70,7 +72,7 @@ ConsoleWindow::ConsoleWindow(Console& console, ClassroomModel& classroom, ViewCh
 
 // The classroom is hidden while the base class is being destroyed, when this class cannot react any more.
 ConsoleWindow::~ConsoleWindow() {
-    classroom_->disconnect(this);
+    if (classroom_ != nullptr) classroom_->disconnect(this);
 }
 
 void ConsoleWindow::saveLayout() {
@@ -165,35 +167,48 @@ void ConsoleWindow::addFaults() {
 }
 
 void ConsoleWindow::addClassroom(ClassroomModel& model) {
-    classroom_ = new ClassroomPage(model);
-    addWorkspace(*classroom_, "workspace.classroom", tr("Classroom"), "Ctrl+2");
-    classroom_->showProblemsOf(connections());
-    connect(this, &ConsoleWindow::frontChanged, classroom_, &ClassroomPage::setLabs);
-    connect(classroom_, &ClassroomPage::shownChanged, this, &ConsoleWindow::targetVisibleLab);
+    addWorkspace([this, &model]() -> Workspace& { return createClassroom(model); }, kClassroomId,
+                 tr("Classroom"), "Ctrl+2");
 
     CommandSet{*this, MenuSection::LabMore}.add(
         "lab.replayElection", tr("Replay the last election"), nullptr, {},
         [this] { replayElection(ensemblePanel().lab(), std::nullopt); },
         [this] { return ensemblePanel().lab() != nullptr; });
 
+    // The classroom registers this command too, and takes over once it exists.
+    const auto openRecording = [this] { classroom().recordingMenu().askToOpen(); };
+    CommandSet{*this, MenuSection::FileOpen}.add("recording.open", tr("Open a recording…"), "folder", {},
+                                                 openRecording, [this] { return classroom_ == nullptr; });
+
+    connect(&browse_->welcome(), &Welcome::openRecordingAsked, this, openRecording);
+    connect(&browse_->welcome(), &Welcome::classroomAsked, this, [this, &model] {
+        classroom().recordingMenu().confirmDiscard([&model] { model.teachFirst(); });
+        showWorkspace(&classroom());
+    });
+}
+
+ClassroomPage& ConsoleWindow::createClassroom(ClassroomModel& model) {
+    classroom_ = new ClassroomPage(model);
+    classroom_->showProblemsOf(connections());
+    classroom_->setLabs(labs_);
+    connect(this, &ConsoleWindow::frontChanged, classroom_, &ClassroomPage::setLabs);
+    connect(classroom_, &ClassroomPage::shownChanged, this, &ConsoleWindow::targetVisibleLab);
     connect(classroom_, &ClassroomPage::noticeRequested, this, [this, &model](const QString& sentence) {
         say(sentence)->until(&model, &ClassroomModel::currentChanged);
     });
     connect(&classroom_->recordingMenu(), &RecordingMenu::opened, this,
             [this] { showWorkspace(classroom_); });
-    connect(&browse_->welcome(), &Welcome::classroomAsked, this, [this, &model] {
-        classroom_->recordingMenu().confirmDiscard([&model] { model.teachFirst(); });
-        showWorkspace(classroom_);
-    });
 
     auto* lessons = classroom_->findChild<LessonMenu*>();
     lessons->files().storeIn(console_.settings().file());
     connect(this, &MainWindow::searchOpening, lessons, [this, lessons](std::vector<Command>& entries) {
         lessons->addSearchEntries(entries, [this] { showWorkspace(classroom_); });
     });
+    return *classroom_;
+}
 
-    connect(&browse_->welcome(), &Welcome::openRecordingAsked, &classroom_->recordingMenu(),
-            &RecordingMenu::askToOpen);
+ClassroomPage& ConsoleWindow::classroom() {
+    return static_cast<ClassroomPage&>(workspaceWithId(kClassroomId));
 }
 
 // The commands on labs, servers and faults belong to the sidebar's panel. While the classroom covers it, they
@@ -206,12 +221,12 @@ void ConsoleWindow::targetVisibleLab() {
 
 void ConsoleWindow::replayElection(const OpenLab* lab, std::optional<zk::Instant> during) {
     if (lab == nullptr) return;
-    showWorkspace(classroom_);
+    showWorkspace(&classroom());
     classroom_->replayElection(*lab, during);
 }
 
 void ConsoleWindow::playRecording(const QString& file, const QString& screenshot) {
-    RecordingMenu& records = classroom_->recordingMenu();
+    RecordingMenu& records = classroom().recordingMenu();
     if (!screenshot.isEmpty()) {
         connect(&records, &RecordingMenu::opened, this, [this, &records, screenshot] {
             classroom_->ensemble()->playback().seek(classroom_->ensemble()->recording().end());
@@ -240,13 +255,16 @@ void ConsoleWindow::takeScreenshot(const QString& file) {
 }
 
 void ConsoleWindow::confirmQuit(const std::function<void()>& then) {
+    if (classroom_ == nullptr) return then();
     classroom_->recordingMenu().confirmDiscard(then);
 }
 
 void ConsoleWindow::showSettings() {
     auto* dialog = new SettingsDialog(console_.settings(), connections().viewChoices(), this);
-    connect(dialog, &SettingsDialog::shortcutsRequested, this,
-            [this, dialog] { (new ShortcutsDialog(registry(), dialog))->open(); });
+    connect(dialog, &SettingsDialog::shortcutsRequested, this, [this, dialog] {
+        createWorkspaces();
+        (new ShortcutsDialog(registry(), dialog))->open();
+    });
     dialog->open();
 }
 
@@ -263,7 +281,7 @@ std::function<void(ConsoleWindow&)> ConsoleWindow::takeState() {
                           each->page().tabs().currentIndex()});
 
     Session* const front = session();
-    const bool isInClassroom = workspace() == classroom_;
+    const bool isInClassroom = classroom_ != nullptr && workspace() == classroom_;
     std::optional<OperatePage> operatePage;
     const DirectoryPages* const files = operate() != nullptr ? operate()->currentDirectory() : nullptr;
     const bool isInLogs = isInOperate() && operate()->showsLogs();
@@ -284,11 +302,12 @@ std::function<void(ConsoleWindow&)> ConsoleWindow::takeState() {
         }
         if (front != nullptr) next.connections().bringToFront(front);
 
-        next.classroom_->takeOver(*classroom_);
+        if (classroom_ != nullptr) next.classroom().takeOver(*classroom_);
         if (isInClassroom) next.showWorkspace(next.classroom_);
         if (operatePage) next.showOperate(*operatePage);
         if (files != nullptr) next.operate()->showDirectory(files->directory()).showPage(files->page());
-        if (operate_ != nullptr) next.operate()->logs().analysis().takeOver(operate_->logs().analysis());
+        if (operate_ != nullptr && operate_->hasLogs())
+            next.operate()->logs().analysis().takeOver(operate_->logs().analysis());
         if (isInLogs) next.operate()->showLogs();
     };
 }

@@ -17,7 +17,7 @@ class ConsoleWindow : public MainWindow {
     Q_OBJECT
 
   public:
-    ConsoleWindow(Console& console, ClassroomModel& classroom, ViewChoices& choices);
+    ConsoleWindow(Console& console, ClassroomModel& model, ViewChoices& choices);
     ~ConsoleWindow() override;
 
     // Removes all tabs. The result restores them and the current workspace in another window, and must be
@@ -34,6 +34,8 @@ class ConsoleWindow : public MainWindow {
     void showSettings();
 
     BrowseWorkspace& browse() { return *browse_; }
+    // Returns the classroom, and creates it on the first call.
+    ClassroomPage& classroom();
     // Returns null if the console has no monitor service.
     OperateWorkspace* operate() const { return operate_; }
     bool isInOperate() const { return operate_ != nullptr && workspace() == operate_; }
@@ -68,14 +70,15 @@ class ConsoleWindow : public MainWindow {
     void addShell();
     void addFaults();
     void addClassroom(ClassroomModel& model);
+    ClassroomPage& createClassroom(ClassroomModel& model);
     void targetVisibleLab();
     void replayElection(const OpenLab* lab, std::optional<zk::Instant> during);
 
     Console& console_;
     BrowseWorkspace* browse_;
     OperateWorkspace* operate_ = nullptr;
-    ClassroomPage* classroom_ = nullptr;
-    std::vector<OpenLab*> labs_; // The labs that frontChanged() reported last.
+    ClassroomPage* classroom_ = nullptr; // It is null until the classroom is first needed.
+    std::vector<OpenLab*> labs_;         // The labs that frontChanged() reported last.
 };
 
 } // namespace viv

@@ -34,7 +34,7 @@ TEST_P(LessonPictures, OfEachLessonsTopic) {
     const auto [theme, language] = GetParam();
     Tour tour(QString::fromLatin1(theme), Tour::Letters::Latin, {}, QString::fromLatin1(language));
     tour.window().resize(1440, 900);
-    auto* classroom = tour.window().findChild<ClassroomPage*>();
+    auto* classroom = &tour.window().classroom();
     tour.window().showWorkspace(classroom);
 
     const QString into = qEnvironmentVariable("VIV_PICTURES");
@@ -76,7 +76,7 @@ INSTANTIATE_TEST_SUITE_P(All, LessonPictures,
 
 TEST(FirstPage, StartsTheFirstLessonAndAValidLessonEndsTheErrorNotice) {
     Tour tour(QStringLiteral("light"), Tour::Letters::Latin, {}, QStringLiteral("en"));
-    auto* classroom = tour.window().findChild<ClassroomPage*>();
+    auto* classroom = &tour.window().classroom();
     const auto reaches = [&](const char* place) {
         return tour.wait([&] { return classroom->model().lessonLabel().startsWith(QLatin1String(place)); });
     };

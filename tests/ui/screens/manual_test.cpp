@@ -113,7 +113,7 @@ TEST(ContextHelp, EveryPanelTabAndWorkspaceHasATopic) {
         }
     };
 
-    window.showWorkspace(window.findChild<ClassroomPage*>());
+    window.showWorkspace(&window.classroom());
     expectHelpAbout(*window.workspace());
     window.showWorkspace(window.operate());
     ASSERT_NE(window.operate()->current(), nullptr);

@@ -233,7 +233,7 @@ void electionReplay(Tour& tour, ClassroomPage& classroom) {
 }
 
 void classroom(Tour& tour) {
-    auto* classroom = tour.window().findChild<ClassroomPage*>();
+    auto* classroom = &tour.window().classroom();
     tour.window().showWorkspace(classroom);
     electionReplay(tour, *classroom);
     classroom->model().choose(0);

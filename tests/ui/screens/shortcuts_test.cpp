@@ -355,7 +355,7 @@ void createDialogShortcut(Typist& user) {
 
 // Shows the classroom with its simulated servers, paused after their first election.
 ClassroomPage& enterClassroom(Typist& user) {
-    ClassroomPage& classroom = *user.window().findChild<ClassroomPage*>();
+    ClassroomPage& classroom = user.window().classroom();
     user.window().showWorkspace(&classroom);
     EXPECT_TRUE(user.wait([&] { return classroom.ensemble() != nullptr; }));
     Playback& playback = classroom.ensemble()->playback();

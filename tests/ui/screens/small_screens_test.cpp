@@ -102,15 +102,14 @@ TEST_F(SmallScreens, EveryPageFits) {
         EXPECT_FALSE(needsScrolling(*tour.window().operate()));
     }
 
-    tour.window().showWorkspace(tour.window().findChild<ClassroomPage*>());
-    ASSERT_TRUE(
-        tour.wait([this] { return tour.window().findChild<ClassroomPage*>()->ensemble() != nullptr; }));
+    tour.window().showWorkspace(&tour.window().classroom());
+    ASSERT_TRUE(tour.wait([this] { return tour.window().classroom().ensemble() != nullptr; }));
     expectFits("classroom", kSmallestWindow);
-    EXPECT_FALSE(needsScrolling(*tour.window().findChild<ClassroomPage*>()));
+    EXPECT_FALSE(needsScrolling(tour.window().classroom()));
 }
 
 TEST_F(SmallScreens, ALessonItsForkAndTheGalleryFit) {
-    auto* classroom = tour.window().findChild<ClassroomPage*>();
+    auto* classroom = &tour.window().classroom();
     auto* lessons = classroom->findChild<LessonMenu*>();
     lessons->open(1);
     tour.window().showWorkspace(classroom);
@@ -147,7 +146,7 @@ TEST_F(SmallScreens, ALessonItsForkAndTheGalleryFit) {
 }
 
 TEST_F(SmallScreens, TheClassroomsChartFitsAndFollowsThePlayback) {
-    auto* classroom = tour.window().findChild<ClassroomPage*>();
+    auto* classroom = &tour.window().classroom();
     tour.window().showWorkspace(classroom);
     ASSERT_TRUE(tour.wait([&] { return classroom->ensemble() != nullptr; }));
     classroom->ensemble()->playback().setSlowness(1); // A step of a replay has no chart.

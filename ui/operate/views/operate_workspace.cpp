@@ -79,8 +79,6 @@ OperateWorkspace::OperateWorkspace(MainWindow& window, BrowseWorkspace& browse, 
     list_->setMinimumWidth(kNarrowestEnsembleList);
     stack_ = new QStackedWidget(across);
     stack_->addWidget(makeEmptyState());
-    logs_ = new LogsPage(stack_);
-    stack_->addWidget(logs_);
     across->setStretchFactor(1, 1);
     across->setSizes({kEnsembleListWidth, 4 * kEnsembleListWidth});
 
@@ -325,13 +323,23 @@ void OperateWorkspace::refresh() {
     list_->setRows(std::move(rows));
 }
 
+LogsPage& OperateWorkspace::logs() {
+    if (logs_ == nullptr) {
+        logs_ = new LogsPage(stack_);
+        stack_->addWidget(logs_);
+        connect(logs_, &LogsPage::replayRequested, this, &OperateWorkspace::replayRequested);
+    }
+    return *logs_;
+}
+
 LogsPage& OperateWorkspace::showLogs() {
+    LogsPage& page = logs();
     directory_ = nullptr;
     showsLogs_ = true;
     window_.showWorkspace(this);
     refresh();
-    logs_->setFocus();
-    return *logs_;
+    page.setFocus();
+    return page;
 }
 
 // --- Data directories ---

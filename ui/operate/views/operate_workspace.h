@@ -20,6 +20,10 @@ namespace zk::ensemble {
 class DeploymentFinder;
 }
 
+namespace zk::recording {
+struct Recorded;
+}
+
 namespace viv {
 
 class Browser;
@@ -62,9 +66,12 @@ class OperateWorkspace : public QFrame, public Workspace {
     // Calls openDirectory(), and switches the window to this workspace.
     DirectoryPages& revealDirectory(const zk::inspect::Location& location);
 
-    // Returns the page that explains server logs. showLogs() also switches the window to it.
-    LogsPage& logs() const { return *logs_; }
+    // Returns the page that explains server logs, and creates it on the first call. showLogs() also switches
+    // the window to it.
+    LogsPage& logs();
     LogsPage& showLogs();
+    // Returns true if that page has been created.
+    bool hasLogs() const { return logs_ != nullptr; }
     bool showsLogs() const { return showsLogs_; }
 
     // Sets the open labs, and updates the workspace. Call it whenever the current connection changes.
@@ -92,6 +99,8 @@ class OperateWorkspace : public QFrame, public Workspace {
     // Emitted when the user chooses a saved connection that has no tab.
     void openRequested(const viv::Connection& connection);
     void labFromTreeRequested(const std::shared_ptr<const zk::inspect::PastTree>& tree);
+    // See LogsPage::replayRequested().
+    void replayRequested(const std::shared_ptr<const zk::recording::Recorded>& recorded, const QString& name);
     // Emitted when the user wants to open a znode in Browse.
     void znodeRequested(viv::Session* session, const std::string& path);
     // These report the result of saving a file.
@@ -129,7 +138,7 @@ class OperateWorkspace : public QFrame, public Workspace {
     std::map<const EnsembleHealth*, EnsemblePages*> pages_;
     std::map<const OpenDirectory*, DirectoryPages*> directoryPages_;
     DirectoryPages* directory_ = nullptr;
-    LogsPage* logs_;
+    LogsPage* logs_ = nullptr;
     bool showsLogs_ = false;    // If this is true, `directory_` is null.
     QPointer<QWidget> restore_; // The latest RestoreDialog.
 };

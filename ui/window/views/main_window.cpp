@@ -1,5 +1,6 @@
 #include "ui/window/views/main_window.h"
 
+#include "base/assert.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/notice_bar.h"
@@ -84,40 +85,71 @@ QWidget* MainWindow::makeToolbar() {
 }
 
 void MainWindow::addWorkspace(Workspace& workspace, const char* id, const QString& title, const char* keys) {
-    QWidget* const page = &workspace.content();
-    // A page may become a window of its own. A stack would still resize it then, and end its full screen.
-    // The default workspace scrolls its parts separately.
-    place_->addWidget(workspaces_.empty() ? page : new OverflowArea(page, kSmallestPage, place_));
-    if (workspace.toolBar() != nullptr) tools_->addWidget(workspace.toolBar());
-    CommandAction* command =
-        addCommand(*this, {.id = id,
-                           .text = title,
-                           .keys = keys,
-                           .section = MenuSection::ViewWorkspaces,
-                           .checked = [this, index = workspaces_.size()] { return current_ == index; },
-                           .run = [this, page] { showWorkspace(page); }});
+    addWorkspace([&workspace]() -> Workspace& { return workspace; }, id, title, keys);
+    workspaceOf(workspaces_.back());
+}
+
+void MainWindow::addWorkspace(std::function<Workspace&()> create, const char* id, const QString& title,
+                              const char* keys) {
+    const std::size_t index = workspaces_.size();
+    CommandAction* command = addCommand(
+        *this, {.id = id,
+                .text = title,
+                .keys = keys,
+                .section = MenuSection::ViewWorkspaces,
+                .checked = [this, index] { return current_ == index; },
+                .run = [this, index] { showWorkspace(&workspaceOf(workspaces_[index]).content()); }});
     command->setToolTip(tr("%1 (%2)").arg(title, command->shortcut().toString(QKeySequence::NativeText)));
     auto* button = new QToolButton(this);
     button->setDefaultAction(command);
     button->setAccessibleName(title);
     switch_->addWidget(button);
-    workspaces_.push_back({&workspace, command});
+    workspaces_.push_back({std::move(create), command});
+}
+
+Workspace& MainWindow::workspaceOf(Entry& entry) {
+    if (entry.page != nullptr) return *entry.page;
+    entry.page = &entry.create();
+
+    // A page may become a window of its own. A stack would still resize it then, and end its full screen.
+    // The default workspace scrolls its parts separately.
+    QWidget* const content = &entry.page->content();
+    const bool isDefault = &entry == &workspaces_.front();
+    entry.frame = isDefault ? content : new OverflowArea(content, kSmallestPage, place_);
+    place_->addWidget(entry.frame);
+    if (entry.page->toolBar() != nullptr) tools_->addWidget(entry.page->toolBar());
+
     showPlace();
+    return *entry.page;
+}
+
+Workspace& MainWindow::workspaceWithId(const char* id) {
+    const auto found = std::ranges::find_if(
+        workspaces_, [id](const Entry& entry) { return entry.command->id == QLatin1String(id); });
+    ZK_ASSERT(found != workspaces_.end());
+    return workspaceOf(*found);
+}
+
+void MainWindow::createWorkspaces() {
+    for (Entry& entry : workspaces_)
+        workspaceOf(entry);
 }
 
 void MainWindow::showWorkspace(QWidget* page) {
     current_ = 0;
     for (std::size_t index = 0; index < workspaces_.size(); ++index)
-        if (&workspaces_[index].page->content() == page) current_ = index;
+        if (Workspace* const each = workspaces_[index].page; each != nullptr && &each->content() == page)
+            current_ = index;
     showPlace();
 }
 
 void MainWindow::showPlace() {
     const bool busy = !busy_->text().isEmpty();
-    place_->setCurrentIndex(busy ? 0 : int(current_) + 1);
-    for (const auto& [page, command] : workspaces_) {
-        command->refresh();
-        if (page->toolBar() != nullptr) page->toolBar()->setVisible(command->isChecked() && !busy);
+    place_->setCurrentWidget(busy ? place_->widget(0) : workspaces_[current_].frame);
+    for (const Entry& entry : workspaces_) {
+        entry.command->refresh();
+        if (entry.page != nullptr && entry.page->toolBar() != nullptr)
+            entry.page->toolBar()->setVisible(entry.command->isChecked() && !busy);
     }
 }
 

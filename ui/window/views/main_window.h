@@ -7,6 +7,8 @@
 
 #include <QMainWindow>
 
+#include <functional>
+
 class QBoxLayout;
 class QLabel;
 class QStackedWidget;
@@ -29,6 +31,14 @@ class MainWindow : public QMainWindow {
 
     // Adds a workspace, and the command `id` that switches to it. The first workspace is the default one.
     void addWorkspace(Workspace& workspace, const char* id, const QString& title, const char* keys);
+    // Like the overload above, but calls `create` only when the workspace is first needed. Until then, the
+    // commands that it registers do not exist.
+    void addWorkspace(std::function<Workspace&()> create, const char* id, const QString& title,
+                      const char* keys);
+    // Returns the workspace that was added with this identifier, and creates it if necessary.
+    Workspace& workspaceWithId(const char* id);
+    // Creates the remaining workspaces. Call it before listing all commands.
+    void createWorkspaces();
     // In these two functions, null means the default workspace.
     void showWorkspace(QWidget* page);
     QWidget* workspace() const { return current_ == 0 ? nullptr : &workspaces_[current_].page->content(); }
@@ -70,10 +80,13 @@ class MainWindow : public QMainWindow {
 
   private:
     struct Entry {
-        Workspace* page;
+        std::function<Workspace&()> create;
         CommandAction* command;
+        Workspace* page = nullptr; // It is null until the workspace has been created.
+        QWidget* frame = nullptr;  // The widget in place_ that holds the page.
     };
 
+    Workspace& workspaceOf(Entry& entry);
     QWidget* makeToolbar();
     void makeMenuBar();
     void addCommands();

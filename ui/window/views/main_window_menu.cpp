@@ -110,6 +110,7 @@ void MainWindow::showAbout() {
 }
 
 void MainWindow::showPalette() {
+    createWorkspaces();
     std::vector<Command> all;
     for (CommandAction* command : registry_->commands()) {
         all.push_back(
@@ -136,6 +137,7 @@ void MainWindow::showPalette() {
 
 // Returns the help window. It is recreated if the shortcuts that it lists have changed.
 HelpWindow& MainWindow::help() {
+    createWorkspaces();
     const QString row = QStringLiteral("| %1 | %2 |\n");
     QString keys = row.arg(tr("Shortcuts"), tr("Action")) + QStringLiteral("|---|---|\n");
     for (const CommandAction* command : registry_->commands()) {

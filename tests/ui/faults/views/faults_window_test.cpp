@@ -202,7 +202,7 @@ TEST_F(FaultsWindow, TheSessionsPageStallsAndDelaysASession) {
     press("applyFault");
     ASSERT_TRUE(barShows(ofApp("latency 300 ms, jitter 20 ms"))) << bar();
     EXPECT_GE(create("/slow"), 299);
-    for (QWidget* workspace : std::vector<QWidget*>{nullptr, window().findChild<ClassroomPage*>()}) {
+    for (QWidget* workspace : std::vector<QWidget*>{nullptr, &window().classroom()}) {
         window().showWorkspace(workspace);
         EXPECT_NE(bar(), "");
     }
@@ -211,7 +211,7 @@ TEST_F(FaultsWindow, TheSessionsPageStallsAndDelaysASession) {
 }
 
 TEST_F(FaultsWindow, PresentationModeListsAndClearsTheFaults) {
-    ClassroomPage& classroom = *window().findChild<ClassroomPage*>();
+    ClassroomPage& classroom = window().classroom();
     window().showWorkspace(&classroom);
     console->lab()->faults().inject({FaultKind::SlowDisk, leader, std::chrono::milliseconds(5)});
     ASSERT_TRUE(wait([&] { return !bar().empty(); }));

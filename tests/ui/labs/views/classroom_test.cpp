@@ -39,7 +39,7 @@ class Classroom : public LabWindow {
             return console->lab() != nullptr &&
                    console->lab()->quorumStatus().state() == QuorumStatus::State::Serving;
         }));
-        classroom = console->window().findChild<ClassroomPage*>();
+        classroom = &console->window().classroom();
         console->window().showWorkspace(classroom);
         ASSERT_EQ(classroom->model().lab(), console->lab()) << "The classroom opens on the running lab.";
         ASSERT_TRUE(wait([this] { return hasElections(1); }));
@@ -404,8 +404,8 @@ TEST_F(Classroom, ShowsThePolledStatesOfARemoteEnsemble) {
 
     const ClassroomEnsemble* const ensemble = classroom->ensemble();
     console->settings().set(Choice::Language, QStringLiteral("zh_CN")); // Recreates the window.
-    ASSERT_TRUE(wait([this] { return console->window().findChild<ClassroomPage*>() != classroom; }));
-    classroom = console->window().findChild<ClassroomPage*>();
+    ASSERT_TRUE(wait([this] { return &console->window().classroom() != classroom; }));
+    classroom = &console->window().classroom();
     EXPECT_EQ(classroom->ensemble(), ensemble);
 
     console->closeSession(console->session());

@@ -220,7 +220,7 @@ TEST_F(OperateWindow, DroppedLogsShowTheStatesAndCanBeReplayed) {
     QMenu* const elections = page.findChild<QMenu*>();
     elections->actions().back()->trigger();
     elections->close();
-    EXPECT_TRUE(window().findChild<ClassroomPage*>()->isVisible());
+    EXPECT_TRUE(window().classroom().isVisible());
 }
 
 // The second of its two pods has no log.

@@ -4,6 +4,7 @@
 #include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/lesson_panel.h"
+#include "ui/operate/views/logs_page.h"
 #include "ui/tree/views/address_bar.h"
 #include "ui/window/views/command_palette.h"
 #include "ui/window/views/help_window.h"
@@ -12,6 +13,7 @@
 
 #include <QClipboard>
 #include <QFile>
+#include <QFileDialog>
 #include <QHelpEvent>
 #include <QKeySequenceEdit>
 #include <QLabel>
@@ -176,6 +178,40 @@ TEST_F(Registry, ReleasedCommandsKeepTheirIdentifiersShortcutsAndNames) {
         const QAbstractItemModel& list = *palette->list().model();
         EXPECT_FALSE(
             list.match(list.index(0, 0), Qt::DisplayRole, (*found)->title(), 1, Qt::MatchExactly).isEmpty());
+    }
+}
+
+TEST_F(Registry, TheClassroomAndTheLogsAreCreatedWhenTheyAreFirstShown) {
+    EXPECT_EQ(window().findChild<ClassroomPage*>(), nullptr);
+    EXPECT_FALSE(window().operate()->hasLogs());
+
+    type("Ctrl+2");
+    ASSERT_NE(window().findChild<ClassroomPage*>(), nullptr);
+    EXPECT_TRUE(window().classroom().isVisible());
+    command("logs.explain").trigger();
+    EXPECT_TRUE(window().operate()->logs().isVisible());
+}
+
+TEST_F(Registry, NoCommandNeedsItsWorkspaceToHaveBeenShown) {
+    const auto availableCommands = [this] {
+        QStringList ids;
+        for (const CommandAction* each : window().registry().commands())
+            if (each->isAvailable()) ids += each->id;
+        return ids;
+    };
+    const QStringList before = availableCommands();
+    EXPECT_TRUE(matches("present").contains(u"Classroom: Start presentation mode"));
+    EXPECT_EQ(availableCommands(), before);
+}
+
+TEST_F(Registry, ACustomShortcutOpensARecordingBeforeAndAfterTheClassroomExists) {
+    ASSERT_TRUE(window().registry().setShortcuts(command("recording.open"),
+                                                 {QKeySequence(QStringLiteral("Ctrl+Alt+R"))}));
+    for (int attempt = 0; attempt < 2; ++attempt) {
+        type("Ctrl+Alt+R");
+        auto* const dialog = shown<QFileDialog>();
+        ASSERT_NE(dialog, nullptr);
+        dialog->reject();
     }
 }
 
@@ -364,7 +400,7 @@ TEST_F(Registry, TheSearchOpensLessons) {
     EXPECT_GT(matches("election").filter(QStringLiteral("Lesson ")).size(), 1);
     const QSignalSpy chosen(window().findChild<LessonMenu*>(), &LessonMenu::chosen);
     EXPECT_EQ(search("herd"), "Lesson 28: A lock without a herd");
-    EXPECT_TRUE(window().findChild<ClassroomPage*>()->isVisible());
+    EXPECT_TRUE(window().classroom().isVisible());
     ASSERT_EQ(chosen.size(), 1);
     EXPECT_TRUE(chosen.front().back().toString().startsWith(u"Lesson 28 "));
 }
@@ -428,7 +464,7 @@ TEST_F(Registry, TheClassroomShowsTheBannerOfARemoteEnsemble) {
     console->openLabs().close(*lab, OpenLabs::Tab::Closes, [&] { console->openLabs().forget(*lab); });
     ASSERT_TRUE(wait([this] { return console->openLabs().all().empty(); }));
     console->connectTo(remote, console->sessions().newConnection(QStringLiteral("stopped")));
-    auto* classroom = window().findChild<ClassroomPage*>();
+    auto* classroom = &window().classroom();
     window().showWorkspace(classroom);
     classroom->model().choose(1);
     const auto* diagnose = child<QPushButton>("diagnoseLink", classroom);

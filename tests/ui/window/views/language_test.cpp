@@ -80,12 +80,12 @@ TEST_F(LanguageTest, IsChosenInTheSettingsWhichStayOpen) {
 
 TEST_F(LanguageTest, LeavesTheClassroomAsItIs) {
     startLab();
-    auto* classroom = console->window().findChild<ClassroomPage*>();
+    auto* classroom = &console->window().classroom();
     console->window().showWorkspace(classroom);
     ASSERT_TRUE(wait([&] { return classroom->ensemble() != nullptr; }));
     const ClassroomEnsemble* const ensemble = classroom->ensemble();
     choose(QStringLiteral("zh_CN"));
-    classroom = console->window().findChild<ClassroomPage*>();
+    classroom = &console->window().classroom();
     EXPECT_TRUE(classroom->isVisible());
     ASSERT_EQ(classroom->ensemble(), ensemble);
     EXPECT_TRUE(ensemble->playback().isFollowing());

@@ -71,14 +71,14 @@ TEST_F(Window, TheWelcomePageHasItsAltShortcuts) {
     console->window().activateWindow();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&console->window()));
     QTest::keyClick(&console->window(), Qt::Key_W, Qt::AltModifier);
-    EXPECT_TRUE(console->window().findChild<ClassroomPage*>()->isVisible());
+    EXPECT_TRUE(console->window().classroom().isVisible());
 }
 
 TEST_F(Window, LeadsToTheClassroomFromItsFirstPage) {
     auto* watch = button("Take a lesson");
     ASSERT_NE(watch, nullptr);
     watch->click();
-    EXPECT_TRUE(console->window().findChild<ClassroomPage*>()->isVisible());
+    EXPECT_TRUE(console->window().classroom().isVisible());
 }
 
 TEST_F(Window, ALabThatCannotBeOpenedIsASentence) {
@@ -181,7 +181,7 @@ TEST_F(Window, TheNextConnectionIsSeenFromTheClassroom) {
     console->connectTo(console->session()->options(), production());
     ASSERT_TRUE(connected());
     ConsoleWindow& window = console->window();
-    window.showWorkspace(window.findChild<ClassroomPage*>());
+    window.showWorkspace(&window.classroom());
     ASSERT_NE(window.workspace(), nullptr);
     QTest::keyClick(&window, Qt::Key_Tab, Qt::ControlModifier);
     EXPECT_EQ(window.workspace(), nullptr);
