@@ -35,20 +35,16 @@ Browser::Browser(NoticeBar& notices, QWidget* parent)
     : QWidget(parent), notices_(notices), band_(new ElidedLabel(this)) {
     // Both are made where they are to stand: what comes to another parent is styled anew, with all that is in
     // it.
-    auto* across = new QSplitter(Qt::Horizontal, this);
-    across->setHandleWidth(1);
-    across->setChildrenCollapsible(false);
-    tree_ = new NodeTree(across);
-    page_ = new NodePage(across);
+    across_ = new QSplitter(Qt::Horizontal, this);
+    across_->setHandleWidth(1);
+    across_->setChildrenCollapsible(false);
+    tree_ = new NodeTree(across_);
     tree_->setMinimumWidth(180);
-    across->setSizes({330, 660});
-    across->setStretchFactor(0, 1);
-    across->setStretchFactor(1, 2);
     auto* whole = makeInnerColumn(this, 0);
     band_->setObjectName(QStringLiteral("production"));
     band_->hide();
     whole->addWidget(band_);
-    whole->addWidget(across, 1);
+    whole->addWidget(across_, 1);
     connect(tree_, &NodeTree::said, this, &Browser::say);
     const TreeModel* const model = &tree_->model();
     connect(tree_, &NodeTree::missing, this, [this, model](const QString& sentence) {
@@ -70,6 +66,25 @@ Browser::Browser(NoticeBar& notices, QWidget* parent)
         adoptLatestChangeOf(*source);
         Q_EMIT done(tr("Moved. The destination already had the same znodes."), false);
     });
+}
+
+NodePage& Browser::page() {
+    if (page_ == nullptr) createPage();
+    return *page_;
+}
+
+void Browser::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    page().show();
+}
+
+void Browser::createPage() {
+    page_ = new NodePage(across_);
+    across_->setSizes({330, 660});
+    across_->setStretchFactor(0, 1);
+    across_->setStretchFactor(1, 2);
+
+    const TreeModel* const model = &tree_->model();
     connect(page_, &NodePage::said, this, &Browser::say);
     connect(page_, &NodePage::done, this, [this](const QString& sentence) { Q_EMIT done(sentence, false); });
     connect(page_, &NodePage::unsavedChanged, this, &Browser::unsavedChanged);
@@ -93,7 +108,7 @@ Browser::Browser(NoticeBar& notices, QWidget* parent)
 
 void Browser::setSession(Session* session) {
     session_ = session;
-    page_->setSession(session);
+    page().setSession(session);
     page_->findChild<SummaryTab*>()->loader().setSession(session);
     tree_->setSession(session);
     if (session == nullptr) return;
@@ -215,7 +230,7 @@ void Browser::labelSession() {
 
 void Browser::follow(Settings& settings) {
     settings_ = &settings;
-    page_->follow(settings);
+    page().follow(settings);
     const auto take = [this, &settings](Choice choice) {
         if (choice == Choice::Live)
             tree_->model().setLive(TreeModel::Live(settings.place(choice)));
@@ -300,7 +315,7 @@ std::vector<std::string> Browser::unsavedPaths() const {
 }
 
 int Browser::unsaved() const {
-    return page_->unsaved() + (session_ ? PendingChanges::of(*session_).rowCount() : 0);
+    return session_ ? page_->unsaved() + PendingChanges::of(*session_).rowCount() : 0;
 }
 
 } // namespace viv

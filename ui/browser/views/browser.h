@@ -13,6 +13,8 @@
 
 class QLabel;
 
+class QSplitter;
+
 namespace viv {
 
 class NodePage;
@@ -42,7 +44,8 @@ class Browser : public QWidget {
     const QString& name() const { return name_; }
     const Connection& connection() const { return connection_; }
     NodeTree& tree() { return *tree_; }
-    NodePage& page() { return *page_; }
+    // Returns the page of the open znode. A browser without a session creates it only when it is needed.
+    NodePage& page();
     // Values and ACLs that were edited here and not saved, and pending changes.
     int unsaved() const;
     // Returns the znodes of those changes.
@@ -64,7 +67,11 @@ class Browser : public QWidget {
     void draftsRequested();
     void done(const QString& sentence, bool undoable);
 
+  protected:
+    void showEvent(QShowEvent* event) override;
+
   private:
+    void createPage();
     bool refuseUndoWhileWriting();
     bool undoAdoptedChange(int ownRow);
     void judgeCare();
@@ -79,7 +86,8 @@ class Browser : public QWidget {
     std::vector<std::pair<QPointer<Session>, int>> adopted_; // Each has the id of a change in that journal.
     const Settings* settings_ = nullptr;
     NodeTree* tree_;
-    NodePage* page_;
+    QSplitter* across_;
+    NodePage* page_ = nullptr;
     QLabel* band_;
     Connection connection_;
     bool production_ = false, chrootKnown_ = false;

@@ -252,6 +252,10 @@ void BrowseWorkspace::followSettings() {
     connect(settings_, &Settings::changedElsewhere, bookmarks_, &Bookmarks::readAgain);
 }
 
+void BrowseWorkspace::createPages() {
+    addZnodeTabCommands(page());
+}
+
 bool BrowseWorkspace::perform(Request request) {
     switch (request) {
     case Request::Find: findInFocusedView(); break;
@@ -511,7 +515,7 @@ void BrowseWorkspace::addConnectionCommands() {
         else
             page().reviewAndSave();
     });
-    set.enabled = [this] { return page().mayDo("review"); };
+    set.enabled = [this] { return session() != nullptr && page().mayDo("review"); };
     set.add("value.review", tr("Review changes and save…"), nullptr, "Ctrl+Shift+S",
             [this] { page().reviewAndSave(); });
     set.section = MenuSection::EditPending;
@@ -535,7 +539,7 @@ void BrowseWorkspace::addViewCommands() {
                 [this] { CompareDialog::showFor(*connections_); });
     CommandSet{*this, MenuSection::EditFind, CommandContext::Visible}.add(
         "value.replace", tr("Replace in the value…"), nullptr, standardKeys(Shortcut::Replace),
-        [this] { page().replace(); }, [this] { return !page().shownPath().empty(); });
+        [this] { page().replace(); }, [this] { return session() != nullptr && !page().shownPath().empty(); });
 
     findCommand(*this, "znode.compare")->shortenInMenus(tr("Compare…"));
 
@@ -547,8 +551,9 @@ void BrowseWorkspace::addViewCommands() {
     panels.add("panels.toggle", tr("Hide or show all panels"), nullptr, "Ctrl+Shift+H",
                [this] { work_->toggleAll(); });
     panels.add("panels.reset", tr("Reset the panel layout"), nullptr, {}, [this] { work_->putBack(); });
-    connect(&window_.registry(), &CommandRegistry::aboutToCollect, this,
-            [this] { addZnodeTabCommands(page()); });
+    connect(&window_.registry(), &CommandRegistry::aboutToCollect, this, [this] {
+        if (!showsWelcome()) createPages();
+    });
     connect(&window_, &MainWindow::searchOpening, this, &BrowseWorkspace::addSearchEntries);
     connect(&window_, &MainWindow::pathEntered, this, [this](const QString& path) {
         if (session() != nullptr) tree().go(path);

@@ -39,6 +39,7 @@ class BrowseWorkspace : public QStackedWidget, public Workspace {
 
     QWidget& content() override { return *this; }
     QWidget* toolBar() override { return toolBar_; }
+    void createPages() override;
     bool perform(Request request) override;
 
     // Shows the current connection's lab and health, which may be null. `all` lists the open labs.

@@ -132,7 +132,7 @@ Workspace& MainWindow::workspaceWithId(const char* id) {
 
 void MainWindow::createWorkspaces() {
     for (Entry& entry : workspaces_)
-        workspaceOf(entry);
+        workspaceOf(entry).createPages();
 }
 
 void MainWindow::showWorkspace(QWidget* page) {

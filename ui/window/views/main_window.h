@@ -37,7 +37,7 @@ class MainWindow : public QMainWindow {
                       const char* keys);
     // Returns the workspace that was added with this identifier, and creates it if necessary.
     Workspace& workspaceWithId(const char* id);
-    // Creates the remaining workspaces. Call it before listing all commands.
+    // Creates the remaining workspaces and their pages. Call it before listing all commands.
     void createWorkspaces();
     // In these two functions, null means the default workspace.
     void showWorkspace(QWidget* page);

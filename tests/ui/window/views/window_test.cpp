@@ -11,6 +11,7 @@
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/server_card.h"
 #include "ui/window/views/command_palette.h"
+#include "ui/window/views/command_registry.h"
 #include "ui/window/views/dock.h"
 #include "ui/window/views/help_window.h"
 
@@ -72,6 +73,16 @@ TEST_F(Window, TheWelcomePageHasItsAltShortcuts) {
     ASSERT_TRUE(QTest::qWaitForWindowActive(&console->window()));
     QTest::keyClick(&console->window(), Qt::Key_W, Qt::AltModifier);
     EXPECT_TRUE(console->window().classroom().isVisible());
+}
+
+TEST_F(Window, StartsWithoutTheZnodePageButFindsItsCommands) {
+    ConsoleWindow& window = console->window();
+    EXPECT_EQ(window.findChild<NodePage*>(), nullptr);
+
+    window.showPalette();
+    const QList<CommandAction*> all = window.registry().commands();
+    for (const char* id : {"value.toFile", "znode.tab.next", "classroom.present"})
+        EXPECT_EQ(std::ranges::count(all, QLatin1String(id), &CommandAction::id), 1) << id;
 }
 
 TEST_F(Window, LeadsToTheClassroomFromItsFirstPage) {
