@@ -11,6 +11,7 @@
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/server_card.h"
 #include "ui/window/views/command_palette.h"
+#include "ui/window/views/command_registry.h"
 #include "ui/window/views/dock.h"
 #include "ui/window/views/help_window.h"
 
@@ -71,14 +72,24 @@ TEST_F(Window, TheWelcomePageHasItsAltShortcuts) {
     console->window().activateWindow();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&console->window()));
     QTest::keyClick(&console->window(), Qt::Key_W, Qt::AltModifier);
-    EXPECT_TRUE(console->window().findChild<ClassroomPage*>()->isVisible());
+    EXPECT_TRUE(console->window().classroom().isVisible());
+}
+
+TEST_F(Window, StartsWithoutTheZnodePageButFindsItsCommands) {
+    ConsoleWindow& window = console->window();
+    EXPECT_EQ(window.findChild<NodePage*>(), nullptr);
+
+    window.showPalette();
+    const QList<CommandAction*> all = window.registry().commands();
+    for (const char* id : {"value.toFile", "znode.tab.next", "classroom.present"})
+        EXPECT_EQ(std::ranges::count(all, QLatin1String(id), &CommandAction::id), 1) << id;
 }
 
 TEST_F(Window, LeadsToTheClassroomFromItsFirstPage) {
     auto* watch = button("Take a lesson");
     ASSERT_NE(watch, nullptr);
     watch->click();
-    EXPECT_TRUE(console->window().findChild<ClassroomPage*>()->isVisible());
+    EXPECT_TRUE(console->window().classroom().isVisible());
 }
 
 TEST_F(Window, ALabThatCannotBeOpenedIsASentence) {
@@ -181,7 +192,7 @@ TEST_F(Window, TheNextConnectionIsSeenFromTheClassroom) {
     console->connectTo(console->session()->options(), production());
     ASSERT_TRUE(connected());
     ConsoleWindow& window = console->window();
-    window.showWorkspace(window.findChild<ClassroomPage*>());
+    window.showWorkspace(&window.classroom());
     ASSERT_NE(window.workspace(), nullptr);
     QTest::keyClick(&window, Qt::Key_Tab, Qt::ControlModifier);
     EXPECT_EQ(window.workspace(), nullptr);
