@@ -242,7 +242,8 @@ std::optional<Cause> quorumProblem(const Server& server, const Entry& entry) {
             Weight::Fault,
             Ending::Quiet,
             Rank::Peer,
-            Core::tr("%1 timed out waiting for a follower", who),
+            entry.peer ? Core::tr("%1 timed out waiting for server %2", who, *entry.peer)
+                       : Core::tr("%1 timed out waiting for a follower", who),
             Core::tr("Read the follower's log at this time. If it was still loading a snapshot, raise "
                      "initLimit. Otherwise check it for pauses and a slow disk, and check the network.")};
     case Kind::QuorumLost:

@@ -59,6 +59,7 @@ bool hearsFromPeer(const Sequel& at) {
 // shows who must return.
 bool regainsFollower(const Sequel& at) {
     const bool mayBeReturn = at.last.kind == Kind::LearnerLost && at.entry().kind == Kind::LearnerConnected;
+    if (mayBeReturn && at.last.peer) return at.last.peer == at.entry().peer;
     if (!mayBeReturn || at.problem.entries.size() != 1) return false;
 
     const auto later = at.server.after(at.problem.entries.back());

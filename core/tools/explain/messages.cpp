@@ -283,6 +283,14 @@ const Pattern kPatterns[] = {
     {"this server is not currently serving requests", {Kind::NotServing}},
     {"cannot reach the election port of server {peer}:", {Kind::ElectionDialFailed}},
     {"election link to server {peer} is down", {Kind::ChannelBroken}},
+    // A follower logs the last two about its leader too, but only a leader's are used as evidence of
+    // learners.
+    {"quorum link to server {peer} is down: timed out waiting for a packet from the peer",
+     meaning(Kind::LearnerLost, Failure::Silent)},
+    {"quorum link to server {peer} is down: the follower did not acknowledge",
+     meaning(Kind::LearnerLost, Failure::Silent)},
+    {"quorum link to server {peer} is down", {Kind::LearnerClosed}},
+    {"quorum link to server {peer} is up", {Kind::LearnerConnected}},
     {"the handshake on the {*}port of server {peer} failed", {Kind::HandshakeFailed}},
     {"closed the election connection from", {Kind::HandshakeFailed}},
     {"closed the quorum connection from", {Kind::HandshakeFailed}},

@@ -39,7 +39,8 @@ bool contradicts(const Server& witness, const Server& server, const Entry& proof
     if (index == 0) return false;
 
     const Entry& last = witness.entries[index - 1];
-    const bool isDropped = last.kind == Kind::LearnerClosed && witness.status().state == ServerState::Leading;
+    const bool endsLink = last.kind == Kind::LearnerClosed || last.kind == Kind::LearnerLost;
+    const bool isDropped = endsLink && witness.status().state == ServerState::Leading;
     const bool isLoss = isDropped || last.kind == Kind::ChannelBroken ||
                         last.kind == Kind::ElectionDialFailed || last.kind == Kind::LeaderLost ||
                         last.kind == Kind::QuorumDialFailed;

@@ -88,6 +88,29 @@ TEST(LogVerdict, OnlyTheFollowerThatTimedOutCanEndTheProblem) {
     }
 }
 
+// The log of a follower whose volume hangs simply ends, so only its leader can show the loss.
+TEST(LogVerdict, AFollowerThatVivariumsLeaderHasDroppedIsNotServingUntilItReturns) {
+    const char* const reasons[] = {"the follower did not acknowledge proposal 0x1 within syncLimit",
+                                   "timed out waiting for a packet from the peer", "end of file",
+                                   "a reason that a later version adds"};
+    for (const unsigned seed : zk::test::SeedRange(60)) {
+        std::mt19937 random(seed);
+        std::string log = kOthersServe + logged(0, kJoined);
+        std::set<Sid> dropped;
+        for (int second = 20; second < 100; second += 20) {
+            const Sid follower = random() % 2 == 0 ? 1 : 3;
+            const std::string link = "quorum link to server " + std::to_string(follower);
+            if (dropped.insert(follower).second) {
+                log += logged(second, link + " is down: " + reasons[random() % 4], 2);
+            } else {
+                dropped.erase(follower);
+                log += logged(second, link + " is up", 2) + logged(second + 1, kJoined, follower);
+            }
+            EXPECT_EQ(assessed(log) == "none-found", dropped.empty()) << log;
+        }
+    }
+}
+
 TEST(LogVerdict, TheLeadersLogMustReachTheLastJoining) {
     const std::string joining = logged(0, "LOOKING") +
                                 logged(60, "election decided: leader 2, zxid 0x0, epoch 1, round 1") +
