@@ -9141,10 +9141,6 @@
         <translation>法定人数：%2 个投票成员中 %1 个在线，无法容忍故障</translation>
     </message>
     <message>
-        <source>Quorum: %1 of %2 {voter|voters}, tolerates %3 {failure|failures}</source>
-        <translation>法定人数：%2 个投票成员中 %1 个在线，可容忍 %3 个故障</translation>
-    </message>
-    <message>
         <source>%1 more {connection|connections} between servers failed in the last minute</source>
         <translation>最近一分钟内服务器之间其他失败的连接数：%1</translation>
     </message>
@@ -12427,6 +12423,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 {transaction is|transactions are} waiting for its log, and no fsync has completed for %2.</source>
         <translation>有 %1 个事务正在等待写入它的日志，且已有 %2 没有任何 fsync 完成。</translation>
+    </message>
+    <message>
+        <source>%1 timed out waiting for server %2</source>
+        <translation>%1 等待服务器 %2 超时</translation>
+    </message>
+    <message>
+        <source>Quorum: %1 of %2 {voter|voters}, tolerates %3 {failure|failures} if the other disks work</source>
+        <translation>法定人数：%2 个投票成员中 %1 个在线，其余磁盘正常时可容忍 %3 个故障</translation>
     </message>
 </context>
 <context>

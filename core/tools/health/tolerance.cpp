@@ -63,8 +63,11 @@ Sentence quorumSummary(const Voting& voting, const Quorum& quorum) {
                         quorum.voters);
     if (!quorum.isToleranceProven)
         return Core::tr("Quorum: %1 of %2 {voter|voters}", quorum.serving, quorum.voters);
-    return Core::tr("Quorum: %1 of %2 {voter|voters}, tolerates %3 {failure|failures}", quorum.serving,
-                    quorum.voters, quorum.tolerated);
+
+    // No poll can prove the condition, because a hung volume shows only while a write waits for it.
+    return Core::tr(
+        "Quorum: %1 of %2 {voter|voters}, tolerates %3 {failure|failures} if the other disks work",
+        quorum.serving, quorum.voters, quorum.tolerated);
 }
 
 } // namespace

@@ -9,7 +9,8 @@ namespace zk::health {
 namespace {
 
 bool claimsTolerance(const Report& report) {
-    const bool inText = report.quorum.summary.english().ends_with("tolerates 1 failure");
+    const bool inText =
+        report.quorum.summary.english().ends_with("tolerates 1 failure if the other disks work");
     EXPECT_EQ(inText, report.quorum.isToleranceProven);
     return inText;
 }

@@ -92,7 +92,8 @@ TEST(Tracker, LagIsNotAnArtefactOfPollingOrOfEpochs) {
 TEST(Tracker, TheQuorumSummaryClaimsOnlyWhatIsKnown) {
     ModelledEnsemble model;
     EXPECT_EQ(model.tracker.report({}, {}).quorum.summary, "Quorum: unknown");
-    EXPECT_EQ(model.poll().quorum.summary, "Quorum: 3 of 3 voters, tolerates 1 failure");
+    EXPECT_EQ(model.poll().quorum.summary,
+              "Quorum: 3 of 3 voters, tolerates 1 failure if the other disks work");
 
     model.unseenFollowers = 2;
     model.monitor({1, 2}, 5);
