@@ -6,6 +6,7 @@
 
 #include "base/characters.h"
 #include "base/parse.h"
+#include "health/history.h"
 
 #include <boost/json/array.hpp>
 #include <boost/property_tree/xml_parser.hpp>
@@ -130,11 +131,14 @@ std::string runCount(std::size_t runs) {
 
 // If an error is too long for the table, its package is omitted first.
 std::string headlineCell(const std::string& headline) {
-    if (headline.size() <= kHeadlineBytes) return headline;
+    std::string cell = health::singleLineUtf8(headline);
+    const auto areSpaces = [](char one, char next) { return one == ' ' && next == ' '; };
+    cell.erase(std::ranges::unique(cell, areSpaces).begin(), cell.end());
+    if (cell.size() <= kHeadlineBytes) return cell;
 
-    const std::size_t dot = headline.substr(0, headline.find_first_of(": ")).rfind('.');
-    const bool namesClass = dot != std::string::npos && headline[dot + 1] >= 'A' && headline[dot + 1] <= 'Z';
-    return shortened(namesClass ? headline.substr(dot + 1) : headline, kHeadlineBytes);
+    const std::size_t dot = cell.substr(0, cell.find_first_of(": ")).rfind('.');
+    const bool namesClass = dot != std::string::npos && cell[dot + 1] >= 'A' && cell[dot + 1] <= 'Z';
+    return health::singleLineUtf8(namesClass ? cell.substr(dot + 1) : cell, kHeadlineBytes);
 }
 
 std::string faultsCell(const EndingGroup& ending, bool isVerbose) {

@@ -21,8 +21,9 @@ constexpr const char* kErrorLine =
     R"re(^(?:Caused by: |Suppressed: |Exception in thread "[^"]*" |=> )?)re" // The prefixes of Java
     R"re((?:[\w$.]*(?:Error|Exception)|(?:[a-z_]\w*\.)+[A-Z][\w$]*))re"      // An exception's name
     R"re((?:$|: | \[))re"
+    R"re(|(?:^|: '?)Exception: )re"                                       // The client for Node
     R"re(|^(?:panic|fatal error): |^\w+_test\.go:\d+: )re"                // Go
-    R"re(|^error: ['"]|^not ok )re"                                       // TAP, as in node --test
+    R"re(|^error: ['"|]|^not ok )re"                                      // TAP, as in node --test
     R"re(|:\d+: Failure$|\b[Aa]ssertion\b.*\bfailed\b|\bpanicked at )re"; // GoogleTest, C and Rust
 
 // A test runner ends its output with one of these lines, whatever the error was.
@@ -42,7 +43,8 @@ constexpr const char* kAlarmingWord =
 // These lines have such a word whatever the error was: a runner's headings, and the client library's log.
 constexpr const char* kRoutineLine =
     R"re(^>|\babove exception\b|^[= ]*(?:FAILURES|ERRORS)\b|^ERROR: \w+ \([\w.]+\)$|^--- FAIL: )re"
-    R"re(|^There (?:was|were) \d+ failure|^Failures \(\d+\)|^\[  FAILED  \] |ZOO_[A-Z]+@|\bClientCnxn\b)re";
+    R"re(|^There (?:was|were) \d+ failure|^Failures \(\d+\)|^\[  FAILED  \] |^\x{2716} )re"
+    R"re(|ZOO_[A-Z]+@|\bClientCnxn\b|\b(?:Recv|Send) loop terminated: |\bFailed to connect to )re";
 
 // The names of the two errors in the clients for Java, Python, C, Go and Node, and in viv shell.
 constexpr const char* kConnectionError =
@@ -62,7 +64,7 @@ bool containsMatch(std::string_view text, const matching::Matcher& matcher) {
 
 bool isConnectionError(const std::string& line) {
     static const matching::Matcher kMatcher = compiled(kConnectionError);
-    static const matching::Matcher kAssertion = compiled("(?i)assert|expected");
+    static const matching::Matcher kAssertion = compiled(R"((?i)assert|\bexpected)");
     return containsMatch(line, kMatcher) && !containsMatch(line, kAssertion);
 }
 
@@ -130,6 +132,27 @@ class PythonErrors {
     bool isInTraceback_ = false, isInErrorBlock_ = false;
 };
 
+// Joins a line that only introduces an error to the line that states it, so that a pattern never has to
+// match an introduction, which is the same for every error.
+std::vector<std::string> joinedLines(std::string_view output) {
+    static const matching::Matcher kIntroduction = compiled(R"re((?i)^\s*error:.*(?::|\|-)$)re");
+    std::vector<std::string> lines;
+    bool isContinuation = false;
+    for (const std::string_view line : splitAt(output, '\n')) {
+        if (trimmed(line).empty()) continue;
+
+        // In TAP, the block after a failed test has its error.
+        if (trimmed(line) == "---" && !lines.empty() && trimmed(lines.back()).starts_with("not ok "))
+            lines.pop_back();
+
+        if (std::exchange(isContinuation, containsMatch(line, kIntroduction)) && !lines.empty())
+            lines.back() += " " + std::string(trimmed(line));
+        else
+            lines.emplace_back(line);
+    }
+    return lines;
+}
+
 // Returns the lines that name errors. The last line counts too, because a script may report a wrong result in
 // its own words after it has logged an exception.
 std::vector<OutputLine> errorsAmong(const std::vector<OutputLine>& lines) {
@@ -183,9 +206,7 @@ std::string reportable(std::string_view text) {
 
 std::vector<OutputLine> notableLines(std::string_view output) {
     static const matching::Matcher kMatcher = compiled(kErrorLine);
-    const std::string plain = reportable(output);
-    std::vector<std::string_view> lines = splitAt(plain, '\n');
-    std::erase_if(lines, [](std::string_view line) { return trimmed(line).empty(); });
+    const std::vector<std::string> lines = joinedLines(reportable(output));
 
     std::vector<OutputLine> notable;
     std::set<std::string> errors;
@@ -193,7 +214,8 @@ std::vector<OutputLine> notableLines(std::string_view output) {
     for (std::size_t index = 0; index < lines.size(); ++index) {
         OutputLine line;
         const std::string_view error = python.take(lines[index]);
-        line.text = shortened(trimmed(error.empty() ? lines[index] : error), kKeptLineBytes);
+        line.text =
+            shortened(trimmed(error.empty() ? std::string_view(lines[index]) : error), kKeptLineBytes);
         line.isIndented = lines[index].starts_with(' ') || lines[index].starts_with('\t');
         line.namesError = !error.empty() || containsMatch(line.text, kMatcher);
         const bool isLate = index + kLastLines >= lines.size();

@@ -1,6 +1,10 @@
 #include "faultsearch/ending.h"
 
+#include "tests/seeds.h"
+
 #include <gtest/gtest.h>
+
+#include <random>
 
 namespace zk::faultsearch {
 namespace {
@@ -94,6 +98,60 @@ TEST(Ending, TheSummariesOfMavenAndMakeDoNotPreventAnAcceptance) {
 
     const std::string make = "1 of 1 tests failed\nmake: Target 'check' not remade because of errors.\n";
     EXPECT_TRUE(endingOfOutput(loss + make, 2).match(expected).isAccepted);
+}
+
+// The reports of test runners, shortened. Each has an error in the place of @.
+struct Runner {
+    const char *report, *loss, *bug;
+};
+constexpr const char *kNodeLoss = "Exception: CONNECTION_LOSS[-4]",
+                     *kNodeBug = "Exception: NODE_EXISTS[-110]";
+constexpr const char* kTap =
+    "not ok 1 - adds\n  ---\n  failureType: 'testCodeFailure'\n  error: @\n  ...\n1..1\n# fail 1\n";
+constexpr const char* kMocha =
+    "  1 failing\n  1) adds:\n     @\n      at TCP.<anonymous> (node:net:343:12)\n";
+constexpr const char* kNodeAssertion =
+    "AssertionError [ERR_ASSERTION]: Expected values to be strictly equal:\n\n2 !== 1";
+const Runner kRunners[] = {
+    {kTap, "'Exception: CONNECTION_LOSS[-4]'", "'Exception: NODE_EXISTS[-110]'"},
+    {kTap, "'Exception: CONNECTION_LOSS[-4]'",
+     "|-\n    Expected values to be strictly equal:\n    \n    2 !== 1"},
+    {"ℹ fail 1\n✖ failing tests:\ntest at t.js:1:21\n✖ adds (16.9ms)\n  { code: -4, message: '@' }\n",
+     kNodeLoss, kNodeBug},
+    {kMocha, "CONNECTION_LOSS: Exception: CONNECTION_LOSS[-4]", "NODE_EXISTS: Exception: NODE_EXISTS[-110]"},
+    {kMocha, "CONNECTION_LOSS: Exception: CONNECTION_LOSS[-4]", kNodeAssertion},
+    {"CODE: @\n    at E (a.js:2:25) {\n  code: -4,\n  path: undefined\n}\n\nNode.js v20.20.2\n", kNodeLoss,
+     kNodeBug},
+    {"2027/01/03 00:33:41 Recv loop terminated: err=EOF\n--- FAIL: TestClaim (0.02s)\n    c_test.go:5: \n"
+     "        \tError Trace:\tc_test.go:5\n        \tError:      \tReceived unexpected error:\n"
+     "        \t            \t@\n        \tTest:       \tTestClaim\nFAIL\nFAIL\tapp\t0.032s\nFAIL\n",
+     "zk: connection closed", "zk: node already exists"},
+    {"--- FAIL: TestA (0.10s)\n    a_test.go:12: @\nFAIL\tapp\t0.2s\n", "zk: connection closed", "got 8"},
+    {"Traceback (most recent call last):\n  File t.py\n@\n------\nRan 1 test in 0.1s\n\nFAILED (errors=1)\n",
+     "kazoo.exceptions.ConnectionLoss", "AssertionError: 8 != 9"}};
+
+TEST(Ending, ARunIsAcceptedExactlyIfAllItsErrorsAreExpected) {
+    // A user may add a runner's own words to the pattern. Those must not hide a bug.
+    const std::string errors = "CONNECTION_LOSS|connection closed|ConnectionLoss";
+    for (const unsigned seed : test::SeedRange(300)) {
+        std::mt19937 random(seed);
+        const Runner& runner = kRunners[random() % std::size(kRunners)];
+        const std::string pattern = random() % 2 == 0 ? errors : errors + "|not ok|at TCP|failing";
+
+        std::string output;
+        bool hasBug = false;
+        for (auto failures = 1 + random() % 3; failures > 0; --failures) {
+            const bool isBug = random() % 3 == 0;
+            std::string report = runner.report;
+            output += report.replace(report.find('@'), 1, isBug ? runner.bug : runner.loss);
+            hasBug = hasBug || isBug;
+        }
+
+        const Ending ending = endingOfOutput(output);
+        EXPECT_EQ(ending.match({matching::Matcher::compile({pattern, true}).value()}).isAccepted, !hasBug)
+            << output;
+        EXPECT_EQ(ending.kind == Ending::Kind::ConnectionError, !hasBug) << output;
+    }
 }
 
 } // namespace
