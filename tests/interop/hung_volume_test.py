@@ -74,6 +74,8 @@ class HungVolume(unittest.TestCase):
 
                     server.process.terminate()
                     peers.wait_for("the port to close", lambda: refuses_connections(server), 15)
+                    status = subprocess.run([server.command()[0], "server", "status", server.config], capture_output=True, text=True)
+                    self.assertIn(f"process {server.process.pid} holds its data directory", status.stderr)
             self.assertEqual(server.process.wait(60), 0)
             self.assertRegex(server.log_text(), r"(?s)packet length.*has been in progress.*Stopped")
 

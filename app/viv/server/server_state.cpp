@@ -11,6 +11,7 @@
 #include "host/config_file.h"
 #include "host/running_servers.h"
 #include "sasl/exchange.h"
+#include "storage/disk.h"
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
@@ -53,6 +54,7 @@ StatusEndpoint statusEndpointOf(const config::ServerConfig& config) {
 struct ModeResponse {
     std::string mode; // "leader", "looking"; empty: see `problem`
     std::string problem;
+    bool isPortClosed = false;
 };
 
 ModeResponse queryMode(const StatusEndpoint& endpoint) {
@@ -76,7 +78,8 @@ ModeResponse queryMode(const StatusEndpoint& endpoint) {
                     "). Check the TLS settings and maxClientCnxns, and read the server's log."};
     if (!outcome.connected)
         return {{},
-                "Error contacting service. It is probably not running. (" + outcome.fault.english() + ")"};
+                "Error contacting service. It is probably not running. (" + outcome.fault.english() + ")",
+                true};
     return {{},
             "The port does not respond like a ZooKeeper client port: " +
                 examine::whyNoSession(outcome).english()};
@@ -234,6 +237,11 @@ int printStatus(const ServerArguments& arguments) {
     else
         std::cout << "Mode: " << (acceptsNoClients ? modeWithoutClients(condition) : answer.mode) << "\n"
                   << std::flush;
+
+    if (const auto process = answer.isPortClosed ? storage::lockOwner(config.dataDir) : std::nullopt)
+        std::cerr << "However, process " << *process
+                  << " holds its data directory, so it may be starting or stopping. If this lasts, check the "
+                     "disk.\n";
 
     if (condition.diskStuck && condition.notServing != admin::NotServing::WaitingForDisk)
         std::cerr << "Waiting for its own disk: a write has not completed, so this server acknowledges no "
