@@ -18,9 +18,10 @@ steps:
   - title: {en: Each server votes for itself, zh: 每台服务器先投自己}
     text:
       en: >-
-        All three servers start at the same time. A server that has no leader is in the LOOKING state. It
-        begins by voting for itself, and sends that vote to the other servers.
-      zh: 三台服务器同时启动。还没有找到 Leader 的服务器处于 LOOKING 状态。它先投自己一票，再把这张选票发给其他服务器。
+        A server without a leader is LOOKING, and first votes for itself. Its vote shows how recent its data
+        is: the epoch increases with each new leader, and the zxid is the ID of its last write. These servers
+        are new, so both are zero.
+      zh: 没有 Leader 的服务器处于 LOOKING 状态，它先投自己一票。选票用两个数表示数据的新旧：纪元 (epoch) 每选出一任新 Leader 就会增大，zxid 是最后一次写入的编号。这三台都是新服务器，所以两个数都是零。
     show: votes
     messages: [VOTE]
     do: start all
@@ -38,28 +39,12 @@ steps:
   - title: {en: Servers change their votes, zh: 改投更优的候选者}
     text:
       en: >-
-        When a server receives a vote for a better candidate, it switches to that candidate and sends its new
-        vote to the others. Servers 1 and 2 now vote for server 3.
-      zh: 服务器收到选票后，如果其中的候选者更优，就改投这位候选者，并把新的选票发给其他服务器。现在服务器 1 和服务器 2 都改投服务器 3。
+        A server switches to any better candidate. The larger epoch wins, then the larger zxid, and then the
+        larger server ID. Here only the IDs differ, so servers 1 and 2 now vote for server 3.
+      zh: 服务器发现更优的候选者，就会改投。比较时先看纪元，再看 zxid，最后看服务器 ID，大的胜出。这里只有服务器 ID 不同，所以服务器 1 和服务器 2 都改投服务器 3。
     show: votes
     until: all vote for 3
     slower: 1000
-  - title: {en: The epoch and the zxid, zh: 纪元和 zxid}
-    text:
-      en: >-
-        Two numbers show how recent a server's data is. Its epoch increases with each new leader. Its zxid is
-        the ID of the last write that it stored, shown as epoch·counter. These servers are new, so each has
-        epoch 0 and zxid 0·0.
-      zh: 数据的新旧由两个数表示。一是纪元 (epoch)，每选出一任新 Leader 就会增大。二是 zxid，即服务器保存的最后一次写入的编号，写作“纪元·计数器”。这三台都是新服务器，所以纪元是 0，zxid 是 0·0。
-    show: votes
-  - title: {en: How candidates are compared, zh: 如何比较候选者}
-    text:
-      en: >-
-        The candidate with the larger epoch wins. If the epochs are equal, the larger zxid wins. If the zxids
-        are equal too, the larger server ID wins. Here only the server IDs differ, so server 3 is the best
-        candidate.
-      zh: 比较候选者时，纪元大的胜出；纪元相同，则 zxid 大的胜出；zxid 也相同，则服务器 ID 大的胜出。这里只有服务器 ID 不同，所以服务器 3 是最优的候选者。
-    show: votes
   - title: {en: A quorum decides, zh: 过半即当选}
     text:
       en: >-
@@ -72,9 +57,9 @@ steps:
   - title: {en: The ensemble serves clients, zh: 集群开始提供服务}
     text:
       en: >-
-        The new leader starts epoch 1 and makes sure that its followers have the same data as it has. Only
-        then do the servers accept clients.
-      zh: 新 Leader 开启纪元 1，并确保各个 Follower 的数据与自己一致。完成之后，服务器才开始接受客户端的连接。
+        The new leader starts epoch 1, and makes sure that its followers have the same data as it has. Only
+        then do the servers accept clients. The zxid, shown as epoch·counter, stays 0·0 until the first write.
+      zh: 新 Leader 开启纪元 1，并确保各个 Follower 的数据与自己一致。完成之后，服务器才开始接受客户端的连接。zxid 写作“纪元·计数器”，在第一次写入之前一直是 0·0。
     show: votes
     until: [all serve, epoch is 1]
     slower: 300

@@ -84,9 +84,10 @@ steps:
   - title: {en: Client B checks the list, zh: 客户端 B 检查列表}
     text:
       en: >-
-        Client B lists the children again and finds that its own znode has the lowest number. Now it holds the
-        lock. The next lesson shows why this check is essential.
-      zh: 客户端 B 重新列出子节点，发现自己的节点序号最小，这时它才持有锁。下一课会说明为什么这次检查必不可少。
+        Client B lists the children again, and holds the lock because its number is the lowest. Apache's
+        recipe also puts a unique ID in each name, so that a client can find its own znode if its connection
+        fails during the create.
+      zh: 客户端 B 重新列出子节点，发现自己的序号最小，这时它才持有锁。Apache 官方的做法还会在节点名称中加入唯一的 ID：如果客户端在创建节点时断线，可以凭这个 ID 找到自己的节点。
     show: clients
     do: "B: ls /lock"
     until: B receives [n-0000000001, n-0000000002]
@@ -94,11 +95,4 @@ steps:
     holders: [B]
     labels:
       B: {en: holds the lock, zh: 持有锁}
-  - title: {en: One more precaution, zh: 还有一项预防措施}
-    text:
-      en: >-
-        Apache's recipe also puts a unique ID in the name of each znode, which this lesson omits. If a client
-        loses its connection while it creates its znode, that ID lets it find out whether the znode exists.
-      zh: Apache 官方的做法还会在每个节点的名称中加入唯一的 ID，本课省略了这一点。如果客户端在创建节点时断线，可以凭这个 ID 查明节点是否已经创建。
-    show: clients
 end: all serve

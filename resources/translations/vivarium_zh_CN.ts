@@ -2,6 +2,17 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name>CaptionText</name>
+    <message>
+        <source>Correct: %1</source>
+        <translation>回答正确：%1</translation>
+    </message>
+    <message>
+        <source>The correct answer is “%1”</source>
+        <translation>正确答案是“%1”</translation>
+    </message>
+</context>
+<context>
     <name>ClassroomTooltips</name>
     <message>
         <source>This server has no leader and is sending its vote to the other servers. It does not serve clients until a majority agrees on a leader.</source>
@@ -130,10 +141,6 @@
     <message>
         <source>This ensemble uses groups and weighted votes, and ×2 is a weight of 2. A quorum needs more than half of the weight in more than half of the groups.</source>
         <translation>这个集群使用分组和加权投票，×2 表示权重为 2。只有在超过一半的组中都获得过半权重，才算达到法定人数。</translation>
-    </message>
-    <message>
-        <source>The console predicts the leader from each server&apos;s data and the working links. After the election, it lists the leader&apos;s voters, or explains why the prediction was wrong.</source>
-        <translation>控制台根据各服务器的数据和连通情况预测 Leader。选举结束后会列出支持 Leader 的服务器；若预测有误，则说明原因。</translation>
     </message>
     <message>
         <source>The console can only poll the status of servers drawn with a dashed outline. A server that does not respond may be down or unreachable.</source>
@@ -12875,10 +12882,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>zh</translation>
     </message>
     <message>
-        <source>The lesson is suspended because you changed the ensemble.</source>
-        <translation>您改动了集群，课程已暂停。</translation>
-    </message>
-    <message>
         <source>This step failed. %1</source>
         <translation>这一步失败了。%1</translation>
     </message>
@@ -14667,6 +14670,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <source>The new leader had logged %1, so that write survives although its client got no response.</source>
         <translation>新 Leader 的日志中有 %1，所以即使客户端没有收到响应，这次写入仍被保留。</translation>
     </message>
+    <message>
+        <source>A quorum waits up to %1 for a better vote.</source>
+        <translation>票数过半后，最多再等 %1，看是否有更优的选票。</translation>
+    </message>
 </context>
 <context>
     <name>Script</name>
@@ -15310,20 +15317,8 @@ The rest of the value cannot be shown. %1</source>
         <translation>%1，%2。</translation>
     </message>
     <message>
-        <source>AFTER THE ELECTION</source>
-        <translation>选举之后</translation>
-    </message>
-    <message>
-        <source>VOTES</source>
-        <translation>选票</translation>
-    </message>
-    <message>
         <source>lost its leader</source>
         <translation>与 Leader 失联</translation>
-    </message>
-    <message>
-        <source>Election status. %1. %2</source>
-        <translation>选举状态。%1。%2</translation>
     </message>
     <message>
         <source>follows</source>
@@ -17149,6 +17144,14 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Present</source>
         <translation>演示</translation>
+    </message>
+    <message>
+        <source>Leave the lesson</source>
+        <translation>退出课程</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -21179,6 +21182,105 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     </message>
 </context>
 <context>
+    <name>viv::LessonBar</name>
+    <message>
+        <source>Previous</source>
+        <translation>上一步</translation>
+    </message>
+    <message>
+        <source>Continue (Alt+C); Page down also works</source>
+        <translation>继续 (Alt+C)，也可以按 Page down</translation>
+    </message>
+    <message>
+        <source>Try it yourself</source>
+        <translation>动手试试</translation>
+    </message>
+    <message>
+        <source>Crash servers, cut links and write. You can return to this step afterwards.</source>
+        <translation>让服务器崩溃、切断链路或写入数据。之后可以回到这一步。</translation>
+    </message>
+    <message>
+        <source>&amp;Lessons…</source>
+        <translation>课程(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>Classroom</source>
+        <translation>课堂</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Count hands</source>
+        <translation>统计举手人数</translation>
+    </message>
+    <message>
+        <source>Enter how many students raised their hands for each answer (Alt+H)</source>
+        <translation>输入每个答案的举手人数 (Alt+H)</translation>
+    </message>
+    <message>
+        <source>Answer %1</source>
+        <translation>答案 %1</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>Show the step&apos;s text and output…</source>
+        <translation>查看本步的文字和输出…</translation>
+    </message>
+    <message>
+        <source>Show all controls</source>
+        <translation>显示全部控件</translation>
+    </message>
+    <message>
+        <source>Step %1</source>
+        <translation>第 %1 步</translation>
+    </message>
+    <message>
+        <source>Lesson text</source>
+        <translation>课程内容</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>You control the servers. Returning discards your changes.</source>
+        <translation>现在由你控制服务器。返回课程会丢弃你的改动。</translation>
+    </message>
+    <message>
+        <source>Type each count, and press Tab to move to the next answer.</source>
+        <translation>输入举手人数，按 Tab 移到下一个答案。</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>第 %1 步，共 %2 步</translation>
+    </message>
+    <message>
+        <source>&amp;Back to the lesson</source>
+        <translation>回到课程(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Show the answer</source>
+        <translation>显示答案</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>下一课</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+</context>
+<context>
     <name>viv::LessonFiles</name>
     <message>
         <source>The manual page “Lesson files” lists all keys, actions and conditions.</source>
@@ -21328,73 +21430,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     </message>
 </context>
 <context>
-    <name>viv::LessonPanel</name>
-    <message>
-        <source>Steps</source>
-        <translation>步骤</translation>
-    </message>
-    <message>
-        <source>Step %1</source>
-        <translation>第 %1 步</translation>
-    </message>
-    <message>
-        <source>Answer %1</source>
-        <translation>答案 %1</translation>
-    </message>
-    <message>
-        <source>&amp;Back to the lesson</source>
-        <translation>回到课程(&amp;B)</translation>
-    </message>
-    <message>
-        <source>Lesson text</source>
-        <translation>课程内容</translation>
-    </message>
-    <message>
-        <source>You changed the ensemble, so it no longer follows the lesson. You can keep experimenting or return to the lesson.</source>
-        <translation>您改动了集群，它已不再按课程进行。您可以继续实验，也可以回到课程。</translation>
-    </message>
-    <message>
-        <source>Continue</source>
-        <translation>继续</translation>
-    </message>
-    <message>
-        <source>Count hands</source>
-        <translation>统计举手人数</translation>
-    </message>
-    <message>
-        <source>Enter how many students raised their hands for each answer (Alt+H)</source>
-        <translation>输入每个答案的举手人数 (Alt+H)</translation>
-    </message>
-    <message>
-        <source>%1 · step %2 of %3</source>
-        <translation>%1 · 第 %2/%3 步</translation>
-    </message>
-    <message>
-        <source>Stop counting</source>
-        <translation>停止统计</translation>
-    </message>
-    <message>
-        <source>Show the answer</source>
-        <translation>显示答案</translation>
-    </message>
-    <message>
-        <source>Next lesson</source>
-        <translation>下一课</translation>
-    </message>
-    <message>
-        <source>Continue →</source>
-        <translation>继续 →</translation>
-    </message>
-    <message>
-        <source>Classroom</source>
-        <translation>课堂</translation>
-    </message>
-    <message>
-        <source>Continue (Alt+C); Page down also works</source>
-        <translation>继续 (Alt+C)，也可以按 Page down</translation>
-    </message>
-</context>
-<context>
     <name>viv::LessonProblemsDialog</name>
     <message>
         <source>Problems in a lesson file</source>
@@ -21423,25 +21458,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Line %1: %2</source>
         <translation>第 %1 行：%2</translation>
-    </message>
-</context>
-<context>
-    <name>viv::LessonQuestion</name>
-    <message>
-        <source>Choose this answer (%1)</source>
-        <translation>选择此答案 (%1)</translation>
-    </message>
-    <message>
-        <source>Hands raised for “%1”</source>
-        <translation>选“%1”的举手人数</translation>
-    </message>
-    <message>
-        <source>Correct. %1</source>
-        <translation>回答正确。%1</translation>
-    </message>
-    <message>
-        <source>The correct answer is “%1”. %2</source>
-        <translation>正确答案是“%1”。%2</translation>
     </message>
 </context>
 <context>
@@ -23945,18 +23961,6 @@ You see a preview before anything is written.</source>
         <source>Leave presentation mode (Esc)</source>
         <translation>退出演示模式 (Esc)</translation>
     </message>
-    <message>
-        <source>Type each count, and press Tab to move to the next answer.</source>
-        <translation>输入举手人数，按 Tab 移到下一个答案。</translation>
-    </message>
-    <message>
-        <source>Press Page down to return to the lesson.</source>
-        <translation>按 Page down 回到课程。</translation>
-    </message>
-    <message>
-        <source>End of the lesson. Press Page down for the next one.</source>
-        <translation>本课结束。按 Page down 开始下一课。</translation>
-    </message>
 </context>
 <context>
     <name>viv::PresenterBar</name>
@@ -24337,8 +24341,8 @@ You see a preview before anything is written.</source>
         <translation>更早的回放</translation>
     </message>
     <message>
-        <source>Show every step of the handshake</source>
-        <translation>显示握手的每一步</translation>
+        <source>Show every step</source>
+        <translation>显示每一步</translation>
     </message>
 </context>
 <context>

@@ -26,7 +26,8 @@ namespace zk::recording {
 void eraseRoutineEvents(std::vector<trace::Event>& events, Instant until,
                         const std::vector<Write>& writes = {});
 
-// Selects whether the handshake between a leader and its learners takes two steps or six.
+// Selects whether the handshake between a leader and its learners takes two steps or six. The console
+// also abridges a split brain only if it is Brief.
 enum class Handshake { Brief, Detailed };
 
 // Turns events into elections. It must receive them in chronological order.

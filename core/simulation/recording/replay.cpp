@@ -18,4 +18,21 @@ ensemble::ElectionScene sceneOfStep(ensemble::ElectionScene scene, const ReplayS
     return scene;
 }
 
+ensemble::ElectionScene withChangesSince(ensemble::ElectionScene scene,
+                                         const ensemble::ElectionScene& earlier) {
+    for (auto& [sid, server] : scene.servers) {
+        const bool hasCompared = server.state == trace::ServerState::Looking && !server.polls &&
+                                 server.vote && server.before && server.before->round == server.vote->round;
+        const auto then = earlier.servers.find(sid);
+        if (!hasCompared || !server.zxid || then == earlier.servers.end()) continue;
+
+        trace::Vote shown{sid, *server.zxid, server.vote->round, server.epoch};
+        if (const auto& vote = then->second.vote;
+            vote && vote->round == shown.round && then->second.state == trace::ServerState::Looking)
+            shown = *vote;
+        if (shown.leader != server.vote->leader) server.before = shown;
+    }
+    return scene;
+}
+
 } // namespace zk::recording

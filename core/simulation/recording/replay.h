@@ -111,4 +111,9 @@ struct Replay {
 // its vote and decide with one timestamp, so this removes what belongs to the following steps.
 ensemble::ElectionScene sceneOfStep(ensemble::ElectionScene scene, const ReplayStep& step);
 
+// Returns the scene with each change of vote starting from the vote that the server had in an earlier scene,
+// or from its first vote if it joined the round later. The audience has not seen the votes in between.
+ensemble::ElectionScene withChangesSince(ensemble::ElectionScene scene,
+                                         const ensemble::ElectionScene& earlier);
+
 } // namespace zk::recording

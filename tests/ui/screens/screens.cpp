@@ -262,6 +262,10 @@ void classroom(Tour& tour) {
         return lesson.step() == 2 && lesson.answered().revealed;
     }));
     tour.look("lesson", tour.window());
+    tour.look("menu-lesson", *tour.child<QPushButton>("lessonMore", classroom)->menu());
+    tour.child<QAction>("showStepText", classroom)->trigger();
+    tour.look("lesson-text", *tour.dialog<QDialog>());
+    tour.closeDialogs();
     presentation(tour, *classroom, "lesson-presented");
     lessons->click();
     tour.look("lesson-gallery", *tour.dialog<LessonGallery>());

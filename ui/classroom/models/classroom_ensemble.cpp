@@ -346,6 +346,10 @@ void ClassroomEnsemble::enableForks(const std::shared_ptr<zk::ensemble::Ensemble
     forkable_ = std::dynamic_pointer_cast<zk::ensemble::Forkable>(ensemble);
 }
 
+void ClassroomEnsemble::takeOver() {
+    if (isDrivenExternally_) runAction([](Instant) {});
+}
+
 void ClassroomEnsemble::fork() {
     if (!offersForks()) return;
     runAction([](Instant) {}, true);

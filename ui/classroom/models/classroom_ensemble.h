@@ -111,6 +111,8 @@ class ClassroomEnsemble : public QObject {
     void enableForks(const std::shared_ptr<zk::ensemble::Ensemble>& ensemble);
     bool offersForks() const { return ensemble_ && forkable_ != nullptr; }
     const Endings& endings() const { return endings_; }
+    // Ends the control of a lesson at the playback position, as any action does, without changing anything.
+    void takeOver();
     // Keeps the current ending, starts a new one at the playback position, and pauses. Like any action that
     // forks, it fails with actionFailed() if no ending can be removed without losing a note.
     void fork();

@@ -133,9 +133,6 @@ QString ClassroomTooltips::of(InVotes thing) {
     case InVotes::Tally:
         return tr("The bar shows the votes for the top candidate. When the votes reach the mark, the "
                   "candidate has a quorum and can become the leader.");
-    case InVotes::Prediction:
-        return tr("The console predicts the leader from each server's data and the working links. After the "
-                  "election, it lists the leader's voters, or explains why the prediction was wrong.");
     }
     return {};
 }

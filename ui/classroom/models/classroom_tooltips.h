@@ -24,7 +24,7 @@ class ClassroomTooltips {
         Inferred,
     };
     static QString of(InDiagram thing);
-    enum class InVotes { Voter, For, Zxid, Epoch, Round, Reason, Weight, Tally, Prediction };
+    enum class InVotes { Voter, For, Zxid, Epoch, Round, Reason, Weight, Tally };
     static QString of(InVotes thing);
     static QString of(zk::trace::ServerState state);
     static QString of(Phase phase);

@@ -1,12 +1,14 @@
 #include "ui/classroom/models/diagram.h"
 
 #include "ui/classroom/models/classroom_tooltips.h"
+#include "ui/classroom/models/diagram_caption.h"
 #include "ui/classroom/models/diagram_panels.h"
 #include "ui/classroom/models/replay_text.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <utility>
 
 namespace viv {
 
@@ -27,20 +29,42 @@ bool isStackedDiagram(QSizeF size) {
 }
 
 double minimumServersWidth(std::size_t servers) {
-    return std::max(400.0, minimumServersHeight(servers, true) + 20);
+    return std::max(400.0, minimumServersHeight(servers) + 20);
 }
 
-double captionHeightOf(const DiagramInput& input, bool stacked) {
-    if (!input.captioned) return 0;
-    return stacked ? 160 : 96;
+double sideMarginOf(QSizeF size) {
+    return size.width() >= 1200 ? kWideSideMargin : kNarrowSideMargin;
 }
 
-// Returns the least area of the panel next to the servers. A replay can show the logs at any step.
-QSizeF minimumPanelSize(const DiagramInput& input, std::size_t servers) {
-    const QSizeF footer(0, input.captioned ? kPanelFooterHeight : 0);
-    if (input.view == View::Timeline) return minimumTimelineSize(input) + footer;
-    if (input.view == View::Logs || input.captioned) return minimumLogsSize(input) + footer;
-    return {440, minimumVotesHeight(servers)};
+// Returns the question below a panel of this width, or an empty frame.
+Frame questionBelowPanel(const DiagramInput& input, double width) {
+    const SlideQuestion* const question = questionInPanel(input);
+    return question != nullptr ? layOutQuestion(*question, width, false) : Frame{.size = {width, 0}};
+}
+
+// Returns the least height of the panel, the legend and the question together.
+double minimumColumnHeight(const DiagramInput& input, double width) {
+    return minimumPanelSize(input).height() + kPanelFooterHeight +
+           questionBelowPanel(input, width).size.height();
+}
+
+// Returns the areas of the servers and of the column with the panel.
+std::pair<QRectF, QRectF> divideDiagram(const DiagramInput& input, const QRectF& area, QSizeF whole) {
+    const std::size_t count = input.recording.sceneAt(input.moment).servers.size();
+    QRectF servers = area, column = area;
+    if (isStackedDiagram(whole)) {
+        const double wanted = area.height() * (count <= 3 ? 0.55 : 0.48);
+        const double available = area.height() - kDiagramMargin - minimumColumnHeight(input, area.width());
+        servers.setHeight(std::max(std::min(wanted, available), minimumServersHeight(count)));
+        column.setTop(servers.bottom() + kDiagramMargin);
+    } else {
+        const double available = area.width() - sideMarginOf(whole) - minimumPanelSize(input).width();
+        // A lesson's panel also has the rounds and the questions.
+        const double wanted = area.width() * (input.lesson && count <= 5 ? 0.42 : 0.48);
+        servers.setWidth(std::max(std::min(wanted, available), minimumServersWidth(count)));
+        column.setLeft(servers.right() + sideMarginOf(whole));
+    }
+    return {servers, column};
 }
 
 // A step that is not about votes shows the panel that its caption refers to.
@@ -65,11 +89,27 @@ void drawDiagramPanel(Canvas& canvas, DiagramInput input, const QRectF& area) {
     drawVotes(canvas, input, area);
 }
 
-void drawPanelFooter(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
-    if (input.step == nullptr) return drawServersLegend(canvas, input, area);
-    canvas.begin(FrameItem::Role::Label, QStringLiteral("place"));
-    canvas.text(ReplayText::placeOf(*input.replay, *input.step), kQuietText,
-                {area.right(), area.center().y()}, Qt::AlignRight | Qt::AlignVCenter);
+// Draws the place in a replay, or else the legend, at the bottom of the panel's area. Returns its top.
+double drawPanelFooter(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
+    if (input.step != nullptr) {
+        canvas.begin(FrameItem::Role::Label, QStringLiteral("place"));
+        canvas.text(ReplayText::placeOf(*input.replay, *input.step), kQuietText,
+                    {area.right(), area.bottom() - kPanelFooterHeight / 2},
+                    Qt::AlignRight | Qt::AlignVCenter);
+        return area.bottom() - kPanelFooterHeight;
+    }
+
+    // Only a lesson's panel gives way to a second row, because the chart must keep its size.
+    const double room =
+        std::max(kPanelFooterHeight, input.lesson ? area.height() - minimumPanelSize(input).height() : 0);
+    std::vector<LegendEntry> legend = serversLegend(input);
+    while (legendHeight(legend, area.width()) > room)
+        legend.pop_back();
+
+    const double height = legendHeight(legend, area.width());
+    const double top = area.bottom() - std::max(height, kPanelFooterHeight);
+    canvas.legend(legend, {area.left(), (top + area.bottom() - height) / 2, area.width(), height});
+    return top;
 }
 
 QString ensemblePhaseText(const ElectionScene& scene) {
@@ -100,41 +140,36 @@ QString ensemblePhaseText(const ElectionScene& scene) {
 } // namespace
 
 ElectionScene DiagramInput::scene() const {
-    return step != nullptr ? sceneOfStep(recording.sceneAt(moment), *step) : recording.sceneAt(moment);
+    ElectionScene shown = recording.sceneAt(moment);
+    if (step != nullptr) return sceneOfStep(std::move(shown), *step);
+    return lesson ? zk::recording::withChangesSince(std::move(shown), recording.sceneAt(since)) : shown;
+}
+
+// A replay can show the logs at any step, so the votes get the same width.
+QSizeF minimumPanelSize(const DiagramInput& input) {
+    if (input.view == View::Timeline) return minimumTimelineSize(input);
+    const QSizeF logs = minimumLogsSize(input);
+    if (input.view == View::Logs || !input.lesson) return logs;
+    return {logs.width(), minimumVotesHeight(input.recording.sceneAt(input.moment).servers.size())};
 }
 
 Frame layOutDiagram(const DiagramInput& input, QSizeF size) {
     Canvas canvas(size);
-    const double side = size.width() >= 1200 ? kWideSideMargin : kNarrowSideMargin;
-    const double caption = captionHeightOf(input, isStackedDiagram(size));
+    const double side = sideMarginOf(size);
+    const double caption = captionHeight(input, size.width() - 2 * side, isStackedDiagram(size));
     const QRectF area = QRectF({}, size).adjusted(side, kDiagramMargin, -side, -kDiagramMargin - caption);
+    if (input.captioned) drawCaption(canvas, input, {area.bottomLeft(), QSizeF(area.width(), caption)});
     if (input.view == View::Clients) {
         drawClients(canvas, input, area);
         return canvas.releaseFrame();
     }
-    const std::size_t count = input.recording.sceneAt(input.moment).servers.size();
-    const QSizeF least = minimumPanelSize(input, count);
-    QRectF servers = area, panel = area;
-    if (isStackedDiagram(size)) {
-        const double wanted = area.height() * (count <= 3 ? 0.55 : 0.48);
-        const double available = area.height() - kDiagramMargin - least.height();
-        servers.setHeight(
-            std::max(std::min(wanted, available), minimumServersHeight(count, input.captioned)));
-        panel.setTop(servers.bottom() + kDiagramMargin);
-    } else {
-        // Many servers need more room for the messages between them, and the votes for their reasons.
-        const double usual = input.view == View::Votes ? 0.42 : 0.46;
-        const double wanted = area.width() * (count > 5 || input.captioned ? 0.48 : usual);
-        servers.setWidth(
-            std::max(std::min(wanted, area.width() - side - least.width()), minimumServersWidth(count)));
-        panel.setLeft(servers.right() + side);
-    }
 
-    if (input.captioned) {
-        panel.setHeight(panel.height() - kPanelFooterHeight);
-        drawCaption(canvas, input, {area.bottomLeft(), QSizeF(area.width(), caption)});
-        drawPanelFooter(canvas, input, {panel.bottomLeft(), QSizeF(panel.width(), kPanelFooterHeight)});
-    }
+    auto [servers, panel] = divideDiagram(input, area, size);
+    const Frame question = questionBelowPanel(input, panel.width());
+    panel.setHeight(panel.height() - question.size.height());
+    canvas.add(question, panel.bottomLeft());
+    panel.setBottom(drawPanelFooter(canvas, input, panel));
+
     drawServers(canvas, input, servers);
     drawDiagramPanel(canvas, input, panel);
     return canvas.releaseFrame();
@@ -142,16 +177,21 @@ Frame layOutDiagram(const DiagramInput& input, QSizeF size) {
 
 QSizeF minimumDiagramSize(const DiagramInput& input, QSizeF available) {
     const bool stacked = isStackedDiagram(available);
-    const QSizeF margins(2 * kNarrowSideMargin, 2 * kDiagramMargin + captionHeightOf(input, stacked));
+    const QRectF area(0, 0, available.width() - 2 * sideMarginOf(available), available.height());
+    const QSizeF margins(2 * kNarrowSideMargin,
+                         2 * kDiagramMargin + captionHeight(input, area.width(), stacked));
     const QSizeF usual = stacked ? QSizeF(540, 760) : QSizeF(900, 400);
     if (input.view == View::Clients) return usual.expandedTo(minimumClientsSize(stacked) + margins);
+
     const std::size_t count = input.recording.sceneAt(input.moment).servers.size();
-    const QSizeF panel = minimumPanelSize(input, count);
-    const double servers = minimumServersHeight(count, input.captioned);
-    const QSizeF needed = stacked ? QSizeF(std::max(panel.width(), minimumServersWidth(count)),
-                                           servers + kDiagramMargin + panel.height())
-                                  : QSizeF(minimumServersWidth(count) + kNarrowSideMargin + panel.width(),
-                                           std::max(servers, panel.height()));
+    const QSizeF servers(minimumServersWidth(count), minimumServersHeight(count));
+    const QSizeF least = minimumPanelSize(input);
+    const double width = std::max(least.width(), divideDiagram(input, area, available).second.width());
+    const double column = minimumColumnHeight(input, width);
+    const QSizeF needed =
+        stacked
+            ? QSizeF(std::max(least.width(), servers.width()), servers.height() + kDiagramMargin + column)
+            : QSizeF(servers.width() + kNarrowSideMargin + least.width(), std::max(servers.height(), column));
     return usual.expandedTo(needed + margins);
 }
 

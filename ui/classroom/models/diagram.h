@@ -1,5 +1,6 @@
-// Lays out the classroom's diagram: the servers with their votes, their logs or a timeline, or the clients
-// with the znodes. Use these functions on the GUI thread only.
+// Lays out the classroom's diagram: the servers on the left, one panel on the right, and a caption below. A
+// lesson's clients take the place of both the servers and the panel. Live ensembles, replays and lessons all
+// have this layout. Use these functions on the GUI thread only.
 #pragma once
 
 #include "lesson/clients.h"
@@ -27,6 +28,25 @@ struct TimelineFilter {
     bool operator==(const TimelineFilter&) const = default;
 };
 
+// A lesson's question. All texts are plain text in the current language.
+struct SlideQuestion {
+    QString ask{}, why{};
+    QStringList answers{};
+    QStringList keys{}; // The key that chooses each answer.
+    std::size_t right = 0;
+    bool revealed = false;
+    std::optional<std::size_t> chosen{};
+    std::vector<int> hands{};              // Each answer has a count, or none has if hands are not counted.
+    std::optional<std::size_t> counting{}; // The answer whose count is being typed.
+};
+
+// What a step of a lesson adds to a diagram. All texts are plain text in the current language.
+struct SlideStep {
+    QString title{}, text{};
+    QString problem{}; // The reason why the step failed, or an empty string.
+    std::optional<SlideQuestion> question{};
+};
+
 // The input fully determines what a diagram shows.
 struct DiagramInput {
     const Recording& recording;
@@ -42,9 +62,10 @@ struct DiagramInput {
     std::optional<Sid> selected{};
     zk::lesson::ClientScene clients{};
     QString caption{}; // If space is short, paths and zxids that occur in it are dropped last.
-    // Outside lessons, the diagram always ends with a caption, so that it keeps its size when a replay
-    // starts.
-    bool captioned = false;
+    // During a lesson, the caption has this step's text, and the panel has its question.
+    std::optional<SlideStep> lesson{};
+    // If false, the caption and the question are omitted. An exported page shows those of a lesson as HTML.
+    bool captioned = true;
     // During a replay, the diagram has this step's messages and caption.
     const Replay* replay = nullptr;
     const ReplayStep* step = nullptr;
@@ -62,7 +83,7 @@ struct DiagramInput {
 // Returns the diagram for an area of this size. An area that is taller than it is wide gets a stacked layout.
 Frame layOutDiagram(const DiagramInput& input, QSizeF size);
 // Returns the size below which the diagram of this input would lose important content, for an area with the
-// proportions of `available`. A view that has less space scales the diagram down.
+// width and the proportions of `available`. A view that has less space scales the diagram down.
 QSizeF minimumDiagramSize(const DiagramInput& input, QSizeF available);
 // Returns a one-line summary, such as "Synchronisation, epoch 2 · quorum: 2 of 3".
 QString statusOf(const DiagramInput& input);
@@ -81,11 +102,8 @@ void drawTimeline(Canvas& canvas, const DiagramInput& input, const QRectF& area)
 void drawClients(Canvas& canvas, const DiagramInput& input, const QRectF& area);
 // Draws the logs and the acknowledgements during the replay of a write.
 void drawWrite(Canvas& canvas, const DiagramInput& input, const QRectF& area);
-// Draws the caption of `input.step`, or else a summary of the scene. If a live caption describes an election,
-// the item "replay" keeps a place free for the button that replays it.
-void drawCaption(Canvas& canvas, const DiagramInput& input, const QRectF& area);
-// Draws as much of the legend of drawServers() as fits. A captioned diagram has it below the panel.
-void drawServersLegend(Canvas& canvas, const DiagramInput& input, const QRectF& area);
+// Returns the legend's entries for the marks that drawServers() uses, with the most important first.
+std::vector<LegendEntry> serversLegend(const DiagramInput& input);
 // Adds a bar to the current item. Each voter of `share` is a segment whose width is its weight, and those in
 // `counted` are first and coloured. A mark shows the quorum. Returns the mark's horizontal position.
 double drawQuorumBar(Canvas& canvas, const ElectionScene& scene, const zk::ensemble::VoteShare& share,
@@ -93,7 +111,7 @@ double drawQuorumBar(Canvas& canvas, const ElectionScene& scene, const zk::ensem
 // Adds the size of the quorum to the current item, at the top of the area and above that mark.
 void drawQuorumLabel(Canvas& canvas, const ElectionScene& scene, double mark, const QRectF& area);
 // These return the heights below which drawServers() and drawVotes() cannot show this many servers.
-double minimumServersHeight(std::size_t servers, bool captioned);
+double minimumServersHeight(std::size_t servers);
 double minimumVotesHeight(std::size_t servers);
 
 // Returns the protocol's name of the message that an event sends, such as "FOLLOWERINFO", or "VOTE".

@@ -497,7 +497,7 @@ void LogsPanel::describe(const LogRow& row) {
 
 QSizeF minimumLogsSize(const DiagramInput& input) {
     const auto rows = double(input.recording.sceneAt(input.moment).servers.size());
-    return {440, std::max(240.0, 100 + 26 * rows)};
+    return {440, 100 + 26 * rows};
 }
 
 void drawLogs(Canvas& canvas, const DiagramInput& input, const QRectF& area) {

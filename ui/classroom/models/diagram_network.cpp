@@ -45,6 +45,28 @@ bool partitionsAlternate(const std::set<Sid>& one, const std::set<Sid>& other) {
     return changes > 2;
 }
 
+// Returns the sets of servers that share a region. These are the groups, unless their regions would cross.
+Partitions regionsOf(const ElectionScene& scene, const Partitions& partitions) {
+    bool crossing = false;
+    for (std::size_t one = 0; one < partitions.size(); ++one)
+        for (std::size_t other = 0; other < one; ++other)
+            crossing = crossing || partitionsAlternate(partitions[one], partitions[other]);
+    if (!crossing) return partitions;
+
+    Partitions runs;
+    for (const auto& [sid, server] : scene.servers) {
+        if (runs.empty() || !inSamePartition(partitions, sid, *runs.back().begin())) runs.emplace_back();
+        runs.back().insert(sid);
+    }
+
+    // The last server is a neighbour of the first.
+    if (inSamePartition(partitions, *runs.front().begin(), *runs.back().begin())) {
+        runs.front().merge(runs.back());
+        runs.pop_back();
+    }
+    return runs;
+}
+
 // Returns the convex hull of the points, by Andrew's monotone chain algorithm.
 QPolygonF convexHullOf(std::vector<QPointF> points) {
     std::ranges::sort(points, {}, [](QPointF point) { return std::pair(point.x(), point.y()); });
@@ -95,25 +117,28 @@ LegendEntry regionLegend(bool hasQuorum) {
 }
 
 // A large region can reach the servers between its members, so it makes room for the smaller regions.
-void drawRegions(Canvas& canvas, const ElectionScene& scene, Partitions partitions, const Ring& ring) {
+void drawRegions(Canvas& canvas, const ElectionScene& scene, const Partitions& partitions, Partitions regions,
+                 const Ring& ring) {
     constexpr double kGap = 10;
-    std::ranges::stable_sort(partitions, std::greater(),
-                             [](const std::set<Sid>& group) { return group.size(); });
+    std::ranges::stable_sort(regions, std::greater(), [](const std::set<Sid>& each) { return each.size(); });
 
-    for (auto group = partitions.begin(); group != partitions.end(); ++group) {
-        QPolygonF outline = regionOutline(*group, ring, kRegionMargin - 1);
-        for (auto smaller = group + 1; smaller != partitions.end() && group->size() > 1; ++smaller) {
+    for (auto region = regions.begin(); region != regions.end(); ++region) {
+        QPolygonF outline = regionOutline(*region, ring, kRegionMargin - 1);
+        for (auto smaller = region + 1; smaller != regions.end() && region->size() > 1; ++smaller) {
             const QPolygonF avoided = regionOutline(*smaller, ring, kRegionMargin + kGap);
             if (outline.intersects(avoided)) outline = outline.subtracted(avoided);
         }
 
+        const Sid first = *region->begin();
+        const auto group =
+            std::ranges::find_if(partitions, [first](const auto& each) { return each.contains(first); });
         const LegendEntry look = regionLegend(partitionHasQuorum(scene, *group));
         const QString members =
             NetworkText::tr("Servers in this partition: %1.").arg(ProtocolText::list(*group));
-        canvas.begin(FrameItem::Role::Background, QStringLiteral("region:%1").arg(*group->begin()),
+        canvas.begin(FrameItem::Role::Background, QStringLiteral("region:%1").arg(first),
                      oneAfterTheOther({members, look.explanation}));
         canvas.polygon(outline, look.fill, look.stroke);
-        canvas.describe(members);
+        if (first == *group->begin()) canvas.describe(members);
     }
 }
 
@@ -143,18 +168,6 @@ bool isCommitting(const DiagramInput& input, Sid sid) {
 
 Partitions partitionsOf(const ElectionScene& scene) {
     return zk::ensemble::findPartition(serversOf(scene), cutsOf(scene)).sides;
-}
-
-std::vector<Sid> ringOrder(const Partitions& partitions) {
-    std::vector<Sid> order;
-    bool crossing = false;
-    for (std::size_t one = 0; one < partitions.size(); ++one) {
-        order.insert(order.end(), partitions[one].begin(), partitions[one].end());
-        for (std::size_t other = 0; other < one; ++other)
-            crossing = crossing || partitionsAlternate(partitions[one], partitions[other]);
-    }
-    if (!crossing) std::ranges::sort(order);
-    return order;
 }
 
 std::vector<LegendEntry> networkLegend(const ElectionScene& scene, const Partitions& partitions) {
@@ -187,7 +200,8 @@ std::vector<LegendEntry> networkLegend(const ElectionScene& scene, const Partiti
 
 void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& partitions, const Ring& ring,
                  LabelSpace& space, bool showsLinks) {
-    if (partitions.size() > 1) drawRegions(canvas, scene, partitions, ring);
+    const Partitions regions = regionsOf(scene, partitions);
+    if (partitions.size() > 1) drawRegions(canvas, scene, partitions, regions, ring);
 
     const QString working = ClassroomTooltips::of(ClassroomTooltips::InDiagram::Link),
                   cut = ClassroomTooltips::of(ClassroomTooltips::InDiagram::CutLink);
@@ -213,10 +227,12 @@ void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& p
             }
 
             // The regions already show that the links between them are cut.
-            const Tint tint{joined ? Hue::Quiet : Hue::Crashed, strength};
+            const bool joinsRegions = joined && !inSamePartition(regions, one, other);
+            const Tint tint{joined ? Hue::Quiet : Hue::Crashed, joinsRegions ? 70 : strength};
             const bool inUse = joined && first.isUp() && second.isUp();
             canvas.line(QPolygonF() << line.p1() << line.p2(),
-                        {showsLinks ? tint : Tint(), 2, inUse ? Stroke::Dash::Solid : Stroke::Dash::Dotted});
+                        {showsLinks || joinsRegions ? tint : Tint(), 2,
+                         inUse ? Stroke::Dash::Solid : Stroke::Dash::Dotted});
         }
 }
 

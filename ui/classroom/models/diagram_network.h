@@ -18,13 +18,11 @@ inline constexpr double kRegionMargin = 6;
 using Partitions = std::vector<std::set<Sid>>;
 // Returns the groups in the order of their smallest IDs.
 Partitions partitionsOf(const ElectionScene& scene);
-// Returns the order of the servers on the ring. This is the order of their IDs, unless the regions of two
-// groups would then cross. In that case, the servers of each group are next to each other.
-std::vector<Sid> ringOrder(const Partitions& partitions);
 // Returns the legend's entries for the marks that drawNetwork() uses in this scene.
 std::vector<LegendEntry> networkLegend(const ElectionScene& scene, const Partitions& partitions);
 // Draws the regions and the links, and reserves the marks of cut links in `space`. If `showsLinks` is
-// false, only the cuts within a region are visible.
+// false, only the cuts within a group are visible. If the regions of two groups would cross, each run of
+// neighbours gets a region of its own, and the links that join the regions of a group are always visible.
 void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& partitions, const Ring& ring,
                  LabelSpace& space, bool showsLinks);
 // Draws the links between each leader and its learners in the leader's colour, for the present of a live

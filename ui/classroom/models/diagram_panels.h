@@ -17,6 +17,9 @@ QSizeF minimumLogsSize(const DiagramInput& input);
 QSizeF minimumTimelineSize(const DiagramInput& input);
 QSizeF minimumClientsSize(bool stacked);
 
+// Returns the smallest area for the panel next to the servers, without a question and the legend below it.
+QSizeF minimumPanelSize(const DiagramInput& input);
+
 inline constexpr double kPanelHeadingHeight = 32;
 inline constexpr TextStyle kQuietText{kSmallestText, {Hue::Quiet}};
 

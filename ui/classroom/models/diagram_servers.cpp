@@ -21,8 +21,6 @@ class ServerText {
     Q_DECLARE_TR_FUNCTIONS(ServerText)
 };
 
-// The legend always has room for two rows, so that the servers do not move when its entries change.
-constexpr double kServerLegendHeight = 52;
 constexpr double kSmallestDiscForState = 46; // This is a radius.
 constexpr TextStyle kServerDetailStyle{.tint = {Hue::Quiet}};
 
@@ -88,7 +86,7 @@ void drawCountdown(Canvas& canvas, const RunningCountdown& countdown, Instant mo
                countdownLegend(countdown.kind).stroke);
 }
 
-std::vector<LegendEntry> serverLegend(const DiagramInput& input, const ElectionScene& scene) {
+std::vector<LegendEntry> discLegend(const DiagramInput& input, const ElectionScene& scene) {
     std::set<Countdown> running;
     bool observers = false;
     const bool polled = ProtocolText::isPolled(scene);
@@ -326,31 +324,29 @@ void drawServerPhases(Canvas& canvas, const ElectionScene& scene, const Ring& ri
 
 } // namespace
 
-double minimumServersHeight(std::size_t servers, bool captioned) {
-    return Ring::minimumHeight(servers) + 2 * kRegionMargin + (captioned ? 0 : kServerLegendHeight);
+double minimumServersHeight(std::size_t servers) {
+    return Ring::minimumHeight(servers) + 2 * kRegionMargin;
 }
 
-void drawServersLegend(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
+std::vector<LegendEntry> serversLegend(const DiagramInput& input) {
     const ElectionScene& scene = input.recording.sceneAt(input.moment);
     std::vector<LegendEntry> legend = networkLegend(scene, partitionsOf(scene));
-    for (LegendEntry& entry : serverLegend(input, scene))
+    for (LegendEntry& entry : discLegend(input, scene))
         legend.push_back(std::move(entry));
     if (std::ranges::any_of(shownMessages(input, scene), &ShownMessage::lost))
         legend.push_back(lostMessageLegend());
-
-    while (legendHeight(legend, area.width()) > area.height())
-        legend.pop_back();
-    canvas.legend(legend, area.adjusted(0, (area.height() - legendHeight(legend, area.width())) / 2, 0, 0));
+    return legend;
 }
 
 void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
     const ElectionScene scene = input.scene();
     const Partitions partitions = partitionsOf(scene);
-    const QRectF stage = area.adjusted(0, 0, 0, input.captioned ? 0 : -kServerLegendHeight);
-    const Ring ring(stage.adjusted(kRegionMargin, kRegionMargin, -kRegionMargin, -kRegionMargin),
-                    ringOrder(partitions));
+    std::vector<Sid> ids;
+    for (const auto& [sid, server] : scene.servers)
+        ids.push_back(sid);
+    const Ring ring(area.adjusted(kRegionMargin, kRegionMargin, -kRegionMargin, -kRegionMargin), ids);
 
-    LabelSpace space(stage);
+    LabelSpace space(area);
     drawNetwork(canvas, scene, partitions, ring, space, input.step == nullptr);
     if (input.now) drawLeaderLinks(canvas, input, scene, ring);
     for (const auto& [sid, server] : scene.servers)
@@ -369,8 +365,6 @@ void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
         drawWritingClient(canvas, *write, input.step->kind, *client, ring.body(write->server));
     for (const auto& [sid, server] : scene.servers)
         drawOneServer(canvas, input, sid, server, ring);
-    if (!input.captioned)
-        drawServersLegend(canvas, input, {stage.bottomLeft(), QSizeF(area.width(), kServerLegendHeight)});
 }
 
 } // namespace viv

@@ -1,4 +1,4 @@
-// Draws the table of votes, the tally and the prediction.
+// Draws the table of votes and the tally.
 #include "ui/classroom/models/diagram.h"
 
 #include "ui/bridge/text.h"
@@ -22,16 +22,15 @@ class VoteText {
 
 constexpr double kVoteHeaderHeight = 26, kVoteLineHeight = 22;
 constexpr double kLargestVoteRow = 72, kTwoLineVoteRow = 47, kVoteIndent = 6;
-constexpr double kPredictionTitleHeight = 40, kPredictionPadding = 14;
 constexpr double kTallyRowHeight = 36, kWidestServerName = 130;
 
 // The heights of the panel's parts, which depend only on the area and the number of servers. A part that does
 // not fit has a height of 0.
 struct VoteHeights {
-    double heading = 0, row = kVoteLineHeight, tally = 0;
+    double row = kVoteLineHeight, tally = 0;
 };
 
-VoteHeights voteHeights(const ElectionScene& scene, double height, bool captioned) {
+VoteHeights voteHeights(const ElectionScene& scene, double height, bool keepsDetails) {
     const double rows = std::max(double(scene.servers.size()), 1.0);
     VoteHeights heights;
     double rest = height - kVoteHeaderHeight - rows * heights.row;
@@ -50,16 +49,11 @@ VoteHeights voteHeights(const ElectionScene& scene, double height, bool captione
     // The parts get their room in the order of their importance.
     if (scene.voters() > 1 && !ProtocolText::isPolled(scene))
         heights.tally = take(scene.votesInGroups() ? 70 : 44);
-    if (!captioned) take(kPredictionTitleHeight);
     growRows(25);
-
-    if (captioned) {
-        if (heights.tally > 0)
-            heights.tally += take(kTallyRowHeight + kVoteLineHeight); // A second candidate.
-    } else {
-        heights.heading = take(kPanelHeadingHeight);
-        take(3 * kVoteLineHeight + kPredictionPadding); // The reason for the prediction.
-    }
+    // The large tally has room for a second candidate. It must not take the second line of the reasons.
+    const double forReasons = keepsDetails ? rows * (kTwoLineVoteRow - heights.row) : 0;
+    if (heights.tally > 0 && rest - forReasons >= kTallyRowHeight + kVoteLineHeight)
+        heights.tally += take(kTallyRowHeight + kVoteLineHeight);
     growRows(kLargestVoteRow);
     return heights;
 }
@@ -158,19 +152,21 @@ VoteTable::VoteTable(Canvas& canvas, const DiagramInput& input, const ElectionSc
                   });
 
     if (area.width() < 600) gap_ = 12;
-    if ((area.width() >= 600 || input.captioned) && rowHeight >= 32) textSize_ = 20;
+    if (rowHeight >= 32) textSize_ = 20;
     if (area.width() >= 900 && rowHeight >= 56) textSize_ = 24;
     placeColumns();
 
-    const double reasonWidth = area_.right() - left_[Reason];
-    if (reasonWidth >= 140) {
+    constexpr double kNarrowestReason = 140;
+    const auto reasonWidth = [this] { return area_.right() - left_[Reason]; };
+    if (reasonWidth() >= kNarrowestReason) {
         // Room that even the longest reason does not need is added to the gaps.
-        gap_ += std::clamp((reasonWidth - 230) / 5, 0.0, 24.0);
+        gap_ += std::clamp((reasonWidth() - 230) / 5, 0.0, 24.0);
     } else {
-        // The reasons are more important than the round.
-        showsRound_ = false;
         textSize_ = kSmallestText;
         gap_ = 10;
+        placeColumns();
+        // The reasons are more important than the round.
+        showsRound_ = showsRound_ && reasonWidth() >= kNarrowestReason;
     }
     placeColumns();
 }
@@ -210,7 +206,7 @@ QString VoteTable::title(Column column) const {
     }
 
     if (ProtocolText::isPolled(scene_)) return {};
-    if (input_.captioned) return VoteText::tr("Reason");
+    if (!input_.lesson) return VoteText::tr("Reason");
 
     const bool electing =
         std::ranges::any_of(scene_.servers, [](const auto& each) { return isElecting(each.second); });
@@ -264,12 +260,13 @@ bool VoteTable::fitsReason(const QString& text, const TextStyle& textStyle) cons
     return left_[Reason] + measureText(text, textStyle).width() <= area_.right() - 2;
 }
 
-// A replay shows a reason only in the step that it explains, because the numbers change afterwards.
+// A replay shows a reason only in the step that it explains, because the numbers change afterwards. A step of
+// a lesson can span a whole election, so it keeps the reasons.
 ProtocolText::Reason VoteTable::shownReason(Sid sid) const {
     const ReplayStep* const step = input_.step;
     if (step == nullptr)
-        return input_.captioned && !isElecting(scene_.servers.at(sid)) ? ProtocolText::Reason()
-                                                                       : ProtocolText::reasonOf(scene_, sid);
+        return !input_.lesson && !isElecting(scene_.servers.at(sid)) ? ProtocolText::Reason()
+                                                                     : ProtocolText::reasonOf(scene_, sid);
 
     const bool explains =
         step->kind == ReplayStep::Kind::VoteChange ||
@@ -428,35 +425,6 @@ void drawTally(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
                       {right.left() - 8 - width, middle - 7, width, 14});
 }
 
-// Draws the predicted or the elected leader, and the reason if there is room for it.
-void drawPrediction(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
-    const Prediction prediction = scene.predict();
-    const ProtocolText::Caption caption = ProtocolText::of(prediction, scene);
-    canvas.describe(VoteText::tr("Election status. %1. %2").arg(caption.title, caption.reason));
-    if (area.height() < kPredictionTitleHeight - 0.5) return;
-
-    QStringList lines = wrapText(caption.reason, kQuietText, area.width() - 2 * kPredictionPadding);
-    const double whole =
-        kPredictionTitleHeight + double(lines.size()) * kVoteLineHeight + kPredictionPadding - 2;
-    if (whole > area.height()) lines.clear();
-    const QRectF card(area.topLeft(),
-                      QSizeF(area.width(), lines.isEmpty() ? kPredictionTitleHeight - 1 : whole));
-
-    canvas.begin(FrameItem::Role::Label, QStringLiteral("prediction"),
-                 caption.reason + QStringLiteral("\n\n") +
-                     ClassroomTooltips::of(ClassroomTooltips::InVotes::Prediction));
-    canvas.box(card, {Hue::Raised}, {{Hue::Line}}, 10);
-
-    const bool predicted = prediction.kind == Prediction::Kind::WillLead;
-    const bool leads = predicted || prediction.kind == Prediction::Kind::HasLeader;
-    const QPointF start(card.left() + kPredictionPadding, card.top() + (lines.isEmpty() ? 19.5 : 23));
-    canvas.stateIcon(leads ? ServerState::Leading : ServerState::Looking, {start.x(), start.y() - 11, 22, 22},
-                     predicted);
-    canvas.text(caption.title, {.size = 20, .bold = true}, start + QPointF(30, 0));
-    for (qsizetype line = 0; line < lines.size(); ++line)
-        canvas.text(lines[line], kQuietText, start + QPointF(0, 28 + double(line) * kVoteLineHeight));
-}
-
 } // namespace
 
 double drawQuorumBar(Canvas& canvas, const ElectionScene& scene, const zk::ensemble::VoteShare& share,
@@ -488,23 +456,16 @@ void drawQuorumLabel(Canvas& canvas, const ElectionScene& scene, double mark, co
 }
 
 double minimumVotesHeight(std::size_t servers) {
-    return kVoteHeaderHeight + kVoteLineHeight * double(servers) + 2 * kTallyRowHeight;
+    return kVoteHeaderHeight + kVoteLineHeight * double(servers);
 }
 
 void drawVotes(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
     const ElectionScene scene = input.scene();
-    const VoteHeights heights = voteHeights(scene, area.height(), input.captioned);
-    if (heights.heading > 0) {
-        const bool over =
-            !scene.running().empty() &&
-            std::ranges::none_of(scene.servers, [](const auto& each) { return isElecting(each.second); });
-        drawPanelHeading(canvas, over ? VoteText::tr("AFTER THE ELECTION") : VoteText::tr("VOTES"),
-                         area.adjusted(kVoteIndent, 0, 0, 0));
-    }
-
-    const VoteTable table(canvas, input, scene, area.adjusted(0, heights.heading, 0, 0), heights.row);
+    const VoteHeights heights = voteHeights(scene, area.height(), input.lesson.has_value());
+    const VoteTable table(canvas, input, scene, area, heights.row);
     table.drawHeader();
-    double top = area.top() + heights.heading + kVoteHeaderHeight;
+
+    double top = area.top() + kVoteHeaderHeight;
     for (const auto& [sid, server] : scene.servers) {
         // A replay highlights the servers that its caption is about.
         table.drawRow(sid, top,
@@ -513,9 +474,6 @@ void drawVotes(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
     }
 
     if (heights.tally > 0) drawTally(canvas, scene, {area.left(), top, area.width(), heights.tally});
-    top += heights.tally;
-    if (input.predicts && !input.captioned && !scene.servers.empty())
-        drawPrediction(canvas, scene, {area.left(), top, area.width(), area.bottom() - top});
 }
 
 } // namespace viv

@@ -27,7 +27,8 @@ LessonPlayback::LessonPlayback(Lesson lesson, ClassroomEnsemble& ensemble, zk::e
       answered_(lesson_.steps.size()), from_(from) {
     connect(&ensemble_, &ClassroomEnsemble::userTookOver, this, [this] {
         player_->cancel();
-        if (isOver()) ensemble_.playback().play(); // The lesson had paused playback.
+        ensemble_.playback().setPace(Playback::Pace::Reading);
+        ensemble_.playback().play();
         Q_EMIT changed();
     });
     connect(&ensemble_.playback(), &Playback::moved, this, &LessonPlayback::follow);
@@ -165,6 +166,8 @@ void LessonPlayback::goForward() {
         showEnd(step_);
     } else if (isQuestionDue() && !questionShown_) {
         questionShown_ = true;
+        counted_ = 0;
+        replacesCount_ = true;
         Q_EMIT changed();
     } else if (isQuestionDue() && !answered().revealed) {
         reveal();
@@ -182,6 +185,7 @@ void LessonPlayback::goBack() {
     } else if (step_ > 0) {
         showEnd(step_ - 1);
         questionShown_ = isQuestionDue();
+        counted_ = 0;
     }
     Q_EMIT changed();
 }
@@ -238,6 +242,23 @@ void LessonPlayback::setCountsHands(bool counts) {
 void LessonPlayback::countHands(std::size_t choice, int hands) {
     answered_[step_].hands[choice] = std::clamp(hands, 0, kMaxHands);
     Q_EMIT changed();
+}
+
+void LessonPlayback::countNext(std::size_t answer) {
+    counted_ = answer % shown().question->answers.size();
+    replacesCount_ = true;
+    Q_EMIT changed();
+}
+
+void LessonPlayback::typeDigit(int digit) {
+    const int typed =
+        (std::exchange(replacesCount_, false) ? 0 : answered_[step_].hands[counted_] * 10) + digit;
+    if (typed <= kMaxHands) countHands(counted_, typed);
+}
+
+void LessonPlayback::eraseDigit() {
+    replacesCount_ = false;
+    countHands(counted_, answered_[step_].hands[counted_] / 10);
 }
 
 } // namespace viv

@@ -3,7 +3,8 @@
 //
 // When a step starts, it runs in the background in simulated time. The result is then played back at the
 // step's speed, so the user can revisit any earlier step without affecting the servers. If the user acts on
-// the ensemble, the lesson stops controlling it; see isSuspended(). Use this class on the GUI thread only.
+// the ensemble, the lesson stops controlling it, and playback continues with captioned replays; see
+// isSuspended(). Use this class on the GUI thread only.
 #pragma once
 
 #include "lesson/player.h"
@@ -81,6 +82,15 @@ class LessonPlayback : public QObject {
     void setCountsHands(bool counts);
     // Sets the number of raised hands for an answer. It is limited to kMaxHands.
     void countHands(std::size_t choice, int hands);
+    // Returns true while hands are counted for an open question.
+    bool isCounting() const { return countsHands_ && showsQuestion() && !answered().revealed; }
+    // Returns the answer whose count is being typed.
+    std::size_t countedAnswer() const { return counted_; }
+    // These three require isCounting(). The index of the answer wraps around. The first digit that is typed
+    // after countNext() replaces the answer's count.
+    void countNext(std::size_t answer);
+    void typeDigit(int digit);
+    void eraseDigit();
 
   Q_SIGNALS:
     // This is emitted when the step, its completion, an answer, the clients' output or the znodes change.
@@ -107,7 +117,9 @@ class LessonPlayback : public QObject {
     bool stepRunning_ = false;  // A step is running in the background.
     std::deque<bool> deferred_; // The calls of goForward() (true) and goBack() that wait for that step.
     bool questionShown_ = false, countsHands_ = false;
-    struct Shown { // The state at the last changed() signal.
+    std::size_t counted_ = 0;
+    bool replacesCount_ = true; // No digit has been typed for the counted answer yet.
+    struct Shown {              // The state at the last changed() signal.
         std::size_t step = 0, said = 0;
         bool over = false;
         std::size_t znodeChanges = 0;

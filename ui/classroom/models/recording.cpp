@@ -1,6 +1,7 @@
 #include "ui/classroom/models/recording.h"
 
 #include "ensemble/seats.h"
+#include "recording/split_brain.h"
 #include "recording/writes.h"
 
 #include <algorithm>
@@ -167,6 +168,8 @@ void Recording::markMissingLogs(const Recorded& recorded) {
         reporting.insert(event.server);
 
     for (auto& [sid, server] : checkpoints_.front().scene.servers) {
+        // A server without an ID was polled, and has no events because it never responded.
+        if (recorded.unidentified.contains(sid)) continue;
         // Only the ensemble itself knows a silent server's timeout, or that it is serving.
         if (reporting.contains(sid) || server.silence != Duration(0) || server.phase == Phase::Broadcast)
             continue;
@@ -350,6 +353,7 @@ void Recording::setWrite(const Write& write) {
 
 void Recording::setHandshake(Handshake handshake) {
     elections_.setHandshake(handshake);
+    writeReplays_.reset();
     Q_EMIT changed();
 }
 
@@ -401,11 +405,24 @@ Instant Recording::lastActivity() const {
 }
 
 const std::vector<Replay>& Recording::elections() const {
+    writeReplays(); // This decides whether the elections are abridged.
+    return abridgedElections_ ? *abridgedElections_ : completeElections();
+}
+
+const std::vector<Replay>& Recording::completeElections() const {
     return elections_.elections({checkpoints_.front().scene, events_, links_, members_, end_});
 }
 
 const std::vector<Replay>& Recording::writeReplays() const {
-    if (!writeReplays_) writeReplays_ = zk::recording::narrateWrites(writes_, events_, links_, end_);
+    if (writeReplays_) return *writeReplays_;
+
+    writeReplays_ = zk::recording::narrateWrites(writes_, events_, links_, end_);
+    abridgedElections_.reset();
+    if (handshake() == Handshake::Brief &&
+        std::ranges::any_of(*writeReplays_, zk::recording::beginsSplitBrain)) {
+        abridgedElections_ = completeElections();
+        zk::recording::abridgeSplitBrains(*abridgedElections_, *writeReplays_, links_);
+    }
     return *writeReplays_;
 }
 

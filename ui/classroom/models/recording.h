@@ -174,6 +174,7 @@ class Recording : public QObject {
     };
 
     void markMissingLogs(const zk::recording::Recorded& recorded);
+    const std::vector<Replay>& completeElections() const;
     const std::vector<Replay>& writeReplays() const;
     void invalidateReplays(Instant from);
     void discardFrom(Instant moment);
@@ -195,6 +196,8 @@ class Recording : public QObject {
     std::vector<Note> notes_;
     std::vector<Write> writes_;
     mutable std::optional<std::vector<Replay>> writeReplays_;
+    // This is set if there is a split brain. It is valid while `writeReplays_` is set.
+    mutable std::optional<std::vector<Replay>> abridgedElections_;
     Coverage coverage_;
     mutable std::vector<Note> written_; // The notes as last saved or loaded.
     bool isOver_ = false, keepsElections_ = false;

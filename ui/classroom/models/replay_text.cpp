@@ -208,6 +208,15 @@ ProtocolText::Caption voteChangeCaption(const ReplayStep& step, const ElectionSc
             reason};
 }
 
+// Explains why a candidate with a quorum of votes is not the leader yet, unless the next step does that.
+QString finalWaitText(const Replay& replay, const ReplayStep& step, const ElectionScene& scene) {
+    const bool waitFollows = &step != &replay.steps.back() && (&step)[1].kind == StepKind::FinalWait;
+    const ProtocolText::Tally tally = ProtocolText::talliesOf(scene).front();
+    if (waitFollows || firstPartOf(step).polls || tally.elected || !scene.isMajority(tally.votes)) return {};
+    return ReplayText::tr("A quorum waits up to %1 for a better vote.")
+        .arg(ReplayText::stepDurationText(ElectionScene::kFinalizeWait));
+}
+
 // Compares the winner with the server that a class expects to win instead: the one with the largest ID.
 QString whyElected(const zk::trace::Vote& winner, const ElectionScene& scene) {
     if (QString unknown = ProtocolText::missingLogs(scene); !unknown.isEmpty()) return unknown;
@@ -403,7 +412,11 @@ ProtocolText::Caption ReplayText::captionOf(const Recording& recording, const Re
                 tr("Silence counts as a failure only after a timeout. The replay shortens this wait.")};
     case StepKind::Looking: return lookingCaption(step, scene);
     case StepKind::FirstVotes: return firstVotesCaption(step, scene);
-    case StepKind::VoteChange: return voteChangeCaption(step, scene);
+    case StepKind::VoteChange: {
+        ProtocolText::Caption caption = voteChangeCaption(step, scene);
+        caption.reason = oneAfterTheOther({caption.reason, finalWaitText(replay, step, scene)});
+        return caption;
+    }
     case StepKind::FinalWait: // The step can be longer, because Apache ZooKeeper restarts the wait at each
                               // vote.
         return {tr("Before deciding, a server waits %1 for a better vote")

@@ -21,7 +21,6 @@ struct LessonText {
         //: Which of a lesson's texts are shown: those in English (en) or in Chinese (zh).
         return tr("en") == QLatin1String("zh");
     }
-    static QString suspended() { return tr("The lesson is suspended because you changed the ensemble."); }
     static QString failed(const QString& problem) { return tr("This step failed. %1").arg(problem); }
     static QString titleWithoutLesson(const ClassroomEnsemble& ensemble) {
         if (ensemble.isSimulated()) return tr("Simulated ensemble");
@@ -70,11 +69,11 @@ QStringList answerKeys(const QStringList& answers) {
     return conflicts ? letters : numbers;
 }
 
-Slide::Question questionOf(const LessonPlayback& lesson) {
+SlideQuestion questionOf(const LessonPlayback& lesson) {
     const zk::lesson::Question& asked = *lesson.shown().question;
     const LessonPlayback::Answered& answered = lesson.answered();
 
-    Slide::Question question;
+    SlideQuestion question;
     question.ask = plainTextOf(asked.ask);
     question.why = plainTextOf(asked.why);
     for (const zk::lesson::Text& answer : asked.answers)
@@ -90,6 +89,7 @@ Slide::Question questionOf(const LessonPlayback& lesson) {
     if (lesson.countsHands() && (anyHands || !answered.revealed))
         for (std::size_t each = 0; each < asked.answers.size(); ++each)
             question.hands.push_back(answered.hands.contains(each) ? answered.hands.at(each) : 0);
+    if (lesson.isCounting()) question.counting = lesson.countedAnswer();
     return question;
 }
 
@@ -100,9 +100,8 @@ DiagramInput diagramInputOf(const ClassroomEnsemble& ensemble, const LessonPlayb
                        .since = ensemble.recording().start(),
                        .shortest = playback.span(kMinMessageScreenTime)};
 
-    if (lesson == nullptr || (lesson->isSuspended() && playback.pace() != Playback::Pace::Continuous)) {
+    if (lesson == nullptr || lesson->isSuspended()) {
         input.caption = latestNoteOf(ensemble.recording(), playback.moment());
-        input.captioned = true;
         input.predicts = playback.pace() != Playback::Pace::Manual;
         if (playback.isFollowing()) input.now = LiveEnsemble::now();
         input.step = playback.replayStep();
@@ -120,46 +119,36 @@ DiagramInput diagramInputOf(const ClassroomEnsemble& ensemble, const LessonPlayb
     const bool hasRun = index < lesson->played().size();
     if (hasRun) input.since = std::min(lesson->played()[index].from, input.moment);
 
-    if (lesson->isSuspended()) { // Only a lesson reports its clients.
-        input.view = step.view == View::Clients ? View::Votes : step.view;
-        return input;
-    }
-
     input.view = step.view;
     input.clean = lesson->isOver() || lesson->isBusy();
     input.messages = step.messages;
-    // A question is about a later moment than the card, which would reveal the answer or contradict it.
-    input.predicts = !step.question;
     input.caption = plainTextOf(step.text);
     if (hasRun)
         input.clients = zk::lesson::clientsAt(lesson->lesson(), lesson->played(), index, input.moment);
+
+    SlideStep& shown = input.lesson.emplace(SlideStep{plainTextOf(step.title), input.caption});
+    if (lesson->showsQuestion()) shown.question = questionOf(*lesson);
+    if (lesson->isOver() && lesson->problem())
+        shown.problem = LessonText::failed(fromCore(lesson->problem()));
     return input;
 }
 
 Slide slideOf(const ClassroomEnsemble& ensemble, const LessonPlayback* lesson) {
-    Slide slide;
-    slide.status = statusOf(diagramInputOf(ensemble, lesson));
-    if (lesson == nullptr) {
-        const Playback& playback = ensemble.playback();
-        slide.title = playback.replayStep() != nullptr ? ReplayText::titleOf(*playback.replay())
-                                                       : LessonText::titleWithoutLesson(ensemble);
-        slide.caption = playback.replayStep() != nullptr || playback.isFollowing()
-                            ? noteForReplay(ensemble.recording(), playback.moment(), playback.replay())
-                            : latestNoteOf(ensemble.recording(), playback.moment());
+    Slide slide{.status = statusOf(diagramInputOf(ensemble, lesson))};
+    if (lesson != nullptr && !lesson->isSuspended()) {
+        slide.title = plainTextOf(lesson->lesson().title);
         return slide;
     }
 
-    slide.title = plainTextOf(lesson->lesson().title);
-    slide.subtitle = plainTextOf(lesson->shown().title);
-    slide.caption = lesson->isSuspended() ? LessonText::suspended() : plainTextOf(lesson->shown().text);
-    slide.step = lesson->step();
-    slide.steps = lesson->lesson().steps.size();
+    const Playback& playback = ensemble.playback();
+    const Recording& recording = ensemble.recording();
+    slide.title = playback.replayStep() != nullptr ? ReplayText::titleOf(*playback.replay())
+                                                   : LessonText::titleWithoutLesson(ensemble);
+    if (recording.notes().empty()) return slide;
 
-    if (lesson->showsQuestion()) slide.question = questionOf(*lesson);
-    if (!lesson->isSuspended() && lesson->isOver() && lesson->problem()) {
-        slide.notice = LessonText::failed(fromCore(lesson->problem()));
-        slide.isWarning = true;
-    }
+    slide.note = playback.replayStep() != nullptr || playback.isFollowing()
+                     ? noteForReplay(recording, playback.moment(), playback.replay())
+                     : latestNoteOf(recording, playback.moment());
     return slide;
 }
 

@@ -1,6 +1,5 @@
-// A Slide is what the audience reads around the diagram: the title, the caption, the question and the
-// progress. Presentation mode and exported images lay it out as a frame. An exported page shows the same
-// texts as HTML. Use these functions on the GUI thread only.
+// A Slide adds a header and the user's note to a diagram. The window, presentation mode and exported images
+// all lay it out as a frame. Use these functions on the GUI thread only.
 #pragma once
 
 #include "ui/classroom/models/diagram.h"
@@ -8,34 +7,19 @@
 #include <QStringList>
 
 #include <optional>
-#include <vector>
 
 namespace viv {
 
 class LessonPlayback;
 class ClassroomEnsemble;
 
-// All texts are plain text in the current language.
+// All texts are plain text in the current language. A slide without a title and a status has no header.
 struct Slide {
-    struct Question {
-        QString ask{}, why{};
-        QStringList answers{};
-        QStringList keys{}; // The key that chooses each answer.
-        std::size_t right = 0;
-        bool revealed = false;
-        std::optional<std::size_t> chosen{};
-        std::vector<int> hands{}; // Each answer has a count, or none has if hands are not counted.
-        std::optional<std::size_t> counting{}; // The answer whose count is being typed.
-    };
-    QString title{};                    // The title of the lesson, or the name of the ensemble.
-    QString subtitle{};                 // The title of the step.
-    QString status{};                   // See statusOf().
-    QString caption{};                  // The text of the step, or the latest note of a recording.
-    std::size_t step = 0, steps = 0;    // `steps` is 0 without a lesson.
-    std::optional<Question> question{}; // This is set while the question replaces the caption.
-    QString notice{};                   // A line below the caption, such as the error of a failed step.
-    bool isWarning = false;             // The notice reports a problem.
-    QString playback{}; // A line below the status, such as "Skipping idle time". slideOf() leaves it empty.
+    QString title{};  // The title of the lesson, or the name of the ensemble.
+    QString status{}; // See statusOf().
+    // The latest note. It is set, even before the first one, if the recording has notes, so that the diagram
+    // does not move.
+    std::optional<QString> note{};
 };
 
 // Returns a lesson's text in the language of the user interface. A line feed separates its paragraphs.
@@ -46,23 +30,22 @@ QString plainTextOf(const zk::lesson::Text& text);
 // the keys are letters.
 QStringList answerKeys(const QStringList& answers);
 // Returns the question of the lesson's current step, which must have one.
-Slide::Question questionOf(const LessonPlayback& lesson);
+SlideQuestion questionOf(const LessonPlayback& lesson);
 
 // Returns the latest note up to this time, or an empty string.
 QString latestNoteOf(const Recording& recording, Instant moment);
 // Works like latestNoteOf(), but omits a note that belongs to a replay other than `shown`, which may be null.
 QString noteForReplay(const Recording& recording, Instant moment, const Replay* shown);
 
-// These two describe the playback position. `lesson` may be null. The input has the view of the lesson's
-// step, or View::Votes without a lesson, and refers to the recording of `ensemble`.
+// These two describe the playback position. They ignore `lesson` if it is null or suspended. The input has
+// the view of the lesson's step, or else View::Votes, and refers to the recording of `ensemble`.
 DiagramInput diagramInputOf(const ClassroomEnsemble& ensemble, const LessonPlayback* lesson);
 Slide slideOf(const ClassroomEnsemble& ensemble, const LessonPlayback* lesson);
 
-// Returns the size in units at which to lay out the slide for a screen of this size in pixels. The result has
-// the proportions of the screen. It is larger than usual if the text or the diagram needs more space.
-QSizeF slideSizeFor(const Slide& slide, const DiagramInput& input, QSizeF screen);
-// Returns the whole slide with its diagram. The size comes from slideSizeFor(). If the text leaves no room
-// for the diagram, the frame is taller than `size`.
+// Returns the size in units at which a slide fills a projector with this many pixels.
+QSizeF projectedSize(const Slide& slide, const DiagramInput& input, QSizeF screen);
+// Returns the whole slide with its diagram. If the content needs more room than `size`, the frame is larger,
+// and a view must scale it down. It keeps the proportions of `size` unless a text is extremely long.
 Frame layOutSlide(const Slide& slide, const DiagramInput& input, QSizeF size);
 
 } // namespace viv

@@ -184,7 +184,6 @@ DiagramInput SlideWalk::diagramInput() const {
                 .moment = step->until,
                 .view = view_,
                 .since = replay->from(),
-                .captioned = true,
                 .replay = replay,
                 .step = step};
     }
@@ -203,11 +202,9 @@ QString SlideWalk::title() const {
 Slide SlideWalk::slide() const {
     if (isReplay()) {
         const DiagramInput input = diagramInput();
-        const QString name = ReplayText::titleOf(*input.replay);
-        return {.title = name,
-                .subtitle = replays_.size() > 1 ? name : QString(),
-                .status = statusOf(input),
-                .caption = noteForReplay(replayed_, input.moment, input.replay)};
+        Slide shown{.title = ReplayText::titleOf(*input.replay), .status = statusOf(input)};
+        if (!replayed_.notes().empty()) shown.note = noteForReplay(replayed_, input.moment, input.replay);
+        return shown;
     }
 
     Slide shown = slideOf(ensemble(), play());

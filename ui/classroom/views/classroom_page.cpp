@@ -2,13 +2,14 @@
 
 #include "ui/bridge/text.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/chart/views/history_plot.h"
 #include "ui/chart/views/zxid_chart.h"
 #include "ui/classroom/models/recorded_zxids.h"
 #include "ui/classroom/views/course_export.h"
 #include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/ensemble_actions.h"
+#include "ui/classroom/views/lesson_bar.h"
 #include "ui/classroom/views/lesson_menu.h"
-#include "ui/classroom/views/lesson_panel.h"
 #include "ui/classroom/views/note_line.h"
 #include "ui/classroom/views/presenter.h"
 #include "ui/classroom/views/presenter_bar.h"
@@ -90,8 +91,8 @@ constexpr int kHeightAroundDiagram = 262;
 } // namespace
 
 ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
-    : QWidget(parent), model_(model), panel_(new LessonPanel(*this)), view_(new DiagramView(this)),
-      timeline_(new TimelineView(this)), time_(new TimeBar(this)) {
+    : QWidget(parent), model_(model), view_(new DiagramView(this)), timeline_(new TimelineView(this)),
+      time_(new TimeBar(this)) {
     setObjectName(QStringLiteral("page"));
     setAttribute(Qt::WA_StyledBackground);
 
@@ -112,25 +113,14 @@ ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
     column->addWidget(bannerArea_);
     column->addWidget(head_);
     column->addWidget(&actions_->question());
-    auto* page = new QHBoxLayout;
-    page->setSpacing(0);
-    page->addWidget(panel_);
-    page->addWidget(place_, 1);
-    column->addLayout(page, 1);
+    column->addWidget(place_, 1);
 
     faultArea_ = makeFaultArea();
     column->addWidget(faultArea_);
     presenterBar_ = new PresenterBar(*actions_, this);
     column->addWidget(presenterBar_);
 
-    connect(presenterBar_, &PresenterBar::stepRequested, this, &ClassroomPage::step);
-    connect(panel_, &LessonPanel::nextRequested, lessons_, &LessonMenu::openNext);
-    connect(panel_, &LessonPanel::returnRequested, this, [this] {
-        replaceEnsemble([this] {
-            if (lesson() != nullptr) model_.teach(lesson()->lesson(), model_.lessonLabel(), lesson()->step());
-        });
-    });
-
+    connect(presenterBar_, &PresenterBar::stepRequested, time_, &TimeBar::step);
     connect(&time_->notes(), &NoteLine::removed, done_, [this](const std::function<void()>& putBack) {
         done_->showMessage(tr("The note was deleted."), putBack);
     });
@@ -142,6 +132,8 @@ ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
     });
 
     makePresenter();
+    makeLessonBar(); // Its event filter must be the newer one, which sees the keys before the presenter's.
+    column->addWidget(lessonBar_);
     addShortcuts();
     followModel();
 }
@@ -237,7 +229,7 @@ QWidget* ClassroomPage::makeHead() {
 
     lessons_ = makeLessonMenu(head);
     actions_ = new EnsembleActions(*view_, *this);
-    recordingMenu_ = makeRecordingMenu(head);
+    recordingMenu_ = makeRecordingMenu();
 
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(12, 6, 12, 6);
@@ -285,10 +277,13 @@ LessonMenu* ClassroomPage::makeLessonMenu(QWidget* head) {
     return lessons;
 }
 
-RecordingMenu* ClassroomPage::makeRecordingMenu(QWidget* head) {
-    auto* records = new RecordingMenu(head);
+RecordingMenu* ClassroomPage::makeRecordingMenu() {
+    auto* records =
+        new RecordingMenu(this); // Its commands must remain available while the toolbar is hidden.
     records->setModel(&model_);
-    connect(view_, &DiagramView::viewChanged, records, [this, records] { records->setView(view_->view()); });
+    connect(view_, &DiagramView::viewChanged, records, [this, records] {
+        records->setView(view_->view(), view_->showsChart() ? &view_->chart().plot() : nullptr);
+    });
 
     connect(records, &RecordingMenu::opened, this,
             [this](const auto& recorded, const QString& name) { model_.replay(*recorded, name); });
@@ -344,7 +339,7 @@ Question& ClassroomPage::question() {
 }
 
 void ClassroomPage::makePresenter() {
-    presenter_ = new Presenter(*this, *view_, panel_->countHands());
+    presenter_ = new Presenter(*this, *view_);
     presenter_->enlargeWhilePresenting(actions_->question());
     presenter_->enlargeWhilePresenting(*done_);
     presenter_->enlargeWhilePresenting(*faults_);
@@ -368,6 +363,38 @@ void ClassroomPage::makePresenter() {
     // The window that normally shows errors is covered during a presentation.
     connect(this, &ClassroomPage::noticeRequested, done_, [this](const QString& sentence) {
         if (presenting_) done_->showMessage(sentence);
+    });
+}
+
+void ClassroomPage::makeLessonBar() {
+    lessonBar_ = new LessonBar(*this, *view_);
+    connect(lessonBar_, &LessonBar::nextLessonRequested, lessons_, &LessonMenu::openNext);
+    connect(lessonBar_, &LessonBar::galleryRequested, lessons_, &QPushButton::click);
+    connect(lessonBar_, &LessonBar::experimentRequested, this, [this] { ensemble()->takeOver(); });
+    connect(lessonBar_, &LessonBar::returnRequested, this, [this] {
+        replaceEnsemble([this] {
+            if (lesson() != nullptr) model_.teach(lesson()->lesson(), model_.lessonLabel(), lesson()->step());
+        });
+    });
+
+    QAction& allControls = lessonBar_->allControls();
+    connect(&allControls, &QAction::toggled, this, &ClassroomPage::arrange);
+    connect(time_, &TimeBar::noteRequested, &allControls, [this, &allControls] {
+        if (view_->followsLesson() && !presenting_) allControls.setChecked(true);
+    });
+
+    QMenu& more = lessonBar_->moreMenu();
+    more.addAction(tr("Start presentation mode"), presenter_, &Presenter::begin);
+    more.addMenu(recordingMenu_->menu());
+    more.addAction(tr("Leave the lesson"), this, &ClassroomPage::leaveLesson)
+        ->setObjectName(QStringLiteral("leaveLesson"));
+}
+
+// Shows the first lab or connection, or else a simulation.
+void ClassroomPage::leaveLesson() {
+    replaceEnsemble([this] {
+        const auto& sources = model_.sources();
+        model_.choose(sources.size() > 1 && (sources[1].lab || sources[1].session) ? 1 : 0);
     });
 }
 
@@ -496,29 +523,37 @@ void ClassroomPage::showLesson() {
     if (lesson() != nullptr) {
         wantsMessages_.reset();
         connect(lesson(), &LessonPlayback::changed, viewBar_, &ViewBar::refresh);
+        connect(ensemble(), &ClassroomEnsemble::userTookOver, this, &ClassroomPage::arrange);
     }
     lessons_->setCurrent(lesson() != nullptr ? &lesson()->lesson() : nullptr);
-    panel_->follow(lesson(), model_.lessonLabel());
+    lessonBar_->follow(lesson());
     view_->follow(lesson());
-    viewBar_->refresh();
+    viewBar_->setLessonTitle(
+        lesson() == nullptr ? QString()
+                            : tr("%1: %2").arg(model_.lessonLabel(), plainTextOf(lesson()->lesson().title)));
     showCurrent();
     arrange();
     if (lesson() != nullptr && isVisible()) takeFocus();
 }
 
-// Shows and hides the parts of the page. In presentation mode, only the view remains.
+// Shows and hides the parts of the page. A lesson and a presentation each have bars of their own.
 void ClassroomPage::arrange() {
     const bool isTall = !presenting_ && window()->height() >= zoomed(kWindowHeightForLowerPart);
     const bool showsMessages =
         wantsMessages_.value_or(lesson() == nullptr && model_.lab() == nullptr && isTall);
 
-    for (QWidget* each : std::initializer_list<QWidget*>{bannerArea_, head_, viewBar_, time_})
-        each->setVisible(!presenting_);
+    // The ensemble of a lesson appears a moment before the lesson does.
+    const bool teaches = ensemble() != nullptr && ensemble()->isDrivenExternally();
+    const bool showsControls = !presenting_ && (!teaches || lessonBar_->allControls().isChecked());
+
+    bannerArea_->setVisible(!presenting_);
+    head_->setVisible(showsControls);
+    time_->setVisible(showsControls);
+    viewBar_->setVisible(!presenting_ || teaches);
+    lessonBar_->allControls().setEnabled(!presenting_);
     faultArea_->setVisible(presenting_ && hasUndrawnFaults());
-    const bool hasLesson = ensemble() != nullptr && (lesson() != nullptr || ensemble()->isDrivenExternally());
-    presenterBar_->present(presenting_ && !hasLesson ? ensemble() : nullptr);
+    presenterBar_->present(presenting_ && !teaches ? ensemble() : nullptr);
     time_->notes().setEnabled(!presenting_); // Otherwise its shortcut would start editing an invisible note.
-    panel_->setVisible(!presenting_ && lesson() != nullptr);
     messages_->setVisible(!presenting_ && showsMessages);
     viewBar_->messagesButton().setChecked(showsMessages);
     shareHeight(!messages_->isHidden());
@@ -562,8 +597,8 @@ void ClassroomPage::replayElection(const OpenLab& lab, std::optional<Instant> du
 }
 
 void ClassroomPage::takeFocus() {
-    if (panel_->isVisible())
-        panel_->takeFocus();
+    if (!presenting_ && view_->followsLesson())
+        lessonBar_->takeFocus();
     else
         view_->setFocus();
 }
@@ -605,14 +640,16 @@ void ClassroomPage::present(ClassroomEnsemble* ensemble) {
     Q_EMIT shownChanged();
 }
 
-// If there is a lesson, the step keys move through it, so that a remote can drive it. Both keys return to a
-// suspended lesson.
+// If there is a lesson, the step keys move through it, so that a remote can drive it. While it is suspended,
+// they move through the replays, and going forward outside a replay returns to the lesson.
 void ClassroomPage::step(bool forwards) {
-    if (lesson() == nullptr) return time_->step(forwards);
-    if (forwards || lesson()->isSuspended())
-        panel_->goForward();
-    else
+    const bool showsReplay = ensemble() != nullptr && ensemble()->playback().replayStep() != nullptr;
+    if (lesson() != nullptr && forwards && !showsReplay)
+        lessonBar_->goForward();
+    else if (view_->followsLesson() && !forwards)
         lesson()->goBack();
+    else
+        time_->step(forwards);
 }
 
 // Both recordings are aligned at their first LOOKING.

@@ -1,6 +1,5 @@
-// ClassroomPage contains the diagram, the lesson's sidebar, the timeline of messages and
-// the playback controls. It shows a simulated ensemble with or without a lesson, an open lab or connection,
-// or a recording.
+// ClassroomPage contains the slide with the bars around it, and the timeline of messages. It shows a
+// simulated ensemble with or without a lesson, an open lab or connection, or a recording.
 #pragma once
 
 #include "ui/classroom/models/classroom_model.h"
@@ -25,7 +24,7 @@ class FaultBar;
 class TimelineView;
 class LessonMenu;
 class ConnectionTabs;
-class LessonPanel;
+class LessonBar;
 class OpenLab;
 class Presenter;
 class PresenterBar;
@@ -82,10 +81,11 @@ class ClassroomPage : public QWidget, public Workspace {
   private:
     QWidget* makeHead();
     LessonMenu* makeLessonMenu(QWidget* head);
-    RecordingMenu* makeRecordingMenu(QWidget* head);
+    RecordingMenu* makeRecordingMenu();
     QWidget* makePresentButton(QWidget* head);
     QWidget* makeFaultArea();
     void makePresenter();
+    void makeLessonBar();
     QWidget* makeWorkArea();
     QWidget* makeFilters();
     void addShortcuts();
@@ -106,6 +106,7 @@ class ClassroomPage : public QWidget, public Workspace {
     void showLabChart(OpenLab& lab, ClassroomEnsemble& shown);
     void compare(const zk::recording::Recorded& other, const QString& name);
     void step(bool forwards);
+    void leaveLesson();
 
     ClassroomModel& model_;
     QWidget* bannerArea_; // Presentation mode hides this area, because the banner shows addresses.
@@ -116,7 +117,7 @@ class ClassroomPage : public QWidget, public Workspace {
     QStackedWidget* place_; // Shows the views, or the reason why there is no ensemble.
     QLabel* empty_;
     LessonMenu* lessons_;
-    LessonPanel* panel_;
+    LessonBar* lessonBar_ = nullptr;
     DiagramView* view_;
     EnsembleActions* actions_;
     RecordingMenu* recordingMenu_;

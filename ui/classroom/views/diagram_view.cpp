@@ -26,7 +26,7 @@ namespace {
 
 constexpr Duration kMessageSeenFor = std::chrono::milliseconds(250); // The minimum screen time of a message.
 // In a view with more room than this many units, the diagram grows up to kLargestDiagramText times the font.
-constexpr QSizeF kSpaciousDiagram(1280, 540), kCaptionedDiagram(1040, 500);
+constexpr QSizeF kSpaciousDiagram(1040, 500);
 constexpr double kLargestDiagramText = 1.6;
 
 // The first shape of a link is the line between its servers.
@@ -133,7 +133,7 @@ void DiagramView::chooseNext(int step) {
 }
 
 bool DiagramView::offers(View view) const {
-    if (view == View::Timeline) return lesson_ || editSlide_;
+    if (view == View::Timeline) return followsLesson() || presenting_;
     return view != View::Clients || followsLesson();
 }
 
@@ -175,8 +175,8 @@ void DiagramView::replayElection() {
 
 // --- Layout and painting ---
 
-void DiagramView::setSlideEditor(std::function<void(Slide&)> edit) {
-    editSlide_ = std::move(edit);
+void DiagramView::setPresenting(bool presenting) {
+    presenting_ = presenting;
     refresh();
 }
 
@@ -259,7 +259,7 @@ void DiagramView::placeChildren() {
 QString DiagramView::playbackText() const {
     const Playback& playback = ensemble_->playback();
     if (ensemble_->isPolled()) return tr("Polled every second; votes and messages not visible");
-    if (editSlide_ && playback.isSkipping())
+    if (followsLesson() && playback.isSkipping())
         return tr("Skipping idle time"); // Otherwise the time bar shows it.
     if (followsLesson()) return {};
     if (ensemble_->isLive()) return playback.isFollowing() ? tr("Live") : QString();
@@ -284,28 +284,23 @@ QString DiagramView::replayText() const {
 }
 
 // The smallest text of the diagram has the size of the view's font, unless the view is very large or small.
-double DiagramView::diagramScale(const DiagramInput& input) const {
-    const auto fitting = [this](QSizeF units) {
-        return std::min(width() / units.width(), diagramArea().height() / units.height());
-    };
+double DiagramView::windowScale() const {
     const double usual = double(std::max(1, QFontInfo(font()).pixelSize())) / kSmallestText;
-    const double scale = std::clamp(fitting(input.captioned ? kCaptionedDiagram : kSpaciousDiagram), usual,
-                                    usual * kLargestDiagramText);
-    return std::min(scale, fitting(minimumDiagramSize(input, diagramArea() / scale)));
+    const double fitting =
+        std::min(width() / kSpaciousDiagram.width(), diagramArea().height() / kSpaciousDiagram.height());
+    return std::clamp(fitting, usual, usual * kLargestDiagramText);
 }
 
+// The bars around the view have the title and the status, so the slide has no header.
 Frame DiagramView::layOut(const DiagramInput& input) {
     if (size().isEmpty()) return {};
-    if (!editSlide_) {
-        scale_ = diagramScale(input);
-        return layOutDiagram(input, diagramArea() / scale_);
-    }
-    Slide slide = slideOf(*ensemble_, lesson_);
-    slide.status = status_.ensemble;
-    slide.playback = status_.playback;
-    editSlide_(slide);
-    Frame frame = layOutSlide(slide, input, slideSizeFor(slide, input, size()));
-    scale_ = std::min(width() / frame.size.width(), height() / frame.size.height());
+
+    Slide slide;
+    if (presenting_ && !input.recording.notes().empty()) slide.note = slideOf(*ensemble_, lesson_).note;
+    const QSizeF area = presenting_ ? size() : diagramArea();
+    Frame frame =
+        layOutSlide(slide, input, presenting_ ? projectedSize(slide, input, area) : area / windowScale());
+    scale_ = std::min(area.width() / frame.size.width(), area.height() / frame.size.height());
     return frame;
 }
 
@@ -319,7 +314,7 @@ void DiagramView::paintEvent(QPaintEvent*) {
     paintFrame(painter, frame_, theme);
     painter.restore();
 
-    const bool showsFocus = !editSlide_ && hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange);
+    const bool showsFocus = !presenting_ && hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange);
     if (showsFocus) {
         painter.setPen(theme.accent);
         painter.drawRect(rect().adjusted(0, 0, -1, -1));
@@ -348,8 +343,15 @@ void DiagramView::mousePressEvent(QMouseEvent* event) {
     const FrameItem* const item = itemAt(event->position());
     if (item != nullptr && item->server && !item->peer) return choose(item->server);
     if (event->button() != Qt::LeftButton) return;
-    if (item != nullptr && item->role == FrameItem::Role::Answer) return Q_EMIT answerClicked(*item->index);
+    if (item != nullptr && item->role == FrameItem::Role::Answer) return chooseAnswer(*item->index);
     if (ensemble_->supportsActions()) stroke_ = QLineF(event->position(), event->position());
+}
+
+void DiagramView::chooseAnswer(std::size_t answer) {
+    if (lesson_->isCounting())
+        lesson_->countNext(answer);
+    else
+        lesson_->answer(answer);
 }
 
 void DiagramView::mouseMoveEvent(QMouseEvent* event) {

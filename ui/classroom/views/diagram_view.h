@@ -1,6 +1,6 @@
 // DiagramView is the interactive view of the classroom's diagram. A click or the arrow keys select a server,
-// and the context menu lists the actions on it. Dragging across links cuts or restores them. In presentation
-// mode, the view shows the whole slide. The zxid chart is a child widget that takes the place of the panel.
+// and the context menu lists the actions on it. Dragging across links cuts or restores them. A click on an
+// answer chooses it. The zxid chart is a child widget that takes the place of the panel.
 #pragma once
 
 #include "ui/classroom/models/lesson_playback.h"
@@ -10,8 +10,6 @@
 #include <QLineF>
 #include <QPointer>
 #include <QTimer>
-
-#include <functional>
 
 class QPushButton;
 
@@ -53,8 +51,8 @@ class DiagramView : public PaintedWidget {
     bool showsChart() const { return showsChart_; }
     void showChart(bool shown);
 
-    // If `edit` is not null, the view shows the whole slide, and calls `edit` before each layout of it.
-    void setSlideEditor(std::function<void(Slide&)> edit);
+    // While `presenting` is true, the slide has the text size of a projector, and includes the user's notes.
+    void setPresenting(bool presenting);
     // Limits the diagram to the top of the view, so that the rest can be taken away without changing it.
     void setHeightLimit(int pixels);
     // Lays out the frame again, and repaints if it has changed.
@@ -80,7 +78,6 @@ class DiagramView : public PaintedWidget {
     void viewChanged();
     void statusChanged();
     void menuRequested(const QPoint& at);
-    void answerClicked(std::size_t answer);
     void messageRequested(std::size_t message); // An index into Recording::messages().
 
   protected:
@@ -107,14 +104,15 @@ class DiagramView : public PaintedWidget {
     QString playbackText() const;
     QString replayText() const;
     QSizeF diagramArea() const;
-    double diagramScale(const DiagramInput& input) const;
+    double windowScale() const;
     Frame layOut(const DiagramInput& input);
     const FrameItem* itemAt(QPointF position) const { return frame_.itemAt(position / scale_); }
+    void chooseAnswer(std::size_t answer);
     void cutAcross(const QLineF& line);
 
     QPointer<ClassroomEnsemble> ensemble_;
     QPointer<LessonPlayback> lesson_;
-    std::function<void(Slide&)> editSlide_;
+    bool presenting_ = false;
     std::optional<Sid> chosen_;
     View view_ = View::Votes;
     std::optional<View> chosenView_;  // Overrides the view of the lesson's step.

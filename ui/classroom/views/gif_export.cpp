@@ -14,14 +14,13 @@ namespace {
 constexpr SlideWalk::ScreenTime kGifInterval{80}, kShortestFilmPause{2000}, kFilmThinkingTime{2000};
 constexpr SlideWalk::Sampling kGifSampling{kGifInterval, 120, int(GifExport::kLongest / kGifInterval)};
 
-SlideWalk::ScreenTime gifDuration(const SlideWalk::Stop& stop, const Slide& slide,
-                                  const DiagramInput& input) {
+SlideWalk::ScreenTime gifDuration(const SlideWalk::Stop& stop, const DiagramInput& input) {
     using enum SlideWalk::Stop::Kind;
     if (stop.kind == Playing) return stop.duration;
     if (input.step != nullptr) return ReplayText::readingTime(input.recording, *input.replay, *input.step);
-    if (!slide.question)
-        return std::max(kShortestFilmPause, ReplayText::readingTime(slide.caption) - stop.start);
-    const Slide::Question& question = *slide.question;
+    if (!input.lesson || !input.lesson->question)
+        return std::max(kShortestFilmPause, ReplayText::readingTime(input.caption) - stop.start);
+    const SlideQuestion& question = *input.lesson->question;
     return kFilmThinkingTime +
            ReplayText::readingTime(
                question.revealed ? question.why : question.ask + question.answers.join(QLatin1Char(' ')));
@@ -54,10 +53,9 @@ void GifExport::add(const SlideWalk::Stop& stop) {
         return Q_EMIT finished(translatedError(problem.arg(kLongest.count())));
     }
 
-    const Slide slide = walk_->slide();
-    const Frame frame = layOutExportedSlide(slide, walk_->diagramInput());
-    writer_.add(imageOfFrame(frame, theme_, kExportedSlideSize),
-                int(gifDuration(stop, slide, walk_->diagramInput()).count() / 10));
+    const DiagramInput input = walk_->diagramInput();
+    const Frame frame = layOutExportedSlide(walk_->slide(), input);
+    writer_.add(imageOfFrame(frame, theme_, kExportedSlideSize), int(gifDuration(stop, input).count() / 10));
 }
 
 void GifExport::finish(const zk::Result<void>& result) {

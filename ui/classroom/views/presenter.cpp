@@ -1,11 +1,9 @@
 #include "ui/classroom/views/presenter.h"
 
-#include "ui/bridge/text.h"
 #include "ui/classroom/views/diagram_view.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 
-#include <QAction>
 #include <QFrame>
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -65,23 +63,17 @@ constexpr double kPresentedTextFactor = 1.6;
 constexpr int kPresenterControlsMs = 2500;
 } // namespace
 
-Presenter::Presenter(QWidget& page, DiagramView& view, QAction& countHands)
+Presenter::Presenter(QWidget& page, DiagramView& view)
     : QObject(&page), page_(page), view_(view), ink_(new Ink(page)), controls_(new QFrame(&page)) {
-    makeControls(countHands);
+    makeControls();
     page.installEventFilter(this);
     view.installEventFilter(this);
     ink_->installEventFilter(this);
     hideControls_.setInterval(kPresenterControlsMs);
     connect(&hideControls_, &QTimer::timeout, this, [this] { showControls(controls_->underMouse()); });
-    connect(&view, &DiagramView::answerClicked, this, [this](std::size_t answer) {
-        if (isCounting())
-            countNext(answer);
-        else
-            view_.lesson()->answer(answer);
-    });
 }
 
-void Presenter::makeControls(QAction& countHands) {
+void Presenter::makeControls() {
     controls_->setObjectName(QStringLiteral("card"));
     controls_->setAccessibleName(tr("Presentation controls"));
     controls_->setCursor(Qt::ArrowCursor);
@@ -90,17 +82,13 @@ void Presenter::makeControls(QAction& countHands) {
     row->setContentsMargins(8, 6, 8, 6);
     row->setSpacing(8);
 
-    const auto button = [&] {
+    const auto add = [&](const QIcon& image, const QString& text, const QString& tip, auto act) {
         auto* made = new QToolButton(controls_);
         made->setIconSize({24, 24});
         made->setMinimumHeight(32);
         made->setFocusPolicy(Qt::TabFocus);
         row->addWidget(made);
-        return made;
-    };
 
-    const auto add = [&](const QIcon& image, const QString& text, const QString& tip, auto act) {
-        QToolButton* made = button();
         made->setIcon(image);
         made->setText(text);
         made->setToolTip(tip);
@@ -114,7 +102,6 @@ void Presenter::makeControls(QAction& countHands) {
     add(icon(QStringLiteral("forward")), {}, tr("Continue (Page down)"),
         [this] { Q_EMIT stepRequested(true); });
     add({}, tr("Switch view"), tr("Show the next view (V)"), [this] { view_.showNextView(); });
-    button()->setDefaultAction(&countHands);
 
     pen_ = add({}, tr("Pen"), tr("Draw with the mouse (P)"), &Presenter::setPen);
     pen_->setCheckable(true);
@@ -158,7 +145,7 @@ void Presenter::begin() {
         font = widget->font(); // The zoom may have changed.
     for (const auto& [widget, font] : enlarged_)
         widget->setFont(scaled(font, kPresentedTextFactor));
-    view_.setSlideEditor([this](Slide& slide) { editSlide(slide); });
+    view_.setPresenting(true);
     page_.setWindowFlag(Qt::Window, true);
     page_.showFullScreen();
     page_.activateWindow();
@@ -172,7 +159,7 @@ void Presenter::end() {
     ink_->wipe();
     for (const auto& [widget, font] : enlarged_)
         widget->setFont(font);
-    view_.setSlideEditor(nullptr);
+    view_.setPresenting(false);
     page_.setWindowState(page_.windowState() & ~Qt::WindowFullScreen);
     page_.setWindowFlag(Qt::Window, false);
     Q_EMIT aboutToMove(false);
@@ -180,64 +167,6 @@ void Presenter::end() {
     isOn_ = false;
     showControls(false);
     Q_EMIT moved();
-}
-
-// Adds what only the presenter needs: the count that is being typed, and how to continue.
-void Presenter::editSlide(Slide& slide) {
-    if (isCounting()) {
-        slide.question->counting = counted_;
-        if (slide.notice.isEmpty())
-            slide.notice = tr("Type each count, and press Tab to move to the next answer.");
-        return;
-    }
-
-    counted_ = 0;
-    replacesCount_ = true;
-    const LessonPlayback* const lesson = view_.lesson();
-    if (lesson == nullptr) {
-        slide.title = slide.status = slide.playback = QString(); // The diagram and its caption need the room.
-        return;
-    }
-
-    if (lesson->isSuspended()) slide.notice = tr("Press Page down to return to the lesson.");
-    if (lesson->isFinished())
-        slide.notice =
-            oneAfterTheOther({slide.notice, tr("End of the lesson. Press Page down for the next one.")});
-}
-
-// --- Counting hands ---
-
-bool Presenter::isCounting() const {
-    const LessonPlayback* const lesson = view_.lesson();
-    return lesson != nullptr && lesson->countsHands() && lesson->showsQuestion() &&
-           !lesson->answered().revealed;
-}
-
-void Presenter::countNext(std::size_t answer) {
-    counted_ = answer % view_.lesson()->shown().question->answers.size();
-    replacesCount_ = true;
-    view_.refresh();
-}
-
-bool Presenter::typeCount(int key) {
-    LessonPlayback& lesson = *view_.lesson();
-    const auto& hands = lesson.answered().hands;
-    const int count = hands.contains(counted_) ? hands.at(counted_) : 0;
-
-    if (key >= Qt::Key_0 && key <= Qt::Key_9) {
-        const int typed = (std::exchange(replacesCount_, false) ? 0 : count * 10) + key - Qt::Key_0;
-        if (typed <= LessonPlayback::kMaxHands) lesson.countHands(counted_, typed);
-    } else if (key == Qt::Key_Backspace) {
-        replacesCount_ = false;
-        lesson.countHands(counted_, count / 10);
-    } else if (key == Qt::Key_Tab || key == Qt::Key_Return || key == Qt::Key_Enter) {
-        countNext(counted_ + 1);
-    } else if (key == Qt::Key_Backtab) {
-        countNext(counted_ + lesson.shown().question->answers.size() - 1);
-    } else {
-        return false;
-    }
-    return true;
 }
 
 // --- Keys ---
@@ -263,7 +192,6 @@ bool Presenter::press(const QKeyEvent& event) {
     }
 
     if (!isOn_) return false;
-    if (isCounting() && typeCount(key)) return true;
 
     switch (key) {
     case Qt::Key_Escape:
@@ -313,11 +241,11 @@ bool Presenter::eventFilter(QObject* watched, QEvent* event) {
     case QEvent::MouseMove:
         if (isOn_ && static_cast<QMouseEvent*>(event)->buttons() == Qt::NoButton) {
             showControls(true);
-            // Outside lessons, the controls would cover a server whenever the mouse moves to the bottom bar.
+            // The controls would cover a server whenever the mouse moves to the bottom bar.
             const bool isNearTop =
                 page_.mapFromGlobal(static_cast<QMouseEvent*>(event)->globalPosition()).y() <
                 page_.height() / 5.0;
-            if (view_.lesson() == nullptr && !isNearTop) controls_->hide();
+            if (!isNearTop) controls_->hide();
         }
         return false;
     case QEvent::Resize:

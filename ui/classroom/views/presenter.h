@@ -1,5 +1,5 @@
-// Presenter runs presentation mode. The classroom page becomes a full-screen window, and its view shows the
-// whole slide. Controls appear while the mouse moves. Afterwards, the page returns to its place.
+// Presenter runs presentation mode. The classroom page becomes a full-screen window, and its view fills it.
+// Controls appear while the mouse moves near the top. Afterwards, the page returns to its place.
 //
 // F5 starts presentation mode and Escape ends it. Presenter handles the keys that exist only in this mode.
 // The page's own shortcuts, such as Page Down and the actions on servers, keep working.
@@ -13,7 +13,6 @@
 #include <utility>
 #include <vector>
 
-class QAction;
 class QKeyEvent;
 class QToolButton;
 
@@ -21,15 +20,14 @@ namespace viv {
 
 class Ink;
 class DiagramView;
-struct Slide;
 
 class Presenter : public QObject {
     Q_OBJECT
 
   public:
     // `page` must be in a box or grid layout, because those ignore a widget that has become a window. `view`
-    // is a part of the page, and `countHands` is the action that turns hand counting on or off.
-    Presenter(QWidget& page, DiagramView& view, QAction& countHands);
+    // is a part of the page.
+    Presenter(QWidget& page, DiagramView& view);
     // Enlarges the text of a widget during presentations. The widget must be a part of the page.
     void enlargeWhilePresenting(QWidget& widget);
     // Returns true in presentation mode, including while the page is briefly hidden as it enters or leaves
@@ -49,13 +47,9 @@ class Presenter : public QObject {
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
-    void makeControls(QAction& countHands);
+    void makeControls();
     void showControls(bool shown);
     void setPen(bool on);
-    void editSlide(Slide& slide);
-    bool isCounting() const;
-    void countNext(std::size_t answer);
-    bool typeCount(int key);
     bool movesBySteps() const;
     bool showsReplay() const;
     bool press(const QKeyEvent& event);
@@ -68,8 +62,6 @@ class Presenter : public QObject {
     QTimer hideControls_;
     std::vector<std::pair<QWidget*, QFont>> enlarged_; // Each widget is stored with its usual font.
     bool isOn_ = false;
-    std::size_t counted_ = 0;   // The answer whose count of hands is being typed.
-    bool replacesCount_ = true; // No digit of that count has been typed yet.
 };
 
 } // namespace viv

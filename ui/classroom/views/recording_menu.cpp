@@ -44,7 +44,7 @@ RecordingMenu::RecordingMenu(QWidget* parent) : QToolButton(parent) {
     setPopupMode(QToolButton::InstantPopup);
     setFocusPolicy(Qt::TabFocus);
 
-    auto* menu = new QMenu(this);
+    auto* menu = new QMenu(text(), parent != nullptr ? parent : this);
     setMenu(menu);
     CommandSet{*menu, MenuSection::FileOpen}.add("recording.open", tr("Open a recording…"), "folder", {},
                                                  [this] { askToOpen(); });
@@ -79,6 +79,11 @@ void RecordingMenu::show(ClassroomEnsemble* ensemble) {
     if (ensemble != nullptr && !nextName_.isEmpty()) ensemble->setObjectName(std::exchange(nextName_, {}));
     for (QAction* each : ensembleActions_)
         each->setEnabled(ensemble != nullptr);
+}
+
+void RecordingMenu::setView(View view, QWidget* chart) {
+    view_ = view;
+    chart_ = chart;
 }
 
 QString RecordingMenu::nameOr(const QString& usual) const {
@@ -277,12 +282,13 @@ void RecordingMenu::exportImage(const QString& file, bool asSvg) {
     Slide slide = slideOf(*ensemble_, lesson());
     DiagramInput input = diagramInputOf(*ensemble_, lesson());
     input.view = view_;
+    input.showsChart = !chart_.isNull();
     slide.status = statusOf(input);
     if (lesson() == nullptr) slide.title = nameOr(slide.title);
     const Frame frame = layOutExportedSlide(slide, input);
     const Theme& theme = themeOf(*this);
-    const auto saved =
-        writeFile(file, asSvg ? svgOfFrame(frame, theme, slide.title) : pngOfFrame(frame, theme));
+    const auto saved = writeFile(file, asSvg ? svgOfFrame(frame, theme, slide.title, chart_)
+                                             : pngOfFrame(frame, theme, chart_));
     reportResult(file, saved);
 }
 

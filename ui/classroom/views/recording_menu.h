@@ -19,12 +19,14 @@ class RecordingMenu : public QToolButton {
   public:
     using Recorded = zk::recording::Recorded;
 
+    // The commands are available while `parent` is visible, even if a layout moves the button elsewhere.
     explicit RecordingMenu(QWidget* parent = nullptr);
     void show(ClassroomEnsemble* ensemble);
     // Sets the model whose lesson is exported, while it has one. The model must outlive the menu.
     void setModel(const ClassroomModel* model) { model_ = model; }
-    // Sets the view that images and exported recordings show.
-    void setView(View view) { view_ = view; }
+    // Sets the view that images and exported recordings show. If `chart` is not null, an image of the current
+    // view has that widget as its panel.
+    void setView(View view, QWidget* chart);
 
     void askToOpen();
     // These three read or write the file in the background.
@@ -65,6 +67,7 @@ class RecordingMenu : public QToolButton {
 
     const ClassroomModel* model_ = nullptr;
     View view_ = View::Votes;
+    QPointer<QWidget> chart_;
     bool exportsAll_ = false; // True if the latest export dialog was opened for all replays.
     QPointer<ClassroomEnsemble> ensemble_;
     std::vector<QPointer<ClassroomEnsemble>> known_; // The ensembles shown so far, which may be shown again.

@@ -39,10 +39,9 @@ void ReplayMenu::fill() {
 
     using enum Recording::Handshake;
     menu()->addSeparator();
-    QAction* const details =
-        menu()->addAction(tr("Show every step of the handshake"), this, [this](bool detailed) {
-            if (ensemble_) ensemble_->setHandshake(detailed ? Detailed : Brief);
-        });
+    QAction* const details = menu()->addAction(tr("Show every step"), this, [this](bool detailed) {
+        if (ensemble_) ensemble_->setHandshake(detailed ? Detailed : Brief);
+    });
     details->setCheckable(true);
     details->setChecked(ensemble_->recording().handshake() == Detailed);
 }

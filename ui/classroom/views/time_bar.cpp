@@ -424,7 +424,10 @@ void TimeBar::choosePace() {
 
 void TimeBar::addKeys(QWidget& place) {
     const CommandSet set{place, MenuSection::ViewPages, CommandContext::Focus, tr("Classroom")};
-    set.add("classroom.addNote", tr("Add a note"), "bookmark", "Alt+N", [this] { notes_->write(); });
+    set.add("classroom.addNote", tr("Add a note"), "bookmark", "Alt+N", [this] {
+        Q_EMIT noteRequested();
+        notes_->write();
+    });
     set.add("classroom.nextNote", tr("Next note"), nullptr, "Alt+PgDown", [this] { notes_->go(true); });
     set.add("classroom.previousNote", tr("Previous note"), nullptr, "Alt+PgUp",
             [this] { notes_->go(false); });
@@ -477,7 +480,7 @@ void TimeBar::refresh() {
     stages_->display(ensemble_ ? &ensemble_->playback() : nullptr);
     play_->setEnabled(!showsStages || ensemble_->playback().pace() != Playback::Pace::Manual);
 
-    // Lessons play their simulations continuously, and need the room for their sidebar.
+    // Lessons play their simulations continuously, without replays.
     const bool isContinuousSimulation =
         ensemble_ && ensemble_->isSimulated() && ensemble_->playback().pace() == Playback::Pace::Continuous;
     replays_->setVisible(ensemble_ && !ensemble_->isPolled() && !isContinuousSimulation);

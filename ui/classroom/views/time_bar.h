@@ -67,6 +67,8 @@ class TimeBar : public QWidget {
   Q_SIGNALS:
     // The user wants to compare the current ending with this one; see TimelineComparison::beginWithEnding().
     void comparisonRequested(int ending);
+    // The user is about to write a note, for which the bar must be visible.
+    void noteRequested();
     // A fork has started a new ending. The sentence confirms it.
     void forked(const QString& sentence);
 

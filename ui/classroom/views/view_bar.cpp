@@ -14,15 +14,29 @@
 #include <QToolButton>
 #include <QToolTip>
 
+#include <algorithm>
+
 namespace viv {
 
 ViewBar::ViewBar(DiagramView& view, QWidget* parent)
-    : QWidget(parent), view_(view), views_(new QButtonGroup(this)), status_(new ElidedLabel(this)),
-      playback_(new ElidedLabel(this)), messages_(new QToolButton(this)), chart_(new QToolButton(this)),
-      banner_(new ReplayBanner(this)) {
+    : QWidget(parent), view_(view), views_(new QButtonGroup(this)), title_(new ElidedLabel(this)),
+      status_(new ElidedLabel(this)), playback_(new ElidedLabel(this)), banner_(new ReplayBanner(this)),
+      chart_(new QToolButton(this)), messages_(new QToolButton(this)) {
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(12, 4, 12, 2);
+    row->setContentsMargins(20, 4, 12, 2);
     row->setSpacing(2);
+
+    title_->setObjectName(QStringLiteral("lesson")); // Marks the label's text as lesson content.
+    title_->setTextFormat(Qt::PlainText);
+    title_->setFont(inBold(scaled(font(), 1.6)));
+    makeQuiet(*status_);
+    makeQuiet(*playback_);
+    row->addWidget(title_);
+    row->addWidget(status_, 1);
+    row->addWidget(banner_, 1);
+    row->addSpacing(8);
+    row->addWidget(playback_);
+    row->addSpacing(8);
 
     const auto add = [&](View which, const char* name, const QString& text, const QString& tip) {
         auto* button = new QToolButton(this);
@@ -51,9 +65,6 @@ ViewBar::ViewBar(DiagramView& view, QWidget* parent)
     add(View::Timeline, "view-timeline", tr("Timeline"), tr("Show the latest messages in order"));
     add(View::Clients, "view-clients", tr("Clients"), tr("Show the clients and znodes of a lesson"));
 
-    makeQuiet(*status_);
-    makeQuiet(*playback_);
-
     messages_->setObjectName(QStringLiteral("messages"));
     messages_->setText(tr("Timeline"));
     messages_->setToolTip(tr("Show or hide all messages, to inspect them and to move through time"));
@@ -62,14 +73,9 @@ ViewBar::ViewBar(DiagramView& view, QWidget* parent)
     messages_->setCheckable(true);
     messages_->setFocusPolicy(Qt::TabFocus);
 
-    row->addSpacing(12);
-    row->addWidget(status_, 1);
-    row->addWidget(banner_, 1);
     row->addSpacing(8);
-    row->addWidget(playback_);
-    row->addSpacing(8);
-
     row->addWidget(messages_);
+    setTabOrder(views_->button(int(View::Clients)), messages_);
 
     connect(views_, &QButtonGroup::idClicked, this, [this](int id) {
         if (id == views_->id(chart_))
@@ -94,13 +100,26 @@ QSize ViewBar::sizeHint() const {
         {0, banner_->sizeHint().height() + margins.top() + margins.bottom()});
 }
 
+void ViewBar::setLessonTitle(const QString& title) {
+    title_->setText(title);
+    refresh();
+}
+
 void ViewBar::refresh() {
     constexpr int kTipWidth = 380;
-    views_->button(int(View::Clients))->setEnabled(view_.offers(View::Clients));
-    // A lesson has its timeline on the slide. Everything else has the interactive one.
-    views_->button(int(View::Timeline))->setVisible(view_.lesson() != nullptr);
-    views_->button(int(View::Clients))->setVisible(view_.lesson() != nullptr);
-    messages_->setVisible(view_.lesson() == nullptr || messages_->isChecked());
+    const bool teaches = view_.followsLesson();
+    title_->setVisible(teaches);
+    status_->setAlignment((teaches ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+
+    // A lesson has these two views on its slide if it uses them. Everything else has the interactive
+    // timeline.
+    for (const View each : {View::Timeline, View::Clients}) {
+        const bool isUsed =
+            teaches && (view_.view() == each || std::ranges::count(view_.lesson()->lesson().steps, each,
+                                                                   &zk::lesson::Step::view) > 0);
+        views_->button(int(each))->setVisible(isUsed);
+    }
+    messages_->setVisible(!teaches || messages_->isChecked());
 
     // The replay of a write has no votes, and always shows the logs.
     const ReplayStep* const step =

@@ -1,5 +1,5 @@
-// ViewBar is the row above the classroom's diagram. It switches the view, shows the status of the ensemble
-// and of playback, and has the button that shows the interactive timeline of messages.
+// ViewBar is the row above the classroom's diagram. It shows a lesson's title and the status of the ensemble
+// and of playback, switches the view, and has the button that shows the interactive timeline of messages.
 #pragma once
 
 #include <QWidget>
@@ -20,6 +20,8 @@ class ViewBar : public QWidget {
     // The view must outlive the bar.
     ViewBar(DiagramView& view, QWidget* parent);
     QToolButton& messagesButton() { return *messages_; }
+    // Sets the title that the bar shows while the view follows a lesson.
+    void setLessonTitle(const QString& title);
     void refresh();
     // Includes the height of the banner, so that the diagram does not move when the banner appears.
     QSize sizeHint() const override;
@@ -27,9 +29,9 @@ class ViewBar : public QWidget {
   private:
     DiagramView& view_;
     QButtonGroup* views_;
-    QLabel *status_, *playback_;
-    QToolButton *messages_, *chart_;
+    QLabel *title_, *status_, *playback_;
     ReplayBanner* banner_;
+    QToolButton *chart_, *messages_;
 };
 
 } // namespace viv

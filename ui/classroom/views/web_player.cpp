@@ -26,7 +26,7 @@ QSizeF pageDiagramSize(const DiagramInput& input, QSizeF usual) {
     return usual * std::max({1.0, least.width() / usual.width(), least.height() / usual.height()});
 }
 
-QJsonObject questionAsJson(const Slide::Question& question) {
+QJsonObject questionAsJson(const SlideQuestion& question) {
     return {{QStringLiteral("ask"), question.ask},
             {QStringLiteral("why"), question.why},
             {QStringLiteral("answers"), QJsonArray::fromStringList(question.answers)},
@@ -65,6 +65,7 @@ QJsonObject WebPlayer::sample(const SlideWalk::Stop& stop) {
     Duration elapsed{};
     page_.inEachLanguage([&] {
         DiagramInput input = walk_->diagramInput();
+        input.captioned = !input.lesson; // The page reflows a lesson's text, and its answers are buttons.
         elapsed = input.moment - input.recording.start();
         for (std::size_t view = 0; view < (walk_->isLesson() ? 1 : kPageViews.size()); ++view) {
             if (!walk_->isLesson()) input.view = kPageViews[view];
@@ -93,9 +94,13 @@ QJsonArray WebPlayer::stepTexts() const {
     QJsonArray all;
     page_.inEachLanguage([&] {
         const Slide slide = walk_->slide();
-        QJsonObject texts{{QStringLiteral("title"), slide.subtitle},
-                          {QStringLiteral("caption"), slide.caption}};
-        if (slide.question) texts[QStringLiteral("question")] = questionAsJson(*slide.question);
+        // The steps of several replays are named after their replay.
+        const QString part = slide.title == walk_->title() ? QString() : slide.title;
+        const SlideStep step =
+            walk_->diagramInput().lesson.value_or(SlideStep{part, slide.note.value_or(QString())});
+
+        QJsonObject texts{{QStringLiteral("title"), step.title}, {QStringLiteral("caption"), step.text}};
+        if (step.question) texts[QStringLiteral("question")] = questionAsJson(*step.question);
         all.append(texts);
     });
     return all;

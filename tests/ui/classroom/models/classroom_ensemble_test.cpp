@@ -154,9 +154,8 @@ TEST(ClassroomEnsemble, ARemoteServerWithoutAResponseIsNotCalledDown) {
 void expectNoServerIds(const Recording& recording) {
     QStringList texts;
     for (const View view : {View::Votes, View::Logs, View::Timeline}) {
-        const Frame frame = layOutDiagram(
-            {.recording = recording, .moment = recording.end(), .view = view, .captioned = true},
-            {1300, 520});
+        const Frame frame =
+            layOutDiagram({.recording = recording, .moment = recording.end(), .view = view}, {1300, 520});
         texts += frame.description;
         for (const FrameItem& item : frame.items) {
             texts += item.explanation;
@@ -173,6 +172,20 @@ void expectNoServerIds(const Recording& recording) {
 
     static const QRegularExpression kId(QStringLiteral(R"([Ss]ervers? \d+(?!\d|\.\d))"));
     EXPECT_EQ(texts.filter(kId).join(u'\n').toStdString(), "");
+}
+
+TEST(ClassroomTruth, AServerThatNeverRespondedHasNoNumberInASavedRecording) {
+    FakeMonitorService monitors;
+    ClassroomEnsemble ensemble(monitors, {});
+    zk::health::Report report = healthyThreeMembers();
+    for (zk::health::Member& member : report.members)
+        member.id.reset();
+    report.members.front().state = zk::health::State::Down;
+    report.members.front().reachable = false;
+    monitors.publish(report);
+
+    expectNoServerIds(ensemble.recording());
+    expectNoServerIds(ClassroomEnsemble(ensemble.toRecorded()).recording());
 }
 
 // Each seed polls a random part of an ensemble, with or without its IDs, while the leader changes.

@@ -16,6 +16,7 @@
 #include "ui/classroom/models/diagram.h"
 #include "ui/classroom/models/diagram_logs_columns.h"
 #include "ui/classroom/models/live_caption.h"
+#include "ui/classroom/models/recorded_zxids.h"
 #include "ui/classroom/models/replay_text.h"
 #include "ui/classroom/models/write_client.h"
 #include "ui/operate/models/log_analysis.h"
@@ -137,11 +138,8 @@ void expectVotesToContinue(const Recording& recording, const Replay& election) {
             continue;
         }
 
-        const DiagramInput input{.recording = recording,
-                                 .moment = step.until,
-                                 .captioned = true,
-                                 .replay = &election,
-                                 .step = &step};
+        const DiagramInput input{
+            .recording = recording, .moment = step.until, .replay = &election, .step = &step};
         const Frame frame = layOutDiagram(input, {1300, 520});
         for (const auto& [sid, server] : input.scene().servers) {
             if (server.state != ServerState::Looking || server.observer) continue;
@@ -182,7 +180,7 @@ void expectNoCommitBeforeTheLeader(const Recording& recording, Instant moment) {
 
 struct TruthCounts {
     int faults = 0, elections = 0, steps = 0, followers = 0, comparisons = 0, quorums = 0;
-    int votes = 0, tallies = 0, predictions = 0, writes = 0;
+    int votes = 0, tallies = 0, predictions = 0, writes = 0, lanes = 0;
 };
 
 // One ensemble with its recording, as the classroom keeps them.
@@ -196,6 +194,7 @@ class WatchedEnsemble {
 
     void run(const FaultScenario& scenario) {
         if (scenario.options.seed % 2 == 0) ensemble_.setHandshake(Recording::Handshake::Detailed);
+        std::vector<Instant> settled;
         for (const FaultStep& step : scenario.steps) {
             const Instant from = now();
             const int votersBefore = voters();
@@ -212,6 +211,7 @@ class WatchedEnsemble {
             });
             ASSERT_TRUE(agrees) << problem << "\n" << driver_.description();
 
+            settled.push_back(recording().end());
             if (step.kind < FaultStep::Kind::AddVoter) periods_.push_back({from, checked, votersBefore});
             if (step.choice % 3 != 0) checkWrite(step.choice / 3);
         }
@@ -226,6 +226,8 @@ class WatchedEnsemble {
             checkOtherViews(election.until());
         }
 
+        for (const Instant moment : settled)
+            checkChart(moment);
         checkVotes();
         checkMoments();
         checkOtherViews(recording().end());
@@ -261,11 +263,7 @@ class WatchedEnsemble {
     }
 
     Frame frameAt(Instant moment, const Replay* election = nullptr, const ReplayStep* step = nullptr) {
-        return layOutDiagram({.recording = recording(),
-                              .moment = moment,
-                              .captioned = step != nullptr,
-                              .replay = election,
-                              .step = step},
+        return layOutDiagram({.recording = recording(), .moment = moment, .replay = election, .step = step},
                              {1300, 520});
     }
 
@@ -319,7 +317,7 @@ class WatchedEnsemble {
             return "The live caption is wrong: " + live.text.title.toStdString();
 
         const QString tally = drawnTexts(frame, QStringLiteral("tally")).value(0);
-        const QString card = drawnTexts(frame, QStringLiteral("prediction")).value(0);
+        const QString card = drawnTexts(frame, QStringLiteral("caption")).value(0);
         const bool isRight = leader == 0 ? card == QLatin1String("No leader possible")
                                          : card == QStringLiteral("Leader: server %1").arg(leader) &&
                                                tally == QStringLiteral("Leader %1 has %2 of %3 voters")
@@ -353,13 +351,16 @@ class WatchedEnsemble {
         EXPECT_TRUE(drawn.startsWith((caption.title + u' ' + caption.reason).trimmed()))
             << "Only this fits: " << drawn.toStdString();
 
-        const Frame plain = frameAt(step.until);
+        // A lesson's table keeps the reasons after the election.
+        const Frame taught = layOutDiagram(
+            {.recording = recording(), .moment = step.until, .since = step.until, .lesson = SlideStep()},
+            {1300, 520});
         for (const auto& [sid, server] : scene.servers)
-            checkRow(sid, drawnTexts(plain, QStringLiteral("vote:%1").arg(sid)), step.until);
+            checkRow(sid, drawnTexts(taught, QStringLiteral("vote:%1").arg(sid)), step.until);
         checkComparison(caption.reason, frame);
         if (step.kind == ReplayStep::Kind::VoteChange) checkChanges(step, caption.reason, frame);
         checkTally(frame, scene);
-        checkPrediction(plain, step.until);
+        checkPrediction(frameAt(step.until), step.until);
         expectNoCommitBeforeTheLeader(recording(), step.until);
 
         for (const FrameItem& item : frame.items)
@@ -566,6 +567,21 @@ class WatchedEnsemble {
         EXPECT_EQ(std::size_t(lifelines), recording().sceneAt(moment).servers.size());
     }
 
+    // The chart's lanes end with the states that the servers had reported by the moment.
+    void checkChart(Instant moment) {
+        const auto history = RecordedZxids(recording()).history(moment, std::chrono::minutes(1));
+        for (const zk::health::MemberHistory& member : history.members) {
+            ASSERT_TRUE(member.id);
+            const ServerState state = ServerHistory(recording().events(), *member.id, moment).state;
+            if (member.phases.empty()) {
+                EXPECT_EQ(state, ServerState::Stopped);
+                continue;
+            }
+            ++counts_.lanes;
+            EXPECT_EQ(member.phases.back().state, state) << eventsOf(*member.id, moment);
+        }
+    }
+
     void checkRow(Sid sid, const QStringList& row, Instant moment) {
         SCOPED_TRACE("Row: " + row.join(u' ').toStdString());
         const ServerHistory truth(recording().events(), sid, moment);
@@ -680,7 +696,7 @@ void checkRandomFaults(bool isReal, unsigned defaultSeeds) {
               << " tallies, " << counts.predictions << " predictions, " << counts.writes << " writes\n";
     if (zk::test::usesDefaultSeeds() && defaultSeeds > 2) {
         EXPECT_GT(std::min({counts.followers, counts.comparisons, counts.quorums, counts.tallies,
-                            counts.predictions, counts.writes}),
+                            counts.predictions, counts.writes, counts.lanes}),
                   0);
     }
 }
@@ -794,11 +810,8 @@ TEST(ClassroomTruth, HoldsInReplaysOfLogs) {
         for (const Replay& election : recording.elections()) {
             expectVotesToContinue(recording, election);
             for (const ReplayStep& step : election.steps) {
-                const DiagramInput input{.recording = recording,
-                                         .moment = step.until,
-                                         .captioned = true,
-                                         .replay = &election,
-                                         .step = &step};
+                const DiagramInput input{
+                    .recording = recording, .moment = step.until, .replay = &election, .step = &step};
                 const Frame frame = layOutDiagram(input, {1300, 520});
                 captions += drawnTexts(frame, QStringLiteral("caption")).join(u' ') + u'\n';
                 for (const auto& [sid, server] : input.scene().servers) {

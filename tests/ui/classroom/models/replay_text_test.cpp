@@ -15,7 +15,6 @@ Frame frameOfStep(const Recording& recording, const Replay& replay, const Replay
     return layOutDiagram({.recording = recording,
                           .moment = step.until,
                           .since = replay.from(),
-                          .captioned = true,
                           .replay = &replay,
                           .step = &step},
                          {1026, 542});
@@ -100,6 +99,7 @@ TEST(Replays, CreateAZnodeUsesTheSelectedServerOnlyIfItIsRunning) {
 
 TEST(Replays, TheWriteOfAMinorityStallsAndIsTruncatedAlsoInASavedRecording) {
     Experiment five(5);
+    five.ensemble.setHandshake(Recording::Handshake::Detailed);
     five.ensemble.partitionAndWrite({4, 5});
     five.run(25000);
     five.ensemble.writeAt(4);
@@ -127,7 +127,43 @@ TEST(Replays, TheWriteOfAMinorityStallsAndIsTruncatedAlsoInASavedRecording) {
 
     const auto saved = zk::recording::read(zk::recording::write(five.ensemble.toRecorded()), "split.jsonl");
     ASSERT_TRUE(saved) << saved.error().message();
+    five.ensemble.setHandshake(Recording::Handshake::Brief);
     EXPECT_EQ(narrationOf(ClassroomEnsemble(*saved).recording()), narrationOf(five.ensemble.recording()));
+}
+
+TEST(Replays, ASplitBrainTakesThirteenSteps) {
+    Experiment five(5);
+    five.ensemble.partitionAndWrite({4, 5});
+    five.run(25000);
+    five.ensemble.healAll();
+    five.run(40000);
+
+    std::size_t steps = 0;
+    for (const Replay* const replay : five.ensemble.replays())
+        if (replay != five.ensemble.replays().front()) steps += replay->steps.size();
+    EXPECT_EQ(steps, 13U) << narrationOf(five.ensemble.recording());
+    EXPECT_TRUE(five.narrates({"The network splits", "sends a write to server 5",
+                               "reaches only 2 of 5 voters", "Servers 1, 2 and 3 each vote",
+                               "A quorum elects server 3", "sends a write to server 3", "has succeeded",
+                               "links are restored", "Servers 4 and 5 have discarded"}));
+    EXPECT_TRUE(five.narrates({"Server 5 stops leading"}));
+    EXPECT_FALSE(five.narrates({"The network splits", "The network splits: ", "|", "The network splits"}));
+}
+
+// A lab's servers skip the final wait if all of them agree, so that no step of its own explains it.
+TEST(Replays, AQuorumOfVotesIsAlwaysFollowedByAnExplanationOfTheFinalWait) {
+    const Experiment three(3);
+    Replay election = three.ensemble.recording().elections().front();
+    const auto changeCaption = [&] {
+        const auto change =
+            std::ranges::find(election.steps, ReplayStep::Kind::VoteChange, &ReplayStep::kind);
+        return ReplayText::captionOf(three.ensemble.recording(), election, *change).reason;
+    };
+    EXPECT_TRUE(three.narrates({"change their votes", "a server waits 200 ms for a better vote"}));
+    EXPECT_FALSE(changeCaption().contains(QLatin1String("wait")));
+
+    std::erase_if(election.steps, [](const ReplayStep& step) { return step.isWait(); });
+    EXPECT_TRUE(changeCaption().endsWith(QLatin1String("A quorum waits up to 200 ms for a better vote.")));
 }
 
 TEST(Replays, AStalledWriteCommitsIfTheLinksAreRestoredInTime) {
@@ -165,6 +201,7 @@ TEST(Replays, AStalledWriteSurvivesIfTheNextLeaderHasLoggedIt) {
 
 TEST(Replays, EachStepOfAWriteKeepsItsOwnNoteInASavedRecording) {
     Experiment four(4);
+    four.ensemble.setHandshake(Recording::Handshake::Detailed);
     four.ensemble.partitionAndWrite({3, 4});
     four.run(25000);
     const auto momentsOf = [](const ClassroomEnsemble& ensemble) {
@@ -182,7 +219,8 @@ TEST(Replays, EachStepOfAWriteKeepsItsOwnNoteInASavedRecording) {
 
     const auto saved = zk::recording::read(zk::recording::write(four.ensemble.toRecorded()), "notes.jsonl");
     ASSERT_TRUE(saved) << saved.error().message();
-    const ClassroomEnsemble opened(*saved);
+    ClassroomEnsemble opened(*saved);
+    opened.setHandshake(Recording::Handshake::Detailed);
     for (const Instant moment : momentsOf(opened))
         EXPECT_EQ(latestNoteOf(opened.recording(), moment).toInt(), ++found);
     EXPECT_EQ(found, written);
@@ -208,9 +246,9 @@ TEST(Replays, ANoteEndsWithItsReplay) {
     three.ensemble.note(three.ensemble.replays().front()->steps.front().until, "Who wins?");
 
     three.ensemble.playback().pauseAt(three.ensemble.replays().front()->steps.back());
-    EXPECT_EQ(slideOf(three.ensemble, nullptr).caption.toStdString(), "Who wins?");
+    EXPECT_EQ(slideOf(three.ensemble, nullptr).note.value().toStdString(), "Who wins?");
     three.ensemble.playback().pauseAt(three.ensemble.replays().back()->steps.back());
-    EXPECT_EQ(slideOf(three.ensemble, nullptr).caption.toStdString(), "");
+    EXPECT_EQ(slideOf(three.ensemble, nullptr).note.value().toStdString(), "");
 }
 
 TEST(Replays, ADiscardedWriteIsNarratedAfterManyLaterWrites) {

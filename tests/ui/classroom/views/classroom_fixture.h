@@ -8,7 +8,9 @@
 #include "lesson/reader.h"
 #include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/diagram_view.h"
+#include "ui/classroom/views/lesson_bar.h"
 #include "ui/classroom/views/presenter_bar.h"
+#include "ui/classroom/views/view_bar.h"
 #include "ui/common/views/style.h"
 
 #include <gtest/gtest.h>
@@ -119,9 +121,20 @@ steps:
         press("F5");
         ASSERT_TRUE(wait([this] { return QApplication::activeWindow() == classroom && view.hasFocus(); }));
         classroom->resize(screen);
-        const QWidget& bar = *classroom->findChild<PresenterBar*>();
-        ASSERT_TRUE(
-            wait([&] { return view.size() == screen - QSize(0, bar.isVisible() ? bar.height() : 0); }));
+        ASSERT_TRUE(wait([&] { return view.size() == screen - QSize(0, heightOfBars()); }));
+    }
+    // Returns the height of the bars that a presentation can have around the slide.
+    int heightOfBars() const {
+        int height = 0;
+        for (const QWidget* bar : std::initializer_list<QWidget*>{classroom->findChild<PresenterBar*>(),
+                                                                  classroom->findChild<LessonBar*>(),
+                                                                  classroom->findChild<ViewBar*>()})
+            if (bar->isVisible()) height += bar->height();
+        return height;
+    }
+    // Returns true if the item of the slide that has this key contains the text.
+    bool says(const char* key, const char* part) const {
+        return textWithKey(view, key).find(part) != std::string::npos;
     }
     template <class Widget>
     Widget& child(const char* name) const {

@@ -17,7 +17,7 @@
 namespace viv::test {
 namespace {
 
-constexpr QSizeF kVotesProjector(1280, 506), kVotesPhone(540, 760), kVotesWindow(900, 480);
+constexpr QSizeF kVotesProjector(1280, 540), kVotesPhone(540, 860), kVotesWindow(900, 540);
 
 // A diagram of the Votes view, with queries about its content.
 struct VotesDiagram {
@@ -100,6 +100,14 @@ DiagramInput votesInputAt(const SimulatedClassroom& simulation, double ms) {
             .shortest = std::chrono::milliseconds(5)};
 }
 
+// A lesson's table keeps the reasons after the election.
+DiagramInput lessonInputAt(const SimulatedClassroom& simulation, double ms) {
+    DiagramInput input = votesInputAt(simulation, ms);
+    input.since = input.moment;
+    input.lesson.emplace();
+    return input;
+}
+
 DiagramInput cleanVotesInput(const SimulatedClassroom& simulation, double since, double ms,
                              std::vector<std::string> messages) {
     DiagramInput input = votesInputAt(simulation, ms);
@@ -123,7 +131,7 @@ TEST(ServersDiagram, NothingOverlapsAndEveryMessageIsLabelledAtAnySize) {
 
         for (const QSizeF size : {kVotesProjector, kVotesPhone, kVotesWindow})
             for (const int ms : {1, 3, 5, 100, 208, 212, 216, 220, 228, 260}) {
-                const DiagramInput input = votesInputAt(simulation, ms);
+                const DiagramInput input = lessonInputAt(simulation, ms);
                 // Only many servers scale the diagram down.
                 const QSizeF units = minimumDiagramSize(input, size).expandedTo(size);
                 EXPECT_TRUE(units == size || voters + observers > 7);
@@ -230,7 +238,7 @@ TEST(ServersDiagram, ReducedMotionKeepsMessagesStill) {
     EXPECT_EQ(dotAt(0.2, true), dotAt(0.6, true));
 }
 
-TEST(ServersDiagram, APartitionHasSeparateRegionsEvenIfItsServersAlternate) {
+TEST(ServersDiagram, APartitionDoesNotMoveTheServersEvenIfItsSidesAlternate) {
     SimulatedClassroom five(5);
     startEveryServer(five);
     five.go(1000);
@@ -241,14 +249,21 @@ TEST(ServersDiagram, APartitionHasSeparateRegionsEvenIfItsServersAlternate) {
     for (const QSizeF size : {kVotesProjector, kVotesPhone}) {
         const VotesDiagram diagram(votesInputAt(five, 1100), size);
         EXPECT_EQ(diagram.save("partition").fault(), "");
-        ASSERT_EQ(diagram.count("region:"), 2);
+        ASSERT_EQ(diagram.count("region:"), 4);
 
-        const QPolygonF minority = diagram.item("region:1").shapes.at(0).points;
-        EXPECT_FALSE(minority.intersects(diagram.item("region:2").shapes.at(0).points));
-        for (const int sid : {1, 2, 3, 4, 5})
-            EXPECT_EQ(minority.containsPoint(diagram.item("server:" + std::to_string(sid)).bounds.center(),
-                                             Qt::OddEvenFill),
-                      sid == 1 || sid == 3);
+        const VotesDiagram before(votesInputAt(five, 900), size);
+        for (const std::string sid : {"1", "2", "3", "4", "5"}) {
+            const QRectF place = diagram.item("server:" + sid).bounds;
+            EXPECT_EQ(place, before.item("server:" + sid).bounds);
+            EXPECT_TRUE(diagram.item("region:" + (sid == "5" ? "4" : sid))
+                            .explanation.contains(
+                                QLatin1String(sid == "1" || sid == "3" ? "1 and 3." : "2, 4 and 5.")));
+            const auto regions = std::ranges::count_if(diagram.frame.items, [&](const FrameItem& item) {
+                return item.key.startsWith(QLatin1String("region:")) &&
+                       item.shapes.at(0).points.containsPoint(place.center(), Qt::OddEvenFill);
+            });
+            EXPECT_EQ(regions, 1) << sid;
+        }
         EXPECT_TRUE(diagram.shows("|has a quorum|no quorum|sync timeout|"));
         EXPECT_EQ(diagram.item("link:1:2").peer, 2); // A cut link can still be restored by dragging.
     }
@@ -294,7 +309,8 @@ TEST(ServersDiagram, AnIsolatedLeaderLosesItsProposalsAndTheFrameIsConsistent) {
     const DiagramInput input{.recording = recording,
                              .moment = SimulatedClassroom::at(1300),
                              .clean = true,
-                             .messages = {"PROPOSAL"}};
+                             .messages = {"PROPOSAL"},
+                             .lesson = SlideStep()};
     for (const QSizeF size : {kVotesProjector, kVotesPhone, kVotesWindow}) {
         const VotesDiagram diagram(input, size);
         EXPECT_EQ(diagram.save("isolated").fault(), "");
@@ -302,8 +318,9 @@ TEST(ServersDiagram, AnIsolatedLeaderLosesItsProposalsAndTheFrameIsConsistent) {
         EXPECT_TRUE(diagram.shows("|PROPOSAL 1·3") && diagram.shows("|lost message|"));
         EXPECT_TRUE(diagram.shows("|LEADING|", "server:5"));
         EXPECT_TRUE(diagram.shows("|Leader 5 has 1 of 5 voters|quorum 3|", "tally"));
-        EXPECT_TRUE(diagram.shows("|Next leader: server 4|", "prediction"));
     }
+    EXPECT_TRUE(VotesDiagram({.recording = recording, .moment = input.moment})
+                    .shows("|Next leader: server 4|", "caption"));
 }
 
 TEST(ServersDiagram, AClientThatLostItsServerHasACountdownWhileThereIsALeader) {
@@ -346,15 +363,29 @@ TEST(VoteTable, RowsShowEachServersOwnNumbersAndTheReasonKeepsThoseOfTheVote) {
             .toStdString();
     ASSERT_NE(ahead, behind);
 
-    const VotesDiagram voting(votesInputAt(three, 1150)), after(votesInputAt(three, 2000));
+    const VotesDiagram voting(votesInputAt(three, 1150)), after(lessonInputAt(three, 2000));
     const std::string reason = "|larger zxid: " + ahead + " > " + behind + "|same epoch|";
     EXPECT_EQ(voting.save("zxid").texts("vote:3"), "|3|1|" + behind + "|1|3 → 1" + reason);
     EXPECT_TRUE(voting.shows("|Prediction: server 1 will lead|"));
 
     EXPECT_TRUE(after.save("zxid-after").shows("|3|2|", "vote:3"));
     EXPECT_TRUE(after.shows("|follows 1" + reason, "vote:3"));
-    EXPECT_TRUE(after.shows("|1|2|", "vote:1") && after.shows("|AFTER THE ELECTION|"));
+    EXPECT_TRUE(after.shows("|1|2|", "vote:1") && after.shows("|Reason at the time|"));
     EXPECT_EQ(after.status, "Broadcast, epoch 2 · quorum: 2 of 3");
+}
+
+TEST(VoteTable, AChangeInALessonStartsFromTheVoteOfThePreviousStep) {
+    SimulatedClassroom five(5);
+    startEveryServer(five);
+    five.go(50);
+    DiagramInput input = lessonInputAt(five, 50);
+    ASSERT_TRUE(std::ranges::any_of(input.scene().servers, [](const auto& each) {
+        return each.second.before && each.second.before->leader != each.first;
+    })) << "No server has changed its vote twice.";
+
+    input.since = SimulatedClassroom::at(0);
+    for (const std::string sid : {"1", "2", "3", "4"})
+        EXPECT_TRUE(VotesDiagram(input).shows("|" + sid + " → 5|larger ID: 5 > " + sid));
 }
 
 TEST(VoteTable, AServerThatStartsLateFollowsTheExistingLeader) {
@@ -363,7 +394,7 @@ TEST(VoteTable, AServerThatStartsLateFollowsTheExistingLeader) {
     three.go(1000);
     three.start({1});
     three.go(2000);
-    const std::string row = VotesDiagram(votesInputAt(three, 2000)).texts("vote:1");
+    const std::string row = VotesDiagram(lessonInputAt(three, 2000)).texts("vote:1");
     EXPECT_NE(row.find("|follows 3|existing leader|"), std::string::npos) << row;
 }
 
@@ -377,11 +408,12 @@ TEST(VoteTable, ExplainsItsColumnsAndHidesThePredictionOnRequest) {
     EXPECT_TRUE(diagram.shows("|3 votes for server 3|quorum 2|"));
     EXPECT_TRUE(diagram.explains(diagram.positionOf("Round"), "logical clock"));
     EXPECT_TRUE(diagram.explains(diagram.positionOf("Epoch"), "own current epoch"));
-    EXPECT_TRUE(diagram.explains(diagram.item("prediction").bounds.center(), "predicts the leader"));
+    EXPECT_TRUE(diagram.shows("will lead", "caption"));
     EXPECT_TRUE(diagram.frame.description.contains(QLatin1String("Server 1 votes for server 3.")));
     input.predicts = false;
     const VotesDiagram quiet(input);
-    EXPECT_FALSE(quiet.shows("will lead") || quiet.frame.description.contains(QLatin1String("will lead")));
+    EXPECT_FALSE(quiet.shows("3 will lead") ||
+                 quiet.frame.description.contains(QLatin1String("3 will lead")));
     EXPECT_EQ(quiet.item("tally").bounds, diagram.item("tally").bounds);
 }
 
@@ -398,7 +430,7 @@ TEST(VoteTable, AServerThatRejoinsALeaderHasComparedNoVotes) {
               "Broadcast, epoch 2 · 2 of 3 running, quorum 2");
     three.start({3});
     three.go(7000);
-    EXPECT_TRUE(VotesDiagram(votesInputAt(three, 7000)).shows("|follows 2|existing leader|", "vote:3"));
+    EXPECT_TRUE(VotesDiagram(lessonInputAt(three, 7000)).shows("|follows 2|existing leader|", "vote:3"));
 }
 
 // Starts a recording of servers that have just begun an election.

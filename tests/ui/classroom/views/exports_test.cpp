@@ -165,13 +165,14 @@ TEST_F(Exports, AnImageHasTheThemeOfTheWindow) {
     QApplication::setPalette(original);
 }
 
-// Returns the caption band of each frame of a GIF, once for each run of equal bands, with the time it shows.
-std::vector<std::pair<QImage, int>> exportedCaptions(const QString& file) {
+// Returns the band at the bottom of each frame of a GIF, once for each run of equal bands, with the time it
+// shows. The default height covers a caption.
+std::vector<std::pair<QImage, int>> exportedCaptions(const QString& file, int height = 120) {
     QImageReader film(file, "gif");
     std::vector<std::pair<QImage, int>> bands;
     for (QImage frame = film.read(); !frame.isNull(); frame = film.read()) {
         EXPECT_EQ(frame.size(), QSize(1280, 720));
-        const QImage band = frame.copy(0, 580, 1280, 140);
+        const QImage band = frame.copy(0, 720 - height, 1280, height);
         if (bands.empty() || bands.back().first != band) bands.emplace_back(band, 0);
         bands.back().second += film.nextImageDelay();
     }
@@ -186,15 +187,15 @@ TEST_F(Exports, AGifShowsEachCaptionLongEnoughToRead) {
     ensemble.note(SimulatedClassroom::at(0), std::string(100, 'a'));
     ensemble.note(SimulatedClassroom::at(200), "Elected");
     menu.show(&ensemble);
-    const auto notes = exportedCaptions(exported("recording.gif"));
+    const auto notes = exportedCaptions(exported("recording.gif"), 80);
     ASSERT_EQ(notes.size(), 2U);
     EXPECT_GE(notes[0].second, 5000);
     EXPECT_GE(notes[1].second, 2000);
 
     teach(kExportedLesson);
     const auto steps = exportedCaptions(exported("lesson.gif"));
-    ASSERT_EQ(steps.size(), 4U) << "a caption, the question, the answer and a caption";
-    EXPECT_GE(steps[0].second, 4500);
+    ASSERT_EQ(steps.size(), 3U) << "a caption that stays during its question, the answer and a caption";
+    EXPECT_GE(steps[0].second, 4500 + 2000);
     for (const auto& [band, milliseconds] : steps)
         EXPECT_GE(milliseconds, 2000);
 }
@@ -213,7 +214,9 @@ TEST_F(Exports, APageHasTheFramesThatTheWindowShows) {
         const auto texts = exportedTexts(data[u"pool"], encoded);
         std::size_t count = 0;
         const QSizeF size(encoded[0].toInt() / 10.0, encoded[1].toInt() / 10.0);
-        for (const FrameItem& item : layOutDiagram(diagramInputOf(*model.ensemble(), &lesson), size).items)
+        DiagramInput input = diagramInputOf(*model.ensemble(), &lesson);
+        input.captioned = false;
+        for (const FrameItem& item : layOutDiagram(input, size).items)
             for (const Shape& shape : item.shapes) {
                 if (shape.kind != Shape::Kind::Text) continue;
                 ASSERT_LT(count, texts.size());
@@ -225,7 +228,7 @@ TEST_F(Exports, APageHasTheFramesThatTheWindowShows) {
 
     lesson.goForward();
     expectFrame(steps[0][u"samples"].toArray().last());
-    EXPECT_EQ(steps[0][u"texts"][0][u"caption"].toString(), slideOf(*model.ensemble(), &lesson).caption);
+    EXPECT_EQ(steps[0][u"texts"][0][u"caption"].toString(), plainTextOf(lesson.shown().text));
     EXPECT_EQ(steps[0][u"texts"][0][u"question"][u"right"].toInt(), 1);
 
     lesson.reveal();

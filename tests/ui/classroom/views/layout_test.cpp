@@ -84,12 +84,9 @@ QStringList faintTexts(const Frame& frame) {
     return faults;
 }
 
-// Describes how the card with the election's result contradicts the rest of the slide.
-QStringList resultCardConflicts(const Frame& frame, const ElectionScene& scene) {
-    const auto card = std::ranges::find(frame.items, QStringLiteral("prediction"), &FrameItem::key);
-    if (card == frame.items.end()) return {};
-    if (!layoutTextOf(frame, QStringLiteral("ask")).isEmpty())
-        return {QStringLiteral("the card accompanies a question about a later moment")};
+// Describes how a caption that summarises the scene contradicts the tally.
+QStringList summaryConflicts(const Frame& frame, const ElectionScene& scene) {
+    const auto card = std::ranges::find(frame.items, QStringLiteral("caption"), &FrameItem::key);
     const ProtocolText::Tally tally = ProtocolText::talliesOf(scene).front();
     const bool led = tally.elected && scene.isMajority(tally.votes);
     if (led != layoutTextOf(*card).startsWith(ProtocolText::tr("Leader: server %1").arg(tally.candidate)))
@@ -103,7 +100,7 @@ QStringList resultCardConflicts(const Frame& frame, const ElectionScene& scene) 
 
 // Describes the things that the caption names and the diagram does not show.
 QStringList invisibleReferences(const Frame& frame, const QString& caption) {
-    static const QStringList kAround = QStringLiteral("title subtitle caption notice").split(u' ');
+    static const QStringList kAround = QStringLiteral("caption ask why").split(u' ');
     static const QRegularExpression kShownAsText(QStringLiteral(
         u"(?<![\\w/])(?:/[\\w-]+)*/([\\w-]+)|(\\d+·\\d+)|\\b(Node[A-Z]\\w+|LOOKING|LEADING|FOLLOWING|"
         "OBSERVING|FOLLOWERINFO|OBSERVERINFO|LEADERINFO|ACKEPOCH|DIFF|TRUNC|SNAP|NEWLEADER|"
@@ -180,13 +177,15 @@ class SlideLayout : public ClassroomFixture, public testing::WithParamInterface<
         classroom->ensemble()->playback().pause();
     }
 
-    void checkFrame(const QString& name, const QString& caption = {}) {
+    void checkFrame(const QString& name) {
         view.refresh();
         const Frame frame = view.frame();
-        const QStringList faults = unreadableTexts(view) + layoutCollisions(frame) + faintTexts(frame) +
-                                   resultCardConflicts(frame, classroom->ensemble()->scene()) +
-                                   invisibleReferences(frame, caption) +
-                                   missingServerFacts(frame, classroom->ensemble()->scene(), view.view());
+        const DiagramInput input = diagramInputOf(*classroom->ensemble(), classroom->lesson());
+        QStringList faults =
+            unreadableTexts(view) + layoutCollisions(frame) + faintTexts(frame) +
+            invisibleReferences(frame, input.lesson && !input.lesson->question ? input.caption : QString()) +
+            missingServerFacts(frame, input.scene(), view.view());
+        if (!input.lesson && input.step == nullptr) faults += summaryConflicts(frame, input.scene());
         if (!faults.empty()) ADD_FAILURE() << name.toStdString() << ": " << faults.join(u"; ").toStdString();
         const QString folder = qEnvironmentVariable("VIV_PICTURES");
         if (folder.isEmpty() || GetParam().height != 720) return;
@@ -195,7 +194,7 @@ class SlideLayout : public ClassroomFixture, public testing::WithParamInterface<
     }
 
     // Checks the frame at each event of the step's animation, without painting it.
-    void checkAnimation(const QString& name, const Slide& slide) {
+    void checkAnimation(const QString& name) {
         DiagramInput input = diagramInputOf(*classroom->ensemble(), &lesson());
         input.clean = false;
         std::set<Instant> moments{input.since};
@@ -204,25 +203,34 @@ class SlideLayout : public ClassroomFixture, public testing::WithParamInterface<
         QStringList faults;
         for (const Instant moment : moments) {
             input.moment = moment;
-            input.clients = zk::lesson::clientsAt(lesson().lesson(), lesson().played(), slide.step, moment);
-            const Frame frame = layOutSlide(slide, input, slideSizeFor(slide, input, view.size()));
-            faults += faintTexts(frame) + resultCardConflicts(frame, input.recording.sceneAt(moment));
+            input.clients =
+                zk::lesson::clientsAt(lesson().lesson(), lesson().played(), lesson().step(), moment);
+            faults += faintTexts(layOutSlide({}, input, projectedSize({}, input, view.size())));
         }
         faults.removeDuplicates();
-        EXPECT_EQ(faults.join(u"; ").toStdString(), "") << name.toStdString() << ", step " << slide.step + 1;
+        EXPECT_EQ(faults.join(u"; ").toStdString(), "")
+            << name.toStdString() << ", step " << lesson().step() + 1;
     }
 
     void checkLesson(const QString& name) {
+        std::vector<FrameItem> picture;
         for (bool first = true, finished = false; !finished; first = false) {
             if (!first) lesson().goForward();
             ASSERT_TRUE(wait([this] { return isReady(); }));
             if (!lesson().isOver()) continue;
             ASSERT_EQ(lesson().problem().english(), "") << name.toStdString();
-            const Slide slide = slideOf(*classroom->ensemble(), &lesson());
-            const char* const stop = !slide.question ? "" : slide.question->revealed ? "r" : "q";
-            checkFrame(QStringLiteral("%1-%2%3").arg(name).arg(lesson().step() + 1).arg(QLatin1String(stop)),
-                       slide.question ? QString() : slide.caption);
-            if (!slide.question && GetParam().height == 720) checkAnimation(name, slide);
+
+            const bool asks = lesson().showsQuestion();
+            const char* const stop = !asks ? "" : lesson().answered().revealed ? "r" : "q";
+            checkFrame(QStringLiteral("%1-%2%3").arg(name).arg(lesson().step() + 1).arg(QLatin1String(stop)));
+            if (!asks && GetParam().height == 720) checkAnimation(name);
+
+            std::vector<FrameItem> items = view.frame().items;
+            std::erase_if(items, [](const FrameItem& item) { return item.key == QLatin1String("caption"); });
+            if (!asks) {
+                EXPECT_FALSE(std::exchange(picture, items) == items)
+                    << name.toStdString() << ": step " << lesson().step() + 1 << " has the previous picture";
+            }
             finished = lesson().isFinished();
         }
     }

@@ -1,11 +1,13 @@
 // Tests lessons in the normal window.
 #include "tests/ui/classroom/views/classroom_fixture.h"
 
-#include "ui/classroom/views/lesson_panel.h"
 #include "ui/classroom/views/timeline_view.h"
+#include "ui/common/views/command.h"
 
-#include <QLabel>
-#include <QListWidget>
+#include <QAction>
+#include <QComboBox>
+#include <QMenu>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSpinBox>
 #include <QSplitter>
@@ -18,17 +20,88 @@ namespace {
 
 class LessonWindow : public ClassroomFixture {
   protected:
-    LessonPanel& panel() const { return *classroom->findChild<LessonPanel*>(); }
     QPushButton& mainButton() const { return child<QPushButton>("continue"); }
-    // Returns true if a label of the panel starts with this text and is not covered or scrolled away.
-    bool showsWhole(const char* start) const {
-        return std::ranges::any_of(panel().findChildren<QLabel*>(), [&](const QLabel* label) {
-            return label->text().startsWith(QString::fromUtf8(start)) &&
-                   label->visibleRegion().boundingRect() == label->rect() &&
-                   label->height() >= label->heightForWidth(label->width());
-        });
+    // Returns true if an item of the slide contains the text and is inside the view.
+    bool showsWhole(const char* key, const char* text) const {
+        const QRectF bounds = itemWithKey(view, key).bounds;
+        return says(key, text) && view.rect().contains(QRect(view.toWidget(bounds.topLeft()),
+                                                             view.toWidget(bounds.bottomRight())));
+    }
+    // Returns the labels of the visible buttons and lists, in alphabetical order.
+    std::string visibleControls() const {
+        QStringList labels;
+        for (const QWidget* each : classroom->findChildren<QWidget*>())
+            if (each->isVisible() && (each->inherits("QAbstractButton") || each->inherits("QComboBox")))
+                labels += each->property("text").toString();
+        labels.sort();
+        return labels.join(u'|').toStdString();
     }
 };
+
+TEST_F(LessonWindow, TheStepIsTheCaptionAndTheQuestionIsInThePanel) {
+    teach(kTwoQuestions);
+    press("PgDown");
+    EXPECT_EQ(visibleControls(), "&Lessons…|Chart|Clients|Logs|More|Next|Previous|Try it yourself|Votes");
+    const QRectF server = itemWithKey(view, "server:2").bounds;
+
+    press("PgDown");
+    EXPECT_TRUE(showsWhole("caption", "Server 1 starts Server 1 votes for itself."));
+    const QRectF ask = itemWithKey(view, "ask").bounds;
+    EXPECT_GT(ask.top(), itemWithKey(view, "vote:3").bounds.bottom());
+    EXPECT_GT(ask.left(), server.right());
+    EXPECT_LT(itemWithKey(view, "answer:2").bounds.bottom(), itemWithKey(view, "card").bounds.top());
+    EXPECT_EQ(itemWithKey(view, "server:2").bounds, server);
+
+    QTest::mouseClick(&view, Qt::LeftButton, {},
+                      view.toWidget(itemWithKey(view, "answer:1").bounds.center()));
+    EXPECT_EQ(lesson().answered().chosen, 1U);
+    child<QPushButton>("lessonPrevious").click();
+    EXPECT_FALSE(lesson().answered().revealed);
+}
+
+TEST_F(LessonWindow, AVeryLongTextIsOnTheSlideAndInADialogWithTheClientsOutput) {
+    std::string text;
+    for (int each = 0; each < 400; ++each)
+        text += "A teacher wrote much. ";
+    teach("title: T\nsteps: [{title: S, text: " + text + "The end., do: [start all, \"A: create /app\"]}]");
+    press("PgDown");
+    EXPECT_TRUE(showsWhole("caption", (text + "The end.").c_str()));
+    saveScreenshot("long");
+
+    child<QAction>("showStepText").trigger();
+    const std::string whole = classroom->findChild<QPlainTextEdit*>()->toPlainText().toStdString();
+    EXPECT_EQ(whole, text + "The end.\n\nA> create /app\nA: Created /app");
+}
+
+TEST_F(LessonWindow, TryItYourselfOffersTheLabsButtonsAndReplaysTheirResult) {
+    teach("title: T\nsteps: [{title: Three servers, do: start all, until: [3 is LEADING, all serve]}]");
+    press("PgDown");
+    child<QPushButton>("tryItYourself").click();
+    EXPECT_TRUE(lesson().isSuspended());
+    ASSERT_TRUE(wait([&] { return says("caption", "Leader: server 3"); }));
+
+    auto& crash = child<QPushButton>("classroom.crashLeader");
+    ASSERT_TRUE(wait([&] { return crash.isVisible() && crash.isEnabled(); }));
+    crash.click();
+    ASSERT_TRUE(wait([&] { return says("caption", "Server 3 crashes"); }));
+    saveScreenshot("experiment");
+    for (int left = 10; !says("caption", "A quorum elects server 2"); --left) {
+        ASSERT_GT(left, 0);
+        press("PgDown");
+    }
+
+    mainButton().click();
+    ASSERT_TRUE(wait([&] { return isReady() && !lesson().isSuspended(); }));
+    EXPECT_TRUE(says("caption", "Three servers"));
+    EXPECT_FALSE(crash.isVisible());
+}
+
+TEST_F(LessonWindow, TheCommandsOfTheHiddenControlsStillWork) {
+    teach(kTwoQuestions);
+    EXPECT_TRUE(child<CommandAction>("recording.export").isAvailable());
+    press("PgDown Alt+N H i Return");
+    EXPECT_EQ(classroom->ensemble()->recording().notes().size(), 1U);
+}
 
 TEST_F(LessonWindow, AnswersAreNumberedUnlessTheyAreDigits) {
     for (const auto& [answers, keys] : {std::pair(u"B A", "123"), {u"1 2", "123"}, {u"2 3", "ABC"}})
@@ -49,24 +122,24 @@ TEST_F(LessonWindow, AnswersAreNumberedUnlessTheyAreDigits) {
     EXPECT_EQ(lesson().answered().chosen, 1U);
     press("PgUp D A");
     EXPECT_EQ(lesson().answered().chosen, 0U);
-    EXPECT_TRUE(wait([&] { return showsWhole("The correct answer is “Server 2"); }));
+    EXPECT_TRUE(says("caption", "The correct answer is “Server 2"));
     saveScreenshot("answer");
 
     press("PgDown PgDown PgDown");
     press("1");
     EXPECT_EQ(lesson().answered().chosen, 1U);
-    EXPECT_TRUE(wait([&] { return showsWhole("Correct."); }));
+    EXPECT_TRUE(says("caption", "Correct: 1 Only server 3."));
 }
 
 TEST_F(LessonWindow, TheRemoteWorksWhicheverWidgetHasTheFocus) {
     teach(kTwoQuestions);
+    child<QAction>("allControls").trigger();
     press("Alt+H PgDown PgDown");
     int tried = 0;
-    QList<QPointer<QWidget>> widgets; // A question's widgets are recreated.
+    QList<QWidget*> widgets;
     for (QWidget* each : classroom->findChildren<QWidget*>())
         if (each->isVisible() && each->isEnabled() && each->focusPolicy() != Qt::NoFocus) widgets += each;
-    for (const QPointer<QWidget>& each : widgets) {
-        if (!each) continue;
+    for (QWidget* each : widgets) {
         each->setFocus();
         press(++tried % 2 == 0 ? "PgDown" : "Alt+C");
         ASSERT_TRUE(lesson().answered().revealed) << each->metaObject()->className();
@@ -81,17 +154,15 @@ TEST_F(LessonWindow, TheRemoteWorksWhicheverWidgetHasTheFocus) {
 TEST_F(LessonWindow, HandsAreTypedWithoutHidingTheText) {
     teach(kTwoQuestions);
     press("PgDown PgDown");
-    child<QPushButton>("countHands").click();
+    child<QAction>("lesson.countHands").trigger();
     press("1 7 Tab 4 Return 3");
     EXPECT_EQ(lesson().answered().hands, (std::map<std::size_t, int>{{0, 17}, {1, 4}, {2, 3}}));
     EXPECT_FALSE(lesson().answered().revealed);
     saveScreenshot("hands");
+    EXPECT_TRUE(showsWhole("caption", "Server 1 votes for itself") && showsWhole("answer:0", "17"));
+
     press("PgDown");
-    EXPECT_TRUE(mainButton().hasFocus());
-    EXPECT_TRUE(wait([&] {
-        return showsWhole("Server 1 votes for itself") && showsWhole("Server 2 starts next") &&
-               showsWhole("The correct answer");
-    }));
+    EXPECT_TRUE(showsWhole("ask", "Server 2 starts next") && showsWhole("caption", "The correct answer"));
     saveScreenshot("hands-answer");
     teach(kTwoQuestions);
     EXPECT_TRUE(lesson().countsHands()) << "The setting applies to the next lesson too.";
@@ -99,8 +170,11 @@ TEST_F(LessonWindow, HandsAreTypedWithoutHidingTheText) {
 
 TEST_F(LessonWindow, EachStepSelectsItsView) {
     teach(kTwoQuestions);
-    child<QToolButton>("view-timeline").click();
+    EXPECT_FALSE(child<QToolButton>("view-timeline").isVisible()) << "No step has this view.";
+    view.setFocus();
+    press("V V");
     EXPECT_EQ(view.view(), View::Timeline);
+    EXPECT_TRUE(child<QToolButton>("view-timeline").isVisible());
     press("PgDown PgDown PgDown");
     EXPECT_EQ(view.view(), View::Timeline) << "The choice lasts until the next step.";
 
@@ -112,14 +186,15 @@ TEST_F(LessonWindow, EachStepSelectsItsView) {
     EXPECT_EQ(mainButton().text(), QStringLiteral("Next lesson"));
     saveScreenshot("clients");
 
-    auto& steps = *panel().findChild<QListWidget*>();
-    Q_EMIT steps.itemActivated(steps.item(1));
+    QMenu& steps = *child<QPushButton>("lessonMore").menu()->actions().front()->menu();
+    Q_EMIT steps.aboutToShow();
+    steps.actions().at(1)->trigger();
     EXPECT_EQ(lesson().step(), 1U);
     EXPECT_EQ(view.view(), View::Logs);
 
-    model.choose(0);
+    child<QAction>("leaveLesson").trigger();
     ASSERT_TRUE(wait([&] { return classroom->lesson() == nullptr; }));
-    EXPECT_FALSE(child<QToolButton>("view-clients").isEnabled());
+    EXPECT_FALSE(child<QToolButton>("view-clients").isVisible());
 }
 
 TEST_F(LessonWindow, TheTimelineOfMessagesIsCollapsibleAndResizable) {
@@ -159,7 +234,7 @@ TEST_F(LessonWindow, FitsASmallScreen) {
         manySteps += "  - title: Another step\n";
     teach(manySteps);
     press("Alt+H PgDown PgDown");
-    EXPECT_TRUE(wait([&] { return fits() && showsWhole("Server 2 starts next"); }));
+    EXPECT_TRUE(wait([&] { return fits() && showsWhole("ask", "Server 2 starts next. What happens?"); }));
     saveScreenshot("small-question");
 }
 

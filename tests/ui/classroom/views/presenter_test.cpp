@@ -20,9 +20,6 @@ namespace {
 
 class Presentation : public ClassroomFixture {
   protected:
-    bool says(const char* key, const char* part) const {
-        return textWithKey(view, key).find(part) != std::string::npos;
-    }
     QWidget& controls() const {
         return *classroom->findChild<QWidget*>(QStringLiteral("card"), Qt::FindDirectChildrenOnly);
     }
@@ -38,8 +35,9 @@ class Presentation : public ClassroomFixture {
                 press("PgDown");
                 ASSERT_EQ(lesson().problem().english(), "");
                 ASSERT_TRUE(lesson().answered().hands.empty());
-                if (classroom->isWindow()) { // The counts and the notices must not shrink the diagram.
-                    EXPECT_EQ(itemWithKey(view, "band").bounds, QRectF(0, 463, 1040, 122)) << lesson().step();
+                if (classroom->isWindow()) { // The counts and the texts must not shrink the diagram.
+                    EXPECT_NEAR(view.frame().size.height(), 520, 0.01) << lesson().step();
+                    EXPECT_NEAR(itemWithKey(view, "card").bounds.height(), 112, 0.01) << lesson().step();
                 }
             }
             press("PgDown");
@@ -64,7 +62,7 @@ TEST_F(Presentation, PageDownAloneFinishesEveryLessonInTheWindow) {
     pageThroughEveryLesson(false);
 }
 
-TEST_F(Presentation, ShowsOnlyTheSlideAtAnyResolution) {
+TEST_F(Presentation, FillsTheScreenWithTheWindowsSlideAtAnyResolution) {
     QAction reload; // The main window also has a use for F5.
     reload.setShortcut(Qt::Key_F5);
     window.addAction(&reload);
@@ -76,13 +74,15 @@ TEST_F(Presentation, ShowsOnlyTheSlideAtAnyResolution) {
 
     press("Space");
     saveScreenshot("slide");
-    for (const auto& [pixels, units] :
-         {std::pair(QSize(1366, 768), QSize(1041, 585)), std::pair(QSize(1920, 1080), QSize(1040, 585)),
-          std::pair(QSize(1024, 768), QSize(900, 675))}) {
+    for (const QSize pixels : {QSize(1366, 768), QSize(1920, 1080), QSize(1024, 768)}) {
         classroom->resize(pixels);
-        EXPECT_TRUE(wait([&, size = pixels] { return view.size() == size; }));
-        EXPECT_EQ(view.frame().size.toSize(), units);
-        EXPECT_EQ(textWithKey(view, "title"), "Two questions");
+        EXPECT_TRUE(wait([&] { return view.size() == pixels - QSize(0, heightOfBars()); }));
+        EXPECT_EQ(view.toWidget(QRectF({}, view.frame().size).bottomRight()),
+                  QPoint(view.width(), view.height()));
+        EXPECT_TRUE(qFuzzyCompare(view.frame().size.height(), 520) ||
+                    qFuzzyCompare(view.frame().size.width(), 900));
+        EXPECT_TRUE(child<QLabel>("lesson").isVisible());
+        EXPECT_EQ(child<QLabel>("lesson").text(), QStringLiteral("mine.yaml: Two questions"));
         EXPECT_TRUE(says("caption", "Server 1 votes for itself."));
     }
     saveScreenshot("slide-4x3");
@@ -90,7 +90,7 @@ TEST_F(Presentation, ShowsOnlyTheSlideAtAnyResolution) {
     press("Esc");
     EXPECT_FALSE(classroom->isWindow());
     EXPECT_TRUE(wait([&] { return classroom->size() == window.size(); }));
-    EXPECT_EQ(textWithKey(view, "caption"), "");
+    EXPECT_TRUE(says("caption", "Server 1 starts Server 1 votes for itself."));
     EXPECT_TRUE(child<QWidget>("continue").isVisible());
 }
 
@@ -107,8 +107,8 @@ TEST_F(Presentation, CountsHandsAndTakesAnswers) {
     saveScreenshot("slide-hands");
 
     press("PgDown");
-    EXPECT_TRUE(says("ask", "What happens?") && says("why", "the larger ID wins") && says("answer:0", "17"));
-    EXPECT_EQ(itemWithKey(view, "band").bounds.height(), 122);
+    EXPECT_TRUE(says("ask", "What happens?") && says("caption", "the larger ID wins") &&
+                says("answer:0", "17"));
     saveScreenshot("slide-hands-answer");
 
     press("Alt+H Left");
@@ -123,7 +123,7 @@ TEST_F(Presentation, CountsHandsAndTakesAnswers) {
     saveScreenshot("slide-digits");
 
     press("PgDown PgDown");
-    EXPECT_TRUE(says("notice", "End of the lesson"));
+    EXPECT_EQ(child<QPushButton>("continue").text(), QStringLiteral("Next lesson"));
     saveScreenshot("slide-end");
 }
 
@@ -133,12 +133,22 @@ TEST_F(Presentation, ReturnsToASuspendedLesson) {
     press("PgDown PgDown PgDown PgDown PgDown");
     press("Tab Alt+X");
     ASSERT_TRUE(lesson().isSuspended());
-    EXPECT_TRUE(says("caption", "suspended") && says("notice", "Page down"));
+    EXPECT_TRUE(child<QPushButton>("presented.classroom.startAll").isVisible());
+
+    const Playback& playback = classroom->ensemble()->playback();
+    ASSERT_TRUE(wait([&] { return says("caption", "Server 1 crashes"); }));
     saveScreenshot("slide-suspended");
+    for (int left = 10; playback.replayStep() != nullptr; --left) {
+        ASSERT_GT(left, 0);
+        press("PgDown");
+        ASSERT_TRUE(lesson().isSuspended()) << "The remote first moves through the replay.";
+    }
+
     press("PgDown");
     EXPECT_TRUE(wait([&] { return isReady() && !lesson().isSuspended(); }));
     EXPECT_EQ(lesson().step(), 1U);
-    EXPECT_TRUE(view.hasFocus() && view.size() == classroom->size());
+    EXPECT_TRUE(view.hasFocus());
+    EXPECT_FALSE(classroom->findChild<PresenterBar*>()->isVisible());
 }
 
 TEST_F(Presentation, ShowsAFailedStepAndAllOfALongText) {
@@ -148,9 +158,8 @@ TEST_F(Presentation, ShowsAFailedStepAndAllOfALongText) {
     teach("title: T\nsteps: [{title: S, text: " + text + "The end., do: start 1, until: 1 is LEADING}]");
     present();
     press("PgDown");
-    EXPECT_TRUE(says("notice", "This step failed"));
-    EXPECT_EQ(textWithKey(view, "caption"), text + "The end.");
-    EXPECT_LE(view.toWidget(itemWithKey(view, "notice").bounds.bottomLeft()).y(), view.height());
+    EXPECT_TRUE(says("caption", ("S " + text + "The end. This step failed").c_str()));
+    EXPECT_LE(view.toWidget(itemWithKey(view, "caption").bounds.bottomLeft()).y(), view.height());
     saveScreenshot("slide-long");
 }
 

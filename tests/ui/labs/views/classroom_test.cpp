@@ -3,6 +3,7 @@
 
 #include "ensemble/partition.h"
 #include "local/ask_and_wait.h"
+#include "ui/chart/views/history_plot.h"
 #include "ui/chart/views/zxid_chart.h"
 #include "ui/classroom/models/protocol_text.h"
 #include "ui/classroom/models/replay_text.h"
@@ -16,6 +17,8 @@
 
 #include <QAction>
 #include <QComboBox>
+#include <QDir>
+#include <QFile>
 #include <QLabel>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -159,6 +162,30 @@ TEST_F(Classroom, TheLiveSlideHasTheChartAndPulsesAndOffersTheReplay) {
     EXPECT_FALSE(view.chart().isVisible()) << "The chart would contradict the step.";
     click("backToLive");
     EXPECT_TRUE(view.chart().isVisible());
+}
+
+TEST_F(Classroom, AnExportedImageHasTheChartIfTheWindowShowsIt) {
+    const QTemporaryDir folder;
+    const QDir place(qEnvironmentVariable("VIV_PICTURES", folder.path()));
+    const auto exportedSvg = [&] {
+        QFile file(place.filePath(QStringLiteral("live.svg")));
+        classroom->recordingMenu().exportTo(file.fileName());
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    };
+    ASSERT_TRUE(wait([this] { return !classroom->view().chart().plot().lines().empty(); }));
+    EXPECT_TRUE(exportedSvg().contains("data:image/png"));
+    EXPECT_FALSE(exportedSvg().contains(">Vote<"));
+
+    const QString file = place.filePath(QStringLiteral("live.png"));
+    classroom->recordingMenu().exportTo(file);
+    const QImage panel = QImage(file).copy(1300, 200, 1200, 900);
+    QImage empty = panel;
+    empty.fill(panel.pixelColor(0, 0));
+    EXPECT_NE(panel, empty);
+
+    classroom->view().setView(View::Votes);
+    EXPECT_FALSE(exportedSvg().contains("data:image/png"));
+    EXPECT_TRUE(exportedSvg().contains(">Vote<"));
 }
 
 TEST_F(Classroom, KeepsTheElectionsThatHappenWhileSomethingElseIsShown) {

@@ -2,8 +2,8 @@
 #include "tests/ui/support/lab_window.h"
 
 #include "ui/classroom/views/classroom_page.h"
+#include "ui/classroom/views/lesson_bar.h"
 #include "ui/classroom/views/lesson_menu.h"
-#include "ui/classroom/views/lesson_panel.h"
 #include "ui/tree/views/address_bar.h"
 #include "ui/window/views/command_palette.h"
 #include "ui/window/views/help_window.h"
@@ -115,7 +115,7 @@ TEST_F(Registry, HasEveryActionAndShortcutOfTheWindow) {
     for (const QAction* action : window().findChildren<QAction*>()) {
         if (action->inherits("viv::CommandAction") || action->menu() != nullptr) continue;
         const QObject* parent = action->parent();
-        if (qobject_cast<LessonPanel*>(parent->parent()) != nullptr) continue; // The answers to a question.
+        if (qobject_cast<LessonBar*>(parent->parent()) != nullptr) continue; // The answers to a question.
         // What remains are choices in pop-up menus, such as ACL presets, and Qt's own actions.
         EXPECT_TRUE(action->shortcut().isEmpty()) << qPrintable(action->text());
         EXPECT_TRUE(action->text().isEmpty() || parent->inherits("QMenu") || parent->inherits("QDockWidget"))
@@ -358,6 +358,12 @@ TEST_F(Registry, TheSearchKnowsSynonyms) {
         EXPECT_EQ(matches(words).value(0).toStdString(), command(id).title().toStdString()) << words;
     command("lab.generateLoad").trigger();
     EXPECT_TRUE(wait([this] { return matches("stop the load").value(0) == u"Stop the load"; }));
+}
+
+TEST_F(Registry, TheSearchFindsWriteAtInTheClassroom) {
+    command("workspace.classroom").trigger();
+    ASSERT_TRUE(wait([this] { return command("classroom.write").isAvailable(); }));
+    EXPECT_EQ(matches("Write at").value(0).toStdString(), "Classroom: Write at the selected server");
 }
 
 TEST_F(Registry, TheSearchOpensLessons) {
