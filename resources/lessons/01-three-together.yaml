@@ -18,10 +18,10 @@ steps:
   - title: {en: Each server votes for itself, zh: 每台服务器先投自己}
     text:
       en: >-
-        A server without a leader is LOOKING, and first votes for itself. Its vote shows how recent its data
-        is: the epoch increases with each new leader, and the zxid is the ID of its last write. These servers
-        are new, so both are zero.
-      zh: 没有 Leader 的服务器处于 LOOKING 状态，它先投自己一票。选票用两个数表示数据的新旧：纪元 (epoch) 每选出一任新 Leader 就会增大，zxid 是最后一次写入的编号。这三台都是新服务器，所以两个数都是零。
+        A server that has no leader is LOOKING, and first votes for itself. Its vote shows how recent its data
+        is: the epoch increases with each new leader, and the zxid is the ID of the last write. New servers
+        start with both at zero.
+      zh: 还没有找到 Leader 的服务器处于 LOOKING 状态，它先投自己一票。选票用两个数表示数据的新旧：纪元 (epoch) 每选出一任新 Leader 就会增大，zxid 是最后一次写入的编号。新服务器的这两个数都是零。
     show: votes
     messages: [VOTE]
     do: start all

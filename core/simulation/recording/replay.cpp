@@ -21,15 +21,19 @@ ensemble::ElectionScene sceneOfStep(ensemble::ElectionScene scene, const ReplayS
 ensemble::ElectionScene withChangesSince(ensemble::ElectionScene scene,
                                          const ensemble::ElectionScene& earlier) {
     for (auto& [sid, server] : scene.servers) {
-        const bool hasCompared = server.state == trace::ServerState::Looking && !server.polls &&
-                                 server.vote && server.before && server.before->round == server.vote->round;
-        const auto then = earlier.servers.find(sid);
-        if (!hasCompared || !server.zxid || then == earlier.servers.end()) continue;
+        const auto found = earlier.servers.find(sid);
+        if (server.polls || !server.vote || !server.before || found == earlier.servers.end()) continue;
+
+        const ensemble::SceneServer& then = found->second;
+        if (server.state != trace::ServerState::Looking) {
+            if (then.vote == server.vote) server.before.reset();
+            continue;
+        }
+        if (!server.zxid || server.before->round != server.vote->round) continue;
 
         trace::Vote shown{sid, *server.zxid, server.vote->round, server.epoch};
-        if (const auto& vote = then->second.vote;
-            vote && vote->round == shown.round && then->second.state == trace::ServerState::Looking)
-            shown = *vote;
+        if (then.state == trace::ServerState::Looking && then.vote && then.vote->round == shown.round)
+            shown = *then.vote;
         if (shown.leader != server.vote->leader) server.before = shown;
     }
     return scene;

@@ -112,7 +112,8 @@ struct Replay {
 ensemble::ElectionScene sceneOfStep(ensemble::ElectionScene scene, const ReplayStep& step);
 
 // Returns the scene with each change of vote starting from the vote that the server had in an earlier scene,
-// or from its first vote if it joined the round later. The audience has not seen the votes in between.
+// or from its first vote if it joined the round later. The audience has not seen the votes in between. A
+// server that has decided on the vote that it already had shows no change.
 ensemble::ElectionScene withChangesSince(ensemble::ElectionScene scene,
                                          const ensemble::ElectionScene& earlier);
 

@@ -142,7 +142,8 @@ QString ensemblePhaseText(const ElectionScene& scene) {
 ElectionScene DiagramInput::scene() const {
     ElectionScene shown = recording.sceneAt(moment);
     if (step != nullptr) return sceneOfStep(std::move(shown), *step);
-    return lesson ? zk::recording::withChangesSince(std::move(shown), recording.sceneAt(since)) : shown;
+    if (!lesson || since > moment) return shown;
+    return zk::recording::withChangesSince(std::move(shown), recording.sceneAt(since));
 }
 
 // A replay can show the logs at any step, so the votes get the same width.

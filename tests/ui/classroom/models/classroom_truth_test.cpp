@@ -351,9 +351,9 @@ class WatchedEnsemble {
         EXPECT_TRUE(drawn.startsWith((caption.title + u' ' + caption.reason).trimmed()))
             << "Only this fits: " << drawn.toStdString();
 
-        // A lesson's table keeps the reasons after the election.
+        // A lesson's table without a previous step has the last reason of every server.
         const Frame taught = layOutDiagram(
-            {.recording = recording(), .moment = step.until, .since = step.until, .lesson = SlideStep()},
+            {.recording = recording(), .moment = step.until, .since = zk::kNever, .lesson = SlideStep()},
             {1300, 520});
         for (const auto& [sid, server] : scene.servers)
             checkRow(sid, drawnTexts(taught, QStringLiteral("vote:%1").arg(sid)), step.until);

@@ -100,10 +100,10 @@ DiagramInput votesInputAt(const SimulatedClassroom& simulation, double ms) {
             .shortest = std::chrono::milliseconds(5)};
 }
 
-// A lesson's table keeps the reasons after the election.
+// A lesson's table without a previous step has the last reason of every server.
 DiagramInput lessonInputAt(const SimulatedClassroom& simulation, double ms) {
     DiagramInput input = votesInputAt(simulation, ms);
-    input.since = input.moment;
+    input.since = zk::kNever;
     input.lesson.emplace();
     return input;
 }
@@ -377,7 +377,7 @@ TEST(VoteTable, RowsShowEachServersOwnNumbersAndTheReasonKeepsThoseOfTheVote) {
 TEST(VoteTable, AChangeInALessonStartsFromTheVoteOfThePreviousStep) {
     SimulatedClassroom five(5);
     startEveryServer(five);
-    five.go(50);
+    five.go(1000);
     DiagramInput input = lessonInputAt(five, 50);
     ASSERT_TRUE(std::ranges::any_of(input.scene().servers, [](const auto& each) {
         return each.second.before && each.second.before->leader != each.first;
@@ -386,6 +386,9 @@ TEST(VoteTable, AChangeInALessonStartsFromTheVoteOfThePreviousStep) {
     input.since = SimulatedClassroom::at(0);
     for (const std::string sid : {"1", "2", "3", "4"})
         EXPECT_TRUE(VotesDiagram(input).shows("|" + sid + " → 5|larger ID: 5 > " + sid));
+
+    input.since = std::exchange(input.moment, SimulatedClassroom::at(1000));
+    EXPECT_FALSE(VotesDiagram(input).shows("larger ID")) << "No vote changes in this step.";
 }
 
 TEST(VoteTable, AServerThatStartsLateFollowsTheExistingLeader) {

@@ -189,6 +189,7 @@ class SlideLayout : public ClassroomFixture, public testing::WithParamInterface<
         if (!faults.empty()) ADD_FAILURE() << name.toStdString() << ": " << faults.join(u"; ").toStdString();
         const QString folder = qEnvironmentVariable("VIV_PICTURES");
         if (folder.isEmpty() || GetParam().height != 720) return;
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         const QString file = QStringLiteral("%1-%2.png").arg(QLatin1String(GetParam().language), name);
         EXPECT_TRUE(classroom->grab().save(QDir(folder).filePath(file)));
     }
