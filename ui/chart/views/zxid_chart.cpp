@@ -23,7 +23,7 @@ namespace viv {
 using zk::health::MetricHistory;
 
 // The delays before the chart reloads. A live slide is on screen for a whole class, so it reloads less often.
-constexpr std::chrono::milliseconds kChartDelay(150), kSlideChartDelay(700);
+constexpr std::chrono::milliseconds kChartDelay(150), kSlideChartDelay(1200);
 
 ZxidChart::ZxidChart(QWidget* parent)
     : QWidget(parent), tools_(new QWidget(this)), canvas_(new QWidget(this)), corner_(new QWidget(canvas_)),

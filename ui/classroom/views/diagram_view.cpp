@@ -234,9 +234,10 @@ void DiagramView::display(Frame frame, bool isRescaled) {
 
     for (std::size_t index = 0; index < frame_.items.size(); ++index) {
         if (frame_.items[index] == before.items[index]) continue;
-        const QRectF changed = (frame_.items[index].bounds | before.items[index].bounds)
-                                   .adjusted(-kOverhang, -kOverhang, kOverhang, kOverhang);
-        update(QRect(toWidget(changed.topLeft()), toWidget(changed.bottomRight())));
+        for (const QRectF& bounds : {before.items[index].bounds, frame_.items[index].bounds}) {
+            const QRectF changed = bounds.adjusted(-kOverhang, -kOverhang, kOverhang, kOverhang);
+            update(QRect(toWidget(changed.topLeft()), toWidget(changed.bottomRight())));
+        }
     }
 }
 
@@ -304,14 +305,14 @@ Frame DiagramView::layOut(const DiagramInput& input) {
     return frame;
 }
 
-void DiagramView::paintEvent(QPaintEvent*) {
+void DiagramView::paintEvent(QPaintEvent* event) {
     const Theme& theme = themeOf(*this);
     QPainter painter(this);
     painter.fillRect(rect(), theme.ground);
 
     painter.save();
     painter.scale(scale_, scale_);
-    paintFrame(painter, frame_, theme);
+    paintFrame(painter, frame_, theme, QTransform::fromScale(1 / scale_, 1 / scale_).map(event->region()));
     painter.restore();
 
     const bool showsFocus = !presenting_ && hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange);
