@@ -2,7 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/classroom/models/diagram_panels.h"
-#include "ui/classroom/models/slide.h"
+#include "ui/classroom/models/lesson_language.h"
 
 #include <QCoreApplication>
 #include <QStringList>

@@ -2,7 +2,8 @@
 #include "ui/classroom/models/slide.h"
 
 #include "ui/bridge/text.h"
-#include "ui/classroom/models/lesson_playback.h"
+#include "ui/classroom/models/lesson_language.h"
+#include "ui/classroom/models/lesson_question.h"
 #include "ui/classroom/models/replay_text.h"
 
 #include <QCoreApplication>
@@ -17,10 +18,6 @@ struct LessonText {
     Q_DECLARE_TR_FUNCTIONS(LessonText)
 
   public:
-    static bool isChinese() {
-        //: Which of a lesson's texts are shown: those in English (en) or in Chinese (zh).
-        return tr("en") == QLatin1String("zh");
-    }
     static QString failed(const QString& problem) { return tr("This step failed. %1").arg(problem); }
     static QString titleWithoutLesson(const ClassroomEnsemble& ensemble) {
         if (ensemble.isSimulated()) return tr("Simulated ensemble");
@@ -47,50 +44,6 @@ QString noteForReplay(const Recording& recording, Instant moment, const Replay* 
     };
     return !hasNote(shown) && std::ranges::any_of(recording.replays(), hasNote) ? QString()
                                                                                 : fromUtf8(note.text);
-}
-
-QString plainTextOf(const zk::lesson::Text& text) {
-    const QString whole = fromUtf8(text.in(LessonText::isChinese())).trimmed();
-    return whole.split(QLatin1Char('\n'), Qt::SkipEmptyParts).join(QLatin1Char('\n'));
-}
-
-QStringList answerKeys(const QStringList& answers) {
-    QStringList numbers, letters;
-    bool areDigits = true, conflicts = false;
-    for (const QString& answer : answers) {
-        numbers += QString::number(numbers.size() + 1);
-        letters += QString(QLatin1Char(char('A' + letters.size())));
-        const bool isDigit = answer.size() == 1 && answer[0] >= u'0' && answer[0] <= u'9';
-        areDigits = areDigits && isDigit && answers.count(answer) == 1;
-        conflicts = conflicts || (isDigit && answer != numbers.back());
-    }
-
-    if (areDigits) return answers;
-    return conflicts ? letters : numbers;
-}
-
-SlideQuestion questionOf(const LessonPlayback& lesson) {
-    const zk::lesson::Question& asked = *lesson.shown().question;
-    const LessonPlayback::Answered& answered = lesson.answered();
-
-    SlideQuestion question;
-    question.ask = plainTextOf(asked.ask);
-    question.why = plainTextOf(asked.why);
-    for (const zk::lesson::Text& answer : asked.answers)
-        question.answers += plainTextOf(answer);
-    question.keys = answerKeys(question.answers);
-
-    question.right = asked.right;
-    question.revealed = answered.revealed;
-    question.chosen = answered.chosen;
-
-    const bool anyHands =
-        std::ranges::any_of(answered.hands, [](const auto& each) { return each.second > 0; });
-    if (lesson.countsHands() && (anyHands || !answered.revealed))
-        for (std::size_t each = 0; each < asked.answers.size(); ++each)
-            question.hands.push_back(answered.hands.contains(each) ? answered.hands.at(each) : 0);
-    if (lesson.isCounting()) question.counting = lesson.countedAnswer();
-    return question;
 }
 
 DiagramInput diagramInputOf(const ClassroomEnsemble& ensemble, const LessonPlayback* lesson) {

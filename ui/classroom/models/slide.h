@@ -4,8 +4,6 @@
 
 #include "ui/classroom/models/diagram.h"
 
-#include <QStringList>
-
 #include <optional>
 
 namespace viv {
@@ -21,16 +19,6 @@ struct Slide {
     // does not move.
     std::optional<QString> note{};
 };
-
-// Returns a lesson's text in the language of the user interface. A line feed separates its paragraphs.
-QString plainTextOf(const zk::lesson::Text& text);
-
-// Returns the keys that choose these answers. They are the numbers 1, 2, 3 and so on. If every answer is a
-// different single digit, each key is that digit. If a number would contradict an answer that is a digit,
-// the keys are letters.
-QStringList answerKeys(const QStringList& answers);
-// Returns the question of the lesson's current step, which must have one.
-SlideQuestion questionOf(const LessonPlayback& lesson);
 
 // Returns the latest note up to this time, or an empty string.
 QString latestNoteOf(const Recording& recording, Instant moment);

@@ -1,7 +1,9 @@
 #include "ui/classroom/models/slide_walk.h"
 
 #include "ui/bridge/error_text.h"
+#include "ui/bridge/guarded.h"
 #include "ui/bridge/text.h"
+#include "ui/classroom/models/lesson_language.h"
 #include "ui/classroom/models/replay_text.h"
 
 #include <algorithm>
@@ -16,19 +18,12 @@ constexpr std::size_t kTicksPerLength = 2500;
 } // namespace
 
 SlideWalk::SlideWalk(zk::ensemble::Stage& stage, zk::lesson::Lesson lesson)
-    : lesson_(std::move(lesson)), model_(std::make_unique<ClassroomModel>(stage)) {
-    connect(model_.get(), &ClassroomModel::lessonChanged, this, [this] {
-        if (play() != nullptr) connect(play(), &LessonPlayback::changed, this, &SlideWalk::awaitStep);
-    });
-    connect(model_.get(), &ClassroomModel::ensembleChanged, this, [this] {
-        if (model_->problem() == ClassroomModel::Problem::Refused) finish(zk::makeError(model_->refusal()));
-    });
-}
+    : lesson_(std::move(lesson)), stage_(&stage) {}
 
 SlideWalk::SlideWalk(const zk::recording::Recorded& recorded, QString title, double slowness, View view)
-    : recorded_(std::make_unique<ClassroomEnsemble>(recorded)), title_(std::move(title)), view_(view) {
-    recorded_->playback().setSlowness(slowness);
-    const Recording& recording = recorded_->recording();
+    : ensemble_(std::make_unique<ClassroomEnsemble>(recorded)), title_(std::move(title)), view_(view) {
+    ensemble_->playback().setSlowness(slowness);
+    const Recording& recording = ensemble_->recording();
     starts_.push_back(recording.start());
     for (const Recording::Note& note : recording.notes())
         if (note.at > starts_.back() && note.at <= recording.end()) starts_.push_back(note.at);
@@ -54,7 +49,18 @@ void SlideWalk::start(const Sampling& sampling) {
     connect(&pace_, &QTimer::timeout, this, &SlideWalk::proceed);
     if (!isLesson()) return pace_.start();
     awaitsStep_ = true;
-    model_->teach(*lesson_, {});
+    stage_->openSimulation(lesson_->simulation(),
+                           guarded(this, [this](const auto& opened) { beginLesson(opened); }));
+}
+
+void SlideWalk::beginLesson(const zk::Result<zk::ensemble::Stage::Opened>& opened) {
+    if (!opened) return finish(zk::makeError(opened.error().sentence()));
+
+    simulation_ = std::make_unique<LiveEnsemble>(opened->ensemble, false);
+    ensemble_ = std::make_unique<ClassroomEnsemble>(*simulation_, opened->dialer,
+                                                    ClassroomEnsemble::TimeSource::External);
+    play_ = std::make_unique<LessonPlayback>(*lesson_, *ensemble_, *opened);
+    connect(play_.get(), &LessonPlayback::changed, this, &SlideWalk::awaitStep);
 }
 
 void SlideWalk::cancel() {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "ui/bridge/result_signal.h"
-#include "ui/classroom/models/classroom_model.h"
+#include "ui/classroom/models/lesson_playback.h"
 #include "ui/classroom/models/slide.h"
 
 #include <QTimer>
@@ -69,8 +69,9 @@ class SlideWalk : public QObject {
     void finished(const zk::Result<void>& result);
 
   private:
-    ClassroomEnsemble& ensemble() const { return recorded_ ? *recorded_ : *model_->ensemble(); }
-    LessonPlayback* play() const { return model_ ? model_->lesson() : nullptr; }
+    ClassroomEnsemble& ensemble() const { return *ensemble_; }
+    LessonPlayback* play() const { return play_.get(); }
+    void beginLesson(const zk::Result<zk::ensemble::Stage::Opened>& opened);
     void awaitStep();
     void proceed();
     void visitReplayStep();
@@ -81,8 +82,10 @@ class SlideWalk : public QObject {
     void finish(const zk::Result<void>& result);
 
     const std::optional<zk::lesson::Lesson> lesson_;
-    const std::unique_ptr<ClassroomModel> model_;       // This is set only for a lesson.
-    const std::unique_ptr<ClassroomEnsemble> recorded_; // This is set only for a recording.
+    zk::ensemble::Stage* const stage_ = nullptr;  // This is set only for a lesson.
+    std::unique_ptr<LiveEnsemble> simulation_;    // This is set once a lesson has started.
+    std::unique_ptr<ClassroomEnsemble> ensemble_; // This is not set for replays.
+    std::unique_ptr<LessonPlayback> play_;
     const QString title_;
     const View view_ = View::Votes;
     Recording replayed_; // This and the next two members are used only for replays.

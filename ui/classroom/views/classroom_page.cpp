@@ -4,6 +4,7 @@
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/chart/views/history_plot.h"
 #include "ui/chart/views/zxid_chart.h"
+#include "ui/classroom/models/lesson_language.h"
 #include "ui/classroom/models/recorded_zxids.h"
 #include "ui/classroom/views/course_export.h"
 #include "ui/classroom/views/diagram_view.h"

@@ -4,6 +4,7 @@
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
 #include "ui/classroom/models/built_in_lessons.h"
+#include "ui/classroom/models/lesson_language.h"
 #include "ui/classroom/views/web_player.h"
 
 #include <QDesktopServices>

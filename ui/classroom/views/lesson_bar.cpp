@@ -1,7 +1,8 @@
 #include "ui/classroom/views/lesson_bar.h"
 
 #include "ui/bridge/text.h"
-#include "ui/classroom/models/slide.h"
+#include "ui/classroom/models/lesson_language.h"
+#include "ui/classroom/models/lesson_question.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/elided_label.h"

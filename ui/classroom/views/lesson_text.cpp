@@ -1,6 +1,6 @@
 #include "ui/classroom/views/lesson_text.h"
 
-#include "ui/classroom/models/slide.h"
+#include "ui/classroom/models/lesson_language.h"
 
 namespace viv {
 

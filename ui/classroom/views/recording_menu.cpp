@@ -5,6 +5,7 @@
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
 #include "ui/bridge/write_file.h"
+#include "ui/classroom/models/lesson_language.h"
 #include "ui/classroom/views/gif_export.h"
 #include "ui/classroom/views/image_export.h"
 #include "ui/classroom/views/step_images.h"

@@ -2,6 +2,7 @@
 // recording or a lesson as an image, an animated GIF or an HTML page.
 #pragma once
 
+#include "ui/classroom/models/classroom_model.h"
 #include "ui/classroom/models/slide_walk.h"
 
 #include <QPointer>

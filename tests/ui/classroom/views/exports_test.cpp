@@ -3,6 +3,7 @@
 #include "tests/ui/classroom/views/simulated_classroom.h"
 
 #include "lesson/reader.h"
+#include "ui/classroom/models/lesson_language.h"
 #include "ui/classroom/models/replay_text.h"
 #include "ui/classroom/views/course_export.h"
 #include "ui/classroom/views/gif_export.h"

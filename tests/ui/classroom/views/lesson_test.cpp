@@ -1,6 +1,7 @@
 // Tests lessons in the normal window.
 #include "tests/ui/classroom/views/classroom_fixture.h"
 
+#include "ui/classroom/models/lesson_question.h"
 #include "ui/classroom/views/timeline_view.h"
 #include "ui/common/views/command.h"
 
