@@ -7,9 +7,9 @@
 #include "ui/bridge/english_plurals.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
-#include "ui/classroom/views/course_export.h"
-#include "ui/classroom/views/gif_export.h"
-#include "ui/classroom/views/web_player.h"
+#include "ui/slides/views/course_export.h"
+#include "ui/slides/views/gif_export.h"
+#include "ui/slides/views/web_player.h"
 
 #include <QCommandLineParser>
 #include <QDir>

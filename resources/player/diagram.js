@@ -1,5 +1,5 @@
 // Draws the frames that the console has laid out, as SVG. This script knows shapes and nothing about ZooKeeper.
-// ui/classroom/views/web_frames.h describes the encoding.
+// ui/slides/views/web_frames.h describes the encoding.
 /* exported Diagram */
 'use strict';
 

@@ -1,5 +1,5 @@
 // What all exported pages share: the embedded data, the language and the theme. A page makes no network requests, and
-// inserts every text as text, never as markup. ui/classroom/views/web_page.cpp joins the scripts of a page into one.
+// inserts every text as text, never as markup. ui/slides/views/web_page.cpp joins the scripts of a page into one.
 /* exported create, linkTo, startPage */
 'use strict';
 

@@ -1,4 +1,4 @@
-// Plays a lesson or a recording, step by step. ui/classroom/views/web_player.cpp writes the data.
+// Plays a lesson or a recording, step by step. ui/slides/views/web_player.cpp writes the data.
 //
 // Going forward follows the same order as the console: skip to the end of the step, show the question, reveal the answer,
 // and start the next step. Going back visits the same stops in reverse.

@@ -12875,12 +12875,15 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     </message>
 </context>
 <context>
-    <name>LessonText</name>
+    <name>LessonLanguage</name>
     <message>
         <source>en</source>
         <extracomment>Which of a lesson&apos;s texts are shown: those in English (en) or in Chinese (zh).</extracomment>
         <translation>zh</translation>
     </message>
+</context>
+<context>
+    <name>LessonText</name>
     <message>
         <source>This step failed. %1</source>
         <translation>这一步失败了。%1</translation>

@@ -48,9 +48,10 @@ UI_LAYERS = (("bridge",),
              ("connections", "value", "summary", "faults"),
              ("changes", "labs"),
              ("tree", "monitoring"),
-             ("znode", "chart"),
-             ("browser",),
-             ("shell", "history", "window"),
+             ("znode", "chart", "replay"),
+             ("browser", "diagram"),
+             ("shell", "history", "window", "lessons"),
+             ("slides",),
              ("operate", "classroom"))
 UI_LAYER_OF = {folder: number for number, layer in enumerate(UI_LAYERS) for folder in layer}
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')

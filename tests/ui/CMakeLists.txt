@@ -1,10 +1,10 @@
 # The tests of the console. The folders mirror ui/: bridge_test has bridge/, models_test has every FEATURE/models/, and
-# window_test has every FEATURE/views/ except the classroom's, which need no server and form classroom_test.
+# window_test has every FEATURE/views/ except the four of the classroom, which need no server and form classroom_test.
 # support/ has the fakes and fixtures that they share.
 zk_glob(bridge bridge/*.cpp)
 zk_glob(models */models/*.cpp)
 zk_glob(views */views/*.cpp)
-zk_glob(classroom classroom/views/*.cpp)
+zk_glob(classroom classroom/views/*.cpp diagram/views/*.cpp lessons/views/*.cpp slides/views/*.cpp)
 list(REMOVE_ITEM views ${classroom})
 
 add_library(ui_test_support STATIC support/fakes.cpp support/fakes_ensemble.cpp support/main.cpp)

@@ -9,7 +9,7 @@
 #include "local/lab.h"
 #include "net/clock.h"
 #include "tests/ui/bench/program.h"
-#include "ui/classroom/models/classroom_ensemble.h"
+#include "ui/replay/models/classroom_ensemble.h"
 
 #include <QEventLoop>
 

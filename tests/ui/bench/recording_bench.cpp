@@ -9,8 +9,8 @@
 #include "sim/sim_ensemble.h"
 #include "tests/ui/bench/program.h"
 #include "tests/ui/support/many_votes.h"
-#include "ui/classroom/models/classroom_ensemble.h"
 #include "ui/classroom/views/timeline_view.h"
+#include "ui/replay/models/classroom_ensemble.h"
 
 #include <QElapsedTimer>
 #include <QPixmap>

@@ -5,8 +5,8 @@
 
 #include "lesson/shipped.h"
 #include "ui/classroom/views/classroom_page.h"
-#include "ui/classroom/views/lesson_menu.h"
 #include "ui/common/views/notice_bar.h"
+#include "ui/lessons/views/lesson_menu.h"
 #include "ui/window/views/welcome.h"
 
 #include <QDir>

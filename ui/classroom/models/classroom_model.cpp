@@ -1,7 +1,7 @@
 #include "ui/classroom/models/classroom_model.h"
 
 #include "ui/bridge/guarded.h"
-#include "ui/classroom/models/built_in_lessons.h"
+#include "ui/lessons/models/built_in_lessons.h"
 
 #include <algorithm>
 #include <utility>

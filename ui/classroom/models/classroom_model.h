@@ -6,9 +6,9 @@
 // GUI thread only.
 #pragma once
 
-#include "ui/classroom/models/classroom_ensemble.h"
-#include "ui/classroom/models/lesson_playback.h"
 #include "ui/labs/models/open_lab.h"
+#include "ui/lessons/models/lesson_playback.h"
+#include "ui/replay/models/classroom_ensemble.h"
 
 #include <QPointer>
 

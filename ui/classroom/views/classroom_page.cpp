@@ -4,13 +4,7 @@
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/chart/views/history_plot.h"
 #include "ui/chart/views/zxid_chart.h"
-#include "ui/classroom/models/lesson_language.h"
-#include "ui/classroom/models/recorded_zxids.h"
-#include "ui/classroom/views/course_export.h"
-#include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/ensemble_actions.h"
-#include "ui/classroom/views/lesson_bar.h"
-#include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/note_line.h"
 #include "ui/classroom/views/presenter.h"
 #include "ui/classroom/views/presenter_bar.h"
@@ -24,7 +18,13 @@
 #include "ui/common/views/question.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/success_message.h"
+#include "ui/diagram/models/lesson_language.h"
 #include "ui/labs/views/fault_bar.h"
+#include "ui/lessons/views/lesson_bar.h"
+#include "ui/lessons/views/lesson_menu.h"
+#include "ui/replay/models/recorded_zxids.h"
+#include "ui/slides/views/course_export.h"
+#include "ui/slides/views/diagram_view.h"
 
 #include <QAction>
 #include <QApplication>

@@ -2,12 +2,12 @@
 
 #include "ensemble/partition.h"
 #include "ui/bridge/text.h"
-#include "ui/classroom/views/diagram_view.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/question.h"
 #include "ui/faults/views/partition_dialog.h"
 #include "ui/labs/models/open_lab.h"
+#include "ui/slides/views/diagram_view.h"
 
 #include <QAction>
 #include <QEvent>

@@ -3,7 +3,7 @@
 // replay.
 #pragma once
 
-#include "ui/classroom/models/classroom_ensemble.h"
+#include "ui/replay/models/classroom_ensemble.h"
 
 #include <QPointer>
 #include <QWidget>

@@ -3,10 +3,10 @@
 #include "election/election.h"
 #include "jute/archive.h"
 #include "ui/bridge/text.h"
-#include "ui/classroom/models/causes.h"
-#include "ui/classroom/models/classroom_tooltips.h"
-#include "ui/classroom/models/diagram.h"
 #include "ui/common/views/style.h"
+#include "ui/diagram/models/classroom_tooltips.h"
+#include "ui/diagram/models/diagram.h"
+#include "ui/replay/models/causes.h"
 
 #include <QGridLayout>
 #include <QHBoxLayout>

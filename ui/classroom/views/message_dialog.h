@@ -2,7 +2,7 @@
 // the differences from the previous message, and its cause and effects.
 #pragma once
 
-#include "ui/classroom/models/classroom_ensemble.h"
+#include "ui/replay/models/classroom_ensemble.h"
 
 #include <QDialog>
 #include <QPointer>

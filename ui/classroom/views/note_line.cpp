@@ -1,9 +1,9 @@
 #include "ui/classroom/views/note_line.h"
 
 #include "ui/bridge/text.h"
-#include "ui/classroom/models/protocol_text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
+#include "ui/replay/models/protocol_text.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

@@ -2,7 +2,7 @@
 // The widget is hidden while the recording has no notes.
 #pragma once
 
-#include "ui/classroom/models/classroom_ensemble.h"
+#include "ui/replay/models/classroom_ensemble.h"
 
 #include <QPointer>
 #include <QWidget>

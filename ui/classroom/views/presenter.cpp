@@ -1,8 +1,8 @@
 #include "ui/classroom/views/presenter.h"
 
-#include "ui/classroom/views/diagram_view.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
+#include "ui/slides/views/diagram_view.h"
 
 #include <QFrame>
 #include <QHBoxLayout>

@@ -1,11 +1,11 @@
 #include "ui/classroom/views/presenter_bar.h"
 
-#include "ui/classroom/models/replay_text.h"
 #include "ui/classroom/views/ensemble_actions.h"
 #include "ui/classroom/views/replay_menu.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
+#include "ui/replay/models/replay_text.h"
 
 #include <QComboBox>
 #include <QEvent>

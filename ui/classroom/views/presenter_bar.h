@@ -2,7 +2,7 @@
 // actions of the usual demonstrations. Its buttons never take the keyboard focus from the slide.
 #pragma once
 
-#include "ui/classroom/models/classroom_ensemble.h"
+#include "ui/replay/models/classroom_ensemble.h"
 
 #include <QPointer>
 #include <QWidget>

@@ -5,15 +5,15 @@
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
 #include "ui/bridge/write_file.h"
-#include "ui/classroom/models/lesson_language.h"
-#include "ui/classroom/views/gif_export.h"
-#include "ui/classroom/views/image_export.h"
-#include "ui/classroom/views/step_images.h"
-#include "ui/classroom/views/web_player.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
+#include "ui/diagram/models/lesson_language.h"
+#include "ui/slides/views/gif_export.h"
+#include "ui/slides/views/image_export.h"
+#include "ui/slides/views/step_images.h"
+#include "ui/slides/views/web_player.h"
 
 #include <QFileDialog>
 #include <QFileInfo>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/classroom/models/classroom_model.h"
-#include "ui/classroom/models/slide_walk.h"
+#include "ui/slides/models/slide_walk.h"
 
 #include <QPointer>
 #include <QToolButton>

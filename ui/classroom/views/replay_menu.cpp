@@ -1,7 +1,7 @@
 #include "ui/classroom/views/replay_menu.h"
 
-#include "ui/classroom/models/replay_text.h"
 #include "ui/common/views/buttons.h"
+#include "ui/replay/models/replay_text.h"
 
 #include <QMenu>
 

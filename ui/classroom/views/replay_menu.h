@@ -1,7 +1,7 @@
 // ReplayMenu is the button that lists the elections and writes of an ensemble, and replays the chosen one.
 #pragma once
 
-#include "ui/classroom/models/classroom_ensemble.h"
+#include "ui/replay/models/classroom_ensemble.h"
 
 #include <QPointer>
 #include <QPushButton>

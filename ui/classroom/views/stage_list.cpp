@@ -1,7 +1,7 @@
 #include "ui/classroom/views/stage_list.h"
 
-#include "ui/classroom/models/replay_text.h"
 #include "ui/common/views/style.h"
+#include "ui/replay/models/replay_text.h"
 
 #include <QMouseEvent>
 #include <QPainter>

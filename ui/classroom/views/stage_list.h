@@ -3,7 +3,7 @@
 // buttons.
 #pragma once
 
-#include "ui/classroom/models/playback.h"
+#include "ui/replay/models/playback.h"
 
 #include <QPointer>
 #include <QWidget>

@@ -1,7 +1,6 @@
 #include "ui/classroom/views/time_bar.h"
 
 #include "ui/bridge/text.h"
-#include "ui/classroom/models/protocol_text.h"
 #include "ui/classroom/views/note_line.h"
 #include "ui/classroom/views/replay_menu.h"
 #include "ui/classroom/views/stage_list.h"
@@ -9,6 +8,7 @@
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
+#include "ui/replay/models/protocol_text.h"
 
 #include <QAction>
 #include <QComboBox>

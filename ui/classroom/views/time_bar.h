@@ -3,7 +3,7 @@
 // each note. While an election is replayed step by step, a list of its stages replaces the slider.
 #pragma once
 
-#include "ui/classroom/models/classroom_ensemble.h"
+#include "ui/replay/models/classroom_ensemble.h"
 
 #include <QAbstractSlider>
 #include <QPointer>

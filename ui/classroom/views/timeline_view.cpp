@@ -1,10 +1,10 @@
 #include "ui/classroom/views/timeline_view.h"
 
-#include "ui/classroom/models/diagram_panels.h"
-#include "ui/classroom/models/frame_painter.h"
-#include "ui/classroom/models/slide.h"
 #include "ui/classroom/views/message_dialog.h"
 #include "ui/common/views/style.h"
+#include "ui/diagram/models/diagram_panels.h"
+#include "ui/diagram/models/frame_painter.h"
+#include "ui/slides/models/slide.h"
 
 #include <QAction>
 #include <QFontInfo>

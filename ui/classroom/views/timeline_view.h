@@ -3,9 +3,9 @@
 // are shown. A double click or Enter opens the details of a message.
 #pragma once
 
-#include "ui/classroom/models/classroom_ensemble.h"
-#include "ui/classroom/models/diagram.h"
-#include "ui/classroom/views/painted_widget.h"
+#include "ui/diagram/models/diagram.h"
+#include "ui/replay/models/classroom_ensemble.h"
+#include "ui/slides/views/painted_widget.h"
 
 #include <QPointer>
 

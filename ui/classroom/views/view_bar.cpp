@@ -1,13 +1,13 @@
 #include "ui/classroom/views/view_bar.h"
 
-#include "ui/classroom/models/classroom_tooltips.h"
-#include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/replay_banner.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/plain_text.h"
 #include "ui/common/views/style.h"
+#include "ui/diagram/models/classroom_tooltips.h"
+#include "ui/slides/views/diagram_view.h"
 
 #include <QButtonGroup>
 #include <QHBoxLayout>

@@ -7,11 +7,11 @@
 
 #include "lesson/reader.h"
 #include "ui/classroom/views/classroom_page.h"
-#include "ui/classroom/views/diagram_view.h"
-#include "ui/classroom/views/lesson_bar.h"
 #include "ui/classroom/views/presenter_bar.h"
 #include "ui/classroom/views/view_bar.h"
 #include "ui/common/views/style.h"
+#include "ui/lessons/views/lesson_bar.h"
+#include "ui/slides/views/diagram_view.h"
 
 #include <gtest/gtest.h>
 

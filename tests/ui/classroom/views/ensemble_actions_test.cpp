@@ -2,8 +2,8 @@
 #include "tests/ui/classroom/views/classroom_fixture.h"
 #include "tests/ui/classroom/views/simulated_classroom.h"
 
-#include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/time_bar.h"
+#include "ui/slides/views/diagram_view.h"
 
 #include <QAction>
 #include <QPushButton>

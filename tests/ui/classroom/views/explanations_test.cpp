@@ -2,9 +2,9 @@
 #include "tests/ui/classroom/views/classroom_fixture.h"
 #include "tests/ui/classroom/views/simulated_classroom.h"
 
-#include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/message_dialog.h"
 #include "ui/classroom/views/timeline_view.h"
+#include "ui/slides/views/diagram_view.h"
 
 #include <QApplication>
 #include <QHelpEvent>

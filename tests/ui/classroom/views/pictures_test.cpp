@@ -3,11 +3,11 @@
 #include "tests/ui/classroom/views/simulated_classroom.h"
 #include "tests/ui/support/many_votes.h"
 
-#include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/time_bar.h"
 #include "ui/classroom/views/timeline_view.h"
 #include "ui/common/models/state_look.h"
 #include "ui/common/views/style.h"
+#include "ui/slides/views/diagram_view.h"
 
 #include <QApplication>
 #include <QDir>

@@ -4,7 +4,7 @@
 #include "tests/ui/support/patience.h"
 
 #include "sim/sim_ensemble.h"
-#include "ui/classroom/models/classroom_ensemble.h"
+#include "ui/replay/models/classroom_ensemble.h"
 
 #include <gtest/gtest.h>
 

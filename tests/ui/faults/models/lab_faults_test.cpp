@@ -2,9 +2,9 @@
 #include "tests/ui/faults/fake_injector.h"
 #include "tests/ui/support/patience.h"
 #include "ui/bridge/request_feed.h"
-#include "ui/classroom/models/classroom_ensemble.h"
 #include "ui/faults/models/lab_session_list.h"
 #include "ui/faults/models/request_trace.h"
+#include "ui/replay/models/classroom_ensemble.h"
 
 #include <gtest/gtest.h>
 

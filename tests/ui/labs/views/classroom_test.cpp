@@ -5,14 +5,14 @@
 #include "local/ask_and_wait.h"
 #include "ui/chart/views/history_plot.h"
 #include "ui/chart/views/zxid_chart.h"
-#include "ui/classroom/models/protocol_text.h"
-#include "ui/classroom/models/replay_text.h"
 #include "ui/classroom/views/classroom_page.h"
-#include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/recording_menu.h"
 #include "ui/common/views/question.h"
 #include "ui/faults/views/partition_dialog.h"
 #include "ui/labs/views/ensemble_panel.h"
+#include "ui/replay/models/protocol_text.h"
+#include "ui/replay/models/replay_text.h"
+#include "ui/slides/views/diagram_view.h"
 #include "ui/window/views/command_registry.h"
 
 #include <QAction>

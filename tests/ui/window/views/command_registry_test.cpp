@@ -2,8 +2,8 @@
 #include "tests/ui/support/lab_window.h"
 
 #include "ui/classroom/views/classroom_page.h"
-#include "ui/classroom/views/lesson_bar.h"
-#include "ui/classroom/views/lesson_menu.h"
+#include "ui/lessons/views/lesson_bar.h"
+#include "ui/lessons/views/lesson_menu.h"
 #include "ui/tree/views/address_bar.h"
 #include "ui/window/views/command_palette.h"
 #include "ui/window/views/help_window.h"

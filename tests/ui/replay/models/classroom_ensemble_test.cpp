@@ -1,0 +1,272 @@
+// Tests how ClassroomEnsemble follows a live lab.
+#include "base/rng.h"
+#include "health/chart.h"
+#include "recording/file.h"
+#include "tests/seeds.h"
+#include "tests/ui/diagram/models/drawn_texts.h"
+#include "tests/ui/support/fake_monitor.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
+#include "ui/replay/models/classroom_ensemble.h"
+#include "ui/replay/models/protocol_text.h"
+#include "ui/replay/models/recorded_zxids.h"
+#include "ui/slides/models/slide.h"
+
+#include <algorithm>
+#include <gtest/gtest.h>
+
+#include <QRegularExpression>
+#include <QTest>
+
+namespace viv::test {
+namespace {
+
+using zk::trace::Committed;
+using zk::trace::ServerState;
+using zk::trace::StateChanged;
+
+TEST(ClassroomEnsemble, RecordsTransactionsOnlyWhileItIsOnScreen) {
+    const auto lab = std::make_shared<FakeEnsemble>(3);
+    LiveEnsemble live(lab, false);
+    ClassroomEnsemble ensemble(live, nullptr);
+    const auto& events = ensemble.recording().events();
+
+    // Commits a transaction and changes the state of server 1. Returns the number of recorded commits.
+    const auto told = [&](ServerState next) {
+        lab->tell(1, Committed{zk::Zxid(0, 1)});
+        lab->setState(1, next);
+        EXPECT_TRUE(QTest::qWaitFor(
+            [&] {
+                const auto* const last = events.empty() ? nullptr : events.back().as<StateChanged>();
+                return last != nullptr && last->state == next;
+            },
+            kPatienceMs));
+        return std::ranges::count_if(events,
+                                     [](const zk::trace::Event& event) { return event.is<Committed>(); });
+    };
+
+    EXPECT_EQ(told(ServerState::Looking), 1);
+    ensemble.setOnScreen(false);
+    EXPECT_EQ(told(ServerState::Leading), 1);
+
+    lab->commit(7);
+    ensemble.setOnScreen(true);
+    EXPECT_EQ(ensemble.recording().sceneAt(ensemble.recording().end()).servers.at(1).zxid, zk::Zxid(0, 7));
+}
+
+TEST(ClassroomEnsemble, ABusyLabIsOnlySampled) {
+    const auto lab = std::make_shared<FakeEnsemble>(1);
+    LiveEnsemble live(lab, false);
+    ClassroomEnsemble ensemble(live, nullptr);
+    lab->setState(1, ServerState::Leading);
+    for (int tick = 1; tick <= 500; ++tick) {
+        lab->commit(50);
+        live.look();
+        ensemble.sample();
+        if (tick > 1) lab->tell(1, zk::trace::Proposed{zk::Zxid(0, 1)});
+    }
+    lab->setState(1, ServerState::Stopped);
+    const auto& events = ensemble.recording().events();
+    ASSERT_TRUE(
+        QTest::qWaitFor([&] { return !events.empty() && events.back().is<StateChanged>(); }, kPatienceMs));
+    EXPECT_EQ(events.size(), 4U) << "These are the two changes of state and the last two samples.";
+    EXPECT_EQ(ensemble.recording().sceneAt(events.back().at - Duration(1)).servers.at(1).zxid,
+              lab->view().servers[0].zxid);
+}
+
+TEST(ClassroomEnsemble, PollsARemoteEnsembleOnlyWhileItIsOnScreen) {
+    FakeMonitorService monitors;
+    zk::health::Report report = healthyThreeMembers();
+    zk::client::Options remote;
+    remote.connect.servers = {report.members[2].address, report.members[0].address};
+    ClassroomEnsemble ensemble(monitors, remote);
+    EXPECT_TRUE(monitors.last().options.statusOnly);
+    const auto server = [&](Sid sid) {
+        return ensemble.recording().sceneAt(ensemble.recording().end()).servers.at(sid);
+    };
+
+    monitors.publish(report);
+    EXPECT_EQ(server(3).state, ServerState::Leading);
+    EXPECT_EQ(server(2).state, ServerState::Following);
+
+    ensemble.setOnScreen(false);
+    EXPECT_FALSE(monitors.last().onReport);
+
+    ensemble.setOnScreen(true);
+    report.members[2].state = zk::health::State::Down;
+    report.members[2].reachable = false;
+    monitors.publish(report);
+    EXPECT_EQ(server(3).state, ServerState::Stopped);
+}
+
+TEST(ClassroomEnsemble, TheZxidChartHasAGapWhileNothingWasPolled) {
+    using std::chrono::seconds;
+    FakeMonitorService monitors;
+    zk::health::Report report = healthyThreeMembers();
+    report.members.resize(1);
+    zk::client::Options remote;
+    remote.connect.servers = {report.members[0].address};
+    ClassroomEnsemble ensemble(monitors, remote);
+    monitors.publish(report);
+    ensemble.setOnScreen(false);
+    ensemble.setOnScreen(true);
+    monitors.publish(report);
+
+    // The gap survives in a file. The first poll, the pause and the next poll are moved to 0, 10 and 20 s.
+    auto saved = zk::recording::read(zk::recording::write(ensemble.toRecorded()), "polled.jsonl");
+    ASSERT_TRUE(saved) << saved.error().message();
+    std::erase_if(saved->events,
+                  [](const zk::trace::Event& event) { return event.is<zk::trace::Serving>(); });
+    ASSERT_EQ(saved->events.size(), 3U);
+    for (std::size_t each = 0; each < 3; ++each)
+        saved->events[each].at = saved->end = Instant(seconds(10 * each));
+    Recording recording;
+    recording.begin(*saved);
+
+    const auto history = RecordedZxids(recording).history(Instant(seconds(30)), seconds(40));
+    EXPECT_EQ(zk::health::chartOf(history, zk::health::Metric::Zxid).runs.size(), 2U);
+    for (const auto& point : history.members.at(0).points)
+        EXPECT_EQ(point.zxid.has_value(), point.time.ms < 10'000 || point.time.ms >= 20'000) << point.time.ms;
+    for (const auto& phase : history.members.at(0).phases)
+        EXPECT_TRUE(phase.to.ms <= 10'000 || phase.from.ms >= 20'000);
+}
+
+TEST(ClassroomEnsemble, ARemoteServerWithoutAResponseIsNotCalledDown) {
+    FakeMonitorService monitors;
+    zk::health::Report report = healthyThreeMembers();
+    zk::client::Options remote;
+    for (zk::health::Member& member : report.members) {
+        remote.connect.servers.push_back(member.address);
+        member.state = zk::health::State::Down;
+        member.reachable = false;
+    }
+    ClassroomEnsemble ensemble(monitors, remote);
+    monitors.publish(report);
+    const ElectionScene& scene = ensemble.recording().sceneAt(ensemble.recording().end());
+    const ProtocolText::Caption told = ProtocolText::of(scene.predict(), scene);
+    EXPECT_EQ(told.title.toStdString(), "No leader is visible");
+    EXPECT_EQ(told.reason.toStdString(), "A server without a response may be down or only unreachable.");
+    EXPECT_EQ(ProtocolText::of(scene.servers.at(1).state, true).toStdString(), "NO RESPONSE");
+    EXPECT_EQ(ProtocolText::of(ServerState::Stopped, false).toStdString(), "STOPPED");
+}
+
+// Checks that no view of a recording, and no text of its chart, gives a server a number.
+void expectNoServerIds(const Recording& recording) {
+    QStringList texts;
+    for (const View view : {View::Votes, View::Logs, View::Timeline}) {
+        const Frame frame =
+            layOutDiagram({.recording = recording, .moment = recording.end(), .view = view}, {1300, 520});
+        texts += frame.description;
+        for (const FrameItem& item : frame.items) {
+            texts += item.explanation;
+            if (item.server && !item.key.isEmpty())
+                texts += QLatin1String("server ") + drawnTexts(frame, item.key).value(0);
+        }
+    }
+
+    const auto history = RecordedZxids(recording).history(recording.end(), std::chrono::minutes(1));
+    for (const zk::health::MemberHistory& member : history.members)
+        EXPECT_FALSE(member.id);
+    for (const zk::health::HistoryNote& note : zk::health::chartNotes(history))
+        texts += QString::fromStdString(note.text.english());
+
+    static const QRegularExpression kId(QStringLiteral(R"([Ss]ervers? \d+(?!\d|\.\d))"));
+    EXPECT_EQ(texts.filter(kId).join(u'\n').toStdString(), "");
+}
+
+TEST(ClassroomTruth, AServerThatNeverRespondedHasNoNumberInASavedRecording) {
+    FakeMonitorService monitors;
+    ClassroomEnsemble ensemble(monitors, {});
+    zk::health::Report report = healthyThreeMembers();
+    for (zk::health::Member& member : report.members)
+        member.id.reset();
+    report.members.front().state = zk::health::State::Down;
+    report.members.front().reachable = false;
+    monitors.publish(report);
+
+    expectNoServerIds(ensemble.recording());
+    expectNoServerIds(ClassroomEnsemble(ensemble.toRecorded()).recording());
+}
+
+// Each seed polls a random part of an ensemble, with or without its IDs, while the leader changes.
+TEST(ClassroomTruth, HoldsForPolledEnsembles) {
+    for (const std::uint64_t seed : zk::test::SeedRange(30)) {
+        zk::Rng rng(seed);
+        FakeMonitorService monitors;
+        ClassroomEnsemble ensemble(monitors, {});
+        const std::uint64_t visible = 1 + rng.below(7);
+        const bool hasIds = rng.chance(0.5);
+
+        for (int epoch = 1; epoch <= 3; ++epoch) {
+            zk::health::Report report = healthyThreeMembers();
+            std::erase_if(report.members,
+                          [&](const auto& member) { return (visible >> (*member.id - 1)) % 2 == 0; });
+            const Sid leader = 1 + Sid(rng.below(3));
+            std::optional<zk::client::Address> leaderAddress;
+            std::string title = "A follower is visible, but its leader is not";
+            for (zk::health::Member& member : report.members) {
+                member.state =
+                    member.id == leader ? zk::health::State::Leading : zk::health::State::Following;
+                member.zxid = zk::Zxid(epoch, 0);
+                if (member.id == leader) title = "epoch " + std::to_string(epoch);
+                if (member.id == leader) leaderAddress = member.address;
+                if (!hasIds) member.id.reset();
+            }
+            monitors.publish(report);
+            const Instant before = LiveEnsemble::now();
+            monitors.publish(report);
+            EXPECT_GE(ensemble.playback().moment(), before) << "The chart moves on without a change.";
+
+            const Frame frame = layOutDiagram(diagramInputOf(ensemble, nullptr), {1300, 520});
+            const QString drawn = drawnTexts(frame, QStringLiteral("caption")).value(0);
+            EXPECT_TRUE(drawn.contains(QString::fromStdString(title))) << drawn.toStdString();
+            if (leaderAddress) {
+                const std::string name = drawn.section(u' ', 1, 1).toStdString();
+                EXPECT_TRUE(hasIds
+                                ? name == std::to_string(leader)
+                                : toString(*leaderAddress).find(name) != std::string::npos && name.size() > 1)
+                    << name;
+            }
+            EXPECT_EQ(frame.description.contains(
+                          QStringLiteral("%1 of 3 servers shown").arg(report.members.size())),
+                      visible != 7);
+            for (const char* const unknown : {"already the leader", "beats", "quorum", "follows server"})
+                EXPECT_FALSE(frame.description.contains(QLatin1String(unknown))) << unknown;
+        }
+
+        if (hasIds) continue;
+        expectNoServerIds(ensemble.recording());
+        const auto saved = zk::recording::read(zk::recording::write(ensemble.toRecorded()), "polled.jsonl");
+        ASSERT_TRUE(saved) << saved.error().message();
+        expectNoServerIds(ClassroomEnsemble(*saved).recording());
+    }
+}
+
+// Otherwise the countdown rings would not move.
+TEST(ClassroomEnsemble, TimePassesWhileAServerWaitsForATimeout) {
+    const auto lab = std::make_shared<FakeEnsemble>(1);
+    LiveEnsemble live(lab, false);
+    ClassroomEnsemble ensemble(live, nullptr);
+    const Recording& recording = ensemble.recording();
+    const auto rests = [&] {
+        return ensemble.playback().moment() >= recording.end() && !ensemble.isPassingTime();
+    };
+
+    lab->setState(1, ServerState::Leading);
+    EXPECT_TRUE(QTest::qWaitFor([&] { return !recording.events().empty(); }, kPatienceMs));
+    EXPECT_TRUE(QTest::qWaitFor(rests, kPatienceMs)) << "nobody waits";
+
+    lab->tell(1, zk::trace::SessionOpened{7, 60000});
+    lab->tell(1, zk::trace::ClientConnected{7, {}});
+    lab->tell(1, zk::trace::ClientDisconnected{7, {}});
+    EXPECT_TRUE(QTest::qWaitFor(
+        [&] { return recording.end() > recording.events().back().at + std::chrono::milliseconds(200); },
+        kPatienceMs));
+    EXPECT_FALSE(rests());
+
+    lab->tell(1, zk::trace::SessionClosed{7, false});
+    EXPECT_TRUE(QTest::qWaitFor(rests, kPatienceMs));
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,869 @@
+// Applies seeded random faults to simulations and real labs, and checks what the classroom states about them.
+// The present is compared with the servers' status. Every step of every replay is compared with
+// ServerHistory, which reads the servers' events without ElectionScene. VIV_SEEDS and VIV_FIRST_SEED select
+// the seeds.
+#include "control/attached.h"
+#include "control/control.h"
+#include "explain/explain.h"
+#include "local/lab.h"
+#include "net/dialer.h"
+#include "sim/sim_ensemble.h"
+#include "tests/seeds.h"
+#include "tests/ui/diagram/models/drawn_texts.h"
+#include "tests/ui/support/random_faults.h"
+#include "ui/bridge/text.h"
+#include "ui/diagram/models/diagram.h"
+#include "ui/diagram/models/diagram_logs_columns.h"
+#include "ui/operate/models/log_analysis.h"
+#include "ui/replay/models/classroom_ensemble.h"
+#include "ui/replay/models/live_caption.h"
+#include "ui/replay/models/recorded_zxids.h"
+#include "ui/replay/models/replay_text.h"
+#include "ui/replay/models/write_client.h"
+
+#include <gtest/gtest.h>
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+#include <QTest>
+
+#include <algorithm>
+#include <iostream>
+#include <map>
+#include <optional>
+#include <random>
+#include <set>
+#include <tuple>
+#include <vector>
+
+namespace viv::test {
+namespace {
+
+using zk::trace::Event;
+using zk::trace::ServerState;
+using zk::trace::Vote;
+
+// What one server has reported up to a moment.
+struct ServerHistory {
+    ServerHistory(const std::vector<Event>& events, Sid sid, Instant moment) {
+        for (const Event& event : events) {
+            if (const auto* const sent = event.as<zk::trace::VoteSent>();
+                sent != nullptr && event.at <= moment) {
+                if (sent->vote.leader < 0) observers_.insert(event.server);
+                if (sent->vote.leader == event.server) observers_.erase(event.server);
+            }
+            if (event.server != sid) continue;
+            if (event.at <= moment) {
+                take(event);
+                continue;
+            }
+            // A learner reveals its leader by connecting to it, which may happen after the moment.
+            if (event.is<zk::trace::StateChanged>()) break;
+            noteLeader(event);
+        }
+    }
+
+    ServerState state = ServerState::Stopped;
+    std::optional<Sid> leader;
+    std::vector<Vote> adopted; // The votes that the server has held in its current round, in order.
+
+    // Returns the server's own epoch and zxid when it became LOOKING.
+    const Vote& own() const { return own_; }
+
+    // Returns the comparison that decided the latest vote, as the table words it.
+    QString comparison() const {
+        if (adopted.size() < 2) return {};
+        const Vote &winner = adopted.back(), &loser = adopted[adopted.size() - 2];
+        if (winner.peerEpoch != loser.peerEpoch)
+            return QStringLiteral("larger epoch: %1 > %2").arg(winner.peerEpoch).arg(loser.peerEpoch);
+        if (winner.zxid != loser.zxid)
+            return QStringLiteral("larger zxid: %1 > %2").arg(zxidText(winner.zxid), zxidText(loser.zxid));
+        return QStringLiteral("larger ID: %1 > %2").arg(winner.leader).arg(loser.leader);
+    }
+
+  private:
+    void noteLeader(const Event& event) {
+        const auto* const link = event.as<zk::trace::LinkUp>();
+        if (link != nullptr && link->port == zk::trace::Port::Quorum && !leader) leader = link->peer;
+    }
+    void take(const Event& event) {
+        noteLeader(event);
+
+        if (const auto* const changed = event.as<zk::trace::StateChanged>()) {
+            const bool resumes = state == ServerState::Paused && zk::ensemble::isRunning(changed->state);
+            state = changed->state;
+            if (resumes || state == ServerState::Paused) return;
+            leader.reset();
+            if (state != ServerState::Looking) return;
+
+            own_ = {event.server, changed->zxid, 0, changed->epoch};
+            adopted.clear();
+            isVoting_ = false;
+        } else if (const auto* const truncated = event.as<zk::trace::LogTruncated>()) {
+            own_.zxid = truncated->zxid;
+        } else if (event.is<zk::trace::ElectionDecided>()) {
+            isVoting_ = false;
+        } else if (const auto* const sent = event.as<zk::trace::VoteSent>()) {
+            const bool isNewRound = adopted.empty() || sent->vote.round > adopted.back().round;
+            if (sent->state == ServerState::Looking && sent->vote.leader >= 0 && isNewRound) {
+                adopted = {{own_.leader, own_.zxid, sent->vote.round, own_.peerEpoch}};
+                compare(sent->vote); // A server can receive a vote before it has sent its own.
+                isVoting_ = true;
+            }
+        } else if (const auto* const received = event.as<zk::trace::VoteReceived>()) {
+            if (isVoting_ && received->state == ServerState::Looking && !observers_.contains(received->from))
+                compare(received->vote);
+        }
+    }
+    void compare(const Vote& vote) {
+        const auto rank = [](const Vote& each) { return std::tie(each.peerEpoch, each.zxid, each.leader); };
+        if (vote.leader < 0 || vote.round < adopted.back().round) return;
+        if (vote.round > adopted.back().round)
+            adopted = {{own_.leader, own_.zxid, vote.round, own_.peerEpoch}};
+        if (rank(vote) > rank(adopted.back())) adopted.push_back(vote);
+    }
+
+    Vote own_;
+    std::set<Sid> observers_; // These servers pass votes on, but are not counted.
+    bool isVoting_ = false;
+};
+
+// While the servers vote, each slide must show either the previous slide's vote or a change from it. A server
+// that has just become LOOKING must first vote for itself.
+void expectVotesToContinue(const Recording& recording, const Replay& election) {
+    std::map<Sid, QString> shown;
+    for (const ReplayStep& step : election.steps) {
+        if (!step.isVoting()) {
+            shown.clear();
+            continue;
+        }
+
+        const DiagramInput input{
+            .recording = recording, .moment = step.until, .replay = &election, .step = &step};
+        const Frame frame = layOutDiagram(input, {1300, 520});
+        for (const auto& [sid, server] : input.scene().servers) {
+            if (server.state != ServerState::Looking || server.observer) continue;
+            const QString cell = drawnTexts(frame, QStringLiteral("vote:%1").arg(sid)).value(3);
+            const bool restarts = step.kind == ReplayStep::Kind::Looking && step.servers.contains(sid);
+            if (shown.contains(sid) && !restarts && cell != QStringLiteral("–")) {
+                const QString expected =
+                    shown[sid] == QStringLiteral("–") ? QString::number(sid) : shown[sid];
+                EXPECT_EQ(cell.section(u' ', 0, 0).toStdString(), expected.toStdString())
+                    << frame.description.toStdString();
+            }
+            shown[sid] = cell.section(u' ', -1);
+        }
+    }
+}
+
+void expectNoCommitBeforeTheLeader(const Recording& recording, Instant moment) {
+    const LogGrid grid = logGridOf({.recording = recording, .moment = moment});
+    for (const LogRow& leader : grid.rows) {
+        // A leader that is not yet established may have missed its predecessor's last commit. A successor may
+        // commit what a paused leader had only proposed.
+        const bool isEstablished = recording.sceneAt(moment).servers.at(leader.sid).phase == Phase::Broadcast;
+        const auto isNewer = [&leader](const LogRow& row) { return row.epoch > leader.epoch; };
+        if (leader.state != ServerState::Leading || !isEstablished || std::ranges::any_of(grid.rows, isNewer))
+            continue;
+
+        zk::Zxid committed(leader.epoch, 0);
+        for (const LogCell& cell : leader.cells)
+            if (cell.entry.committed) committed = std::max(committed, cell.entry.zxid);
+
+        for (const LogRow& row : grid.rows)
+            for (const LogCell& cell : row.cells)
+                if (cell.entry.committed && cell.entry.zxid.epoch() == leader.epoch) {
+                    EXPECT_LE(cell.entry.zxid, committed) << "Server " << row.sid;
+                }
+    }
+}
+
+struct TruthCounts {
+    int faults = 0, elections = 0, steps = 0, followers = 0, comparisons = 0, quorums = 0;
+    int votes = 0, tallies = 0, predictions = 0, writes = 0, lanes = 0;
+};
+
+// One ensemble with its recording, as the classroom keeps them.
+class WatchedEnsemble {
+  public:
+    WatchedEnsemble(const zk::ensemble::Stage::Opened& opened, TruthCounts& counts)
+        : opened_(opened), live_(opened.ensemble, false), ensemble_(live_, nullptr),
+          driver_(*opened.ensemble, [] { QCoreApplication::processEvents(); }), counts_(counts) {
+        ensemble_.playback().pause();
+    }
+
+    void run(const FaultScenario& scenario) {
+        if (scenario.options.seed % 2 == 0) ensemble_.setHandshake(Recording::Handshake::Detailed);
+        std::vector<Instant> settled;
+        for (const FaultStep& step : scenario.steps) {
+            const Instant from = now();
+            const int votersBefore = voters();
+            apply(step);
+            ++counts_.faults;
+
+            std::string problem;
+            Instant checked; // The recording dates the next change from the last time that it read the view.
+            const bool agrees = driver_.waitFor([&] {
+                const FaultDriver::Statuses statuses = driver_.statuses();
+                checked = now();
+                problem = driver_.isSettled(statuses) ? checkPresent(statuses) : "The servers do not settle.";
+                return problem.empty();
+            });
+            ASSERT_TRUE(agrees) << problem << "\n" << driver_.description();
+
+            settled.push_back(recording().end());
+            if (step.kind < FaultStep::Kind::AddVoter) periods_.push_back({from, checked, votersBefore});
+            if (step.choice % 3 != 0) checkWrite(step.choice / 3);
+        }
+
+        // All elections are checked at the end, so later changes of the members must not have altered them.
+        for (const Replay& election : ensemble_.recording().elections()) {
+            ++counts_.elections;
+            checkCause(election);
+            expectVotesToContinue(recording(), election);
+            for (const ReplayStep& step : election.steps)
+                checkStep(election, step);
+            checkOtherViews(election.until());
+        }
+
+        for (const Instant moment : settled)
+            checkChart(moment);
+        checkVotes();
+        checkMoments();
+        checkOtherViews(recording().end());
+        if (testing::Test::HasFailure()) std::cerr << driver_.description();
+    }
+
+  private:
+    // A time during which the ensemble had this many voters.
+    struct Period {
+        Instant from, until;
+        int voters;
+    };
+
+    Instant now() const {
+        return live_.isSimulated() ? opened_.ensemble->timeline()->now() : LiveEnsemble::now();
+    }
+    int voters() const {
+        return int(
+            std::ranges::count(opened_.ensemble->view().servers, false, &zk::ensemble::ServerView::observer));
+    }
+    Recording& recording() { return const_cast<Recording&>(ensemble_.recording()); }
+
+    // The classroom records a simulation's links when it changes them. Here the driver changes them instead.
+    void apply(const FaultStep& step) {
+        const zk::ensemble::Links before = opened_.ensemble->view().cuts;
+        driver_.apply(step);
+        if (!live_.isSimulated()) return;
+        const zk::ensemble::Links after = opened_.ensemble->view().cuts;
+        std::vector<zk::ensemble::Link> changed;
+        std::ranges::set_symmetric_difference(before, after, std::back_inserter(changed));
+        for (const zk::ensemble::Link& link : changed)
+            recording().setLink({now(), link.from, link.to, after.contains(link)});
+    }
+
+    Frame frameAt(Instant moment, const Replay* election = nullptr, const ReplayStep* step = nullptr) {
+        return layOutDiagram({.recording = recording(), .moment = moment, .replay = election, .step = step},
+                             {1300, 520});
+    }
+
+    // Returns how the table and the status line differ from the servers' status, or an empty string.
+    std::string checkPresent(const FaultDriver::Statuses& statuses) {
+        live_.look();
+        ensemble_.sample();
+        const Instant moment = recording().end();
+        const Frame frame = frameAt(moment);
+        const ElectionScene scene = recording().sceneAt(moment);
+
+        int running = 0, supporters = 0;
+        Sid leader = 0;
+        for (const zk::ensemble::ServerView& server : opened_.ensemble->view().servers) {
+            const std::string name = "Server " + std::to_string(server.sid);
+            const auto found = statuses.find(server.sid);
+            const auto shown = scene.servers.find(server.sid);
+            if (shown == scene.servers.end() || shown->second.state != server.state)
+                return name + " has the wrong state.";
+            if (found == statuses.end()) continue;
+
+            const zk::admin::NodeStatus& status = found->second;
+            // This also ensures that the recording contains the whole election when its steps are checked.
+            if (status.serving && shown->second.phase != zk::ensemble::Phase::Broadcast)
+                return name + " is not shown as serving.";
+            if (server.observer) continue;
+
+            ++running;
+            supporters += int(status.serving);
+            if (status.state == ServerState::Leading) leader = server.sid;
+            if (shown->second.epoch != status.epoch) return name + " has the wrong epoch.";
+            const QStringList row = drawnTexts(frame, QStringLiteral("vote:%1").arg(server.sid));
+            if (status.state == ServerState::Following &&
+                !row.contains(QStringLiteral("follows %1").arg(status.leader.value_or(0))))
+                return name + " is shown with the wrong leader: " + row.join(u' ').toStdString();
+        }
+
+        const int all = voters();
+        if (all < 2) return {};
+        const QString status = statusOf({.recording = recording(), .moment = moment});
+        const QString count =
+            running == all
+                ? QStringLiteral("quorum: %1 of %2").arg(all / 2 + 1).arg(all)
+                : QStringLiteral("%1 of %2 running, quorum %3").arg(running).arg(all).arg(all / 2 + 1);
+        if (!status.endsWith(count)) return "The status line is wrong: " + status.toStdString();
+
+        const LiveCaption live = liveCaptionOf(recording(), moment, moment);
+        const QString title = leader == 0 ? QStringLiteral("No leader possible")
+                                          : QStringLiteral("Server %1 was elected ").arg(leader);
+        if (!live.text.title.startsWith(title) || (live.election != nullptr) != (leader != 0))
+            return "The live caption is wrong: " + live.text.title.toStdString();
+
+        const QString tally = drawnTexts(frame, QStringLiteral("tally")).value(0);
+        const QString card = drawnTexts(frame, QStringLiteral("caption")).value(0);
+        const bool isRight = leader == 0 ? card == QLatin1String("No leader possible")
+                                         : card == QStringLiteral("Leader: server %1").arg(leader) &&
+                                               tally == QStringLiteral("Leader %1 has %2 of %3 voters")
+                                                            .arg(leader)
+                                                            .arg(supporters)
+                                                            .arg(all);
+        return isRight ? std::string() : "The summary is wrong: " + (tally + u' ' + card).toStdString();
+    }
+
+    // Returns the server's last events up to the moment, for the message of a failure.
+    std::string eventsOf(Sid sid, Instant moment) {
+        std::string text;
+        int left = 16;
+        for (auto event = recording().events().rbegin(); event != recording().events().rend() && left > 0;
+             ++event)
+            if (event->server == sid && event->at <= moment && !event->is<zk::trace::VoteSent>() &&
+                left-- > 0)
+                text.insert(0, "\n" + std::to_string((event->at - moment).count()) +
+                                   " ns: " + sentence(*event).english());
+        return text;
+    }
+
+    void checkStep(const Replay& election, const ReplayStep& step) {
+        ++counts_.steps;
+        const Frame frame = frameAt(step.until, &election, &step);
+        const ElectionScene scene = recording().sceneAt(step.until);
+        const ProtocolText::Caption caption = ReplayText::captionOf(recording(), election, step);
+        SCOPED_TRACE((caption.title + QLatin1String(". ") + caption.reason).toStdString());
+
+        const QString drawn = drawnTexts(frame, QStringLiteral("caption")).join(u' ');
+        EXPECT_TRUE(drawn.startsWith((caption.title + u' ' + caption.reason).trimmed()))
+            << "Only this fits: " << drawn.toStdString();
+
+        // A lesson's table without a previous step has the last reason of every server.
+        const Frame taught = layOutDiagram(
+            {.recording = recording(), .moment = step.until, .since = zk::kNever, .lesson = SlideStep()},
+            {1300, 520});
+        for (const auto& [sid, server] : scene.servers)
+            checkRow(sid, drawnTexts(taught, QStringLiteral("vote:%1").arg(sid)), step.until);
+        checkComparison(caption.reason, frame);
+        if (step.kind == ReplayStep::Kind::VoteChange) checkChanges(step, caption.reason, frame);
+        checkTally(frame, scene);
+        checkPrediction(frameAt(step.until), step.until);
+        expectNoCommitBeforeTheLeader(recording(), step.until);
+
+        for (const FrameItem& item : frame.items)
+            if (step.kind <= ReplayStep::Kind::Decided && item.key.startsWith(QLatin1String("arrow:"))) {
+                EXPECT_TRUE(scene.isVoter(item.key.section(u':', 1, 1).toLongLong()))
+                    << "This vote does not count.";
+            }
+        for (const auto& [sid, part] : step.servers)
+            checkPart(election, step, sid, part);
+
+        static const QRegularExpression kQuorum(QStringLiteral(R"(needs (\d+) of (\d+) votes)"));
+        const QRegularExpressionMatch quorum = kQuorum.match(caption.reason);
+        for (const Period& period : periods_)
+            if (period.from <= step.from && step.until <= period.until) {
+                ++counts_.quorums;
+                EXPECT_EQ(scene.voters(), period.voters);
+                if (quorum.hasMatch()) {
+                    EXPECT_EQ(
+                        quorum.captured(0),
+                        QStringLiteral("needs %1 of %2 votes").arg(period.voters / 2 + 1).arg(period.voters));
+                }
+            }
+    }
+
+    // A change starts from a vote that its server has sent, and a caption's reason holds for all of its
+    // servers.
+    void checkChanges(const ReplayStep& step, const QString& reason, const Frame& frame) {
+        for (const auto& each : step.servers) {
+            const Sid sid = each.first;
+            const QStringList row = drawnTexts(frame, QStringLiteral("vote:%1").arg(sid));
+            if (reason.contains(QLatin1String("larger"))) {
+                EXPECT_TRUE(reason.contains(row.value(4).section(u':', 0, 0)))
+                    << row.join(u' ').toStdString();
+            }
+
+            const Sid from = row.value(3).section(u' ', 0, 0).toLongLong();
+            bool hasSent = from == sid || !row.value(3).contains(u'→');
+            for (const Event& event : recording().events()) {
+                if (event.server != sid || event.at > step.until) continue;
+                if (const auto* const sent = event.as<zk::trace::VoteSent>();
+                    sent != nullptr && sent->vote.leader == from)
+                    hasSent = true;
+            }
+            EXPECT_TRUE(hasSent || !live_.isSimulated()) << eventsOf(sid, step.until);
+        }
+    }
+
+    // A caption that compares two servers must agree with their rows.
+    static void checkComparison(const QString& reason, const Frame& frame) {
+        static const QRegularExpression kEqual(
+            QStringLiteral(R"(Servers (\d+) and (\d+) have the same epoch and zxid)"));
+        static const QRegularExpression kLarger(
+            QStringLiteral(R"(Server (\d+) has a larger (\w+) than server (\d+): (\S+) > (\S+)\.)"));
+        const auto numbers = [&](const QString& sid) {
+            return drawnTexts(frame, QLatin1String("vote:") + sid).mid(1, 2);
+        };
+
+        if (const auto equal = kEqual.match(reason); equal.hasMatch()) {
+            EXPECT_EQ(numbers(equal.captured(1)), numbers(equal.captured(2)));
+        }
+        const auto larger = kLarger.match(reason);
+        if (!larger.hasMatch()) return;
+        const int column = larger.captured(2) == QLatin1String("zxid") ? 1 : 0;
+        const QStringList winner = numbers(larger.captured(1)), loser = numbers(larger.captured(3));
+        EXPECT_EQ(winner.value(column), larger.captured(4));
+        EXPECT_EQ(loser.value(column), larger.captured(5));
+        EXPECT_EQ(winner.mid(0, column), loser.mid(0, column));
+    }
+
+    // While all running voters are LOOKING, the tally counts their badges.
+    void checkTally(const Frame& frame, const ElectionScene& scene) {
+        static const QRegularExpression kTally(QStringLiteral(R"((\d+) votes? for server (\d+))"));
+        QStringList discs;
+        for (const Sid sid : scene.running()) {
+            if (scene.servers.at(sid).state != ServerState::Looking) return;
+            discs += drawnTexts(frame, QStringLiteral("server:%1").arg(sid));
+        }
+        for (const auto& tally : kTally.globalMatch(drawnTexts(frame, QStringLiteral("tally")).join(u'|'))) {
+            ++counts_.tallies;
+            EXPECT_EQ(discs.count(QLatin1String("Vote: ") + tally.captured(2)), tally.captured(1).toInt());
+        }
+    }
+
+    // If a connected quorum is LOOKING, the prediction names its best server and the field that decides.
+    void checkPrediction(const Frame& frame, Instant moment) {
+        const ElectionScene scene = recording().sceneAt(moment);
+        std::set<std::tuple<std::int64_t, zk::Zxid, Sid>, std::greater<>> ranks;
+        for (const Sid sid : scene.running()) {
+            const ServerHistory truth(recording().events(), sid, moment);
+            if (truth.state != ServerState::Looking) return;
+            ranks.emplace(truth.own().peerEpoch, truth.own().zxid, sid);
+        }
+        if (!scene.cuts.empty() || std::ssize(ranks) < std::max(2, scene.needed())) return;
+
+        ++counts_.predictions;
+        const auto [epoch, zxid, sid] = *ranks.begin();
+        const auto [nextEpoch, nextZxid, nextSid] = *std::next(ranks.begin());
+        const char* field = zxid != nextZxid ? "zxid" : "ID";
+        if (epoch != nextEpoch) field = "epoch";
+        const QString expected =
+            QStringLiteral("server %1 has the largest %2.").arg(sid).arg(QLatin1String(field));
+        EXPECT_TRUE(frame.description.contains(expected, Qt::CaseInsensitive))
+            << frame.description.toStdString();
+    }
+
+    // A vote from an older round must change neither the receiver's vote nor what it has counted.
+    void checkVotes() {
+        std::map<Sid, std::int64_t> rounds;
+        ElectionScene scene;
+        for (const Event& event : recording().events()) {
+            if (event.is<zk::trace::StateChanged>()) rounds.erase(event.server);
+            const auto* const sent = event.as<zk::trace::VoteSent>();
+            if (sent != nullptr && sent->state == ServerState::Looking && sent->vote.leader >= 0)
+                rounds[event.server] = sent->vote.round;
+            const auto* const received = event.as<zk::trace::VoteReceived>();
+            if (received == nullptr || received->vote.round >= rounds[event.server]) continue;
+
+            scene = recording().sceneAt(event.at);
+            if (!scene.isVoter(event.server) || !scene.servers.at(event.server).vote) continue;
+            SceneServer& server = scene.servers.at(event.server);
+            if (server.state != ServerState::Looking || server.decision) continue;
+            ++counts_.votes;
+            server.heard.clear();
+            scene.applyEvent(event);
+            EXPECT_TRUE(server.heard.empty());
+            EXPECT_GE(server.vote->round, rounds[event.server]);
+        }
+    }
+
+    // A note identifies its step by time, so the steps of a replay must end at different times, in order.
+    void checkMoments() {
+        for (const Replay* const replay : recording().replays())
+            EXPECT_TRUE(std::ranges::adjacent_find(replay->steps, std::greater_equal(), &ReplayStep::until) ==
+                        replay->steps.end())
+                << ReplayText::titleOf(*replay).toStdString();
+    }
+
+    // A fault of one server is blamed only if it hit a leader, cost a quorum, or brought that server back.
+    void checkCause(const Replay& election) {
+        if (!election.cause || election.cause->kind > ReplayStep::Kind::Paused) return;
+        const ElectionScene& after = recording().sceneAt(election.cause->until);
+        const bool hitLeader = std::ranges::any_of(election.cause->servers, [](const auto& each) {
+            return each.second.was == ServerState::Leading || each.second.was == ServerState::Paused;
+        });
+        EXPECT_TRUE(hitLeader || after.predict().kind != Prediction::Kind::HasLeader)
+            << ReplayText::titleOf(election).toStdString();
+    }
+
+    // Writes through a running server. The replay must show a commit by a quorum exactly if the write
+    // succeeds.
+    void checkWrite(std::uint64_t choice) {
+        using Outcome = Recording::Write::Outcome;
+        const std::set<Sid> side = driver_.quorumSide(driver_.statuses());
+        const zk::ensemble::ServerView server = live_.view().servers[choice % live_.view().servers.size()];
+        if (!zk::ensemble::isAwake(server.state)) return;
+
+        zk::client::Options options;
+        options.connect.servers = {{server.host, server.clientPort}};
+        const std::size_t index = recording().writes().size();
+        {
+            WriteClient client(live_, *opened_.dialer, options, server.sid, recording());
+            QObject::connect(&client, &WriteClient::prepared, &client, &WriteClient::send);
+            const auto hasEnded = [&] {
+                if (recording().writes().size() == index) return false;
+                const Recording::Write& write = recording().writes().back();
+                if (write.outcome != Outcome::Succeeded) return write.outcome != Outcome::Waiting;
+                const ReplayStep& last = recording().writeAt(write.at)->steps.back();
+                return last.progress.committed.contains(server.sid) &&
+                       last.progress.committed.contains(last.leader);
+            };
+            ASSERT_TRUE(QTest::qWaitFor(hasEnded, kPatienceMs)) << driver_.description();
+        }
+        driver_.runFor(std::chrono::milliseconds(50)); // The session closes.
+
+        const Replay replay = *recording().writeAt(recording().writes().back().at);
+        const bool succeeded = replay.write->outcome == Outcome::Succeeded;
+        // On a busy machine, a real lab can start an election at any time.
+        if (live_.isSimulated() || succeeded) {
+            EXPECT_EQ(succeeded, side.contains(server.sid));
+        }
+        counts_.writes += int(succeeded);
+        for (const ReplayStep& step : replay.steps) {
+            EXPECT_TRUE(std::ranges::includes(side, step.progress.logged));
+            if (step.kind != ReplayStep::Kind::Acknowledged) continue;
+            const Frame frame = frameAt(step.until, &replay, &step);
+            const int count =
+                drawnTexts(frame, QStringLiteral("caption")).value(0).section(u' ', 3, 3).toInt();
+            EXPECT_GT(2 * count, voters());
+            EXPECT_GE(frame.description.count(QLatin1String("logged, not committed")), count);
+        }
+    }
+
+    // Every view can be drawn, and the timeline has a lifeline for exactly the members at the moment.
+    void checkOtherViews(Instant moment) {
+        const auto frameOf = [&](View view) {
+            return layOutDiagram({.recording = recording(), .moment = moment, .view = view}, {1300, 520});
+        };
+        EXPECT_FALSE(frameOf(View::Logs).items.empty());
+        EXPECT_FALSE(frameOf(View::Clients).items.empty());
+        const auto lifelines =
+            std::ranges::count_if(frameOf(View::Timeline).items, [](const FrameItem& item) {
+                return item.key.startsWith(QLatin1String("timeline:lifeline:"));
+            });
+        EXPECT_EQ(std::size_t(lifelines), recording().sceneAt(moment).servers.size());
+    }
+
+    // The chart's lanes end with the states that the servers had reported by the moment.
+    void checkChart(Instant moment) {
+        const auto history = RecordedZxids(recording()).history(moment, std::chrono::minutes(1));
+        for (const zk::health::MemberHistory& member : history.members) {
+            ASSERT_TRUE(member.id);
+            const ServerState state = ServerHistory(recording().events(), *member.id, moment).state;
+            if (member.phases.empty()) {
+                EXPECT_EQ(state, ServerState::Stopped);
+                continue;
+            }
+            ++counts_.lanes;
+            EXPECT_EQ(member.phases.back().state, state) << eventsOf(*member.id, moment);
+        }
+    }
+
+    void checkRow(Sid sid, const QStringList& row, Instant moment) {
+        SCOPED_TRACE("Row: " + row.join(u' ').toStdString());
+        const ServerHistory truth(recording().events(), sid, moment);
+        if (truth.state == ServerState::Looking) {
+            EXPECT_EQ(row.value(1).toLongLong(), truth.own().peerEpoch) << eventsOf(sid, moment);
+            EXPECT_EQ(row.value(2), zxidText(truth.own().zxid)) << eventsOf(sid, moment);
+        }
+
+        for (const QString& text : row) {
+            if (text.startsWith(QLatin1String("follows "))) {
+                ++counts_.followers;
+                const Sid leader = text.section(u' ', 1).toLongLong();
+                EXPECT_NE(leader, sid) << eventsOf(sid, moment);
+                EXPECT_EQ(leader, truth.leader.value_or(leader)) << eventsOf(sid, moment);
+            } else if (text.startsWith(QLatin1String("larger "))) {
+                ++counts_.comparisons;
+                EXPECT_TRUE(truth.comparison().startsWith(text))
+                    << truth.comparison().toStdString() << eventsOf(sid, moment);
+            }
+        }
+    }
+
+    // Checks that the server reported, during the step, what the step says about it.
+    void checkPart(const Replay& election, const ReplayStep& step, Sid sid, const ReplayStep::Part& part) {
+        using enum ReplayStep::Kind;
+        using zk::jute::PacketType;
+        // Simultaneous steps are a few nanoseconds apart.
+        Instant earliest = step.from - std::chrono::microseconds(1);
+        // These stages also have events from the time of the stages before them.
+        if (step.kind == VoteChange || (&step != election.steps.data() && (&step - 1)->kind == Truncated))
+            earliest = election.began - std::chrono::microseconds(1);
+
+        const auto reported = [&]<class What>(Sid by, const std::function<bool(const What&)>& matches) {
+            return std::ranges::any_of(recording().events(), [&](const Event& event) {
+                return event.server == by && event.at <= step.until && event.at > earliest &&
+                       event.is<What>() && matches(*event.as<What>());
+            });
+        };
+        const auto became = [&](ServerState state) {
+            return reported(
+                sid, std::function([&](const zk::trace::StateChanged& each) { return each.state == state; }));
+        };
+        const auto received = [&](Sid by, Sid from, std::initializer_list<PacketType> types) {
+            return reported(by, std::function([&](const zk::trace::PacketReceived& each) {
+                                return each.from == from && std::ranges::count(types, each.type) > 0 &&
+                                       (step.kind != EpochOffered || each.zxid.epoch() == step.epoch);
+                            }));
+        };
+
+        bool isTrue = true;
+        switch (step.kind) {
+        case Crashed: isTrue = became(ServerState::Crashed); break;
+        case Stopped: isTrue = became(ServerState::Stopped); break;
+        case Paused: isTrue = became(ServerState::Paused); break;
+        case Looking: isTrue = became(ServerState::Looking); break;
+        case FirstVotes: isTrue = part.vote && part.vote->leader == sid; break;
+        case VoteChange: // A server reports its vote at the end of its turn, which may be after the step.
+            isTrue = std::ranges::any_of(recording().events(), [&](const Event& event) {
+                const auto* const sent = event.as<zk::trace::VoteSent>();
+                const auto* const decided = event.as<zk::trace::ElectionDecided>();
+                return event.server == sid && event.at > earliest &&
+                       ((sent != nullptr && sent->vote == part.vote) ||
+                        (decided != nullptr && decided->vote == part.vote));
+            });
+            break;
+        case Decided:
+            isTrue = reported(sid, std::function([&](const zk::trace::ElectionDecided& each) {
+                                  return each.vote.leader == step.leader;
+                              }));
+            break;
+        case Contact:
+            isTrue = received(step.leader, sid, {PacketType::FollowerInfo, PacketType::ObserverInfo});
+            break;
+        case EpochOffered: isTrue = received(sid, step.leader, {PacketType::LeaderInfo}); break;
+        case EpochAccepted: isTrue = received(step.leader, sid, {PacketType::AckEpoch}); break;
+        case Synchronising: isTrue = received(sid, step.leader, {part.method, PacketType::NewLeader}); break;
+        case Synchronised: isTrue = received(step.leader, sid, {PacketType::Ack}); break;
+        case Serving:
+            isTrue = reported(
+                sid, std::function([&](const zk::trace::Serving& each) { return each.epoch == step.epoch; }));
+            break;
+        case NoLeader:
+            isTrue = ServerHistory(recording().events(), sid, step.until).state == ServerState::Looking;
+            break;
+        default: break;
+        }
+
+        EXPECT_TRUE(isTrue) << "Server " << sid << " did not report this." << eventsOf(sid, step.until);
+    }
+
+    zk::ensemble::Stage::Opened opened_;
+    LiveEnsemble live_;
+    ClassroomEnsemble ensemble_;
+    FaultDriver driver_;
+    TruthCounts& counts_;
+    std::vector<Period> periods_;
+};
+
+void checkRandomFaults(bool isReal, unsigned defaultSeeds) {
+    TruthCounts counts;
+    for (const unsigned seed : zk::test::SeedRange(defaultSeeds)) {
+        const FaultScenario scenario = randomFaults(std::uint64_t(seed), isReal);
+        const auto opened =
+            isReal ? zk::local::openReal(scenario.options) : zk::sim::openSimulation(scenario.options);
+        ASSERT_TRUE(opened) << opened.error().message();
+        WatchedEnsemble(*opened, counts).run(scenario);
+    }
+
+    std::cout << counts.faults << " faults, " << counts.elections << " elections, " << counts.steps
+              << " steps, " << counts.followers << " followers, " << counts.comparisons << " comparisons, "
+              << counts.quorums << " counts of voters, " << counts.votes << " old votes, " << counts.tallies
+              << " tallies, " << counts.predictions << " predictions, " << counts.writes << " writes\n";
+    if (zk::test::usesDefaultSeeds() && defaultSeeds > 2) {
+        EXPECT_GT(std::min({counts.followers, counts.comparisons, counts.quorums, counts.tallies,
+                            counts.predictions, counts.writes, counts.lanes}),
+                  0);
+    }
+}
+
+TEST(ClassroomTruth, HoldsInSimulations) {
+    checkRandomFaults(false, 18);
+}
+
+// The control port is how a console attaches to a lab in another process.
+TEST(ClassroomTruth, ALabRemembersTheElectionsBeforeTheConsoleAttached) {
+    using Kind = FaultStep::Kind;
+    const auto opened = zk::local::openReal({.servers = 3, .tickTimeMs = 500});
+    ASSERT_TRUE(opened) << opened.error().message();
+    const auto port = zk::control::ControlServer::open(*opened->ensemble, "token");
+    ASSERT_TRUE(port) << port.error().message();
+
+    FaultDriver driver(*opened->ensemble);
+    for (const Kind kind : {Kind::StartAll, Kind::CrashLeader, Kind::Recover, Kind::AddVoter}) {
+        driver.apply({kind});
+        ASSERT_TRUE(driver.settle());
+    }
+
+    const auto attached = zk::control::attach((*port)->port(), "token", kPatience);
+    ASSERT_TRUE(attached) << attached.error().message();
+    LiveEnsemble live(*attached, true);
+    ClassroomEnsemble ensemble(live, nullptr);
+    const Recording& recording = ensemble.recording();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return !recording.elections().empty(); }, kPatienceMs));
+
+    const Replay& first = recording.elections().front();
+    EXPECT_TRUE(ReplayText::bannerOf(first).startsWith(QLatin1String("Replay: Start of server")));
+    EXPECT_EQ(recording.sceneAt(first.until()).voters(), 3);
+    EXPECT_EQ(recording.sceneAt(recording.end()).voters(), 4);
+    EXPECT_TRUE(std::ranges::any_of(recording.elections(), [](const Replay& election) {
+        return std::ranges::count(election.steps, ReplayStep::Kind::Crashed, &ReplayStep::kind) > 0;
+    }));
+}
+
+// Leader 5 and server 4 are cut off under load. The samples of the other three are older than their logs.
+TEST(ClassroomTruth, SampledLogsShowNoCommitOnAMinorityAndDoNotGrowAcrossACut) {
+    const Instant cut(std::chrono::seconds(1)), timeout(std::chrono::seconds(11));
+    std::vector<zk::ensemble::ServerView> servers(5);
+    for (Sid sid = 0; zk::ensemble::ServerView & server : servers) {
+        server.sid = ++sid;
+        server.state = sid == 5 ? ServerState::Leading : ServerState::Following;
+        server.serving = true;
+        server.epoch = 1;
+        server.zxid = zk::Zxid(1, 7);
+    }
+
+    for (std::uint32_t seed = 1; seed <= 20; ++seed) {
+        std::mt19937 random(seed);
+        const zk::Zxid committed(1, std::uint32_t(8 + random() % 40));
+        const zk::Zxid logged(committed.value + std::int64_t(random() % 3));
+        const Sid fastest = Sid(1 + random() % 3);
+
+        Recording recording;
+        recording.begin(servers, {});
+        for (const Sid sid : {4, 5})
+            recording.recordEvents({{cut, {}, sid, zk::trace::Committed{committed}}});
+        for (const Sid sid : {1, 2, 3})
+            recording.setLink({cut, 5, sid, true});
+        const auto isDrawnCommitted = [&] {
+            return logGridOf({.recording = recording, .moment = cut}).rows.at(3).cells.back().entry.committed;
+        };
+        EXPECT_FALSE(isDrawnCommitted()) << seed;
+
+        const std::vector<Event> looking{
+            {timeout, {}, fastest, zk::trace::StateChanged{ServerState::Looking, logged, 1, {}}}};
+        recording.recordEvents(looking);
+        recording.correctSampledLogs(looking);
+        EXPECT_TRUE(isDrawnCommitted()) << seed;
+        EXPECT_EQ(recording.sceneAt(cut).servers.at(fastest).zxid, logged) << seed;
+        EXPECT_EQ(recording.sceneAt(cut).servers.at(5).zxid, logged) << seed;
+    }
+}
+
+// Server 1 rejoins a busy leader, and receives transactions that are newer than the leader's latest sample.
+TEST(ClassroomTruth, ARejoiningFollowerDoesNotCommitBeforeItsSampledLeader) {
+    std::vector<zk::ensemble::ServerView> servers(3);
+    for (Sid sid = 0; zk::ensemble::ServerView & server : servers) {
+        server.sid = ++sid;
+        server.state = sid == 3 ? ServerState::Leading : ServerState::Following;
+        server.serving = sid != 1;
+        server.epoch = 1;
+        server.zxid = zk::Zxid(1, 7);
+    }
+
+    const Instant at(std::chrono::seconds(1));
+    Recording recording;
+    recording.begin(servers, {});
+    recording.recordEvents(
+        {{at, {}, 1, zk::trace::SyncStarted{1, zk::jute::PacketType::Diff, zk::Zxid(1, 9)}},
+         {at, {}, 1, zk::trace::SyncFinished{1, zk::Zxid(1, 9)}},
+         {at, {}, 1, zk::trace::Serving{1}}});
+    EXPECT_TRUE(logGridOf({.recording = recording, .moment = at}).rows.at(0).cells.back().entry.committed);
+    expectNoCommitBeforeTheLeader(recording, at);
+}
+
+// A text log has a server's zxid only in its first vote, and nothing about a leader after it was killed.
+TEST(ClassroomTruth, HoldsInReplaysOfLogs) {
+    for (const std::string release : {"3.4.13", "3.9.3", "vivarium"}) {
+        SCOPED_TRACE(release);
+        const auto inputs =
+            zk::explain::inputsAt(VIV_TESTS_DIR "/vectors/logs/" + release + "/leader-killed.log.gz");
+        const ClassroomEnsemble opened(
+            recordingOf(zk::explain::explainLogs(inputs.value()).value().elections.back()));
+        const Recording& recording = opened.recording();
+
+        QString captions;
+        for (const Replay& election : recording.elections()) {
+            expectVotesToContinue(recording, election);
+            for (const ReplayStep& step : election.steps) {
+                const DiagramInput input{
+                    .recording = recording, .moment = step.until, .replay = &election, .step = &step};
+                const Frame frame = layOutDiagram(input, {1300, 520});
+                captions += drawnTexts(frame, QStringLiteral("caption")).join(u' ') + u'\n';
+                for (const auto& [sid, server] : input.scene().servers) {
+                    const QString zxid = drawnTexts(frame, QStringLiteral("vote:%1").arg(sid)).value(2);
+                    if (server.phase == Phase::Broadcast || step.kind == ReplayStep::Kind::FirstVotes) {
+                        EXPECT_EQ(zxid == QStringLiteral("–"), server.phase != Phase::Election)
+                            << frame.description.toStdString();
+                    }
+                }
+            }
+        }
+        EXPECT_TRUE(captions.contains(QLatin1String("Server 3 was the leader."))) << captions.toStdString();
+    }
+}
+
+TEST(ClassroomTruth, AWriteIsReplayedOnASecuredLabAndThroughItsControlPort) {
+    zk::ensemble::LabOptions options;
+    options.data = zk::ensemble::LabOptions::Data::Temporary;
+    options.servers = 3;
+    options.clientPort = 0;
+    options.tls = options.sasl = true;
+    const auto opened = zk::local::openLab(options);
+    ASSERT_TRUE(opened) << opened.error().message();
+    FaultDriver driver(*opened->ensemble);
+    driver.apply({FaultStep::Kind::StartAll});
+    ASSERT_TRUE(driver.settle());
+
+    const auto port = zk::control::ControlServer::open(*opened->ensemble, "token");
+    ASSERT_TRUE(port) << port.error().message();
+    const auto attached = zk::control::attach((*port)->port(), "token", kPatience);
+    ASSERT_TRUE(attached) << attached.error().message();
+
+    for (const bool isAttached : {false, true}) {
+        LiveEnsemble live(isAttached ? *attached : opened->ensemble, isAttached);
+        ASSERT_TRUE(live.view().clientTls && live.view().clientSasl);
+        ClassroomEnsemble ensemble(live, zk::net::makeDialer());
+        ensemble.writeAt(1);
+
+        const auto isReplayed = [](const Replay* replay) {
+            return replay->write && replay->write->outcome == Recording::Write::Outcome::Succeeded &&
+                   replay->steps.back().progress.committed.contains(1) &&
+                   replay->steps.back().progress.acknowledged.size() >= 2;
+        };
+        EXPECT_TRUE(
+            QTest::qWaitFor([&] { return std::ranges::any_of(ensemble.replays(), isReplayed); }, kPatienceMs))
+            << "Attached: " << isAttached;
+    }
+}
+
+TEST(ClassroomTruth, HoldsInRealLabs) {
+    checkRandomFaults(true, 9);
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,62 @@
+// Tests the caption of a live ensemble's present. A simulation provides the events.
+#include "ui/replay/models/live_caption.h"
+
+#include "tests/ui/classroom/views/simulated_classroom.h"
+
+namespace viv::test {
+namespace {
+
+struct CaptionedEnsemble : SimulatedClassroom {
+    CaptionedEnsemble(int servers, int observers) : SimulatedClassroom(servers, observers) {
+        ensemble.actOnAll(ClassroomEnsemble::Verb::Start);
+    }
+    // Lets this much time pass, and returns the title and the reason.
+    std::string captionAfter(int ms) {
+        settle();
+        go(now += ms);
+        const ProtocolText::Caption caption = liveCaptionOf(ensemble.recording(), at(now), at(now)).text;
+        return (caption.title + QLatin1String(". ") + caption.reason).toStdString();
+    }
+
+    double now = 0;
+};
+
+TEST(LiveCaptions, StateWhoLeadsSinceWhenAndWhy) {
+    CaptionedEnsemble five(5, 0);
+    five.captionAfter(3000);
+    five.ensemble.act(ClassroomEnsemble::Verb::Crash, 5);
+    EXPECT_EQ(five.captionAfter(13'900),
+              "Server 4 was elected 13 s ago. The previous leader, server 5, crashed. "
+              "A quorum supports this leader. Its voters: 1, 2, 3 and 4.");
+
+    five.ensemble.partition({4});
+    const std::string partitioned = five.captionAfter(20'000);
+    EXPECT_TRUE(partitioned.starts_with("Server 3 was elected")) << partitioned;
+    EXPECT_NE(partitioned.find("A partition cut off the previous leader, server 4."), std::string::npos)
+        << partitioned;
+}
+
+TEST(LiveCaptions, AShortPauseOfTheLeaderIsNotAnElection) {
+    CaptionedEnsemble three(3, 0);
+    three.captionAfter(5000);
+    three.ensemble.act(ClassroomEnsemble::Verb::Pause, 3);
+    three.captionAfter(900);
+    three.ensemble.act(ClassroomEnsemble::Verb::Resume, 3);
+    EXPECT_EQ(three.captionAfter(1000),
+              "Server 3 was elected 6 s ago. A quorum supports this leader. Its voters: 1, 2 and 3.");
+}
+
+TEST(LiveCaptions, StateWhatAQuorumLacksAndThatObserversDoNotCount) {
+    CaptionedEnsemble three(3, 2);
+    three.captionAfter(3000);
+    for (const Sid sid : {2, 3}) {
+        three.ensemble.act(ClassroomEnsemble::Verb::Crash, sid);
+        three.settle();
+    }
+    EXPECT_EQ(three.captionAfter(3000),
+              "No leader possible. Running voters: 1 of 3. A quorum needs 1 more. Servers 2 and 3 are "
+              "down. Servers 4 and 5 are observers and do not vote.");
+}
+
+} // namespace
+} // namespace viv::test

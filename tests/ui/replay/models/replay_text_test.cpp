@@ -1,0 +1,437 @@
+// Stages the usual classroom experiments, and reads their replays as the audience would.
+#include "ui/replay/models/replay_text.h"
+#include "ui/slides/models/slide.h"
+
+#include "ensemble/write_filter.h"
+#include "recording/file.h"
+#include "tests/ui/classroom/views/simulated_classroom.h"
+#include "tests/ui/diagram/models/drawn_texts.h"
+#include "ui/slides/models/slide.h"
+
+namespace viv::test {
+namespace {
+
+Frame frameOfStep(const Recording& recording, const Replay& replay, const ReplayStep& step) {
+    return layOutDiagram({.recording = recording,
+                          .moment = step.until,
+                          .since = replay.from(),
+                          .replay = &replay,
+                          .step = &step},
+                         {1026, 542});
+}
+
+// Returns the titles and the drawn captions of all replays.
+std::string narrationOf(const Recording& recording) {
+    QString text;
+    for (const Replay* const replay : recording.replays()) {
+        text += ReplayText::titleOf(*replay) + u'\n';
+        for (const ReplayStep& step : replay->steps)
+            text += drawnTexts(frameOfStep(recording, *replay, step), QStringLiteral("caption")).join(u' ') +
+                    u'\n';
+    }
+    return text.toStdString();
+}
+
+// A simulation whose servers have elected the one with the largest ID.
+struct Experiment : SimulatedClassroom {
+    using Verb = ClassroomEnsemble::Verb;
+
+    explicit Experiment(int servers) : SimulatedClassroom(servers) {
+        ensemble.actOnAll(Verb::Start);
+        run(3000);
+    }
+    void run(int ms) {
+        settle();
+        go(now += ms);
+    }
+    void act(Verb verb, Sid sid, int ms) {
+        ensemble.act(verb, sid);
+        run(ms);
+    }
+    // Checks that the narration has these phrases in this order.
+    testing::AssertionResult narrates(std::initializer_list<const char*> phrases) const {
+        const std::string text = narrationOf(ensemble.recording());
+        std::size_t position = 0;
+        for (const char* const phrase : phrases) {
+            position = text.find(phrase, position);
+            if (position == std::string::npos)
+                return testing::AssertionFailure() << phrase << " is missing in\n" << text;
+        }
+        return testing::AssertionSuccess();
+    }
+
+    double now = 0;
+};
+
+TEST(Replays, AWriteGoesThroughTheChosenServer) {
+    Experiment five(5);
+    five.ensemble.writeAt(2);
+    five.run(3000);
+    EXPECT_TRUE(five.narrates({"Write at server 2", "Server 2 forwards the write to its leader, server 5",
+                               "as zxid 1·2", "That is a quorum", "Server 5 commits 1·2",
+                               "Server 2 responds to the client The write has succeeded."}));
+}
+
+TEST(Replays, OnlyTheErrorOfARejectedWriteIsReplicated) {
+    Experiment three(3);
+    three.ensemble.writeAt(2);
+    three.run(3000);
+    zk::recording::Recorded recorded = three.ensemble.toRecorded();
+    recorded.writes.at(0).outcome = Recording::Write::Outcome::Rejected;
+
+    const std::string text = narrationOf(ClassroomEnsemble(recorded).recording());
+    EXPECT_NE(text.find("log only its error"), std::string::npos) << text;
+    EXPECT_EQ(text.find("will have this write"), std::string::npos) << text;
+}
+
+TEST(Replays, CreateAZnodeUsesTheSelectedServerOnlyIfItIsRunning) {
+    Experiment three(3);
+    three.act(Experiment::Verb::Crash, 1, 1000);
+    for (const auto& [selected, used] : {std::pair(0, 3), std::pair(1, 3), std::pair(2, 2)}) {
+        three.ensemble.createZnode(selected);
+        three.run(3000);
+        EXPECT_EQ(three.ensemble.recording().writes().back().server, used);
+    }
+    EXPECT_EQ(std::ranges::count_if(three.ensemble.scene().servers.at(3).log.entries,
+                                    [](const auto& entry) { return entry.path.starts_with("/znode-"); }),
+              3);
+}
+
+TEST(Replays, TheWriteOfAMinorityStallsAndIsTruncatedAlsoInASavedRecording) {
+    Experiment five(5);
+    five.ensemble.setHandshake(Recording::Handshake::Detailed);
+    five.ensemble.partitionAndWrite({4, 5});
+    five.run(25000);
+    five.ensemble.writeAt(4);
+    five.run(5000);
+    five.ensemble.healAll();
+    five.run(40000);
+    EXPECT_TRUE(five.narrates({"Write at server 5", "The network splits: 1, 2 and 3 | 4 and 5", "as zxid 1·2",
+                               "reaches only 2 of 5 voters The leader needs 3", "gets no response",
+                               "A quorum elects server 3", "Write at server 3", "has succeeded",
+                               "cannot open a session at server 4 A LOOKING", "does not have 1·2"}));
+    EXPECT_TRUE(five.narrates({"Server 5 stops leading A leader resigns"}));
+    EXPECT_TRUE(five.narrates({"does not have 1·2", "Servers 4 and 5 are synchronised"}));
+    EXPECT_FALSE(five.narrates({"survives"}));
+
+    QString conclusion;
+    for (const Replay* const replay : five.ensemble.replays())
+        for (const ReplayStep& step : replay->steps) {
+            if (step.kind != ReplayStep::Kind::Truncated) continue;
+            const Frame frame = frameOfStep(five.ensemble.recording(), *replay, step);
+            for (const FrameItem& item : frame.items)
+                conclusion += drawnTexts(frame, item.key).join(u' ');
+        }
+    EXPECT_TRUE(conclusion.contains(QLatin1String("/via5")) && conclusion.contains(QLatin1String("/via3")))
+        << conclusion.toStdString();
+
+    const auto saved = zk::recording::read(zk::recording::write(five.ensemble.toRecorded()), "split.jsonl");
+    ASSERT_TRUE(saved) << saved.error().message();
+    five.ensemble.setHandshake(Recording::Handshake::Brief);
+    EXPECT_EQ(narrationOf(ClassroomEnsemble(*saved).recording()), narrationOf(five.ensemble.recording()));
+}
+
+TEST(Replays, ASplitBrainTakesThirteenSteps) {
+    Experiment five(5);
+    five.ensemble.partitionAndWrite({4, 5});
+    five.run(25000);
+    five.ensemble.healAll();
+    five.run(40000);
+
+    std::size_t steps = 0;
+    for (const Replay* const replay : five.ensemble.replays())
+        if (replay != five.ensemble.replays().front()) steps += replay->steps.size();
+    EXPECT_EQ(steps, 13U) << narrationOf(five.ensemble.recording());
+    EXPECT_TRUE(five.narrates({"The network splits", "sends a write to server 5",
+                               "reaches only 2 of 5 voters", "Servers 1, 2 and 3 each vote",
+                               "A quorum elects server 3", "sends a write to server 3", "has succeeded",
+                               "links are restored", "Servers 4 and 5 have discarded"}));
+    EXPECT_TRUE(five.narrates({"Server 5 stops leading"}));
+    EXPECT_FALSE(five.narrates({"The network splits", "The network splits: ", "|", "The network splits"}));
+}
+
+// A lab's servers skip the final wait if all of them agree, so that no step of its own explains it.
+TEST(Replays, AQuorumOfVotesIsAlwaysFollowedByAnExplanationOfTheFinalWait) {
+    const Experiment three(3);
+    Replay election = three.ensemble.recording().elections().front();
+    const auto changeCaption = [&] {
+        const auto change =
+            std::ranges::find(election.steps, ReplayStep::Kind::VoteChange, &ReplayStep::kind);
+        return ReplayText::captionOf(three.ensemble.recording(), election, *change).reason;
+    };
+    EXPECT_TRUE(three.narrates({"change their votes", "a server waits 200 ms for a better vote"}));
+    EXPECT_FALSE(changeCaption().contains(QLatin1String("wait")));
+
+    std::erase_if(election.steps, [](const ReplayStep& step) { return step.isWait(); });
+    EXPECT_TRUE(changeCaption().endsWith(QLatin1String("A quorum waits up to 200 ms for a better vote.")));
+}
+
+TEST(Replays, AStalledWriteCommitsIfTheLinksAreRestoredInTime) {
+    Experiment five(5);
+    five.ensemble.partitionAndWrite({4, 5});
+    five.run(4000);
+    five.ensemble.healAll();
+    five.run(4000);
+    zk::recording::Recorded recorded = five.ensemble.toRecorded();
+    recorded.writes.at(0).outcome =
+        Recording::Write::Outcome::Waiting; // A simulation's action ends all sessions.
+    const std::string text = narrationOf(ClassroomEnsemble(recorded).recording());
+    EXPECT_NE(text.find("Server 5 commits", text.find("Network links are restored")), std::string::npos)
+        << text;
+}
+
+TEST(Replays, TheFaultThatCausedTheElectionIsBlamed) {
+    Experiment five(5);
+    five.act(Experiment::Verb::Pause, 5, 3000);
+    five.act(Experiment::Verb::Crash, 1, 12000);
+    five.act(Experiment::Verb::Resume, 5, 3000);
+    EXPECT_TRUE(five.narrates({"Election after server 5 was paused\nServer 5 is paused", "Server 1 crashes",
+                               "Servers 2, 3 and 4 wait", "logical clock", "elects server 4",
+                               "Servers 4 and 3 have the same epoch and zxid", "Return of server 5"}));
+}
+
+TEST(Replays, AStalledWriteSurvivesIfTheNextLeaderHasLoggedIt) {
+    Experiment four(4);
+    four.ensemble.partitionAndWrite({3, 4});
+    four.run(25000);
+    four.ensemble.healAll();
+    four.run(60000);
+    EXPECT_TRUE(four.narrates({"reaches only 2 of 4 voters", "so that write survives"}));
+}
+
+TEST(Replays, EachStepOfAWriteKeepsItsOwnNoteInASavedRecording) {
+    Experiment four(4);
+    four.ensemble.setHandshake(Recording::Handshake::Detailed);
+    four.ensemble.partitionAndWrite({3, 4});
+    four.run(25000);
+    const auto momentsOf = [](const ClassroomEnsemble& ensemble) {
+        std::vector<Instant> moments;
+        for (const Replay* const replay : ensemble.replays())
+            for (const ReplayStep& step : replay->steps)
+                if (replay->write) moments.push_back(step.until);
+        return moments;
+    };
+
+    int written = 0, found = 0;
+    for (const Instant moment : momentsOf(four.ensemble))
+        four.ensemble.note(moment, std::to_string(++written));
+    ASSERT_GT(written, 5);
+
+    const auto saved = zk::recording::read(zk::recording::write(four.ensemble.toRecorded()), "notes.jsonl");
+    ASSERT_TRUE(saved) << saved.error().message();
+    ClassroomEnsemble opened(*saved);
+    opened.setHandshake(Recording::Handshake::Detailed);
+    for (const Instant moment : momentsOf(opened))
+        EXPECT_EQ(latestNoteOf(opened.recording(), moment).toInt(), ++found);
+    EXPECT_EQ(found, written);
+}
+
+TEST(Replays, TheStepOfADecisionShowsTheRolesThatFollowIt) {
+    zk::recording::Recorded recorded = Experiment(3).ensemble.toRecorded();
+    for (zk::trace::Event& event : recorded.events)
+        if (event.is<zk::trace::ElectionDecided>()) event.at -= std::chrono::microseconds(1);
+
+    const ClassroomEnsemble opened(recorded);
+    const auto& steps = opened.replays().front()->steps;
+    const auto decided = std::ranges::find(steps, ReplayStep::Kind::Decided, &ReplayStep::kind);
+    ASSERT_TRUE(decided != steps.end());
+    for (const auto& [sid, part] : decided->servers)
+        EXPECT_NE(opened.recording().sceneAt(decided->until).servers.at(sid).state,
+                  zk::trace::ServerState::Looking);
+}
+
+TEST(Replays, ANoteEndsWithItsReplay) {
+    Experiment three(3);
+    three.act(Experiment::Verb::Crash, 3, 3000);
+    three.ensemble.note(three.ensemble.replays().front()->steps.front().until, "Who wins?");
+
+    three.ensemble.playback().pauseAt(three.ensemble.replays().front()->steps.back());
+    EXPECT_EQ(slideOf(three.ensemble, nullptr).note.value().toStdString(), "Who wins?");
+    three.ensemble.playback().pauseAt(three.ensemble.replays().back()->steps.back());
+    EXPECT_EQ(slideOf(three.ensemble, nullptr).note.value().toStdString(), "");
+}
+
+TEST(Replays, ADiscardedWriteIsNarratedAfterManyLaterWrites) {
+    Experiment three(3);
+    three.ensemble.partitionAndWrite({3});
+    three.run(25000);
+    for (int each = 0; each < 12; ++each) {
+        three.ensemble.writeAt(2);
+        three.run(1000);
+    }
+    three.ensemble.healAll();
+    three.run(60000);
+
+    // A leader sends SNAP instead if it no longer has the transactions in memory.
+    const ElectionScene end = three.ensemble.scene();
+    ElectionScene scene = three.ensemble.recording().sceneAt(three.ensemble.recording().links().back().at);
+    ASSERT_TRUE(scene.servers.at(2).log.hasEarlier);
+    scene.servers.at(3).phase = Phase::Discovery;
+    scene.applyEvent(
+        {{}, {}, 2, zk::trace::PacketSent{3, zk::jute::PacketType::Snap, *scene.servers.at(2).zxid}});
+    ASSERT_TRUE(scene.servers.at(3).log.sync);
+    EXPECT_EQ(scene.servers.at(3).log.sync->removed, end.servers.at(3).log.sync.value().removed);
+    EXPECT_TRUE(three.narrates({"does not have 1·2"}));
+}
+
+TEST(Replays, AnEvenSplitIsATie) {
+    Experiment four(4);
+    four.ensemble.partition({3, 4});
+    four.run(15000);
+    EXPECT_TRUE(
+        four.narrates({"No side has a quorum", "Servers 2 and 4 have 2 votes each, but a leader needs 3."}));
+}
+
+TEST(Replays, TheServersKeepTheirPlacesAndOnlyTheDecidingVotesAreDrawn) {
+    for (const int servers : {3, 5, 9}) {
+        Experiment experiment(servers);
+        experiment.ensemble.writeAt(1);
+        experiment.run(3000);
+        experiment.act(Experiment::Verb::Crash, servers, 3000);
+        const auto placeIn = [](const Frame& frame) {
+            return std::ranges::find(frame.items, QStringLiteral("server:2"), &FrameItem::key)->bounds;
+        };
+        const QRectF live = placeIn(layOutDiagram(diagramInputOf(experiment.ensemble, nullptr), {1026, 542}));
+
+        for (const Replay* const replay : experiment.ensemble.replays())
+            for (const ReplayStep& step : replay->steps) {
+                const Frame frame = frameOfStep(experiment.ensemble.recording(), *replay, step);
+                EXPECT_EQ(placeIn(frame), live);
+                EXPECT_EQ(drawnTexts(frame, QStringLiteral("client")).isEmpty(), !replay->write);
+                if (step.kind > ReplayStep::Kind::Decided) continue;
+                const auto arrows = std::ranges::count_if(frame.items, [](const FrameItem& item) {
+                    return item.key.startsWith(QLatin1String("arrow:"));
+                });
+                EXPECT_EQ(arrows, step.kind == ReplayStep::Kind::VoteChange ? std::ssize(step.servers) : 0);
+            }
+    }
+}
+
+TEST(Replays, AMemberWithoutEventsIsUnknown) {
+    for (const Sid missing : {1, 3}) {
+        zk::recording::Recorded recorded = Experiment(3).ensemble.toRecorded();
+        std::erase_if(recorded.events, [missing](const auto& event) { return event.server == missing; });
+        for (zk::ensemble::ServerView& server : recorded.servers)
+            server.silence = {};
+        const ClassroomEnsemble opened(recorded);
+
+        const Replay& replay = opened.recording().elections().at(0);
+        for (const ReplayStep& step : replay.steps) {
+            const Frame frame = frameOfStep(opened.recording(), replay, step);
+            EXPECT_EQ(drawnTexts(frame, QStringLiteral("server:%1").arg(missing)).value(1).toStdString(),
+                      "UNKNOWN");
+            EXPECT_FALSE(
+                drawnTexts(frame, QStringLiteral("vote:2")).contains(QLatin1String("lost its leader")));
+        }
+        EXPECT_NE(narrationOf(opened.recording()).find("reported nothing"), std::string::npos);
+        EXPECT_EQ(statusOf(diagramInputOf(opened, nullptr)).toStdString(), "Logs of 2 of 3 servers");
+    }
+}
+
+TEST(Replays, AnOldVoteIsNotComparedWithTheCurrentNumbers) {
+    ElectionScene scene;
+    SceneServer &late = scene.servers[2], &leader = scene.servers[3];
+    late.state = zk::trace::ServerState::Looking;
+    late.before = {2, {}, 1, 0};
+    late.vote = {3, {}, 1, 0};
+    EXPECT_EQ(ProtocolText::reasonOf(scene, 2).brief.toStdString(), "larger ID");
+    leader.epoch = 3;
+    EXPECT_EQ(ProtocolText::reasonOf(scene, 2).brief.toStdString(), "delayed vote");
+}
+
+TEST(Replays, AChangeStartsFromTheVoteThatWasShown) {
+    constexpr auto kLooking = zk::trace::ServerState::Looking;
+    const Instant later = SimulatedClassroom::at(13000); // The first replay has ended by then.
+    Recording recording;
+    recording.begin(SimulatedClassroom(3).ensemble.servers(), {});
+    recording.recordEvents({{{}, {}, 1, zk::trace::StateChanged{kLooking, {}, 0, {}}},
+                            {{}, {}, 1, zk::trace::VoteSent{2, kLooking, {1, {}, 1, 0}}},
+                            {later, {}, 1, zk::trace::VoteReceived{2, kLooking, {2, {}, 1, 0}}},
+                            {later, {}, 1, zk::trace::VoteReceived{3, kLooking, {3, {}, 1, 0}}},
+                            {later, {}, 1, zk::trace::VoteSent{2, kLooking, {3, {}, 1, 0}}}});
+    const Replay& replay = recording.elections().at(1);
+    EXPECT_EQ(drawnTexts(frameOfStep(recording, replay, replay.steps.back()), QStringLiteral("vote:1"))
+                  .value(3)
+                  .toStdString(),
+              "1 → 3");
+}
+
+// Server 3 starts only after server 1 has changed its vote, and its own vote is reported last.
+TEST(Replays, TheVotesHaveFixedStagesWhicheverServerIsSlow) {
+    using enum ReplayStep::Kind;
+    constexpr auto kLooking = zk::trace::ServerState::Looking;
+    const auto at = &SimulatedClassroom::at;
+    const auto vote = [](Sid sid) { return zk::trace::Vote{sid, {}, 1, 0}; };
+    Recording recording;
+    recording.begin(SimulatedClassroom(3).ensemble.servers(), {});
+    recording.recordEvents({{at(1), {}, 1, zk::trace::StateChanged{kLooking, {}, 0, {}}},
+                            {at(2), {}, 2, zk::trace::StateChanged{kLooking, {}, 0, {}}},
+                            {at(3), {}, 2, zk::trace::VoteSent{1, kLooking, vote(2)}},
+                            {at(4), {}, 1, zk::trace::VoteSent{2, kLooking, vote(1)}},
+                            {at(5), {}, 1, zk::trace::VoteReceived{2, kLooking, vote(2)}},
+                            {at(5), {}, 1, zk::trace::VoteSent{2, kLooking, vote(2)}},
+                            {at(6), {}, 3, zk::trace::StateChanged{kLooking, {}, 0, {}}},
+                            {at(7), {}, 1, zk::trace::VoteReceived{3, kLooking, vote(3)}},
+                            {at(7), {}, 1, zk::trace::VoteSent{2, kLooking, vote(3)}},
+                            {at(8), {}, 3, zk::trace::VoteSent{2, kLooking, vote(3)}}});
+    recording.extendTo(at(5000));
+
+    std::vector<std::pair<ReplayStep::Kind, std::string>> slides;
+    const Replay& replay = recording.elections().at(0);
+    for (const ReplayStep& step : replay.steps) {
+        QStringList votes;
+        for (const Sid sid : {1, 2, 3})
+            votes +=
+                drawnTexts(frameOfStep(recording, replay, step), QStringLiteral("vote:%1").arg(sid)).value(3);
+        slides.emplace_back(step.kind, votes.join(u'|').toStdString());
+    }
+    const decltype(slides) expected{
+        {Looking, "–|–|–"}, {FirstVotes, "1|2|3"}, {VoteChange, "1 → 3|2|3"}, {NoLeader, "3|2|3"}};
+    EXPECT_EQ(slides, expected);
+}
+
+TEST(Replays, AServerThatSendsOnlyAnAdoptedVoteStillStartsFromItsOwn) {
+    constexpr auto kLooking = zk::trace::ServerState::Looking;
+    Recording recording;
+    recording.begin(SimulatedClassroom(3).ensemble.servers(), {});
+    recording.recordEvents({{{}, {}, 1, zk::trace::StateChanged{kLooking, {}, 0, {}}},
+                            {{}, {}, 1, zk::trace::VoteReceived{3, kLooking, {3, {}, 1, 0}}},
+                            {{}, {}, 1, zk::trace::VoteSent{2, kLooking, {3, {}, 1, 0}}}});
+    const std::string text = narrationOf(recording);
+    EXPECT_NE(text.find("changes its vote to server 3", text.find("Server 1 votes for itself")),
+              std::string::npos)
+        << text;
+}
+
+TEST(Replays, ASampleShowsNoCommitWithoutAQuorum) {
+    std::vector<zk::ensemble::ServerView> servers;
+    for (const int counter : {7, 7, 7, 9, 8}) {
+        zk::ensemble::ServerView& server = servers.emplace_back();
+        server.sid = std::ssize(servers);
+        server.serving = true;
+        server.state = zk::trace::ServerState::Following;
+        server.zxid = zk::Zxid(1, std::uint32_t(counter));
+    }
+    EXPECT_EQ(Recording::samplesOf(servers, {}).at(3).as<zk::trace::Committed>()->zxid, zk::Zxid(1, 7));
+}
+
+TEST(Replays, OneWriteIsSelectedFromMany) {
+    zk::ensemble::WriteFilter filter(1, 500);
+    std::vector<zk::trace::Event> selected;
+    for (std::uint32_t counter = 1; counter <= 1000; ++counter)
+        filter.selectEvents(
+            {{}, {}, 1, zk::trace::PacketSent{2, zk::jute::PacketType::Proposal, zk::Zxid(1, counter)}},
+            selected);
+    for (std::uint32_t counter = 1; counter <= 1000; ++counter) {
+        filter.selectEvents({{}, {}, 2, zk::trace::Logged{zk::Zxid(1, counter), "create", "/a", counter}},
+                            selected);
+        if (counter % 7 == 0)
+            filter.selectEvents({{}, {}, 1, zk::trace::Acknowledged{2, zk::Zxid(1, counter)}}, selected);
+    }
+    ASSERT_EQ(selected.size(), 3U);
+    EXPECT_EQ(selected[0].as<zk::trace::PacketSent>()->zxid, zk::Zxid(1, 500));
+    EXPECT_EQ(selected[2].as<zk::trace::Acknowledged>()->zxid, zk::Zxid(1, 504));
+}
+
+} // namespace
+} // namespace viv::test

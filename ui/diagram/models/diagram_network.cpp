@@ -1,0 +1,263 @@
+#include "ui/diagram/models/diagram_network.h"
+
+#include "ensemble/partition.h"
+#include "ui/bridge/text.h"
+#include "ui/diagram/models/classroom_tooltips.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <numbers>
+
+namespace viv {
+
+namespace {
+
+class NetworkText {
+    Q_DECLARE_TR_FUNCTIONS(NetworkText)
+};
+
+constexpr Stroke kCutLinkStroke{{Hue::Crashed, 70}, 2, Stroke::Dash::Dotted};
+
+bool inSamePartition(const Partitions& partitions, Sid one, Sid other) {
+    return std::ranges::any_of(
+        partitions, [=](const std::set<Sid>& group) { return group.contains(one) && group.contains(other); });
+}
+
+bool partitionHasQuorum(const ElectionScene& scene, std::set<Sid> group) {
+    const std::set<Sid> running = scene.running();
+    std::erase_if(group, [&](Sid sid) { return !running.contains(sid); });
+    return scene.isMajority(group);
+}
+
+// Returns true if the servers of two groups alternate around the ring.
+bool partitionsAlternate(const std::set<Sid>& one, const std::set<Sid>& other) {
+    std::set<Sid> both = one;
+    both.insert(other.begin(), other.end());
+    int changes = 0;
+    Sid previous = *both.rbegin();
+    for (const Sid sid : both) {
+        if (one.contains(sid) != one.contains(previous)) ++changes;
+        previous = sid;
+    }
+    return changes > 2;
+}
+
+// Returns the sets of servers that share a region. These are the groups, unless their regions would cross.
+Partitions regionsOf(const ElectionScene& scene, const Partitions& partitions) {
+    bool crossing = false;
+    for (std::size_t one = 0; one < partitions.size(); ++one)
+        for (std::size_t other = 0; other < one; ++other)
+            crossing = crossing || partitionsAlternate(partitions[one], partitions[other]);
+    if (!crossing) return partitions;
+
+    Partitions runs;
+    for (const auto& [sid, server] : scene.servers) {
+        if (runs.empty() || !inSamePartition(partitions, sid, *runs.back().begin())) runs.emplace_back();
+        runs.back().insert(sid);
+    }
+
+    // The last server is a neighbour of the first.
+    if (inSamePartition(partitions, *runs.front().begin(), *runs.back().begin())) {
+        runs.front().merge(runs.back());
+        runs.pop_back();
+    }
+    return runs;
+}
+
+// Returns the convex hull of the points, by Andrew's monotone chain algorithm.
+QPolygonF convexHullOf(std::vector<QPointF> points) {
+    std::ranges::sort(points, {}, [](QPointF point) { return std::pair(point.x(), point.y()); });
+
+    QPolygonF hull;
+    for (int half = 0; half < 2; ++half) {
+        const qsizetype first = hull.size();
+        for (const QPointF& point : points) {
+            while (hull.size() >= first + 2) {
+                const QPointF last = hull.back() - hull[hull.size() - 2], next = point - hull.back();
+                if (last.x() * next.y() - last.y() * next.x() > 0) break;
+                hull.removeLast();
+            }
+            hull << point;
+        }
+
+        hull.removeLast();
+        std::ranges::reverse(points);
+    }
+    return hull;
+}
+
+// Returns the outline of a group's servers at a distance of `margin`, with rounded corners.
+QPolygonF regionOutline(const std::set<Sid>& group, const Ring& ring, double margin) {
+    std::vector<QPointF> points;
+    constexpr int kCorners = 32;
+    for (const Sid sid : group) {
+        const double radius = ring.body(sid).width() / 2 + Ring::kTimerMargin + margin;
+        for (int corner = 0; corner < kCorners; ++corner) {
+            const double angle = 2 * std::numbers::pi * corner / kCorners;
+            points.push_back(ring.body(sid).center() + QPointF(std::cos(angle), std::sin(angle)) * radius);
+        }
+    }
+    return convexHullOf(std::move(points));
+}
+
+// The two kinds of region also differ in their outline, for readers who cannot distinguish the colours.
+LegendEntry regionLegend(bool hasQuorum) {
+    const Hue hue = hasQuorum ? Hue::Leading : Hue::Crashed;
+    return {.fill = {hue, 9},
+            .stroke = {{hue, 55}, 2, hasQuorum ? Stroke::Dash::Solid : Stroke::Dash::Dashed},
+            .text = hasQuorum ? NetworkText::tr("has a quorum") : NetworkText::tr("no quorum"),
+            .explanation = hasQuorum
+                               ? NetworkText::tr("This side of the network partition has a quorum of running "
+                                                 "servers, so it can elect a leader and commit writes.")
+                               : NetworkText::tr("This side of the network partition has no quorum, so it "
+                                                 "cannot elect a leader or commit writes.")};
+}
+
+// A large region can reach the servers between its members, so it makes room for the smaller regions.
+void drawRegions(Canvas& canvas, const ElectionScene& scene, const Partitions& partitions, Partitions regions,
+                 const Ring& ring) {
+    constexpr double kGap = 10;
+    std::ranges::stable_sort(regions, std::greater(), [](const std::set<Sid>& each) { return each.size(); });
+
+    for (auto region = regions.begin(); region != regions.end(); ++region) {
+        QPolygonF outline = regionOutline(*region, ring, kRegionMargin - 1);
+        for (auto smaller = region + 1; smaller != regions.end() && region->size() > 1; ++smaller) {
+            const QPolygonF avoided = regionOutline(*smaller, ring, kRegionMargin + kGap);
+            if (outline.intersects(avoided)) outline = outline.subtracted(avoided);
+        }
+
+        const Sid first = *region->begin();
+        const auto group =
+            std::ranges::find_if(partitions, [first](const auto& each) { return each.contains(first); });
+        const LegendEntry look = regionLegend(partitionHasQuorum(scene, *group));
+        const QString members =
+            NetworkText::tr("Servers in this partition: %1.").arg(ProtocolText::list(*group));
+        canvas.begin(FrameItem::Role::Background, QStringLiteral("region:%1").arg(first),
+                     oneAfterTheOther({members, look.explanation}));
+        canvas.polygon(outline, look.fill, look.stroke);
+        if (first == *group->begin()) canvas.describe(members);
+    }
+}
+
+// A cross marks a cut link. If only one direction is cut, the cross is next to the server that receives
+// nothing, and an arrowhead shows the direction that works.
+void drawCutLink(Canvas& canvas, const QLineF& line, bool forwardCut, bool backwardCut, LabelSpace& space) {
+    canvas.line(QPolygonF() << line.p1() << line.p2(), kCutLinkStroke);
+    const bool both = forwardCut && backwardCut;
+    const QLineF cut = forwardCut ? line : QLineF(line.p2(), line.p1());
+    if (!both) canvas.arrow({cut.pointAt(0.6), cut.p1()}, {{Hue::Quiet}});
+    // The cross is off centre, because several links can have the same midpoint.
+    const QPointF mark = cut.pointAt(both ? 0.44 : 0.8);
+    canvas.cross(mark, 7, {{Hue::Crashed}, 3.5});
+    space.occupy(centredAt(mark, {14, 14}));
+}
+
+// Returns true if the server has committed a transaction a moment ago. A busy lab reports only samples.
+bool isCommitting(const DiagramInput& input, Sid sid) {
+    constexpr Duration kRecently = std::chrono::milliseconds(800);
+    const auto& events = input.recording.events();
+    for (auto event = events.rbegin(); event != events.rend() && *input.now - event->at < kRecently; ++event)
+        if (event->server == sid && event->is<zk::trace::Committed>()) return true;
+    return false;
+}
+
+} // namespace
+
+Partitions partitionsOf(const ElectionScene& scene) {
+    return zk::ensemble::findPartition(serversOf(scene), cutsOf(scene)).sides;
+}
+
+std::vector<LegendEntry> networkLegend(const ElectionScene& scene, const Partitions& partitions) {
+    std::vector<LegendEntry> entries;
+    for (const bool hasQuorum : {true, false}) {
+        const auto matches = [&](const std::set<Sid>& group) {
+            return partitionHasQuorum(scene, group) == hasQuorum;
+        };
+        if (partitions.size() > 1 && std::ranges::any_of(partitions, matches))
+            entries.push_back(regionLegend(hasQuorum));
+    }
+
+    bool twoWay = false, oneWay = false;
+    for (const auto& [from, to] : scene.cuts) {
+        if (!inSamePartition(partitions, from, to)) continue;
+        if (scene.cuts.contains({to, from}))
+            twoWay = true;
+        else
+            oneWay = true;
+    }
+
+    if (twoWay || oneWay)
+        entries.push_back({.kind = Shape::Kind::Line,
+                           .stroke = kCutLinkStroke,
+                           .text = twoWay ? NetworkText::tr("cut link") : NetworkText::tr("one-way cut"),
+                           .crossed = true,
+                           .explanation = ClassroomTooltips::of(ClassroomTooltips::InDiagram::CutLink)});
+    return entries;
+}
+
+void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& partitions, const Ring& ring,
+                 LabelSpace& space, bool showsLinks) {
+    const Partitions regions = regionsOf(scene, partitions);
+    if (partitions.size() > 1) drawRegions(canvas, scene, partitions, regions, ring);
+
+    const QString working = ClassroomTooltips::of(ClassroomTooltips::InDiagram::Link),
+                  cut = ClassroomTooltips::of(ClassroomTooltips::InDiagram::CutLink);
+    const int strength = scene.servers.size() > 6 ? 22 : 34; // Many links must not dominate the diagram.
+
+    for (const auto& [one, first] : scene.servers)
+        for (const auto& [other, second] : scene.servers) {
+            if (other <= one) continue;
+            const bool joined = scene.joined(one, other);
+            FrameItem& item =
+                canvas.begin(FrameItem::Role::Link, QStringLiteral("link:%1:%2").arg(one).arg(other),
+                             joined ? working : cut);
+            item.server = one;
+            item.peer = other;
+
+            const QLineF line = ring.link(one, other);
+            if (!joined && inSamePartition(partitions, one, other)) {
+                drawCutLink(canvas, line, scene.cuts.contains({one, other}),
+                            scene.cuts.contains({other, one}), space);
+                canvas.describe(
+                    NetworkText::tr("The link between servers %1 and %2 is cut.").arg(one).arg(other));
+                continue;
+            }
+
+            // The regions already show that the links between them are cut.
+            const bool joinsRegions = joined && !inSamePartition(regions, one, other);
+            const Tint tint{joined ? Hue::Quiet : Hue::Crashed, joinsRegions ? 70 : strength};
+            const bool inUse = joined && first.isUp() && second.isUp();
+            canvas.line(QPolygonF() << line.p1() << line.p2(),
+                        {showsLinks || joinsRegions ? tint : Tint(), 2,
+                         inUse ? Stroke::Dash::Solid : Stroke::Dash::Dotted});
+        }
+}
+
+void drawLeaderLinks(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene,
+                     const Ring& ring) {
+    constexpr double kPulseSeconds = 1.4, kStagger = 0.37;
+    const double pulses =
+        std::chrono::duration<double>(*input.now - input.recording.start()).count() / kPulseSeconds;
+
+    for (const auto& [sid, server] : scene.servers) {
+        if (!server.isUp() || server.inferred || server.phase != Phase::Broadcast || !server.vote) continue;
+        const Sid leader = server.vote->leader;
+        if (leader == sid || !scene.servers.contains(leader) || !scene.servers.at(leader).isUp() ||
+            !scene.joined(sid, leader))
+            continue;
+
+        const QLineF line = ring.link(leader, sid);
+        canvas.begin(FrameItem::Role::Link, QStringLiteral("follows:%1").arg(sid));
+        canvas.line(QPolygonF() << line.p1() << line.p2(), {{hueOfCandidate(leader)}, 3});
+        if (ProtocolText::lacksQuorum(scene, leader) || !isCommitting(input, leader)) continue;
+
+        const double share = input.reducedMotion ? 0.5 : std::fmod(pulses + kStagger * double(sid), 1);
+        canvas.begin(FrameItem::Role::Link, QStringLiteral("pulse:%1").arg(sid));
+        canvas.ellipse(centredAt(line.pointAt(share), {14, 14}), {hueOfCandidate(leader)});
+    }
+}
+
+} // namespace viv

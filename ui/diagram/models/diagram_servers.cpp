@@ -1,0 +1,370 @@
+// Draws the servers of a diagram with their timers, and combines them with the network and the messages.
+#include "ui/diagram/models/diagram.h"
+
+#include "ui/bridge/text.h"
+#include "ui/common/models/state_look.h"
+#include "ui/diagram/models/classroom_tooltips.h"
+#include "ui/diagram/models/diagram_messages.h"
+#include "ui/diagram/models/diagram_network.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace viv {
+
+namespace {
+
+class ServerText {
+    Q_DECLARE_TR_FUNCTIONS(ServerText)
+};
+
+constexpr double kSmallestDiscForState = 46; // This is a radius.
+constexpr TextStyle kServerDetailStyle{.tint = {Hue::Quiet}};
+
+enum class Countdown { FinalWait, SyncTimeout, Session };
+
+LegendEntry countdownLegend(Countdown countdown) {
+    using Thing = ClassroomTooltips::InDiagram;
+    const auto entry = [](Hue hue, double width, const QString& text, Thing thing) {
+        return LegendEntry{.kind = Shape::Kind::Arc,
+                           .fill = {thing == Thing::Session ? Hue::Quiet : Hue::None},
+                           .stroke = {{hue}, width},
+                           .text = text,
+                           .explanation = ClassroomTooltips::of(thing)};
+    };
+
+    switch (countdown) {
+    case Countdown::FinalWait:
+        return entry(Hue::Looking, 5, ServerText::tr("200 ms final wait"), Thing::LastWait);
+    case Countdown::SyncTimeout:
+        return entry(Hue::Crashed, 4, ServerText::tr("sync timeout"), Thing::SyncTimeout);
+    case Countdown::Session: break;
+    }
+    return entry(Hue::Crashed, 3, ServerText::tr("session timeout"), Thing::Session);
+}
+
+struct RunningCountdown {
+    Countdown kind;
+    TimerInterval wait;
+};
+
+// Returns the timer that decides what the server does next. A replay shows timers only in its waits.
+std::optional<RunningCountdown> countdownOf(const SceneServer& server, const DiagramInput& input) {
+    if (!server.isUp() || (input.step != nullptr && !input.step->isWait())) return {};
+    const Instant moment = input.moment;
+    if (server.silenceTimeout.runsAt(moment))
+        return RunningCountdown{Countdown::SyncTimeout, server.silenceTimeout};
+    if (server.finalizeWait.runsAt(moment))
+        return RunningCountdown{Countdown::FinalWait, server.finalizeWait};
+    return {};
+}
+
+// Returns, for each server that has lost clients, the timeout of the session that expires first. Only a
+// leader expires sessions, so no timeout runs without one. The Logs view and the steps of an election
+// leave clients out.
+std::map<Sid, TimerInterval> expiringSessions(const DiagramInput& input, const ElectionScene& scene) {
+    const Instant moment = input.moment;
+    std::map<Sid, TimerInterval> first;
+    if (input.view == View::Logs || input.step != nullptr || scene.sessions.empty() ||
+        scene.predict().kind != Prediction::Kind::HasLeader)
+        return first;
+    for (const auto& [id, session] : scene.sessions) {
+        if (!session.left.runsAt(moment) || !scene.servers.contains(session.server)) continue;
+        const auto [found, isNew] = first.try_emplace(session.server, session.left);
+        if (!isNew && session.left.until < found->second.until) found->second = session.left;
+    }
+    return first;
+}
+
+// Draws the remaining time as a shrinking arc.
+void drawCountdown(Canvas& canvas, const RunningCountdown& countdown, Instant moment, const QRectF& square) {
+    const TimerInterval& wait = countdown.wait;
+    canvas.arc(square, double((wait.until - moment).count()) / double((wait.until - wait.from).count()),
+               countdownLegend(countdown.kind).stroke);
+}
+
+std::vector<LegendEntry> discLegend(const DiagramInput& input, const ElectionScene& scene) {
+    std::set<Countdown> running;
+    bool observers = false;
+    const bool polled = ProtocolText::isPolled(scene);
+    for (const auto& [sid, server] : scene.servers) {
+        if (const auto countdown = countdownOf(server, input)) running.insert(countdown->kind);
+        observers = observers || (server.observer && !server.isOutsider);
+    }
+    if (!expiringSessions(input, scene).empty()) running.insert(Countdown::Session);
+
+    std::vector<LegendEntry> entries;
+    if (observers || polled)
+        entries.push_back({.kind = Shape::Kind::Ellipse,
+                           .stroke = {{Hue::Quiet}, 2, Stroke::Dash::Dashed},
+                           .text = polled ? ServerText::tr("polled server") : ServerText::tr("observer"),
+                           .explanation = polled
+                                              ? ClassroomTooltips::of(ClassroomTooltips::InDiagram::Inferred)
+                                              : ClassroomTooltips::of(zk::trace::ServerState::Observing)});
+    for (const Countdown countdown : running)
+        entries.push_back(countdownLegend(countdown));
+    return entries;
+}
+
+bool isCatchingUp(const SceneServer& server) {
+    return server.isUp() && (server.phase == Phase::Discovery || server.phase == Phase::Synchronisation);
+}
+
+// Returns the server's status, followed by an explanation of it. The text does not contain the remaining time
+// of a timer, because it would then differ in every frame of an exported page.
+QString explainServer(Sid sid, const SceneServer& server, const DiagramInput& input) {
+    if (server.hasNoLog)
+        return ServerText::tr("Server %1 reported nothing, so its state is unknown.").arg(sid);
+
+    QStringList lines = {
+        ServerText::tr("Server %1, %2")
+            .arg(ProtocolText::nameOf(input.recording, sid), ProtocolText::stateOf(server)),
+        ServerText::tr("Epoch %1, last zxid %2").arg(ProtocolText::epochOf(server), zxidText(server.zxid))};
+    if (server.inferred) lines += ClassroomTooltips::of(ClassroomTooltips::InDiagram::Inferred);
+    // A remote server that does not respond may still be running, so its state is not explained.
+    if (server.inferred && !zk::ensemble::isRunning(server.state)) return lines.join(QLatin1Char('\n'));
+    lines += QString();
+    lines +=
+        isCatchingUp(server) ? ClassroomTooltips::of(phaseOf(server)) : ClassroomTooltips::of(server.state);
+    if (const auto countdown = countdownOf(server, input))
+        lines += countdownLegend(countdown->kind).explanation;
+    return lines.join(QLatin1Char('\n'));
+}
+
+// Returns the largest style, up to the given one, in which the text fits the width.
+TextStyle shrunkToFit(const QString& text, TextStyle style, double width) {
+    style.size = std::clamp(int(style.size * width / measureText(text, style).width()), 1, style.size);
+    return style;
+}
+
+// The vote stays until the synchronisation begins, so that the winner's colour is seen on its quorum. In the
+// present of a live ensemble, the badge then names the server's leader.
+void drawVoteBadge(Canvas& canvas, const SceneServer& server, const QRectF& badge, bool isLive) {
+    const bool votes = phaseOf(server) <= Phase::Discovery;
+    if (!server.vote || !server.isUp() || server.observer || server.inferred || (!votes && !isLive)) return;
+
+    QString text = ServerText::tr("Leads");
+    if (votes || server.state != zk::trace::ServerState::Leading)
+        text = (votes ? ServerText::tr("Vote: %1") : ServerText::tr("Follows %1")).arg(server.vote->leader);
+    const TextStyle style{.size = badge.height() >= 32 ? 22 : kSmallestText,
+                          .tint = {hueOnCandidate(server.vote->leader)},
+                          .bold = true};
+    canvas.box(badge, {hueOfCandidate(server.vote->leader)}, {}, badge.height() / 2);
+    canvas.text(text, shrunkToFit(text, style, badge.width() - (votes ? 4 : 14)), badge.center(),
+                Qt::AlignCenter);
+}
+
+// A small disc has no room for a state that the back row can read. A live diagram has no arrows, so there the
+// state becomes a wide badge, and the vote moves into the disc.
+void drawStateAsBadge(Canvas& canvas, const SceneServer& server, const QRectF& disc, const QRectF& badge) {
+    constexpr double kWidth = 106;
+    const QString state = ProtocolText::stateOf(server);
+    canvas.box(centredAt(badge.center(), {kWidth, badge.height()}), {hueOf(server.state)}, {}, 6);
+    canvas.text(state, shrunkToFit(state, {.tint = {Hue::Ground}, .bold = true}, kWidth - 4), badge.center(),
+                Qt::AlignCenter);
+
+    if (!server.vote || server.state != zk::trace::ServerState::Looking || server.observer) return;
+    const QString vote = ServerText::tr("Vote: %1").arg(server.vote->leader);
+    canvas.text(vote, shrunkToFit(vote, {.bold = true}, 0.8 * disc.width()),
+                disc.center() + QPointF(0, disc.height() * 0.12), Qt::AlignCenter);
+}
+
+void drawOneServer(Canvas& canvas, const DiagramInput& input, Sid sid, const SceneServer& server,
+                   const Ring& ring) {
+    const QString explanation = explainServer(sid, server, input);
+    FrameItem& item =
+        canvas.begin(FrameItem::Role::Server, QStringLiteral("server:%1").arg(sid), explanation);
+    item.server = sid;
+
+    const QRectF disc = ring.body(sid);
+    const double radius = disc.width() / 2;
+    const Hue hue = hueOf(server.state);
+    Tint fill{server.isUp() ? Hue::Ground : Hue::Raised};
+    if (hue == Hue::Leading) fill = {hue, 6};
+    canvas.ellipse(disc, fill,
+                   {{hue},
+                    input.selected == sid ? 5.0 : 3.0,
+                    server.observer || server.inferred ? Stroke::Dash::Dashed : Stroke::Dash::Solid});
+    // At the end of a wait, only specks would be left of the other servers' countdowns.
+    const bool waitIsOver =
+        input.step != nullptr && input.step->isWait() && input.moment >= input.step->until;
+    if (const auto countdown = countdownOf(server, input); countdown && !waitIsOver)
+        drawCountdown(canvas, *countdown, input.moment, disc.adjusted(-6, -6, 6, 6));
+    item.bounds = ring.bounds(sid); // The corners of a timer's square are empty.
+
+    const QString id = ProtocolText::nameOf(input.recording, sid), state = ProtocolText::stateOf(server);
+    const TextStyle idStyle{
+        .size = int(radius * 0.66), .tint = {server.isUp() ? Hue::Text : Hue::Quiet}, .bold = true};
+    const TextStyle stateStyle{
+        .size = std::min(kSmallestText, int(radius * 0.31)), .tint = {hue}, .bold = true};
+    const QString name = elideText(id, {.size = 12, .bold = true}, 1.5 * radius, Qt::ElideMiddle);
+    canvas.text(name, shrunkToFit(name, idStyle, 1.5 * radius), disc.center() - QPointF(0, radius * 0.38),
+                Qt::AlignCenter);
+    if (input.now && radius < kSmallestDiscForState) {
+        drawStateAsBadge(canvas, server, disc, ring.badge(sid));
+    } else {
+        canvas.text(state, shrunkToFit(state, stateStyle, 1.78 * radius),
+                    disc.center() + QPointF(0, radius * 0.22), Qt::AlignCenter);
+        drawVoteBadge(canvas, server, ring.badge(sid), input.now.has_value());
+    }
+
+    canvas.describe(server.hasNoLog
+                        ? explanation
+                        : ServerText::tr("Server %1 is %2, with epoch %3 and zxid %4.")
+                              .arg(id, state, ProtocolText::epochOf(server), zxidText(server.zxid)));
+}
+
+// Reserves room next to a server, preferably on the outside of the ring, where no links pass.
+std::optional<QRectF> placeNextToServer(LabelSpace& space, const Ring& ring, Sid sid, QSizeF size,
+                                        double reach) {
+    const auto place = space.nearestFree(centredAt(ring.outside(sid), size), reach);
+    if (place) space.occupy(*place);
+    return place;
+}
+
+std::pair<QString, Hue> writingClientStatus(const Recording::Write& write, ReplayStep::Kind kind) {
+    switch (kind) {
+    case ReplayStep::Kind::LinksCut: return {ServerText::tr("ready"), Hue::Quiet};
+    case ReplayStep::Kind::NoSession: return {ServerText::tr("no session"), Hue::Crashed};
+    case ReplayStep::Kind::NoResponse: return {ServerText::tr("no response"), Hue::Crashed};
+    case ReplayStep::Kind::Responded:
+        if (write.outcome == Recording::Write::Outcome::Succeeded)
+            return {ServerText::tr("success"), Hue::Leading};
+        return {ServerText::tr("error"), Hue::Crashed};
+    default: return {ServerText::tr("waiting"), Hue::Quiet};
+    }
+}
+
+constexpr QSizeF kWritingClientBox(124, 52), kSmallWritingClientBox(68, 28);
+
+// Returns a place for the client of a write. If possible, no message of the write passes through it.
+std::optional<QRectF> placeWritingClient(const ElectionScene& scene, Sid server, Sid leader, const Ring& ring,
+                                         LabelSpace space) {
+    constexpr double kArrowRoom = 22, kNear = 100, kAnywhere = 2000;
+    constexpr int kPointsPerLink = 12;
+    const QRectF disc = ring.body(server),
+                 surroundings = disc.adjusted(-kArrowRoom, -kArrowRoom, kArrowRoom, kArrowRoom);
+
+    LabelSpace clear = space;
+    for (const auto& [sid, other] : scene.servers)
+        for (int point = 1; point < kPointsPerLink && scene.servers.contains(leader); ++point)
+            clear.occupy(centredAt(ring.link(leader, sid).pointAt(double(point) / kPointsPerLink), {8, 8}));
+    const auto corner =
+        clear.nearestFree(centredAt(2 * ring.outside(server) - disc.center(), kSmallWritingClientBox), kNear);
+
+    clear.occupy(surroundings);
+    if (const auto box = placeNextToServer(clear, ring, server, kWritingClientBox, kNear)) return box;
+    if (corner) return corner;
+    if (const auto box = placeNextToServer(clear, ring, server, kSmallWritingClientBox, 2 * kNear))
+        return box;
+    space.occupy(surroundings);
+    return placeNextToServer(space, ring, server, kSmallWritingClientBox, kAnywhere);
+}
+
+// Draws the client of a replayed write, and its connection to the server's disc.
+void drawWritingClient(Canvas& canvas, const Recording::Write& write, ReplayStep::Kind kind,
+                       const QRectF& box, const QRectF& disc) {
+    const auto [status, hue] = writingClientStatus(write, kind);
+    QLineF line({std::clamp(disc.center().x(), box.left(), box.right()),
+                 std::clamp(disc.center().y(), box.top(), box.bottom())},
+                disc.center());
+    line.setLength(line.length() - disc.width() / 2 - 2);
+    canvas.begin(FrameItem::Role::Link, QStringLiteral("connection"));
+    if (kind == ReplayStep::Kind::Requested)
+        canvas.arrow(line, {{Hue::Accent}, 4});
+    else if (kind == ReplayStep::Kind::Responded)
+        canvas.arrow({line.p2(), line.p1()}, {{hue}, 4});
+    else
+        canvas.line(QPolygonF() << line.p1() << line.p2(),
+                    {{hue}, 2.5, hue == Hue::Crashed ? Stroke::Dash::Dotted : Stroke::Dash::Solid});
+
+    canvas.begin(FrameItem::Role::Client, QStringLiteral("client"));
+    canvas.box(box, {Hue::Ground}, {{hue}});
+    const bool hasStatus = box.height() > kSmallWritingClientBox.height() + 1;
+    canvas.text(ServerText::tr("Client"), {.bold = true}, box.center() - QPointF(0, hasStatus ? 11 : 0),
+                Qt::AlignCenter);
+    if (hasStatus) canvas.text(status, {.tint = {hue}}, box.center() + QPointF(0, 11), Qt::AlignCenter);
+}
+
+void drawExpiringSessions(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene,
+                          const Ring& ring, LabelSpace& space) {
+    const LegendEntry look = countdownLegend(Countdown::Session);
+    for (const auto& [sid, wait] : expiringSessions(input, scene)) {
+        const auto place = placeNextToServer(space, ring, sid, {26, 26}, 200);
+        if (!place) continue;
+        const QString lost = ServerText::tr("A client has lost its connection to server %1.").arg(sid);
+        canvas.begin(FrameItem::Role::Client, QStringLiteral("session:%1").arg(sid),
+                     oneAfterTheOther({lost, look.explanation}));
+        canvas.ellipse(*place, {Hue::Ground});
+        canvas.ellipse(place->adjusted(8, 8, -8, -8), look.fill);
+        drawCountdown(canvas, {Countdown::Session, wait}, input.moment, place->adjusted(2, 2, -2, -2));
+        canvas.describe(lost);
+    }
+}
+
+// Labels the servers that have a leader but do not serve clients yet.
+void drawServerPhases(Canvas& canvas, const ElectionScene& scene, const Ring& ring, LabelSpace& space) {
+    for (const auto& [sid, server] : scene.servers) {
+        if (!isCatchingUp(server) || server.inferred) continue;
+        const QString phase = QLatin1Char('(') + ProtocolText::of(phaseOf(server)) + QLatin1Char(')');
+        const QSizeF size = measureText(phase, kServerDetailStyle);
+        const auto place =
+            placeNextToServer(space, ring, sid, size, (ring.bounds(sid).width() + size.width()) / 2 + 5);
+        if (!place) continue;
+        canvas
+            .begin(FrameItem::Role::Label, QStringLiteral("phase:%1").arg(sid),
+                   ClassroomTooltips::of(phaseOf(server)))
+            .server = sid;
+        canvas.text(phase, kServerDetailStyle, place->center(), Qt::AlignCenter);
+    }
+}
+
+} // namespace
+
+double minimumServersHeight(std::size_t servers) {
+    return Ring::minimumHeight(servers) + 2 * kRegionMargin;
+}
+
+std::vector<LegendEntry> serversLegend(const DiagramInput& input) {
+    const ElectionScene& scene = input.recording.sceneAt(input.moment);
+    std::vector<LegendEntry> legend = networkLegend(scene, partitionsOf(scene));
+    for (LegendEntry& entry : discLegend(input, scene))
+        legend.push_back(std::move(entry));
+    if (std::ranges::any_of(shownMessages(input, scene), &ShownMessage::lost))
+        legend.push_back(lostMessageLegend());
+    return legend;
+}
+
+void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
+    const ElectionScene scene = input.scene();
+    const Partitions partitions = partitionsOf(scene);
+    std::vector<Sid> ids;
+    for (const auto& [sid, server] : scene.servers)
+        ids.push_back(sid);
+    const Ring ring(area.adjusted(kRegionMargin, kRegionMargin, -kRegionMargin, -kRegionMargin), ids);
+
+    LabelSpace space(area);
+    drawNetwork(canvas, scene, partitions, ring, space, input.step == nullptr);
+    if (input.now) drawLeaderLinks(canvas, input, scene, ring);
+    for (const auto& [sid, server] : scene.servers)
+        space.occupy(ring.bounds(sid));
+    const auto write = input.step != nullptr ? input.replay->write : std::nullopt;
+    const auto client = write && scene.servers.contains(write->server)
+                            ? placeWritingClient(scene, write->server, input.step->leader, ring, space)
+                            : std::nullopt;
+    if (client) space.occupy(*client);
+    drawExpiringSessions(canvas, input, scene, ring, space);
+    if (!input.clean && input.step == nullptr && scene.servers.size() <= 3)
+        drawServerPhases(canvas, scene, ring, space);
+
+    drawMessages(canvas, input.recording, shownMessages(input, scene), ring, space);
+    if (write && client)
+        drawWritingClient(canvas, *write, input.step->kind, *client, ring.body(write->server));
+    for (const auto& [sid, server] : scene.servers)
+        drawOneServer(canvas, input, sid, server, ring);
+}
+
+} // namespace viv

@@ -1,0 +1,97 @@
+// Draws the panel for the replay of a write: the logs that have it, and its acknowledgements.
+#include "ui/diagram/models/diagram_panels.h"
+
+#include "ui/bridge/text.h"
+#include "ui/diagram/models/diagram_logs_columns.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace viv {
+
+namespace {
+
+class WritePanelText {
+    Q_DECLARE_TR_FUNCTIONS(WritePanelText)
+};
+
+constexpr double kWriteBarHeight = 66, kWriteCellGap = 6, kWriteCellPadding = 10, kWriteIdWidth = 36;
+
+QString writeEntryText(zk::Zxid zxid, bool committed) {
+    return (committed ? WritePanelText::tr("%1 committed") : WritePanelText::tr("%1 logged, not committed"))
+        .arg(zxidText(zxid));
+}
+
+// Returns at most `count` entries that precede the write in a server's log.
+std::vector<zk::ensemble::LogEntry> entriesBeforeWrite(const SceneServer& server,
+                                                       std::optional<zk::Zxid> write, std::size_t count) {
+    std::vector<zk::ensemble::LogEntry> entries;
+    for (const zk::ensemble::LogEntry& entry : server.log.entries)
+        if (!write || entry.zxid < *write) entries.push_back(entry);
+    entries.erase(entries.begin(), entries.end() - std::ptrdiff_t(std::min(count, entries.size())));
+    return entries;
+}
+
+void drawWriteRow(Canvas& canvas, Sid sid, const ElectionScene& scene, const ReplayStep::Progress& progress,
+                  const QRectF& row) {
+    const SceneServer& server = scene.servers.at(sid);
+    canvas.begin(FrameItem::Role::Entry, QStringLiteral("write:%1").arg(sid)).server = sid;
+    canvas.text(QString::number(sid), {.bold = true}, {row.left() + 4, row.center().y()});
+
+    const zk::Zxid zxid = progress.zxid.value_or(server.zxid.value_or(zk::Zxid()));
+    const double ownWidth = widthOfText(writeEntryText(zxid, false), {}) + 2 * kWriteCellPadding;
+    const QRectF own(row.right() - ownWidth, row.top(), ownWidth, row.height());
+    const double room = own.left() - row.left() - kWriteIdWidth;
+    const double widest = std::max(widthOfText(zxidText(zxid), {}), widthOfText(zxidText(server.zxid), {}));
+    const int count = std::clamp(int(room / (widest + kWriteCellPadding + kWriteCellGap)), 0, 2);
+
+    QRectF cell(row.left() + kWriteIdWidth, row.top(), room / std::max(count, 1) - kWriteCellGap,
+                row.height());
+    for (const zk::ensemble::LogEntry& earlier :
+         entriesBeforeWrite(server, progress.zxid, std::size_t(count))) {
+        // Within the write's own epoch, a busy lab does not report each commit.
+        const bool isLeftOver =
+            !earlier.committed && (earlier.zxid.epoch() < zxid.epoch() || server.phase == Phase::Election);
+        if (isLeftOver || awaitsQuorum(scene, earlier.zxid))
+            canvas.box(cell, {Hue::Ground}, {{Hue::Following}, 2, Stroke::Dash::Dashed}, 6);
+        else
+            canvas.box(cell, {Hue::Raised}, {{Hue::Quiet, 45}}, 6);
+        canvas.text(zxidText(earlier.zxid), kQuietText, cell.center(), Qt::AlignCenter);
+        cell.translate(cell.width() + kWriteCellGap, 0);
+    }
+
+    const bool committed = progress.committed.contains(sid);
+    if (!committed && !progress.logged.contains(sid)) return;
+    canvas.box(own, committed ? Tint{Hue::Following, 14} : Tint{Hue::Ground},
+               {{Hue::Following}, 2, committed ? Stroke::Dash::Solid : Stroke::Dash::Dashed}, 6);
+    canvas.text(writeEntryText(zxid, committed), {}, {own.left() + kWriteCellPadding, own.center().y()});
+    canvas.describe(WritePanelText::tr("Server %1: %2.").arg(sid).arg(writeEntryText(zxid, committed)));
+}
+
+} // namespace
+
+void drawWrite(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
+    const ElectionScene& scene = input.recording.sceneAt(input.moment);
+    const ReplayStep::Progress& progress = input.step->progress;
+    drawPanelHeading(canvas, WritePanelText::tr("Transaction logs"), area);
+
+    const double rows = std::max(1.0, double(scene.servers.size()));
+    const double pitch = std::min(56.0, (area.height() - kPanelHeadingHeight - kWriteBarHeight) / rows);
+    QRectF row(area.left(), area.top() + kPanelHeadingHeight, area.width(), pitch * 0.84);
+    for (const auto& [sid, server] : scene.servers) {
+        drawWriteRow(canvas, sid, scene, progress, row);
+        row.translate(0, pitch);
+    }
+    if (scene.voters() < 2 || scene.votesInGroups()) return;
+
+    const zk::ensemble::VoteShare share = scene.shares(progress.acknowledged).front();
+    const QRectF bar(area.left() + area.width() * 0.45, row.top() + 34, area.width() * 0.55, 24);
+    canvas.begin(FrameItem::Role::Label, QStringLiteral("acknowledged"));
+    canvas.text(WritePanelText::tr("Acknowledged: %1").arg(share.votes), {},
+                {area.left() + 4, bar.center().y()});
+    drawQuorumLabel(canvas, scene,
+                    drawQuorumBar(canvas, scene, share, progress.acknowledged, Hue::Following, bar), row);
+}
+
+} // namespace viv

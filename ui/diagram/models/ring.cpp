@@ -1,0 +1,102 @@
+#include "ui/diagram/models/ring.h"
+
+#include <QPolygonF>
+
+#include <algorithm>
+#include <cmath>
+#include <numbers>
+
+namespace viv {
+
+namespace {
+
+constexpr int kLargestDisc = 62, kSmallestDisc = 32;
+constexpr double kBadgeHeight = 26, kNarrowestBadge = 84;
+constexpr double kBadgeOffset = 0.54; // A badge starts this share of the radius below the disc's centre.
+
+// Returns evenly spaced points on a unit circle, clockwise from the top.
+QPolygonF pointsOnCircle(std::size_t count) {
+    if (count == 2) return QPolygonF() << QPointF(-1, 0) << QPointF(1, 0);
+    QPolygonF points;
+    for (std::size_t each = 0; each < count; ++each) {
+        const double angle = 2 * std::numbers::pi * double(each) / double(count);
+        points << QPointF(std::sin(angle), -std::cos(angle));
+    }
+    return points;
+}
+
+} // namespace
+
+Ring::Ring(const QRectF& area, const std::vector<Sid>& servers) : centre_(area.center()) {
+    for (int radius = kLargestDisc; radius >= kSmallestDisc; --radius) {
+        radius_ = radius;
+        if (arrange(area, servers)) return;
+    }
+}
+
+double Ring::minimumHeight(std::size_t servers) {
+    return 90 + 36 * double(servers);
+}
+
+// Places the servers. Returns true if there is room for an arrow between neighbours.
+bool Ring::arrange(const QRectF& area, const std::vector<Sid>& servers) {
+    const double margin = radius_ + kTimerMargin, side = std::max(margin, kNarrowestBadge / 2);
+    const QRectF room =
+        area.adjusted(side, margin, -side, -std::max(margin, kBadgeOffset * radius_ + kBadgeHeight));
+    const QPolygonF points = pointsOnCircle(servers.size());
+    const QRectF extent = points.boundingRect();
+    const double scaleX =
+        extent.width() > 0.01 ? std::min(room.width(), 1.7 * room.height()) / extent.width() : 0;
+    const double scaleY =
+        extent.height() > 0.01 ? std::min(room.height(), 1.2 * room.width()) / extent.height() : 0;
+
+    const double distance = radius_ * (servers.size() <= 6 ? 3.5 : 2.9);
+    bool apart = true;
+    centres_.clear();
+    for (std::size_t each = 0; each < servers.size(); ++each) {
+        const QPointF offset = points[qsizetype(each)] - extent.center();
+        const QPointF centre = room.center() + QPointF(offset.x() * scaleX, offset.y() * scaleY);
+        centres_[servers[each]] = centre;
+        for (const auto& [sid, other] : centres_)
+            if (sid != servers[each] &&
+                (QLineF(centre, other).length() < distance || bounds(sid).intersects(bounds(servers[each]))))
+                apart = false;
+    }
+    return apart;
+}
+
+QRectF Ring::body(Sid sid) const {
+    return {centres_.at(sid) - QPointF(radius_, radius_), QSizeF(2 * radius_, 2 * radius_)};
+}
+
+QRectF Ring::badge(Sid sid) const {
+    const double width = std::max(kNarrowestBadge, 1.75 * radius_);
+    return {centres_.at(sid) + QPointF(-width / 2, kBadgeOffset * radius_),
+            QSizeF(width, std::max(kBadgeHeight, 0.54 * radius_))};
+}
+
+QPointF Ring::outside(Sid sid) const {
+    const QPointF centre = centres_.at(sid);
+    return centre +
+           QPointF(centre.x() > centre_.x() + 1 ? 1 : -1, centre.y() > centre_.y() ? 1 : -1) * radius_;
+}
+
+// Returns the point at which the line towards another server leaves a server's disc, or also its badge.
+QPointF Ring::edge(Sid sid, Sid towards, bool avoidsBadge) const {
+    const QLineF line(centres_.at(sid), centres_.at(towards));
+    const double length = std::max(line.length(), 1.0);
+    double distance = radius_ + 2;
+    while (avoidsBadge && distance < length / 2 && badge(sid).contains(line.pointAt(distance / length)))
+        distance += 2;
+    return line.pointAt(std::min(distance / length, 0.5));
+}
+
+QLineF Ring::link(Sid from, Sid to) const {
+    return {edge(from, to, false), edge(to, from, false)};
+}
+
+QLineF Ring::route(Sid from, Sid to) const {
+    return {edge(from, to, true), edge(to, from, true)};
+}
+
+} // namespace viv

@@ -1,0 +1,264 @@
+#include "ui/lessons/models/lesson_playback.h"
+
+#include "base/error_message.h"
+#include "ui/bridge/background_task.h"
+
+#include <QPointer>
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace viv {
+
+using zk::lesson::Lesson;
+using zk::lesson::Player;
+using zk::lesson::StepResult;
+using zk::lesson::TranscriptLine;
+
+namespace {
+constexpr std::size_t kMaxDeferredMoves = 32;
+}
+
+LessonPlayback::LessonPlayback(Lesson lesson, ClassroomEnsemble& ensemble, zk::ensemble::Stage::Opened on,
+                               std::size_t from)
+    : lesson_(std::move(lesson)), ensemble_(ensemble),
+      player_(std::make_shared<Player>(lesson_.seats, lesson_.seed, std::move(on))),
+      answered_(lesson_.steps.size()), from_(from) {
+    connect(&ensemble_, &ClassroomEnsemble::userTookOver, this, [this] {
+        player_->cancel();
+        ensemble_.playback().setPace(Playback::Pace::Reading);
+        ensemble_.playback().play();
+        Q_EMIT changed();
+    });
+    connect(&ensemble_.playback(), &Playback::moved, this, &LessonPlayback::follow);
+    enter(0);
+}
+
+LessonPlayback::~LessonPlayback() {
+    player_->cancel();
+}
+
+// --- Steps ---
+
+void LessonPlayback::enter(std::size_t step) {
+    step_ = step;
+    questionShown_ = false;
+    if (step < played_.size()) return play();
+    if (stepRunning_) return;
+
+    stepRunning_ = true;
+    BackgroundTask::run(
+        this,
+        [player = player_, step = lesson_.steps[step],
+         atEnd = isLast() ? lesson_.atEnd : std::vector<zk::lesson::Condition>()] {
+            StepResult played = player->play(step);
+            if (!played.problem) played.problem = zk::errorMessage(player->check(atEnd));
+            return played;
+        },
+        [this](StepResult played) { receiveStepResult(std::move(played)); });
+    Q_EMIT changed();
+}
+
+void LessonPlayback::receiveStepResult(StepResult played) {
+    std::vector<Recording::Link> links;
+    for (const StepResult::Link& each : played.links)
+        links.push_back({each.at, each.link.from, each.link.to, each.cut});
+
+    const Instant until = played.until;
+    played_.push_back(std::move(played));
+    ensemble_.catchUp(until, links, [this, alive = QPointer(this)] {
+        if (!alive) return;
+        stepRunning_ = false;
+        if (step_ >= from_) {
+            play();
+            return runDeferred();
+        }
+
+        answered_[step_].revealed = true;
+        ensemble_.playback().seek(played_[step_].until);
+        done_ = step_ + 1;
+        enter(step_ + 1);
+    });
+}
+
+// Plays the current step from its start, at the step's speed.
+void LessonPlayback::play() {
+    Playback& playback = ensemble_.playback();
+    playback.seek(played_[step_].from); // Seeks first, because each of these calls triggers follow().
+    playback.setSlowness(shown().slower);
+    playback.play();
+    follow();
+    Q_EMIT changed();
+}
+
+// Pauses playback at the end of a step. If the user seeks outside the step, selects the step at that time.
+void LessonPlayback::follow() {
+    if (stepRunning_ || isSuspended()) return;
+
+    Playback& playback = ensemble_.playback();
+    const StepResult& now = played_[step_];
+    if (playback.isPlaying() && !playback.isSeeking() && playback.moment() >= now.until) {
+        playback.pause();
+        if (playback.moment() > now.until) return playback.seek(now.until); // Seeking calls follow() again.
+    } else if (playback.moment() < now.from || playback.moment() > now.until) {
+        const auto other = std::ranges::find_if(
+            played_, [&](const StepResult& each) { return playback.moment() <= each.until; });
+        step_ = std::size_t(std::min(other, played_.end() - 1) - played_.begin());
+        questionShown_ = false;
+    }
+
+    if (isOver())
+        done_ = std::max(done_, step_ + 1);
+    else
+        questionShown_ = false;
+
+    const Shown shown{step_, clientOutput().size(), isOver(), znodeChangesShown()};
+    if (shown != std::exchange(shownLast_, shown)) Q_EMIT changed();
+}
+
+bool LessonPlayback::isOver() const {
+    return step_ < played_.size() && !stepRunning_ && ensemble_.playback().moment() >= played_[step_].until;
+}
+
+bool LessonPlayback::isFinished() const {
+    return isLast() && isOver() && !isSuspended() &&
+           (!isQuestionDue() || (questionShown_ && answered().revealed));
+}
+
+bool LessonPlayback::isSecret(std::size_t step) const {
+    const std::size_t latest = std::max(step_, played_.empty() ? 0 : played_.size() - 1);
+    for (std::size_t each = latest; each < step; ++each)
+        if (lesson_.steps[each].question && !answered_[each].revealed) return true;
+    return false;
+}
+
+zk::Sentence LessonPlayback::problem() const {
+    return step_ < played_.size() ? played_[step_].problem : zk::Sentence();
+}
+
+std::vector<TranscriptLine> LessonPlayback::clientOutput() const {
+    std::vector<TranscriptLine> all;
+    if (step_ < played_.size())
+        std::ranges::copy_if(
+            played_[step_].transcript, std::back_inserter(all),
+            [now = ensemble_.playback().moment()](const TranscriptLine& each) { return each.at <= now; });
+    return all;
+}
+
+std::size_t LessonPlayback::znodeChangesShown() const {
+    std::size_t count = 0;
+    for (std::size_t step = 0; !isSuspended() && step <= step_ && step < played_.size(); ++step) {
+        const auto& changes = played_[step].znodeChanges;
+        const auto moment = std::max(ensemble_.playback().moment(), played_[step].from);
+        count +=
+            step < step_
+                ? changes.size()
+                : std::size_t(std::ranges::upper_bound(changes, moment, {}, &zk::lesson::ZnodeChange::at) -
+                              changes.begin());
+    }
+    return count;
+}
+
+void LessonPlayback::goForward() {
+    if (isSuspended() || defer(true)) return;
+    if (!isOver()) {
+        showEnd(step_);
+    } else if (isQuestionDue() && !questionShown_) {
+        questionShown_ = true;
+        counted_ = 0;
+        replacesCount_ = true;
+        Q_EMIT changed();
+    } else if (isQuestionDue() && !answered().revealed) {
+        reveal();
+    } else if (!isLast()) {
+        enter(step_ + 1);
+    }
+}
+
+void LessonPlayback::goBack() {
+    if (isSuspended() || defer(false)) return;
+    if (showsQuestion()) {
+        Answered& current = answered_[step_];
+        questionShown_ = std::exchange(current.revealed, false);
+        current.chosen.reset();
+    } else if (step_ > 0) {
+        showEnd(step_ - 1);
+        questionShown_ = isQuestionDue();
+        counted_ = 0;
+    }
+    Q_EMIT changed();
+}
+
+// Pauses on the last frame of a step that has run.
+void LessonPlayback::showEnd(std::size_t step) {
+    Playback& playback = ensemble_.playback();
+    playback.pause();
+    step_ = step;
+    playback.seek(played_[step].until);
+    playback.setSlowness(shown().slower);
+    follow();
+}
+
+// Queues a move and returns true if a step is running in the background.
+bool LessonPlayback::defer(bool forwards) {
+    if (stepRunning_ && deferred_.size() < kMaxDeferredMoves) deferred_.push_back(forwards);
+    return stepRunning_;
+}
+
+void LessonPlayback::runDeferred() {
+    while (!stepRunning_ && !deferred_.empty()) {
+        const bool forwards = deferred_.front();
+        deferred_.pop_front();
+        if (forwards)
+            goForward();
+        else
+            goBack();
+    }
+}
+
+void LessonPlayback::show(std::size_t step) {
+    if (!stepRunning_ && !isSuspended() && step < played_.size()) enter(step);
+}
+
+// --- The step's question ---
+
+void LessonPlayback::answer(std::size_t choice) {
+    if (!isQuestionDue() || answered().revealed || choice >= shown().question->answers.size()) return;
+    answered_[step_].chosen = choice;
+    reveal();
+}
+
+void LessonPlayback::reveal() {
+    answered_[step_].revealed = true;
+    questionShown_ = isQuestionDue();
+    Q_EMIT changed();
+}
+
+void LessonPlayback::setCountsHands(bool counts) {
+    if (std::exchange(countsHands_, counts) != counts) Q_EMIT changed();
+}
+
+void LessonPlayback::countHands(std::size_t choice, int hands) {
+    answered_[step_].hands[choice] = std::clamp(hands, 0, kMaxHands);
+    Q_EMIT changed();
+}
+
+void LessonPlayback::countNext(std::size_t answer) {
+    counted_ = answer % shown().question->answers.size();
+    replacesCount_ = true;
+    Q_EMIT changed();
+}
+
+void LessonPlayback::typeDigit(int digit) {
+    const int typed =
+        (std::exchange(replacesCount_, false) ? 0 : answered_[step_].hands[counted_] * 10) + digit;
+    if (typed <= kMaxHands) countHands(counted_, typed);
+}
+
+void LessonPlayback::eraseDigit() {
+    replacesCount_ = false;
+    countHands(counted_, answered_[step_].hands[counted_] / 10);
+}
+
+} // namespace viv

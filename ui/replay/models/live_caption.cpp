@@ -1,0 +1,181 @@
+#include "ui/replay/models/live_caption.h"
+
+#include "base/time_format.h"
+#include "ui/bridge/text.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+#include <vector>
+
+namespace viv {
+
+using zk::trace::ServerState;
+
+namespace {
+
+class LiveText {
+    Q_DECLARE_TR_FUNCTIONS(LiveText)
+};
+
+// A period in which one server was LEADING.
+struct LeaderTerm {
+    Sid leader = 0;
+    Instant from = Instant::min(); // This remains if the term began before the recording.
+    std::int64_t epoch = 0;        // The epoch that a poll found. Other servers report theirs only later.
+    const zk::trace::Event* end = nullptr;
+
+    ServerState nextState() const { return end->as<zk::trace::StateChanged>()->state; }
+};
+
+// Returns the terms that began by this time, oldest first.
+std::vector<LeaderTerm> leaderTermsOf(const Recording& recording, Instant moment) {
+    std::vector<LeaderTerm> terms;
+    for (const auto& [sid, server] : recording.firstScene().servers)
+        if (server.state == ServerState::Leading) terms.push_back({.leader = sid, .epoch = server.epoch});
+
+    for (const auto& [sid, changes] : recording.changes()) {
+        const auto initial = std::ranges::find(terms, sid, &LeaderTerm::leader);
+        std::size_t latest = initial == terms.end() ? SIZE_MAX : std::size_t(initial - terms.begin());
+        bool wasPaused = false;
+        for (const std::size_t index : changes) {
+            const zk::trace::Event& event = recording.events()[index];
+            if (event.at > moment) break;
+            const auto& changed = *event.as<zk::trace::StateChanged>();
+            const bool resumes = std::exchange(wasPaused, changed.state == ServerState::Paused);
+            if (latest < terms.size() && terms[latest].end == nullptr) terms[latest].end = &event;
+            if (changed.state != ServerState::Leading) continue;
+
+            if (resumes && latest < terms.size()) {
+                terms[latest].end = nullptr;
+            } else {
+                latest = terms.size();
+                terms.push_back({sid, event.at, changed.epoch});
+            }
+        }
+    }
+    std::ranges::stable_sort(terms, {}, &LeaderTerm::from);
+    return terms;
+}
+
+QString timeSince(Instant then, Instant now) {
+    return ageText(std::chrono::duration_cast<std::chrono::milliseconds>(now - then).count());
+}
+
+bool wasCutAt(const Recording& recording, Sid one, Sid other, Instant moment) {
+    zk::ensemble::Links cuts = cutsOf(recording.firstScene());
+    for (const Recording::Link& link : recording.links()) {
+        if (link.at > moment) break;
+        if (link.cut)
+            cuts.insert({link.from, link.to});
+        else
+            cuts.erase({link.from, link.to});
+    }
+    return cuts.contains({one, other}) || cuts.contains({other, one});
+}
+
+QString whyLeaderChanged(const Recording& recording, const LeaderTerm& previous, const LeaderTerm& current) {
+    if (previous.leader == current.leader) return {};
+
+    const bool hadEnded = previous.end != nullptr && previous.end->at <= current.from;
+    QString text = LiveText::tr("The previous leader was server %1.");
+    if (hadEnded && previous.nextState() == ServerState::Crashed)
+        text = LiveText::tr("The previous leader, server %1, crashed.");
+    else if (hadEnded && previous.nextState() == ServerState::Stopped)
+        text = LiveText::tr("The previous leader, server %1, stopped.");
+    else if (hadEnded && previous.nextState() == ServerState::Paused)
+        text = LiveText::tr("The previous leader, server %1, was paused.");
+    else if (wasCutAt(recording, previous.leader, current.leader, current.from))
+        text = LiveText::tr("A partition cut off the previous leader, server %1.");
+    return text.arg(previous.leader);
+}
+
+// Returns true if this is a server's first event after a pause in polling, so that its real time is unknown.
+bool followsPollingPause(const Recording& recording, const zk::trace::Event& event) {
+    const auto& events = recording.events();
+    const auto before = std::ranges::find(events.rend() - (&event - events.data()), events.rend(),
+                                          event.server, &zk::trace::Event::server);
+    return before != events.rend() && before->is<zk::trace::Log>();
+}
+
+QString previousPolledLeader(const Recording& recording, const LeaderTerm& previous, Instant now) {
+    const QString name = ProtocolText::nameOf(recording, previous.leader);
+    if (previous.end == nullptr || zk::ensemble::isRunning(previous.nextState()) ||
+        followsPollingPause(recording, *previous.end))
+        return LiveText::tr("Server %1 led epoch %2.").arg(name).arg(previous.epoch);
+    return LiveText::tr("The leader of epoch %1, server %2, stopped responding %3.")
+        .arg(QString::number(previous.epoch), name, timeSince(previous.end->at, now));
+}
+
+ProtocolText::Caption polledCaption(const Recording& recording, const ElectionScene& scene,
+                                    std::vector<LeaderTerm> terms, Instant now) {
+    ProtocolText::Caption caption = ProtocolText::summaryOf(recording, scene, true);
+    // A lab can also have servers that report their own events, whose terms have no epoch.
+    if (!std::ranges::all_of(scene.servers, [](const auto& each) { return each.second.inferred; }))
+        return caption;
+
+    std::ranges::stable_sort(terms, {}, &LeaderTerm::epoch);
+    if (!terms.empty() && terms.back().end == nullptr) {
+        const LeaderTerm current = terms.back();
+        std::erase_if(terms, [&](const LeaderTerm& each) { return each.epoch == current.epoch; });
+        const auto length = std::chrono::floor<std::chrono::seconds>(
+            recording.end() - std::max(current.from, recording.start()));
+        caption.title = LiveText::tr("Server %1 leads epoch %2")
+                            .arg(ProtocolText::nameOf(recording, current.leader))
+                            .arg(current.epoch);
+        if (length.count() > 0)
+            caption.title = LiveText::tr("Server %1 has led epoch %2 for at least %3")
+                                .arg(ProtocolText::nameOf(recording, current.leader),
+                                     QString::number(current.epoch), fromCore(zk::durationText(length)));
+    }
+    if (!terms.empty())
+        caption.reason =
+            oneAfterTheOther({previousPolledLeader(recording, terms.back(), now), caption.reason});
+    return caption;
+}
+
+QString observersText(const ElectionScene& scene) {
+    std::set<Sid> observers;
+    for (const auto& [sid, server] : scene.servers)
+        if (server.observer && !server.isOutsider && server.isUp()) observers.insert(sid);
+    if (observers.empty()) return {};
+    return (observers.size() == 1 ? LiveText::tr("Server %1 is an observer and does not vote.")
+                                  : LiveText::tr("Servers %1 are observers and do not vote."))
+        .arg(ProtocolText::list(observers));
+}
+
+QString missingVotersText(const ElectionScene& scene, const Prediction& prediction) {
+    const QString count = LiveText::tr("Running voters: %1 of %2. A quorum needs %3 more.")
+                              .arg(scene.running().size())
+                              .arg(scene.voters())
+                              .arg(scene.needed() - std::ssize(scene.running()));
+    return oneAfterTheOther({count, ProtocolText::absent(prediction, scene)});
+}
+
+} // namespace
+
+LiveCaption liveCaptionOf(const Recording& recording, Instant moment, Instant now) {
+    const ElectionScene& scene = recording.sceneAt(moment);
+    const std::vector<LeaderTerm> terms = leaderTermsOf(recording, moment);
+    if (ProtocolText::isPolled(scene)) return {polledCaption(recording, scene, terms, now)};
+
+    const Prediction prediction = scene.predict();
+    LiveCaption caption{ProtocolText::of(prediction, scene)};
+    if (prediction.kind == Prediction::Kind::TooFew && !scene.votesInGroups())
+        caption.text.reason = missingVotersText(scene, prediction);
+
+    QString change;
+    const auto term = std::ranges::find(terms.rbegin(), terms.rend(), prediction.leader, &LeaderTerm::leader);
+    if (prediction.kind == Prediction::Kind::HasLeader && term != terms.rend() && term->end == nullptr &&
+        term->from != Instant::min()) {
+        //: %2 is "just now", or an age such as "13 s ago".
+        caption.text.title =
+            LiveText::tr("Server %1 was elected %2").arg(term->leader).arg(timeSince(term->from, now));
+        caption.election = recording.electionAt(term->from, std::chrono::seconds(1));
+        if (term + 1 != terms.rend()) change = whyLeaderChanged(recording, term[1], *term);
+    }
+    caption.text.reason = oneAfterTheOther({change, caption.text.reason, observersText(scene)});
+    return caption;
+}
+
+} // namespace viv

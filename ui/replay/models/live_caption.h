@@ -1,0 +1,19 @@
+// Words the caption of a live ensemble's present: which server leads, since when, and what happened to the
+// previous leader. For polled servers, it states only what the polls observed. GUI thread only.
+#pragma once
+
+#include "ui/replay/models/protocol_text.h"
+
+namespace viv {
+
+struct LiveCaption {
+    ProtocolText::Caption text{};
+    // The election of the current leader, or null. The pointer is valid until the recording changes.
+    const Replay* election = nullptr;
+};
+
+// Describes the scene at `moment`. Ages are measured up to `now`, because the recording of an idle ensemble
+// does not grow.
+LiveCaption liveCaptionOf(const Recording& recording, Instant moment, Instant now);
+
+} // namespace viv

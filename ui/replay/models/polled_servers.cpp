@@ -1,0 +1,128 @@
+#include "ui/replay/models/polled_servers.h"
+
+#include "ui/bridge/guarded.h"
+#include "ui/bridge/live_ensemble.h"
+#include "ui/monitoring/models/health_summary.h"
+
+#include <algorithm>
+
+namespace viv {
+
+using zk::ensemble::ServerView;
+using zk::trace::ServerState;
+
+static ServerState polledStateOf(const zk::health::Member& member) {
+    if (!member.reachable) return ServerState::Stopped;
+    // A server with a known version allows srvr. Its state is unknown only if it reports that it serves no
+    // clients, which a leader with leaderServes=no also does.
+    if (member.state == zk::health::State::Unknown && !member.version.empty()) return ServerState::Looking;
+    return memberShape(member.state);
+}
+
+PolledServers::PolledServers(zk::health::MonitorService& monitors, const zk::client::Options& connection,
+                             Recording& recording)
+    : monitors_(monitors), recording_(recording) {
+    options_.connection = connection;
+    options_.interval = std::chrono::seconds(1);
+    options_.survey = false;
+    options_.statusOnly = true;
+
+    std::vector<zk::health::Member> members;
+    for (const zk::client::Address& address : connection.connect.servers)
+        members.emplace_back().address = address;
+    recording_.begin(servers_, LiveEnsemble::now());
+    followMembers(members, 0);
+    setPolling(true);
+}
+
+static zk::client::Address polledAddressOf(const ServerView& server) {
+    return {server.host, server.clientPort};
+}
+
+// Lists the members in `servers_`. If they or their numbers have changed, the recording starts again.
+void PolledServers::followMembers(const std::vector<zk::health::Member>& members, std::size_t voters) {
+    std::map<Sid, const zk::health::Member*> numbered;
+    std::vector<const zk::health::Member*> others;
+    for (const zk::health::Member& member : members) {
+        const std::string address = zk::client::toString(member.address);
+        if (member.id) ids_[address] = *member.id;
+        if (!ids_.contains(address) || !numbered.emplace(ids_.at(address), &member).second)
+            others.push_back(&member);
+    }
+
+    const auto polledVoters = std::size_t(std::ranges::count(members, false, &zk::health::Member::observer));
+    Recording::Coverage coverage{.missing = voters - std::min(voters, polledVoters)};
+
+    // A connect string usually lists the servers in the order of their IDs.
+    std::ranges::stable_sort(others, {}, [this](const zk::health::Member* member) {
+        return std::ranges::find(options_.connection.connect.servers, member->address);
+    });
+    Sid number = 1;
+    for (const zk::health::Member* const member : others) {
+        while (!numbered.emplace(number, member).second)
+            ++number;
+        coverage.unidentified[number] = member->address;
+    }
+    recording_.setCoverage(std::move(coverage));
+
+    std::vector<ServerView> servers;
+    for (const auto& [sid, member] : numbered) {
+        ServerView& server = servers.emplace_back();
+        server.sid = sid;
+        server.inferred = true;
+        server.host = member->address.host;
+        server.clientPort = member->address.port;
+    }
+    const auto identity = [](const ServerView& server) {
+        return std::pair(server.sid, polledAddressOf(server));
+    };
+    if (std::ranges::equal(servers, servers_, {}, identity, identity)) return;
+
+    servers_ = std::move(servers);
+    recording_.begin(servers_, LiveEnsemble::now());
+}
+
+void PolledServers::setPolling(bool polling) {
+    if (polling && !monitor_)
+        monitor_ =
+            monitors_.start(options_, guarded(this, [this](const auto& report) { receiveReport(*report); }));
+    if (polling) return;
+    monitor_.reset();
+    for (const ServerView& server : servers_)
+        if (unpolled_.insert(server.sid).second)
+            recording_.recordEvents({{LiveEnsemble::now(), {}, server.sid, zk::trace::Log{}}});
+}
+
+void PolledServers::receiveReport(const zk::health::Report& report) {
+    if (!monitor_) return; // The report was queued before the pause.
+    if (!report.members.empty()) followMembers(report.members, report.quorum.voters);
+
+    std::vector<zk::trace::Event> events;
+    const auto add = [&, at = LiveEnsemble::now()](const ServerView& server, zk::trace::What what) {
+        events.push_back({at, report.time, server.sid, std::move(what)});
+    };
+    for (ServerView& server : servers_) {
+        const auto member =
+            std::ranges::find(report.members, polledAddressOf(server), &zk::health::Member::address);
+        if (member == report.members.end() || member->polled.ms == 0) continue;
+        const ServerView before = server;
+        const bool resumed = unpolled_.erase(server.sid) > 0;
+        server.state = polledStateOf(*member);
+        server.serving = zk::health::isServing(member->state);
+        server.observer = member->observer;
+        if (server.serving) server.zxid = member->zxid.value_or(server.zxid);
+        server.epoch = server.zxid.epoch();
+        if (server.state != before.state || server.epoch != before.epoch) {
+            add(server, zk::trace::StateChanged{server.state, server.zxid, server.epoch, member->problem});
+            if (server.serving) add(server, zk::trace::Serving{server.epoch});
+        } else if (server.zxid != before.zxid || resumed) {
+            add(server, zk::trace::Committed{server.zxid});
+        }
+    }
+
+    recording_.setServers(servers_, recording_.start());
+    recording_.recordEvents(events);
+    recording_.extendTo(LiveEnsemble::now());
+}
+
+} // namespace viv

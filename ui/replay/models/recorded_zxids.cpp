@@ -1,0 +1,72 @@
+#include "ui/replay/models/recorded_zxids.h"
+
+#include "ui/replay/models/protocol_text.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace viv {
+
+RecordedZxids::RecordedZxids(const Recording& recording) : recording_(recording) {
+    recorder_.sample(serversOf(recording.firstScene()), recording.start());
+
+    const auto& events = recording.events();
+    auto next = events.begin();
+    zk::ensemble::Links cuts;
+    for (const Recording::Link& link : recording.links()) {
+        const auto later = std::ranges::lower_bound(events, link.at, {}, &zk::trace::Event::at);
+        recorder_.recordEvents({std::exchange(next, later), later});
+        if (link.cut)
+            cuts.insert({link.from, link.to});
+        else
+            cuts.erase({link.from, link.to});
+        recorder_.sampleLinks(cuts, link.at);
+    }
+    recorder_.recordEvents({next, events.end()});
+    markGaps();
+}
+
+// Nothing is known about a server without events, nor about a polled one while it is not polled.
+void RecordedZxids::markGaps() {
+    const auto& events = recording_.events();
+    const Instant start = recording_.start(), firstPoll = events.empty() ? zk::kNever : events.front().at;
+    for (const auto& [sid, server] : recording_.sceneAt(start).servers)
+        if (server.inferred && !server.isUp())
+            recorder_.addGap(sid, start, server.hasNoLog ? zk::kNever : firstPoll);
+
+    for (auto event = events.begin(); event != events.end(); ++event) {
+        const auto* const log = event->as<zk::trace::Log>();
+        if (log == nullptr || !log->text.empty()) continue;
+        const auto next =
+            std::ranges::find(event + 1, events.end(), event->server, &zk::trace::Event::server);
+        recorder_.addGap(event->server, event->at, next == events.end() ? zk::kNever : next->at);
+    }
+}
+
+zk::health::MetricHistory RecordedZxids::history(Instant to, std::chrono::seconds range) const {
+    using zk::trace::ServerState;
+    zk::health::MetricHistory history = recorder_.history(to, range, {});
+    const auto& unidentified = recording_.coverage().unidentified;
+    const bool isPolled = ProtocolText::isPolled(recording_.sceneAt(to));
+
+    for (zk::health::MemberHistory& member : history.members) {
+        for (zk::health::HistoryPoint& point : member.points)
+            if (point.zxid == zk::ensemble::kUnknownZxid)
+                point = {.time = point.time, .zxid = {}, .values = {}};
+        // The chart labels this state NO RESPONSE, as the diagram does.
+        for (zk::health::StatePhase& phase : member.phases)
+            if (isPolled && phase.state == ServerState::Stopped) phase.state = ServerState::Crashed;
+
+        if (!member.id || !unidentified.contains(*member.id)) continue;
+        member.address = {ProtocolText::nameOf(recording_, *member.id).toStdString(), 0};
+        member.id.reset();
+    }
+
+    // Only the shortest text of an election does not name its winner.
+    for (zk::health::HistoryNote& note : history.notes)
+        if (!unidentified.empty() && !note.shorter.empty())
+            note.text = std::exchange(note.shorter, {}).front();
+    return history;
+}
+
+} // namespace viv

@@ -1,0 +1,543 @@
+#include "ui/replay/models/replay_text.h"
+
+#include "base/time_format.h"
+#include "ensemble/partition.h"
+#include "ui/bridge/text.h"
+#include "ui/replay/models/write_client.h"
+
+#include <algorithm>
+#include <chrono>
+#include <set>
+#include <tuple>
+
+namespace viv {
+
+using zk::jute::PacketType;
+using zk::trace::ServerState;
+
+namespace {
+
+using StepKind = ReplayStep::Kind;
+
+// Returns `one` or `several`, with the IDs of the step's servers in place of its first placeholder.
+QString aboutServers(const ReplayStep& step, const QString& one, const QString& several) {
+    std::set<Sid> servers;
+    for (const auto& [sid, part] : step.servers)
+        servers.insert(sid);
+    return (servers.size() == 1 ? one : several).arg(ProtocolText::list(servers));
+}
+
+const ReplayStep::Part& firstPartOf(const ReplayStep& step) {
+    return step.servers.begin()->second;
+}
+
+bool isStartOfServers(const ReplayStep& step) {
+    return step.kind == StepKind::Looking && !zk::ensemble::isRunning(firstPartOf(step).was);
+}
+
+QString faultTitle(const ReplayStep& step) {
+    switch (step.kind) {
+    case StepKind::Crashed:
+        return aboutServers(step, ReplayText::tr("Server %1 crashes"), ReplayText::tr("Servers %1 crash"));
+    case StepKind::Stopped:
+        return aboutServers(step, ReplayText::tr("Server %1 stops"), ReplayText::tr("Servers %1 stop"));
+    case StepKind::Paused:
+        return aboutServers(step, ReplayText::tr("Server %1 is paused"),
+                            ReplayText::tr("Servers %1 are paused"));
+    case StepKind::Resumed:
+        return aboutServers(step, ReplayText::tr("Server %1 resumes"), ReplayText::tr("Servers %1 resume"));
+    case StepKind::LinksCut: return ReplayText::tr("Network links are cut");
+    default: return ReplayText::tr("Network links are restored");
+    }
+}
+
+QString runningVotersText(const ElectionScene& scene) {
+    if (QString unknown = ProtocolText::missingLogs(scene); !unknown.isEmpty()) return unknown;
+    if (scene.votesInGroups()) return {};
+    return ReplayText::tr("Running voters: %1 of %2. The quorum is %3.")
+        .arg(scene.running().size())
+        .arg(scene.voters())
+        .arg(scene.needed());
+}
+
+ProtocolText::Caption linksCaption(const ReplayStep& step, const ElectionScene& scene) {
+    const std::vector<zk::ensemble::ServerView> servers = serversOf(scene);
+    const zk::ensemble::Partition partition = zk::ensemble::findPartition(servers, cutsOf(scene));
+    if (!partition.isActive())
+        return {faultTitle(step), scene.cuts.empty()
+                                      ? ReplayText::tr("Messages can pass between all servers again.")
+                                      : ReplayText::tr("Messages on the marked links do not arrive.")};
+
+    QStringList sides;
+    QString quorum = ReplayText::tr("No side has a quorum, so no side can commit writes.");
+    for (const std::set<Sid>& side : partition.sides) {
+        sides += ProtocolText::list(side);
+        if (zk::ensemble::canFormQuorum(side, servers))
+            quorum =
+                ReplayText::tr("Only the side with %1 has a quorum, so only that side can commit writes.")
+                    .arg(sides.back());
+    }
+    return {step.kind == StepKind::LinksCut
+                ? ReplayText::tr("The network splits: %1").arg(sides.join(QLatin1String(" | ")))
+                : faultTitle(step),
+            quorum};
+}
+
+// Explains why a former leader that is still LEADING does no harm, or returns an empty string.
+QString deposedLeaderText(const ElectionScene& scene) {
+    for (const auto& [sid, server] : scene.servers)
+        if (ProtocolText::lacksQuorum(scene, sid))
+            return ReplayText::tr(
+                       "Server %1 is still LEADING. This is safe: no quorum follows it, so it cannot commit.")
+                .arg(sid);
+    return {};
+}
+
+ProtocolText::Caption faultCaption(const ReplayStep& step, const ElectionScene& scene) {
+    if (step.servers.empty()) return linksCaption(step, scene);
+    if (const QString deposed = deposedLeaderText(scene);
+        step.kind == StepKind::Resumed && !deposed.isEmpty())
+        return {faultTitle(step), deposed};
+
+    QStringList details;
+    for (const auto& [sid, part] : step.servers) {
+        if (part.was == ServerState::Leading) details += ReplayText::tr("Server %1 was the leader.").arg(sid);
+    }
+    details += runningVotersText(scene);
+    return {faultTitle(step), oneAfterTheOther(details)};
+}
+
+// The step has only the server whose timeout expires first. The title names all that have waited with it.
+QString timeoutTitle(ReplayStep step, const ElectionScene& scene) {
+    const QString length = ReplayText::stepDurationText(step.length);
+    if (firstPartOf(step).was == ServerState::Leading)
+        return ReplayText::tr("Server %1 waits %2 for its followers")
+            .arg(step.servers.begin()->first)
+            .arg(length);
+
+    for (const auto& [sid, server] : scene.servers)
+        if (server.state == ServerState::Following &&
+            server.silenceTimeout.from <= step.until - step.length * 99 / 100)
+            step.servers.try_emplace(sid);
+    return aboutServers(step, ReplayText::tr("Server %1 waits %2 for its leader"),
+                        ReplayText::tr("Servers %1 wait %2 for their leader"))
+        .arg(length);
+}
+
+ProtocolText::Caption lookingCaption(const ReplayStep& step, const ElectionScene& scene) {
+    const ReplayStep::Part& part = firstPartOf(step);
+    if (part.was == ServerState::Leading)
+        return {aboutServers(step, ReplayText::tr("Server %1 stops leading"),
+                             ReplayText::tr("Servers %1 stop leading")),
+                part.isCutOff
+                    ? ReplayText::tr(
+                          "A leader resigns when it loses its quorum, because it can no longer commit.")
+                    : ReplayText::tr("It becomes LOOKING, and joins the next election.")};
+
+    QString detail = ReplayText::tr("A LOOKING server serves neither reads nor writes.");
+    // No earlier step shows the failure of a leader that has reported nothing.
+    if (const auto leader = scene.servers.find(part.formerLeader);
+        part.formerLeader != 0 && leader != scene.servers.end() && leader->second.hasNoLog)
+        detail =
+            oneAfterTheOther({ReplayText::tr("Server %1 was the leader.").arg(part.formerLeader), detail});
+    if (isStartOfServers(step))
+        return {aboutServers(step, ReplayText::tr("Server %1 starts and looks for a leader"),
+                             ReplayText::tr("Servers %1 start and look for a leader")),
+                detail};
+    return {aboutServers(step, ReplayText::tr("Server %1 looks for a new leader"),
+                         ReplayText::tr("Servers %1 look for a new leader")),
+            detail};
+}
+
+// Returns the round in which the step's servers vote, or 0 if they have none in common.
+std::int64_t roundOfStep(const ReplayStep& step) {
+    std::set<std::int64_t> rounds;
+    for (const auto& [sid, part] : step.servers)
+        if (part.vote && !part.polls) rounds.insert(part.vote->round);
+    return rounds.size() == 1 ? *rounds.begin() : 0;
+}
+
+ProtocolText::Caption firstVotesCaption(const ReplayStep& step, const ElectionScene& scene) {
+    const QString title = aboutServers(step, ReplayText::tr("Server %1 votes for itself"),
+                                       ReplayText::tr("Servers %1 each vote for themselves"));
+    for (const auto& [sid, part] : step.servers)
+        if (!scene.isVoter(sid))
+            return {title,
+                    ReplayText::tr("Server %1 is not a member yet, so its vote does not count.").arg(sid)};
+
+    if (roundOfStep(step) > 1)
+        return {title,
+                ReplayText::tr(
+                    "Each election advances the logical clock. This is round %1; older votes do not count.")
+                    .arg(roundOfStep(step))};
+    return {title, ReplayText::tr(
+                       "A vote has the candidate's epoch, zxid and ID, which are compared in this order.")};
+}
+
+auto rankOfVote(const zk::trace::Vote& vote) {
+    return std::tuple(vote.peerEpoch, vote.zxid, vote.leader);
+}
+
+// The caption explains a comparison only if the same field has decided for all of its servers.
+ProtocolText::Caption voteChangeCaption(const ReplayStep& step, const ElectionScene& scene) {
+    std::set<Sid> candidates;
+    for (const auto& [sid, part] : step.servers)
+        if (part.vote) candidates.insert(part.vote->leader);
+    const Sid best = std::ranges::max_element(step.servers, {}, [](const auto& each) {
+                         return std::pair(rankOfVote(each.second.vote.value_or(zk::trace::Vote())),
+                                          rankOfVote(each.second.before.value_or(zk::trace::Vote())));
+                     })->first;
+
+    std::set<QString> fields;
+    QString reason;
+    for (const auto& [sid, part] : step.servers) {
+        if (!scene.servers.contains(sid)) continue;
+        const ProtocolText::Reason own = ProtocolText::reasonOf(scene, sid);
+        fields.insert(own.brief);
+        if (sid == best) reason = own.caption;
+    }
+    if (fields.size() > 1)
+        reason =
+            ReplayText::tr("Their reasons differ. The epoch counts first, then the zxid, and then the ID.");
+
+    if (candidates.size() != 1)
+        return {aboutServers(step, {}, ReplayText::tr("Servers %1 change their votes")), reason};
+    return {aboutServers(step, ReplayText::tr("Server %1 changes its vote to server %2"),
+                         ReplayText::tr("Servers %1 change their votes to server %2"))
+                .arg(*candidates.begin()),
+            reason};
+}
+
+// Explains why a candidate with a quorum of votes is not the leader yet, unless the next step does that.
+QString finalWaitText(const Replay& replay, const ReplayStep& step, const ElectionScene& scene) {
+    const bool waitFollows = &step != &replay.steps.back() && (&step)[1].kind == StepKind::FinalWait;
+    const ProtocolText::Tally tally = ProtocolText::talliesOf(scene).front();
+    if (waitFollows || firstPartOf(step).polls || tally.elected || !scene.isMajority(tally.votes)) return {};
+    return ReplayText::tr("A quorum waits up to %1 for a better vote.")
+        .arg(ReplayText::stepDurationText(ElectionScene::kFinalizeWait));
+}
+
+// Compares the winner with the server that a class expects to win instead: the one with the largest ID.
+QString whyElected(const zk::trace::Vote& winner, const ElectionScene& scene) {
+    if (QString unknown = ProtocolText::missingLogs(scene); !unknown.isEmpty()) return unknown;
+    if (scene.votesInGroups()) return {};
+
+    QString why = ReplayText::tr("The winner needs %1 of %2 votes.").arg(scene.needed()).arg(scene.voters());
+    if (ProtocolText::isOutdated(winner, scene)) return why;
+    for (const Sid sid : scene.running()) {
+        const SceneServer& rival = scene.servers.at(sid);
+        if (sid == winner.leader || !scene.joined(sid, winner.leader) || !rival.zxid) continue;
+        const QString lost =
+            ProtocolText::compare(winner, {sid, *rival.zxid, 0, rival.epoch}, rival.polls).caption;
+        if (lost.isEmpty())
+            return ReplayText::tr(
+                       "Server %1 is a better candidate, but the quorum agreed before it was considered.")
+                .arg(sid);
+        // The zxid of a server that has not joined the election may only be a sample.
+        if (rival.phase <= Phase::Discovery) why = lost;
+    }
+    return why;
+}
+
+ProtocolText::Caption decisionCaption(const ReplayStep& step, const ElectionScene& scene) {
+    const ReplayStep::Part& part = firstPartOf(step);
+    if (step.established) {
+        QStringList details{ReplayText::tr("A quorum already follows it, so there is no new election.")};
+        if (part.vote && part.before && part.vote->round != part.before->round && part.vote->round > 0)
+            details += ReplayText::tr("Server %1 sets its logical clock to the round of that leader, %2.")
+                           .arg(step.servers.begin()->first)
+                           .arg(part.vote->round);
+        return {aboutServers(step, ReplayText::tr("Server %1 learns that server %2 is the leader"),
+                             ReplayText::tr("Servers %1 learn that server %2 is the leader"))
+                    .arg(step.leader),
+                oneAfterTheOther(details)};
+    }
+
+    // Only a leader that hands over during a reconfiguration ends an election in which no voter has voted.
+    const bool isAppointed = std::ranges::none_of(
+        step.servers, [&](const auto& each) { return each.second.before || !scene.isVoter(each.first); });
+    if (isAppointed && step.messages.empty())
+        return {ReplayText::tr("Server %1 becomes the leader").arg(step.leader),
+                ReplayText::tr("No votes were recorded.")};
+
+    const auto winner = scene.servers.find(step.leader);
+    const bool isUndecided = winner != scene.servers.end() && winner->second.state == ServerState::Looking &&
+                             !step.servers.contains(step.leader);
+    return {(isUndecided ? ReplayText::tr("A quorum elects server %1, which has not decided yet")
+                         : ReplayText::tr("A quorum elects server %1"))
+                .arg(step.leader),
+            part.vote ? whyElected(*part.vote, scene) : QString()};
+}
+
+QString whyStillLooking(const ReplayStep& step, const ElectionScene& scene) {
+    if (!ProtocolText::missingLogs(scene).isEmpty() || !scene.isMajority(scene.running()))
+        return runningVotersText(scene);
+
+    const bool areCutOff = std::ranges::none_of(step.servers, [&](const auto& each) {
+        std::set<Sid> reachable = scene.running();
+        std::erase_if(reachable, [&](Sid other) { return !scene.joined(each.first, other); });
+        return scene.isMajority(reachable);
+    });
+
+    const auto tallies = ProtocolText::talliesOf(scene);
+    if (areCutOff && !scene.votesInGroups() && tallies.size() > 1 &&
+        tallies[0].votes.size() == tallies[1].votes.size())
+        return ReplayText::tr(
+                   "Servers %1 have %2 votes each, but a leader needs %3. No vote can cross the partition.")
+            .arg(ProtocolText::list({tallies[0].candidate, tallies[1].candidate}))
+            .arg(tallies[0].votes.size())
+            .arg(scene.needed());
+
+    return areCutOff
+               ? ReplayText::tr("A side without a quorum cannot elect a leader. This prevents a split brain.")
+               : ReplayText::tr("An election ends only when a quorum agrees.");
+}
+
+// Names the user's own write if it is among the removed entries, or else the last of them.
+ProtocolText::Caption truncationCaption(const ReplayStep& step) {
+    const ReplayStep::Part& part = firstPartOf(step);
+    const auto own = std::ranges::find_if(
+        part.removed, [](const auto& entry) { return entry.path.starts_with(WriteClient::kPath); });
+    const zk::Zxid zxid = (own != part.removed.end() ? *own : part.removed.back()).zxid;
+    return {aboutServers(step, ReplayText::tr("Server %1 has discarded what was never committed"),
+                         ReplayText::tr("Servers %1 have discarded what was never committed")),
+            ReplayText::tr("The new leader does not have %1, so %2 removed it before any client was served.")
+                .arg(zxidText(zxid), fromUtf8(zk::jute::name(part.method)))};
+}
+
+// Explains that the step's new leader has committed a stalled write of the user, or returns an empty string.
+QString survivingWriteText(const Recording& recording, const ReplayStep& step, const ElectionScene& scene) {
+    if (!step.servers.contains(step.leader) || !scene.servers.contains(step.leader)) return {};
+
+    const auto& entries = scene.servers.at(step.leader).log.entries;
+    for (const Recording::Write& write : recording.writes()) {
+        const Replay* const replay = recording.writeAt(write.at);
+        if (replay == nullptr || write.outcome == Recording::Write::Outcome::Succeeded) continue;
+        const ReplayStep::Progress& progress = replay->steps.back().progress;
+        if (!progress.zxid || progress.zxid->epoch() != step.epoch - 1) continue;
+
+        const auto entry = std::ranges::find(entries, *progress.zxid, &zk::ensemble::LogEntry::zxid);
+        if (entry != entries.end() && entry->committed &&
+            write.outcome != Recording::Write::Outcome::Rejected)
+            return ReplayText::tr("The new leader had logged %1, so that write survives although its client "
+                                  "got no response.")
+                .arg(zxidText(entry->zxid));
+    }
+    return {};
+}
+
+ProtocolText::Caption reconfigurationCaption(const ReplayStep& step, const ElectionScene& scene) {
+    const Sid sid = step.servers.begin()->first;
+    QString title = ReplayText::tr("A reconfiguration changes the voters");
+    if (step.servers.size() == 1)
+        title = (scene.isVoter(sid) ? ReplayText::tr("A reconfiguration makes server %1 a voter")
+                                    : ReplayText::tr("A reconfiguration removes server %1 from the voters"))
+                    .arg(sid);
+    return {title,
+            scene.votesInGroups()
+                ? QString()
+                : ReplayText::tr("The quorum is now %1 of %2.").arg(scene.needed()).arg(scene.voters())};
+}
+
+QString synchronisationDetail(const ReplayStep::Part& part) {
+    if (part.method == PacketType::Snap)
+        return ReplayText::tr("SNAP: the leader sends a snapshot of the whole tree.");
+    if (part.method == PacketType::Trunc)
+        return ReplayText::tr("TRUNC: the log is cut after %1, and continues with the leader's entries.")
+            .arg(zxidText(part.to));
+    if (part.to <= part.from || part.to.counter() == 0)
+        return ReplayText::tr("DIFF: no committed transaction is missing.");
+    return ReplayText::tr("DIFF: the leader sends the transactions after %1, up to %2.")
+        .arg(zxidText(part.from), zxidText(part.to));
+}
+
+// Describes how the step's learners are synchronised, or returns an empty string if that is unknown.
+QString synchronisationDetail(const ReplayStep& step) {
+    QStringList details;
+    for (const auto& [sid, part] : step.servers)
+        if (sid != step.leader && part.isSynchronised) details += synchronisationDetail(part);
+    details.removeDuplicates();
+    return details.size() > 1 ? ReplayText::tr("Each log is made equal to the leader's.") : details.value(0);
+}
+
+// Describes the steps from a learner's first message until it serves.
+ProtocolText::Caption handshakeCaption(const ReplayStep& step) {
+    switch (step.kind) {
+    case StepKind::Contact:
+        return {aboutServers(step, ReplayText::tr("Server %1 connects to the leader"),
+                             ReplayText::tr("Servers %1 connect to the leader")),
+                ReplayText::tr("The first message reports the last epoch that the sender accepted.")};
+    case StepKind::EpochOffered:
+        if (step.established)
+            return {ReplayText::tr("Server %1 reports its epoch, %2").arg(step.leader).arg(step.epoch),
+                    ReplayText::tr(
+                        "No new epoch begins. A joining server uses this one once it is synchronised.")};
+        return {ReplayText::tr("Server %1 proposes epoch %2").arg(step.leader).arg(step.epoch),
+                ReplayText::tr(
+                    "Every new leader starts a new epoch. Followers use it once they are synchronised.")};
+    case StepKind::EpochAccepted:
+        return {
+            aboutServers(step, ReplayText::tr("Server %1 promises to ignore older leaders"),
+                         ReplayText::tr("Servers %1 promise to ignore older leaders")),
+            ReplayText::tr(
+                "With a quorum of promises, the leader's epoch is valid. Followers change theirs later.")};
+    case StepKind::Synchronising:
+        return {aboutServers(step, ReplayText::tr("The leader synchronises server %1"),
+                             ReplayText::tr("The leader synchronises servers %1")),
+                synchronisationDetail(step)};
+    case StepKind::Synchronised:
+        return {aboutServers(step, ReplayText::tr("Server %1 confirms that it is synchronised"),
+                             ReplayText::tr("Servers %1 confirm that they are synchronised")),
+                ReplayText::tr("A leader commits new writes only while a quorum is synchronised.")};
+    default:
+        return {
+            aboutServers(step, ReplayText::tr("Server %1 is synchronised and serves clients"),
+                         ReplayText::tr("Servers %1 are synchronised and serve clients")),
+            oneAfterTheOther({ReplayText::tr("Server %1 leads epoch %2.").arg(step.leader).arg(step.epoch),
+                              synchronisationDetail(step)})};
+    }
+}
+
+} // namespace
+
+ProtocolText::Caption ReplayText::captionOf(const Recording& recording, const Replay& replay,
+                                            const ReplayStep& step) {
+    const ElectionScene scene = sceneOfStep(recording.sceneAt(step.until), step);
+    if (step.isFault()) return faultCaption(step, scene);
+    if (replay.write) return writeCaption(*replay.write, step, scene);
+
+    switch (step.kind) {
+    case StepKind::Timeout:
+        return {timeoutTitle(step, scene),
+                tr("Silence counts as a failure only after a timeout. The replay shortens this wait.")};
+    case StepKind::Looking: return lookingCaption(step, scene);
+    case StepKind::FirstVotes: return firstVotesCaption(step, scene);
+    case StepKind::VoteChange: {
+        ProtocolText::Caption caption = voteChangeCaption(step, scene);
+        caption.reason = oneAfterTheOther({caption.reason, finalWaitText(replay, step, scene)});
+        return caption;
+    }
+    case StepKind::FinalWait: // The step can be longer, because Apache ZooKeeper restarts the wait at each
+                              // vote.
+        return {tr("Before deciding, a server waits %1 for a better vote")
+                    .arg(stepDurationText(ElectionScene::kFinalizeWait)),
+                tr("A quorum agrees, but a better candidate could still appear.")};
+    case StepKind::Decided: return decisionCaption(step, scene);
+    case StepKind::NoLeader:
+        return {aboutServers(step, tr("Server %1 is still LOOKING"), tr("Servers %1 are still LOOKING")),
+                whyStillLooking(step, scene)};
+    case StepKind::Truncated: return truncationCaption(step);
+    case StepKind::Reconfigured: return reconfigurationCaption(step, scene);
+    case StepKind::Serving:
+        if (const QString survivor = survivingWriteText(recording, step, scene); !survivor.isEmpty())
+            return {handshakeCaption(step).title, survivor};
+        if (const QString deposed = deposedLeaderText(scene); !deposed.isEmpty())
+            return {handshakeCaption(step).title, deposed};
+        return handshakeCaption(step);
+    default: return handshakeCaption(step);
+    }
+}
+
+QString ReplayText::stageOf(const ReplayStep& step) {
+    if (step.isFault()) return tr("Cause");
+
+    switch (step.kind) {
+    case StepKind::Timeout: return tr("Timeout");
+    case StepKind::Looking: return isStartOfServers(step) ? tr("Started") : tr("Leader lost");
+    case StepKind::FirstVotes: return tr("First votes");
+    case StepKind::VoteChange: return tr("Vote changes");
+    case StepKind::FinalWait: return tr("Quorum");
+    case StepKind::Decided: return step.established ? tr("Leader found") : tr("Quorum");
+    case StepKind::Contact:
+    case StepKind::EpochOffered:
+    case StepKind::EpochAccepted: return tr("Epoch");
+    case StepKind::Synchronising:
+    case StepKind::Synchronised: return tr("Synchronised");
+    case StepKind::NoLeader: return tr("No leader");
+    case StepKind::Truncated: return tr("Truncation");
+    case StepKind::Reconfigured: return tr("Members");
+    case StepKind::NoSession:
+    case StepKind::Requested:
+    case StepKind::Forwarded: return tr("Request");
+    case StepKind::Proposed: return tr("Proposal");
+    case StepKind::Stalled:
+    case StepKind::Acknowledged: return tr("Acknowledgements");
+    case StepKind::Committed: return tr("Commit");
+    case StepKind::Responded:
+    case StepKind::NoResponse: return tr("Result");
+    default: return tr("Serving");
+    }
+}
+
+QString ReplayText::titleOf(const Replay& replay) {
+    if (replay.write) return tr("Write at server %1").arg(replay.write->server);
+
+    const ReplayStep& first = replay.cause ? *replay.cause : replay.steps.front();
+    if (isStartOfServers(first)) {
+        ReplayStep all = first;
+        for (const ReplayStep& step : replay.steps)
+            if (isStartOfServers(step)) all.servers.insert(step.servers.begin(), step.servers.end());
+        return aboutServers(all, tr("Start of server %1"), tr("Start of servers %1"));
+    }
+
+    switch (first.kind) {
+    case StepKind::Crashed:
+        return aboutServers(first, tr("Election after server %1 crashed"),
+                            tr("Election after servers %1 crashed"));
+    case StepKind::Stopped:
+        return aboutServers(first, tr("Election after server %1 stopped"),
+                            tr("Election after servers %1 stopped"));
+    case StepKind::Paused:
+        return aboutServers(first, tr("Election after server %1 was paused"),
+                            tr("Election after servers %1 were paused"));
+    case StepKind::Resumed: return aboutServers(first, tr("Return of server %1"), tr("Return of servers %1"));
+    case StepKind::LinksCut:
+        if (replay.steps.back().kind == StepKind::NoLeader &&
+            std::ranges::count(replay.steps, StepKind::Decided, &ReplayStep::kind) == 0)
+            return tr("Election without a quorum after links were cut");
+        return tr("Election after links were cut");
+    case StepKind::LinksRestored: return tr("Recovery after links were restored");
+    case StepKind::Reconfigured: return tr("Reconfiguration");
+    default: return tr("Election");
+    }
+}
+
+QString ReplayText::bannerOf(const Replay& replay) {
+    QString what = tr("Replay: %1.").arg(titleOf(replay));
+    const Duration length = replay.write ? replay.write->took : replay.until() - replay.from();
+    if (replay.inProgress || length == Duration(0) || replay.steps.size() == 1 ||
+        replay.steps.back().kind == StepKind::NoLeader)
+        return what;
+    return oneAfterTheOther({what, tr("These steps really took %1.").arg(stepDurationText(length))});
+}
+
+QString ReplayText::placeOf(const Replay& replay, const ReplayStep& step) {
+    QStringList parts{tr("Step %1 of %2").arg(&step - replay.steps.data() + 1).arg(replay.steps.size())};
+    if (const std::int64_t round = roundOfStep(step); round > 0) parts += tr("round %1").arg(round);
+    // Steps that happened at the same moment have no length of their own.
+    if (step.length >= std::chrono::microseconds(5) && !replay.write)
+        parts += tr("real time: %1").arg(stepDurationText(step.length));
+    return parts.join(QStringLiteral(" \u00b7 "));
+}
+
+// The rates are about 200 English words or 350 Chinese characters per minute.
+std::chrono::milliseconds ReplayText::readingTime(const QString& text) {
+    std::chrono::milliseconds time{1000};
+    for (const QChar character : text)
+        time += std::chrono::milliseconds(character.script() == QChar::Script_Han ? 170 : 50);
+    return time;
+}
+
+std::chrono::milliseconds ReplayText::readingTime(const Recording& recording, const Replay& replay,
+                                                  const ReplayStep& step) {
+    const ProtocolText::Caption caption = captionOf(recording, replay, step);
+    return readingTime(caption.title + caption.reason);
+}
+
+QString ReplayText::stepDurationText(Duration length) {
+    const double ms = std::chrono::duration<double, std::milli>(length).count();
+    if (ms < 1) return tr("%1 ms").arg(ms, 0, 'f', 2);
+    return fromCore(zk::durationText(length));
+}
+
+} // namespace viv

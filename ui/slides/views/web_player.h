@@ -1,0 +1,49 @@
+// WebPlayer exports a lesson or a recording as an HTML page. It lays out the diagram at sampled moments, in
+// each language and for a wide and an upright screen. resources/player/player.js plays the result, and
+// documents its structure.
+#pragma once
+
+#include "ui/slides/models/slide_walk.h"
+#include "ui/slides/views/export_job.h"
+#include "ui/slides/views/web_frames.h"
+#include "ui/slides/views/web_page.h"
+
+#include <memory>
+#include <vector>
+
+namespace viv {
+
+// The file names of the pages that a lesson links to. An empty name omits the link.
+struct CourseLinks {
+    QString index{}, next{};
+};
+
+class WebPlayer : public ExportJob {
+    Q_OBJECT
+
+  public:
+    // The export fails if the frames need more than this.
+    static constexpr qsizetype kMaxMegabytes = 30;
+
+    WebPlayer(std::unique_ptr<SlideWalk> walk, QString file, CourseLinks links = {});
+    void render() override;
+
+  private:
+    struct Step {
+        QJsonArray texts{}, samples{};
+    };
+    void add(const SlideWalk::Stop& stop);
+    QJsonObject sample(const SlideWalk::Stop& stop);
+    QJsonArray stepTexts() const;
+    QJsonObject pageTexts() const;
+    void finish(const zk::Result<void>& result);
+
+    const std::unique_ptr<SlideWalk> walk_;
+    const QString file_;
+    const CourseLinks links_;
+    WebPage page_;
+    WebFrames frames_;
+    std::vector<Step> steps_;
+};
+
+} // namespace viv
