@@ -2,8 +2,8 @@
 
 #include "admin/commands.h"
 #include "admin/status.h"
-#include "ui/classroom/views/classroom_page.h"
 #include "ui/common/models/state_look.h"
+#include "ui/slides/views/diagram_view.h"
 #include "ui/value/models/text_encoding.h"
 #include "ui/znode/models/stat_model.h"
 
@@ -265,9 +265,8 @@ bool isCutOff(const QWidget& widget) {
 
 // Its texts are translated as files.
 bool isOfALesson(const QWidget& widget) {
-    const auto* presented = qobject_cast<const ClassroomPage*>(widget.window());
-    if (presented != nullptr && presented->lesson() != nullptr && widget.inherits("viv::DiagramView"))
-        return true;
+    const auto* slide = qobject_cast<const DiagramView*>(&widget);
+    if (slide != nullptr && slide->followsLesson()) return true;
     const QWidget* within = widget.parentWidget();
     const QLatin1String name("lesson");
     return widget.objectName() == name || (within != nullptr && within->objectName() == name);

@@ -72,6 +72,7 @@ void LessonBar::addShortcuts(QWidget& page) {
 
     for (std::size_t each = 0; each < zk::lesson::Question::kMostAnswers; ++each) {
         auto* action = new QAction(tr("Answer %1").arg(each + 1), answers_);
+        action->setShortcut(QKeySequence(Qt::Key_A + int(each)));
         connect(action, &QAction::triggered, this, [this, each] {
             if (lesson_) lesson_->answer(each);
         });
@@ -85,6 +86,7 @@ void LessonBar::makeMoreMenu() {
     makeMenuButton(*more_);
 
     QMenu* const steps = menu->addMenu(tr("Steps"));
+    steps->setObjectName(QStringLiteral("lesson")); // Marks the menu's text as lesson content.
     connect(steps, &QMenu::aboutToShow, this, [this, steps] { listSteps(*steps); });
     menu->addAction(tr("Show the step's text and output…"), this, &LessonBar::showStepText)
         ->setObjectName(QStringLiteral("showStepText"));
@@ -137,6 +139,7 @@ void LessonBar::showStepText() {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Lesson text"));
     auto* text = new QPlainTextEdit(paragraphs.join(QLatin1String("\n\n")).trimmed(), dialog);
+    text->setObjectName(QStringLiteral("lesson"));
     text->setAccessibleName(dialog->windowTitle());
     text->setReadOnly(true);
     text->setTabChangesFocus(true);
