@@ -18,4 +18,25 @@ ensemble::ElectionScene sceneOfStep(ensemble::ElectionScene scene, const ReplayS
     return scene;
 }
 
+ensemble::ElectionScene withChangesSince(ensemble::ElectionScene scene,
+                                         const ensemble::ElectionScene& earlier) {
+    for (auto& [sid, server] : scene.servers) {
+        const auto found = earlier.servers.find(sid);
+        if (server.polls || !server.vote || !server.before || found == earlier.servers.end()) continue;
+
+        const ensemble::SceneServer& then = found->second;
+        if (server.state != trace::ServerState::Looking) {
+            if (then.vote == server.vote) server.before.reset();
+            continue;
+        }
+        if (!server.zxid || server.before->round != server.vote->round) continue;
+
+        trace::Vote shown{sid, *server.zxid, server.vote->round, server.epoch};
+        if (then.state == trace::ServerState::Looking && then.vote && then.vote->round == shown.round)
+            shown = *then.vote;
+        if (shown.leader != server.vote->leader) server.before = shown;
+    }
+    return scene;
+}
+
 } // namespace zk::recording

@@ -3,11 +3,6 @@
 
 #include "ui/changes/models/journal.h"
 #include "ui/classroom/views/classroom_page.h"
-#include "ui/classroom/views/diagram_view.h"
-#include "ui/classroom/views/gif_writer.h"
-#include "ui/classroom/views/lesson_gallery.h"
-#include "ui/classroom/views/lesson_menu.h"
-#include "ui/classroom/views/lesson_problems_dialog.h"
 #include "ui/classroom/views/message_dialog.h"
 #include "ui/classroom/views/recording_menu.h"
 #include "ui/classroom/views/timeline_comparison.h"
@@ -15,6 +10,11 @@
 #include "ui/common/views/command.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/link_strip.h"
+#include "ui/lessons/views/lesson_gallery.h"
+#include "ui/lessons/views/lesson_menu.h"
+#include "ui/lessons/views/lesson_problems_dialog.h"
+#include "ui/slides/views/diagram_view.h"
+#include "ui/slides/views/gif_writer.h"
 #include "ui/tree/views/address_bar.h"
 #include "ui/tree/views/search_panel.h"
 #include "ui/tree/views/tree_bar.h"
@@ -262,6 +262,10 @@ void classroom(Tour& tour) {
         return lesson.step() == 2 && lesson.answered().revealed;
     }));
     tour.look("lesson", tour.window());
+    tour.look("menu-lesson", *tour.child<QPushButton>("lessonMore", classroom)->menu());
+    tour.child<QAction>("showStepText", classroom)->trigger();
+    tour.look("lesson-text", *tour.dialog<QDialog>());
+    tour.closeDialogs();
     presentation(tour, *classroom, "lesson-presented");
     lessons->click();
     tour.look("lesson-gallery", *tour.dialog<LessonGallery>());

@@ -3,7 +3,7 @@
 // each note. While an election is replayed step by step, a list of its stages replaces the slider.
 #pragma once
 
-#include "ui/classroom/models/classroom_ensemble.h"
+#include "ui/replay/models/classroom_ensemble.h"
 
 #include <QAbstractSlider>
 #include <QPointer>
@@ -67,6 +67,8 @@ class TimeBar : public QWidget {
   Q_SIGNALS:
     // The user wants to compare the current ending with this one; see TimelineComparison::beginWithEnding().
     void comparisonRequested(int ending);
+    // The user is about to write a note, for which the bar must be visible.
+    void noteRequested();
     // A fork has started a new ending. The sentence confirms it.
     void forked(const QString& sentence);
 
