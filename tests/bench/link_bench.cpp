@@ -37,11 +37,11 @@ class ConsoleOperations {
     }
 
     void search(bool values) {
-        const auto search = std::make_shared<queries::Search>(
-            queries::Search::Query{.root = "/app", .values = values},
+        const auto search = std::make_shared<zk::queries::Search>(
+            zk::queries::Search::Query{.root = "/app", .values = values},
             [](std::string_view) { return std::nullopt; }, Stopped());
         connection_->use([&](Client& client) { search->start(client); });
-        poll([&] { return search->report().stage != queries::Search::Stage::Looking; });
+        poll([&] { return search->report().stage != zk::queries::Search::Stage::Looking; });
     }
 
     // The console reads the source a second time when the preview is confirmed.
