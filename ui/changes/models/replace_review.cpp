@@ -119,18 +119,17 @@ void ReplaceReview::planReplacement(const zk::matching::Replacer& replacer) {
         std::erase_if(source.znodes, [&](const Image& znode) { return done.contains(znode.path); });
         return replaceInSubtrees(std::move(source), replacer, options);
     };
-    BackgroundTask::run(attempt(), replace,
-                        [this, isSecret](zk::Result<zk::values::SubtreeReplacement> result) {
-                            if (!result) return setStage(Stage::Idle, fromCore(result.error().sentence()));
-                            verdict_ = std::move(result->verdict);
+    const auto finished = [this, isSecret](zk::Result<zk::values::SubtreeReplacement> result) {
+        if (!result) return setStage(Stage::Idle, fromCore(result.error().sentence()));
+        verdict_ = std::move(result->verdict);
 
-                            const zk::undo::Origin origin{
-                                zk::undo::Origin::Kind::Replace,
-                                *isSecret ? std::string() : replacementText(pattern_.text, newText_)};
-                            editRequest().operation = {
-                                .kind = Operation::Kind::Import, .roots = request().roots, .origin = origin};
-                            planWith(producerOf(std::move(result->request)));
-                        });
+        const zk::undo::Origin origin{zk::undo::Origin::Kind::Replace,
+                                      *isSecret ? std::string() : replacementText(pattern_.text, newText_)};
+        editRequest().operation = {
+            .kind = Operation::Kind::Import, .roots = request().roots, .origin = origin};
+        planWith(producerOf(std::move(result->request)));
+    };
+    BackgroundTask::run(attempt(), replace, finished);
 }
 
 void ReplaceReview::conclude(const RunResult& result) {
