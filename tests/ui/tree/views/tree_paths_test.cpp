@@ -166,6 +166,9 @@ TEST_F(TreePaths, AProtectedZnodeIsOpenedInPlaceWithAnotherIdentity) {
     ASSERT_TRUE(press(child<QPushButton>("yes", bar)));
     auto* dialog = child<QDialog>("authenticate", &tree());
     ASSERT_NE(dialog, nullptr);
+    EXPECT_TRUE(std::ranges::any_of(dialog->findChildren<QLabel*>(), [](const QLabel* label) {
+        return label->text().startsWith(u"If the ACL of /vault restricts access");
+    })) << "The dialog also opens for znodes that everyone can read.";
     child<QLineEdit>("user", dialog)->setText(QStringLiteral("joe"));
     child<QLineEdit>("password", dialog)->setText(QStringLiteral("secret"));
     ASSERT_TRUE(press(child<QPushButton>("yes", dialog)));
