@@ -239,6 +239,7 @@ void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& p
 void drawLeaderLinks(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene,
                      const Ring& ring) {
     constexpr double kPulseSeconds = 1.4, kStagger = 0.37;
+    constexpr double kBadgeOverhang = 11; // A badge with a state is wider than one with a vote.
     const double pulses =
         std::chrono::duration<double>(*input.now - input.recording.start()).count() / kPulseSeconds;
 
@@ -255,8 +256,15 @@ void drawLeaderLinks(Canvas& canvas, const DiagramInput& input, const ElectionSc
         if (ProtocolText::lacksQuorum(scene, leader) || !isCommitting(input, leader)) continue;
 
         const double share = input.reducedMotion ? 0.5 : std::fmod(pulses + kStagger * double(sid), 1);
+        const QRectF pulse = centredAt(ring.route(leader, sid).pointAt(share), {14, 14});
+        // The window paints pulses on top of everything else, so they vanish while they pass a server.
+        const bool isCovered = std::ranges::any_of(scene.servers, [&](const auto& each) {
+            const QRectF disc = ring.body(each.first);
+            return QLineF(disc.center(), pulse.center()).length() < disc.width() / 2 + 4 ||
+                   ring.badge(each.first).adjusted(-kBadgeOverhang, 0, kBadgeOverhang, 0).intersects(pulse);
+        });
         canvas.begin(FrameItem::Role::Link, QStringLiteral("pulse:%1").arg(sid));
-        canvas.ellipse(centredAt(line.pointAt(share), {14, 14}), {hueOfCandidate(leader)});
+        canvas.ellipse(pulse, {isCovered ? Hue::None : hueOfCandidate(leader)});
     }
 }
 

@@ -347,7 +347,10 @@ void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
     const Ring ring(area.adjusted(kRegionMargin, kRegionMargin, -kRegionMargin, -kRegionMargin), ids);
 
     LabelSpace space(area);
-    drawNetwork(canvas, scene, partitions, ring, space, input.step == nullptr);
+    // While a live ensemble has a leader, only that leader's links carry traffic.
+    const bool hasLeaderLinks =
+        input.now && !ProtocolText::isPolled(scene) && phaseOf(scene) == Phase::Broadcast;
+    drawNetwork(canvas, scene, partitions, ring, space, input.step == nullptr && !hasLeaderLinks);
     if (input.now) drawLeaderLinks(canvas, input, scene, ring);
     for (const auto& [sid, server] : scene.servers)
         space.occupy(ring.bounds(sid));

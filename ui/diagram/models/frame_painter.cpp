@@ -52,26 +52,6 @@ QPen penOfStroke(const Stroke& stroke, const Theme& theme) {
     return pen;
 }
 
-// Returns false if the shape is certainly outside the region. Qt would rasterise it before clipping it.
-bool touchesRegion(const Shape& shape, const QRegion& region) {
-    const double margin = shape.stroke.width + 4; // Characters can extend beyond their line.
-    const auto touches = [&](const QRectF& box) {
-        return region.intersects(box.adjusted(-margin, -margin, margin, margin).toAlignedRect());
-    };
-    if (shape.points.isEmpty()) return touches(shape.box);
-    if (shape.kind != Shape::Kind::Line || shape.points.size() != 2)
-        return touches(shape.points.boundingRect());
-
-    // The bounds of a diagonal line cover much of a diagram, so it is tested in parts.
-    constexpr int kParts = 12;
-    const QLineF line(shape.points.front(), shape.points.back());
-    for (int part = 0; part < kParts; ++part)
-        if (touches(QRectF(line.pointAt(double(part) / kParts), line.pointAt(double(part + 1) / kParts))
-                        .normalized()))
-            return true;
-    return false;
-}
-
 void paintFrameShape(QPainter& painter, const Shape& shape, const Theme& theme) {
     painter.setPen(penOfStroke(shape.stroke, theme));
     painter.setBrush(shape.fill.hue == Hue::None ? QBrush() : QBrush(colourOf(shape.fill, theme)));
@@ -109,13 +89,17 @@ std::pair<double, double> dashesOf(const Stroke& stroke) {
     return {0, 0};
 }
 
-void paintFrame(QPainter& painter, const Frame& frame, const Theme& theme, const QRegion& exposed) {
-    painter.save();
+void paintFrame(QPainter& painter, const Frame& frame, const Theme& theme) {
     painter.fillRect(QRectF({}, frame.size), theme.ground);
-    painter.setRenderHints(QPainter::Antialiasing | QPainter::TextAntialiasing);
     for (const FrameItem& item : frame.items)
-        for (const Shape& shape : item.shapes)
-            if (exposed.isEmpty() || touchesRegion(shape, exposed)) paintFrameShape(painter, shape, theme);
+        paintFrameItem(painter, item, theme);
+}
+
+void paintFrameItem(QPainter& painter, const FrameItem& item, const Theme& theme) {
+    painter.save();
+    painter.setRenderHints(QPainter::Antialiasing | QPainter::TextAntialiasing);
+    for (const Shape& shape : item.shapes)
+        paintFrameShape(painter, shape, theme);
     painter.restore();
 }
 

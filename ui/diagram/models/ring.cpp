@@ -51,18 +51,18 @@ bool Ring::arrange(const QRectF& area, const std::vector<Sid>& servers) {
         extent.height() > 0.01 ? std::min(room.height(), 1.2 * room.width()) / extent.height() : 0;
 
     const double distance = radius_ * (servers.size() <= 6 ? 3.5 : 2.9);
-    bool apart = true;
     centres_.clear();
     for (std::size_t each = 0; each < servers.size(); ++each) {
         const QPointF offset = points[qsizetype(each)] - extent.center();
-        const QPointF centre = room.center() + QPointF(offset.x() * scaleX, offset.y() * scaleY);
-        centres_[servers[each]] = centre;
-        for (const auto& [sid, other] : centres_)
-            if (sid != servers[each] &&
-                (QLineF(centre, other).length() < distance || bounds(sid).intersects(bounds(servers[each]))))
-                apart = false;
+        centres_[servers[each]] = room.center() + QPointF(offset.x() * scaleX, offset.y() * scaleY);
     }
-    return apart;
+
+    for (auto one = centres_.begin(); one != centres_.end(); ++one)
+        for (auto other = centres_.begin(); other != one; ++other)
+            if (QLineF(one->second, other->second).length() < distance ||
+                bounds(one->first).intersects(bounds(other->first)))
+                return false;
+    return true;
 }
 
 QRectF Ring::body(Sid sid) const {

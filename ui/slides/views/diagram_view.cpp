@@ -29,6 +29,10 @@ constexpr Duration kMessageSeenFor = std::chrono::milliseconds(250); // The mini
 constexpr QSizeF kSpaciousDiagram(1040, 500);
 constexpr double kLargestDiagramText = 1.6;
 
+bool isPulse(const FrameItem& item) {
+    return item.key.startsWith(QLatin1String("pulse:"));
+}
+
 // The first shape of a link is the line between its servers.
 bool strokeCrosses(const QLineF& stroke, const FrameItem& link) {
     const QPolygonF& ends = link.shapes.front().points;
@@ -214,7 +218,6 @@ void DiagramView::refresh() {
     if (frame != frame_ || scale_ != scaleBefore) display(std::move(frame), scale_ != scaleBefore);
 
     // The samples of a busy lab are a little more frequent than the shorter interval.
-    const auto isPulse = [](const FrameItem& item) { return item.key.startsWith(QLatin1String("pulse:")); };
     if (ensemble_ && ensemble_->playback().isFollowing())
         clock_.start(std::ranges::any_of(frame_.items, isPulse) ? 120 : 1000);
     else
@@ -226,16 +229,23 @@ void DiagramView::refresh() {
 
 // Repaints only the items that have changed, so that a moving pulse does not repaint the chart.
 void DiagramView::display(Frame frame, bool isRescaled) {
-    constexpr double kOverhang = 8; // An item's bounds do not include its strokes.
     const Frame before = std::exchange(frame_, std::move(frame));
     if (frame_.description != accessibleDescription()) setAccessibleDescription(frame_.description);
     placeChildren();
-    if (isRescaled || !showsChart_ || before.items.size() != frame_.items.size()) return update();
+    if (isRescaled || !showsChart_ || before.items.size() != frame_.items.size()) {
+        withoutPulses_ = {};
+        return update();
+    }
 
     for (std::size_t index = 0; index < frame_.items.size(); ++index) {
-        if (frame_.items[index] == before.items[index]) continue;
+        // The tooltip of a server changes with every write, but its shapes do not.
+        if (frame_.items[index].shapes == before.items[index].shapes) continue;
+        if (!isPulse(frame_.items[index]) || !isPulse(before.items[index])) withoutPulses_ = {};
+
+        // An item's bounds include neither its strokes nor the timer around a server.
+        const double overhang = frame_.items[index].role == FrameItem::Role::Server ? 10 : 4;
         for (const QRectF& bounds : {before.items[index].bounds, frame_.items[index].bounds}) {
-            const QRectF changed = bounds.adjusted(-kOverhang, -kOverhang, kOverhang, kOverhang);
+            const QRectF changed = bounds.adjusted(-overhang, -overhang, overhang, overhang);
             update(QRect(toWidget(changed.topLeft()), toWidget(changed.bottomRight())));
         }
     }
@@ -305,14 +315,37 @@ Frame DiagramView::layOut(const DiagramInput& input) {
     return frame;
 }
 
-void DiagramView::paintEvent(QPaintEvent* event) {
+// Pulses move for a whole class, and rasterising the servers near them again would cost most of the time.
+void DiagramView::paintWithCache(QPainter& painter, const Theme& theme) {
+    const double ratio = devicePixelRatioF();
+    if (withoutPulses_.size() != size() * ratio) {
+        withoutPulses_ = QPixmap(size() * ratio);
+        withoutPulses_.setDevicePixelRatio(ratio);
+        withoutPulses_.fill(theme.ground);
+        QPainter cache(&withoutPulses_);
+        cache.scale(scale_, scale_);
+        for (const FrameItem& item : frame_.items)
+            if (!isPulse(item)) paintFrameItem(cache, item, theme);
+    }
+
+    painter.drawPixmap(0, 0, withoutPulses_);
+    painter.scale(scale_, scale_);
+    for (const FrameItem& item : frame_.items)
+        if (isPulse(item)) paintFrameItem(painter, item, theme);
+}
+
+void DiagramView::paintEvent(QPaintEvent*) {
     const Theme& theme = themeOf(*this);
     QPainter painter(this);
     painter.fillRect(rect(), theme.ground);
 
     painter.save();
-    painter.scale(scale_, scale_);
-    paintFrame(painter, frame_, theme, QTransform::fromScale(1 / scale_, 1 / scale_).map(event->region()));
+    if (showsChart_) {
+        paintWithCache(painter, theme);
+    } else {
+        painter.scale(scale_, scale_);
+        paintFrame(painter, frame_, theme);
+    }
     painter.restore();
 
     const bool showsFocus = !presenting_ && hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange);
@@ -334,6 +367,7 @@ void DiagramView::resizeEvent(QResizeEvent*) {
 
 void DiagramView::changeEvent(QEvent* event) {
     PaintedWidget::changeEvent(event);
+    withoutPulses_ = {}; // The theme may have changed.
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange) refresh();
 }
 

@@ -8,6 +8,7 @@
 #include "ui/slides/views/painted_widget.h"
 
 #include <QLineF>
+#include <QPixmap>
 #include <QPointer>
 #include <QTimer>
 
@@ -100,6 +101,7 @@ class DiagramView : public PaintedWidget {
     bool wantsChart() const;
     void display(Frame frame, bool isRescaled);
     void placeChildren();
+    void paintWithCache(QPainter& painter, const Theme& theme);
     void replayElection();
     QString playbackText() const;
     QString replayText() const;
@@ -124,6 +126,7 @@ class DiagramView : public PaintedWidget {
     QPushButton* replay_;
     QTimer clock_; // Moves the pulses and the ages of a live ensemble while its recording does not grow.
     Frame frame_;
+    QPixmap withoutPulses_; // The frame next to the chart. It is null if it must be painted again.
     int heightLimit_ = QWIDGETSIZE_MAX;
     double scale_ = 1; // The number of pixels in a unit of the frame.
     Status status_;

@@ -164,6 +164,21 @@ TEST_F(Classroom, TheLiveSlideHasTheChartAndPulsesAndOffersTheReplay) {
     EXPECT_TRUE(view.chart().isVisible());
 }
 
+TEST_F(Classroom, TheLiveSlideIsPaintedAgainWhenAServerOrTheThemeChanges) {
+    DiagramView& view = classroom->view();
+    const auto servers = [&view] { return view.grab({0, 0, view.width() / 3, view.height() / 2}).toImage(); };
+    ASSERT_TRUE(view.showsChart());
+    view.choose(2);
+    const QImage before = servers();
+    view.choose(1);
+    EXPECT_NE(servers(), before);
+
+    for (const Theme* theme : {&darkTheme(), &lightTheme()}) {
+        console->settings().set(Choice::Theme, theme->name);
+        EXPECT_TRUE(wait([&] { return servers().pixelColor(4, 4) == theme->ground; }));
+    }
+}
+
 TEST_F(Classroom, AnExportedImageHasTheChartIfTheWindowShowsIt) {
     const QTemporaryDir folder;
     const QDir place(qEnvironmentVariable("VIV_PICTURES", folder.path()));

@@ -104,25 +104,6 @@ TEST_F(LessonWindow, TheCommandsOfTheHiddenControlsStillWork) {
     EXPECT_EQ(classroom->ensemble()->recording().notes().size(), 1U);
 }
 
-TEST_F(LessonWindow, RepaintingTheSlideInSmallPartsGivesTheSameImage) {
-    teach(kTwoQuestions);
-    press("PgDown PgDown");
-    QImage whole(view.size(), QImage::Format_RGB32), parts(view.size(), QImage::Format_RGB32);
-    view.render(&whole);
-
-    constexpr int kPart = 37;
-    for (int x = 0; x < view.width(); x += kPart)
-        for (int y = 0; y < view.height(); y += kPart)
-            view.render(&parts, {x, y}, QRect(x, y, kPart, kPart));
-
-    // Clipping changes the antialiasing slightly, but a missing shape would differ by much more.
-    int largest = 0;
-    for (int x = 0; x < view.width(); ++x)
-        for (int y = 0; y < view.height(); ++y)
-            largest = std::max(largest, std::abs(qGray(whole.pixel(x, y)) - qGray(parts.pixel(x, y))));
-    EXPECT_LT(largest, 32);
-}
-
 TEST_F(LessonWindow, AnswersAreNumberedUnlessTheyAreDigits) {
     for (const auto& [answers, keys] : {std::pair(u"B A", "123"), {u"1 2", "123"}, {u"2 3", "ABC"}})
         EXPECT_EQ(answerKeys(QString::fromUtf16(answers).split(u' ') << QStringLiteral("Neither"))
