@@ -98,9 +98,9 @@ SlowDisk findWaitingWrite(const MemberTrend& trend) {
     const auto isIdle = [](const Reading& reading) { return reading.unlogged == 0; };
     const auto firstWaiting = std::find_if(trend.readings.rbegin(), trend.readings.rend(), isIdle).base();
     if (firstWaiting == trend.readings.end() || latest.at - firstWaiting->at < kShortestWaitForLog) return {};
-    return {Core::tr(
-        "%1 {transaction is|transactions are} waiting for its log, and no fsync has completed for %2.",
-        grouped(latest.unlogged), durationText(latest.at - firstWaiting->at))};
+    return {Core::tr("%1 {transaction is|transactions are} waiting for its log, and no fsync has completed "
+                     "for at least %2.",
+                     grouped(latest.unlogged), durationText(latest.at - firstWaiting->at))};
 }
 
 // Finds a single sync that took a second or more, or that exceeded the server's own threshold.

@@ -47,6 +47,14 @@ bool provesTolerance(const Situation& situation, const std::vector<Finding>& fin
            std::ranges::none_of(findings, std::bind_front(castsDoubt, std::cref(situation)));
 }
 
+// The voters may still hold their roles while their disks prevent any commit.
+bool areWritesStalled(const Voting& voting, const std::vector<Finding>& findings) {
+    const auto reportsStall = [](const Finding& each) {
+        return each.id == "slow-disk" && !each.member && !each.clearing;
+    };
+    return voting.isBlockedByDisks() || std::ranges::any_of(findings, reportsStall);
+}
+
 Sentence quorumSummary(const Voting& voting, const Quorum& quorum) {
     if (voting.loss == Voting::Loss::Certain) return Core::tr("No quorum");
     if (voting.loss == Voting::Loss::AmongReachable) return Core::tr("No quorum among the reachable servers");
@@ -75,6 +83,14 @@ Sentence quorumSummary(const Voting& voting, const Quorum& quorum) {
 Quorum describeQuorum(const Situation& situation, const std::vector<Finding>& findings) {
     const Voting& voting = situation.voting;
     Quorum quorum = voting.quorum;
+    if (quorum.exists && areWritesStalled(voting, findings)) {
+        quorum.exists = false;
+        quorum.tolerated = 0;
+        quorum.summary = voting.standalone ? Core::tr("Standalone server, but writes are stalled")
+                                           : Core::tr("No working quorum: writes are stalled");
+        return quorum;
+    }
+
     const std::size_t needed = voting.majority() + voting.stuck;
     quorum.tolerated = voting.listsDiffer ? 0 : quorum.serving - std::min(quorum.serving, needed);
     quorum.isToleranceProven = quorum.tolerated > 0 && provesTolerance(situation, findings);

@@ -157,14 +157,18 @@ std::optional<double> MemberTrend::increase(const Sample& sample, std::string_vi
     return now && earlier && *now >= *earlier ? std::optional(*now - *earlier) : std::nullopt;
 }
 
-// Apache counts the transactions that enter its log's queue, and those that it has synced. A leader that
-// steps down can leave one in the queue for ever, so whatever remained after a completed sync is not counted.
-// Only voters pass every request through the log, and Vivarium reports its write in progress instead.
+// Apache counts the transactions that enter its log's queue, and those that it has synced. An observer counts
+// only those that leave the queue. A standalone server also queues reads, and Vivarium reports its write in
+// progress instead. A leader that steps down can leave one transaction in the queue for ever, so whatever
+// remained after a completed sync is not counted.
 double MemberTrend::countUnlogged(const Sample& sample) {
+    if (sample.state == State::Standalone || member.product != Product::Apache) return 0;
+
     const auto queued = sample.metric("sync_processor_request_queued");
-    const auto synced = sample.metric("cnt_sync_processor_queue_and_flush_time_ms");
-    const bool isVoter = sample.state == State::Leading || sample.state == State::Following;
-    if (!queued || !synced || !isVoter || member.product != Product::Apache) return 0;
+    const auto synced =
+        sample.metric(sample.state == State::Observing ? "cnt_sync_processor_queue_time_ms"
+                                                       : "cnt_sync_processor_queue_and_flush_time_ms");
+    if (!queued || !synced) return 0;
 
     const double backlog = std::max(0.0, *queued - *synced);
     if (backlog < backlogAtLastSync_ || increase(sample, "cnt_fsynctime") > 0) backlogAtLastSync_ = backlog;

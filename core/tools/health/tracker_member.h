@@ -15,7 +15,7 @@ struct Reading {
     bool continues = false; // True unless the server stopped serving or restarted since the previous reading.
     std::optional<Zxid> zxid;
     std::optional<double> znodes, watches, outstanding;
-    double unlogged = 0; // An Apache voter is known to have this many transactions waiting for its log.
+    double unlogged = 0; // An Apache member is known to have this many transactions waiting for its log.
     // These describe the time since the previous reading.
     std::optional<double> latencyMs, syncs, fsyncMs, writesPerSecond, requestsPerSecond;
     double addedWatches = 0, expiredSessions = 0, rejectedConnections = 0, slowSyncs = 0, mismatches = 0;

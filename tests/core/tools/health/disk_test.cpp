@@ -109,6 +109,41 @@ TEST(SlowDisk, AHungLogOfAQuietApacheVoterIsFoundByASingleCheck) {
     }
 }
 
+TEST(SlowDisk, AHungLogOfAnApacheObserverIsFound) {
+    for (const bool isHung : {false, true}) {
+        ModelledEnsemble model;
+        model.servers.emplace_back().state = State::Observing;
+        model.monitor({0, 1, 2, 3}, 3);
+
+        auto& metrics = model.servers[3].metrics;
+        metrics["cnt_sync_processor_queue_and_flush_time_ms"] = 0;
+        model.eachRound = [&] {
+            metrics["sync_processor_request_queued"] += 5;
+            metrics["cnt_sync_processor_queue_time_ms"] += isHung ? 0 : 5;
+        };
+        model.poll(3);
+        EXPECT_EQ(model.finding("slow-disk") != nullptr, isHung);
+    }
+}
+
+TEST(StuckDisk, AQuorumExistsOnlyIfAMajorityCanWrite) {
+    for (const unsigned seed : test::SeedRange(60)) {
+        std::mt19937 random(seed);
+        ModelledEnsemble model;
+        int writers = 0;
+        for (ModelledEnsemble::Server& server : model.servers) {
+            const auto fault = random() % 4;
+            if (fault == 0 && &server == &model.servers.front())
+                server.state = State::Down;
+            else if (fault <= 1)
+                server.metrics.insert({{"disk_write_age_ms", 45'000}, {"disk_write_stuck", 1}});
+            else
+                ++writers;
+        }
+        EXPECT_EQ(model.poll(3).quorum.exists, writers >= 2) << model.report.quorum.summary;
+    }
+}
+
 TEST(SlowDisk, ATransactionThatAFormerLeaderLeftInItsQueueIsNotWaiting) {
     ModelledEnsemble model;
     auto& metrics = model.servers[0].metrics;
