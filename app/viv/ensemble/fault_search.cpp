@@ -194,8 +194,10 @@ void addSearchOptions(CLI::App& command, EnsembleArguments& arguments) {
         ->excludes(faults);
     add("--expect", search.expected, "REGEX",
         "Accept a failed run if every error in its output matches, including their causes, such as "
-        "ConnectionLoss|SessionExpired. A line with a word such as \"failed\" counts as an error, but a "
-        "silent failure cannot be seen. A hang is never accepted. This option can be repeated")
+        "ConnectionLoss|SessionExpired. Errors are recognised by their wording: exceptions, assertions, "
+        "ZooKeeper's errors, and unindented lines with a word such as \"failed\". Lines that a passing run "
+        "prints as often are ignored. A failure in other words can be accepted wrongly, so make each check "
+        "print \"FAILED\". A hang is never accepted. This option can be repeated")
         ->check(expectationProblem);
     add("--path", search.paths, "PATH", "Inject faults only in this subtree. This option can be repeated")
         ->check(subtreeProblem);

@@ -29,7 +29,8 @@ constexpr const char* kErrorLine =
 // A test runner ends its output with one of these lines, whatever the error was.
 constexpr const char* kFooterLine =
     R"re(^\W*$|^[= ]*\d+ (?:failed|errors?)\b|^FAILED |^Tests run: |^BUILD FAILED)re"
-    R"re(|^\d+ actionable task|^\[ +\d+ tests |^FAIL(?:\t|$)|^exit status \d|^Node\.js v|^(?:#|\x{2139}) )re"
+    R"re(|^\d+ actionable task|^\[ +\d+ tests |^FAIL(?:\t|$)|^exit status \d|^Node\.js v)re"
+    R"re(|^(?:#|\x{2139}) (?:Subtest: |[a-z_]+ [\d.]+$))re"
     R"re(|^npm |^\d+ FAILED TEST|^make.*: \*\*\* .* Error \d\d?$|^Errors while running CTest|^note: run with )re"
     R"re(|^error: test failed|^make.*not remade because of errors|^\d+ of \d+ tests? failed|^\d+% tests passed)re"
     // The rest are Maven's. A program may log its own errors with the same prefix.
@@ -38,13 +39,20 @@ constexpr const char* kFooterLine =
 
 // A line with one of these words may report an error in a form that kErrorLine does not know.
 constexpr const char* kAlarmingWord =
-    R"re((?i)fail|error|exception|assert|abort|\bfault\b|panic|fatal|killed|terminated|^make.*: \*\*\* )re";
+    R"re((?i)fail|error|exception|assert|abort|\bfault\b|panic|fatal|killed|terminated|^make.*: \*\*\* )re"
+    // The rest are ZooKeeper's own errors, as the clients and the shells word them, and those of a shell.
+    R"re(|\bno ?node|node ?exists|node already exists|node does not exist|not ?empty|bad ?version|version conflict)re"
+    R"re(|is not valid|\bno ?auth|not authenticated|insufficient permission|critical|command not found)re";
+
+// Most indented lines are stack frames and quoted source code, so they count only with this word.
+constexpr const char* kIndentedAlarm = R"re(\bFAIL(?:ED)?\b|^[\w ]*\bfailed\b(?::|$))re";
 
 // These lines have such a word whatever the error was: a runner's headings, and the client library's log.
 constexpr const char* kRoutineLine =
     R"re(^>|\babove exception\b|^[= ]*(?:FAILURES|ERRORS)\b|^ERROR: \w+ \([\w.]+\)$|^--- FAIL: )re"
     R"re(|^There (?:was|were) \d+ failure|^Failures \(\d+\)|^\[  FAILED  \] |^\x{2716} )re"
-    R"re(|ZOO_[A-Z]+@|\bClientCnxn\b|\b(?:Recv|Send) loop terminated: |\bFailed to connect to )re";
+    R"re(|ZOO_[A-Z]+@|\bClientCnxn\b|\b(?:Recv|Send) loop terminated: |\bFailed to connect to )re"
+    R"re(|\bConnection dropped: |\bFailed connecting to Zookeeper|^SLF4J: |^# +`.*' failed)re";
 
 // The names of the two errors in the clients for Java, Python, C, Go and Node, and in viv shell.
 constexpr const char* kConnectionError =
@@ -73,11 +81,26 @@ bool isFooter(const OutputLine& line) {
     return containsMatch(line.text, kMatcher);
 }
 
-// Indented lines are stack frames and quoted source code.
 bool isAlarming(const OutputLine& line) {
-    static const matching::Matcher kWord = compiled(kAlarmingWord), kRoutine = compiled(kRoutineLine);
-    return !line.isIndented && containsMatch(line.text, kWord) && !containsMatch(line.text, kRoutine) &&
-           !isFooter(line);
+    static const matching::Matcher kWord = compiled(kAlarmingWord), kIndented = compiled(kIndentedAlarm);
+    static const matching::Matcher kRoutine = compiled(kRoutineLine);
+    return containsMatch(line.text, line.isIndented ? kIndented : kWord) &&
+           !containsMatch(line.text, kRoutine) && !isFooter(line);
+}
+
+// Returns the lines that passing runs do not explain. An error that those have survived may still have ended
+// this run, so it counts if it is the last line, or if it is more frequent here.
+std::vector<OutputLine> evidenceAmong(const std::vector<OutputLine>& lines, const LineCounts& harmless) {
+    std::vector<OutputLine> evidence;
+    LineCounts counts;
+    for (const OutputLine& line : lines) {
+        const auto known = harmless.find(line.key);
+        const bool isMoreFrequent = known != harmless.end() && ++counts[line.key] > known->second;
+        const bool mayBeCause =
+            (line.namesError || isAlarming(line)) && (isMoreFrequent || &line == &lines.back());
+        if (known == harmless.end() || mayBeCause) evidence.push_back(line);
+    }
+    return evidence;
 }
 
 // Small numbers remain, because "expected 1 but was 0" and "expected 1 but was 2" are different bugs. A
@@ -228,15 +251,11 @@ std::vector<OutputLine> notableLines(std::string_view output) {
     return notable;
 }
 
-Ending endingOf(std::optional<int> status, const std::vector<OutputLine>& lines,
-                const std::set<std::string>& harmless) {
+Ending endingOf(std::optional<int> status, const std::vector<OutputLine>& lines, const LineCounts& harmless) {
     if (!status) return {Ending::Kind::Hang, "the command did not end"};
     Ending ending{.headline = statusText(*status), .key = std::to_string(*status)};
 
-    std::vector<OutputLine> evidence = lines;
-    std::erase_if(evidence, [&](const OutputLine& line) { return harmless.contains(line.key); });
-    // An exception that ends this run may be one that other runs have logged and survived.
-    if (!lines.empty() && lines.back().namesError) evidence.push_back(lines.back());
+    const std::vector<OutputLine> evidence = evidenceAmong(lines, harmless);
 
     // If no line names an error, any of them may be the one that matters.
     const std::vector<OutputLine> errors = errorsAmong(evidence);

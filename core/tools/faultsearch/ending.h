@@ -1,12 +1,14 @@
 // An Ending describes how a failed run ended, so that runs which ended alike can be reported together.
 //
-// The command can be any test runner, so its output is the only evidence. A line that a passing run has also
-// printed is not evidence. If the evidence is unclear, two runs count as different: a report may then show
-// one problem twice, but does not hide one behind another. The functions may be called on any thread.
+// The command can be any test runner, so its output is the only evidence. A line that a passing run has
+// printed as often is not evidence. If the evidence is unclear, two runs count as different: a report may
+// then show one problem twice, but does not hide one behind another. The functions may be called on any
+// thread.
 #pragma once
 
 #include "matching/matcher.h"
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -20,6 +22,9 @@ struct OutputLine {
     bool isIndented = false;
     bool namesError = false; // True if the line states an exception, a panic or a failed assertion.
 };
+
+// The number of times that each key of a line has occurred.
+using LineCounts = std::map<std::string, std::size_t>;
 
 struct Ending {
     // The kinds are in the order of their importance.
@@ -51,8 +56,7 @@ struct Ending {
 std::string reportable(std::string_view text);
 // Returns the lines of a command's output that may name errors, and its last lines.
 std::vector<OutputLine> notableLines(std::string_view output);
-// `status` is empty if the command timed out. `harmless` has the keys of the lines of passing runs.
-Ending endingOf(std::optional<int> status, const std::vector<OutputLine>& lines,
-                const std::set<std::string>& harmless);
+// `status` is empty if the command timed out. `harmless` has the highest count of each line in a passing run.
+Ending endingOf(std::optional<int> status, const std::vector<OutputLine>& lines, const LineCounts& harmless);
 
 } // namespace zk::faultsearch

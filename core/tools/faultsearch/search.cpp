@@ -46,7 +46,7 @@ Result<Run> runUntilReached(const Search& search, const Trial& trial) {
 }
 
 // Sets the ending of a failed run, and accepts it if the user expects its errors.
-void judgeFailure(Outcome& outcome, const Search& search, const std::set<std::string>& harmless) {
+void judgeFailure(Outcome& outcome, const Search& search, const LineCounts& harmless) {
     if (!outcome.run.hasFailed() || outcome.verdict == Verdict::NotRun) return;
 
     outcome.ending = endingOf(outcome.run.status, outcome.run.lines, harmless);
@@ -104,8 +104,12 @@ class Searcher {
     }
 
     void noteHarmless(const Run& passed) {
+        LineCounts counts;
         for (const OutputLine& line : passed.lines)
-            if (harmless_.size() < kMostHarmlessLines) harmless_.insert(line.key);
+            ++counts[line.key];
+
+        for (const auto& [key, count] : counts)
+            if (harmless_.size() < kMostHarmlessLines) harmless_[key] = std::max(harmless_[key], count);
     }
 
     // Runs the command without faults. Returns true if it has passed and has sent a selected request.
@@ -217,7 +221,7 @@ class Searcher {
     std::mutex mutex_; // Guards the fields below while the jobs run.
     Report report_;
     Progress progress_;
-    std::set<std::string> harmless_; // The keys of the lines that passing runs have printed.
+    LineCounts harmless_; // The lines that passing runs have printed.
 };
 
 // Returns the element of `groups` for this key, and adds one if the key is new.

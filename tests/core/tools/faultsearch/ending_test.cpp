@@ -10,7 +10,7 @@ namespace zk::faultsearch {
 namespace {
 
 Ending endingOfOutput(const std::string& output, int status = 1) {
-    return endingOf(status, notableLines(output), {"cleaning up"});
+    return endingOf(status, notableLines(output), {{"cleaning up", 1}});
 }
 
 TEST(Ending, TheHeadlineIsTheErrorAndNotTheRunnersFooter) {
@@ -98,6 +98,36 @@ TEST(Ending, TheSummariesOfMavenAndMakeDoNotPreventAnAcceptance) {
 
     const std::string make = "1 of 1 tests failed\nmake: Target 'check' not remade because of errors.\n";
     EXPECT_TRUE(endingOfOutput(loss + make, 2).match(expected).isAccepted);
+}
+
+TEST(Ending, AScriptsLastWordsDoNotHideTheErrorBeforeThem) {
+    const std::vector expected{
+        matching::Matcher::compile({"ConnectionLoss|Deployment failed", true}).value()};
+    const std::string loss = "KeeperErrorCode = ConnectionLoss for /a\n";
+    EXPECT_TRUE(endingOfOutput(loss + "Deployment failed\n").match(expected).isAccepted);
+
+    for (const char* const error :
+         {"Node already exists: /a", "Node does not exist: /a", "Node not empty: /a",
+          "version No is not valid : /a", "Insufficient permission : /a", "  FAILED: one release",
+          "# Node already exists: /a", "  check failed: twice"})
+        EXPECT_FALSE(endingOfOutput(loss + error + "\nDeployment failed\n").match(expected).isAccepted)
+            << error;
+}
+
+TEST(Ending, AnErrorThatPassingRunsSurviveCountsIfItIsLastOrMoreFrequent) {
+    const std::vector expected{matching::Matcher::compile({"ConnectionLoss", true}).value()};
+    const std::string loss = "KeeperErrorCode = ConnectionLoss for /a\n",
+                      missing = "Node does not exist: /a\n";
+    LineCounts harmless;
+    for (const OutputLine& line : notableLines(missing + loss))
+        harmless[line.key] = 1;
+
+    const auto isAccepted = [&](const std::string& output) {
+        return endingOf(1, notableLines(output), harmless).match(expected).isAccepted;
+    };
+    EXPECT_TRUE(isAccepted(missing + loss));
+    EXPECT_FALSE(isAccepted(loss + missing));
+    EXPECT_FALSE(isAccepted(missing + loss + missing + loss));
 }
 
 // The reports of test runners, shortened. Each has an error in the place of @.
