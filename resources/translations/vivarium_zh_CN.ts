@@ -2,6 +2,17 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name>CaptionText</name>
+    <message>
+        <source>Correct: %1</source>
+        <translation>回答正确：%1</translation>
+    </message>
+    <message>
+        <source>The correct answer is “%1”</source>
+        <translation>正确答案是“%1”</translation>
+    </message>
+</context>
+<context>
     <name>ClassroomTooltips</name>
     <message>
         <source>This server has no leader and is sending its vote to the other servers. It does not serve clients until a majority agrees on a leader.</source>
@@ -130,10 +141,6 @@
     <message>
         <source>This ensemble uses groups and weighted votes, and ×2 is a weight of 2. A quorum needs more than half of the weight in more than half of the groups.</source>
         <translation>这个集群使用分组和加权投票，×2 表示权重为 2。只有在超过一半的组中都获得过半权重，才算达到法定人数。</translation>
-    </message>
-    <message>
-        <source>The console predicts the leader from each server&apos;s data and the working links. After the election, it lists the leader&apos;s voters, or explains why the prediction was wrong.</source>
-        <translation>控制台根据各服务器的数据和连通情况预测 Leader。选举结束后会列出支持 Leader 的服务器；若预测有误，则说明原因。</translation>
     </message>
     <message>
         <source>The console can only poll the status of servers drawn with a dashed outline. A server that does not respond may be down or unreachable.</source>
@@ -12373,10 +12380,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>有 %1 个值未比较，因为源中没有对应的值。</translation>
     </message>
     <message>
-        <source>%1 {ACL was|ACLs were} not compared, because the source has none.</source>
-        <translation>有 %1 个 ACL 未比较，因为源中没有 ACL。</translation>
-    </message>
-    <message>
         <source>The passwords in %1 {ACL|ACLs} were not compared, because the server hides them.</source>
         <translation>有 %1 个 ACL 中的密码未比较，因为服务器隐藏了这些密码。</translation>
     </message>
@@ -12421,16 +12424,28 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>该服务器上的一次磁盘写入已持续 %1。</translation>
     </message>
     <message>
-        <source>%1 {transaction is|transactions are} waiting for its log, and no fsync has completed for %2.</source>
-        <translation>有 %1 个事务正在等待写入它的日志，且已有 %2 没有任何 fsync 完成。</translation>
-    </message>
-    <message>
         <source>%1 timed out waiting for server %2</source>
         <translation>%1 等待服务器 %2 超时</translation>
     </message>
     <message>
         <source>Quorum: %1 of %2 {voter|voters}, tolerates %3 {failure|failures} if the other disks work</source>
         <translation>法定人数：%2 个投票成员中 %1 个在线，其余磁盘正常时可容忍 %3 个故障</translation>
+    </message>
+    <message>
+        <source>%1 {transaction is|transactions are} waiting for its log, and no fsync has completed for at least %2.</source>
+        <translation>有 %1 个事务正在等待写入它的日志，且至少 %2 内没有任何 fsync 完成。</translation>
+    </message>
+    <message>
+        <source>Standalone server, but writes are stalled</source>
+        <translation>单机服务器，但写入已停滞</translation>
+    </message>
+    <message>
+        <source>No working quorum: writes are stalled</source>
+        <translation>没有可用的法定人数：写入已停滞</translation>
+    </message>
+    <message>
+        <source>%1 {ACL was|ACLs were} not compared, because only values were read from the source.</source>
+        <translation>有 %1 个 ACL 未比较，因为只从源中读取了值。</translation>
     </message>
 </context>
 <context>
@@ -12884,16 +12899,15 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     </message>
 </context>
 <context>
-    <name>LessonText</name>
+    <name>LessonLanguage</name>
     <message>
         <source>en</source>
         <extracomment>Which of a lesson&apos;s texts are shown: those in English (en) or in Chinese (zh).</extracomment>
         <translation>zh</translation>
     </message>
-    <message>
-        <source>The lesson is suspended because you changed the ensemble.</source>
-        <translation>您改动了集群，课程已暂停。</translation>
-    </message>
+</context>
+<context>
+    <name>LessonText</name>
     <message>
         <source>This step failed. %1</source>
         <translation>这一步失败了。%1</translation>
@@ -14683,6 +14697,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <source>The new leader had logged %1, so that write survives although its client got no response.</source>
         <translation>新 Leader 的日志中有 %1，所以即使客户端没有收到响应，这次写入仍被保留。</translation>
     </message>
+    <message>
+        <source>A quorum waits up to %1 for a better vote.</source>
+        <translation>票数过半后，最多再等 %1，看是否有更优的选票。</translation>
+    </message>
 </context>
 <context>
     <name>Script</name>
@@ -15063,6 +15081,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
             <numerusform>正在读取 %1：已读取 %2 个，共 %Ln 个节点。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <translation>%1 不存在。</translation>
+    </message>
 </context>
 <context>
     <name>TimelinePanel</name>
@@ -15326,20 +15348,8 @@ The rest of the value cannot be shown. %1</source>
         <translation>%1，%2。</translation>
     </message>
     <message>
-        <source>AFTER THE ELECTION</source>
-        <translation>选举之后</translation>
-    </message>
-    <message>
-        <source>VOTES</source>
-        <translation>选票</translation>
-    </message>
-    <message>
         <source>lost its leader</source>
         <translation>与 Leader 失联</translation>
-    </message>
-    <message>
-        <source>Election status. %1. %2</source>
-        <translation>选举状态。%1。%2</translation>
     </message>
     <message>
         <source>follows</source>
@@ -17166,6 +17176,14 @@ The rest of the value cannot be shown. %1</source>
         <source>Present</source>
         <translation>演示</translation>
     </message>
+    <message>
+        <source>Leave the lesson</source>
+        <translation>退出课程</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
 </context>
 <context>
     <name>viv::ClientSettingsDialog</name>
@@ -17653,10 +17671,6 @@ The rest of the value cannot be shown. %1</source>
 <context>
     <name>viv::ConflictDialog</name>
     <message>
-        <source>Version %1 of the deleted znode</source>
-        <translation>已删除节点的版本 %1</translation>
-    </message>
-    <message>
         <source>&amp;Discard mine, take theirs</source>
         <translation>放弃我的，采用对方的(&amp;D)</translation>
     </message>
@@ -17671,10 +17685,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Mine</source>
         <translation>我的</translation>
-    </message>
-    <message>
-        <source>Theirs, version %1</source>
-        <translation>对方的，版本 %1</translation>
     </message>
     <message>
         <source>Choose…</source>
@@ -17711,10 +17721,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>You edited version %1 of %2, but the server now has version %3, written at %4. Your changes have not been saved.</source>
         <translation>您编辑的是 %2 的版本 %1，但服务器上现在是版本 %3（写入于 %4）。您的更改尚未保存。</translation>
-    </message>
-    <message>
-        <source>Original, version %1</source>
-        <translation>原始值，版本 %1</translation>
     </message>
     <message>
         <source>&amp;Keep editing</source>
@@ -17763,6 +17769,14 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>&amp;Overwrite any version</source>
         <translation>覆盖任意版本(&amp;O)</translation>
+    </message>
+    <message>
+        <source>My changes</source>
+        <translation>我的更改</translation>
+    </message>
+    <message>
+        <source>Their changes, version %1</source>
+        <translation>对方的更改，版本 %1</translation>
     </message>
 </context>
 <context>
@@ -18277,6 +18291,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>Replay the last election</source>
         <translation>回放上一次选举</translation>
+    </message>
+    <message>
+        <source>Open a recording…</source>
+        <translation>打开录制文件…</translation>
     </message>
 </context>
 <context>
@@ -20482,6 +20500,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
             <numerusform>已创建 %Ln 个节点</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 (replaced %2)</source>
+        <translation>%1（替换：%2）</translation>
+    </message>
 </context>
 <context>
     <name>viv::KnownFolders</name>
@@ -21195,6 +21217,105 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     </message>
 </context>
 <context>
+    <name>viv::LessonBar</name>
+    <message>
+        <source>Previous</source>
+        <translation>上一步</translation>
+    </message>
+    <message>
+        <source>Continue (Alt+C); Page down also works</source>
+        <translation>继续 (Alt+C)，也可以按 Page down</translation>
+    </message>
+    <message>
+        <source>Try it yourself</source>
+        <translation>动手试试</translation>
+    </message>
+    <message>
+        <source>Crash servers, cut links and write. You can return to this step afterwards.</source>
+        <translation>让服务器崩溃、切断链路或写入数据。之后可以回到这一步。</translation>
+    </message>
+    <message>
+        <source>&amp;Lessons…</source>
+        <translation>课程(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>Classroom</source>
+        <translation>课堂</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Count hands</source>
+        <translation>统计举手人数</translation>
+    </message>
+    <message>
+        <source>Enter how many students raised their hands for each answer (Alt+H)</source>
+        <translation>输入每个答案的举手人数 (Alt+H)</translation>
+    </message>
+    <message>
+        <source>Answer %1</source>
+        <translation>答案 %1</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>Show the step&apos;s text and output…</source>
+        <translation>查看本步的文字和输出…</translation>
+    </message>
+    <message>
+        <source>Show all controls</source>
+        <translation>显示全部控件</translation>
+    </message>
+    <message>
+        <source>Step %1</source>
+        <translation>第 %1 步</translation>
+    </message>
+    <message>
+        <source>Lesson text</source>
+        <translation>课程内容</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>You control the servers. Returning discards your changes.</source>
+        <translation>现在由你控制服务器。返回课程会丢弃你的改动。</translation>
+    </message>
+    <message>
+        <source>Type each count, and press Tab to move to the next answer.</source>
+        <translation>输入举手人数，按 Tab 移到下一个答案。</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>第 %1 步，共 %2 步</translation>
+    </message>
+    <message>
+        <source>&amp;Back to the lesson</source>
+        <translation>回到课程(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Show the answer</source>
+        <translation>显示答案</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>下一课</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+</context>
+<context>
     <name>viv::LessonFiles</name>
     <message>
         <source>The manual page “Lesson files” lists all keys, actions and conditions.</source>
@@ -21344,73 +21465,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     </message>
 </context>
 <context>
-    <name>viv::LessonPanel</name>
-    <message>
-        <source>Steps</source>
-        <translation>步骤</translation>
-    </message>
-    <message>
-        <source>Step %1</source>
-        <translation>第 %1 步</translation>
-    </message>
-    <message>
-        <source>Answer %1</source>
-        <translation>答案 %1</translation>
-    </message>
-    <message>
-        <source>&amp;Back to the lesson</source>
-        <translation>回到课程(&amp;B)</translation>
-    </message>
-    <message>
-        <source>Lesson text</source>
-        <translation>课程内容</translation>
-    </message>
-    <message>
-        <source>You changed the ensemble, so it no longer follows the lesson. You can keep experimenting or return to the lesson.</source>
-        <translation>您改动了集群，它已不再按课程进行。您可以继续实验，也可以回到课程。</translation>
-    </message>
-    <message>
-        <source>Continue</source>
-        <translation>继续</translation>
-    </message>
-    <message>
-        <source>Count hands</source>
-        <translation>统计举手人数</translation>
-    </message>
-    <message>
-        <source>Enter how many students raised their hands for each answer (Alt+H)</source>
-        <translation>输入每个答案的举手人数 (Alt+H)</translation>
-    </message>
-    <message>
-        <source>%1 · step %2 of %3</source>
-        <translation>%1 · 第 %2/%3 步</translation>
-    </message>
-    <message>
-        <source>Stop counting</source>
-        <translation>停止统计</translation>
-    </message>
-    <message>
-        <source>Show the answer</source>
-        <translation>显示答案</translation>
-    </message>
-    <message>
-        <source>Next lesson</source>
-        <translation>下一课</translation>
-    </message>
-    <message>
-        <source>Continue →</source>
-        <translation>继续 →</translation>
-    </message>
-    <message>
-        <source>Classroom</source>
-        <translation>课堂</translation>
-    </message>
-    <message>
-        <source>Continue (Alt+C); Page down also works</source>
-        <translation>继续 (Alt+C)，也可以按 Page down</translation>
-    </message>
-</context>
-<context>
     <name>viv::LessonProblemsDialog</name>
     <message>
         <source>Problems in a lesson file</source>
@@ -21439,25 +21493,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Line %1: %2</source>
         <translation>第 %1 行：%2</translation>
-    </message>
-</context>
-<context>
-    <name>viv::LessonQuestion</name>
-    <message>
-        <source>Choose this answer (%1)</source>
-        <translation>选择此答案 (%1)</translation>
-    </message>
-    <message>
-        <source>Hands raised for “%1”</source>
-        <translation>选“%1”的举手人数</translation>
-    </message>
-    <message>
-        <source>Correct. %1</source>
-        <translation>回答正确。%1</translation>
-    </message>
-    <message>
-        <source>The correct answer is “%1”. %2</source>
-        <translation>正确答案是“%1”。%2</translation>
     </message>
 </context>
 <context>
@@ -23961,18 +23996,6 @@ You see a preview before anything is written.</source>
         <source>Leave presentation mode (Esc)</source>
         <translation>退出演示模式 (Esc)</translation>
     </message>
-    <message>
-        <source>Type each count, and press Tab to move to the next answer.</source>
-        <translation>输入举手人数，按 Tab 移到下一个答案。</translation>
-    </message>
-    <message>
-        <source>Press Page down to return to the lesson.</source>
-        <translation>按 Page down 回到课程。</translation>
-    </message>
-    <message>
-        <source>End of the lesson. Press Page down for the next one.</source>
-        <translation>本课结束。按 Page down 开始下一课。</translation>
-    </message>
 </context>
 <context>
     <name>viv::PresenterBar</name>
@@ -24353,8 +24376,8 @@ You see a preview before anything is written.</source>
         <translation>更早的回放</translation>
     </message>
     <message>
-        <source>Show every step of the handshake</source>
-        <translation>显示握手的每一步</translation>
+        <source>Show every step</source>
+        <translation>显示每一步</translation>
     </message>
 </context>
 <context>
@@ -25369,6 +25392,14 @@ You see a preview before anything is written.</source>
         <source>The source has %1.</source>
         <translation>源节点的 ACL 为 %1。</translation>
     </message>
+    <message>
+        <source>Compared at %1.</source>
+        <translation>比较时间：%1。</translation>
+    </message>
+    <message>
+        <source>Waiting for “%1”, which is not connected. Its tab shows the reason.</source>
+        <translation>“%1”未连接，正在等待。原因请查看它的标签页。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewDialog</name>
@@ -25508,10 +25539,6 @@ You see a preview before anything is written.</source>
         <translation>逐行差异</translation>
     </message>
     <message>
-        <source>Only here %1</source>
-        <translation>仅目标有 %1</translation>
-    </message>
-    <message>
         <source>To delete %1</source>
         <translation>待删除 %1</translation>
     </message>
@@ -25554,6 +25581,10 @@ You see a preview before anything is written.</source>
     <message>
         <source>Only the ACL differs %1</source>
         <translation>仅 ACL 不同 %1</translation>
+    </message>
+    <message>
+        <source>Only at the destination %1</source>
+        <translation>仅目标有 %1</translation>
     </message>
 </context>
 <context>
