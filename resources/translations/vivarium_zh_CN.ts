@@ -14786,6 +14786,14 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <source>open paste log election quorum diagnose</source>
         <translation>打开 粘贴 日志 选举 法定人数 诊断</translation>
     </message>
+    <message>
+        <source>diff promote sync</source>
+        <translation>差异 对比 发布 同步</translation>
+    </message>
+    <message>
+        <source>stale old unused age</source>
+        <translation>过期 陈旧 闲置 清理</translation>
+    </message>
 </context>
 <context>
     <name>ServerCommands</name>
@@ -25368,6 +25376,10 @@ You see a preview before anything is written.</source>
     <message>
         <source>The source has %1.</source>
         <translation>源节点的 ACL 为 %1。</translation>
+    </message>
+    <message>
+        <source>The selection was cleared, because this is a new comparison.</source>
+        <translation>已重新比较，之前的勾选已清除。</translation>
     </message>
 </context>
 <context>

@@ -34,7 +34,7 @@ CompareDialog::CompareDialog(ConnectionTabs& tabs)
     update_.setSingleShot(true);
     connect(&update_, &QTimer::timeout, this, &CompareDialog::updateRows);
     connect(this, &ReviewDialog::znodeRequested, this, &CompareDialog::browse);
-    connect(ends_, &CompareEnds::compareRequested, this, &CompareDialog::refreshComparison);
+    connect(ends_, &CompareEnds::compareRequested, this, &CompareDialog::compare);
     connect(ends_, &CompareEnds::edited, this, [this] { suspend(tr("Press Enter to compare.")); });
     connect(ends_, &CompareEnds::sourceClosed, this, [this] {
         if (!isBusy()) compare();
@@ -73,6 +73,10 @@ void CompareDialog::bringToFront() {
     activateWindow();
 }
 
+CompareDialog::Ends CompareDialog::currentEnds() const {
+    return {ends_->source(), ends_->destination(), ends_->destinationPath()};
+}
+
 bool CompareDialog::isBusy() const {
     return review().stage() == Review::Stage::Checking || review().stage() == Review::Stage::Applying;
 }
@@ -84,7 +88,6 @@ void CompareDialog::compare() {
     const std::optional<ComparisonSource> source = ends_->source();
     if (!source) return suspend(tr("The source has been closed. Choose another one."));
     display(comparisonOf(*source, *destination, ends_->destinationPath()));
-    comparedSource_ = source;
 
     // The user can change either end in the window while the comparison is open.
     for (Session* end : {source->session, destination}) {
@@ -97,25 +100,11 @@ void CompareDialog::compare() {
     }
 }
 
-// Restarting a review keeps its selection, and marks the rows that have changed.
-void CompareDialog::refreshComparison() {
-    const Review::Stage stage = review().stage();
-    const bool mayHaveSelection =
-        stage == Review::Stage::Reading || (stage == Review::Stage::Ready && review().count() > 0);
-    const bool hasSameEnds = ends_->source() == comparedSource_ &&
-                             ends_->destination() == review().session() &&
-                             ends_->destinationPath() == review().request().roots.front();
-
-    if (mayHaveSelection && hasSameEnds)
-        review().start();
-    else
-        compare();
-}
-
 // Rows that no longer belong to the displayed ends must not remain available.
 void CompareDialog::suspend(const QString& status) {
     if (status == suspension_ || ends_->destination() == nullptr) return;
 
+    resultRow_->hide(); // An end has been edited or closed.
     display(idleComparison(*ends_->destination(), status));
     suspension_ = status;
 }
@@ -123,9 +112,11 @@ void CompareDialog::suspend(const QString& status) {
 void CompareDialog::display(std::unique_ptr<Review> comparison) {
     update_.stop();
     suspension_.clear();
-    if (applied_.session != comparison->session()) resultRow_->hide();
+    if (currentEnds() != appliedEnds_) resultRow_->hide();
+    if (hasReview()) comparison->supersede(review());
 
     connect(comparison.get(), &Review::changed, ends_, [this] { ends_->setEnabled(!isBusy()); });
+    connect(comparison.get(), &Review::applyStarted, resultRow_, &QWidget::hide);
     connect(comparison.get(), &Review::worked, ends_, [this] { recordResult(); });
     connect(
         comparison.get(), &Review::succeeded, ends_,
@@ -145,8 +136,14 @@ void CompareDialog::recordResult() {
         if (browser->session() == destination) refreshParents(browser->tree(), review().request().roots);
     tabs_.current().adoptLatestChangeOf(*destination); // The user may press Ctrl+Z in the source's tab.
 
-    applied_ = {destination, Journal::of(*destination).lastId()};
-    result_->setText(tr("Applied %Ln changes.", nullptr, int(review().performed())));
+    // Each run has its own entry in the history. The text and the button both refer to that entry.
+    const Journal& journal = Journal::of(*destination);
+    const zk::undo::Change* const change = journal.change(journal.lastId());
+    if (change == nullptr) return;
+
+    applied_ = {destination, journal.lastId()};
+    appliedEnds_ = currentEnds();
+    result_->setText(tr("Applied %Ln changes.", nullptr, int(change->count)));
     resultRow_->show();
 }
 
@@ -174,7 +171,7 @@ void CompareDialog::scheduleUpdate() {
 // The result of a run stays visible.
 void CompareDialog::updateRows() {
     const Review::Stage stage = review().stage();
-    if (stage == Review::Stage::Reading || stage == Review::Stage::Ready) refreshComparison();
+    if (stage == Review::Stage::Reading || stage == Review::Stage::Ready) compare();
 }
 
 void CompareDialog::browse(const std::string& path) {

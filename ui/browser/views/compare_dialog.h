@@ -22,12 +22,15 @@ class CompareDialog : public ReviewDialog {
     static void showFor(ConnectionTabs& tabs);
 
   private:
+    // The source, the destination and the destination's path.
+    using Ends = std::tuple<std::optional<ComparisonSource>, const Session*, std::string>;
+
     explicit CompareDialog(ConnectionTabs& tabs);
 
+    Ends currentEnds() const;
     bool isBusy() const;
     void bringToFront();
     void compare();
-    void refreshComparison();
     void suspend(const QString& status);
     void display(std::unique_ptr<Review> comparison);
     void recordResult();
@@ -40,8 +43,8 @@ class CompareDialog : public ReviewDialog {
     CompareEnds* const ends_;
     QWidget* const resultRow_;
     QLabel* const result_;
-    std::optional<ComparisonSource> comparedSource_; // The source that compare() has used last.
-    RecordedChange applied_;                         // The change that the Undo button reverts.
+    RecordedChange applied_; // The change that the Undo button reverts.
+    Ends appliedEnds_;       // The ends to which that change belongs.
     QTimer update_;
     QString suspension_; // The status of the current review if suspend() has created it.
 };

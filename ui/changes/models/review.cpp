@@ -56,6 +56,7 @@ Review::Review(Session& session, ReviewRequest request)
         };
         if (request_.kind == Kind::Replace && std::ranges::any_of(plan().rows, isOutdated))
             model_->selectIf(isOutdated, false);
+        if (stage_ == Stage::Ready && plan().summary.applied() > 0) hasClearedSelection_ = false;
         Q_EMIT changed();
     });
 
@@ -84,6 +85,11 @@ void Review::startAfterTyping() {
     QTimer::singleShot(kPauseMs, attempt(), [this] { produce(); });
 }
 
+bool Review::wouldLoseSelection() const {
+    const bool isUnapplied = stage_ == Stage::Ready || stage_ == Stage::Checking;
+    return hasClearedSelection_ || (isUnapplied && plan().summary.applied() > 0);
+}
+
 void Review::discardPlan() {
     // A new replacement is based on the changed values, so their rows can be selected again.
     if (stage_ == Stage::Ready || stage_ == Stage::Checking) {
@@ -91,6 +97,13 @@ void Review::discardPlan() {
         if (request_.kind != Kind::Replace) decisions_.rememberStates(plan());
     }
     if (const auto run = std::exchange(lastRun_, nullptr)) decisions_.rememberStates(*run);
+
+    // Selecting a row of a comparison approves one action and one value. The next plan may have others.
+    if (request_.isComparison) {
+        hasClearedSelection_ = wouldLoseSelection();
+        decisions_ = {};
+        performed_ = 0;
+    }
 
     *std::exchange(stopped_, std::make_shared<std::atomic<bool>>(false)) = true;
     attempt_ = std::make_unique<QObject>();
@@ -264,6 +277,7 @@ void Review::apply() {
 
     if (request_.kind != Kind::Download) holds_.emplace_back(*session_);
     if (secondSession() != nullptr) holds_.emplace_back(*secondSession());
+    Q_EMIT applyStarted();
     confirm();
 }
 
@@ -309,6 +323,7 @@ void Review::runPlan() {
         if (request_.kind != Kind::Replace && request_.kind != Kind::Commit) lastRun_ = result.executor;
 
         performed_ += result.applied();
+        hasClearedSelection_ = request_.isComparison && !result.hasSucceeded();
         hasFailed_ = hasFailed_ || !result.errors.empty() || !model_->dropped().empty();
         conclude(result);
     });

@@ -90,7 +90,8 @@ class Review : public QObject {
     Review(Session& session, ReviewRequest request);
     ~Review() override { *stopped_ = true; }
 
-    // Produces the plan. If there was one before, the user's choices and deselections are kept.
+    // Produces the plan. If there was one before, the user's choices and deselections are kept, except in a
+    // comparison.
     virtual void start();
     // Applies the selected rows, if canApply() is true.
     void apply();
@@ -112,8 +113,12 @@ class Review : public QObject {
     std::pair<int, int> progress() const;
     // Returns the time at which the current plan was completed.
     zk::WallTime plannedAt() const { return plannedAt_; }
-    // Returns the number of rows that all attempts have applied.
+    // Returns the number of rows that all attempts have applied. A comparison counts only its last run.
     std::size_t performed() const { return performed_; }
+    // Returns true if a comparison has discarded selected rows, and the user has selected none since.
+    bool hasClearedSelection() const { return hasClearedSelection_; }
+    // Records that this comparison replaces another one, whose selection it does not inherit.
+    void supersede(const Review& previous) { hasClearedSelection_ = previous.wouldLoseSelection(); }
 
     virtual std::vector<Option> options();
     virtual std::vector<Field> fields() { return {}; }
@@ -149,6 +154,8 @@ class Review : public QObject {
   Q_SIGNALS:
     // Emitted when any of the getters may have another result.
     void changed();
+    // Emitted when the user has confirmed the plan, before anything is checked or written.
+    void applyStarted();
     // Emitted after each run, whether or not it was complete.
     void worked();
     // Emitted instead of reaching Stage::Ended if there is nothing to report.
@@ -193,6 +200,7 @@ class Review : public QObject {
     void reportCompletion(const QString& text, std::vector<Annotation> problems);
 
   private:
+    bool wouldLoseSelection() const;
     void reportMissedAcls(const RunResult& result);
 
     const QPointer<Session> session_;
@@ -208,6 +216,7 @@ class Review : public QObject {
     std::size_t performed_ = 0;
     bool keepsCopy_ = true, hasFailed_ = false;
     bool isComplete_ = false; // True if the result is displayed although nothing remains to be done.
+    bool hasClearedSelection_ = false;
 
     // These carry the user's decisions over to the next plan.
     plan::Decisions decisions_;

@@ -276,6 +276,8 @@ QString reviewBannerText(const Review& review) {
     if (review.stage() != Review::Stage::Ready || review.session() == nullptr) return {};
 
     QStringList sentences{review.status()};
+    if (review.hasClearedSelection() && review.model().totals().selectable > 0)
+        sentences += Review::tr("The selection was cleared, because this is a new comparison.");
     if (review.plan().needsAclChoice())
         sentences += Review::tr(
             "The source and the destination have different ACLs. Choose the ACL for %Ln new znodes above.",
@@ -443,7 +445,7 @@ std::vector<Annotation> runProblems(const RunResult& result, const std::set<std:
         else if (outcome == plan::Outcome::ChildRemains || isDropped)
             problems.push_back({row.path, skipped,
                                 describe(deletes ? plan::Skip::ChildRemains : plan::Skip::ParentSkipped)});
-        else if (row.isBlocked())
+        else if (row.isBlocked() && !result.plan->isComparison) // A comparison reports only selected rows.
             problems.push_back({row.path, skipped, describe(row.skip)});
         else if (outcome == plan::Outcome::Vanished && row.goal == plan::Goal::Write)
             problems.push_back({row.path, skipped, describe(plan::Skip::Vanished)});

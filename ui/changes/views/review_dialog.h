@@ -43,6 +43,7 @@ class ReviewDialog : public QDialog {
     // Deletes the previous review, and starts this one. It must not be called from a signal of the previous
     // review or its widgets, or while a plan is being applied.
     void setReview(std::unique_ptr<Review> review);
+    bool hasReview() const { return review_ != nullptr; }
     void focusList();
 
     bool eventFilter(QObject* watched, QEvent* event) override;

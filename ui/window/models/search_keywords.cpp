@@ -32,6 +32,8 @@ constexpr KeywordRow kKeywordRows[] = {
     {"panel.zxids", QT_TRANSLATE_NOOP("SearchKeywords", "zxid chart graph")},
     {"window.settings", QT_TRANSLATE_NOOP("SearchKeywords", "preferences options language English Chinese")},
     {"znode.uploadAgain", QT_TRANSLATE_NOOP("SearchKeywords", "synchronise push directory Git")},
+    {"znode.compare", QT_TRANSLATE_NOOP("SearchKeywords", "diff promote sync")},
+    {"znode.search", QT_TRANSLATE_NOOP("SearchKeywords", "stale old unused age")},
     {"window.quit", QT_TRANSLATE_NOOP("SearchKeywords", "exit")},
     {"help.manual", QT_TRANSLATE_NOOP("SearchKeywords", "manual documentation")},
 };

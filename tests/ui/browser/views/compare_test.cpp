@@ -12,11 +12,14 @@
 #include <QDir>
 #include <QFile>
 
+#include <random>
+
 namespace viv::test {
 namespace {
 
 constexpr const char* kAllDifferences = "(Change /b/config), (Create /b/new), (Create /b/new/leaf), "
                                         "(Delete /b/old), (Delete /b/old/one), (Delete /b/old/two)";
+constexpr const char* kSelectionCleared = "The selection was cleared";
 
 class CompareWindow : public TreeWindow {
   protected:
@@ -38,6 +41,14 @@ class CompareWindow : public TreeWindow {
     static testing::AssertionResult lists(const std::string& rows) {
         return testing::AssertionResult(wait([&] { return reviewRows() == rows; })) << reviewRows() << '\n'
                                                                                     << reviewText();
+    }
+    // Applies a row together with /b/config, which another client changes first. The run is incomplete.
+    void applyWithAConflict(const char* path) {
+        toggleReviewRow(path);
+        toggleReviewRow("/b/config");
+        setByOther("/b/config", "hotfix");
+        ASSERT_TRUE(reviewShows("was changed by another client"));
+        clickInReview("write");
     }
     static void chooseSource(const char* kind, const char* field, const QString& path) {
         auto& sources = reviewPart<QComboBox>("compareFrom");
@@ -119,19 +130,25 @@ TEST_F(CompareWindow, AppliesTheSelectionToAnotherConnectionAndUndoesIt) {
 }
 
 TEST_F(CompareWindow, UndoingAnIncompleteRunListsTheDifferencesAgain) {
+    open();
+    applyWithAConflict("/b/new");
+    ASSERT_TRUE(reviewShows("Applied 2 of 2 changes"));
+    clickInReview("undoApplied");
+    ASSERT_TRUE(applyReview("undo"));
+    EXPECT_TRUE(lists(kAllDifferences));
+    EXPECT_FALSE(exists("/b/new"));
+}
+
+TEST_F(CompareWindow, AZnodeThatCannotBeSelectedDoesNotMakeARunIncomplete) {
     make("/a/lock", "persistent");
     make("/b/lock", "ephemeral", zk::jute::CreateMode::Ephemeral);
     open();
-    ASSERT_TRUE(wait([] { return reviewRows().find("(Change /b/config)") != std::string::npos; }));
-    const std::string differences = reviewRows();
-
     toggleReviewRow("/b/config");
     clickInReview("write");
-    ASSERT_TRUE(reviewShows("Applied 1 of 1 change"));
-    clickInReview("undoApplied");
-    ASSERT_TRUE(applyReview("undo"));
-    EXPECT_TRUE(lists(differences));
-    EXPECT_EQ(bytesOf("/b/config"), "host=db2\nport=5432\n");
+    EXPECT_EQ(reviewRows(), "(Create /b/new), (Create /b/new/leaf), (Delete /b/old), (Delete /b/old/one), "
+                            "(Delete /b/old/two), Skip /b/lock");
+    EXPECT_TRUE(reviewShows("Applied 1 change."));
+    EXPECT_FALSE(reviewPart<QPushButton>("retry").isVisible());
 }
 
 TEST_F(CompareWindow, TheUndoCommandRevertsAPromotionBeforeAnOlderChangeOfTheSource) {
@@ -156,7 +173,8 @@ TEST_F(CompareWindow, WritesOnlyWhatWasReviewed) {
     setByOther("/a/new/leaf", "unreviewed");
     clickInReview("write");
     ASSERT_TRUE(reviewShows("The source has changed, so nothing was written"));
-    EXPECT_TRUE(reviewRows().starts_with("Change /b/config, ")) << reviewRows();
+    EXPECT_EQ(reviewRows(), kAllDifferences);
+    EXPECT_TRUE(reviewShows(kSelectionCleared));
     EXPECT_FALSE(exists("/b/new"));
 
     open();
@@ -214,17 +232,117 @@ TEST_F(CompareWindow, ChangingAnEndDiscardsTheSelection) {
     EXPECT_TRUE(wait([this] { return tree().openPath() == "/a/config"; }));
 }
 
-TEST_F(CompareWindow, ComparingTheSameEndsAgainKeepsTheSelection) {
+TEST_F(CompareWindow, ComparingAgainClearsTheSelectionAndReportsIt) {
     open();
-    toggleReviewRow("/b/config");
-    make("/a/added");
     clickInReview("runComparison");
-    EXPECT_TRUE(reviewRows().starts_with("(Create /b/added), Change /b/config, ")) << reviewRows();
+    ASSERT_TRUE(lists(kAllDifferences));
+    EXPECT_EQ(reviewText().find(kSelectionCleared), std::string::npos);
 
-    comparePaths("/a", "/b");
-    EXPECT_EQ(settledReview().review().count(), 1);
+    toggleReviewRow("/b/config");
+    setByOther("/a/config", "unreviewed");
+    clickInReview("runComparison");
+    ASSERT_EQ(reviewRows(), kAllDifferences);
+    EXPECT_TRUE(reviewShows(kSelectionCleared));
+
+    toggleReviewRow("/b/config");
+    EXPECT_EQ(reviewText().find(kSelectionCleared), std::string::npos);
+    QTest::keyClicks(&reviewPart<QLineEdit>("toPath"), QStringLiteral("/"));
     comparePaths("/a/config", "/b/config");
     EXPECT_TRUE(lists("(Change /b/config)"));
+    EXPECT_TRUE(reviewShows(kSelectionCleared));
+}
+
+TEST_F(CompareWindow, ASelectedChangeNeverBecomesASelectedDeletion) {
+    for (const char* button : {"runComparison", "write"}) {
+        SCOPED_TRACE(button);
+        open();
+        toggleReviewRow("/b/config");
+        ASSERT_TRUE(ask<void>([](auto& client, auto done) { client.remove("/a/config", -1, done); }));
+        clickInReview(button);
+        EXPECT_NE(reviewRows().find("(Delete /b/config)"), std::string::npos) << reviewRows();
+        EXPECT_FALSE(settledReview().review().canApply());
+        EXPECT_TRUE(exists("/b/config"));
+        make("/a/config", "host=db1\nport=5432\n");
+    }
+}
+
+TEST_F(CompareWindow, WritesOnlyValuesThatWereSelectedInRandomSequences) {
+    make("/from");
+    make("/to");
+    const std::vector<std::string> names{"/x", "/y", "/z"};
+    std::map<std::string, std::string> source, listed, accepted; // The keys are the names.
+    for (const std::string& name : names) {
+        make("/from" + name, source[name] = "new");
+        make("/to" + name, accepted[name] = "old");
+    }
+    open("/from", "/to");
+    listed = source;
+
+    std::mt19937 random(7);
+    std::map<std::string, std::string> selected; // The value that was listed when the row was selected.
+    for (int step = 0; step < 80; ++step) {
+        SCOPED_TRACE(step);
+        const std::string& name = names[random() % names.size()];
+        const Review& review = settledReview().review();
+        const auto action = random() % 4;
+
+        if (action == 0) {
+            setByOther("/from" + name, source[name] = std::to_string(step));
+        } else if (action == 1 && reviewRows().find("(Change /to" + name) != std::string::npos) {
+            toggleReviewRow("/to" + name);
+            selected[name] = listed[name];
+        } else if (action == 2 || (action == 3 && review.canApply())) {
+            clickInReview(action == 2 ? "runComparison" : "write");
+            settledReview();
+            listed = source;
+        }
+
+        for (const std::string& each : names) {
+            if (bytesOf("/to" + each) == accepted[each]) continue;
+            ASSERT_EQ(bytesOf("/to" + each), selected[each]) << each;
+            accepted[each] = selected[each];
+        }
+    }
+    EXPECT_GT(Journal::of(*console->session()).rowCount(), 0) << "The sequence must apply something.";
+}
+
+TEST_F(CompareWindow, TheResultCountsOnlyWhatItsLinkUndoes) {
+    open();
+    applyWithAConflict("/b/old/one");
+    ASSERT_TRUE(reviewShows("Applied 1 change."));
+    clickInReview("retry");
+
+    toggleReviewRow("/b/new/leaf");
+    const auto& undo = reviewPart<QPushButton>("undoApplied");
+    EXPECT_TRUE(undo.isVisible());
+    clickInReview("write");
+    EXPECT_FALSE(undo.isVisible()) << "Another apply has started.";
+    settledReview();
+    ASSERT_NE(reviewText().find("Applied 2 changes."), std::string::npos) << reviewText();
+
+    clickInReview("undoApplied");
+    EXPECT_EQ(settledReview().review().count(), 2);
+    ASSERT_TRUE(applyReview("undo"));
+    EXPECT_FALSE(exists("/b/new"));
+    EXPECT_FALSE(exists("/b/old/one"));
+}
+
+TEST_F(CompareWindow, TheResultDisappearsWhenAnEndChanges) {
+    const std::function<void()> changes[] = {
+        [] { comparePaths("/a/new", "/b"); }, [] { comparePaths("/a", "/b/old"); },
+        [] { clickInReview("swapEnds"); },
+        [] { QTest::keyClicks(&reviewPart<QLineEdit>("toPath"), QStringLiteral("x")); }};
+    for (const auto& changeEnd : changes) {
+        setByOther("/b/config", "old");
+        open();
+        toggleReviewRow("/b/config");
+        clickInReview("write");
+        clickInReview("runComparison");
+        EXPECT_TRUE(reviewPart<QPushButton>("undoApplied").isVisible());
+
+        changeEnd();
+        EXPECT_FALSE(reviewPart<QPushButton>("undoApplied").isVisible());
+    }
 }
 
 TEST_F(CompareWindow, TheHistoryNamesTheOnlyChangedZnodeAndItsUndoReturnsToTheComparison) {
@@ -249,9 +367,10 @@ TEST_F(CompareWindow, OpeningAZnodeLetsTheMainWindowCoverTheComparison) {
     EXPECT_EQ(settledReview().windowType(), Qt::Window) << "A dialog would stay on top of its parent.";
 }
 
-TEST_F(CompareWindow, RevealingSecretsLeavesTheFocusInTheList) {
+TEST_F(CompareWindow, RevealingSecretsKeepsTheFocusAndTheSelection) {
     setByOther("/a/config", "password=one\n");
     open();
+    toggleReviewRow("/b/config");
     ASSERT_TRUE(QTest::qWaitForWindowActive(&settledReview()));
     auto& table = reviewPart<QTreeView>("first");
     table.setFocus();
@@ -261,6 +380,7 @@ TEST_F(CompareWindow, RevealingSecretsLeavesTheFocusInTheList) {
     QTest::mouseClick(lines->findChild<QPushButton*>(), Qt::LeftButton);
     EXPECT_TRUE(lines->toPlainText().contains(u"password=one"));
     EXPECT_EQ(settledReview().focusWidget(), &table);
+    EXPECT_EQ(settledReview().review().count(), 1);
 }
 
 TEST_F(CompareWindow, TheOptionToDeleteShowsAPartialSelection) {

@@ -392,6 +392,9 @@ TEST_F(Registry, TheSearchKnowsSynonyms) {
                                     {"simulation", "workspace.classroom"},
                                     {"stop the load", "lab.generateLoad"}})
         EXPECT_EQ(matches(words).value(0).toStdString(), command(id).title().toStdString()) << words;
+    for (const char* word : {"diff", "promote", "sync"})
+        EXPECT_TRUE(matches(word).contains(command("znode.compare").title())) << word;
+    EXPECT_TRUE(matches("stale").contains(command("znode.search").title()));
     command("lab.generateLoad").trigger();
     EXPECT_TRUE(wait([this] { return matches("stop the load").value(0) == u"Stop the load"; }));
 }
