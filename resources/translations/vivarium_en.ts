@@ -728,10 +728,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>&amp;Undo for %Ln znodes</source>
+        <source>&amp;Undo changes to %Ln znodes</source>
         <translation>
-            <numerusform>&amp;Undo for %Ln znode</numerusform>
-            <numerusform>&amp;Undo for %Ln znodes</numerusform>
+            <numerusform>&amp;Undo changes to %Ln znode</numerusform>
+            <numerusform>&amp;Undo changes to %Ln znodes</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -24918,7 +24918,7 @@ You see a preview before anything is written.</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>&amp;Undo for %Ln znodes</source>
+        <source>&amp;Undo changes to %Ln znodes</source>
         <translation>
             <numerusform>撤销对 %Ln 个节点的写入(&amp;U)</numerusform>
         </translation>

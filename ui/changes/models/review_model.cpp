@@ -204,7 +204,12 @@ void ReviewModel::count() {
         ++totals_.listed[reviewCategoryOf(row)];
         totals_.listed[Warnings] += warns;
         totals_.selectable += row.action != plan::Action::None;
-        if (warns && !row.selected && !row.isBlocked() && totals_.withheld++ == 0) totals_.firstWithheld = at;
+
+        // A comparison starts without a selection, so a change explains only the rows that it has deselected.
+        const bool isUnrelatedChange =
+            plan_->isComparison && row.caution == plan::Caution::Changed && !dropped_.contains(at);
+        const bool isWithheld = warns && !row.selected && !row.isBlocked() && !isUnrelatedChange;
+        if (isWithheld && totals_.withheld++ == 0) totals_.firstWithheld = at;
         if (!row.isApplied()) continue;
 
         const bool hasValue = row.goal == plan::Goal::Write && row.value();

@@ -192,7 +192,7 @@ QString operationButtonText(const Review& review) {
     if (!shown.rows.empty() && shown.rows.back().goal == plan::Goal::SetAcl)
         return Review::tr("Re&store %Ln ACLs", nullptr, count);
     if (shown.summary.creates == review.count()) return Review::tr("Re&store %Ln znodes", nullptr, count);
-    return Review::tr("&Undo for %Ln znodes", nullptr, count);
+    return Review::tr("&Undo changes to %Ln znodes", nullptr, count);
 }
 
 QString applyButtonText(const Review& review) {

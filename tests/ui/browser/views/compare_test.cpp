@@ -396,6 +396,14 @@ TEST_F(CompareWindow, TheOptionToDeleteShowsAPartialSelection) {
     }
 }
 
+TEST_F(CompareWindow, AChangeToAnUnselectedZnodeOnlyMarksItsRow) {
+    open();
+    const ReviewModel& rows = settledReview().review().model();
+    setByOther("/b/config", "hotfix");
+    ASSERT_TRUE(wait([&] { return rows.totals().listed[ReviewModel::Warnings] == 1; }));
+    EXPECT_FALSE(reviewPart<QLabel>("banner").isVisible()) << reviewText();
+}
+
 TEST_F(CompareWindow, TheFirstWarningDoesNotMoveTheRows) {
     open();
     const auto topOfRows = [] {
