@@ -192,7 +192,7 @@ QString operationButtonText(const Review& review) {
     if (!shown.rows.empty() && shown.rows.back().goal == plan::Goal::SetAcl)
         return Review::tr("Re&store %Ln ACLs", nullptr, count);
     if (shown.summary.creates == review.count()) return Review::tr("Re&store %Ln znodes", nullptr, count);
-    return Review::tr("&Undo for %Ln znodes", nullptr, count);
+    return Review::tr("&Undo changes to %Ln znodes", nullptr, count);
 }
 
 QString applyButtonText(const Review& review) {
@@ -276,6 +276,8 @@ QString reviewBannerText(const Review& review) {
     if (review.stage() != Review::Stage::Ready || review.session() == nullptr) return {};
 
     QStringList sentences{review.status()};
+    if (review.hasClearedSelection() && review.model().totals().selectable > 0)
+        sentences += Review::tr("The selection was cleared, because this is a new comparison.");
     if (review.plan().needsAclChoice())
         sentences += Review::tr(
             "The source and the destination have different ACLs. Choose the ACL for %Ln new znodes above.",
@@ -443,7 +445,7 @@ std::vector<Annotation> runProblems(const RunResult& result, const std::set<std:
         else if (outcome == plan::Outcome::ChildRemains || isDropped)
             problems.push_back({row.path, skipped,
                                 describe(deletes ? plan::Skip::ChildRemains : plan::Skip::ParentSkipped)});
-        else if (row.isBlocked())
+        else if (row.isBlocked() && !result.plan->isComparison) // A comparison reports only selected rows.
             problems.push_back({row.path, skipped, describe(row.skip)});
         else if (outcome == plan::Outcome::Vanished && row.goal == plan::Goal::Write)
             problems.push_back({row.path, skipped, describe(plan::Skip::Vanished)});
