@@ -32,8 +32,8 @@ steps:
         en: A client on server 1 reads /price right now. What does it get?
         zh: 服务器 1 上的客户端此刻读取 /price，会得到什么？
       answers:
-        - {en: "The old value, 10", zh: 旧值 10}
-        - {en: "The new value, 20", zh: 新值 20}
+        - {en: "Old value, 10", zh: 旧值 10}
+        - {en: "New value, 20", zh: 新值 20}
         - {en: An error, zh: 一个错误}
       right: 1
       why:
