@@ -18,13 +18,17 @@ constexpr int kFirstAbnormalStatus = 124;
 
 // Each alternative is the form in which some languages report an error.
 constexpr const char* kErrorLine =
-    R"re(^(?:Caused by: |Suppressed: |Exception in thread "[^"]*" |=> )?)re" // The prefixes of Java
-    R"re((?:[\w$.]*(?:Error|Exception)|(?:[a-z_]\w*\.)+[A-Z][\w$]*))re"      // An exception's name
-    R"re((?:$|: | \[))re"
-    R"re(|(?:^|: '?)Exception: )re"                                       // The client for Node
-    R"re(|^(?:panic|fatal error): |^\w+_test\.go:\d+: )re"                // Go
-    R"re(|^error: ['"|]|^not ok )re"                                      // TAP, as in node --test
-    R"re(|:\d+: Failure$|\b[Aa]ssertion\b.*\bfailed\b|\bpanicked at )re"; // GoogleTest, C and Rust
+    R"re(^(?!.*EndOfStreamException: ))re" // The Java client logs this whenever its connection ends.
+    R"re((?:Caused by: |Suppressed: |Exception in thread "[^"]*" )?)re" // The prefixes of Java
+    R"re((?:[\w$.]*(?:Error|Exception)|(?:[a-z_]\w*\.)+[A-Z][\w$]*|[A-Z]\w*\$[\w$]+))re" // An exception's
+                                                                                         // name
+    R"re((?::?$|: | \[))re"
+    R"re(|^=> )re"                                         // JUnit's console launcher
+    R"re(|(?:^|: '?)Exception: )re"                        // The client for Node
+    R"re(|^(?:panic|fatal error): |^\w+_test\.go:\d+: )re" // Go
+    R"re(|^error: ['"|]|^not ok )re"                       // TAP, as in node --test
+    R"re(|(?::\d+|^unknown file): Failure\b|\b[Aa]ssertion\b.*\bfailed\b|\bpanicked at )re"; // GoogleTest, C
+                                                                                             // and Rust
 
 // A test runner ends its output with one of these lines, whatever the error was.
 constexpr const char* kFooterLine =
@@ -33,6 +37,7 @@ constexpr const char* kFooterLine =
     R"re(|^(?:#|\x{2139}) (?:Subtest: |[a-z_]+ [\d.]+$))re"
     R"re(|^npm |^\d+ FAILED TEST|^make.*: \*\*\* .* Error \d\d?$|^Errors while running CTest|^note: run with )re"
     R"re(|^error: test failed|^make.*not remade because of errors|^\d+ of \d+ tests? failed|^\d+% tests passed)re"
+    R"re(|^\[  (?:FAILED|PASSED)  \] |^\[[=-]{10}\] |^Total time: )re"
     // The rest are Maven's. A program may log its own errors with the same prefix.
     R"re(|^\[INFO\]|^\[ERROR\](?:$|   | (?:Tests run:|Errors:|Failures:|Failed to execute goal|Please refer to))re"
     R"re(| (?:See |-> |\[Help|To see the full|Re-run Maven|For more information|After correcting)|.*<<< ERROR!))re";
@@ -50,7 +55,7 @@ constexpr const char* kIndentedAlarm = R"re(\bFAIL(?:ED)?\b|^[\w ]*\bfailed\b(?:
 // These lines have such a word whatever the error was: a runner's headings, and the client library's log.
 constexpr const char* kRoutineLine =
     R"re(^>|\babove exception\b|^[= ]*(?:FAILURES|ERRORS)\b|^ERROR: \w+ \([\w.]+\)$|^--- FAIL: )re"
-    R"re(|^There (?:was|were) \d+ failure|^Failures \(\d+\)|^\[  FAILED  \] |^\x{2716} )re"
+    R"re(|^There (?:was|were) \d+ failure|^Failures \(\d+\)|^\x{2716} |EndOfStreamException: )re"
     R"re(|ZOO_[A-Z]+@|\bClientCnxn\b|\b(?:Recv|Send) loop terminated: |\bFailed to connect to )re"
     R"re(|\bConnection dropped: |\bFailed connecting to Zookeeper|^SLF4J: |^# +`.*' failed)re";
 
@@ -158,7 +163,8 @@ class PythonErrors {
 // Joins a line that only introduces an error to the line that states it, so that a pattern never has to
 // match an introduction, which is the same for every error.
 std::vector<std::string> joinedLines(std::string_view output) {
-    static const matching::Matcher kIntroduction = compiled(R"re((?i)^\s*error:.*(?::|\|-)$)re");
+    static const matching::Matcher kIntroduction =
+        compiled(R"re((?i)^\s*error:.*(?::|\|-)$|(?::\d+|^unknown file): Failure$)re");
     std::vector<std::string> lines;
     bool isContinuation = false;
     for (const std::string_view line : splitAt(output, '\n')) {

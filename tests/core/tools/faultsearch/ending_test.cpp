@@ -142,7 +142,18 @@ constexpr const char* kMocha =
     "  1 failing\n  1) adds:\n     @\n      at TCP.<anonymous> (node:net:343:12)\n";
 constexpr const char* kNodeAssertion =
     "AssertionError [ERR_ASSERTION]: Expected values to be strictly equal:\n\n2 !== 1";
+constexpr const char* kJavaLoss = "org.apache.zookeeper.KeeperException$ConnectionLossException: for /a";
+constexpr const char* kLauncher =
+    "EndOfStreamException: Unable to read additional data from server\nFailures (1):\n    => @\n"
+    "       Test.run(Test.java:4)\n[         1 tests failed          ]\n";
 const Runner kRunners[] = {
+    {kLauncher, kJavaLoss, "Wanted but not invoked:"},
+    {kLauncher, kJavaLoss, "QueueTest$InvariantViolation: queued twice"},
+    {"1) run(Test)\n@\n\tat Test.run(Test.java:4)\nFAILURES!!!\nTests run: 1,  Failures: 1\n", kJavaLoss,
+     "org.mockito.exceptions.verification.TooManyActualInvocations: "},
+    {"unknown file: Failure\n@\n[  FAILED  ] A.B (1 ms)\n[  PASSED  ] 0 tests.\n[  FAILED  ] A.B\n\n 1 "
+     "FAILED TEST\n",
+     "C++ exception with description \"connection closed\" thrown in the test body.", "Value of: isEmpty"},
     {kTap, "'Exception: CONNECTION_LOSS[-4]'", "'Exception: NODE_EXISTS[-110]'"},
     {kTap, "'Exception: CONNECTION_LOSS[-4]'",
      "|-\n    Expected values to be strictly equal:\n    \n    2 !== 1"},
