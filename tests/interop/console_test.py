@@ -26,6 +26,7 @@ LEFT_OUT = {
     "HistoryPageTest.*": NO_SERVER,
     "HistoryClients.*": NO_SERVER,
     "ValuesEverywhere.InChildrenVersionsAndCompare": "reads the files of a lab",
+    "CompareWindow.NamesTheConnectionThatItWaitsFor": "stops the server of a lab",
     "Znodes.*": NO_SERVER,
     "Conflict.*": NO_SERVER,
     "CheckPageTest.*": NO_SERVER,
