@@ -14804,6 +14804,14 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <source>open paste log election quorum diagnose</source>
         <translation>打开 粘贴 日志 选举 法定人数 诊断</translation>
     </message>
+    <message>
+        <source>diff promote sync</source>
+        <translation>差异 对比 发布 同步</translation>
+    </message>
+    <message>
+        <source>stale old unused age</source>
+        <translation>过期 陈旧 闲置 清理</translation>
+    </message>
 </context>
 <context>
     <name>ServerCommands</name>
@@ -24932,12 +24940,6 @@ You see a preview before anything is written.</source>
             <numerusform>恢复 %Ln 个节点(&amp;S)</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>&amp;Undo for %Ln znodes</source>
-        <translation>
-            <numerusform>撤销对 %Ln 个节点的写入(&amp;U)</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Advance the counters</source>
         <translation>推进计数器</translation>
@@ -25399,6 +25401,16 @@ You see a preview before anything is written.</source>
     <message>
         <source>Waiting for “%1”, which is not connected. Its tab shows the reason.</source>
         <translation>“%1”未连接，正在等待。原因请查看它的标签页。</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Undo changes to %Ln znodes</source>
+        <translation>
+            <numerusform>撤销对 %Ln 个节点的写入(&amp;U)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The selection was cleared, because this is a new comparison.</source>
+        <translation>已重新比较，之前的勾选已清除。</translation>
     </message>
 </context>
 <context>
