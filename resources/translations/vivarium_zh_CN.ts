@@ -9148,10 +9148,6 @@
         <translation>法定人数：%2 个投票成员中 %1 个在线，无法容忍故障</translation>
     </message>
     <message>
-        <source>Quorum: %1 of %2 {voter|voters}, tolerates %3 {failure|failures}</source>
-        <translation>法定人数：%2 个投票成员中 %1 个在线，可容忍 %3 个故障</translation>
-    </message>
-    <message>
         <source>%1 more {connection|connections} between servers failed in the last minute</source>
         <translation>最近一分钟内服务器之间其他失败的连接数：%1</translation>
     </message>
@@ -12220,10 +12216,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>请在所有服务器的 SERVER_JVMFLAGS 中加入 -Djute.maxbuffer=BYTES，取值须相同且大于日志中的长度，然后重启它们。Apache ZooKeeper 会忽略 zoo.cfg 中的这项设置。如果服务器是在加载数据时失败的，请先运行“viv inspect check zoo.cfg”，它能区分过大的记录和损坏的文件。否则，数百 MB 的长度表示有其他程序连接到了同步端口。</translation>
     </message>
     <message>
-        <source>Free some space or enlarge the volume, and restart this server unless it has rejoined. Do not delete transaction logs by hand. Use zkCleanup.sh, and set autopurge.purgeInterval.</source>
-        <translation>请释放一些空间或扩大存储卷；如果这台服务器尚未重新加入，请重启它。不要手动删除事务日志。请使用 zkCleanup.sh，并设置 autopurge.purgeInterval。</translation>
-    </message>
-    <message>
         <source>In %1, the ID changes from %2 to %3 at a restart, so myid was probably corrected. If these are two servers, use a separate file for each.</source>
         <translation>在 %1 中，ID 在一次重启时从 %2 变为 %3，因此 myid 很可能已被更正。如果这是两台服务器，请为每台使用单独的文件。</translation>
     </message>
@@ -12388,10 +12380,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>有 %1 个值未比较，因为源中没有对应的值。</translation>
     </message>
     <message>
-        <source>%1 {ACL was|ACLs were} not compared, because the source has none.</source>
-        <translation>有 %1 个 ACL 未比较，因为源中没有 ACL。</translation>
-    </message>
-    <message>
         <source>The passwords in %1 {ACL|ACLs} were not compared, because the server hides them.</source>
         <translation>有 %1 个 ACL 中的密码未比较，因为服务器隐藏了这些密码。</translation>
     </message>
@@ -12422,6 +12410,42 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>All servers of this lab are stopped, crashed or paused.</source>
         <translation>此实验集群的所有服务器都已停止、崩溃或暂停。</translation>
+    </message>
+    <message>
+        <source>a write to this server&apos;s disk has been in progress for %1 ms; check the disk of the snapshots, %2</source>
+        <translation>对这台服务器磁盘的一次写入已持续 %1 毫秒；请检查快照所在的磁盘：%2</translation>
+    </message>
+    <message>
+        <source>Free some space or enlarge the volume, and restart this server unless it has rejoined. Do not delete transaction logs by hand. Set autopurge.purgeInterval, which also purges at startup, or use Apache&apos;s zkCleanup.sh.</source>
+        <translation>请释放一些空间或扩大存储卷；如果这台服务器尚未重新加入，请重启它。不要手动删除事务日志。请设置 autopurge.purgeInterval（启动时也会执行清理），或使用 Apache 的 zkCleanup.sh。</translation>
+    </message>
+    <message>
+        <source>A disk write has been in progress there for %1.</source>
+        <translation>该服务器上的一次磁盘写入已持续 %1。</translation>
+    </message>
+    <message>
+        <source>%1 timed out waiting for server %2</source>
+        <translation>%1 等待服务器 %2 超时</translation>
+    </message>
+    <message>
+        <source>Quorum: %1 of %2 {voter|voters}, tolerates %3 {failure|failures} if the other disks work</source>
+        <translation>法定人数：%2 个投票成员中 %1 个在线，其余磁盘正常时可容忍 %3 个故障</translation>
+    </message>
+    <message>
+        <source>%1 {transaction is|transactions are} waiting for its log, and no fsync has completed for at least %2.</source>
+        <translation>有 %1 个事务正在等待写入它的日志，且至少 %2 内没有任何 fsync 完成。</translation>
+    </message>
+    <message>
+        <source>Standalone server, but writes are stalled</source>
+        <translation>单机服务器，但写入已停滞</translation>
+    </message>
+    <message>
+        <source>No working quorum: writes are stalled</source>
+        <translation>没有可用的法定人数：写入已停滞</translation>
+    </message>
+    <message>
+        <source>%1 {ACL was|ACLs were} not compared, because only values were read from the source.</source>
+        <translation>有 %1 个 ACL 未比较，因为只从源中读取了值。</translation>
     </message>
 </context>
 <context>
@@ -15057,6 +15081,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
             <numerusform>正在读取 %1：已读取 %2 个，共 %Ln 个节点。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <translation>%1 不存在。</translation>
+    </message>
 </context>
 <context>
     <name>TimelinePanel</name>
@@ -17643,10 +17671,6 @@ The rest of the value cannot be shown. %1</source>
 <context>
     <name>viv::ConflictDialog</name>
     <message>
-        <source>Version %1 of the deleted znode</source>
-        <translation>已删除节点的版本 %1</translation>
-    </message>
-    <message>
         <source>&amp;Discard mine, take theirs</source>
         <translation>放弃我的，采用对方的(&amp;D)</translation>
     </message>
@@ -17661,10 +17685,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Mine</source>
         <translation>我的</translation>
-    </message>
-    <message>
-        <source>Theirs, version %1</source>
-        <translation>对方的，版本 %1</translation>
     </message>
     <message>
         <source>Choose…</source>
@@ -17701,10 +17721,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>You edited version %1 of %2, but the server now has version %3, written at %4. Your changes have not been saved.</source>
         <translation>您编辑的是 %2 的版本 %1，但服务器上现在是版本 %3（写入于 %4）。您的更改尚未保存。</translation>
-    </message>
-    <message>
-        <source>Original, version %1</source>
-        <translation>原始值，版本 %1</translation>
     </message>
     <message>
         <source>&amp;Keep editing</source>
@@ -17753,6 +17769,14 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>&amp;Overwrite any version</source>
         <translation>覆盖任意版本(&amp;O)</translation>
+    </message>
+    <message>
+        <source>My changes</source>
+        <translation>我的更改</translation>
+    </message>
+    <message>
+        <source>Their changes, version %1</source>
+        <translation>对方的更改，版本 %1</translation>
     </message>
 </context>
 <context>
@@ -18267,6 +18291,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>Replay the last election</source>
         <translation>回放上一次选举</translation>
+    </message>
+    <message>
+        <source>Open a recording…</source>
+        <translation>打开录制文件…</translation>
     </message>
 </context>
 <context>
@@ -20471,6 +20499,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>
             <numerusform>已创建 %Ln 个节点</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 (replaced %2)</source>
+        <translation>%1（替换：%2）</translation>
     </message>
 </context>
 <context>
@@ -25360,6 +25392,14 @@ You see a preview before anything is written.</source>
         <source>The source has %1.</source>
         <translation>源节点的 ACL 为 %1。</translation>
     </message>
+    <message>
+        <source>Compared at %1.</source>
+        <translation>比较时间：%1。</translation>
+    </message>
+    <message>
+        <source>Waiting for “%1”, which is not connected. Its tab shows the reason.</source>
+        <translation>“%1”未连接，正在等待。原因请查看它的标签页。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewDialog</name>
@@ -25499,10 +25539,6 @@ You see a preview before anything is written.</source>
         <translation>逐行差异</translation>
     </message>
     <message>
-        <source>Only here %1</source>
-        <translation>仅目标有 %1</translation>
-    </message>
-    <message>
         <source>To delete %1</source>
         <translation>待删除 %1</translation>
     </message>
@@ -25545,6 +25581,10 @@ You see a preview before anything is written.</source>
     <message>
         <source>Only the ACL differs %1</source>
         <translation>仅 ACL 不同 %1</translation>
+    </message>
+    <message>
+        <source>Only at the destination %1</source>
+        <translation>仅目标有 %1</translation>
     </message>
 </context>
 <context>

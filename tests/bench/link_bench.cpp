@@ -2,9 +2,9 @@
 // tests/bench/link.py creates the znodes and measures the time.
 //
 // Usage: link_bench HOST:PORT sort|names|values|copy|delete|select
-#include "acts/search.h"
 #include "base/assert.h"
 #include "net/dialer.h"
+#include "queries/search.h"
 #include "tests/core/znodes/plan/producing.h"
 
 #include <future>
@@ -37,11 +37,11 @@ class ConsoleOperations {
     }
 
     void search(bool values) {
-        const auto search = std::make_shared<Search>(
-            Search::Query{.root = "/app", .values = values}, [](std::string_view) { return std::nullopt; },
-            Stopped());
+        const auto search = std::make_shared<zk::queries::Search>(
+            zk::queries::Search::Query{.root = "/app", .values = values},
+            [](std::string_view) { return std::nullopt; }, Stopped());
         connection_->use([&](Client& client) { search->start(client); });
-        poll([&] { return search->report().stage != Search::Stage::Looking; });
+        poll([&] { return search->report().stage != zk::queries::Search::Stage::Looking; });
     }
 
     // The console reads the source a second time when the preview is confirmed.

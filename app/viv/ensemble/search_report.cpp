@@ -6,6 +6,7 @@
 
 #include "base/characters.h"
 #include "base/parse.h"
+#include "health/history.h"
 
 #include <boost/json/array.hpp>
 #include <boost/property_tree/xml_parser.hpp>
@@ -128,6 +129,18 @@ std::string runCount(std::size_t runs) {
     return fmt::format("{} {}", runs, runs == 1 ? "run" : "runs");
 }
 
+// If an error is too long for the table, its package is omitted first.
+std::string headlineCell(const std::string& headline) {
+    std::string cell = health::singleLineUtf8(headline);
+    const auto areSpaces = [](char one, char next) { return one == ' ' && next == ' '; };
+    cell.erase(std::ranges::unique(cell, areSpaces).begin(), cell.end());
+    if (cell.size() <= kHeadlineBytes) return cell;
+
+    const std::size_t dot = cell.substr(0, cell.find_first_of(": ")).rfind('.');
+    const bool namesClass = dot != std::string::npos && cell[dot + 1] >= 'A' && cell[dot + 1] <= 'Z';
+    return health::singleLineUtf8(namesClass ? cell.substr(dot + 1) : cell, kHeadlineBytes);
+}
+
 std::string faultsCell(const EndingGroup& ending, bool isVerbose) {
     const FailureGroup& first = ending.front();
     if (!hasFault(first)) return "before any fault";
@@ -156,7 +169,7 @@ std::string endingsTable(const std::vector<EndingGroup>& endings, bool isVerbose
         runs.emplace_back();
         for (const FailureGroup& group : ending)
             runs.back() += group.size();
-        headlines.push_back(shortened(ending.front().front()->ending.headline, kHeadlineBytes));
+        headlines.push_back(headlineCell(ending.front().front()->ending.headline));
     }
     if (endings.empty()) return {};
 
@@ -238,6 +251,8 @@ std::string coverageWarnings(const search::Report& report) {
         text +=
             fmt::format("Only the first {} of {} requests were considered. Select the others with --path.\n",
                         search::kRecordedRequestLimit, report.baseline->recording.requests);
+    if (report.count(search::Verdict::NotRun) > 0 && !report.wasInterrupted() && !report.error)
+        text += "The search is incomplete. To try the remaining faults, raise --max-runs.\n";
     for (const std::string& path : report.unmatchedPaths)
         text += fmt::format(
             "--path {} selected no request. Check its spelling, and include the client's chroot.\n", path);

@@ -242,7 +242,8 @@ std::optional<Cause> quorumProblem(const Server& server, const Entry& entry) {
             Weight::Fault,
             Ending::Quiet,
             Rank::Peer,
-            Core::tr("%1 timed out waiting for a follower", who),
+            entry.peer ? Core::tr("%1 timed out waiting for server %2", who, *entry.peer)
+                       : Core::tr("%1 timed out waiting for a follower", who),
             Core::tr("Read the follower's log at this time. If it was still loading a snapshot, raise "
                      "initLimit. Otherwise check it for pauses and a slow disk, and check the network.")};
     case Kind::QuorumLost:
@@ -525,9 +526,10 @@ std::optional<Cause> machineProblem(const Server& server, const Entry& entry) {
         return ownProblem(
             "disk-full", Weight::Fatal, Ending::Quiet,
             Core::tr("%1 could not write, because its disk was full", who),
-            Core::tr("Free some space or enlarge the volume, and restart this server unless it has rejoined. "
-                     "Do not delete "
-                     "transaction logs by hand. Use zkCleanup.sh, and set autopurge.purgeInterval."));
+            Core::tr(
+                "Free some space or enlarge the volume, and restart this server unless it has rejoined. "
+                "Do not delete transaction logs by hand. Set autopurge.purgeInterval, which also purges at "
+                "startup, or use Apache's zkCleanup.sh."));
     case Kind::OutOfResources:
         return ownProblem("out-of-resources", Weight::Fatal, Ending::Quiet,
                           Core::tr("%1 ran out of memory, threads or file descriptors", who),

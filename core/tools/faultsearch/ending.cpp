@@ -21,25 +21,38 @@ constexpr const char* kErrorLine =
     R"re(^(?:Caused by: |Suppressed: |Exception in thread "[^"]*" |=> )?)re" // The prefixes of Java
     R"re((?:[\w$.]*(?:Error|Exception)|(?:[a-z_]\w*\.)+[A-Z][\w$]*))re"      // An exception's name
     R"re((?:$|: | \[))re"
+    R"re(|(?:^|: '?)Exception: )re"                                       // The client for Node
     R"re(|^(?:panic|fatal error): |^\w+_test\.go:\d+: )re"                // Go
-    R"re(|^error: ['"]|^not ok )re"                                       // TAP, as in node --test
+    R"re(|^error: ['"|]|^not ok )re"                                      // TAP, as in node --test
     R"re(|:\d+: Failure$|\b[Aa]ssertion\b.*\bfailed\b|\bpanicked at )re"; // GoogleTest, C and Rust
 
 // A test runner ends its output with one of these lines, whatever the error was.
 constexpr const char* kFooterLine =
-    R"re(^\W*$|^[= ]*\d+ (?:failed|errors?)\b|^FAILED |^Tests run: |^\[(?:INFO|ERROR)\]|^BUILD FAILED)re"
-    R"re(|^\d+ actionable task|^\[ +\d+ tests |^FAIL(?:\t|$)|^exit status \d|^Node\.js v|^(?:#|\x{2139}) )re"
+    R"re(^\W*$|^[= ]*\d+ (?:failed|errors?)\b|^FAILED |^Tests run: |^BUILD FAILED)re"
+    R"re(|^\d+ actionable task|^\[ +\d+ tests |^FAIL(?:\t|$)|^exit status \d|^Node\.js v)re"
+    R"re(|^(?:#|\x{2139}) (?:Subtest: |[a-z_]+ [\d.]+$))re"
     R"re(|^npm |^\d+ FAILED TEST|^make.*: \*\*\* .* Error \d\d?$|^Errors while running CTest|^note: run with )re"
-    R"re(|^error: test failed)re";
+    R"re(|^error: test failed|^make.*not remade because of errors|^\d+ of \d+ tests? failed|^\d+% tests passed)re"
+    // The rest are Maven's. A program may log its own errors with the same prefix.
+    R"re(|^\[INFO\]|^\[ERROR\](?:$|   | (?:Tests run:|Errors:|Failures:|Failed to execute goal|Please refer to))re"
+    R"re(| (?:See |-> |\[Help|To see the full|Re-run Maven|For more information|After correcting)|.*<<< ERROR!))re";
 
 // A line with one of these words may report an error in a form that kErrorLine does not know.
 constexpr const char* kAlarmingWord =
-    R"re((?i)fail|error|exception|assert|abort|\bfault\b|panic|fatal|killed|terminated|^make.*: \*\*\* )re";
+    R"re((?i)fail|error|exception|assert|abort|\bfault\b|panic|fatal|killed|terminated|^make.*: \*\*\* )re"
+    // The rest are ZooKeeper's own errors, as the clients and the shells word them, and those of a shell.
+    R"re(|\bno ?node|node ?exists|node already exists|node does not exist|not ?empty|bad ?version|version conflict)re"
+    R"re(|is not valid|\bno ?auth|not authenticated|insufficient permission|critical|command not found)re";
+
+// Most indented lines are stack frames and quoted source code, so they count only with this word.
+constexpr const char* kIndentedAlarm = R"re(\bFAIL(?:ED)?\b|^[\w ]*\bfailed\b(?::|$))re";
 
 // These lines have such a word whatever the error was: a runner's headings, and the client library's log.
 constexpr const char* kRoutineLine =
     R"re(^>|\babove exception\b|^[= ]*(?:FAILURES|ERRORS)\b|^ERROR: \w+ \([\w.]+\)$|^--- FAIL: )re"
-    R"re(|^There (?:was|were) \d+ failure|^Failures \(\d+\)|^\[  FAILED  \] |ZOO_[A-Z]+@|\bClientCnxn\b)re";
+    R"re(|^There (?:was|were) \d+ failure|^Failures \(\d+\)|^\[  FAILED  \] |^\x{2716} )re"
+    R"re(|ZOO_[A-Z]+@|\bClientCnxn\b|\b(?:Recv|Send) loop terminated: |\bFailed to connect to )re"
+    R"re(|\bConnection dropped: |\bFailed connecting to Zookeeper|^SLF4J: |^# +`.*' failed)re";
 
 // The names of the two errors in the clients for Java, Python, C, Go and Node, and in viv shell.
 constexpr const char* kConnectionError =
@@ -59,7 +72,7 @@ bool containsMatch(std::string_view text, const matching::Matcher& matcher) {
 
 bool isConnectionError(const std::string& line) {
     static const matching::Matcher kMatcher = compiled(kConnectionError);
-    static const matching::Matcher kAssertion = compiled("(?i)assert|expected");
+    static const matching::Matcher kAssertion = compiled(R"((?i)assert|\bexpected)");
     return containsMatch(line, kMatcher) && !containsMatch(line, kAssertion);
 }
 
@@ -68,11 +81,26 @@ bool isFooter(const OutputLine& line) {
     return containsMatch(line.text, kMatcher);
 }
 
-// Indented lines are stack frames and quoted source code.
 bool isAlarming(const OutputLine& line) {
-    static const matching::Matcher kWord = compiled(kAlarmingWord), kRoutine = compiled(kRoutineLine);
-    return !line.isIndented && containsMatch(line.text, kWord) && !containsMatch(line.text, kRoutine) &&
-           !isFooter(line);
+    static const matching::Matcher kWord = compiled(kAlarmingWord), kIndented = compiled(kIndentedAlarm);
+    static const matching::Matcher kRoutine = compiled(kRoutineLine);
+    return containsMatch(line.text, line.isIndented ? kIndented : kWord) &&
+           !containsMatch(line.text, kRoutine) && !isFooter(line);
+}
+
+// Returns the lines that passing runs do not explain. An error that those have survived may still have ended
+// this run, so it counts if it is the last line, or if it is more frequent here.
+std::vector<OutputLine> evidenceAmong(const std::vector<OutputLine>& lines, const LineCounts& harmless) {
+    std::vector<OutputLine> evidence;
+    LineCounts counts;
+    for (const OutputLine& line : lines) {
+        const auto known = harmless.find(line.key);
+        const bool isMoreFrequent = known != harmless.end() && ++counts[line.key] > known->second;
+        const bool mayBeCause =
+            (line.namesError || isAlarming(line)) && (isMoreFrequent || &line == &lines.back());
+        if (known == harmless.end() || mayBeCause) evidence.push_back(line);
+    }
+    return evidence;
 }
 
 // Small numbers remain, because "expected 1 but was 0" and "expected 1 but was 2" are different bugs. A
@@ -84,6 +112,17 @@ std::string keyOfLine(const std::string& text) {
     auto replaced = kNumbers.replace(text);
     if (replaced && isConnectionError(text)) replaced = kPaths.replace(replaced->text);
     return replaced ? replaced->text : text;
+}
+
+// A shell reports a process that a signal has ended as 128 plus the number of the signal.
+std::string statusText(int status) {
+    const std::string text = "exit status " + std::to_string(status);
+    switch (status - 128) {
+    case 6: return text + " (SIGABRT)";
+    case 9: return text + " (SIGKILL)";
+    case 11: return text + " (SIGSEGV)";
+    default: return text;
+    }
 }
 
 // Finds the errors in the reports of Python and pytest by their position, because an exception can have any
@@ -116,6 +155,27 @@ class PythonErrors {
     bool isInTraceback_ = false, isInErrorBlock_ = false;
 };
 
+// Joins a line that only introduces an error to the line that states it, so that a pattern never has to
+// match an introduction, which is the same for every error.
+std::vector<std::string> joinedLines(std::string_view output) {
+    static const matching::Matcher kIntroduction = compiled(R"re((?i)^\s*error:.*(?::|\|-)$)re");
+    std::vector<std::string> lines;
+    bool isContinuation = false;
+    for (const std::string_view line : splitAt(output, '\n')) {
+        if (trimmed(line).empty()) continue;
+
+        // In TAP, the block after a failed test has its error.
+        if (trimmed(line) == "---" && !lines.empty() && trimmed(lines.back()).starts_with("not ok "))
+            lines.pop_back();
+
+        if (std::exchange(isContinuation, containsMatch(line, kIntroduction)) && !lines.empty())
+            lines.back() += " " + std::string(trimmed(line));
+        else
+            lines.emplace_back(line);
+    }
+    return lines;
+}
+
 // Returns the lines that name errors. The last line counts too, because a script may report a wrong result in
 // its own words after it has logged an exception.
 std::vector<OutputLine> errorsAmong(const std::vector<OutputLine>& lines) {
@@ -130,19 +190,20 @@ std::vector<OutputLine> errorsAmong(const std::vector<OutputLine>& lines) {
 
 } // namespace
 
-bool Ending::accept(const std::vector<matching::Matcher>& patterns) {
+Ending::Acceptance Ending::match(const std::vector<matching::Matcher>& patterns) const {
     const auto isExpected = [&patterns](const std::string& line) {
         return std::ranges::any_of(patterns, std::bind_front(containsMatch, line));
     };
-    if (errors.empty() || !std::ranges::all_of(errors, isExpected)) return false;
+    if (errors.empty() || !std::ranges::all_of(errors, isExpected)) return {};
 
     const auto other = std::ranges::find_if_not(possibleErrors, isExpected);
-    if (other == possibleErrors.end()) return true;
+    return other == possibleErrors.end() ? Acceptance{.isAccepted = true} : Acceptance{.obstacle = *other};
+}
 
+void Ending::leadWith(const std::string& line) {
     kind = Kind::Other;
-    headline = *other;
-    key += '\n' + keyOfLine(headline);
-    return false;
+    headline = line;
+    key += '\n' + keyOfLine(line);
 }
 
 std::string reportable(std::string_view text) {
@@ -168,9 +229,7 @@ std::string reportable(std::string_view text) {
 
 std::vector<OutputLine> notableLines(std::string_view output) {
     static const matching::Matcher kMatcher = compiled(kErrorLine);
-    const std::string plain = reportable(output);
-    std::vector<std::string_view> lines = splitAt(plain, '\n');
-    std::erase_if(lines, [](std::string_view line) { return trimmed(line).empty(); });
+    const std::vector<std::string> lines = joinedLines(reportable(output));
 
     std::vector<OutputLine> notable;
     std::set<std::string> errors;
@@ -178,7 +237,8 @@ std::vector<OutputLine> notableLines(std::string_view output) {
     for (std::size_t index = 0; index < lines.size(); ++index) {
         OutputLine line;
         const std::string_view error = python.take(lines[index]);
-        line.text = shortened(trimmed(error.empty() ? lines[index] : error), kKeptLineBytes);
+        line.text =
+            shortened(trimmed(error.empty() ? std::string_view(lines[index]) : error), kKeptLineBytes);
         line.isIndented = lines[index].starts_with(' ') || lines[index].starts_with('\t');
         line.namesError = !error.empty() || containsMatch(line.text, kMatcher);
         const bool isLate = index + kLastLines >= lines.size();
@@ -191,15 +251,11 @@ std::vector<OutputLine> notableLines(std::string_view output) {
     return notable;
 }
 
-Ending endingOf(std::optional<int> status, const std::vector<OutputLine>& lines,
-                const std::set<std::string>& harmless) {
+Ending endingOf(std::optional<int> status, const std::vector<OutputLine>& lines, const LineCounts& harmless) {
     if (!status) return {Ending::Kind::Hang, "the command did not end"};
-    Ending ending{.headline = "exit status " + std::to_string(*status), .key = std::to_string(*status)};
+    Ending ending{.headline = statusText(*status), .key = std::to_string(*status)};
 
-    std::vector<OutputLine> evidence = lines;
-    std::erase_if(evidence, [&](const OutputLine& line) { return harmless.contains(line.key); });
-    // An exception that ends this run may be one that other runs have logged and survived.
-    if (!lines.empty() && lines.back().namesError) evidence.push_back(lines.back());
+    const std::vector<OutputLine> evidence = evidenceAmong(lines, harmless);
 
     // If no line names an error, any of them may be the one that matters.
     const std::vector<OutputLine> errors = errorsAmong(evidence);

@@ -1,12 +1,14 @@
 // An Ending describes how a failed run ended, so that runs which ended alike can be reported together.
 //
-// The command can be any test runner, so its output is the only evidence. A line that a passing run has also
-// printed is not evidence. If the evidence is unclear, two runs count as different: a report may then show
-// one problem twice, but does not hide one behind another. The functions may be called on any thread.
+// The command can be any test runner, so its output is the only evidence. A line that a passing run has
+// printed as often is not evidence. If the evidence is unclear, two runs count as different: a report may
+// then show one problem twice, but does not hide one behind another. The functions may be called on any
+// thread.
 #pragma once
 
 #include "matching/matcher.h"
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -20,6 +22,9 @@ struct OutputLine {
     bool isIndented = false;
     bool namesError = false; // True if the line states an exception, a panic or a failed assertion.
 };
+
+// The number of times that each key of a line has occurred.
+using LineCounts = std::map<std::string, std::size_t>;
 
 struct Ending {
     // The kinds are in the order of their importance.
@@ -36,17 +41,22 @@ struct Ending {
     // Holds the other lines that contain a word such as "failed" or "error".
     std::vector<std::string> possibleErrors = {};
 
-    // Returns true if there are errors, and each error and possible error matches one of the patterns. If
-    // only a possible error does not, it becomes the headline, so that the report shows the reason.
-    bool accept(const std::vector<matching::Matcher>& patterns);
+    struct Acceptance {
+        bool isAccepted = false;
+        std::string obstacle = {}; // If only a possible error prevents the acceptance, this is its line.
+    };
+
+    // Accepts the ending if it has errors, and each error and possible error matches one of the patterns.
+    Acceptance match(const std::vector<matching::Matcher>& patterns) const;
+    // Makes a possible error the headline, and separates this ending from those without it.
+    void leadWith(const std::string& line);
 };
 
 // Returns a client's text without colour codes, and without anything that is invalid in JSON or XML.
 std::string reportable(std::string_view text);
 // Returns the lines of a command's output that may name errors, and its last lines.
 std::vector<OutputLine> notableLines(std::string_view output);
-// `status` is empty if the command timed out. `harmless` has the keys of the lines of passing runs.
-Ending endingOf(std::optional<int> status, const std::vector<OutputLine>& lines,
-                const std::set<std::string>& harmless);
+// `status` is empty if the command timed out. `harmless` has the highest count of each line in a passing run.
+Ending endingOf(std::optional<int> status, const std::vector<OutputLine>& lines, const LineCounts& harmless);
 
 } // namespace zk::faultsearch

@@ -74,7 +74,15 @@ std::string plainNumber(double value, int decimals) {
 }
 
 std::string singleLineUtf8(std::string_view text, std::size_t limit) {
-    std::string line;
+    // Most text is printable ASCII, which needs no decoding.
+    std::size_t plain = 0;
+    for (const char each : text.substr(0, limit)) {
+        if (each < ' ' || each > '~') break;
+        ++plain;
+    }
+    std::string line(text.substr(0, plain));
+    text.remove_prefix(plain);
+
     while (!text.empty()) {
         const Character one = firstCharacter(text);
         std::string_view written = text.substr(0, one.bytes);

@@ -5,8 +5,8 @@
 #pragma once
 
 #include "acts/image.h"
-#include "acts/overwrite.h"
-#include "acts/quota.h"
+#include "subtrees/quota.h"
+#include "writes/overwrite.h"
 
 #include <chrono>
 
@@ -17,7 +17,8 @@ struct Origin {
     enum class Kind { Unknown, Copy, Move, Import, Restore, Replace, Commit, Create };
 
     Kind kind = Kind::Unknown;
-    std::string source = {}; // Names the connection and the path, or the file. It may be empty.
+    // Names the connection and the path, the file, or the two texts of a replacement. It may be empty.
+    std::string source = {};
 };
 
 // A Change holds the data needed to undo one edit. The enumerators' values are part of the file format.
@@ -37,7 +38,7 @@ struct Change {
     std::shared_ptr<acts::Images> before{}; // The previous znodes. Null if none existed or none are kept.
     // `left` is the version after a Set or Create. `stoodOn` is the version before a Set.
     Mark left{}, stoodOn{};
-    std::optional<acts::QuotaLimits> quotaBefore{}, quotaAfter{};
+    std::optional<subtrees::QuotaLimits> quotaBefore{}, quotaAfter{};
     std::string movedTo{}; // If this change removed the source of a move, this is the target path.
     std::string copy{};    // With `movedTo`, the `name` of the change that wrote the target; see reversal.h.
     Stage stage = Stage::Done;
@@ -47,7 +48,7 @@ struct Change {
     Origin origin{};
     // Undoing a later change updates the revisions in `before`. The next older change still refers to the
     // original ones, which are kept here.
-    acts::Revisions originalRevisions{};
+    writes::Revisions originalRevisions{};
 };
 
 // The limits of each connection's history. The oldest changes are deleted first.

@@ -1,6 +1,7 @@
 #include "undo/recovery.h"
 
 #include "plan/undo_record.h"
+#include "subtrees/subtree_reading.h"
 
 #include <algorithm>
 #include <unordered_map>
@@ -11,6 +12,37 @@ namespace {
 
 using acts::Image;
 using Kind = Operation::Kind;
+
+// Returns true if the znode is in a state that the planned creation passes through.
+bool wasCreated(const Image& now, const Image& planned) {
+    if (plan::isUnfinished(planned.bytes, planned.acl,
+                           {writes::revisionOf(now.stat), &now.acl, now.stat.dataLength}))
+        return true;
+
+    // A value that was withheld is written after the creation, together with the final ACL.
+    return now.stat.version <= std::min(now.stat.aversion, 1) && now.bytes == planned.bytes;
+}
+
+// Returns true if the planned overwrite, or its first steps, explain every change of the znode.
+bool wasOverwritten(const Image& was, const Image& now, const Image& planned) {
+    const int values = now.stat.version - was.stat.version, acls = now.stat.aversion - was.stat.aversion;
+    if (values + acls <= 0) return false;
+
+    const bool explainsValue = values == 0 || (values == 1 && now.bytes == planned.bytes);
+    // A temporary ACL may precede the final one.
+    const bool hasFinalAcl = acls <= 2 && acts::looksLikeAcl(now.acl, planned.acl);
+    const bool hasTemporaryAcl = acls == 1 && now.acl.back().perms == plan::kTemporaryPermissions;
+    return explainsValue && (acls == 0 || hasFinalAcl || hasTemporaryAcl);
+}
+
+// `planned` is null or a placeholder for a change of the ACL alone.
+bool wasWritten(const Image& was, const Image& now, const Image* planned) {
+    if (was.isAbsent()) return planned != nullptr && wasCreated(now, *planned);
+    if (now.stat.czxid != was.stat.czxid) return false;
+    if (planned == nullptr || subtrees::isPlaceholder(*planned))
+        return now.stat.aversion - was.stat.aversion == 1;
+    return wasOverwritten(was, now, *planned);
+}
 
 struct Comparison {
     OperationLog::Contents contents;
@@ -29,22 +61,6 @@ struct Comparison {
             return;
         done.push_back(was);
         done.back().stat = now->stat;
-    }
-
-    // `planned` is null or a placeholder for a change of the ACL alone.
-    static bool wasWritten(const Image& was, const Image& now, const Image* planned) {
-        // A value that was withheld is written after the creation, together with the final ACL.
-        if (was.isAbsent())
-            return planned != nullptr &&
-                   (plan::isUnfinished(planned->bytes, planned->acl,
-                                       {acts::revisionOf(now.stat), &now.acl, now.stat.dataLength}) ||
-                    (now.stat.version <= std::min(now.stat.aversion, 1) && now.bytes == planned->bytes));
-        if (now.stat.czxid != was.stat.czxid) return false;
-        const int values = now.stat.version - was.stat.version, acls = now.stat.aversion - was.stat.aversion;
-        if (planned == nullptr || acts::isPlaceholder(*planned)) return acls == 1;
-        return values + acls > 0 && (values == 0 || (values == 1 && now.bytes == planned->bytes)) &&
-               (acls == 0 || (acls <= 2 && acts::looksLikeAcl(now.acl, planned->acl)) ||
-                (acls == 1 && now.acl.back().perms == plan::kTemporaryPermissions));
     }
 };
 
@@ -74,9 +90,9 @@ void findAppliedChange(client::Client& client, const Operation& operation, Opera
     for (const Image& image : state->contents.announced)
         if (state->before.emplace(image.path, &image).second) paths.push_back(image.path);
 
-    const auto compare = [state](acts::BulkClient& bulk, const std::string& path,
+    const auto compare = [state](scheduling::BulkClient& bulk, const std::string& path,
                                  const client::Callback<void>& next) {
-        acts::readImageOfUnknownSize(bulk, path, [state, path, next](const Result<Image>& now) {
+        subtrees::readImageOfUnknownSize(bulk, path, [state, path, next](const Result<Image>& now) {
             const auto failedWith = [&](jute::ErrorCode code) {
                 return !now && client::is(now.error(), code);
             };
@@ -92,15 +108,15 @@ void findAppliedChange(client::Client& client, const Operation& operation, Opera
     };
 
     client.sync("/", [](const auto&) {}); // The server that responds may lag behind the leader.
-    acts::forEach(client, std::move(paths), {}, compare,
-                  [state, operation, done = std::move(done)](const Result<bool>& finished) {
-                      if (!finished) return done(finished.error());
-                      done(AppliedChange{changeOf(operation, std::move(state->done)), state->unknown});
-                  });
+    subtrees::forEach(client, std::move(paths), {}, compare,
+                      [state, operation, done = std::move(done)](const Result<bool>& finished) {
+                          if (!finished) return done(finished.error());
+                          done(AppliedChange{changeOf(operation, std::move(state->done)), state->unknown});
+                      });
 }
 
 void planRemainder(client::Client& client, const Operation& operation, const acts::Images& wanted,
-                   const std::vector<acts::Revision>& seen, plan::PlanningOptions options,
+                   const std::vector<writes::Revision>& seen, plan::PlanningOptions options,
                    plan::OnPlan done) {
     plan::RecordKind kind = plan::RecordKind::Writes;
     if (operation.kind == Kind::SetAcl) kind = plan::RecordKind::Acls;
@@ -111,7 +127,7 @@ void planRemainder(client::Client& client, const Operation& operation, const act
     // rows for a deletion, so a deletion without rows is reviewed again as a whole.
     if (operation.kind == Kind::Delete && wanted.empty())
         return plan::planDeletion(client, operation.roots, std::move(options), std::move(done));
-    if (operation.kind == Kind::SetAcl && wanted.size() == 1 && !acts::isPlaceholder(wanted.front()))
+    if (operation.kind == Kind::SetAcl && wanted.size() == 1 && !subtrees::isPlaceholder(wanted.front()))
         return plan::planAcl(client, operation.roots, wanted.front().acl, std::move(options),
                              std::move(done));
 

@@ -1,8 +1,8 @@
 #include "ui/changes/models/review_text.h"
 
-#include "acts/sequence_counter.h"
 #include "plan/comparison.h"
 #include "plan/messages.h"
+#include "subtrees/sequence_counter.h"
 #include "tree/acl.h"
 #include "ui/bridge/text.h"
 #include "ui/value/models/acl_model.h"
@@ -108,7 +108,8 @@ QString comparisonVerdictText(const Review& review) {
     if (verdict.outcome() != zk::Verdict::Outcome::Found) sentences += fromCore(verdict.headline());
     for (const zk::Verdict::Omission& omission : verdict.omissions())
         sentences += fromCore(omission.reason);
-    return oneAfterTheOther(sentences << fromCore(verdict.remedy()));
+    sentences += fromCore(verdict.remedy());
+    return oneAfterTheOther(sentences << Review::tr("Compared at %1.").arg(momentText(review.plannedAt())));
 }
 
 // An application can notice the additional writes only if it creates sequential znodes at the destination.
@@ -117,7 +118,7 @@ bool countersMayAffectApplications(const plan::Plan& shown) {
         return shown.rows[advance.row].seen.presence != plan::Presence::Missing;
     };
     const auto isSequential = [](const plan::Row& row) {
-        return row.isApplied() && zk::acts::sequenceOf(row.path) >= 0;
+        return row.isApplied() && zk::subtrees::sequenceOf(row.path) >= 0;
     };
     return std::ranges::any_of(shown.summary.advances, advancesExistingZnode) ||
            (shown.summary.counterSteps > 0 && std::ranges::any_of(shown.rows, isSequential));
@@ -267,7 +268,14 @@ QStringList reviewWarnings(const Review& review) {
 }
 
 QString reviewBannerText(const Review& review) {
-    QStringList sentences{review.stage() == Review::Stage::Ready ? review.status() : QString()};
+    if (review.stage() == Review::Stage::Ended) return review.status();
+    if (review.stage() == Review::Stage::Reading || review.stage() == Review::Stage::Checking)
+        if (const Session* absent = review.disconnectedSession())
+            return Review::tr("Waiting for “%1”, which is not connected. Its tab shows the reason.")
+                .arg(absent->name());
+    if (review.stage() != Review::Stage::Ready || review.session() == nullptr) return {};
+
+    QStringList sentences{review.status()};
     if (review.plan().needsAclChoice())
         sentences += Review::tr(
             "The source and the destination have different ACLs. Choose the ACL for %Ln new znodes above.",

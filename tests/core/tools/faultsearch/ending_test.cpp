@@ -1,12 +1,16 @@
 #include "faultsearch/ending.h"
 
+#include "tests/seeds.h"
+
 #include <gtest/gtest.h>
+
+#include <random>
 
 namespace zk::faultsearch {
 namespace {
 
 Ending endingOfOutput(const std::string& output, int status = 1) {
-    return endingOf(status, notableLines(output), {"cleaning up"});
+    return endingOf(status, notableLines(output), {{"cleaning up", 1}});
 }
 
 TEST(Ending, TheHeadlineIsTheErrorAndNotTheRunnersFooter) {
@@ -42,38 +46,141 @@ TEST(Ending, AConnectionErrorIsTheSameAtEveryRequest) {
 TEST(Ending, AnotherErrorOrACrashIsNotExpected) {
     const std::vector expected{matching::Matcher::compile({"ConnectionLoss", true}).value()};
     const std::string loss = "kazoo.exceptions.ConnectionLoss\n";
-    EXPECT_TRUE(endingOfOutput(loss).accept(expected));
+    EXPECT_TRUE(endingOfOutput(loss).match(expected).isAccepted);
 
     for (const int status : {124, 139})
-        EXPECT_FALSE(endingOfOutput(loss, status).accept(expected));
+        EXPECT_FALSE(endingOfOutput(loss, status).match(expected).isAccepted);
     for (const char* const other : {"E   StopIteration\nt.py:4: StopIteration\n",
                                     "Traceback (most recent call last):\n  File t.py\nGaveUp: no\n",
                                     "  | Traceback (most recent call last):\n  |   File t.py\n  | GaveUp\n",
                                     "FAILED t.py::a - Failed: wrong\n"})
-        EXPECT_FALSE(endingOfOutput(other + loss + "FAILED (errors=1)\n").accept(expected)) << other;
-    EXPECT_FALSE(endingOf(std::nullopt, notableLines(loss), {}).accept(expected));
+        EXPECT_FALSE(endingOfOutput(other + loss + "FAILED (errors=1)\n").match(expected).isAccepted)
+            << other;
+    EXPECT_FALSE(endingOf(std::nullopt, notableLines(loss), {}).match(expected).isAccepted);
     std::string manyLines;
     for (int line = 0; line < 1000; ++line)
         manyLines += "working\n";
-    EXPECT_FALSE(endingOfOutput("ValueError: early\n" + manyLines + loss).accept(expected));
+    EXPECT_FALSE(endingOfOutput("ValueError: early\n" + manyLines + loss).match(expected).isAccepted);
 }
 
 TEST(Ending, AnErrorOfAnUnknownFormIsShownAndNotAccepted) {
     const std::vector expected{matching::Matcher::compile({"connection loss", true}).value()};
     const std::string loss = "cannot delete /a: connection loss\n";
     const std::string footer = "make: *** [Makefile:2: check] Error 1\n";
-    EXPECT_TRUE(endingOfOutput(loss + footer, 2).accept(expected));
+    EXPECT_TRUE(endingOfOutput(loss + footer, 2).match(expected).isAccepted);
 
     for (const std::string other :
          {"make: *** [Makefile:2: check] Segmentation fault", "make: *** [Makefile:2: check] Error 124",
           "CHECK(n == 9) failed", "FAIL: count", "[FAILED] count", "ERROR: the count is 8",
-          ".Exception in thread \"a\" java.lang.IllegalStateException",
+          "[ERROR] the count is 8", ".Exception in thread \"a\" java.lang.IllegalStateException",
           "Suppressed: a.AssertionFailedError: 8"}) {
         for (const std::string& output : {other + "\n" + loss, loss + other + "\n"}) {
-            Ending ending = endingOfOutput(output + footer, 2);
-            EXPECT_FALSE(ending.accept(expected)) << output;
-            EXPECT_EQ(ending.headline, other);
+            const Ending ending = endingOfOutput(output + footer, 2);
+            const auto [isAccepted, obstacle] = ending.match(expected);
+            EXPECT_FALSE(isAccepted) << output;
+            EXPECT_EQ(obstacle.empty() ? ending.headline : obstacle, other);
         }
+    }
+}
+
+TEST(Ending, TheSummariesOfMavenAndMakeDoNotPreventAnAcceptance) {
+    const std::vector expected{matching::Matcher::compile({"ConnectionLoss", true}).value()};
+    const std::string loss = "org.apache.zookeeper.KeeperException$ConnectionLossException: for /a\n";
+    const std::string maven =
+        "[ERROR] Tests run: 1, Failures: 0, Errors: 1, Skipped: 0 <<< FAILURE! - in LockTest\n"
+        "[ERROR] lock(LockTest)  Time elapsed: 0.2 s  <<< ERROR!\n" +
+        loss +
+        "[INFO] Results:\n[ERROR] Errors: \n[ERROR]   LockTest.lock:23 ConnectionLoss\n[INFO] BUILD FAILURE\n"
+        "[ERROR] Failed to execute goal surefire:test\n[ERROR] \n[ERROR] Please refer to reports\n"
+        "[ERROR] -> [Help 1]\n[ERROR] Re-run Maven using the -X switch\n[ERROR] [Help 1] "
+        "MojoFailureException\n";
+    EXPECT_TRUE(endingOfOutput(maven).match(expected).isAccepted);
+
+    const std::string make = "1 of 1 tests failed\nmake: Target 'check' not remade because of errors.\n";
+    EXPECT_TRUE(endingOfOutput(loss + make, 2).match(expected).isAccepted);
+}
+
+TEST(Ending, AScriptsLastWordsDoNotHideTheErrorBeforeThem) {
+    const std::vector expected{
+        matching::Matcher::compile({"ConnectionLoss|Deployment failed", true}).value()};
+    const std::string loss = "KeeperErrorCode = ConnectionLoss for /a\n";
+    EXPECT_TRUE(endingOfOutput(loss + "Deployment failed\n").match(expected).isAccepted);
+
+    for (const char* const error :
+         {"Node already exists: /a", "Node does not exist: /a", "Node not empty: /a",
+          "version No is not valid : /a", "Insufficient permission : /a", "  FAILED: one release",
+          "# Node already exists: /a", "  check failed: twice"})
+        EXPECT_FALSE(endingOfOutput(loss + error + "\nDeployment failed\n").match(expected).isAccepted)
+            << error;
+}
+
+TEST(Ending, AnErrorThatPassingRunsSurviveCountsIfItIsLastOrMoreFrequent) {
+    const std::vector expected{matching::Matcher::compile({"ConnectionLoss", true}).value()};
+    const std::string loss = "KeeperErrorCode = ConnectionLoss for /a\n",
+                      missing = "Node does not exist: /a\n";
+    LineCounts harmless;
+    for (const OutputLine& line : notableLines(missing + loss))
+        harmless[line.key] = 1;
+
+    const auto isAccepted = [&](const std::string& output) {
+        return endingOf(1, notableLines(output), harmless).match(expected).isAccepted;
+    };
+    EXPECT_TRUE(isAccepted(missing + loss));
+    EXPECT_FALSE(isAccepted(loss + missing));
+    EXPECT_FALSE(isAccepted(missing + loss + missing + loss));
+}
+
+// The reports of test runners, shortened. Each has an error in the place of @.
+struct Runner {
+    const char *report, *loss, *bug;
+};
+constexpr const char *kNodeLoss = "Exception: CONNECTION_LOSS[-4]",
+                     *kNodeBug = "Exception: NODE_EXISTS[-110]";
+constexpr const char* kTap =
+    "not ok 1 - adds\n  ---\n  failureType: 'testCodeFailure'\n  error: @\n  ...\n1..1\n# fail 1\n";
+constexpr const char* kMocha =
+    "  1 failing\n  1) adds:\n     @\n      at TCP.<anonymous> (node:net:343:12)\n";
+constexpr const char* kNodeAssertion =
+    "AssertionError [ERR_ASSERTION]: Expected values to be strictly equal:\n\n2 !== 1";
+const Runner kRunners[] = {
+    {kTap, "'Exception: CONNECTION_LOSS[-4]'", "'Exception: NODE_EXISTS[-110]'"},
+    {kTap, "'Exception: CONNECTION_LOSS[-4]'",
+     "|-\n    Expected values to be strictly equal:\n    \n    2 !== 1"},
+    {"ℹ fail 1\n✖ failing tests:\ntest at t.js:1:21\n✖ adds (16.9ms)\n  { code: -4, message: '@' }\n",
+     kNodeLoss, kNodeBug},
+    {kMocha, "CONNECTION_LOSS: Exception: CONNECTION_LOSS[-4]", "NODE_EXISTS: Exception: NODE_EXISTS[-110]"},
+    {kMocha, "CONNECTION_LOSS: Exception: CONNECTION_LOSS[-4]", kNodeAssertion},
+    {"CODE: @\n    at E (a.js:2:25) {\n  code: -4,\n  path: undefined\n}\n\nNode.js v20.20.2\n", kNodeLoss,
+     kNodeBug},
+    {"2027/01/03 00:33:41 Recv loop terminated: err=EOF\n--- FAIL: TestClaim (0.02s)\n    c_test.go:5: \n"
+     "        \tError Trace:\tc_test.go:5\n        \tError:      \tReceived unexpected error:\n"
+     "        \t            \t@\n        \tTest:       \tTestClaim\nFAIL\nFAIL\tapp\t0.032s\nFAIL\n",
+     "zk: connection closed", "zk: node already exists"},
+    {"--- FAIL: TestA (0.10s)\n    a_test.go:12: @\nFAIL\tapp\t0.2s\n", "zk: connection closed", "got 8"},
+    {"Traceback (most recent call last):\n  File t.py\n@\n------\nRan 1 test in 0.1s\n\nFAILED (errors=1)\n",
+     "kazoo.exceptions.ConnectionLoss", "AssertionError: 8 != 9"}};
+
+TEST(Ending, ARunIsAcceptedExactlyIfAllItsErrorsAreExpected) {
+    // A user may add a runner's own words to the pattern. Those must not hide a bug.
+    const std::string errors = "CONNECTION_LOSS|connection closed|ConnectionLoss";
+    for (const unsigned seed : test::SeedRange(300)) {
+        std::mt19937 random(seed);
+        const Runner& runner = kRunners[random() % std::size(kRunners)];
+        const std::string pattern = random() % 2 == 0 ? errors : errors + "|not ok|at TCP|failing";
+
+        std::string output;
+        bool hasBug = false;
+        for (auto failures = 1 + random() % 3; failures > 0; --failures) {
+            const bool isBug = random() % 3 == 0;
+            std::string report = runner.report;
+            output += report.replace(report.find('@'), 1, isBug ? runner.bug : runner.loss);
+            hasBug = hasBug || isBug;
+        }
+
+        const Ending ending = endingOfOutput(output);
+        EXPECT_EQ(ending.match({matching::Matcher::compile({pattern, true}).value()}).isAccepted, !hasBug)
+            << output;
+        EXPECT_EQ(ending.kind == Ending::Kind::ConnectionError, !hasBug) << output;
     }
 }
 
