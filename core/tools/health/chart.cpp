@@ -12,15 +12,21 @@ namespace {
 
 constexpr std::int64_t kShortestChartMs = 60'000, kChartDayMs = 86'400'000;
 
-// Maps each epoch to the number of transactions that precede it on the axis.
-using EpochOffsets = std::map<std::int64_t, double>;
+// The part of the zxid axis that belongs to one epoch.
+struct EpochBand {
+    double offset = 0;                                               // The position of counter 0.
+    double lowest = std::numeric_limits<double>::max(), highest = 0; // The counters that were seen.
+};
+using EpochOffsets = std::map<std::int64_t, EpochBand>;
 
-// Stacks the epochs. Each is as high as the highest counter that was seen in it.
+// Stacks the epochs. Each is as high as the highest counter that was seen in it. A gap that is visible at any
+// scale separates them, because a line at the end of one epoch would otherwise appear to be in the next.
 EpochOffsets chartEpochOffsets(const MetricHistory& history) {
     EpochOffsets epochs;
     const auto extend = [&](std::int64_t epoch, double counter) {
-        double& highest = epochs[epoch];
-        highest = std::max(highest, counter);
+        EpochBand& band = epochs[epoch];
+        band.lowest = std::min(band.lowest, counter);
+        band.highest = std::max(band.highest, counter);
     };
 
     for (const MemberHistory& member : history.members) {
@@ -37,9 +43,15 @@ EpochOffsets chartEpochOffsets(const MetricHistory& history) {
         }
     }
 
-    double total = 0;
-    for (auto& [epoch, height] : epochs)
-        total += std::exchange(height, total);
+    constexpr std::size_t kGapsPerAxis = 10;
+    double transactions = epochs.empty() ? 0 : -epochs.begin()->second.lowest;
+    for (const auto& [epoch, band] : epochs)
+        transactions += band.highest;
+    const double gap = std::max(1.0, std::ceil(transactions / double(std::max(kGapsPerAxis, epochs.size()))));
+
+    double offset = 0;
+    for (auto& [epoch, band] : epochs)
+        band.offset = std::exchange(offset, offset + band.highest + gap);
     return epochs;
 }
 
@@ -66,7 +78,7 @@ std::vector<ChartRun> chartRuns(const MetricHistory& history, Metric metric, con
     const auto valueOf = [&](const HistoryPoint& point) -> std::optional<Extremes> {
         if (metric != Metric::Zxid) return point.value(metric);
         if (!point.zxid) return std::nullopt;
-        const double progress = offsets.at(point.zxid->epoch()) + point.zxid->counter();
+        const double progress = offsets.at(point.zxid->epoch()).offset + point.zxid->counter();
         return Extremes{progress, progress};
     };
     const auto visible = [&](std::int64_t ms) {
@@ -137,8 +149,9 @@ void scaleZxidChart(Chart& chart, double lowest, double highest, const EpochOffs
 
     double free = chart.high; // The next label must not be above this value.
     for (auto epoch = offsets.rbegin(); epoch != offsets.rend(); ++epoch) {
-        const double base = epoch->second - lowest;
+        const double base = epoch->second.offset - lowest;
         if (base > free) continue;
+        if (epoch != offsets.rbegin()) free = std::min(free, base + epoch->second.highest);
         for (auto counter = std::int64_t(free - base) / step * step; counter >= 0; counter -= step) {
             const double value = base + double(counter);
             if (value < 0) return;

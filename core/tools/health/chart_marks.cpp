@@ -104,13 +104,17 @@ std::vector<ChartEnd> chartEnds(const MetricHistory& history) {
         ends.push_back(end);
     }
 
-    // The members that are in sync get their lowest zxid first, because another member may have that one too.
-    std::optional<Zxid> common;
-    for (const ChartEnd& end : ends)
-        if (end.inSync) common = std::min(end.zxid, common.value_or(end.zxid));
+    // The members that are in sync get their lowest zxid of the same epoch first, because another member may
+    // have that one too.
+    std::map<std::int64_t, Zxid> common;
+    for (const ChartEnd& end : ends) {
+        if (!end.inSync) continue;
+        Zxid& lowest = common.try_emplace(end.zxid.epoch(), end.zxid).first->second;
+        lowest = std::min(lowest, end.zxid);
+    }
 
     for (ChartEnd& end : std::exchange(ends, {})) {
-        if (end.inSync) end.zxid = common.value_or(end.zxid);
+        if (end.inSync) end.zxid = common.at(end.zxid.epoch());
         const auto same = std::ranges::find_if(ends, [&](const ChartEnd& other) {
             return other.status == end.status && other.zxid == end.zxid;
         });

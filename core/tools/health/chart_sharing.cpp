@@ -7,20 +7,23 @@
 namespace zk::health {
 namespace {
 
-// Returns true if the member was in sync in the period of its last point at or before this time.
-bool wasInSync(const MemberHistory& member, WallTime time) {
+// Returns the epoch of the member's last point at or before this time, if the member was in sync then.
+std::optional<std::int64_t> epochInSync(const MemberHistory& member, WallTime time) {
     const auto next =
         std::ranges::upper_bound(member.points, time.ms, {}, [](const auto& each) { return each.time.ms; });
-    return next != member.points.begin() && isInSync(member, *std::prev(next));
+    if (next == member.points.begin() || !isInSync(member, *std::prev(next))) return std::nullopt;
+    return std::prev(next)->zxid.value_or(Zxid()).epoch();
 }
 
 // Servers that are in sync differ only by the transactions in flight, so all get the lowest of their values.
+// That holds only within an epoch: the last zxid of an earlier one may never have reached the other servers.
 void equaliseRunsInSync(const MetricHistory& history, std::vector<ChartRun>& runs) {
-    std::map<std::int64_t, std::vector<ChartPoint*>> byTime;
+    std::map<std::pair<std::int64_t, std::int64_t>, std::vector<ChartPoint*>> byTimeAndEpoch;
     for (ChartRun& run : runs)
         for (ChartPoint& point : run.points)
-            if (wasInSync(history.members[run.member], point.time)) byTime[point.time.ms].push_back(&point);
-    for (const auto& [time, points] : byTime) {
+            if (const auto epoch = epochInSync(history.members[run.member], point.time))
+                byTimeAndEpoch[{point.time.ms, *epoch}].push_back(&point);
+    for (const auto& [key, points] : byTimeAndEpoch) {
         const double lowest = std::ranges::min(points, {}, &ChartPoint::value)->value;
         for (ChartPoint* point : points)
             point->value = lowest;
@@ -52,7 +55,7 @@ std::vector<ChartRun> sharedRuns(const MetricHistory& history, std::vector<Chart
             const MemberHistory& member = history.members[run.member];
             owners.shared = owners.shared || owners.first != run.member ||
                             (!history.recorded && history.members.size() > 1 &&
-                             wasInSync(member, from.time) && wasInSync(member, to.time));
+                             epochInSync(member, from.time) && epochInSync(member, to.time));
             owners.halted = owners.halted && run.halted;
         }
 

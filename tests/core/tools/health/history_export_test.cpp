@@ -56,11 +56,12 @@ TEST(HistoryChart, ZxidProgressContinuesAcrossEpochs) {
         setZxid(report.members[1], Zxid(4, 1000));
     }
     const Chart chart = chartOf(historyFromReports(reports), Metric::Zxid);
-    EXPECT_EQ(chartRunValues(chart.runs.at(0)), (std::vector<double>{0, 100, 200, 210, 250, 250}));
+    EXPECT_EQ(chartRunValues(chart.runs.at(0)), (std::vector<double>{0, 100, 200, 235, 275, 300}))
+        << "a gap of 25 separates the epochs";
     EXPECT_EQ(chartRunValues(chart.runs.at(1)), std::vector<double>(6, 0));
     // With two polls per period, the transactions shortly before an election still count.
     EXPECT_EQ(chartRunValues(chartOf(historyFromReports(reports, 3), Metric::Zxid).runs.at(0)),
-              (std::vector<double>{100, 210, 250}));
+              (std::vector<double>{100, 235, 300}));
 }
 
 TEST(HistoryChart, PollsProveOnlyTheLeaderAndALowerBoundOfTheLag) {

@@ -74,15 +74,15 @@ TEST_F(ZxidRecording, ACrashedLeaderStaysFlatWhileTheNextEpochRises) {
     EXPECT_EQ(notes(), "Server 3 crashed · no writes for 24 ms · server 2 elected in 12 ms · epoch 2;");
     EXPECT_EQ(ends(), "1 2 2·640;3 1·1,180 640 behind;");
     const Chart chart = chartOf(history(), Metric::Zxid);
-    EXPECT_EQ(chart.runs.front().points.back().value, 1820);
+    EXPECT_EQ(chart.runs.front().points.back().value, 2002) << "a gap of 182 separates the epochs";
     EXPECT_TRUE(chart.runs.back().halted);
     EXPECT_EQ(chart.runs.back().points.back().value, 1180);
     std::string axis;
     for (const ChartLabel& label : chart.labels)
         axis += label.text + "=" + plainNumber(label.value) + " ";
-    EXPECT_EQ(axis, "1·0=0 1·500=500 2·0=1180 2·500=1680 ");
+    EXPECT_EQ(axis, "1·0=0 1·500=500 1·1,000=1000 2·0=1362 2·500=1862 ");
     commit({2, 1820});
-    EXPECT_EQ(chartOf(history(), Metric::Zxid).labels.size(), 6U) << "the step is still 500";
+    EXPECT_EQ(chartOf(history(), Metric::Zxid).labels.size(), 7U) << "the step is still 500";
 }
 
 TEST_F(ZxidRecording, CatchingUpIsNotedButIsNoPeakOfCommits) {
