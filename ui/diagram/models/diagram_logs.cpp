@@ -212,16 +212,19 @@ std::vector<LegendEntry> LogsPanel::legend() const {
     constexpr Shape::Kind kBox = Shape::Kind::Box;
     // Each epoch has its own colour. The legend has that of the newest committed entry.
     std::int64_t epoch = 1;
+    bool hasUnknown = false;
     for (const LogRow& row : grid_.rows)
-        for (const LogCell& cell : row.cells)
+        for (const LogCell& cell : row.cells) {
             if (cell.entry.committed) epoch = std::max(epoch, cell.entry.zxid.epoch());
+            hasUnknown |= !cell.entry.committed && !cell.isUncommitted && !cell.isDiscarded();
+        }
 
     std::vector<LegendEntry> entries{
         {kBox, {hueOfEpoch(epoch), 14}, {{hueOfEpoch(epoch)}, 2}, tr("committed")},
         {kBox,
          {Hue::Ground},
          {{Hue::Quiet}, 2, Dash::Dashed},
-         grid_.isIncomplete ? tr("commit unknown") : tr("logged, not committed")}};
+         hasUnknown ? tr("commit unknown") : tr("logged, not committed")}};
     if (hasNotes_) return entries;
 
     std::map<Mark, QString> notes;
@@ -478,8 +481,8 @@ void LogsPanel::describe(const LogRow& row) {
          index < row.cells.size(); ++index) {
         const LogCell& cell = row.cells[index];
         QStringList facts;
-        if (!cell.isDiscarded())
-            facts += cell.entry.committed ? tr("committed") : tr("logged, not committed");
+        const QString pending = cell.isUncommitted ? tr("logged, not committed") : tr("commit unknown");
+        if (!cell.isDiscarded()) facts += cell.entry.committed ? tr("committed") : pending;
         if (cell.mark != Mark::None) facts += noteOf(row, cell.mark);
         entries += QStringLiteral("%1 %2 (%3)")
                        .arg(zxidText(cell.entry.zxid), labelOf(cell.entry).text, listed(facts))

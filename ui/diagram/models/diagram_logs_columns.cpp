@@ -90,6 +90,20 @@ void assignLogColumns(LogGrid& grid) {
     }
 }
 
+// Returns true if the entry was recorded when it was logged, and every server's log shows that the server has
+// not committed it. A zxid from a vote, a sample or a disk does not reveal whether it was committed.
+bool isKnownUncommitted(const ElectionScene& scene, const zk::ensemble::LogEntry& entry) {
+    const auto mayHaveCommitted = [&entry](const auto& each) {
+        const SceneServer& server = each.second;
+        const auto& entries = server.log.entries;
+        if (server.inferred || !server.zxid) return true;
+        const auto own = std::ranges::lower_bound(entries, entry.zxid, {}, &zk::ensemble::LogEntry::zxid);
+        if (own != entries.end() && own->zxid == entry.zxid) return own->committed;
+        return own == entries.begin() && server.log.hasEarlier && *server.zxid >= entry.zxid;
+    };
+    return !entry.operation.empty() && std::ranges::none_of(scene.servers, mayHaveCommitted);
+}
+
 } // namespace
 
 bool awaitsQuorum(const ElectionScene& scene, zk::Zxid zxid) {
@@ -111,6 +125,7 @@ LogGrid logGridOf(const DiagramInput& input) {
     const ElectionScene& scene = input.recording.sceneAt(input.moment);
     for (LogRow& row : grid.rows)
         for (LogCell& cell : row.cells) {
+            cell.isUncommitted = !cell.entry.committed && isKnownUncommitted(scene, cell.entry);
             if (!cell.entry.committed || !awaitsQuorum(scene, cell.entry.zxid)) continue;
             cell.entry.committed = false;
             grid.isIncomplete = true;

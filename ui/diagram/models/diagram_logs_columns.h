@@ -17,6 +17,7 @@ struct LogCell {
     Mark mark = Mark::None;
     bool fresh = false; // It was logged or committed a moment ago.
     std::size_t column = 0;
+    bool isUncommitted = false; // True if it is known that no server has committed the entry.
 
     bool isDiscarded() const { return mark == Mark::ToBeRemoved || mark == Mark::Removed; }
 };

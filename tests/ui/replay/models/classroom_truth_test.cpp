@@ -5,6 +5,7 @@
 #include "control/attached.h"
 #include "control/control.h"
 #include "explain/explain.h"
+#include "health/chart.h"
 #include "local/lab.h"
 #include "net/dialer.h"
 #include "sim/sim_ensemble.h"
@@ -28,6 +29,7 @@
 #include <QTest>
 
 #include <algorithm>
+#include <cmath>
 #include <iostream>
 #include <map>
 #include <optional>
@@ -152,6 +154,26 @@ void expectVotesToContinue(const Recording& recording, const Replay& election) {
                     << frame.description.toStdString();
             }
             shown[sid] = cell.section(u' ', -1);
+        }
+    }
+}
+
+// A line that is on a gridline, or too close to it to tell apart, must be in the epoch of that gridline.
+void expectLinesInTheirOwnEpochs(const zk::health::MetricHistory& history) {
+    const zk::health::Chart chart = zk::health::chartOf(history, zk::health::Metric::Zxid);
+    for (const zk::health::ChartRun& run : chart.runs) {
+        const auto& points = history.members[run.member].points;
+        const zk::health::ChartPoint& end = run.points.back();
+        const auto own = std::ranges::find(points.rbegin(), points.rend(), end.time.ms,
+                                           [](const auto& each) { return each.time.ms; });
+        if (own == points.rend() || !own->zxid) continue;
+        const std::string zxid = zk::health::zxidLabel(*own->zxid);
+        for (const zk::health::ChartLabel& label : chart.labels) {
+            if (label.value == end.value) {
+                EXPECT_EQ(label.text, zxid);
+            } else if (std::abs(label.value - end.value) < chart.high / 50) {
+                EXPECT_EQ(std::stoll(label.text), own->zxid->epoch()) << zxid << " is at " << label.text;
+            }
         }
     }
 }
@@ -570,6 +592,7 @@ class WatchedEnsemble {
     // The chart's lanes end with the states that the servers had reported by the moment.
     void checkChart(Instant moment) {
         const auto history = RecordedZxids(recording()).history(moment, std::chrono::minutes(1));
+        expectLinesInTheirOwnEpochs(history);
         for (const zk::health::MemberHistory& member : history.members) {
             ASSERT_TRUE(member.id);
             const ServerState state = ServerHistory(recording().events(), *member.id, moment).state;
@@ -796,6 +819,42 @@ TEST(ClassroomTruth, ARejoiningFollowerDoesNotCommitBeforeItsSampledLeader) {
     expectNoCommitBeforeTheLeader(recording, at);
 }
 
+// Server 3 has logged a write that the others lack. It follows their new leader, but has not truncated yet.
+TEST(ClassroomTruth, TheChartKeepsEachServerInItsOwnEpoch) {
+    for (const std::uint32_t last : {1U, 2692U}) {
+        std::vector<zk::ensemble::ServerView> servers(3);
+        for (Sid sid = 0; zk::ensemble::ServerView & server : servers) {
+            server.sid = ++sid;
+            server.state = ServerState::Looking;
+            server.epoch = 2;
+            server.zxid = zk::Zxid(2, 0);
+        }
+
+        const Instant at(std::chrono::seconds(1));
+        Recording recording;
+        recording.begin(servers, {});
+        recording.recordEvents(
+            {{at, {}, 2, zk::trace::StateChanged{ServerState::Leading, {2, last}, 2, {}}},
+             {at, {}, 2, zk::trace::Serving{3}},
+             {at, {}, 2, zk::trace::Committed{{3, 0}}},
+             {at, {}, 1, zk::trace::StateChanged{ServerState::Following, {3, 0}, 3, {}}},
+             {at, {}, 3, zk::trace::StateChanged{ServerState::Following, {2, last + 1}, 2, {}}}});
+        const auto history =
+            RecordedZxids(recording).history(at + std::chrono::seconds(2), std::chrono::minutes(1));
+        expectLinesInTheirOwnEpochs(history);
+
+        const auto lines =
+            zk::health::sharedRuns(history, zk::health::chartOf(history, zk::health::Metric::Zxid).runs);
+        EXPECT_EQ(std::ranges::count(lines, history.to.ms,
+                                     [](const auto& run) { return run.points.back().time.ms; }),
+                  2);
+        const auto ends = zk::health::chartEnds(history);
+        ASSERT_EQ(ends.size(), 2U);
+        EXPECT_EQ(ends.front().zxid, zk::Zxid(3, 0));
+        EXPECT_EQ(ends.back().zxid, zk::Zxid(2, last + 1));
+    }
+}
+
 // A text log has a server's zxid only in its first vote, and nothing about a leader after it was killed.
 TEST(ClassroomTruth, HoldsInReplaysOfLogs) {
     for (const std::string release : {"3.4.13", "3.9.3", "vivarium"}) {
@@ -825,6 +884,36 @@ TEST(ClassroomTruth, HoldsInReplaysOfLogs) {
         }
         EXPECT_TRUE(captions.contains(QLatin1String("Server 3 was the leader."))) << captions.toStdString();
     }
+}
+
+// A text log has a server's last zxid, but not whether that transaction was committed.
+TEST(ClassroomTruth, AReplayOfLogsCallsNoEntryUncommitted) {
+    const auto inputs = zk::explain::inputsAt(VIV_TESTS_DIR "/vectors/logs/3.9.3/leader-killed.log.gz");
+    auto recorded = recordingOf(zk::explain::explainLogs(inputs.value()).value().elections.back());
+    // The logged ensemble had no transactions.
+    for (Event& event : recorded.events)
+        if (auto* const changed = std::get_if<zk::trace::StateChanged>(&event.what);
+            changed != nullptr && changed->zxid != zk::ensemble::kUnknownZxid)
+            changed->zxid = zk::Zxid(1, 13);
+    const ClassroomEnsemble opened(recorded);
+    const Recording& recording = opened.recording();
+
+    int dashed = 0;
+    for (const ReplayStep& step : recording.elections().at(0).steps) {
+        const Frame frame =
+            layOutDiagram({.recording = recording, .moment = step.until, .view = View::Logs}, {1300, 520});
+        QString texts = frame.description;
+        bool hasDashed = false;
+        for (const FrameItem& item : frame.items)
+            for (const Shape& shape : item.shapes) {
+                texts += shape.text;
+                hasDashed |= item.role == FrameItem::Role::Entry && shape.stroke.dash == Stroke::Dash::Dashed;
+            }
+        if (!hasDashed) continue;
+        ++dashed;
+        EXPECT_FALSE(texts.contains(QLatin1String("not committed"))) << texts.toStdString();
+    }
+    EXPECT_GT(dashed, 0);
 }
 
 TEST(ClassroomTruth, AWriteIsReplayedOnASecuredLabAndThroughItsControlPort) {
