@@ -248,7 +248,8 @@ QString explainLeader(const ElectionScene& scene, Sid leader) {
 
     const auto& outcome = scene.outcome;
     if (!outcome || outcome->leader != leader || outcome->cameTrue())
-        return ProtocolText::tr("A quorum supports this leader. Its voters: %1.")
+        return ProtocolText::tr("A quorum supports server %1. Its voters: %2.")
+            .arg(leader)
             .arg(ProtocolText::list(votersFor(scene, leader)));
 
     const Sid expected = outcome->expected.leader;

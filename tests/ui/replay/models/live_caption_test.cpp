@@ -27,7 +27,7 @@ TEST(LiveCaptions, StateWhoLeadsSinceWhenAndWhy) {
     five.ensemble.act(ClassroomEnsemble::Verb::Crash, 5);
     EXPECT_EQ(five.captionAfter(13'900),
               "Server 4 was elected 13 s ago. The previous leader, server 5, crashed. "
-              "A quorum supports this leader. Its voters: 1, 2, 3 and 4.");
+              "A quorum supports server 4. Its voters: 1, 2, 3 and 4.");
 
     five.ensemble.partition({4});
     const std::string partitioned = five.captionAfter(20'000);
@@ -43,7 +43,7 @@ TEST(LiveCaptions, AShortPauseOfTheLeaderIsNotAnElection) {
     three.captionAfter(900);
     three.ensemble.act(ClassroomEnsemble::Verb::Resume, 3);
     EXPECT_EQ(three.captionAfter(1000),
-              "Server 3 was elected 6 s ago. A quorum supports this leader. Its voters: 1, 2 and 3.");
+              "Server 3 was elected 6 s ago. A quorum supports server 3. Its voters: 1, 2 and 3.");
 }
 
 TEST(LiveCaptions, StateWhatAQuorumLacksAndThatObserversDoNotCount) {
