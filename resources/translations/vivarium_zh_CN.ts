@@ -13644,10 +13644,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>在数据最新的候选者中，服务器 %1 的 ID (myid) 最大。</translation>
     </message>
     <message>
-        <source>A quorum supports this leader. Its voters: %1.</source>
-        <translation>支持这个 Leader 的服务器已达到法定人数：%1。</translation>
-    </message>
-    <message>
         <source>Server %1 has a larger epoch than server %2: %3 &gt; %4. The epoch counts first.</source>
         <translation>服务器 %1 的纪元比服务器 %2 大：%3 &gt; %4。最先比较的是纪元。</translation>
     </message>
@@ -13738,6 +13734,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>Servers %1 reported nothing, so their states and votes are unknown.</source>
         <translation>服务器 %1 没有报告任何事件，因此它们的状态和选票未知。</translation>
+    </message>
+    <message>
+        <source>A quorum supports server %1. Its voters: %2.</source>
+        <translation>支持服务器 %1 的服务器已达到法定人数：%2。</translation>
     </message>
 </context>
 <context>
