@@ -27,6 +27,19 @@ bool wasDownloaded(const FolderRecord& record, const std::string& path, const st
     return agreed != record.end() && agreed->second.isDownloaded && agreed->second.hash == hash;
 }
 
+// Returns a hash that makes any file count as edited.
+std::string hashOfNoFile() {
+    return std::string(64, '0');
+}
+
+// The first upload must also record the znodes that it has left different, because a znode without a record
+// counts as created on the server since. A row that the user selected stays an edit of the folder.
+AgreedState stateOfUnappliedRow(const plan::Row& row) {
+    const bool isDeclined = row.action == plan::Action::Change && !row.selected;
+    return {isDeclined ? valueHashOf(row.path, row.value()) : hashOfNoFile(), row.seen.revision.czxid,
+            row.seen.revision.version};
+}
+
 } // namespace
 
 // The path keeps equal secrets from being apparent.
@@ -95,6 +108,8 @@ FolderRecord recordAfterUpload(const FolderRecord& before, const plan::Executor&
         const plan::Row& row = upload.plan().rows[index];
         if (upload.outcome(index) != plan::Outcome::Applied && !row.isIdentical()) {
             if (const auto old = before.find(row.path); old != before.end()) record.insert(*old);
+            const bool exists = row.action == plan::Action::Change || row.action == plan::Action::Delete;
+            if (before.empty() && exists) record[row.path] = stateOfUnappliedRow(row);
             continue;
         }
         if (row.goal != plan::Goal::Write) continue;
@@ -111,9 +126,8 @@ FolderRecord recordAfterUpload(const FolderRecord& before, const plan::Executor&
 }
 
 FolderRecord recordAfterUndo(FolderRecord record, const subtrees::PathSet& undone) {
-    const std::string hashOfNoFile(64, '0');
     for (auto& [path, agreed] : record)
-        if (undone.contains(path) && !agreed.isDownloaded) agreed.hash = hashOfNoFile;
+        if (undone.contains(path) && !agreed.isDownloaded) agreed.hash = hashOfNoFile();
     return record;
 }
 

@@ -44,7 +44,7 @@ struct RecordedFolder : SimulatedShell {
     }
 
     // Applies every row that has no caution, or else all rows, and returns the plan.
-    plan::Plan upload(bool heedsCautions = true) {
+    plan::Plan upload(bool heedsCautions = true, const subtrees::PathSet& declined = {}) {
         auto request = plan::requestToWrite(formats::openFileOrFolder(link.folder).branch, {"/app"});
         request.findsExtras = true;
         std::shared_ptr<plan::Plan> plan;
@@ -55,6 +55,7 @@ struct RecordedFolder : SimulatedShell {
         until([&] { return plan != nullptr; });
 
         selectIf(*plan, [](const plan::Row&) { return true; }, true);
+        selectIf(*plan, [&](const plan::Row& row) { return declined.contains(row.path); }, false);
         if (heedsCautions) markServerChanges(*plan, store.load(link).value());
         const auto executor = std::make_shared<plan::Executor>(plan, nullptr, nullptr);
         session->use([&](client::Client& client) { executor->start(client); });
@@ -100,6 +101,31 @@ TEST(FolderRecords, ADownloadCreatesExactlyTheRowsThatAreApplied) {
         EXPECT_TRUE(result.problems.empty());
         for (const plan::Row& row : plan.rows)
             EXPECT_EQ(std::filesystem::exists(folder.directory / row.path.substr(1)), row.isApplied())
+                << "seed " << seed << ", " << row.path;
+    }
+}
+
+TEST(FolderRecords, AfterAPartialFirstUploadOnlyRealChangesOnTheServerAreReported) {
+    for (const std::uint64_t seed : zk::test::SeedRange(10)) {
+        RecordedFolder folder;
+        std::mt19937_64 random(seed);
+        folder.asOther("create /app");
+        folder.writeFile("app/first", "new");
+
+        subtrees::PathSet declined, changed;
+        for (int number = 0; number < 6; ++number) {
+            const std::string path = "/app/" + std::to_string(number);
+            folder.asOther("create " + path + " old");
+            if (random() % 3 != 0) folder.writeFile(path.substr(1), "new");
+            declined.insert(path);
+            if (random() % 2 == 0) changed.insert(path);
+        }
+        folder.upload(true, declined);
+
+        for (const std::string& path : changed)
+            folder.asOther("set " + path + " hotfix");
+        for (const plan::Row& row : folder.upload().rows)
+            EXPECT_EQ(row.caution != plan::Caution::None, changed.contains(row.path))
                 << "seed " << seed << ", " << row.path;
     }
 }
