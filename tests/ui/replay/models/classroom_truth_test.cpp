@@ -4,18 +4,17 @@
 // the seeds.
 #include "control/attached.h"
 #include "control/control.h"
-#include "explain/explain.h"
 #include "health/chart.h"
 #include "local/lab.h"
 #include "net/dialer.h"
 #include "sim/sim_ensemble.h"
 #include "tests/seeds.h"
 #include "tests/ui/diagram/models/drawn_texts.h"
+#include "tests/ui/replay/models/continued_votes.h"
 #include "tests/ui/support/random_faults.h"
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/diagram.h"
 #include "ui/diagram/models/diagram_logs_columns.h"
-#include "ui/operate/models/log_analysis.h"
 #include "ui/replay/models/classroom_ensemble.h"
 #include "ui/replay/models/live_caption.h"
 #include "ui/replay/models/recorded_zxids.h"
@@ -129,34 +128,6 @@ struct ServerHistory {
     std::set<Sid> observers_; // These servers pass votes on, but are not counted.
     bool isVoting_ = false;
 };
-
-// While the servers vote, each slide must show either the previous slide's vote or a change from it. A server
-// that has just become LOOKING must first vote for itself.
-void expectVotesToContinue(const Recording& recording, const Replay& election) {
-    std::map<Sid, QString> shown;
-    for (const ReplayStep& step : election.steps) {
-        if (!step.isVoting()) {
-            shown.clear();
-            continue;
-        }
-
-        const DiagramInput input{
-            .recording = recording, .moment = step.until, .replay = &election, .step = &step};
-        const Frame frame = layOutDiagram(input, {1300, 520});
-        for (const auto& [sid, server] : input.scene().servers) {
-            if (server.state != ServerState::Looking || server.observer) continue;
-            const QString cell = drawnTexts(frame, QStringLiteral("vote:%1").arg(sid)).value(3);
-            const bool restarts = step.kind == ReplayStep::Kind::Looking && step.servers.contains(sid);
-            if (shown.contains(sid) && !restarts && cell != QStringLiteral("–")) {
-                const QString expected =
-                    shown[sid] == QStringLiteral("–") ? QString::number(sid) : shown[sid];
-                EXPECT_EQ(cell.section(u' ', 0, 0).toStdString(), expected.toStdString())
-                    << frame.description.toStdString();
-            }
-            shown[sid] = cell.section(u' ', -1);
-        }
-    }
-}
 
 // A line that is on a gridline, or too close to it to tell apart, must be in the epoch of that gridline.
 void expectLinesInTheirOwnEpochs(const zk::health::MetricHistory& history) {
@@ -853,67 +824,6 @@ TEST(ClassroomTruth, TheChartKeepsEachServerInItsOwnEpoch) {
         EXPECT_EQ(ends.front().zxid, zk::Zxid(3, 0));
         EXPECT_EQ(ends.back().zxid, zk::Zxid(2, last + 1));
     }
-}
-
-// A text log has a server's zxid only in its first vote, and nothing about a leader after it was killed.
-TEST(ClassroomTruth, HoldsInReplaysOfLogs) {
-    for (const std::string release : {"3.4.13", "3.9.3", "vivarium"}) {
-        SCOPED_TRACE(release);
-        const auto inputs =
-            zk::explain::inputsAt(VIV_TESTS_DIR "/vectors/logs/" + release + "/leader-killed.log.gz");
-        const ClassroomEnsemble opened(
-            recordingOf(zk::explain::explainLogs(inputs.value()).value().elections.back()));
-        const Recording& recording = opened.recording();
-
-        QString captions;
-        for (const Replay& election : recording.elections()) {
-            expectVotesToContinue(recording, election);
-            for (const ReplayStep& step : election.steps) {
-                const DiagramInput input{
-                    .recording = recording, .moment = step.until, .replay = &election, .step = &step};
-                const Frame frame = layOutDiagram(input, {1300, 520});
-                captions += drawnTexts(frame, QStringLiteral("caption")).join(u' ') + u'\n';
-                for (const auto& [sid, server] : input.scene().servers) {
-                    const QString zxid = drawnTexts(frame, QStringLiteral("vote:%1").arg(sid)).value(2);
-                    if (server.phase == Phase::Broadcast || step.kind == ReplayStep::Kind::FirstVotes) {
-                        EXPECT_EQ(zxid == QStringLiteral("–"), server.phase != Phase::Election)
-                            << frame.description.toStdString();
-                    }
-                }
-            }
-        }
-        EXPECT_TRUE(captions.contains(QLatin1String("Server 3 was the leader."))) << captions.toStdString();
-    }
-}
-
-// A text log has a server's last zxid, but not whether that transaction was committed.
-TEST(ClassroomTruth, AReplayOfLogsCallsNoEntryUncommitted) {
-    const auto inputs = zk::explain::inputsAt(VIV_TESTS_DIR "/vectors/logs/3.9.3/leader-killed.log.gz");
-    auto recorded = recordingOf(zk::explain::explainLogs(inputs.value()).value().elections.back());
-    // The logged ensemble had no transactions.
-    for (Event& event : recorded.events)
-        if (auto* const changed = std::get_if<zk::trace::StateChanged>(&event.what);
-            changed != nullptr && changed->zxid != zk::ensemble::kUnknownZxid)
-            changed->zxid = zk::Zxid(1, 13);
-    const ClassroomEnsemble opened(recorded);
-    const Recording& recording = opened.recording();
-
-    int dashed = 0;
-    for (const ReplayStep& step : recording.elections().at(0).steps) {
-        const Frame frame =
-            layOutDiagram({.recording = recording, .moment = step.until, .view = View::Logs}, {1300, 520});
-        QString texts = frame.description;
-        bool hasDashed = false;
-        for (const FrameItem& item : frame.items)
-            for (const Shape& shape : item.shapes) {
-                texts += shape.text;
-                hasDashed |= item.role == FrameItem::Role::Entry && shape.stroke.dash == Stroke::Dash::Dashed;
-            }
-        if (!hasDashed) continue;
-        ++dashed;
-        EXPECT_FALSE(texts.contains(QLatin1String("not committed"))) << texts.toStdString();
-    }
-    EXPECT_GT(dashed, 0);
 }
 
 TEST(ClassroomTruth, AWriteIsReplayedOnASecuredLabAndThroughItsControlPort) {
