@@ -165,13 +165,16 @@ double MemberTrend::countUnlogged(const Sample& sample) {
     if (sample.state == State::Standalone || member.product != Product::Apache) return 0;
 
     const auto queued = sample.metric("sync_processor_request_queued");
-    const auto synced =
-        sample.metric(sample.state == State::Observing ? "cnt_sync_processor_queue_time_ms"
-                                                       : "cnt_sync_processor_queue_and_flush_time_ms");
+    const std::string_view syncedKey = sample.state == State::Observing
+                                           ? "cnt_sync_processor_queue_time_ms"
+                                           : "cnt_sync_processor_queue_and_flush_time_ms";
+    const auto synced = sample.metric(syncedKey);
     if (!queued || !synced) return 0;
 
     const double backlog = std::max(0.0, *queued - *synced);
-    if (backlog < backlogAtLastSync_ || increase(sample, "cnt_fsynctime") > 0) backlogAtLastSync_ = backlog;
+    // With forceSync=no, the log advances without any fsync.
+    const bool hasAdvanced = increase(sample, syncedKey) > 0 || increase(sample, "cnt_fsynctime") > 0;
+    if (backlog < backlogAtLastSync_ || hasAdvanced) backlogAtLastSync_ = backlog;
     return backlog - backlogAtLastSync_;
 }
 

@@ -109,6 +109,19 @@ TEST(SlowDisk, AHungLogOfAQuietApacheVoterIsFoundByASingleCheck) {
     }
 }
 
+TEST(SlowDisk, ABusyLogThatAdvancesWithoutFsyncIsNotHung) {
+    ModelledEnsemble model;
+    auto& metrics = model.servers[0].metrics;
+    metrics["sync_processor_request_queued"] = 3;
+    model.eachRound = [&] {
+        metrics["sync_processor_request_queued"] += 1000;
+        metrics["cnt_sync_processor_queue_and_flush_time_ms"] += 1000;
+    };
+
+    model.poll(3);
+    EXPECT_EQ(model.finding("slow-disk"), nullptr);
+}
+
 TEST(SlowDisk, AHungLogOfAnApacheObserverIsFound) {
     for (const bool isHung : {false, true}) {
         ModelledEnsemble model;
