@@ -20,15 +20,15 @@ constexpr int kFirstAbnormalStatus = 124;
 constexpr const char* kErrorLine =
     R"re(^(?!.*EndOfStreamException: ))re" // The Java client logs this whenever its connection ends.
     R"re((?:Caused by: |Suppressed: |Exception in thread "[^"]*" )?)re" // The prefixes of Java
-    R"re((?:[\w$.]*(?:Error|Exception)|(?:[a-z_]\w*\.)+[A-Z][\w$]*|[A-Z]\w*\$[\w$]+))re" // An exception's
-                                                                                         // name
+    // An exception's name
+    R"re((?:[\w$.]*(?:Error|Exception)|(?:[a-z_]\w*\.)+[A-Z][\w$]*|[A-Z]\w*\$[\w$]+))re"
     R"re((?::?$|: | \[))re"
     R"re(|^=> )re"                                         // JUnit's console launcher
     R"re(|(?:^|: '?)Exception: )re"                        // The client for Node
     R"re(|^(?:panic|fatal error): |^\w+_test\.go:\d+: )re" // Go
     R"re(|^error: ['"|]|^not ok )re"                       // TAP, as in node --test
-    R"re(|(?::\d+|^unknown file): Failure\b|\b[Aa]ssertion\b.*\bfailed\b|\bpanicked at )re"; // GoogleTest, C
-                                                                                             // and Rust
+    // GoogleTest, C and Rust
+    R"re(|(?::\d+|^unknown file): Failure\b|\b[Aa]ssertion\b.*\bfailed\b|\bpanicked at )re";
 
 // A test runner ends its output with one of these lines, whatever the error was.
 constexpr const char* kFooterLine =
