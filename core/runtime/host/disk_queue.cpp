@@ -114,31 +114,15 @@ std::vector<DiskQueue::Batch> DiskQueue::gather() {
 }
 
 std::vector<server::StoreDuty> DiskQueue::takeBackground(std::vector<server::StoreDuty>& duties) {
-    using namespace server;
-    const auto isOfSnapshot = [](const StoreDuty& duty) {
-        return std::holds_alternative<BeginSnapshot>(duty) || std::holds_alternative<SnapshotPiece>(duty) ||
-               std::holds_alternative<FinishSnapshot>(duty) || std::holds_alternative<AbandonSnapshot>(duty);
-    };
-    bool needsStore = false, any = false;
-    for (const StoreDuty& duty : duties) {
-        if (std::holds_alternative<AppendTxn>(duty)) continue;
-        if (const auto* const begin = std::get_if<BeginSnapshot>(&duty)) routineSnapshot_ = begin->routine;
-        any = any || isOfSnapshot(duty) || std::holds_alternative<Purge>(duty);
-        needsStore = needsStore || (isOfSnapshot(duty) && !routineSnapshot_) ||
-                     std::holds_alternative<TruncateLog>(duty) || std::holds_alternative<CutLog>(duty);
-    }
-    if (needsStore) {
+    const server::BatchKind kind = classifier_.classify(duties);
+    if (kind == server::BatchKind::Divided) return server::takeBackgroundDuties(duties);
+
+    if (kind == server::BatchKind::Exclusive) {
         std::unique_lock lock(mutex_);
         backgroundChanged_.wait(lock, [this] { return background_.empty(); });
         if (ending_) duties.clear();
     }
-    if (needsStore || !any) return {};
-    const auto rest = std::stable_partition(duties.begin(), duties.end(), [&](const StoreDuty& duty) {
-        return !isOfSnapshot(duty) && !std::holds_alternative<Purge>(duty);
-    });
-    std::vector<StoreDuty> taken(std::make_move_iterator(rest), std::make_move_iterator(duties.end()));
-    duties.erase(rest, duties.end());
-    return taken;
+    return {};
 }
 
 void DiskQueue::runSnapshots() {

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "net/wait_awake.h"
-#include "server/node.h"
+#include "server/background_duties.h"
 #include "storage/store.h"
 
 #include <atomic>
@@ -65,7 +65,7 @@ class DiskQueue {
     std::deque<std::vector<server::StoreDuty>> background_; // The first one is removed when it is done.
     std::condition_variable backgroundChanged_;
     std::atomic<Instant> backgroundSince_ = kNever;
-    bool routineSnapshot_ = false; // The kind of the last snapshot that began. Only the log's thread uses it.
+    server::BatchClassifier classifier_; // Only the log's thread uses it.
     std::atomic<bool> more_ = false; // there is something to do
     net::WaitAwake awake_;           // the disk thread's, as is the next
     net::Promptness next_{net::kNextAwake}; // of a batch behind the last

@@ -69,18 +69,6 @@ bool isFirstFault(const RunHistory& history, const FaultPhase& phase) {
     return phase.from == history.phases.front().until && std::ranges::all_of(phase.servers, neverFailed);
 }
 
-// A proposal that arrives during a snapshot's sync waits for two syncs, which together can exceed syncLimit.
-// On Apache, a proposal that arrives during any sync has that effect.
-bool hasElectionAfterSnapshot(const RunHistory& history, Duration delay) {
-    const Duration twoSyncs = 2 * (delay + history.options.syncMax);
-    if (twoSyncs < history.syncLimit()) return false;
-
-    for (const Instant snapshot : history.snapshots)
-        for (const Instant election : history.elections)
-            if (election > snapshot && election - snapshot <= twoSyncs) return true;
-    return false;
-}
-
 } // namespace
 
 // A healthy majority acknowledges writes. It may need syncLimit to notice a fault, and each server with a
@@ -121,7 +109,7 @@ Violations checkEquallySlowDisks(const RunHistory& history) {
         if (delay == Duration::zero() || !areEqual || !isTolerable) continue;
         if (!phase.cuts.empty() || !hasTimeLimits(history, phase)) continue;
 
-        const bool isOnlyFault = isFirstFault(history, phase) && !hasElectionAfterSnapshot(history, delay);
+        const bool isOnlyFault = isFirstFault(history, phase);
         const auto elections = std::ranges::count_if(history.elections, [&](Instant at) {
             return at >= phase.from && at < phase.until - kFaultSampling;
         });

@@ -37,7 +37,6 @@ void HistoryRecorder::event(const trace::Event& event) {
         terms_[event.server].inherited = label == snapshotLabels_.end() ? changed->zxid : label->second;
         history_.elections.push_back(event.at);
     }
-    if (event.is<trace::SnapshotTaken>()) history_.snapshots.push_back(event.at);
 
     const server::Node* const node = world_.node(event.server);
     if (node == nullptr) return;

@@ -2,7 +2,10 @@
 // down, and of client connections.
 #pragma once
 
+#include "server/background_duties.h"
 #include "sim/world.h"
+
+#include <deque>
 
 namespace zk::sim {
 
@@ -39,6 +42,12 @@ struct World::Machine : trace::Sink {
     Instant delayedSince = kNever;                          // When the batch would normally have completed.
     Instant wakeAt = kNever;
     std::uint64_t nextLink = 1ULL << 63;
+
+    // These model the thread that writes routine snapshots. It runs separately only while the disk is slow.
+    server::BatchClassifier classifier;
+    server::BatchKind batchKind = server::BatchKind::LogOnly;
+    std::deque<std::vector<server::StoreDuty>> background;
+    Instant backgroundSince = kNever; // When work on the first entry of `background` began.
 };
 
 // The kernel's buffers for a client connection. Sizes are in bytes.

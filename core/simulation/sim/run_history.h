@@ -149,7 +149,6 @@ struct RunHistory {
 
     std::vector<FaultPhase> phases;
     std::vector<Instant> elections; // The times at which a server won an election.
-    std::vector<Instant> snapshots; // The times at which a server completed a snapshot.
     std::vector<LeaderTerm> terms;
     std::map<std::pair<SessionId, Sid>, Instant>
         disconnects; // When a server last lost a session's connection.

@@ -16,6 +16,11 @@ storage::StoreOptions storeOptions(const config::ServerConfig& config) {
     return options;
 }
 
+// The duty must be part of a divided batch.
+bool needsSyncOnLogThread(const server::StoreDuty& duty) {
+    return !server::isBackgroundDuty(duty) && !std::holds_alternative<server::RollLog>(duty);
+}
+
 } // namespace
 
 World::World(WorldOptions options)
@@ -127,7 +132,7 @@ Result<void> World::boot(Sid sid) {
     at.store = std::move(*store);
     ++at.life;
     at.paused = false;
-    at.wakeAt = at.delayedSince = kNever;
+    at.wakeAt = at.delayedSince = at.backgroundSince = kNever;
     if (at.config.servers.contains(sid)) at.addresses[sid] = at.config.servers.at(sid);
     at.node = std::make_unique<server::Node>(at.config, std::move(*recovered), rng_.next(), at);
     turn(sid, [this, &at](server::Node& node) { node.start(scheduler_.now(), wallOf(at)); });
@@ -141,6 +146,8 @@ void World::stop(Sid sid) {
     turn(sid, [](server::Node& node) { node.stop(); });
     while (at.node && !at.batch.empty())
         workDisk(sid); // the process waits for it
+    while (at.node && !at.background.empty())
+        turn(sid, [this, &at](server::Node&) { workBackground(at); });
     if (!at.node) return;
     at.node.reset();
     network_.crashed(sid);
@@ -163,6 +170,7 @@ bool World::endProcess(Sid sid) {
         (void)server::perform(*at.store, at.config, at.batch);
     }
     at.batch.clear();
+    at.background.clear();
     at.store.reset();
     return true;
 }
@@ -306,6 +314,7 @@ void World::performStore(Machine& at, server::Ready& ready) {
     ZK_ASSERT(at.batch.empty());
     at.batch = std::move(ready.store);
     at.batchNumber = ready.storeBatch;
+    at.batchKind = at.classifier.classify(at.batch);
     if (appendListener_)
         for (const auto& duty : at.batch)
             if (const auto* append = std::get_if<server::AppendTxn>(&duty))
@@ -323,13 +332,16 @@ void World::performStore(Machine& at, server::Ready& ready) {
 void World::setDiskDelay(Sid sid, Duration delay) {
     machine(sid).diskDelay = delay;
     awaitSlowDisk(machine(sid));
+    awaitBackground(machine(sid));
 }
 
 // Completes the delayed batch, if there is one, as soon as the disk's current delay has passed.
 void World::awaitSlowDisk(Machine& at) {
     if (at.delayedSince == kNever) return;
 
-    const Instant due = at.delayedSince + at.diskDelay;
+    const bool onlyHandsOver =
+        at.batchKind == server::BatchKind::Divided && std::ranges::none_of(at.batch, needsSyncOnLogThread);
+    const Instant due = at.delayedSince + (onlyHandsOver ? Duration::zero() : at.diskDelay);
     if (due > scheduler_.now()) return scheduler_.at(due, [this, &at] { awaitSlowDisk(at); });
 
     at.delayedSince = kNever;
@@ -338,12 +350,50 @@ void World::awaitSlowDisk(Machine& at) {
 
 // A frozen process does not work on its disk either.
 void World::workDisk(Sid sid) {
-    turn(sid, [&at = machine(sid)](server::Node& node) {
+    turn(sid, [this, &at = machine(sid)](server::Node& node) {
         if (at.batch.empty()) return;
         auto duties = std::exchange(at.batch, {});
+        while (at.batchKind == server::BatchKind::Exclusive && !at.background.empty())
+            workBackground(at);
+
+        const bool hasTwoThreads = at.diskDelay > Duration::zero() || !at.background.empty();
+        std::vector<server::StoreDuty> background;
+        if (hasTwoThreads && at.batchKind == server::BatchKind::Divided)
+            background = server::takeBackgroundDuties(duties);
+
         server::Performed done = server::perform(*at.store, at.config, duties);
+        done.snapshotPending = done.result && !background.empty();
+        if (done.snapshotPending) {
+            if (at.background.empty()) at.backgroundSince = scheduler_.now();
+            at.background.push_back(std::move(background));
+            scheduler_.after(Duration(0), [this, &at] { awaitBackground(at); });
+        }
         node.stored(at.batchNumber, std::move(done));
     });
+}
+
+// Completes the first background batch, if there is one, as soon as the disk's current delay has passed.
+void World::awaitBackground(Machine& at) {
+    if (at.backgroundSince == kNever) return;
+
+    const Instant due = at.backgroundSince + at.diskDelay;
+    if (due > scheduler_.now()) return scheduler_.at(due, [this, &at] { awaitBackground(at); });
+
+    at.backgroundSince = kNever;
+    turn(at.sid, [this, &at](server::Node&) { workBackground(at); });
+}
+
+// Performs the first background batch, if there is one. The caller must be in a turn of the server.
+void World::workBackground(Machine& at) {
+    if (at.background.empty()) return;
+
+    server::Performed done = server::performInBackground(*at.store, at.background.front());
+    at.background.pop_front();
+    if (!done.result) at.background.clear(); // The server stops after a disk error.
+
+    at.backgroundSince = at.background.empty() ? kNever : scheduler_.now();
+    scheduler_.after(Duration(0), [this, &at] { awaitBackground(at); });
+    at.node->snapshotStored(std::move(done));
 }
 
 void World::wake(Machine& at, Instant when) {

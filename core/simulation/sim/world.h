@@ -190,6 +190,8 @@ class World : public ClientSide, private NetworkEnds {
     void updateAddresses(Machine& machine, server::Ready& ready);
     void performStore(Machine& machine, server::Ready& ready);
     void awaitSlowDisk(Machine& machine);
+    void awaitBackground(Machine& machine);
+    void workBackground(Machine& machine);
     void performClients(Machine& machine, server::Ready& ready);
     void wake(Machine& machine, Instant when);
     void offerClientBytes(ClientId client);

@@ -162,6 +162,12 @@ TEST_F(Stalls, EquallySlowDisksCauseNoElection) {
     }
 }
 
+// In this run, the followers are idle when they begin a snapshot. If the log had to wait for that snapshot,
+// the next proposal would exceed syncLimit.
+TEST_F(Stalls, ASnapshotOnEquallySlowDisksCausesNoElection) {
+    EXPECT_EQ(run({.seed = 502212}).violations, std::vector<std::string>());
+}
+
 TEST_F(Stalls, AnElectionSucceedsOnEquallySlowDisks) {
     expectGuaranteesDuring([](World& world) {
         delayAllDisks(world, 1600ms);
