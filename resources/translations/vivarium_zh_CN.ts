@@ -19923,6 +19923,10 @@ This lab runs in another process.</source>
         <source>%1, overwrite mode</source>
         <translation>%1，改写模式</translation>
     </message>
+    <message>
+        <source>All bytes are selected</source>
+        <translation>已选中全部字节</translation>
+    </message>
 </context>
 <context>
     <name>viv::HistoryCharts</name>
@@ -28668,6 +28672,14 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>Value</source>
         <translation>值</translation>
+    </message>
+    <message>
+        <source>This is the decoded value (%1). Pasted into a new znode, it would lose that encoding. To copy the stored bytes, copy the znode, or choose Read as &gt; Raw bytes.</source>
+        <translation>这是解码后的值（%1）。粘贴到新的 znode 时会丢失这种编码。要复制存储的字节，请复制 znode，或选择“读取为 &gt; 原始字节”。</translation>
+    </message>
+    <message>
+        <source>Decoded from %1</source>
+        <translation>已从 %1 解码</translation>
     </message>
 </context>
 <context>

@@ -1,6 +1,7 @@
 #include "ui/value/models/hex_buffer.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace viv {
 
@@ -13,7 +14,12 @@ void HexBuffer::setBytes(std::string bytes) {
 
 void HexBuffer::moveTo(std::size_t cursor) {
     cursor_ = std::min(cursor, bytes_.size());
-    half_ = false;
+    half_ = allSelected_ = false;
+}
+
+void HexBuffer::selectAll() {
+    moveTo(0);
+    allSelected_ = !bytes_.empty();
 }
 
 void HexBuffer::setInserts(bool inserts) {
@@ -22,6 +28,7 @@ void HexBuffer::setInserts(bool inserts) {
 }
 
 void HexBuffer::change(std::size_t at, std::size_t count, std::string_view now, std::size_t cursorAfter) {
+    if (std::exchange(allSelected_, false)) count = bytes_.size(); // The cursor is at 0, and so is `at`.
     undo_.push_back({at, bytes_.substr(at, count), std::string(now), cursor_});
     if (undo_.size() > kUndoSteps) undo_.pop_front();
     redo_.clear();
@@ -36,7 +43,7 @@ void HexBuffer::typeDigit(int value) {
         half_ = false;
         return;
     }
-    const bool replaces = !inserts_ && cursor_ < bytes_.size();
+    const bool replaces = !inserts_ && !allSelected_ && cursor_ < bytes_.size();
     const char byte = char(value << 4 | (replaces ? static_cast<unsigned char>(bytes_[cursor_]) & 0x0f : 0));
     change(cursor_, replaces ? 1 : 0, {&byte, 1}, cursor_);
     half_ = true;
@@ -54,6 +61,7 @@ void HexBuffer::paste(std::string_view bytes) {
 
 void HexBuffer::eraseBefore() {
     half_ = false;
+    if (allSelected_) return eraseAt();
     if (cursor_ > 0) change(cursor_ - 1, 1, {}, cursor_ - 1);
 }
 
@@ -68,7 +76,7 @@ void HexBuffer::undo() {
     undo_.pop_back();
     bytes_.replace(step.at, step.now.size(), step.was);
     std::swap(step.cursor, cursor_);
-    half_ = false;
+    half_ = allSelected_ = false;
     redo_.push_back(std::move(step));
 }
 
@@ -78,7 +86,7 @@ void HexBuffer::redo() {
     redo_.pop_back();
     bytes_.replace(step.at, step.was.size(), step.now);
     std::swap(step.cursor, cursor_);
-    half_ = false;
+    half_ = allSelected_ = false;
     undo_.push_back(std::move(step));
 }
 

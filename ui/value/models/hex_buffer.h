@@ -20,6 +20,9 @@ class HexBuffer {
     // The second digit of the byte at the cursor is due.
     bool halfTyped() const { return half_; }
     void moveTo(std::size_t cursor);
+    // Selects all bytes until the cursor moves. The next edit replaces them.
+    void selectAll();
+    bool isAllSelected() const { return allSelected_; }
 
     bool inserts() const { return inserts_; }
     void setInserts(bool inserts);
@@ -43,7 +46,7 @@ class HexBuffer {
 
     std::string bytes_;
     std::size_t cursor_ = 0;
-    bool half_ = false, inserts_ = false;
+    bool half_ = false, inserts_ = false, allSelected_ = false;
     std::deque<Step> undo_, redo_;
 };
 

@@ -334,8 +334,9 @@ std::size_t CodeEditor::textSize() const {
 }
 
 // The view lacks the end of a preview, and of a large text that is still being inserted.
-QByteArray CodeEditor::textToCopy(const QByteArray& selected) const {
+QByteArray CodeEditor::textToCopy(const QByteArray& selected) {
     const TextRange range = selection();
+    if (range.begin == 0 && range.end == textSize()) Q_EMIT copiedWhole();
     if ((!complete_ && isWhole()) || range.end < textSize()) return selected;
 
     const std::string whole = complete_ ? complete_() : text_;

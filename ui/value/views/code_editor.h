@@ -88,6 +88,8 @@ class CodeEditor : public QWidget {
 
   Q_SIGNALS:
     void textChanged();
+    // Emitted when the user copies or cuts the whole text.
+    void copiedWhole();
 
   protected:
     void changeEvent(QEvent* event) override;
@@ -105,7 +107,7 @@ class CodeEditor : public QWidget {
     void fillOn();
     void finish();
     void tellChange();
-    QByteArray textToCopy(const QByteArray& selected) const;
+    QByteArray textToCopy(const QByteArray& selected);
 
     QsciScintilla* sci_;
     std::function<std::string()> complete_; // It is null unless the text is a preview.

@@ -15,7 +15,6 @@
 namespace viv {
 namespace {
 constexpr int kPerLine = 16, kMargin = 8, kOffsetDigits = 8;
-constexpr std::size_t kCopied = 1024 * 1024; // as many bytes are put on the clipboard at once
 } // namespace
 
 HexView::HexView(QWidget* parent) : QAbstractScrollArea(parent), letters_(unzoomedFixedFont()) {
@@ -42,7 +41,13 @@ void HexView::setLetters(const QFont& font) {
     viewport()->update();
 }
 
+void HexView::goToStart() {
+    buffer_.moveTo(0);
+    moved();
+}
+
 QString HexView::place() const {
+    if (buffer_.isAllSelected()) return tr("All bytes are selected");
     const QString where = tr("Byte %1 of %2").arg(buffer_.cursor()).arg(buffer_.size());
     if (readOnly_) return where;
     return buffer_.inserts() ? tr("%1, insert mode").arg(where) : tr("%1, overwrite mode").arg(where);
@@ -92,7 +97,10 @@ void HexView::paintLine(QPainter& painter, std::size_t line, int y) {
                      QStringLiteral("%1").arg(qulonglong(start), kOffsetDigits, 16, QLatin1Char('0')));
     for (int i = 0; i <= kPerLine && start + std::size_t(i) <= buffer_.size(); ++i) {
         const std::size_t at = start + std::size_t(i);
-        if (at == buffer_.cursor() && i < kPerLine) {
+        if (buffer_.isAllSelected() && i < kPerLine && at < buffer_.size()) {
+            painter.fillRect(digitX(i) - 1, y - line_ + 5, letter_ * 3, line_, theme.selection);
+            painter.fillRect(letterX(i), y - line_ + 5, letter_, line_, theme.selection);
+        } else if (at == buffer_.cursor() && i < kPerLine) {
             const bool active = hasFocus();
             const QRect digits(digitX(i) - 1, y - line_ + 5, letter_ * 2 + 2, line_);
             const QRect letter(letterX(i), y - line_ + 5, letter_, line_);
@@ -134,6 +142,7 @@ bool HexView::event(QEvent* event) {
         auto* key = static_cast<QKeyEvent*>(event);
         if (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo) ||
             key->matches(QKeySequence::Copy) || key->matches(QKeySequence::Paste) ||
+            key->matches(QKeySequence::SelectAll) ||
             (key->modifiers() == Qt::NoModifier && key->key() != Qt::Key_Escape &&
              (key->key() < Qt::Key_F1 || key->key() > Qt::Key_F35)))
             event->accept();
@@ -215,8 +224,11 @@ bool HexView::edit(QKeyEvent* event) {
 
 void HexView::keyPressEvent(QKeyEvent* event) {
     if (event->matches(QKeySequence::Copy)) {
-        const std::string_view bytes = std::string_view(buffer_.bytes()).substr(0, kCopied);
-        QGuiApplication::clipboard()->setText(QString::fromStdString(zk::toHex(bytes)));
+        QGuiApplication::clipboard()->setText(QString::fromStdString(zk::toHex(buffer_.bytes())));
+        Q_EMIT copiedWhole();
+    } else if (event->matches(QKeySequence::SelectAll)) {
+        buffer_.selectAll();
+        moved();
     } else if (event->key() == Qt::Key_Insert && !readOnly_) {
         buffer_.setInserts(!buffer_.inserts());
         moved();

@@ -24,10 +24,14 @@ class HexView : public QAbstractScrollArea {
     QString place() const;
     // Undoes the latest edit, unless the view is read-only.
     void undo();
+    // Moves the cursor to the first byte. setBytes() keeps its position.
+    void goToStart();
 
   Q_SIGNALS:
     void edited();
     void placeChanged();
+    // Emitted when the user copies the bytes, which always copies all of them.
+    void copiedWhole();
 
   protected:
     bool event(QEvent* event) override;

@@ -89,6 +89,8 @@ ValueEditor::ValueEditor(QWidget* parent)
     connect(&pause_, &QTimer::timeout, this, &ValueEditor::lookForFaults);
     connect(text_, &CodeEditor::textChanged, this, &ValueEditor::edited);
     connect(hex_, &HexView::edited, this, &ValueEditor::edited);
+    connect(text_, &CodeEditor::copiedWhole, this, &ValueEditor::warnIfDecoded);
+    connect(hex_, &HexView::copiedWhole, this, &ValueEditor::warnIfDecoded);
     connect(hex_, &HexView::placeChanged, this, &ValueEditor::refresh);
     connect(showWhole_, &QPushButton::clicked, this, &ValueEditor::showWhole);
     connect(reveal_, &QPushButton::clicked, this, &ValueEditor::revealSecrets);
@@ -171,8 +173,23 @@ void ValueEditor::display(ZnodeEdit& edit, const QString& lock) {
         showFault(fault, tr("Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.")
                              .arg(nameOf(reading().syntax), sentenceOf(fault)));
     });
+    hex_->goToStart();
     showDocument();
     selectWantedMatch();
+}
+
+// Pasting stores the same bytes only if the destination has the same codecs.
+void ValueEditor::warnIfDecoded() {
+    const zk::codecs::Chain& codecs = reading().codecs;
+    const bool isUnwrapped = codecs.compression != nullptr || codecs.framing != nullptr;
+    const bool isFormatted = codecs.format != nullptr && reading().face == Face::Text;
+    if (!isUnwrapped && !isFormatted) return;
+
+    said_ = tr("This is the decoded value (%1). Pasted into a new znode, it would lose that encoding. To "
+               "copy the stored bytes, copy the znode, or choose Read as > Raw bytes.")
+                .arg(words());
+    saidIsProblem_ = true;
+    refresh();
 }
 
 void ValueEditor::selectMatch(const std::string& path, const TextPattern& pattern) {

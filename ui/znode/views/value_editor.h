@@ -89,6 +89,7 @@ class ValueEditor : public QWidget {
     };
 
     void selectWantedMatch();
+    void warnIfDecoded();
     void makeBar();
     QWidget* makeViewModes();
     void fillReadingMenu();

@@ -230,6 +230,10 @@ void ValueEditor::refresh() {
 
     QString note = said_.isEmpty() ? lockedBecause() : said_;
     if (reading().face == Face::Hex && note.isEmpty()) note = hex_->place();
+    if (reading().face == Face::Hex && said_.isEmpty() && document().isDecoded())
+        for (const zk::codecs::Codec* codec : {reading().codecs.framing, reading().codecs.compression})
+            if (codec != nullptr)
+                note += QStringLiteral(" \u00b7 ") + tr("Decoded from %1").arg(fromCore(codec->name));
     const auto number = reading().face == Face::Hex ? integerTextOf(hex_->bytes()) : std::nullopt;
     hex_->setToolTip(number ? timestampText(*number, 0) : QString());
     if (number) note += QStringLiteral(" \u00b7 ") + tr("Big-endian integer: %1").arg(fromUtf8(*number));

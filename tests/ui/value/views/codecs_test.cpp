@@ -8,6 +8,7 @@
 #include "ui/value/views/diff_dialog.h"
 #include "ui/value/views/hex_view.h"
 
+#include <QClipboard>
 #include <QComboBox>
 #include <QHelpEvent>
 #include <QLabel>
@@ -17,6 +18,8 @@
 #include <QPushButton>
 #include <QToolButton>
 #include <QToolTip>
+
+#include <random>
 
 namespace viv::test {
 namespace {
@@ -52,6 +55,59 @@ class ProtobufValues : public ValueCodecs {
         if (!isSupported(*zk::codecs::findCodec("protobuf"))) GTEST_SKIP() << "This build has no protobuf.";
     }
 };
+
+TEST_F(ValueCodecs, AValueThatIsCopiedInHexReplacesAnotherOneExactly) {
+    std::mt19937 random(1);
+    const auto randomBytes = [&] {
+        std::string bytes(9 + random() % 40, '\0'); // The leading zeros match no codec.
+        std::generate(bytes.begin() + 2, bytes.end(), [&] { return char(random()); });
+        return bytes;
+    };
+    HexView& hex = editor().hex();
+
+    for (int round = 0; round < 8; ++round) {
+        const std::string from = "/from" + std::to_string(round), to = "/to" + std::to_string(round);
+        make(from, randomBytes());
+        make(to, randomBytes());
+
+        ASSERT_TRUE(go(from));
+        QTest::keyClick(&hex, Qt::Key_A, Qt::ControlModifier);
+        QTest::keyClick(&hex, Qt::Key_C, Qt::ControlModifier);
+        QTest::keyClick(&hex, Qt::Key_End);
+
+        ASSERT_TRUE(go(to));
+        EXPECT_TRUE(editor().note().startsWith(QStringLiteral("Byte 0 of"))) << editor().note().toStdString();
+        if (random() % 2 == 0) QTest::keyClick(&hex, Qt::Key_Insert);
+        if (random() % 2 == 0) QTest::keyClick(&hex, Qt::Key_End);
+        QTest::keyClick(&hex, Qt::Key_A, Qt::ControlModifier);
+        QTest::keyClick(&hex, Qt::Key_V, Qt::ControlModifier);
+        saveAndExpect(to, bytesOf(from));
+    }
+}
+
+TEST_F(ValueCodecs, ACopyThatDiffersFromTheStoredBytesIsReported) {
+    const std::string hbaseHeader = codec_samples::bytesOfHex("ff00000001") + "x";
+    const std::pair<std::string, std::string> values[] = {
+        {"/plain", "text"},
+        {"/hbase", hbaseHeader + "text"},
+        {"/counter", codec_samples::bytesOfHex("00000000000004d2")}};
+
+    for (const auto& [path, stored] : values) {
+        make(path, stored);
+        ASSERT_TRUE(go(path));
+
+        for (const Face face : {Face::Text, Face::Hex}) {
+            editor().showFace(int(face));
+            QWidget* const view = face == Face::Hex ? &editor().hex() : editor().edit().focusProxy();
+            QTest::keyClick(view, Qt::Key_A, Qt::ControlModifier);
+            QTest::keyClick(view, Qt::Key_C, Qt::ControlModifier);
+
+            const bool isExact = QGuiApplication::clipboard()->text().toStdString() ==
+                                 (face == Face::Hex ? zk::toHex(stored) : stored);
+            EXPECT_EQ(editor().note().contains(QStringLiteral("Raw bytes")), !isExact) << path;
+        }
+    }
+}
 
 TEST_F(ValueCodecs, ACounterIsEditedAsANumberAndInvalidTextIsNeverSaved) {
     const std::string stored = codec_samples::bytesOfHex("00000000000004d2");
