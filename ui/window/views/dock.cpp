@@ -98,8 +98,15 @@ void Dock::switchTo(int tab) {
     Dock* const other = group_.at(tab);
     const bool hadFocus = tabs_->hasFocus();
     setGroup(group_);
-    other->raise();
+    other->toFront();
     if (hadFocus) other->tabs_->setFocus();
+}
+
+// raise() alone does nothing if the dock was raised last, although restoring a layout or hiding the dock may
+// have selected another tab since then.
+void Dock::toFront() {
+    if (!isFloating()) lower();
+    raise();
 }
 
 void Dock::setVisible(bool visible) {
@@ -203,7 +210,7 @@ void DockArea::bringToFront(QWidget* panel) {
     for (Dock* dock : findChildren<Dock*>()) {
         if (dock->panel() != panel) continue;
         dock->show();
-        dock->raise();
+        dock->toFront();
     }
 }
 
@@ -247,7 +254,7 @@ void DockArea::putBack() {
         if (dock != first) tabifyDockWidget(first, dock);
         dock->show();
     }
-    first->raise();
+    first->toFront();
     arrange();
 }
 
@@ -281,7 +288,7 @@ void DockArea::onOpening(Dock* dock) {
     if (arranging_ || !shown_) return;
     if (collapsed_ && isAtBottom(dock)) {
         setCollapsed(false);
-        dock->raise();
+        dock->toFront();
     }
     hidden_.removeAll(dock);
 }
@@ -320,7 +327,7 @@ void DockArea::reveal(const QList<Dock*>& docks) {
         hidden_.removeAll(dock);
         dock->show();
     }
-    (front != nullptr ? front : docks.front())->raise();
+    (front != nullptr ? front : docks.front())->toFront();
 }
 
 QByteArray DockArea::save() {
@@ -345,7 +352,7 @@ void DockArea::showEvent(QShowEvent* event) {
             choiceWithAll_ = true;
         } else {
             Dock* const first = buttons_.front().first;
-            first->raise();
+            first->toFront();
             resizeDocks({first}, {std::max(height() * kDockPercent / 100, kUsefulDockHeight)}, Qt::Vertical);
         }
     }

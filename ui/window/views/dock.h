@@ -23,6 +23,8 @@ class Dock : public QDockWidget {
     // bar.
     Dock(QWidget* panel, const QString& name, const QString& title, QWidget* parent);
     void setVisible(bool visible) override;
+    // Selects the tab of this dock, or raises its window if it is detached.
+    void toFront();
     // Returns the widget that was passed to the constructor.
     QWidget* panel() const { return panel_; }
     // Shows a tab in the title bar for each of these docks, which include this one.

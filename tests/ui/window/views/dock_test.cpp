@@ -11,6 +11,8 @@
 
 #include <gtest/gtest.h>
 
+#include <random>
+
 namespace viv {
 
 struct Panels {
@@ -94,6 +96,44 @@ TEST(DockTest, AClosedPanelLeavesAButtonThatReopensIt) {
     buttonOf(found)->click();
     EXPECT_TRUE(found.dock()->isVisible());
     EXPECT_TRUE(QTest::qWaitFor([&] { return !buttonOf(found)->isVisible(); }, test::kPatienceMs));
+}
+
+TEST(DockTest, APanelsButtonShowsItAfterAnyRestart) {
+    constexpr int kCount = 4;
+    struct Area {
+        explicit Area(const QByteArray& state) {
+            for (int i = 0; i < kCount; ++i) {
+                panels += new QLabel;
+                area.add(panels.back(), QString::number(i), QString::number(i));
+            }
+            area.restore(state);
+            area.resize(900, 800);
+            area.show();
+        }
+        QList<QWidget*> panels;
+        DockArea area{new QLabel};
+    };
+
+    for (unsigned seed = 0; seed < 20; ++seed) {
+        std::mt19937 random(seed);
+        auto now = std::make_unique<Area>(QByteArray());
+        for (int step = 0; step < 20; ++step) {
+            const int index = int(random() % kCount);
+            QWidget* const panel = now->panels[index];
+            const unsigned action = random() % 5;
+            if (action == 0) now->area.putAway(panel);
+            if (action == 1) now->area.toggleAll();
+            if (action == 2) now->area.suspend(now->panels.mid(0, index == 0 ? 0 : index - 1));
+            if (action == 3) now = std::make_unique<Area>(now->area.save());
+            QCoreApplication::processEvents();
+
+            auto* const button = now->area.findChild<QToolButton*>(QStringLiteral("expand-%1").arg(index));
+            if (action != 4 || !button->isVisible()) continue;
+            button->click();
+            QCoreApplication::processEvents();
+            ASSERT_FALSE(panel->visibleRegion().isEmpty()) << "seed " << seed << ", step " << step;
+        }
+    }
 }
 
 TEST(DockTest, TheTitleBarHasTheTabsOfItsGroup) {
