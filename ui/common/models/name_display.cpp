@@ -2,9 +2,11 @@
 
 #include "acts/names.h"
 #include "ui/bridge/text.h"
+#include "ui/common/models/table_model.h"
 
 #include <algorithm>
 #include <cctype>
+#include <set>
 
 namespace viv {
 
@@ -51,6 +53,44 @@ QString elidedName(const QModelIndex& cell, int role, const QFontMetrics& metric
     const std::string_view distinct = distinctSuffix(name, at(cell.row() - 1), at(cell.row() + 1));
     return metrics.elidedText(distinct.size() < name.size() ? u'…' + fromUtf8(distinct) : whole,
                               Qt::ElideRight, width);
+}
+
+static QString pathWithLongestName(const QModelIndex& cell, const QFontMetrics& metrics, int width) {
+    const QString whole = cell.data().toString(), name = cell.data(kZnodeNameRole).toString();
+    if (metrics.horizontalAdvance(whole) <= width) return whole;
+
+    const QString prefix = metrics.elidedText(whole.chopped(name.size()), Qt::ElideMiddle,
+                                              std::max(width / 3, width - metrics.horizontalAdvance(name)));
+    return prefix + elidedName(cell, kZnodeNameRole, metrics, width - metrics.horizontalAdvance(prefix));
+}
+
+QString elidedPath(const QModelIndex& cell, const QFontMetrics& metrics, int width) {
+    const QString whole = cell.data().toString();
+    QString usual = pathWithLongestName(cell, metrics, width);
+    if (usual == whole) return usual;
+
+    // Find where the path differs from each neighbour.
+    constexpr qsizetype kContext = 4; // Characters before the difference.
+    std::set<qsizetype> starts;
+    bool isAmbiguous = false;
+    for (const int row : {cell.row() - 1, cell.row() + 1}) {
+        const QModelIndex neighbour = cell.siblingAtRow(row);
+        const QString other = neighbour.data().toString();
+        if (other.isEmpty() || other == whole) continue;
+
+        const qsizetype difference = std::ranges::mismatch(whole, other).in1 - whole.begin();
+        starts.insert(std::max<qsizetype>(0, difference - kContext));
+        if (pathWithLongestName(neighbour, metrics, width) == usual) isAmbiguous = true;
+    }
+    if (!isAmbiguous) return usual;
+
+    QString parts = *starts.begin() > 0 ? QStringLiteral("…") : QString();
+    const int partWidth = (width - metrics.horizontalAdvance(parts)) / int(starts.size());
+    for (const qsizetype start : starts) {
+        if (!parts.isEmpty() && !parts.endsWith(u'…')) break; // The first part has reached the end.
+        parts += metrics.elidedText(whole.mid(start), Qt::ElideRight, partWidth);
+    }
+    return parts;
 }
 
 } // namespace viv

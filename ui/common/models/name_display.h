@@ -22,4 +22,8 @@ std::string_view distinctSuffix(std::string_view name, std::string_view before, 
 // with the adjacent rows, and any other name loses its middle.
 QString elidedName(const QModelIndex& cell, int role, const QFontMetrics& metrics, int width);
 
+// Shortens the path in a cell with a kZnodeNameRole to `width` pixels. The last name gets most of the width.
+// If the row above or below would then look the same, the result shows where they differ instead.
+QString elidedPath(const QModelIndex& cell, const QFontMetrics& metrics, int width);
+
 } // namespace viv

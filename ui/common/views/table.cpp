@@ -28,17 +28,13 @@ std::optional<QString> copiedTextOf(const QModelIndex& cell) {
     return (whole.isValid() ? whole : cell.data()).toString();
 }
 
-// Shortens the cell's text to `width` pixels. In a path, the last name gets most of the width.
+// Shortens the cell's text to `width` pixels.
 QString elidedCellText(const QModelIndex& cell, const QFontMetrics& metrics, Qt::TextElideMode mode,
                        int width) {
     if (const QVariant own = cell.data(kElideRole); own.isValid()) mode = Qt::TextElideMode(own.toInt());
 
-    const QString whole = cell.data().toString(), name = cell.data(kZnodeNameRole).toString();
-    if (name.isEmpty() || metrics.horizontalAdvance(whole) <= width)
-        return metrics.elidedText(whole, mode, width);
-    const QString prefix = metrics.elidedText(whole.chopped(name.size()), Qt::ElideMiddle,
-                                              std::max(width / 3, width - metrics.horizontalAdvance(name)));
-    return prefix + elidedName(cell, kZnodeNameRole, metrics, width - metrics.horizontalAdvance(prefix));
+    if (!cell.data(kZnodeNameRole).toString().isEmpty()) return elidedPath(cell, metrics, width);
+    return metrics.elidedText(cell.data().toString(), mode, width);
 }
 
 class RowDelegate : public QStyledItemDelegate {

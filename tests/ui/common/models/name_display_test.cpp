@@ -1,10 +1,48 @@
 // Tests how long names are shortened for display.
 #include "ui/common/models/name_display.h"
 
+#include "ui/common/models/table_model.h"
+
+#include <QStandardItemModel>
+
 #include <gtest/gtest.h>
+
+#include <random>
+#include <set>
 
 namespace viv::test {
 namespace {
+
+TEST(ElidedPath, NeighboursWithLongPathsLookDifferent) {
+    const QFontMetrics metrics{QFont()};
+    for (unsigned seed = 0; seed < 200; ++seed) {
+        std::mt19937 random(seed);
+        const auto pattern =
+            seed % 2 == 0
+                ? QStringLiteral("dubbo://10.0.0.%1:20880/com.shop.Service?timeout=%2&side=provider")
+                : QStringLiteral("a-very-long-name-of-partition-%1-with-replica-%2-of-this-topic");
+        std::set<std::pair<QString, QString>> znodes;
+        while (znodes.size() < 6)
+            znodes.emplace(QStringLiteral("/dubbo/com.shop.orders.Service%1/providers/").arg(random() % 3),
+                           pattern.arg(random() % 2).arg(random() % 2));
+
+        QStandardItemModel model;
+        for (const auto& [parent, name] : znodes) {
+            auto* const item = new QStandardItem(parent + name);
+            item->setData(name, kZnodeNameRole);
+            model.appendRow(item);
+        }
+
+        const int width = metrics.horizontalAdvance(QString(30 + random() % 40, u'0'));
+        QString above;
+        for (int row = 0; row < model.rowCount(); ++row) {
+            const QString text = elidedPath(model.index(row, 0), metrics, width);
+            ASSERT_NE(text.toStdString(), above.toStdString()) << "seed " << seed;
+            ASSERT_LE(metrics.horizontalAdvance(text), width + 1) << "seed " << seed;
+            above = text;
+        }
+    }
+}
 
 TEST(DistinctSuffix, OmitsTheWordsThatBothNeighboursShare) {
     constexpr std::string_view kSeventh = "dubbo://10.0.3.7:20880/shop",
