@@ -75,6 +75,16 @@ void CompareEnds::connectFields() {
         connect(line, &QLineEdit::textEdited, this, &CompareEnds::edited);
         connect(line, &QLineEdit::returnPressed, this, &CompareEnds::compareRequested);
     }
+
+    // While two trees are compared at the same path, editing the source's path edits both.
+    connect(fromPath_, &QLineEdit::textEdited, this, [this](const QString& path) {
+        const bool isBetweenTrees = sessionIn(*from_) != nullptr && sessionIn(*from_) != destination();
+        const bool wereSame = toPath_->text() == previousFromPath_;
+        if (wereSame && isBetweenTrees) toPath_->setText(path);
+    });
+    connect(fromPath_, &QLineEdit::textChanged, this,
+            [this](const QString& path) { previousFromPath_ = path; });
+
     for (FileField* field : {file_, folder_})
         connect(field, &FileField::changed, this, [this, line = field->findChild<QLineEdit*>()] {
             const bool wasTyped = line->isModified();

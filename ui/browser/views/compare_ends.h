@@ -53,6 +53,7 @@ class CompareEnds : public QWidget {
     ConnectionTabs& tabs_;
     QPointer<Session> past_;
     QString pastWarning_;
+    QString previousFromPath_; // The text of `fromPath_` before the edit that is being reported.
     std::vector<QPointer<Session>> sessions_; // Both lists start with these, but `to_` lacks the past tree.
     QComboBox *from_, *to_;
     FileField *file_, *folder_;

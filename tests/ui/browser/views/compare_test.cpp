@@ -218,6 +218,20 @@ TEST_F(CompareWindow, DeletesNothingThatWasNotListed) {
     EXPECT_TRUE(exists("/b/old/late") && exists("/b/old/two"));
 }
 
+TEST_F(CompareWindow, TheDestinationPathFollowsTheSourcePathWhileTheyAreTheSame) {
+    Session* const lab = console->session();
+    connectToProduction();
+    CompareDialog::showFor(tabs(), {.session = lab, .path = "/a"});
+    auto &from = reviewPart<QLineEdit>("fromPath"), &to = reviewPart<QLineEdit>("toPath");
+
+    QTest::keyClicks(&from, QStringLiteral("/new"));
+    EXPECT_EQ(to.text().toStdString(), "/a/new");
+
+    QTest::keyClicks(&to, QStringLiteral("er"));
+    QTest::keyClicks(&from, QStringLiteral("/leaf"));
+    EXPECT_EQ(to.text().toStdString(), "/a/newer");
+}
+
 TEST_F(CompareWindow, ChangingAnEndDiscardsTheSelection) {
     open();
     toggleReviewRow("/b/config");
