@@ -188,9 +188,10 @@ void Planner::listExtras() {
 }
 
 // Servers before 3.7 close the connection when they receive whoAmI. It is therefore not sent if all ACLs are
-// open, or for listed subtrees, which never need a temporary ACL.
+// open. Listed subtrees never need a temporary ACL, so for them it is sent only on request.
 void Planner::identify() {
-    if (!request_.roots.empty() || std::ranges::all_of(*plan_.acls, isOpen)) return proceed();
+    const bool needsIdentities = request_.roots.empty() || options_.predictsLockout;
+    if (!needsIdentities || std::ranges::all_of(*plan_.acls, isOpen)) return proceed();
 
     client_.whoAmI([this, self = shared_from_this()](const auto& identities) {
         if (!identities && writes::isInDoubt(identities.error()) &&

@@ -25,6 +25,8 @@ struct PlanningOptions {
     std::size_t maxZnodes = 4'000'000; // The limit for the znodes that are found by listing subtrees.
     ValueCheck checkValue =
         {}; // If set, it checks each value that would be written. See Row::hasInvalidValue.
+    // If true, planAcl() requests the connection's identities, which show whether it could undo the plan.
+    bool predictsLockout = false;
 };
 
 // What the caller knows about the source and the destination of a write.

@@ -17,27 +17,13 @@ ReviewRequest deletionRequest(const std::vector<std::string>& paths, const plan:
     return request;
 }
 
-// The identities show whether the connection could still undo the plan.
-static void addIdentities(zk::client::Client& client, const std::shared_ptr<plan::Plan>& made,
-                          const plan::OnPlan& done) {
-    client.whoAmI([made, done](const auto& identities) {
-        if (identities)
-            for (const zk::jute::ClientInfo& info : *identities)
-                made->access.identities.push_back({info.authScheme, info.user});
-        plan::evaluate(*made);
-        done(std::move(*made));
-    });
-}
-
 ReviewRequest recursiveAclRequest(const std::string& path, const plan::Acl& acl) {
     ReviewRequest request{Review::Kind::SetAcl, Review::tr("Set the ACL of %1 and its descendants"), {path}};
     request.notes += Review::tr("New ACL: %1.").arg(aclText(acl));
     request.wholeScript = aclScript(request.roots, acl);
     request.produce = [path, acl](auto& client, auto options, auto done) {
-        plan::planAcl(client, {path}, acl, std::move(options), [&client, done](OrFailure<plan::Plan> made) {
-            if (!made) return done(std::move(made));
-            addIdentities(client, std::make_shared<plan::Plan>(std::move(*made)), done);
-        });
+        options.predictsLockout = true;
+        plan::planAcl(client, {path}, acl, std::move(options), std::move(done));
     };
     return request;
 }
