@@ -24,8 +24,7 @@ bool isLookAlike(char32_t code) {
 }
 
 bool isNameCharacter(char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' ||
-           c == '_' || c == '-';
+    return isLetterOrDigit(c) || c == '.' || c == '_' || c == '-';
 }
 
 Sentence describe(char32_t code) {

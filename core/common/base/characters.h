@@ -29,6 +29,13 @@ std::size_t displayWidth(std::string_view text);
 // Appends a Unicode code point as UTF-8.
 void appendUtf8(std::string& out, char32_t code);
 bool isUtf8(std::string_view text);
+// Both functions accept only ASCII characters, whatever the locale.
+constexpr bool isDigit(char c) {
+    return c >= '0' && c <= '9';
+}
+constexpr bool isLetterOrDigit(char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || isDigit(c);
+}
 // Returns the text with its ASCII letters in lower case, whatever the locale.
 std::string lowered(std::string_view text);
 // Returns the text with its ASCII letters in upper case.

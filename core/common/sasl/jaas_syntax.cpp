@@ -16,7 +16,7 @@ bool startsJaasWord(char c) {
 }
 
 bool continuesJaasWord(char c) {
-    return startsJaasWord(c) || (c >= '0' && c <= '9') || c == '.' || c == '-';
+    return startsJaasWord(c) || isDigit(c) || c == '.' || c == '-';
 }
 
 bool isJaasSpace(char c) {

@@ -2,6 +2,7 @@
 
 #include "base/address.h"
 #include "base/bytes.h"
+#include "base/characters.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -21,8 +22,7 @@ std::string quotedForWindows(const std::string& text) {
 
 std::string commandWord(const std::string& text) {
     const auto isSafe = [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-               std::string_view("-_./:,=+").find(c) != std::string_view::npos;
+        return isLetterOrDigit(c) || std::string_view("-_./:,=+").find(c) != std::string_view::npos;
     };
     if (!text.empty() && std::ranges::all_of(text, isSafe)) return text;
     if (std::filesystem::path::preferred_separator == '\\') return quotedForWindows(text);

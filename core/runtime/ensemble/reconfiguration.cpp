@@ -1,5 +1,6 @@
 #include "ensemble/reconfiguration.h"
 
+#include "base/characters.h"
 #include "base/parse.h"
 #include "config/server_line.h"
 
@@ -33,8 +34,7 @@ std::string lineWithRole(std::string line, config::Role role) {
 // Other characters could end the line or the list of a request.
 bool isValidMemberHost(std::string_view host) {
     return !host.empty() && std::ranges::all_of(host, [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-               std::string_view(".-_:%").find(c) != std::string_view::npos;
+        return isLetterOrDigit(c) || std::string_view(".-_:%").find(c) != std::string_view::npos;
     });
 }
 

@@ -1,15 +1,14 @@
 #include "ensemble/temporary_name.h"
 
+#include "base/characters.h"
+
 #include <algorithm>
 
 namespace zk::ensemble {
 
 std::string temporaryName(std::string_view token, const std::vector<std::string>& command) {
     constexpr std::size_t kMaxWordBytes = 24;
-    const auto isUnsafe = [](char c) {
-        return !((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' ||
-                 c == '-');
-    };
+    const auto isUnsafe = [](char c) { return !(isLetterOrDigit(c) || c == '.' || c == '-'); };
 
     std::string name = std::string(kTemporaryPrefix).append(token);
     for (std::size_t index = 0; index < std::min<std::size_t>(command.size(), 2); ++index) {

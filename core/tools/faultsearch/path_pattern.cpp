@@ -3,6 +3,7 @@
 #include "base/bytes.h"
 #include "base/characters.h"
 #include "base/parse.h"
+#include "base/wildcard.h"
 
 #include <algorithm>
 #include <iterator>
@@ -15,10 +16,6 @@ using Names = std::set<std::string_view>;
 
 constexpr std::string_view kDigits = "0123456789", kSeparators = "-_.:@,=?&%+ ";
 constexpr std::size_t kSequenceDigits = 10; // A time in seconds since 1970 is as long.
-
-bool isDigit(char c) {
-    return c >= '0' && c <= '9';
-}
 
 std::string_view withoutSequence(std::string_view name) {
     const std::size_t digits = name.size() - (name.find_last_not_of(kDigits) + 1);
@@ -146,27 +143,14 @@ struct Affixes {
     }
 };
 
-// After a mismatch, the last asterisk takes one more character.
 bool matchesName(std::string_view pattern, std::string_view name) {
-    std::optional<std::pair<std::string_view, std::string_view>> retry;
-    while (!name.empty()) {
-        if (pattern.starts_with('*')) {
-            pattern.remove_prefix(1);
-            retry = {pattern, name};
-        } else if (pattern.starts_with('#') && isDigit(name.front())) {
-            pattern.remove_prefix(1);
-            name.remove_prefix(std::min(name.find_first_not_of(kDigits), name.size()));
-        } else if (pattern.starts_with(name.front())) {
-            pattern.remove_prefix(1);
-            name.remove_prefix(1);
-        } else if (retry) {
-            retry->second.remove_prefix(1);
-            std::tie(pattern, name) = *retry;
-        } else {
-            return false;
-        }
-    }
-    return pattern.find_first_not_of('*') == std::string_view::npos;
+    return matchesWithWildcard(pattern, name, '*', [&](std::size_t element, std::size_t item) {
+        if (pattern[element] != '#' || !isDigit(name[item]))
+            return singleStepIf(pattern[element] == name[item]);
+
+        const std::size_t end = std::min(name.find_first_not_of(kDigits, item), name.size());
+        return std::optional(PatternStep{.items = end - item});
+    });
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "acts/glob.h"
 
 #include "base/characters.h"
+#include "base/wildcard.h"
 
 namespace zk::acts {
 namespace {
@@ -20,7 +21,6 @@ std::u32string charactersOf(std::string_view text) {
 
 // Returns the length of the glob's first element if that element matches the character, and otherwise 0.
 std::size_t matchElement(std::u32string_view glob, char32_t character) {
-    if (glob.empty()) return 0;
     if (glob[0] == U'?') return 1;
     if (glob[0] == U'\\' && glob.size() > 1) return glob[1] == character ? 2 : 0;
 
@@ -39,28 +39,10 @@ std::size_t matchElement(std::u32string_view glob, char32_t character) {
 }
 
 bool matchesCharacters(std::u32string_view glob, std::u32string_view text) {
-    // After a mismatch, the most recent star takes one more character.
-    bool hasStar = false;
-    std::u32string_view afterStar, textAtStar;
-    while (!text.empty()) {
-        if (glob.starts_with(U'*')) {
-            glob.remove_prefix(1);
-            hasStar = true;
-            afterStar = glob;
-            textAtStar = text;
-        } else if (const std::size_t length = matchElement(glob, text[0]); length > 0) {
-            glob.remove_prefix(length);
-            text.remove_prefix(1);
-        } else if (hasStar) {
-            textAtStar.remove_prefix(1);
-            glob = afterStar;
-            text = textAtStar;
-        } else {
-            return false;
-        }
-    }
-
-    return glob.find_first_not_of(U'*') == std::u32string_view::npos;
+    return matchesWithWildcard(glob, text, U'*', [&](std::size_t element, std::size_t item) {
+        const std::size_t length = matchElement(glob.substr(element), text[item]);
+        return length > 0 ? std::optional(PatternStep{.elements = length}) : std::nullopt;
+    });
 }
 
 } // namespace

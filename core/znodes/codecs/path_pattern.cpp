@@ -2,9 +2,8 @@
 
 #include "base/error_message.h"
 #include "base/parse.h"
+#include "base/wildcard.h"
 
-#include <algorithm>
-#include <optional>
 #include <vector>
 
 namespace zk::codecs {
@@ -17,39 +16,21 @@ std::vector<std::string_view> namesInPath(std::string_view path) {
     return names;
 }
 
-// After a mismatch it is enough to extend the latest wildcard, so there is no exponential backtracking.
-template <class Items, class Item, class Matches>
-bool matchesWithWildcard(const Items& pattern, const Items& items, Item wildcard, Matches matches) {
-    std::size_t next = 0, at = 0, resumeAt = 0;
-    std::optional<std::size_t> afterWildcard;
-    while (at < items.size()) {
-        if (next < pattern.size() && pattern[next] == wildcard) {
-            afterWildcard = ++next;
-            resumeAt = at;
-        } else if (next < pattern.size() && matches(pattern[next], items[at])) {
-            ++next;
-            ++at;
-        } else if (afterWildcard) {
-            next = *afterWildcard;
-            at = ++resumeAt;
-        } else {
-            return false;
-        }
-    }
-
-    while (next < pattern.size() && pattern[next] == wildcard)
-        ++next;
-    return next == pattern.size();
+bool matchesName(std::string_view pattern, std::string_view name) {
+    return matchesWithWildcard(pattern, name, '*', [&](std::size_t element, std::size_t item) {
+        return singleStepIf(pattern[element] == name[item]);
+    });
 }
 
 } // namespace
 
 bool matchesPattern(std::string_view pattern, std::string_view path) {
-    const auto matchesName = [](std::string_view wanted, std::string_view name) {
-        return matchesWithWildcard(wanted, name, '*', std::equal_to<>());
-    };
-    return pattern.starts_with('/') &&
-           matchesWithWildcard(namesInPath(pattern), namesInPath(path), std::string_view("**"), matchesName);
+    if (!pattern.starts_with('/')) return false;
+
+    const std::vector<std::string_view> wanted = namesInPath(pattern), names = namesInPath(path);
+    return matchesWithWildcard(wanted, names, "**", [&](std::size_t element, std::size_t item) {
+        return singleStepIf(matchesName(wanted[element], names[item]));
+    });
 }
 
 Result<void> checkPattern(std::string_view pattern) {
