@@ -12,6 +12,10 @@ namespace {
 using LabHealth = LabWindow;
 
 TEST_F(LabHealth, NamesTheUsersCrashAndOffersToStartTheServer) {
+    MonitorSettings settings = health().settings();
+    settings.intervalSeconds = 1;
+    health().setSettings(settings);
+
     const QWidget& healthPage = showOperatePage(OperatePage::Health);
     const auto cardOfCrash = [&]() -> const FindingCard* {
         for (const FindingCard* card : healthPage.findChildren<FindingCard*>())
