@@ -10,7 +10,11 @@ foreach(suite explain files labs lab_life lab_run lab_setup lab_settings lab_net
   set_tests_properties(interop.${suite} PROPERTIES LABELS interop TIMEOUT 300
     ENVIRONMENT "VIV=$<TARGET_FILE:viv>;PYTHONDONTWRITEBYTECODE=1")
 endforeach()
-set_tests_properties(interop.explain PROPERTIES TIMEOUT 900) # It runs viv explain on every incident many times.
+set_tests_properties(interop.explain PROPERTIES LABELS "interop;slow" TIMEOUT 900) # It runs viv explain on every incident many times.
+# The short version has one seed. Seeds 0 to 2 select whole logs instead of fragments.
+add_test(NAME interop.explain.short COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/explain_test.py)
+set_tests_properties(interop.explain.short PROPERTIES LABELS interop TIMEOUT 300
+  ENVIRONMENT "VIV=$<TARGET_FILE:viv>;PYTHONDONTWRITEBYTECODE=1;VIV_FIRST_SEED=3;VIV_SEEDS=1")
 set_tests_properties(interop.lab_network PROPERTIES SKIP_RETURN_CODE 77)
 find_program(INTEROP_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
 find_library(ZOOKEEPER_MT zookeeper_mt)
@@ -50,9 +54,10 @@ if(TARGET vivarium_console)
 endif()
 set(ports 20200)
 function(interop_test name suite)
-  add_test(NAME interop.${name} COMMAND ${INTEROP_PYTHON} -W ignore ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
+  cmake_parse_arguments(arg "" "" "CASES;ENVIRONMENT" ${ARGN})
+  add_test(NAME interop.${name} COMMAND ${INTEROP_PYTHON} -W ignore ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py ${arg_CASES})
   set_tests_properties(interop.${name} PROPERTIES LABELS "interop;slow" TIMEOUT 1200 COST 100 # the longest ones begin first
-    ENVIRONMENT "INTEROP_PORTS=${ports};${window_test}VIV=$<TARGET_FILE:viv>;C_CLIENT=$<TARGET_FILE:c_client>;C_RECIPES=$<TARGET_FILE:c_recipes>;RECIPES_CLIENT=$<TARGET_FILE:recipes_client>;NODE_FOLDER=${CMAKE_CURRENT_BINARY_DIR}/node;PYTHONDONTWRITEBYTECODE=1;${ARGN}")
+    ENVIRONMENT "INTEROP_PORTS=${ports};${window_test}VIV=$<TARGET_FILE:viv>;C_CLIENT=$<TARGET_FILE:c_client>;C_RECIPES=$<TARGET_FILE:c_recipes>;RECIPES_CLIENT=$<TARGET_FILE:recipes_client>;NODE_FOLDER=${CMAKE_CURRENT_BINARY_DIR}/node;PYTHONDONTWRITEBYTECODE=1;${arg_ENVIRONMENT}")
   math(EXPR ports "${ports} + 300") # PORTS in peers.py
   if(ports GREATER 32768)
     message(FATAL_ERROR "interop.${name} would use ports that the system assigns to outgoing connections. Reduce the range of each suite.")
@@ -62,8 +67,9 @@ endfunction()
 foreach(suite IN LISTS suites)
   interop_test(${suite} ${suite})
 endforeach()
-interop_test(recipes_on_apache recipes INTEROP_SERVERS=apache) # our library's recipes, on servers that are not ours
-set_tests_properties(interop.kazoo interop.java_client interop.mixed PROPERTIES LABELS interop) # ./test runs these.
+interop_test(recipes_on_apache recipes ENVIRONMENT INTEROP_SERVERS=apache) # our library's recipes, on servers that are not ours
+interop_test(mixed.short mixed CASES Mixed.test_ours_leads_two_of_ours) # In this case, each kind of server leads once.
+set_tests_properties(interop.kazoo interop.java_client interop.mixed.short PROPERTIES LABELS interop) # ./test runs these.
 add_test(NAME interop.download_releases COMMAND ${PROJECT_SOURCE_DIR}/installers/apache-releases)
 set_tests_properties(interop.download_releases PROPERTIES LABELS "interop;slow" TIMEOUT 1200 COST 200 FIXTURES_SETUP apache_releases)
 # The incidents run in their own network namespaces.
