@@ -10,8 +10,15 @@ list(REMOVE_ITEM views ${classroom})
 add_library(ui_test_support STATIC support/fakes.cpp support/fakes_ensemble.cpp support/main.cpp)
 target_link_libraries(ui_test_support PUBLIC zk_options zk::bridge Qt6::Widgets Qt6::Test GTest::gtest)
 
+# The longest randomised tests are slow. Each is registered a second time, as NAME.short, with only its first seeds.
+# In the tests with random faults, seed N has N servers, so the first two seeds would not be enough.
+set(short TEST_SUFFIX .short DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 900)
+
 zk_test(bridge SOURCES ${bridge} DEPENDS bridge EXTERNAL ui_test_support)
-zk_test(models SOURCES ${models} DEPENDS local models sim EXTERNAL ui_test_support)
+set(random ClassroomTruth.HoldsInSimulations:ClassroomTruth.HoldsInRealLabs)
+zk_test(models SOURCES ${models} DEPENDS local models sim EXTERNAL ui_test_support SLOW ${random})
+gtest_discover_tests(models_test TEST_FILTER ${random} TEST_PREFIX models. ${short} LABELS models ENVIRONMENT VIV_SEEDS=4)
+
 zk_test(classroom SOURCES ${classroom} DEPENDS views sim EXTERNAL ui_test_support SLOW Screens/*)
 # The layout of slides is checked in both languages.
 set(chinese ${PROJECT_SOURCE_DIR}/resources/translations/vivarium_zh_CN.ts)
@@ -20,10 +27,14 @@ target_sources(classroom_test PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/zh_CN.qm)
 target_compile_definitions(classroom_test PRIVATE VIV_CHINESE_CATALOGUE="${CMAKE_CURRENT_BINARY_DIR}/zh_CN.qm")
 # Exported pages take their Chinese texts from the embedded catalogue.
 target_sources(classroom_test PRIVATE $<TARGET_OBJECTS:vivarium_console_resources>)
+
 zk_test(window
   SOURCES ${views} support/lab_window.cpp ../core/runtime/launch/sshd.cpp ../core/runtime/net/certificates.cpp
   DEPENDS examine launch monitor sim views
-  EXTERNAL vivarium_console ui_test_support)
+  EXTERNAL vivarium_console ui_test_support
+  SLOW LabOperations.*:RandomFaults.*SimulatedServers:Locked.NothingThatTheWindowOffersChangesAnything)
+gtest_discover_tests(window_test TEST_FILTER LabOperations.* TEST_PREFIX window. ${short} LABELS window ENVIRONMENT VIV_SEEDS=1)
+gtest_discover_tests(window_test TEST_FILTER RandomFaults.*SimulatedServers TEST_PREFIX window. ${short} LABELS window ENVIRONMENT VIV_SEEDS=4)
 # Which ssh starts to ask.
 target_compile_definitions(window_test PRIVATE VIV_PROGRAM="$<TARGET_FILE:vivarium>" VIV_COMMAND="$<TARGET_FILE:viv>")
 add_dependencies(window_test vivarium viv)
@@ -31,8 +42,10 @@ add_dependencies(window_test vivarium viv)
 # These tests replace the monotonic clock, so they have a program of their own.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   zk_glob(seeded seeded/*.cpp)
+  set(random RandomUsers.TheConsoleAgreesWithTheServer:OneUndo.AnInterruptedMove*)
   zk_test(seeded SOURCES ${seeded} DEPENDS sim views EXTERNAL vivarium_console ui_test_support ${CMAKE_DL_LIBS}
-    PROPERTIES TIMEOUT 900)
+    SLOW ${random} PROPERTIES TIMEOUT 900)
+  gtest_discover_tests(seeded_test TEST_FILTER ${random} TEST_PREFIX seeded. ${short} LABELS seeded ENVIRONMENT VIV_SEEDS=4)
 endif()
 
 zk_glob(screens screens/*.cpp)

@@ -286,6 +286,22 @@ class Locked : public LabWindow {
         }
     }
 
+    // The walk must include tryButtons().
+    void expectNoChangeDuring(const std::function<void()>& walk) {
+        const std::string before = wholeTree();
+        const std::int64_t newest = last;
+        settle();
+        walk();
+        std::printf("[   FACT   ] %d things tried, %d buttons and entries of what they opened\n", tried,
+                    tamer.pressed);
+
+        EXPECT_EQ(wholeTree(), before);
+        EXPECT_EQ(last, newest);
+        for (const char* place : {"viv::NodeTree", "viv::NodePage", "viv::AddressBar", "viv::LinkStrip",
+                                  "viv::ChangesPanel", "viv::SearchPanel", "viv::ShellPanel"})
+            EXPECT_TRUE(pressedIn.contains(place)) << place;
+    }
+
     Tamer tamer;
     QString only; // empty: everything is tried
     int tried = 0;
@@ -294,23 +310,25 @@ class Locked : public LabWindow {
 };
 
 TEST_F(Locked, NothingThatTheWindowOffersChangesAnything) {
-    const std::string before = wholeTree();
-    const std::int64_t newest = last;
-    settle();
-    tryActions();
-    tryKeys();
-    tryButtons();
-    tryContextMenus();
-    tryTyping();
-    tryShell();
-    tryPalette();
-    std::printf("[   FACT   ] %d things tried, %d buttons and entries of what they opened\n", tried,
-                tamer.pressed);
-    EXPECT_EQ(wholeTree(), before);
-    EXPECT_EQ(last, newest);
-    for (const char* place : {"viv::NodeTree", "viv::NodePage", "viv::AddressBar", "viv::LinkStrip",
-                              "viv::ChangesPanel", "viv::SearchPanel", "viv::ShellPanel"})
-        EXPECT_TRUE(pressedIn.contains(place)) << place;
+    expectNoChangeDuring([this] {
+        tryActions();
+        tryKeys();
+        tryButtons();
+        tryContextMenus();
+        tryTyping();
+        tryShell();
+        tryPalette();
+    });
+}
+
+// The short version of the previous test, which has the label "slow".
+TEST_F(Locked, KeysButtonsAndShellCommandsChangeNothing) {
+    expectNoChangeDuring([this] {
+        tryKeys();
+        tryButtons();
+        tryTyping();
+        tryShell();
+    });
 }
 
 TEST_F(Locked, TheWalkFindsWhatGoesAroundTheLock) {
