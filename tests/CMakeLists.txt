@@ -2,7 +2,7 @@
 #
 # CTest labels divide the tests into three tiers:
 #   (neither)  ./test runs them.
-#   slow       ./test --slow, and therefore .ci/run, runs them too.
+#   slow       ./test --slow, and therefore .ci/run, runs them too. NAME.short is a short version for ./test.
 #   release    Only ./test --all runs them. They build packages, or the library from its sources.
 include(GoogleTest)
 
