@@ -4,6 +4,8 @@
 #include "ensemble/seats.h"
 
 #include <algorithm>
+#include <cctype>
+#include <functional>
 
 namespace zk::ensemble {
 
@@ -35,13 +37,56 @@ bool SceneServer::isUp() const {
 
 // --- Membership ---
 
+std::string ElectionScene::nameOf(ServerKey key) const {
+    const auto found = unidentified.find(key.sid_);
+    if (found == unidentified.end()) return std::to_string(key.sid_);
+
+    const client::Address& own = found->second;
+    const auto isUnique = [&](const auto& partOf) {
+        return std::ranges::count_if(
+                   unidentified, [&](const auto& each) { return partOf(each.second) == partOf(own); }) == 1;
+    };
+    // A part of an IP address could be mistaken for an ID.
+    const auto firstLabel = [](const client::Address& address) {
+        const bool isName =
+            !address.host.empty() && std::isalpha(static_cast<unsigned char>(address.host.front())) != 0;
+        return isName ? address.host.substr(0, address.host.find('.')) : address.host;
+    };
+
+    // On this machine, the host does not distinguish a server from those whose IDs are known.
+    const bool isLocal = own.host == "localhost" || own.host == "127.0.0.1";
+    if (!isLocal && isUnique(firstLabel)) return firstLabel(own);
+    if (!isLocal && isUnique(std::mem_fn(&client::Address::host))) return own.host;
+    if (isUnique(std::mem_fn(&client::Address::port))) return ":" + std::to_string(own.port);
+    return client::toString(own);
+}
+
+std::optional<Sid> ElectionScene::idOf(ServerKey key) const {
+    if (unidentified.contains(key.sid_)) return {};
+    return key.sid_;
+}
+
+std::vector<ServerView> ElectionScene::views() const {
+    std::vector<ServerView> all;
+    for (const auto& [key, server] : servers) {
+        ServerView& view = all.emplace_back();
+        static_cast<Seat&>(view) = server;
+        view.sid = key.sid_;
+        view.state = server.state;
+        view.serving = server.phase == Phase::Broadcast;
+        view.epoch = server.epoch;
+        view.zxid = server.zxid.value_or(server.inferred ? Zxid() : kUnknownZxid);
+    }
+    return all;
+}
+
 void ElectionScene::setSeat(Sid sid, const Seat& seat) {
     static_cast<Seat&>(servers[sid]) = seat;
     updateQuorum();
 }
 
 void ElectionScene::setSeats(const std::map<Sid, Seat>& seats) {
-    std::erase_if(servers, [&](const auto& each) { return !seats.contains(each.first); });
+    std::erase_if(servers, [&](const auto& each) { return !seats.contains(each.first.sid_); });
     std::erase_if(cuts,
                   [&](const auto& cut) { return !seats.contains(cut.first) || !seats.contains(cut.second); });
     for (const auto& [sid, seat] : seats)
@@ -50,13 +95,15 @@ void ElectionScene::setSeats(const std::map<Sid, Seat>& seats) {
 }
 
 void ElectionScene::updateQuorum() {
-    for (auto& [sid, server] : servers) {
+    std::map<Sid, Seat> seats;
+    for (auto& [key, server] : servers) {
         // A former voter's next vote is not the result of a comparison.
         if (server.observer) server.before.reset();
         server.isOutsider = server.isOutsider && server.observer;
         server.inferred = server.inferred || server.hasNoLog;
+        seats.emplace(key.sid_, server);
     }
-    quorum_ = quorumOf({servers.begin(), servers.end()});
+    quorum_ = quorumOf(seats);
 }
 
 bool ElectionScene::votesInGroups() const {
@@ -64,7 +111,7 @@ bool ElectionScene::votesInGroups() const {
 }
 
 // Computes the same sums that Quorum uses to decide on a majority.
-std::vector<VoteShare> ElectionScene::shares(const std::set<Sid>& votes) const {
+std::vector<VoteShare> ElectionScene::shares(const std::set<ServerKey>& votes) const {
     const bool grouped = votesInGroups();
     std::map<std::optional<std::int64_t>, VoteShare> all;
     for (const Sid sid : quorum_.voters()) {
@@ -82,8 +129,8 @@ std::vector<VoteShare> ElectionScene::shares(const std::set<Sid>& votes) const {
     return counted;
 }
 
-std::set<Sid> ElectionScene::running() const {
-    std::set<Sid> up;
+std::set<ServerKey> ElectionScene::running() const {
+    std::set<ServerKey> up;
     for (const auto& [sid, server] : servers)
         if (!server.observer && server.isUp()) up.insert(sid);
     return up;
@@ -244,7 +291,7 @@ void ElectionScene::decide(Sid sid, const ElectionDecided& decided) {
     SceneServer& server = servers.at(sid);
     if (decided.vote.leader == sid && !server.inferred) { // An inferred server's vote is not known.
         const Prediction expected = predict();
-        outcome = {sid, expected, expected.leader == sid || server.heard.contains(expected.leader)};
+        outcome = {sid, expected, expected.leader == sid || server.heard.contains(expected.leader.sid_)};
     }
     server.decision = decided.vote;
     adoptDecision(sid);
@@ -285,25 +332,25 @@ void ElectionScene::setLink(Sid from, Sid to, bool cut, Instant at) {
 
 // Returns true if the server is waiting for a silent leader, or for silent followers that its quorum needs.
 // Stopped servers do not count as silent, because their closed connections are noticed immediately.
-bool ElectionScene::lacksQuorumContact(Sid sid) const {
+bool ElectionScene::lacksQuorumContact(ServerKey sid) const {
     const SceneServer& server = servers.at(sid);
     if (!server.isUp() || !server.vote) return false;
 
     const Sid leader = server.vote->leader;
-    const auto isSilent = [&](Sid other) {
+    const auto isSilent = [&](ServerKey other) {
         return !joined(sid, other) || servers.at(other).state == ServerState::Paused;
     };
     if (server.state == ServerState::Following || server.state == ServerState::Observing)
         return servers.contains(leader) && isSilent(leader);
     if (server.state != ServerState::Leading || server.phase != Phase::Broadcast) return false;
 
-    std::set<Sid> heard = {sid}, connected = {sid};
+    std::set<ServerKey> heard = {sid}, connected = {sid};
     for (const auto& [other, its] : servers) {
         if (other == sid || !isRunning(its.state) || !its.vote || its.vote->leader != sid) continue;
         connected.insert(other);
         if (!isSilent(other)) heard.insert(other);
     }
-    return quorum_.contains(connected) && !quorum_.contains(heard);
+    return isMajority(connected) && !isMajority(heard);
 }
 
 void ElectionScene::updateTimeouts(Instant at) {
@@ -350,7 +397,7 @@ void ElectionScene::abandon(Sid server, Instant at) {
 std::pair<Sid, std::set<Sid>> ElectionScene::frontRunner() const {
     std::map<Sid, std::set<Sid>> votes;
     for (const auto& [sid, server] : servers)
-        if (server.vote && !server.observer && server.isUp()) votes[server.vote->leader].insert(sid);
+        if (server.vote && !server.observer && server.isUp()) votes[server.vote->leader].insert(sid.sid_);
     std::pair<Sid, std::set<Sid>> most;
     for (auto& [leader, voters] : votes)
         if (voters.size() >= most.second.size()) most = {leader, std::move(voters)};
@@ -358,14 +405,14 @@ std::pair<Sid, std::set<Sid>> ElectionScene::frontRunner() const {
 }
 
 // Returns the leader that has a quorum, if any. A joining server follows it, whatever its own zxid.
-std::optional<Sid> ElectionScene::establishedLeader() const {
+std::optional<ServerKey> ElectionScene::establishedLeader() const {
     for (const auto& [leader, server] : servers) {
         if (server.state != ServerState::Leading && server.state != ServerState::Standalone) continue;
-        std::set<Sid> with = {leader};
+        std::set<ServerKey> with = {leader};
         for (const auto& [sid, other] : servers)
             if (other.isUp() && joined(sid, leader) && other.vote && other.vote->leader == leader)
                 with.insert(sid);
-        if (quorum_.contains(with)) return leader;
+        if (isMajority(with)) return leader;
     }
     return {};
 }
@@ -400,7 +447,7 @@ Prediction ElectionScene::predict() const {
         made.leader = *leader;
         return made;
     }
-    if (!quorum_.contains(running())) return made;
+    if (!isMajority(running())) return made;
 
     made.kind = Prediction::Kind::Partitioned;
     std::ranges::sort(candidates, [this](const Vote& one, const Vote& other) {

@@ -2,16 +2,21 @@
 // shows it: each server's current and previous vote, the votes it has received, and its timers. It is built
 // by applying the servers' events in order, and it uses the election rules of protocol/election.
 //
+// A polled server may have an unknown ID, so the scene identifies its servers by ServerKey. A Sid in a scene
+// comes from a vote, a link or a session, and is always a real ID.
+//
 // It is a value type. Recording stores checkpoints of it, and reconstructs the scene for any moment.
 #pragma once
 
 #include "base/quorum.h"
 #include "ensemble/ensemble.h"
 #include "ensemble/scene_log.h"
+#include "ensemble/server_key.h"
 
 #include <map>
 #include <optional>
 #include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -86,10 +91,10 @@ struct Prediction {
         WillLead,
     };
     Kind kind = Kind::TooFew;
-    Sid leader = 0; // The server that a quorum votes for, or 0.
+    ServerKey leader; // The server that a quorum votes for, or 0.
     DecidingField edge =
         DecidingField::None; // `leader` beats the runner-up in this field. None if there is no runner-up.
-    std::set<Sid> out;       // Voters that are down or that `leader` cannot reach.
+    std::set<ServerKey> out; // Voters that are down or that `leader` cannot reach.
     bool operator==(const Prediction&) const = default;
 };
 
@@ -105,8 +110,9 @@ class ElectionScene {
     // More sessions than this would clutter the classroom.
     static constexpr std::size_t kMostSessions = 32;
 
-    std::map<Sid, SceneServer> servers;
-    std::set<std::pair<Sid, Sid>> cuts; // (from, to): `to` receives nothing from `from`.
+    std::map<ServerKey, SceneServer> servers;
+    std::map<Sid, client::Address> unidentified; // See recording::Recorded::unidentified.
+    std::set<std::pair<Sid, Sid>> cuts;          // (from, to): `to` receives nothing from `from`.
     std::map<SessionId, SceneSession> sessions;
 
     // The winner of the last election, and the prediction just before it was decided.
@@ -121,6 +127,15 @@ class ElectionScene {
     };
     std::optional<Outcome> outcome;
 
+    // Returns the server's ID. If that is unknown, returns the part of its address that distinguishes it,
+    // such as "zk-a" or ":2182". No two servers have the same name.
+    std::string nameOf(ServerKey key) const;
+    // Returns the server's ID, or nothing if that is unknown.
+    std::optional<Sid> idOf(ServerKey key) const;
+    // Returns the servers as a recording stores them. An unidentified server has its placeholder as its
+    // `sid`.
+    std::vector<ServerView> views() const;
+
     void setSeat(Sid sid, const Seat& seat);
     // Replaces the list of servers. Those that remain keep their state.
     void setSeats(const std::map<Sid, Seat>& seats);
@@ -133,16 +148,23 @@ class ElectionScene {
 
     int voters() const { return int(quorum_.voters().size()); }
     int needed() const { return voters() / 2 + 1; } // Assumes equal weights.
-    std::set<Sid> running() const;                  // Returns the running voters.
-    bool isVoter(Sid sid) const { return quorum_.isVoter(sid); }
+    std::set<ServerKey> running() const;            // Returns the running voters.
+    bool isVoter(ServerKey key) const { return quorum_.isVoter(key.sid_); }
     bool votesInGroups() const;
-    bool isMajority(const std::set<Sid>& votes) const { return quorum_.contains(votes); }
-    // Returns how close these votes are to a majority: one share, or one per voting group in group order.
-    std::vector<VoteShare> shares(const std::set<Sid>& votes) const;
-    // Returns true if the link between two servers works in both directions.
-    bool joined(Sid one, Sid other) const {
-        return !cuts.contains({one, other}) && !cuts.contains({other, one});
+    // Returns true if these servers, which are keys or IDs, form a quorum.
+    template <class Key = ServerKey>
+    bool isMajority(const std::set<Key>& votes) const {
+        std::set<Sid> sids;
+        for (const ServerKey key : votes)
+            sids.insert(key.sid_);
+        return quorum_.contains(sids);
     }
+    // Returns how close these votes are to a majority: one share, or one per voting group in group order.
+    std::vector<VoteShare> shares(const std::set<ServerKey>& votes) const;
+    // Returns true if the link between two servers works in both directions.
+    bool joined(ServerKey one, ServerKey other) const { return !isCut(one, other) && !isCut(other, one); }
+    // Returns true if `to` receives nothing from `from`.
+    bool isCut(ServerKey from, ServerKey to) const { return cuts.contains({from.sid_, to.sid_}); }
     // Returns true if any timer other than the vote resend delay is running at that moment.
     bool waitsAt(Instant moment) const;
     // Returns the servers that server `of` knows to vote for the same candidate as it does, including itself.
@@ -168,8 +190,8 @@ class ElectionScene {
     void trackSessions(const trace::Event& event);
     void abandon(Sid server, Instant at);
     void updateTimeouts(Instant at);
-    bool lacksQuorumContact(Sid sid) const;
-    std::optional<Sid> establishedLeader() const;
+    bool lacksQuorumContact(ServerKey sid) const;
+    std::optional<ServerKey> establishedLeader() const;
     std::set<Sid> reachableFrom(Sid from) const;
     void updateQuorum();
 

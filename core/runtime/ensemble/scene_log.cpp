@@ -58,7 +58,7 @@ bool eraseOldestEntries(std::vector<T>& values) {
 // Applies events to the log of one server. It lives only as long as one call to the scene.
 class LogTracker {
   public:
-    LogTracker(const std::map<Sid, SceneServer>& servers, SceneServer& server)
+    LogTracker(const std::map<ServerKey, SceneServer>& servers, SceneServer& server)
         : servers_(servers), server_(server), log_(server.log) {}
 
     // Makes the log end at this zxid, which the server itself has reported.
@@ -261,7 +261,7 @@ class LogTracker {
         eraseOldestEntries(log_.sync->added);
     }
 
-    const std::map<Sid, SceneServer>& servers_;
+    const std::map<ServerKey, SceneServer>& servers_;
     SceneServer& server_;
     SceneLog& log_;
 };

@@ -14,6 +14,7 @@ using ensemble::ElectionScene;
 using ensemble::isElectionEvent;
 using ensemble::Phase;
 using ensemble::SceneServer;
+using ensemble::ServerKey;
 using jute::PacketType;
 using trace::Event;
 using trace::ServerState;
@@ -68,7 +69,7 @@ bool isSettled(const ElectionScene& scene, Sid leader) {
 
 // Returns true if the server can reach a quorum. A former leader counts only the servers that it still leads.
 bool reachesQuorum(const ElectionScene& scene, Sid sid, bool asLeader) {
-    std::set<Sid> reached{sid};
+    std::set<ServerKey> reached{sid};
     for (const auto& [other, server] : scene.servers) {
         const bool counts = server.isUp() && (!asLeader || candidateOf(server) == sid);
         if (server.hasNoLog || (counts && scene.joined(sid, other))) reached.insert(other);
@@ -181,7 +182,9 @@ void ElectionNarrator::narrate(const Members& members, ElectionScene& scene) {
     ReplayStep step{.kind = StepKind::Reconfigured, .from = members.at, .until = members.at};
     for (const auto* const servers : {&before.servers, &std::as_const(scene).servers})
         for (const auto& [sid, server] : *servers)
-            if (!server.inferred && before.isVoter(sid) != scene.isVoter(sid)) step.servers[sid] = {};
+            if (const auto id = scene.idOf(sid);
+                id && !server.inferred && before.isVoter(sid) != scene.isVoter(sid))
+                step.servers[*id] = {};
     if (step.servers.empty() || scene.running().empty()) return;
 
     reconfiguration_ = step;
@@ -454,7 +457,7 @@ void ElectionNarrator::updateOutlook(Instant at, const ElectionScene& scene) {
     expectsMore_ = false;
     looking_.clear();
     for (const auto& [sid, server] : scene.servers) {
-        if (server.state == ServerState::Looking) looking_.insert(sid);
+        if (const auto id = scene.idOf(sid); id && server.state == ServerState::Looking) looking_.insert(*id);
         expectsMore_ = expectsMore_ || isInTransition(scene, server) || server.silenceTimeout.from != kNever;
     }
     // Servers that are stopped together are often LOOKING for a moment, which is not worth a replay.

@@ -1,13 +1,22 @@
 #include "recording/replay.h"
 
+#include <algorithm>
+
 namespace zk::recording {
+
+bool ReplayStep::involves(ensemble::ServerKey key) const {
+    return std::ranges::any_of(servers, [key](const auto& each) { return key == each.first; });
+}
 
 ensemble::ElectionScene sceneOfStep(ensemble::ElectionScene scene, const ReplayStep& step) {
     if (!step.isVoting()) return scene;
 
-    for (auto& [sid, server] : scene.servers) {
-        const auto part = step.servers.find(sid);
-        const auto vote = step.votes.find(sid);
+    for (auto& [key, server] : scene.servers) {
+        const auto sid = scene.idOf(key);
+        if (!sid) continue;
+
+        const auto part = step.servers.find(*sid);
+        const auto vote = step.votes.find(*sid);
         if (part == step.servers.end() && vote == step.votes.end()) continue;
         server.state = trace::ServerState::Looking;
         server.phase = ensemble::Phase::Election;
@@ -20,8 +29,8 @@ ensemble::ElectionScene sceneOfStep(ensemble::ElectionScene scene, const ReplayS
 
 ensemble::ElectionScene withChangesSince(ensemble::ElectionScene scene,
                                          const ensemble::ElectionScene& earlier) {
-    for (auto& [sid, server] : scene.servers) {
-        const auto found = earlier.servers.find(sid);
+    for (auto& [key, server] : scene.servers) {
+        const auto found = earlier.servers.find(key);
         if (server.polls || !server.vote || !server.before || found == earlier.servers.end()) continue;
 
         const ensemble::SceneServer& then = found->second;
@@ -29,9 +38,10 @@ ensemble::ElectionScene withChangesSince(ensemble::ElectionScene scene,
             if (then.vote == server.vote) server.before.reset();
             continue;
         }
-        if (!server.zxid || server.before->round != server.vote->round) continue;
+        const auto sid = scene.idOf(key);
+        if (!sid || !server.zxid || server.before->round != server.vote->round) continue;
 
-        trace::Vote shown{sid, *server.zxid, server.vote->round, server.epoch};
+        trace::Vote shown{*sid, *server.zxid, server.vote->round, server.epoch};
         if (then.state == trace::ServerState::Looking && then.vote && then.vote->round == shown.round)
             shown = *then.vote;
         if (shown.leader != server.vote->leader) server.before = shown;

@@ -89,6 +89,8 @@ struct ReplayStep {
     // here has not voted yet.
     std::map<Sid, std::optional<trace::Vote>> votes{};
 
+    // Returns true if the step is about this server.
+    bool involves(ensemble::ServerKey key) const;
     bool isFault() const { return kind < Kind::Timeout; }
     bool isVoting() const { return kind >= Kind::Looking && kind <= Kind::VoteChange; }
     bool isWait() const { return kind == Kind::Timeout || kind == Kind::FinalWait; }

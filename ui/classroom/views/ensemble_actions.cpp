@@ -312,11 +312,10 @@ void EnsembleActions::fill(QMenu& menu) {
 
     QMenu* const servers = menu.addMenu(tr("Select a se&rver"));
     for (const Sid sid : zk::ensemble::serverIds(ensemble_->servers())) {
-        QAction* const item =
-            servers->addAction(tr("Server %1").arg(ProtocolText::nameOf(ensemble_->recording(), sid)), this,
-                               [this, sid] { view_.choose(sid); });
+        QAction* const item = servers->addAction(tr("Server %1").arg(nameOf(ensemble_->scene(), sid)), this,
+                                                 [this, sid] { view_.choose(sid); });
         item->setCheckable(true);
-        item->setChecked(sid == view_.chosen());
+        item->setChecked(view_.isChosen(sid));
     }
 
     menu.addSeparator();

@@ -45,7 +45,7 @@ constexpr int kLabelledBarWidth = 1150; // From this width on, the buttons that 
 QString endingLabel(const Endings::Ending& ending, const ElectionScene& last, Instant start) {
     const Prediction outcome = last.predict();
     const QString leader = outcome.kind == Prediction::Kind::HasLeader
-                               ? TimeBar::tr("leader: server %1").arg(outcome.leader)
+                               ? TimeBar::tr("leader: server %1").arg(nameOf(last, outcome.leader))
                                : TimeBar::tr("no leader");
     if (!ending.forkedAt) return TimeBar::tr("Ending %1 (original, %2)").arg(ending.number).arg(leader);
     return TimeBar::tr("Ending %1 (forked at %2, %3)")
@@ -114,19 +114,19 @@ void Scrubber::drawMarks(QPainter& painter) const {
     const Recording& recording = ensemble_->recording();
     struct Mark {
         double x;
-        Sid sid;
+        std::optional<Sid> sid;
         ServerState state;
     };
 
     std::vector<Mark> marks;
-    for (const auto& [sid, changes] : recording.changes()) {
+    for (const auto& [key, changes] : recording.changes()) {
         bool down = true;
         for (const std::size_t each : changes) {
             const zk::trace::Event& event = recording.events()[each];
             const ServerState state = event.as<StateChanged>()->state;
             const bool goes = !zk::ensemble::isRunning(state);
             if (goes != down && event.at <= ensemble_->playback().seen())
-                marks.push_back({xOf(event.at), sid, state});
+                marks.push_back({xOf(event.at), recording.firstScene().idOf(key), state});
             down = goes;
         }
     }
@@ -138,10 +138,10 @@ void Scrubber::drawMarks(QPainter& painter) const {
         const bool crashed = mark.state == ServerState::Crashed;
         painter.setPen(QPen(crashed ? theme.crashed : theme.quiet, 1.5));
         painter.drawLine(QPointF(mark.x, groove().top() - 7), QPointF(mark.x, groove().top() - 2));
-        if (mark.x < free || recording.coverage().unidentified.contains(mark.sid)) continue;
+        if (mark.x < free || !mark.sid) continue;
 
         painter.drawText(QRectF(mark.x - 15, 0, 30, groove().top() - 7), Qt::AlignHCenter | Qt::AlignBottom,
-                         QString::number(mark.sid));
+                         QString::number(*mark.sid));
         free = mark.x + kMarksApart;
     }
 }

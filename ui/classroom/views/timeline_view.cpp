@@ -65,21 +65,21 @@ void TimelineView::listServers(QMenu& menu) {
     menu.clear();
     if (!ensemble_) return;
 
-    std::set<Sid> all;
-    for (const auto& [sid, server] : ensemble_->scene().servers)
-        all.insert(sid);
-    for (const auto& [sid, changes] : ensemble_->recording().changes())
-        all.insert(sid);
+    std::set<ServerKey> all;
+    for (const auto& [key, server] : ensemble_->scene().servers)
+        all.insert(key);
+    for (const auto& [key, changes] : ensemble_->recording().changes())
+        all.insert(key);
 
-    for (const Sid sid : all) {
-        QAction* const item = menu.addAction(
-            tr("Server &%1").arg(ProtocolText::nameOf(ensemble_->recording(), sid)), this, [this, sid] {
+    for (const ServerKey key : all) {
+        QAction* const item =
+            menu.addAction(tr("Server &%1").arg(nameOf(ensemble_->scene(), key)), this, [this, key] {
                 TimelineFilter next = filter_;
-                if (next.hiddenServers.erase(sid) == 0) next.hiddenServers.insert(sid);
+                if (next.hiddenServers.erase(key) == 0) next.hiddenServers.insert(key);
                 setFilter(next);
             });
         item->setCheckable(true);
-        item->setChecked(!filter_.hiddenServers.contains(sid));
+        item->setChecked(!filter_.hiddenServers.contains(key));
     }
 }
 

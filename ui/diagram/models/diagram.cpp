@@ -114,10 +114,10 @@ double drawPanelFooter(Canvas& canvas, const DiagramInput& input, const QRectF& 
 
 QString ensemblePhaseText(const ElectionScene& scene) {
     std::int64_t round = 0;
-    std::optional<Sid> isolatedLeader;
-    for (const auto& [sid, server] : scene.servers) {
+    std::optional<ServerKey> isolatedLeader;
+    for (const auto& [key, server] : scene.servers) {
         if (server.state == ServerState::Standalone) return DiagramStatusText::tr("Standalone");
-        if (server.state == ServerState::Leading) isolatedLeader = sid;
+        if (server.state == ServerState::Leading) isolatedLeader = key;
         if (server.state == ServerState::Looking && server.vote && !server.polls && !server.observer)
             round = std::max(round, server.vote->round);
     }
@@ -133,7 +133,8 @@ QString ensemblePhaseText(const ElectionScene& scene) {
     case Phase::Down: break;
     }
 
-    if (isolatedLeader) return DiagramStatusText::tr("Leader %1 cannot commit writes").arg(*isolatedLeader);
+    if (isolatedLeader)
+        return DiagramStatusText::tr("Leader %1 cannot commit writes").arg(nameOf(scene, *isolatedLeader));
     return scene.running().empty() ? DiagramStatusText::tr("Stopped") : DiagramStatusText::tr("No leader");
 }
 

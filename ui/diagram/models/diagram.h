@@ -20,7 +20,7 @@ using zk::lesson::View;
 // Selects the messages that a timeline shows.
 struct TimelineFilter {
     std::set<MessageCategory> hiddenCategories{};
-    std::set<Sid> hiddenServers{};
+    std::set<ServerKey> hiddenServers{};
     std::size_t maxMessages = SIZE_MAX; // Only this many of the latest messages are shown.
 
     // Returns false if the message's category, sender or receiver is hidden.
@@ -59,7 +59,7 @@ struct DiagramInput {
     std::vector<std::string> messages{}; // See Step::messages.
     bool reducedMotion = false;          // A message in flight stays in the middle of its path.
     bool predicts = true;                // If false, the diagram does not predict the next leader.
-    std::optional<Sid> selected{};
+    std::optional<ServerKey> selected{};
     zk::lesson::ClientScene clients{};
     QString caption{}; // If space is short, paths and zxids that occur in it are dropped last.
     // During a lesson, the caption has this step's text, and the panel has its question.
@@ -76,6 +76,8 @@ struct DiagramInput {
     std::optional<Instant> now{};
     bool showsChart = false; // If true, the item "chart" keeps the panel free for the chart's widget.
 
+    // Returns the name of a server. See ElectionScene::nameOf().
+    QString nameOf(ServerKey key) const { return viv::nameOf(recording.firstScene(), key); }
     // Returns the scene to draw.
     ElectionScene scene() const;
 };
@@ -107,7 +109,7 @@ std::vector<LegendEntry> serversLegend(const DiagramInput& input);
 // Adds a bar to the current item. Each voter of `share` is a segment whose width is its weight, and those in
 // `counted` are first and coloured. A mark shows the quorum. Returns the mark's horizontal position.
 double drawQuorumBar(Canvas& canvas, const ElectionScene& scene, const zk::ensemble::VoteShare& share,
-                     const std::set<Sid>& counted, Hue hue, const QRectF& bar);
+                     const std::set<ServerKey>& counted, Hue hue, const QRectF& bar);
 // Adds the size of the quorum to the current item, at the top of the area and above that mark.
 void drawQuorumLabel(Canvas& canvas, const ElectionScene& scene, double mark, const QRectF& area);
 // These return the heights below which drawServers() and drawVotes() cannot show this many servers.

@@ -325,8 +325,8 @@ void ClientsPanel::drawLine(const Route& route) {
 void ClientsPanel::drawEnsemble(const QRectF& area) {
     const auto& servers = input_.recording.sceneAt(input_.moment).servers;
     for (int detail = 2; detail >= 0; --detail) {
-        const auto textOf = [&](Sid sid, const SceneServer& server) {
-            const QString name = detail > 0 ? tr("server %1").arg(sid) : QString::number(sid);
+        const auto textOf = [&](ServerKey sid, const SceneServer& server) {
+            const QString name = detail > 0 ? tr("server %1").arg(input_.nameOf(sid)) : input_.nameOf(sid);
             const QString state = stateWord(server.state);
             const bool named = !server.isUp() || captionHasWord(input_.caption, state);
             return detail > 1 && named ? name + u' ' + state : name;
@@ -339,7 +339,7 @@ void ClientsPanel::drawEnsemble(const QRectF& area) {
 
         for (const auto& [sid, server] : servers) {
             canvas_
-                .begin(Role::Label, QStringLiteral("ensemble:%1").arg(sid),
+                .begin(Role::Label, QStringLiteral("ensemble:%1").arg(input_.nameOf(sid)),
                        ClassroomTooltips::of(server.state))
                 .server = sid;
             canvas_.stateIcon(server.state, QRectF(x, area.center().y() - 9, 18, 18), server.inferred);

@@ -130,8 +130,7 @@ void LogsPanel::layOutRows() {
 
     double epochWidth = 0;
     for (const LogRow& row : grid_.rows) {
-        idWidth_ =
-            std::max(idWidth_, widthOfText(QString::number(row.sid), {zxidStyle().size + 2, {}, true}));
+        idWidth_ = std::max(idWidth_, widthOfText(input_.nameOf(row.key), {zxidStyle().size + 2, {}, true}));
         epochWidth = std::max(epochWidth, widthOfText(tr("epoch %1").arg(row.epoch), kQuietText));
     }
     idWidth_ += 30;
@@ -247,7 +246,7 @@ std::vector<LegendEntry> LogsPanel::legend() const {
 
 void LogsPanel::drawRow(const LogRow& row, double top) {
     const double cellTop = top + 2, middle = cellTop + cellHeight_ / 2;
-    if (input_.selected == row.sid) {
+    if (input_.selected == row.key) {
         canvas_.begin(Role::Background, QStringLiteral("log:selected"));
         canvas_.box(QRectF(area_.left(), top, area_.width(), cellHeight_ + 4), {Hue::Accent, 8});
     }
@@ -268,7 +267,7 @@ void LogsPanel::drawRow(const LogRow& row, double top) {
 
         const bool isFirstDiscarded = cell == std::ranges::find_if(row.cells, &LogCell::isDiscarded);
         if (!isFirstDiscarded || row.sync->method != Method::Trunc) continue;
-        canvas_.begin(Role::Link, QStringLiteral("log:%1:cut").arg(row.sid),
+        canvas_.begin(Role::Link, QStringLiteral("log:%1:cut").arg(input_.nameOf(row.key)),
                       tr("TRUNC %1: the leader instructs this server to remove every entry after zxid %1.")
                           .arg(zxidText(row.sync->zxid)));
         const double overhang = rowMargin_ >= 8 ? 8 : 2;
@@ -277,7 +276,7 @@ void LogsPanel::drawRow(const LogRow& row, double top) {
     }
 
     if (row.cells.empty() && !row.hasEarlier) {
-        canvas_.begin(Role::Label, QStringLiteral("log:%1:empty").arg(row.sid));
+        canvas_.begin(Role::Label, QStringLiteral("log:%1:empty").arg(input_.nameOf(row.key)));
         canvas_.text(row.polled ? tr("log not reported") : tr("empty log"), kQuietText,
                      {cellsLeft_ + kPadding, middle});
     }
@@ -289,16 +288,16 @@ void LogsPanel::drawServer(const LogRow& row, double middle) {
     const QString epoch =
         tr("The current epoch of server %1 is %2. It is the epoch of the last leader that the "
            "server synchronised with, and can be larger than the epoch in its last zxid.")
-            .arg(row.sid)
+            .arg(input_.nameOf(row.key))
             .arg(row.epoch);
     canvas_
-        .begin(Role::Label, QStringLiteral("log:%1").arg(row.sid),
+        .begin(Role::Label, QStringLiteral("log:%1").arg(input_.nameOf(row.key)),
                row.polled ? tr("log not reported") : ClassroomTooltips::of(row.state) + u'\n' + epoch)
-        .server = row.sid;
+        .server = row.key;
 
     const double left = area_.left() + 4, y = hasTwoLines() ? middle - 12 : middle;
     if (!row.polled) canvas_.stateIcon(row.state, QRectF(left, y - 10, 20, 20));
-    canvas_.text(QString::number(row.sid), {zxidStyle().size + (hasTwoLines() ? 2 : 0), {Hue::Text}, true},
+    canvas_.text(input_.nameOf(row.key), {zxidStyle().size + (hasTwoLines() ? 2 : 0), {Hue::Text}, true},
                  {left + 30, y});
 
     if (row.polled) return;
@@ -314,7 +313,8 @@ void LogsPanel::drawCell(const LogRow& row, const LogCell& cell, const QRectF& b
     Stroke stroke{
         {hue}, received || cell.fresh ? 4.0 : 2.0, solid ? Stroke::Dash::Solid : Stroke::Dash::Dashed};
     if (cell.mark == Mark::Removed) stroke.dash = Stroke::Dash::Dotted;
-    canvas_.begin(Role::Entry, QStringLiteral("entry:%1:%2").arg(row.sid).arg(entry.zxid.value),
+    canvas_.begin(Role::Entry,
+                  QStringLiteral("entry:%1:%2").arg(input_.nameOf(row.key)).arg(entry.zxid.value),
                   explanationOf(row, cell));
     const double inset = stroke.width / 2 - 1; // A thick outline grows inwards.
     canvas_.box(box.adjusted(inset, inset, -inset, -inset), solid ? Tint{hue, 14} : Tint{Hue::Ground},
@@ -349,7 +349,8 @@ void LogsPanel::drawEllipsis(const LogRow& row, const Slot& slot, double middle)
     };
     const bool isFirst = &slot == &slots_.front();
     if (!(isFirst && row.hasEarlier) && std::ranges::none_of(row.cells, isHidden)) return;
-    canvas_.begin(Role::Label, QStringLiteral("log:%1:more:%2").arg(row.sid).arg(&slot - slots_.data()),
+    canvas_.begin(Role::Label,
+                  QStringLiteral("log:%1:more:%2").arg(input_.nameOf(row.key)).arg(&slot - slots_.data()),
                   tr("The log has more entries here, which are not shown."));
     for (const double x : {0.0, 8.0, 16.0})
         canvas_.ellipse(QRectF(slot.left + x, middle - 2, 4, 4), {Hue::Quiet});
@@ -386,7 +387,8 @@ void LogsPanel::drawNotes(const LogRow& row, const std::map<Mark, QRectF>& marke
         note->left = std::min(note->left, right - note->width);
         if (note->left < area_.left()) break;
         right = note->left - 16;
-        canvas_.begin(Role::Label, QStringLiteral("log:%1:note:%2").arg(row.sid).arg(notes.rend() - note));
+        canvas_.begin(Role::Label,
+                      QStringLiteral("log:%1:note:%2").arg(input_.nameOf(row.key)).arg(notes.rend() - note));
         canvas_.text(note->label.text, note->label.style, {note->left, y});
     }
 }
@@ -454,16 +456,18 @@ QString LogsPanel::explanationOf(const LogRow& row, const LogCell& cell) const {
         lines += tr("Client: %1").arg(client);
 
     if (cell.mark == Mark::ToBeRemoved)
-        lines += tr("The leader does not have this entry, so server %1 must remove it.").arg(row.sid);
+        lines += tr("The leader does not have this entry, so server %1 must remove it.")
+                     .arg(input_.nameOf(row.key));
     else if (cell.mark == Mark::Removed)
-        lines += tr("The leader does not have this entry, so server %1 has removed it.").arg(row.sid);
+        lines += tr("The leader does not have this entry, so server %1 has removed it.")
+                     .arg(input_.nameOf(row.key));
     else if (entry.committed)
         lines += tr("This entry is committed: a quorum has logged it, so every later leader will have it.");
     else
         lines +=
             tr("Server %1 has logged this entry, but does not know whether a quorum has logged it too. If "
                "the leader changes, the entry survives only if the new leader has it.")
-                .arg(row.sid);
+                .arg(input_.nameOf(row.key));
 
     if (cell.mark == Mark::Added)
         lines +=
@@ -491,9 +495,9 @@ void LogsPanel::describe(const LogRow& row) {
 
     if (!entries.isEmpty())
         canvas_.describe(
-            tr("The log of server %1 ends with %2.").arg(QString::number(row.sid), listed(entries)));
+            tr("The log of server %1 ends with %2.").arg(input_.nameOf(row.key), listed(entries)));
     else if (!row.polled && !row.hasEarlier)
-        canvas_.describe(tr("The log of server %1 is empty.").arg(row.sid));
+        canvas_.describe(tr("The log of server %1 is empty.").arg(input_.nameOf(row.key)));
 }
 
 } // namespace

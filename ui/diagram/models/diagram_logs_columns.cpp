@@ -14,7 +14,7 @@ namespace viv {
 
 namespace {
 
-using LoggedOnServer = std::set<std::pair<Sid, zk::Zxid>>;
+using LoggedOnServer = std::set<std::pair<ServerKey, zk::Zxid>>;
 
 // Returns the entries that were logged or committed within the time for which a message is visible.
 LoggedOnServer freshLogEntries(const DiagramInput& input) {
@@ -52,11 +52,11 @@ void markSynchronisation(LogRow& row, const zk::ensemble::LogSync& sync) {
     }
 }
 
-LogRow logRowOf(Sid sid, const SceneServer& server, Instant since, const LoggedOnServer& fresh) {
-    LogRow row{sid, server.state, server.epoch, server.inferred || !server.zxid, server.log.hasEarlier};
+LogRow logRowOf(ServerKey key, const SceneServer& server, Instant since, const LoggedOnServer& fresh) {
+    LogRow row{key, server.state, server.epoch, server.inferred || !server.zxid, server.log.hasEarlier};
     if (row.polled) return row;
     for (const zk::ensemble::LogEntry& entry : server.log.entries)
-        row.cells.push_back({entry, LogCell::Mark::None, fresh.contains({sid, entry.zxid})});
+        row.cells.push_back({entry, LogCell::Mark::None, fresh.contains({key, entry.zxid})});
     if (server.log.sync && server.log.sync->applied > since) {
         row.sync = server.log.sync;
         markSynchronisation(row, *row.sync);
@@ -107,10 +107,10 @@ bool isKnownUncommitted(const ElectionScene& scene, const zk::ensemble::LogEntry
 } // namespace
 
 bool awaitsQuorum(const ElectionScene& scene, zk::Zxid zxid) {
-    std::set<Sid> logged, following;
-    for (const auto& [sid, server] : scene.servers) {
-        if (server.zxid >= zxid || server.inferred) logged.insert(sid);
-        if (server.phase == Phase::Broadcast && server.epoch == zxid.epoch()) following.insert(sid);
+    std::set<ServerKey> logged, following;
+    for (const auto& [key, server] : scene.servers) {
+        if (server.zxid >= zxid || server.inferred) logged.insert(key);
+        if (server.phase == Phase::Broadcast && server.epoch == zxid.epoch()) following.insert(key);
     }
     return !scene.isMajority(logged) && !std::ranges::includes(logged, following);
 }
@@ -118,8 +118,8 @@ bool awaitsQuorum(const ElectionScene& scene, zk::Zxid zxid) {
 LogGrid logGridOf(const DiagramInput& input) {
     const LoggedOnServer fresh = freshLogEntries(input);
     LogGrid grid;
-    for (const auto& [sid, server] : input.recording.sceneAt(input.moment).servers)
-        grid.rows.push_back(logRowOf(sid, server, input.since, fresh));
+    for (const auto& [key, server] : input.recording.sceneAt(input.moment).servers)
+        grid.rows.push_back(logRowOf(key, server, input.since, fresh));
     assignLogColumns(grid);
 
     const ElectionScene& scene = input.recording.sceneAt(input.moment);

@@ -23,7 +23,7 @@ struct LogCell {
 };
 
 struct LogRow {
-    Sid sid = 0;
+    ServerKey key{};
     zk::trace::ServerState state = zk::trace::ServerState::Stopped;
     std::int64_t epoch = 0;
     bool polled = false;          // The server does not report its log.

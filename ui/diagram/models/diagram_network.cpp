@@ -21,26 +21,27 @@ class NetworkText {
 
 constexpr Stroke kCutLinkStroke{{Hue::Crashed, 70}, 2, Stroke::Dash::Dotted};
 
-bool inSamePartition(const Partitions& partitions, Sid one, Sid other) {
-    return std::ranges::any_of(
-        partitions, [=](const std::set<Sid>& group) { return group.contains(one) && group.contains(other); });
+bool inSamePartition(const Partitions& partitions, ServerKey one, ServerKey other) {
+    return std::ranges::any_of(partitions, [=](const std::set<ServerKey>& group) {
+        return group.contains(one) && group.contains(other);
+    });
 }
 
-bool partitionHasQuorum(const ElectionScene& scene, std::set<Sid> group) {
-    const std::set<Sid> running = scene.running();
-    std::erase_if(group, [&](Sid sid) { return !running.contains(sid); });
+bool partitionHasQuorum(const ElectionScene& scene, std::set<ServerKey> group) {
+    const std::set<ServerKey> running = scene.running();
+    std::erase_if(group, [&](ServerKey key) { return !running.contains(key); });
     return scene.isMajority(group);
 }
 
 // Returns true if the servers of two groups alternate around the ring.
-bool partitionsAlternate(const std::set<Sid>& one, const std::set<Sid>& other) {
-    std::set<Sid> both = one;
+bool partitionsAlternate(const std::set<ServerKey>& one, const std::set<ServerKey>& other) {
+    std::set<ServerKey> both = one;
     both.insert(other.begin(), other.end());
     int changes = 0;
-    Sid previous = *both.rbegin();
-    for (const Sid sid : both) {
-        if (one.contains(sid) != one.contains(previous)) ++changes;
-        previous = sid;
+    ServerKey previous = *both.rbegin();
+    for (const ServerKey key : both) {
+        if (one.contains(key) != one.contains(previous)) ++changes;
+        previous = key;
     }
     return changes > 2;
 }
@@ -54,9 +55,9 @@ Partitions regionsOf(const ElectionScene& scene, const Partitions& partitions) {
     if (!crossing) return partitions;
 
     Partitions runs;
-    for (const auto& [sid, server] : scene.servers) {
-        if (runs.empty() || !inSamePartition(partitions, sid, *runs.back().begin())) runs.emplace_back();
-        runs.back().insert(sid);
+    for (const auto& [key, server] : scene.servers) {
+        if (runs.empty() || !inSamePartition(partitions, key, *runs.back().begin())) runs.emplace_back();
+        runs.back().insert(key);
     }
 
     // The last server is a neighbour of the first.
@@ -90,14 +91,14 @@ QPolygonF convexHullOf(std::vector<QPointF> points) {
 }
 
 // Returns the outline of a group's servers at a distance of `margin`, with rounded corners.
-QPolygonF regionOutline(const std::set<Sid>& group, const Ring& ring, double margin) {
+QPolygonF regionOutline(const std::set<ServerKey>& group, const Ring& ring, double margin) {
     std::vector<QPointF> points;
     constexpr int kCorners = 32;
-    for (const Sid sid : group) {
-        const double radius = ring.body(sid).width() / 2 + Ring::kTimerMargin + margin;
+    for (const ServerKey key : group) {
+        const double radius = ring.body(key).width() / 2 + Ring::kTimerMargin + margin;
         for (int corner = 0; corner < kCorners; ++corner) {
             const double angle = 2 * std::numbers::pi * corner / kCorners;
-            points.push_back(ring.body(sid).center() + QPointF(std::cos(angle), std::sin(angle)) * radius);
+            points.push_back(ring.body(key).center() + QPointF(std::cos(angle), std::sin(angle)) * radius);
         }
     }
     return convexHullOf(std::move(points));
@@ -120,7 +121,8 @@ LegendEntry regionLegend(bool hasQuorum) {
 void drawRegions(Canvas& canvas, const ElectionScene& scene, const Partitions& partitions, Partitions regions,
                  const Ring& ring) {
     constexpr double kGap = 10;
-    std::ranges::stable_sort(regions, std::greater(), [](const std::set<Sid>& each) { return each.size(); });
+    std::ranges::stable_sort(regions, std::greater(),
+                             [](const std::set<ServerKey>& each) { return each.size(); });
 
     for (auto region = regions.begin(); region != regions.end(); ++region) {
         QPolygonF outline = regionOutline(*region, ring, kRegionMargin - 1);
@@ -129,13 +131,13 @@ void drawRegions(Canvas& canvas, const ElectionScene& scene, const Partitions& p
             if (outline.intersects(avoided)) outline = outline.subtracted(avoided);
         }
 
-        const Sid first = *region->begin();
+        const ServerKey first = *region->begin();
         const auto group =
             std::ranges::find_if(partitions, [first](const auto& each) { return each.contains(first); });
         const LegendEntry look = regionLegend(partitionHasQuorum(scene, *group));
         const QString members =
-            NetworkText::tr("Servers in this partition: %1.").arg(ProtocolText::list(*group));
-        canvas.begin(FrameItem::Role::Background, QStringLiteral("region:%1").arg(first),
+            NetworkText::tr("Servers in this partition: %1.").arg(ProtocolText::list(scene, *group));
+        canvas.begin(FrameItem::Role::Background, QStringLiteral("region:%1").arg(nameOf(scene, first)),
                      oneAfterTheOther({members, look.explanation}));
         canvas.polygon(outline, look.fill, look.stroke);
         if (first == *group->begin()) canvas.describe(members);
@@ -156,24 +158,27 @@ void drawCutLink(Canvas& canvas, const QLineF& line, bool forwardCut, bool backw
 }
 
 // Returns true if the server has committed a transaction a moment ago. A busy lab reports only samples.
-bool isCommitting(const DiagramInput& input, Sid sid) {
+bool isCommitting(const DiagramInput& input, ServerKey key) {
     constexpr Duration kRecently = std::chrono::milliseconds(800);
     const auto& events = input.recording.events();
     for (auto event = events.rbegin(); event != events.rend() && *input.now - event->at < kRecently; ++event)
-        if (event->server == sid && event->is<zk::trace::Committed>()) return true;
+        if (event->server == key && event->is<zk::trace::Committed>()) return true;
     return false;
 }
 
 } // namespace
 
 Partitions partitionsOf(const ElectionScene& scene) {
-    return zk::ensemble::findPartition(serversOf(scene), cutsOf(scene)).sides;
+    Partitions partitions;
+    for (const std::set<Sid>& side : zk::ensemble::findPartition(scene.views(), cutsOf(scene)).sides)
+        partitions.emplace_back(side.begin(), side.end());
+    return partitions;
 }
 
 std::vector<LegendEntry> networkLegend(const ElectionScene& scene, const Partitions& partitions) {
     std::vector<LegendEntry> entries;
     for (const bool hasQuorum : {true, false}) {
-        const auto matches = [&](const std::set<Sid>& group) {
+        const auto matches = [&](const std::set<ServerKey>& group) {
             return partitionHasQuorum(scene, group) == hasQuorum;
         };
         if (partitions.size() > 1 && std::ranges::any_of(partitions, matches))
@@ -212,17 +217,17 @@ void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& p
             if (other <= one) continue;
             const bool joined = scene.joined(one, other);
             FrameItem& item =
-                canvas.begin(FrameItem::Role::Link, QStringLiteral("link:%1:%2").arg(one).arg(other),
+                canvas.begin(FrameItem::Role::Link,
+                             QStringLiteral("link:%1:%2").arg(nameOf(scene, one), nameOf(scene, other)),
                              joined ? working : cut);
             item.server = one;
             item.peer = other;
 
             const QLineF line = ring.link(one, other);
             if (!joined && inSamePartition(partitions, one, other)) {
-                drawCutLink(canvas, line, scene.cuts.contains({one, other}),
-                            scene.cuts.contains({other, one}), space);
-                canvas.describe(
-                    NetworkText::tr("The link between servers %1 and %2 is cut.").arg(one).arg(other));
+                drawCutLink(canvas, line, scene.isCut(one, other), scene.isCut(other, one), space);
+                canvas.describe(NetworkText::tr("The link between servers %1 and %2 is cut.")
+                                    .arg(nameOf(scene, one), nameOf(scene, other)));
                 continue;
             }
 
@@ -243,27 +248,29 @@ void drawLeaderLinks(Canvas& canvas, const DiagramInput& input, const ElectionSc
     const double pulses =
         std::chrono::duration<double>(*input.now - input.recording.start()).count() / kPulseSeconds;
 
-    for (const auto& [sid, server] : scene.servers) {
+    double stagger = 0;
+    for (const auto& [key, server] : scene.servers) {
+        stagger += kStagger;
         if (!server.isUp() || server.inferred || server.phase != Phase::Broadcast || !server.vote) continue;
         const Sid leader = server.vote->leader;
-        if (leader == sid || !scene.servers.contains(leader) || !scene.servers.at(leader).isUp() ||
-            !scene.joined(sid, leader))
+        if (leader == key || !scene.servers.contains(leader) || !scene.servers.at(leader).isUp() ||
+            !scene.joined(key, leader))
             continue;
 
-        const QLineF line = ring.link(leader, sid);
-        canvas.begin(FrameItem::Role::Link, QStringLiteral("follows:%1").arg(sid));
+        const QLineF line = ring.link(leader, key);
+        canvas.begin(FrameItem::Role::Link, QStringLiteral("follows:%1").arg(nameOf(scene, key)));
         canvas.line(QPolygonF() << line.p1() << line.p2(), {{hueOfCandidate(leader)}, 3});
         if (ProtocolText::lacksQuorum(scene, leader) || !isCommitting(input, leader)) continue;
 
-        const double share = input.reducedMotion ? 0.5 : std::fmod(pulses + kStagger * double(sid), 1);
-        const QRectF pulse = centredAt(ring.route(leader, sid).pointAt(share), {14, 14});
+        const double share = input.reducedMotion ? 0.5 : std::fmod(pulses + stagger, 1);
+        const QRectF pulse = centredAt(ring.route(leader, key).pointAt(share), {14, 14});
         // The window paints pulses on top of everything else, so they vanish while they pass a server.
         const bool isCovered = std::ranges::any_of(scene.servers, [&](const auto& each) {
             const QRectF disc = ring.body(each.first);
             return QLineF(disc.center(), pulse.center()).length() < disc.width() / 2 + 4 ||
                    ring.badge(each.first).adjusted(-kBadgeOverhang, 0, kBadgeOverhang, 0).intersects(pulse);
         });
-        canvas.begin(FrameItem::Role::Link, QStringLiteral("pulse:%1").arg(sid));
+        canvas.begin(FrameItem::Role::Link, QStringLiteral("pulse:%1").arg(nameOf(scene, key)));
         canvas.ellipse(pulse, {isCovered ? Hue::None : hueOfCandidate(leader)});
     }
 }

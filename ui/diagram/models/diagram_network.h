@@ -15,7 +15,7 @@ namespace viv {
 inline constexpr double kRegionMargin = 6;
 
 // The groups of servers between which no message can pass. There is one group if the network is not split.
-using Partitions = std::vector<std::set<Sid>>;
+using Partitions = std::vector<std::set<ServerKey>>;
 // Returns the groups in the order of their smallest IDs.
 Partitions partitionsOf(const ElectionScene& scene);
 // Returns the legend's entries for the marks that drawNetwork() uses in this scene.

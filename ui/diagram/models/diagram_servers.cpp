@@ -65,9 +65,9 @@ std::optional<RunningCountdown> countdownOf(const SceneServer& server, const Dia
 // Returns, for each server that has lost clients, the timeout of the session that expires first. Only a
 // leader expires sessions, so no timeout runs without one. The Logs view and the steps of an election
 // leave clients out.
-std::map<Sid, TimerInterval> expiringSessions(const DiagramInput& input, const ElectionScene& scene) {
+std::map<ServerKey, TimerInterval> expiringSessions(const DiagramInput& input, const ElectionScene& scene) {
     const Instant moment = input.moment;
-    std::map<Sid, TimerInterval> first;
+    std::map<ServerKey, TimerInterval> first;
     if (input.view == View::Logs || input.step != nullptr || scene.sessions.empty() ||
         scene.predict().kind != Prediction::Kind::HasLeader)
         return first;
@@ -90,7 +90,7 @@ std::vector<LegendEntry> discLegend(const DiagramInput& input, const ElectionSce
     std::set<Countdown> running;
     bool observers = false;
     const bool polled = ProtocolText::isPolled(scene);
-    for (const auto& [sid, server] : scene.servers) {
+    for (const auto& [key, server] : scene.servers) {
         if (const auto countdown = countdownOf(server, input)) running.insert(countdown->kind);
         observers = observers || (server.observer && !server.isOutsider);
     }
@@ -115,13 +115,12 @@ bool isCatchingUp(const SceneServer& server) {
 
 // Returns the server's status, followed by an explanation of it. The text does not contain the remaining time
 // of a timer, because it would then differ in every frame of an exported page.
-QString explainServer(Sid sid, const SceneServer& server, const DiagramInput& input) {
+QString explainServer(ServerKey key, const SceneServer& server, const DiagramInput& input) {
     if (server.hasNoLog)
-        return ServerText::tr("Server %1 reported nothing, so its state is unknown.").arg(sid);
+        return ServerText::tr("Server %1 reported nothing, so its state is unknown.").arg(input.nameOf(key));
 
     QStringList lines = {
-        ServerText::tr("Server %1, %2")
-            .arg(ProtocolText::nameOf(input.recording, sid), ProtocolText::stateOf(server)),
+        ServerText::tr("Server %1, %2").arg(input.nameOf(key), ProtocolText::stateOf(server)),
         ServerText::tr("Epoch %1, last zxid %2").arg(ProtocolText::epochOf(server), zxidText(server.zxid))};
     if (server.inferred) lines += ClassroomTooltips::of(ClassroomTooltips::InDiagram::Inferred);
     // A remote server that does not respond may still be running, so its state is not explained.
@@ -172,30 +171,30 @@ void drawStateAsBadge(Canvas& canvas, const SceneServer& server, const QRectF& d
                 disc.center() + QPointF(0, disc.height() * 0.12), Qt::AlignCenter);
 }
 
-void drawOneServer(Canvas& canvas, const DiagramInput& input, Sid sid, const SceneServer& server,
+void drawOneServer(Canvas& canvas, const DiagramInput& input, ServerKey key, const SceneServer& server,
                    const Ring& ring) {
-    const QString explanation = explainServer(sid, server, input);
-    FrameItem& item =
-        canvas.begin(FrameItem::Role::Server, QStringLiteral("server:%1").arg(sid), explanation);
-    item.server = sid;
+    const QString explanation = explainServer(key, server, input);
+    FrameItem& item = canvas.begin(FrameItem::Role::Server,
+                                   QStringLiteral("server:%1").arg(input.nameOf(key)), explanation);
+    item.server = key;
 
-    const QRectF disc = ring.body(sid);
+    const QRectF disc = ring.body(key);
     const double radius = disc.width() / 2;
     const Hue hue = hueOf(server.state);
     Tint fill{server.isUp() ? Hue::Ground : Hue::Raised};
     if (hue == Hue::Leading) fill = {hue, 6};
     canvas.ellipse(disc, fill,
                    {{hue},
-                    input.selected == sid ? 5.0 : 3.0,
+                    input.selected == key ? 5.0 : 3.0,
                     server.observer || server.inferred ? Stroke::Dash::Dashed : Stroke::Dash::Solid});
     // At the end of a wait, only specks would be left of the other servers' countdowns.
     const bool waitIsOver =
         input.step != nullptr && input.step->isWait() && input.moment >= input.step->until;
     if (const auto countdown = countdownOf(server, input); countdown && !waitIsOver)
         drawCountdown(canvas, *countdown, input.moment, disc.adjusted(-6, -6, 6, 6));
-    item.bounds = ring.bounds(sid); // The corners of a timer's square are empty.
+    item.bounds = ring.bounds(key); // The corners of a timer's square are empty.
 
-    const QString id = ProtocolText::nameOf(input.recording, sid), state = ProtocolText::stateOf(server);
+    const QString id = input.nameOf(key), state = ProtocolText::stateOf(server);
     const TextStyle idStyle{
         .size = int(radius * 0.66), .tint = {server.isUp() ? Hue::Text : Hue::Quiet}, .bold = true};
     const TextStyle stateStyle{
@@ -204,11 +203,11 @@ void drawOneServer(Canvas& canvas, const DiagramInput& input, Sid sid, const Sce
     canvas.text(name, shrunkToFit(name, idStyle, 1.5 * radius), disc.center() - QPointF(0, radius * 0.38),
                 Qt::AlignCenter);
     if (input.now && radius < kSmallestDiscForState) {
-        drawStateAsBadge(canvas, server, disc, ring.badge(sid));
+        drawStateAsBadge(canvas, server, disc, ring.badge(key));
     } else {
         canvas.text(state, shrunkToFit(state, stateStyle, 1.78 * radius),
                     disc.center() + QPointF(0, radius * 0.22), Qt::AlignCenter);
-        drawVoteBadge(canvas, server, ring.badge(sid), input.now.has_value());
+        drawVoteBadge(canvas, server, ring.badge(key), input.now.has_value());
     }
 
     canvas.describe(server.hasNoLog
@@ -218,9 +217,9 @@ void drawOneServer(Canvas& canvas, const DiagramInput& input, Sid sid, const Sce
 }
 
 // Reserves room next to a server, preferably on the outside of the ring, where no links pass.
-std::optional<QRectF> placeNextToServer(LabelSpace& space, const Ring& ring, Sid sid, QSizeF size,
+std::optional<QRectF> placeNextToServer(LabelSpace& space, const Ring& ring, ServerKey key, QSizeF size,
                                         double reach) {
-    const auto place = space.nearestFree(centredAt(ring.outside(sid), size), reach);
+    const auto place = space.nearestFree(centredAt(ring.outside(key), size), reach);
     if (place) space.occupy(*place);
     return place;
 }
@@ -241,17 +240,17 @@ std::pair<QString, Hue> writingClientStatus(const Recording::Write& write, Repla
 constexpr QSizeF kWritingClientBox(124, 52), kSmallWritingClientBox(68, 28);
 
 // Returns a place for the client of a write. If possible, no message of the write passes through it.
-std::optional<QRectF> placeWritingClient(const ElectionScene& scene, Sid server, Sid leader, const Ring& ring,
-                                         LabelSpace space) {
+std::optional<QRectF> placeWritingClient(const ElectionScene& scene, ServerKey server, ServerKey leader,
+                                         const Ring& ring, LabelSpace space) {
     constexpr double kArrowRoom = 22, kNear = 100, kAnywhere = 2000;
     constexpr int kPointsPerLink = 12;
     const QRectF disc = ring.body(server),
                  surroundings = disc.adjusted(-kArrowRoom, -kArrowRoom, kArrowRoom, kArrowRoom);
 
     LabelSpace clear = space;
-    for (const auto& [sid, other] : scene.servers)
+    for (const auto& [key, other] : scene.servers)
         for (int point = 1; point < kPointsPerLink && scene.servers.contains(leader); ++point)
-            clear.occupy(centredAt(ring.link(leader, sid).pointAt(double(point) / kPointsPerLink), {8, 8}));
+            clear.occupy(centredAt(ring.link(leader, key).pointAt(double(point) / kPointsPerLink), {8, 8}));
     const auto corner =
         clear.nearestFree(centredAt(2 * ring.outside(server) - disc.center(), kSmallWritingClientBox), kNear);
 
@@ -292,11 +291,12 @@ void drawWritingClient(Canvas& canvas, const Recording::Write& write, ReplayStep
 void drawExpiringSessions(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene,
                           const Ring& ring, LabelSpace& space) {
     const LegendEntry look = countdownLegend(Countdown::Session);
-    for (const auto& [sid, wait] : expiringSessions(input, scene)) {
-        const auto place = placeNextToServer(space, ring, sid, {26, 26}, 200);
+    for (const auto& [key, wait] : expiringSessions(input, scene)) {
+        const auto place = placeNextToServer(space, ring, key, {26, 26}, 200);
         if (!place) continue;
-        const QString lost = ServerText::tr("A client has lost its connection to server %1.").arg(sid);
-        canvas.begin(FrameItem::Role::Client, QStringLiteral("session:%1").arg(sid),
+        const QString lost =
+            ServerText::tr("A client has lost its connection to server %1.").arg(input.nameOf(key));
+        canvas.begin(FrameItem::Role::Client, QStringLiteral("session:%1").arg(input.nameOf(key)),
                      oneAfterTheOther({lost, look.explanation}));
         canvas.ellipse(*place, {Hue::Ground});
         canvas.ellipse(place->adjusted(8, 8, -8, -8), look.fill);
@@ -307,17 +307,17 @@ void drawExpiringSessions(Canvas& canvas, const DiagramInput& input, const Elect
 
 // Labels the servers that have a leader but do not serve clients yet.
 void drawServerPhases(Canvas& canvas, const ElectionScene& scene, const Ring& ring, LabelSpace& space) {
-    for (const auto& [sid, server] : scene.servers) {
+    for (const auto& [key, server] : scene.servers) {
         if (!isCatchingUp(server) || server.inferred) continue;
         const QString phase = QLatin1Char('(') + ProtocolText::of(phaseOf(server)) + QLatin1Char(')');
         const QSizeF size = measureText(phase, kServerDetailStyle);
         const auto place =
-            placeNextToServer(space, ring, sid, size, (ring.bounds(sid).width() + size.width()) / 2 + 5);
+            placeNextToServer(space, ring, key, size, (ring.bounds(key).width() + size.width()) / 2 + 5);
         if (!place) continue;
         canvas
-            .begin(FrameItem::Role::Label, QStringLiteral("phase:%1").arg(sid),
+            .begin(FrameItem::Role::Label, QStringLiteral("phase:%1").arg(nameOf(scene, key)),
                    ClassroomTooltips::of(phaseOf(server)))
-            .server = sid;
+            .server = key;
         canvas.text(phase, kServerDetailStyle, place->center(), Qt::AlignCenter);
     }
 }
@@ -341,9 +341,9 @@ std::vector<LegendEntry> serversLegend(const DiagramInput& input) {
 void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
     const ElectionScene scene = input.scene();
     const Partitions partitions = partitionsOf(scene);
-    std::vector<Sid> ids;
-    for (const auto& [sid, server] : scene.servers)
-        ids.push_back(sid);
+    std::vector<ServerKey> ids;
+    for (const auto& [key, server] : scene.servers)
+        ids.push_back(key);
     const Ring ring(area.adjusted(kRegionMargin, kRegionMargin, -kRegionMargin, -kRegionMargin), ids);
 
     LabelSpace space(area);
@@ -352,8 +352,8 @@ void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
         input.now && !ProtocolText::isPolled(scene) && phaseOf(scene) == Phase::Broadcast;
     drawNetwork(canvas, scene, partitions, ring, space, input.step == nullptr && !hasLeaderLinks);
     if (input.now) drawLeaderLinks(canvas, input, scene, ring);
-    for (const auto& [sid, server] : scene.servers)
-        space.occupy(ring.bounds(sid));
+    for (const auto& [key, server] : scene.servers)
+        space.occupy(ring.bounds(key));
     const auto write = input.step != nullptr ? input.replay->write : std::nullopt;
     const auto client = write && scene.servers.contains(write->server)
                             ? placeWritingClient(scene, write->server, input.step->leader, ring, space)
@@ -366,8 +366,8 @@ void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
     drawMessages(canvas, input.recording, shownMessages(input, scene), ring, space);
     if (write && client)
         drawWritingClient(canvas, *write, input.step->kind, *client, ring.body(write->server));
-    for (const auto& [sid, server] : scene.servers)
-        drawOneServer(canvas, input, sid, server, ring);
+    for (const auto& [key, server] : scene.servers)
+        drawOneServer(canvas, input, key, server, ring);
 }
 
 } // namespace viv

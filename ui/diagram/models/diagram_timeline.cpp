@@ -59,7 +59,7 @@ class TimelinePanel {
     const DiagramInput& input_;
     const QRectF area_;
     TimelineRows timeline_;
-    std::map<Sid, double> lanes_; // The x coordinate of each lifeline.
+    std::map<ServerKey, double> lanes_; // The x coordinate of each lifeline.
     // Labels are on the arrows if the lifelines are far enough apart, and otherwise in a column on the right.
     bool labelsOnArrows_ = false, hasTimes_ = true;
     bool polled_ = false; // The console only polls the servers, so it sees no messages.
@@ -109,8 +109,8 @@ void TimelinePanel::draw() {
 
 void TimelinePanel::layOutLanes() {
     auto servers = input_.recording.sceneAt(input_.moment).servers;
-    for (const Sid sid : input_.timeline.hiddenServers)
-        servers.erase(sid);
+    for (const ServerKey key : input_.timeline.hiddenServers)
+        servers.erase(key);
 
     const double count = std::max(1.0, double(servers.size()));
     double left = area_.left() + kTimesWidth + kStateWidth / 2;
@@ -124,8 +124,8 @@ void TimelinePanel::layOutLanes() {
         left += spacing_ / 2;
     }
 
-    for (const auto& [sid, server] : servers) {
-        lanes_[sid] = left;
+    for (const auto& [key, server] : servers) {
+        lanes_[key] = left;
         polled_ |= server.inferred && !server.hasNoLog;
         left += spacing_;
     }
@@ -133,8 +133,8 @@ void TimelinePanel::layOutLanes() {
 
 // A lifeline changes its colour at each change of state, even if that row is hidden.
 void TimelinePanel::drawLifelines(double bottom) {
-    for (const auto& [sid, x] : lanes_) {
-        State state = timeline_.before.at(sid);
+    for (const auto& [key, x] : lanes_) {
+        State state = timeline_.before.at(key);
         double from = top_, y = top_;
         const auto extend = [&, lane = x](double to) {
             const bool awake = zk::ensemble::isAwake(state);
@@ -145,13 +145,13 @@ void TimelinePanel::drawLifelines(double bottom) {
         };
 
         canvas_.begin(
-            Role::Link, QStringLiteral("timeline:lifeline:%1").arg(sid),
+            Role::Link, QStringLiteral("timeline:lifeline:%1").arg(input_.nameOf(key)),
             tr("This line shows server %1 over time. Its colour is the server's state, and it is dotted "
                "while the server is down.")
-                .arg(ProtocolText::nameOf(input_.recording, sid)));
+                .arg(input_.nameOf(key)));
 
         for (const TimelineRow& row : timeline_.rows) {
-            if (row.servers.contains(sid)) {
+            if (row.servers.contains(key)) {
                 extend(row.hidden ? y : y + pitch_ / 2);
                 state = row.state;
             }
@@ -162,17 +162,17 @@ void TimelinePanel::drawLifelines(double bottom) {
 }
 
 void TimelinePanel::drawServers() {
-    for (const auto& [sid, server] : input_.recording.sceneAt(input_.moment).servers) {
-        if (!lanes_.contains(sid)) continue;
-        const double x = lanes_.at(sid), y = top_ - 16;
-        const QString id = ProtocolText::nameOf(input_.recording, sid);
-        const Tint tint{input_.selected == sid ? Hue::Accent : Hue::Text};
+    for (const auto& [key, server] : input_.recording.sceneAt(input_.moment).servers) {
+        if (!lanes_.contains(key)) continue;
+        const double x = lanes_.at(key), y = top_ - 16;
+        const QString id = input_.nameOf(key);
+        const Tint tint{input_.selected == key ? Hue::Accent : Hue::Text};
         canvas_
-            .begin(Role::Label, QStringLiteral("timeline:server:%1").arg(sid),
+            .begin(Role::Label, QStringLiteral("timeline:server:%1").arg(input_.nameOf(key)),
                    server.hasNoLog ? ProtocolText::stateOf(server) : ClassroomTooltips::of(server.state))
-            .server = sid;
+            .server = key;
 
-        if (spacing_ >= 60 && input_.recording.coverage().unidentified.empty()) {
+        if (spacing_ >= 60 && input_.recording.firstScene().unidentified.empty()) {
             const TextStyle style{22, tint, true};
             const double left = x - (26 + widthOfText(id, style)) / 2;
             if (!server.hasNoLog)
@@ -210,7 +210,7 @@ void TimelinePanel::drawArrows(const TimelineRow& row, double y) {
         const auto raise = [delivery = deliveryOf(message)](Delivery& drawn) {
             drawn = std::max(drawn, delivery);
         };
-        for (const auto& [sid, x] : lanes_)
+        for (const auto& [key, x] : lanes_)
             if (std::min(from, to) <= x && x < std::max(from, to)) raise(segments[x]);
         raise(arrivals[{to, to > from ? 1 : -1}]);
         senders.insert(from);
@@ -275,13 +275,15 @@ void TimelinePanel::drawStates(const TimelineRow& row, double y) {
                                          : ClassroomTooltips::of(row.state));
 
     const double height = std::min(30.0, pitch_ - 2);
-    for (const Sid sid : row.servers) {
-        canvas_.begin(Role::Label, keyOf("state", row) + QStringLiteral(":%1").arg(sid), explanation).server =
-            sid;
+    for (const ServerKey key : row.servers) {
+        canvas_
+            .begin(Role::Label, keyOf("state", row) + QStringLiteral(":%1").arg(input_.nameOf(key)),
+                   explanation)
+            .server = key;
 
         QRectF box(0, 0, labelsOnArrows_ ? widthOfText(word, style) + 36 : std::min(height, spacing_ - 1),
                    height);
-        box.moveCenter({lanes_.at(sid), y});
+        box.moveCenter({lanes_.at(key), y});
         box.moveRight(std::min(box.right(), area_.right()));
         canvas_.box(box, {hue, labelsOnArrows_ ? 12 : 0}, {}, height / 2);
 
@@ -341,7 +343,7 @@ QString TimelinePanel::labelOf(const zk::trace::Event& sending) {
 QString TimelinePanel::labelOf(const TimelineRow& row) const {
     const zk::trace::Event& last = sendingOf(row.messages.back());
     const QString name = fromUtf8(messageName(last)), label = labelOf(last);
-    std::map<std::pair<Sid, Sid>, int> counts;
+    std::map<std::pair<ServerKey, ServerKey>, int> counts;
     int repeats = 0;
     bool equal = true;
     for (const std::size_t index : row.messages) {
@@ -358,7 +360,8 @@ QString TimelinePanel::summaryOf(const TimelineRow& row) const {
     if (row.kind == TimelineRow::Kind::Idle) return tr("The timeline skips %1.").arg(timeText(row.idle));
     if (row.kind == TimelineRow::Kind::State)
         return (row.servers.size() == 1 ? tr("Server %1 is now %2.") : tr("Servers %1 are now %2."))
-            .arg(ProtocolText::list(input_.recording, row.servers), ProtocolText::of(row.state, polled_));
+            .arg(ProtocolText::list(input_.recording.firstScene(), row.servers),
+                 ProtocolText::of(row.state, polled_));
 
     std::set<Sid> senders, receivers;
     for (const std::size_t index : row.messages) {

@@ -17,7 +17,7 @@ namespace {
 struct TimelineEvent {
     Instant at{};
     std::size_t index = 0; // Into Recording::events().
-    Sid from = 0, to = 0;
+    ServerKey from = 0, to = 0;
     std::size_t message = Recording::kNone; // kNone for a change of state.
     zk::trace::ServerState state = zk::trace::ServerState::Looking;
     MessageCategory category = MessageCategory::Votes;
@@ -137,7 +137,7 @@ TimelineEvent timelineEventOfMessage(const DiagramInput& input, std::size_t inde
 
 // Returns the messages and changes of state among the events with indexes from `begin` to before `end`.
 std::vector<TimelineEvent> timelineEventsOf(const DiagramInput& input, std::size_t begin, std::size_t end,
-                                            std::map<Sid, zk::trace::ServerState> states) {
+                                            std::map<ServerKey, zk::trace::ServerState> states) {
     const auto& messages = input.recording.messages();
     auto message = std::ranges::lower_bound(messages, begin, {}, &Recording::Message::sending);
 
@@ -166,22 +166,22 @@ std::vector<TimelineEvent> timelineEventsOf(const DiagramInput& input, std::size
 }
 
 // Returns the state of each server before the event with this index.
-std::map<Sid, zk::trace::ServerState> statesBeforeEvent(const DiagramInput& input, std::size_t event) {
+std::map<ServerKey, zk::trace::ServerState> statesBeforeEvent(const DiagramInput& input, std::size_t event) {
     const Recording& recording = input.recording;
-    std::map<Sid, zk::trace::ServerState> states;
-    for (const auto& [sid, server] : recording.sceneAt(recording.start() - Duration(1)).servers)
-        states[sid] = server.state;
+    std::map<ServerKey, zk::trace::ServerState> states;
+    for (const auto& [key, server] : recording.sceneAt(recording.start() - Duration(1)).servers)
+        states[key] = server.state;
 
     // Only the members at the diagram's moment have lifelines. Callers may hold a reference to this scene.
     const auto& members = recording.sceneAt(input.moment).servers;
     std::erase_if(states, [&](const auto& each) { return !members.contains(each.first); });
-    for (const auto& [sid, server] : members)
-        states.try_emplace(sid, zk::trace::ServerState::Stopped);
-    for (const Sid sid : input.timeline.hiddenServers)
-        states.erase(sid);
+    for (const auto& [key, server] : members)
+        states.try_emplace(key, zk::trace::ServerState::Stopped);
+    for (const ServerKey key : input.timeline.hiddenServers)
+        states.erase(key);
 
-    for (auto& [sid, state] : states) {
-        const auto changes = recording.changes().find(sid);
+    for (auto& [key, state] : states) {
+        const auto changes = recording.changes().find(key);
         if (changes == recording.changes().end()) continue;
         const auto next = std::ranges::lower_bound(changes->second, event);
         if (next != changes->second.begin())

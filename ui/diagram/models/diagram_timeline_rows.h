@@ -22,14 +22,14 @@ struct TimelineRow {
     std::size_t event = 0;               // The index of its first event in Recording::events().
     std::vector<std::size_t> messages{}; // Indexes into Recording::messages(), in order.
     zk::trace::ServerState state = zk::trace::ServerState::Looking;
-    std::set<Sid> servers{}; // The servers that enter `state`.
+    std::set<ServerKey> servers{}; // The servers that enter `state`.
     Duration idle{};
     bool hidden = false; // There is no room for this row.
 };
 
 struct TimelineRows {
-    std::map<Sid, zk::trace::ServerState> before{}; // The state of each server before the first row.
-    std::vector<TimelineRow> rows{};                // The rows are in chronological order.
+    std::map<ServerKey, zk::trace::ServerState> before{}; // The state of each server before the first row.
+    std::vector<TimelineRow> rows{};                      // The rows are in chronological order.
     std::size_t hiddenMessages = 0;
 };
 

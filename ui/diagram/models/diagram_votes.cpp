@@ -77,18 +77,18 @@ QString voteCell(const SceneServer& server, bool showsChange) {
 }
 
 // Returns the reason why a server's role no longer matches the network, or an empty string.
-QString voteWarning(const ElectionScene& scene, Sid sid, const SceneServer& server) {
-    if (ProtocolText::lacksQuorum(scene, sid)) return VoteText::tr("has no quorum");
+QString voteWarning(const ElectionScene& scene, ServerKey key, const SceneServer& server) {
+    if (ProtocolText::lacksQuorum(scene, key)) return VoteText::tr("has no quorum");
     if (server.state != ServerState::Following || !server.vote || server.inferred) return {};
     const auto leader = scene.servers.find(server.vote->leader);
     const bool reachable = leader != scene.servers.end() &&
                            (leader->second.isUp() || leader->second.hasNoLog) &&
-                           scene.joined(sid, leader->first);
+                           scene.joined(key, leader->first);
     return reachable ? QString() : VoteText::tr("lost its leader");
 }
 
-QString describeVote(const Recording& recording, Sid sid, const SceneServer& server) {
-    const QString name = ProtocolText::nameOf(recording, sid);
+QString describeVote(const ElectionScene& scene, ServerKey key, const SceneServer& server) {
+    const QString name = nameOf(scene, key);
     if (server.isOutsider)
         return VoteText::tr("Server %1 is not a member, so its vote does not count.").arg(name);
     if (server.observer) return VoteText::tr("Server %1 is an observer and does not vote.").arg(name);
@@ -96,15 +96,15 @@ QString describeVote(const Recording& recording, Sid sid, const SceneServer& ser
     if (server.state == ServerState::Leading) return VoteText::tr("Server %1 won the election.").arg(name);
     return (isElecting(server) ? VoteText::tr("Server %1 votes for server %2.")
                                : VoteText::tr("Server %1 follows server %2."))
-        .arg(name, ProtocolText::nameOf(recording, server.vote->leader));
+        .arg(name, nameOf(scene, server.vote->leader));
 }
 
 // Returns the tooltip of a row. Only this shows the numbers in the vote, which belong to the candidate.
-QString explainVote(const Recording& recording, const ElectionScene& scene, Sid sid) {
-    const SceneServer& server = scene.servers.at(sid);
+QString explainVote(const ElectionScene& scene, ServerKey key) {
+    const SceneServer& server = scene.servers.at(key);
     if (server.hasNoLog) return ProtocolText::missingLogs(scene);
 
-    QStringList lines = {describeVote(recording, sid, server), ProtocolText::reasonOf(scene, sid).sentence};
+    QStringList lines = {describeVote(scene, key, server), ProtocolText::reasonOf(scene, key).sentence};
     if (isElecting(server) && server.vote) lines += ProtocolText::of(*server.vote);
     if (!server.isUp())
         lines += server.inferred ? ClassroomTooltips::of(ClassroomTooltips::InDiagram::Inferred)
@@ -118,18 +118,18 @@ class VoteTable {
     VoteTable(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene, const QRectF& area,
               double rowHeight);
     void drawHeader() const;
-    void drawRow(Sid sid, double top, bool selected) const;
+    void drawRow(ServerKey key, double top, bool selected) const;
 
   private:
     enum Column : std::size_t { Server, Epoch, Zxid, Round, Vote, Reason, Columns };
     QString title(Column column) const;
-    QString cell(Column column, Sid sid) const;
+    QString cell(Column column, ServerKey key) const;
     TextStyle style(Column column) const;
     void placeColumns();
     bool fitsReason(const QString& text, const TextStyle& textStyle) const;
-    ProtocolText::Reason shownReason(Sid sid) const;
-    QString whyNoVote(Sid sid) const;
-    void drawReason(Sid sid, double middle) const;
+    ProtocolText::Reason shownReason(ServerKey key) const;
+    QString whyNoVote(ServerKey key) const;
+    void drawReason(ServerKey key, double middle) const;
 
     Canvas& canvas_;
     const DiagramInput& input_;
@@ -185,8 +185,8 @@ void VoteTable::placeColumns() {
                                 measureText(sample, style(column)).width());
         if (column == Vote)
             width = std::max(width, measureText(QStringLiteral("9 \u2192 9"), style(Server)).width());
-        for (const auto& [sid, server] : scene_.servers)
-            width = std::max(width, measureText(cell(column, sid), style(column)).width() +
+        for (const auto& [key, server] : scene_.servers)
+            width = std::max(width, measureText(cell(column, key), style(column)).width() +
                                         (column == Server ? 26 : 0));
 
         if (column == Zxid && showsRound_)
@@ -216,23 +216,22 @@ QString VoteTable::title(Column column) const {
     return fits ? whole : VoteText::tr("Reason");
 }
 
-QString VoteTable::cell(Column column, Sid sid) const {
-    const SceneServer& server = scene_.servers.at(sid);
+QString VoteTable::cell(Column column, ServerKey key) const {
+    const SceneServer& server = scene_.servers.at(key);
     const QString none = QStringLiteral("\u2013");
 
     switch (column) {
     case Server:
         if (!scene_.votesInGroups() || server.observer)
-            return elideText(ProtocolText::nameOf(input_.recording, sid), style(Server), kWidestServerName,
-                             Qt::ElideMiddle);
-        return QStringLiteral("%1 \u00d7%2").arg(sid).arg(server.weight);
+            return elideText(input_.nameOf(key), style(Server), kWidestServerName, Qt::ElideMiddle);
+        return QStringLiteral("%1 \u00d7%2").arg(input_.nameOf(key)).arg(server.weight);
     case Epoch: return ProtocolText::epochOf(server);
     case Zxid: return zxidText(server.zxid);
     case Round:
         if (!showsRound_) return {};
         return server.vote && server.vote->round > 0 && !server.observer ? QString::number(server.vote->round)
                                                                          : none;
-    default: return voteCell(server, !shownReason(sid).brief.isEmpty() || input_.step == nullptr);
+    default: return voteCell(server, !shownReason(key).brief.isEmpty() || input_.step == nullptr);
     }
 }
 
@@ -262,32 +261,31 @@ bool VoteTable::fitsReason(const QString& text, const TextStyle& textStyle) cons
 
 // A replay shows a reason only in the step that it explains, because the numbers change afterwards. A step of
 // a lesson can span a whole election, so it keeps the reasons.
-ProtocolText::Reason VoteTable::shownReason(Sid sid) const {
+ProtocolText::Reason VoteTable::shownReason(ServerKey key) const {
     const ReplayStep* const step = input_.step;
     if (step == nullptr)
-        return !input_.lesson && !isElecting(scene_.servers.at(sid)) ? ProtocolText::Reason()
-                                                                     : ProtocolText::reasonOf(scene_, sid);
+        return !input_.lesson && !isElecting(scene_.servers.at(key)) ? ProtocolText::Reason()
+                                                                     : ProtocolText::reasonOf(scene_, key);
 
     const bool explains =
         step->kind == ReplayStep::Kind::VoteChange ||
-        (step->kind == ReplayStep::Kind::Decided && step->established && scene_.servers.at(sid).joined);
-    return explains && step->servers.contains(sid) ? ProtocolText::reasonOf(scene_, sid)
-                                                   : ProtocolText::Reason();
+        (step->kind == ReplayStep::Kind::Decided && step->established && scene_.servers.at(key).joined);
+    return explains && step->involves(key) ? ProtocolText::reasonOf(scene_, key) : ProtocolText::Reason();
 }
 
 // Returns why a server has no vote in the table, or an empty string.
-QString VoteTable::whyNoVote(Sid sid) const {
-    const SceneServer& server = scene_.servers.at(sid);
+QString VoteTable::whyNoVote(ServerKey key) const {
+    const SceneServer& server = scene_.servers.at(key);
     if (server.hasNoLog) return VoteText::tr("reported nothing");
     if (server.isOutsider) return VoteText::tr("not a member");
     return server.observer ? VoteText::tr("does not vote") : QString();
 }
 
 // Draws the reason for a changed vote, with the compared numbers and a second line if there is room.
-void VoteTable::drawReason(Sid sid, double middle) const {
-    const SceneServer& server = scene_.servers.at(sid);
-    const ProtocolText::Reason reason = shownReason(sid);
-    const QString warning = voteWarning(scene_, sid, server);
+void VoteTable::drawReason(ServerKey key, double middle) const {
+    const SceneServer& server = scene_.servers.at(key);
+    const ProtocolText::Reason reason = shownReason(key);
+    const QString warning = voteWarning(scene_, key, server);
     const TextStyle mainStyle{.size = std::max(kSmallestText, textSize_ - 2)};
 
     std::vector<std::pair<QString, TextStyle>> lines;
@@ -295,7 +293,7 @@ void VoteTable::drawReason(Sid sid, double middle) const {
         lines.emplace_back(fitsReason(reason.compared, mainStyle) ? reason.compared : reason.brief,
                            mainStyle);
     if (!warning.isEmpty()) lines.emplace_back(warning, TextStyle{.tint = {Hue::Crashed}});
-    lines.emplace_back(whyNoVote(sid), kQuietText);
+    lines.emplace_back(whyNoVote(key), kQuietText);
     if (input_.step == nullptr) lines.emplace_back(reason.detail, kQuietText);
 
     std::erase_if(lines, [this](const auto& line) {
@@ -311,16 +309,16 @@ void VoteTable::drawReason(Sid sid, double middle) const {
     }
 }
 
-void VoteTable::drawRow(Sid sid, double top, bool selected) const {
-    const SceneServer& server = scene_.servers.at(sid);
+void VoteTable::drawRow(ServerKey key, double top, bool selected) const {
+    const SceneServer& server = scene_.servers.at(key);
     const double margin = rowHeight_ >= 25 ? 1.5 : 0.1, middle = top + rowHeight_ / 2;
     const QRectF row(area_.left(), top + margin, area_.width(), rowHeight_ - 2 * margin);
-    FrameItem& item = canvas_.begin(FrameItem::Role::Label, QStringLiteral("vote:%1").arg(sid),
-                                    explainVote(input_.recording, scene_, sid));
-    item.server = sid;
+    FrameItem& item = canvas_.begin(FrameItem::Role::Label, QStringLiteral("vote:%1").arg(input_.nameOf(key)),
+                                    explainVote(scene_, key));
+    item.server = key;
     item.bounds = row;
 
-    const bool changed = isElecting(server) && !shownReason(sid).brief.isEmpty();
+    const bool changed = isElecting(server) && !shownReason(key).brief.isEmpty();
     if (changed || selected) canvas_.box(row, {Hue::Accent, 8}, {}, 6);
     if (!server.hasNoLog)
         canvas_.stateIcon(server.state, {left_[Server], middle - 9, 18, 18}, server.inferred);
@@ -331,24 +329,25 @@ void VoteTable::drawRow(Sid sid, double top, bool selected) const {
         if (column == Vote && isElecting(server) && server.vote) {
             cellStyle.bold = true;
             cellStyle.tint = {hueOnCandidate(server.vote->leader)};
-            const QSizeF size = measureText(cell(column, sid), cellStyle);
+            const QSizeF size = measureText(cell(column, key), cellStyle);
             canvas_.box(
                 QRectF(QPointF(left_[column], middle - size.height() / 2), size).adjusted(-5, 0, 5, 0),
                 {hueOfCandidate(server.vote->leader)}, {}, 6);
         }
-        if (column == Vote && !voteWarning(scene_, sid, server).isEmpty()) cellStyle.tint = {Hue::Crashed};
-        canvas_.text(cell(column, sid), cellStyle, {left_[column] + (column == Server ? 26 : 0), middle});
+        if (column == Vote && !voteWarning(scene_, key, server).isEmpty()) cellStyle.tint = {Hue::Crashed};
+        canvas_.text(cell(column, key), cellStyle, {left_[column] + (column == Server ? 26 : 0), middle});
     }
 
-    drawReason(sid, middle);
-    canvas_.describe(describeVote(input_.recording, sid, server));
-    canvas_.describe(shownReason(sid).sentence);
+    drawReason(key, middle);
+    canvas_.describe(describeVote(scene_, key, server));
+    canvas_.describe(shownReason(key).sentence);
 }
 
 Hue hueOfTally(const ElectionScene& scene, const ProtocolText::Tally& tally) {
     if (tally.elected && scene.servers.at(tally.candidate).phase == Phase::Broadcast)
         return scene.isMajority(tally.votes) ? Hue::Leading : Hue::Quiet;
-    return tally.even ? Hue::Quiet : hueOfCandidate(tally.candidate);
+    const auto candidate = scene.idOf(tally.candidate);
+    return tally.even || !candidate ? Hue::Quiet : hueOfCandidate(*candidate);
 }
 
 // Draws one bar for each voting group, side by side.
@@ -428,12 +427,12 @@ void drawTally(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
 } // namespace
 
 double drawQuorumBar(Canvas& canvas, const ElectionScene& scene, const zk::ensemble::VoteShare& share,
-                     const std::set<Sid>& counted, Hue hue, const QRectF& bar) {
+                     const std::set<ServerKey>& counted, Hue hue, const QRectF& bar) {
     const double step = bar.width() / double(share.all), gap = std::min(6.0, step / 3);
     double left = bar.left();
     for (const bool isCounted : {true, false})
-        for (const auto& [sid, server] : scene.servers) {
-            if (server.observer || server.group != share.group || counted.contains(sid) != isCounted)
+        for (const auto& [key, server] : scene.servers) {
+            if (server.observer || server.group != share.group || counted.contains(key) != isCounted)
                 continue;
             const double width = step * double(scene.votesInGroups() ? server.weight : 1);
             if (width <= 0) continue;
@@ -466,10 +465,9 @@ void drawVotes(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
     table.drawHeader();
 
     double top = area.top() + kVoteHeaderHeight;
-    for (const auto& [sid, server] : scene.servers) {
+    for (const auto& [key, server] : scene.servers) {
         // A replay highlights the servers that its caption is about.
-        table.drawRow(sid, top,
-                      input.step != nullptr ? input.step->servers.contains(sid) : input.selected == sid);
+        table.drawRow(key, top, input.step != nullptr ? input.step->involves(key) : input.selected == key);
         top += heights.row;
     }
 

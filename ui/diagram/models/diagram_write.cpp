@@ -33,11 +33,12 @@ std::vector<zk::ensemble::LogEntry> entriesBeforeWrite(const SceneServer& server
     return entries;
 }
 
-void drawWriteRow(Canvas& canvas, Sid sid, const ElectionScene& scene, const ReplayStep::Progress& progress,
-                  const QRectF& row) {
-    const SceneServer& server = scene.servers.at(sid);
-    canvas.begin(FrameItem::Role::Entry, QStringLiteral("write:%1").arg(sid)).server = sid;
-    canvas.text(QString::number(sid), {.bold = true}, {row.left() + 4, row.center().y()});
+void drawWriteRow(Canvas& canvas, ServerKey key, const ElectionScene& scene,
+                  const ReplayStep::Progress& progress, const QRectF& row) {
+    const SceneServer& server = scene.servers.at(key);
+    const QString name = nameOf(scene, key);
+    canvas.begin(FrameItem::Role::Entry, QStringLiteral("write:%1").arg(name)).server = key;
+    canvas.text(name, {.bold = true}, {row.left() + 4, row.center().y()});
 
     const zk::Zxid zxid = progress.zxid.value_or(server.zxid.value_or(zk::Zxid()));
     const double ownWidth = widthOfText(writeEntryText(zxid, false), {}) + 2 * kWriteCellPadding;
@@ -61,12 +62,12 @@ void drawWriteRow(Canvas& canvas, Sid sid, const ElectionScene& scene, const Rep
         cell.translate(cell.width() + kWriteCellGap, 0);
     }
 
-    const bool committed = progress.committed.contains(sid);
-    if (!committed && !progress.logged.contains(sid)) return;
+    const bool committed = std::ranges::count(progress.committed, key) > 0;
+    if (!committed && std::ranges::count(progress.logged, key) == 0) return;
     canvas.box(own, committed ? Tint{Hue::Following, 14} : Tint{Hue::Ground},
                {{Hue::Following}, 2, committed ? Stroke::Dash::Solid : Stroke::Dash::Dashed}, 6);
     canvas.text(writeEntryText(zxid, committed), {}, {own.left() + kWriteCellPadding, own.center().y()});
-    canvas.describe(WritePanelText::tr("Server %1: %2.").arg(sid).arg(writeEntryText(zxid, committed)));
+    canvas.describe(WritePanelText::tr("Server %1: %2.").arg(name).arg(writeEntryText(zxid, committed)));
 }
 
 } // namespace
@@ -79,19 +80,20 @@ void drawWrite(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
     const double rows = std::max(1.0, double(scene.servers.size()));
     const double pitch = std::min(56.0, (area.height() - kPanelHeadingHeight - kWriteBarHeight) / rows);
     QRectF row(area.left(), area.top() + kPanelHeadingHeight, area.width(), pitch * 0.84);
-    for (const auto& [sid, server] : scene.servers) {
-        drawWriteRow(canvas, sid, scene, progress, row);
+    for (const auto& [key, server] : scene.servers) {
+        drawWriteRow(canvas, key, scene, progress, row);
         row.translate(0, pitch);
     }
     if (scene.voters() < 2 || scene.votesInGroups()) return;
 
-    const zk::ensemble::VoteShare share = scene.shares(progress.acknowledged).front();
+    const std::set<ServerKey> acknowledged(progress.acknowledged.begin(), progress.acknowledged.end());
+    const zk::ensemble::VoteShare share = scene.shares(acknowledged).front();
     const QRectF bar(area.left() + area.width() * 0.45, row.top() + 34, area.width() * 0.55, 24);
     canvas.begin(FrameItem::Role::Label, QStringLiteral("acknowledged"));
     canvas.text(WritePanelText::tr("Acknowledged: %1").arg(share.votes), {},
                 {area.left() + 4, bar.center().y()});
-    drawQuorumLabel(canvas, scene,
-                    drawQuorumBar(canvas, scene, share, progress.acknowledged, Hue::Following, bar), row);
+    drawQuorumLabel(canvas, scene, drawQuorumBar(canvas, scene, share, acknowledged, Hue::Following, bar),
+                    row);
 }
 
 } // namespace viv

@@ -5,7 +5,7 @@
 // its own text size. Frames are plain values.
 #pragma once
 
-#include "base/ids.h"
+#include "ensemble/server_key.h"
 
 #include <QPolygonF>
 #include <QRectF>
@@ -16,6 +16,8 @@
 #include <vector>
 
 namespace viv {
+
+using zk::ensemble::ServerKey;
 
 // No text in a frame is smaller than this, in units. It is 22 pixels on a 1280×720 projector. The exception
 // is the state inside a server's disc, which its colour repeats.
@@ -121,8 +123,8 @@ struct FrameItem {
     QRectF bounds{}; // Contains all shapes, without the width of their strokes.
     std::vector<Shape> shapes{};
     QString explanation{};              // The tooltip, as plain text. It may be empty.
-    std::optional<zk::Sid> server{};    // The server that a click selects.
-    std::optional<zk::Sid> peer{};      // The user can cut the link between `server` and this peer.
+    std::optional<ServerKey> server{};  // The server that a click selects.
+    std::optional<ServerKey> peer{};    // The user can cut the link between `server` and this peer.
     std::optional<std::size_t> index{}; // The index into Recording::messages(), or of an answer.
     bool operator==(const FrameItem&) const = default;
 };

@@ -27,7 +27,7 @@ QPolygonF pointsOnCircle(std::size_t count) {
 
 } // namespace
 
-Ring::Ring(const QRectF& area, const std::vector<Sid>& servers) : centre_(area.center()) {
+Ring::Ring(const QRectF& area, const std::vector<ServerKey>& servers) : centre_(area.center()) {
     for (int radius = kLargestDisc; radius >= kSmallestDisc; --radius) {
         radius_ = radius;
         if (arrange(area, servers)) return;
@@ -39,7 +39,7 @@ double Ring::minimumHeight(std::size_t servers) {
 }
 
 // Places the servers. Returns true if there is room for an arrow between neighbours.
-bool Ring::arrange(const QRectF& area, const std::vector<Sid>& servers) {
+bool Ring::arrange(const QRectF& area, const std::vector<ServerKey>& servers) {
     const double margin = radius_ + kTimerMargin, side = std::max(margin, kNarrowestBadge / 2);
     const QRectF room =
         area.adjusted(side, margin, -side, -std::max(margin, kBadgeOffset * radius_ + kBadgeHeight));
@@ -65,37 +65,37 @@ bool Ring::arrange(const QRectF& area, const std::vector<Sid>& servers) {
     return true;
 }
 
-QRectF Ring::body(Sid sid) const {
-    return {centres_.at(sid) - QPointF(radius_, radius_), QSizeF(2 * radius_, 2 * radius_)};
+QRectF Ring::body(ServerKey key) const {
+    return {centres_.at(key) - QPointF(radius_, radius_), QSizeF(2 * radius_, 2 * radius_)};
 }
 
-QRectF Ring::badge(Sid sid) const {
+QRectF Ring::badge(ServerKey key) const {
     const double width = std::max(kNarrowestBadge, 1.75 * radius_);
-    return {centres_.at(sid) + QPointF(-width / 2, kBadgeOffset * radius_),
+    return {centres_.at(key) + QPointF(-width / 2, kBadgeOffset * radius_),
             QSizeF(width, std::max(kBadgeHeight, 0.54 * radius_))};
 }
 
-QPointF Ring::outside(Sid sid) const {
-    const QPointF centre = centres_.at(sid);
+QPointF Ring::outside(ServerKey key) const {
+    const QPointF centre = centres_.at(key);
     return centre +
            QPointF(centre.x() > centre_.x() + 1 ? 1 : -1, centre.y() > centre_.y() ? 1 : -1) * radius_;
 }
 
 // Returns the point at which the line towards another server leaves a server's disc, or also its badge.
-QPointF Ring::edge(Sid sid, Sid towards, bool avoidsBadge) const {
-    const QLineF line(centres_.at(sid), centres_.at(towards));
+QPointF Ring::edge(ServerKey key, ServerKey towards, bool avoidsBadge) const {
+    const QLineF line(centres_.at(key), centres_.at(towards));
     const double length = std::max(line.length(), 1.0);
     double distance = radius_ + 2;
-    while (avoidsBadge && distance < length / 2 && badge(sid).contains(line.pointAt(distance / length)))
+    while (avoidsBadge && distance < length / 2 && badge(key).contains(line.pointAt(distance / length)))
         distance += 2;
     return line.pointAt(std::min(distance / length, 0.5));
 }
 
-QLineF Ring::link(Sid from, Sid to) const {
+QLineF Ring::link(ServerKey from, ServerKey to) const {
     return {edge(from, to, false), edge(to, from, false)};
 }
 
-QLineF Ring::route(Sid from, Sid to) const {
+QLineF Ring::route(ServerKey from, ServerKey to) const {
     return {edge(from, to, true), edge(to, from, true)};
 }
 

@@ -3,7 +3,7 @@
 // are in units (see frame.h).
 #pragma once
 
-#include "base/ids.h"
+#include "ensemble/server_key.h"
 
 #include <QLineF>
 #include <QRectF>
@@ -13,7 +13,7 @@
 
 namespace viv {
 
-using zk::Sid;
+using zk::ensemble::ServerKey;
 
 class Ring {
   public:
@@ -21,28 +21,28 @@ class Ring {
 
     // Each server is a disc. The first is at the top, and the others follow clockwise. They do not overlap if
     // the area is at least minimumHeight() high and wide.
-    Ring(const QRectF& area, const std::vector<Sid>& servers);
+    Ring(const QRectF& area, const std::vector<ServerKey>& servers);
     static double minimumHeight(std::size_t servers);
 
     // These functions require one of the ring's servers. body() returns its disc, badge() the place of its
     // vote, and bounds() both.
-    QRectF body(Sid sid) const;
-    QRectF badge(Sid sid) const;
-    QRectF bounds(Sid sid) const { return body(sid).united(badge(sid)); }
+    QRectF body(ServerKey key) const;
+    QRectF badge(ServerKey key) const;
+    QRectF bounds(ServerKey key) const { return body(key).united(badge(key)); }
     // Returns a point next to the server, on the side that faces away from the centre.
-    QPointF outside(Sid sid) const;
+    QPointF outside(ServerKey key) const;
     // Returns the line from the edge of one server to the edge of the other.
-    QLineF link(Sid from, Sid to) const;
+    QLineF link(ServerKey from, ServerKey to) const;
     // Returns the part of that line that no badge covers.
-    QLineF route(Sid from, Sid to) const;
+    QLineF route(ServerKey from, ServerKey to) const;
 
   private:
-    bool arrange(const QRectF& area, const std::vector<Sid>& servers);
-    QPointF edge(Sid sid, Sid towards, bool avoidsBadge) const;
+    bool arrange(const QRectF& area, const std::vector<ServerKey>& servers);
+    QPointF edge(ServerKey key, ServerKey towards, bool avoidsBadge) const;
 
     double radius_ = 0;
     QPointF centre_;
-    std::map<Sid, QPointF> centres_;
+    std::map<ServerKey, QPointF> centres_;
 };
 
 } // namespace viv

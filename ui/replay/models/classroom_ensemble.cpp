@@ -292,7 +292,7 @@ void ClassroomEnsemble::continueFrom(Instant moment) {
 }
 
 std::vector<zk::ensemble::ServerView> ClassroomEnsemble::servers() const {
-    return ensemble_ && !simulated_ ? ensemble_->view().servers : serversOf(scene());
+    return ensemble_ && !simulated_ ? ensemble_->view().servers : scene().views();
 }
 
 zk::ensemble::Links ClassroomEnsemble::cuts() const {

@@ -148,7 +148,7 @@ void ClassroomEnsemble::writeAfterElection() {
     const ElectionScene& present = recording_.sceneAt(recording_.end());
     if (present.cuts.empty()) return electingSide_.clear();
 
-    const zk::ensemble::ServerView target = writeTargetOf(electingSide_, serversOf(present));
+    const zk::ensemble::ServerView target = writeTargetOf(electingSide_, present.views());
     if (!target.serving || target.state != zk::trace::ServerState::Leading) return;
     if (!recording_.elections().empty() && recording_.elections().back().inProgress) return;
 

@@ -20,7 +20,7 @@ class LiveText {
 
 // A period in which one server was LEADING.
 struct LeaderTerm {
-    Sid leader = 0;
+    ServerKey leader = 0;
     Instant from = Instant::min(); // This remains if the term began before the recording.
     std::int64_t epoch = 0;        // The epoch that a poll found. Other servers report theirs only later.
     const zk::trace::Event* end = nullptr;
@@ -31,11 +31,11 @@ struct LeaderTerm {
 // Returns the terms that began by this time, oldest first.
 std::vector<LeaderTerm> leaderTermsOf(const Recording& recording, Instant moment) {
     std::vector<LeaderTerm> terms;
-    for (const auto& [sid, server] : recording.firstScene().servers)
-        if (server.state == ServerState::Leading) terms.push_back({.leader = sid, .epoch = server.epoch});
+    for (const auto& [key, server] : recording.firstScene().servers)
+        if (server.state == ServerState::Leading) terms.push_back({.leader = key, .epoch = server.epoch});
 
-    for (const auto& [sid, changes] : recording.changes()) {
-        const auto initial = std::ranges::find(terms, sid, &LeaderTerm::leader);
+    for (const auto& [key, changes] : recording.changes()) {
+        const auto initial = std::ranges::find(terms, key, &LeaderTerm::leader);
         std::size_t latest = initial == terms.end() ? SIZE_MAX : std::size_t(initial - terms.begin());
         bool wasPaused = false;
         for (const std::size_t index : changes) {
@@ -50,7 +50,7 @@ std::vector<LeaderTerm> leaderTermsOf(const Recording& recording, Instant moment
                 terms[latest].end = nullptr;
             } else {
                 latest = terms.size();
-                terms.push_back({sid, event.at, changed.epoch});
+                terms.push_back({key, event.at, changed.epoch});
             }
         }
     }
@@ -62,16 +62,14 @@ QString timeSince(Instant then, Instant now) {
     return ageText(std::chrono::duration_cast<std::chrono::milliseconds>(now - then).count());
 }
 
-bool wasCutAt(const Recording& recording, Sid one, Sid other, Instant moment) {
-    zk::ensemble::Links cuts = cutsOf(recording.firstScene());
-    for (const Recording::Link& link : recording.links()) {
-        if (link.at > moment) break;
-        if (link.cut)
-            cuts.insert({link.from, link.to});
-        else
-            cuts.erase({link.from, link.to});
-    }
-    return cuts.contains({one, other}) || cuts.contains({other, one});
+bool wasCutAt(const Recording& recording, ServerKey one, ServerKey other, Instant moment) {
+    const auto wasCut = [&](ServerKey from, ServerKey to) {
+        bool cut = recording.firstScene().isCut(from, to);
+        for (const Recording::Link& link : recording.links())
+            if (link.at <= moment && link.from == from && link.to == to) cut = link.cut;
+        return cut;
+    };
+    return wasCut(one, other) || wasCut(other, one);
 }
 
 QString whyLeaderChanged(const Recording& recording, const LeaderTerm& previous, const LeaderTerm& current) {
@@ -87,7 +85,7 @@ QString whyLeaderChanged(const Recording& recording, const LeaderTerm& previous,
         text = LiveText::tr("The previous leader, server %1, was paused.");
     else if (wasCutAt(recording, previous.leader, current.leader, current.from))
         text = LiveText::tr("A partition cut off the previous leader, server %1.");
-    return text.arg(previous.leader);
+    return text.arg(nameOf(recording.firstScene(), previous.leader));
 }
 
 // Returns true if this is a server's first event after a pause in polling, so that its real time is unknown.
@@ -99,7 +97,7 @@ bool followsPollingPause(const Recording& recording, const zk::trace::Event& eve
 }
 
 QString previousPolledLeader(const Recording& recording, const LeaderTerm& previous, Instant now) {
-    const QString name = ProtocolText::nameOf(recording, previous.leader);
+    const QString name = nameOf(recording.firstScene(), previous.leader);
     if (previous.end == nullptr || zk::ensemble::isRunning(previous.nextState()) ||
         followsPollingPause(recording, *previous.end))
         return LiveText::tr("Server %1 led epoch %2.").arg(name).arg(previous.epoch);
@@ -121,11 +119,11 @@ ProtocolText::Caption polledCaption(const Recording& recording, const ElectionSc
         const auto length = std::chrono::floor<std::chrono::seconds>(
             recording.end() - std::max(current.from, recording.start()));
         caption.title = LiveText::tr("Server %1 leads epoch %2")
-                            .arg(ProtocolText::nameOf(recording, current.leader))
+                            .arg(nameOf(recording.firstScene(), current.leader))
                             .arg(current.epoch);
         if (length.count() > 0)
             caption.title = LiveText::tr("Server %1 has led epoch %2 for at least %3")
-                                .arg(ProtocolText::nameOf(recording, current.leader),
+                                .arg(nameOf(recording.firstScene(), current.leader),
                                      QString::number(current.epoch), fromCore(zk::durationText(length)));
     }
     if (!terms.empty())
@@ -135,13 +133,13 @@ ProtocolText::Caption polledCaption(const Recording& recording, const ElectionSc
 }
 
 QString observersText(const ElectionScene& scene) {
-    std::set<Sid> observers;
-    for (const auto& [sid, server] : scene.servers)
-        if (server.observer && !server.isOutsider && server.isUp()) observers.insert(sid);
+    std::set<ServerKey> observers;
+    for (const auto& [key, server] : scene.servers)
+        if (server.observer && !server.isOutsider && server.isUp()) observers.insert(key);
     if (observers.empty()) return {};
     return (observers.size() == 1 ? LiveText::tr("Server %1 is an observer and does not vote.")
                                   : LiveText::tr("Servers %1 are observers and do not vote."))
-        .arg(ProtocolText::list(observers));
+        .arg(ProtocolText::list(scene, observers));
 }
 
 QString missingVotersText(const ElectionScene& scene, const Prediction& prediction) {
@@ -169,8 +167,9 @@ LiveCaption liveCaptionOf(const Recording& recording, Instant moment, Instant no
     if (prediction.kind == Prediction::Kind::HasLeader && term != terms.rend() && term->end == nullptr &&
         term->from != Instant::min()) {
         //: %2 is "just now", or an age such as "13 s ago".
-        caption.text.title =
-            LiveText::tr("Server %1 was elected %2").arg(term->leader).arg(timeSince(term->from, now));
+        caption.text.title = LiveText::tr("Server %1 was elected %2")
+                                 .arg(nameOf(scene, term->leader))
+                                 .arg(timeSince(term->from, now));
         caption.election = recording.electionAt(term->from, std::chrono::seconds(1));
         if (term + 1 != terms.rend()) change = whyLeaderChanged(recording, term[1], *term);
     }

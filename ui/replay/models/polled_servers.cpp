@@ -51,19 +51,20 @@ void PolledServers::followMembers(const std::vector<zk::health::Member>& members
     }
 
     const auto polledVoters = std::size_t(std::ranges::count(members, false, &zk::health::Member::observer));
-    Recording::Coverage coverage{.missing = voters - std::min(voters, polledVoters)};
+    recording_.setCoverage({.missing = voters - std::min(voters, polledVoters)});
 
     // A connect string usually lists the servers in the order of their IDs.
     std::ranges::stable_sort(others, {}, [this](const zk::health::Member* member) {
         return std::ranges::find(options_.connection.connect.servers, member->address);
     });
+    std::map<Sid, zk::client::Address> unidentified;
     Sid number = 1;
     for (const zk::health::Member* const member : others) {
         while (!numbered.emplace(number, member).second)
             ++number;
-        coverage.unidentified[number] = member->address;
+        unidentified[number] = member->address;
     }
-    recording_.setCoverage(std::move(coverage));
+    recording_.setUnidentified(unidentified);
 
     std::vector<ServerView> servers;
     for (const auto& [sid, member] : numbered) {

@@ -1,6 +1,6 @@
 // PolledServers records the states of a connection's servers for the classroom. Its monitor discovers the
-// members, and sends srvr to each once a second. A server whose ID is unknown is listed in the recording's
-// coverage. A server that does not respond may be down or only unreachable. GUI thread only.
+// members, and sends srvr to each once a second. A server whose ID is unknown is marked as such in the
+// recording. A server that does not respond may be down or only unreachable. GUI thread only.
 #pragma once
 
 #include "health/monitor.h"

@@ -31,6 +31,10 @@ QString zxidText(const std::optional<zk::Zxid>& zxid) {
     return zxid ? zxidText(*zxid) : QStringLiteral("\u2013");
 }
 
+QString nameOf(const ElectionScene& scene, ServerKey key) {
+    return fromUtf8(scene.nameOf(key));
+}
+
 static QString listedWithAnd(QStringList all) {
     if (all.size() < 2) return listed(all);
     const QString last = all.takeLast();
@@ -44,10 +48,10 @@ QString ProtocolText::list(const std::set<Sid>& servers) {
     return listedWithAnd(all);
 }
 
-QString ProtocolText::list(const Recording& recording, const std::set<Sid>& servers) {
+QString ProtocolText::list(const ElectionScene& scene, const std::set<ServerKey>& servers) {
     QStringList all;
-    for (const Sid sid : servers)
-        all += nameOf(recording, sid);
+    for (const ServerKey key : servers)
+        all += nameOf(scene, key);
     return listedWithAnd(all);
 }
 
@@ -132,8 +136,8 @@ bool ProtocolText::isOutdated(const zk::trace::Vote& vote, const ElectionScene& 
     return candidate->second.epoch != vote.peerEpoch || candidate->second.zxid != vote.zxid;
 }
 
-ProtocolText::Reason ProtocolText::reasonOf(const ElectionScene& scene, Sid sid) {
-    const SceneServer& server = scene.servers.at(sid);
+ProtocolText::Reason ProtocolText::reasonOf(const ElectionScene& scene, ServerKey key) {
+    const SceneServer& server = scene.servers.at(key);
     Reason reason = reasonOf(server);
     if (reason.brief.isEmpty() || server.state != ServerState::Looking || server.joined) return reason;
 
@@ -149,8 +153,8 @@ ProtocolText::Reason ProtocolText::reasonOf(const ElectionScene& scene, Sid sid)
 }
 
 QString ProtocolText::absent(const Prediction& prediction, const ElectionScene& scene) {
-    std::set<Sid> down, paused, far;
-    for (const Sid sid : prediction.out) {
+    std::set<ServerKey> down, paused, far;
+    for (const ServerKey sid : prediction.out) {
         if (scene.servers.at(sid).state == ServerState::Paused)
             paused.insert(sid);
         else
@@ -161,41 +165,41 @@ QString ProtocolText::absent(const Prediction& prediction, const ElectionScene& 
     if (!paused.empty())
         all += (paused.size() == 1 ? ProtocolText::tr("Server %1 is paused.")
                                    : ProtocolText::tr("Servers %1 are paused."))
-                   .arg(ProtocolText::list(paused));
+                   .arg(ProtocolText::list(scene, paused));
     if (!down.empty())
         all += (down.size() == 1 ? ProtocolText::tr("Server %1 is down.")
                                  : ProtocolText::tr("Servers %1 are down."))
-                   .arg(ProtocolText::list(down));
+                   .arg(ProtocolText::list(scene, down));
     if (!far.empty())
         all += (far.size() == 1 ? ProtocolText::tr("Server %1 is unreachable.")
                                 : ProtocolText::tr("Servers %1 are unreachable."))
-                   .arg(ProtocolText::list(far));
+                   .arg(ProtocolText::list(scene, far));
     return oneAfterTheOther(all);
 }
 
 namespace {
 
-QString whyPredicted(const Prediction& prediction) {
+QString whyPredicted(const Prediction& prediction, const ElectionScene& scene) {
     switch (prediction.edge) {
     case DecidingField::Epoch:
-        return ProtocolText::tr("Server %1 has the largest epoch.").arg(prediction.leader);
+        return ProtocolText::tr("Server %1 has the largest epoch.").arg(nameOf(scene, prediction.leader));
     case DecidingField::Zxid:
         return ProtocolText::tr("Of the candidates with the largest epoch, server %1 has the largest zxid.")
-            .arg(prediction.leader);
+            .arg(nameOf(scene, prediction.leader));
     case DecidingField::Id:
         return ProtocolText::tr("Of the candidates with the newest data, server %1 has the largest ID.")
-            .arg(prediction.leader);
+            .arg(nameOf(scene, prediction.leader));
     case DecidingField::None: break;
     }
     return ProtocolText::tr("There is no other candidate.");
 }
 
 // Returns the running voters that support a candidate.
-std::set<Sid> votersFor(const ElectionScene& scene, Sid candidate) {
+std::set<ServerKey> votersFor(const ElectionScene& scene, ServerKey candidate) {
     const auto found = scene.servers.find(candidate);
     const bool running = found != scene.servers.end() && (found->second.isUp() || found->second.hasNoLog);
 
-    std::set<Sid> voters;
+    std::set<ServerKey> voters;
     for (const auto& [sid, server] : scene.servers) {
         if (server.observer || !server.isUp()) continue;
         // A follower that has not noticed the resignation of its leader has not voted yet.
@@ -221,11 +225,7 @@ ProtocolText::Caption describeVisibleServers(const ElectionScene& scene,
             caption.title = ProtocolText::tr("A follower is visible, but its leader is not");
         if (server.state != ServerState::Leading || server.epoch <= epoch) continue;
         epoch = server.epoch;
-        const auto address = coverage.unidentified.find(sid);
-        caption.title =
-            address == coverage.unidentified.end()
-                ? ProtocolText::tr("Leader: server %1").arg(sid)
-                : ProtocolText::tr("Leader: %1").arg(fromUtf8(zk::client::toString(address->second)));
+        caption.title = ProtocolText::tr("Leader: server %1").arg(nameOf(scene, sid));
     }
 
     QStringList details{ProtocolText::missingLogs(scene)};
@@ -242,26 +242,26 @@ ProtocolText::Caption describeVisibleServers(const ElectionScene& scene,
 }
 
 // Lists the voters that support the leader now, or explains why the predicted server lost the election.
-QString explainLeader(const ElectionScene& scene, Sid leader) {
+QString explainLeader(const ElectionScene& scene, ServerKey leader) {
     if (scene.servers.at(leader).state == ServerState::Standalone)
         return ProtocolText::tr("There is no other candidate.");
 
     const auto& outcome = scene.outcome;
     if (!outcome || outcome->leader != leader || outcome->cameTrue())
         return ProtocolText::tr("A quorum supports server %1. Its voters: %2.")
-            .arg(leader)
-            .arg(ProtocolText::list(votersFor(scene, leader)));
+            .arg(nameOf(scene, leader))
+            .arg(ProtocolText::list(scene, votersFor(scene, leader)));
 
-    const Sid expected = outcome->expected.leader;
+    const ServerKey expected = outcome->expected.leader;
     return outcome->heard
                ? ProtocolText::tr(
                      "Server %1 was predicted to win, but a majority had already chosen another server.")
-                     .arg(expected)
+                     .arg(nameOf(scene, expected))
                : ProtocolText::tr(
                      "Server %1 was predicted to win, but its vote did not reach server %2 before the "
                      "final wait ended.")
-                     .arg(expected)
-                     .arg(leader);
+                     .arg(nameOf(scene, expected))
+                     .arg(nameOf(scene, leader));
 }
 
 } // namespace
@@ -272,30 +272,6 @@ QString ProtocolText::of(zk::trace::ServerState state, bool polled) {
 
 QString ProtocolText::stateOf(const SceneServer& server) {
     return server.hasNoLog ? tr("UNKNOWN") : of(server.state, server.inferred);
-}
-
-QString ProtocolText::nameOf(const Recording& recording, Sid sid) {
-    const auto& addresses = recording.coverage().unidentified;
-    const auto own = addresses.find(sid);
-    if (own == addresses.end()) return QString::number(sid);
-
-    const auto countEqual = [&](const auto& partOf) {
-        return std::ranges::count_if(
-            addresses, [&](const auto& each) { return partOf(each.second) == partOf(own->second); });
-    };
-    // A part of an IP address could be mistaken for an ID.
-    const auto firstLabel = [](const zk::client::Address& address) {
-        const QString host = fromUtf8(address.host);
-        return host.isEmpty() || host.front().isLetter() ? host.section(u'.', 0, 0) : host;
-    };
-    // On this machine, the host does not distinguish a server from those whose IDs are known.
-    const bool isLocal = own->second.host == "localhost" || own->second.host == "127.0.0.1";
-    if (!isLocal && countEqual(firstLabel) == 1) return firstLabel(own->second);
-    if (!isLocal && countEqual(std::mem_fn(&zk::client::Address::host)) == 1)
-        return fromUtf8(own->second.host);
-    if (countEqual(std::mem_fn(&zk::client::Address::port)) == 1)
-        return QStringLiteral(":%1").arg(own->second.port);
-    return fromUtf8(zk::client::toString(own->second));
 }
 
 QString ProtocolText::epochOf(const SceneServer& server) {
@@ -309,17 +285,17 @@ bool ProtocolText::isPolled(const ElectionScene& scene) {
 }
 
 QString ProtocolText::missingLogs(const ElectionScene& scene) {
-    std::set<Sid> unknown;
+    std::set<ServerKey> unknown;
     for (const auto& [sid, server] : scene.servers)
         if (server.hasNoLog) unknown.insert(sid);
     if (unknown.empty()) return {};
     return (unknown.size() == 1 ? tr("Server %1 reported nothing, so its state and vote are unknown.")
                                 : tr("Servers %1 reported nothing, so their states and votes are unknown."))
-        .arg(list(unknown));
+        .arg(list(scene, unknown));
 }
 
-std::set<Sid> ProtocolText::unresponsive(const ElectionScene& scene) {
-    std::set<Sid> servers;
+std::set<ServerKey> ProtocolText::unresponsive(const ElectionScene& scene) {
+    std::set<ServerKey> servers;
     for (const auto& [sid, server] : scene.servers)
         if (server.inferred && !server.hasNoLog && !zk::ensemble::isRunning(server.state))
             servers.insert(sid);
@@ -348,8 +324,8 @@ ProtocolText::Caption ProtocolText::of(const Prediction& prediction, const Elect
     for (const auto& [sid, server] : scene.servers)
         if (lacksQuorum(scene, sid) &&
             (prediction.kind != Prediction::Kind::WillLead || prediction.leader != sid))
-            oldLeader =
-                tr("Server %1 is still LEADING, but without a quorum it cannot commit writes.").arg(sid);
+            oldLeader = tr("Server %1 is still LEADING, but without a quorum it cannot commit writes.")
+                            .arg(nameOf(scene, sid));
     const QString nobody = oldLeader.isEmpty() ? tr("No leader possible") : tr("No new leader possible");
     const QString away = oldLeader.isEmpty() ? absent(prediction, scene) : QString();
     const auto with = [&](const QString& sentence) { return oneAfterTheOther({oldLeader, sentence, away}); };
@@ -366,14 +342,14 @@ ProtocolText::Caption ProtocolText::of(const Prediction& prediction, const Elect
         if (prediction.leader == 0)
             return {nobody, with(tr("Enough servers are running, but too few can reach each other."))};
         return {nobody, with(tr("Server %1 wins the vote, but too few servers can connect to it.")
-                                 .arg(prediction.leader))};
+                                 .arg(nameOf(scene, prediction.leader)))};
     case Prediction::Kind::HasLeader:
-        return {tr("Leader: server %1").arg(prediction.leader),
+        return {tr("Leader: server %1").arg(nameOf(scene, prediction.leader)),
                 oldLeader.isEmpty() ? explainLeader(scene, prediction.leader) : oldLeader};
     case Prediction::Kind::WillLead:
         return {(oldLeader.isEmpty() ? tr("Prediction: server %1 will lead") : tr("Next leader: server %1"))
-                    .arg(prediction.leader),
-                with(whyPredicted(prediction))};
+                    .arg(nameOf(scene, prediction.leader)),
+                with(whyPredicted(prediction, scene))};
     }
     return {};
 }
@@ -386,7 +362,7 @@ QString ProtocolText::time(Duration since) {
 std::vector<ProtocolText::Tally> ProtocolText::talliesOf(const ElectionScene& scene) {
     std::vector<Tally> tallies;
     for (const auto& [sid, server] : scene.servers)
-        if (std::set<Sid> votes = votersFor(scene, sid); !votes.empty())
+        if (std::set<ServerKey> votes = votersFor(scene, sid); !votes.empty())
             tallies.push_back({sid, std::move(votes), server.state == ServerState::Leading});
     std::ranges::sort(tallies, std::greater(),
                       [](const Tally& each) { return std::pair(each.votes.size(), each.candidate); });
@@ -403,35 +379,36 @@ std::vector<ProtocolText::Tally> ProtocolText::talliesOf(const ElectionScene& sc
 
 QString ProtocolText::tallyText(const ElectionScene& scene, const Tally& tally) {
     if (!missingLogs(scene).isEmpty() && !tally.even)
-        return tally.votes.empty()
-                   ? tr("No known votes")
-                   : tr("Known votes for server %1: %2").arg(tally.candidate).arg(tally.votes.size());
+        return tally.votes.empty() ? tr("No known votes")
+                                   : tr("Known votes for server %1: %2")
+                                         .arg(nameOf(scene, tally.candidate))
+                                         .arg(tally.votes.size());
     if (tally.votes.empty()) return tr("No votes");
     if (tally.even) return talliesOf(scene).size() > 1 ? tr("Others: 1 vote each") : tr("1 vote each");
 
     if (scene.votesInGroups()) {
         const auto shares = scene.shares(tally.votes);
         return tr("Groups for server %1: %2 of %3")
-            .arg(tally.candidate)
+            .arg(nameOf(scene, tally.candidate))
             .arg(std::ranges::count_if(shares, &zk::ensemble::VoteShare::isEnough))
             .arg(shares.size());
     }
 
     if (tally.elected)
         return tr("Leader %1 has %2 of %3 voters")
-            .arg(tally.candidate)
+            .arg(nameOf(scene, tally.candidate))
             .arg(tally.votes.size())
             .arg(scene.voters());
     return tally.votes.size() == 1
-               ? tr("1 vote for server %1").arg(tally.candidate)
-               : tr("%1 votes for server %2").arg(tally.votes.size()).arg(tally.candidate);
+               ? tr("1 vote for server %1").arg(nameOf(scene, tally.candidate))
+               : tr("%1 votes for server %2").arg(tally.votes.size()).arg(nameOf(scene, tally.candidate));
 }
 
-bool ProtocolText::lacksQuorum(const ElectionScene& scene, Sid sid) {
-    std::set<Sid> possible = votersFor(scene, sid);
+bool ProtocolText::lacksQuorum(const ElectionScene& scene, ServerKey key) {
+    std::set<ServerKey> possible = votersFor(scene, key);
     for (const auto& [other, server] : scene.servers)
         if (server.inferred) possible.insert(other);
-    return scene.servers.at(sid).state == ServerState::Leading && !scene.isMajority(possible);
+    return scene.servers.at(key).state == ServerState::Leading && !scene.isMajority(possible);
 }
 
 QString ProtocolText::speed(double slowness) {

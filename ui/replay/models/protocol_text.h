@@ -12,6 +12,9 @@ namespace viv {
 // Returns the zxid, or a dash if it is unknown.
 QString zxidText(const std::optional<zk::Zxid>& zxid);
 
+// Returns ElectionScene::nameOf() as a QString.
+QString nameOf(const ElectionScene& scene, ServerKey key);
+
 class ProtocolText {
     Q_DECLARE_TR_FUNCTIONS(ProtocolText)
 
@@ -22,9 +25,6 @@ class ProtocolText {
     static QString of(zk::trace::ServerState state, bool polled);
     // Returns the name of the server's state, or UNKNOWN.
     static QString stateOf(const SceneServer& server);
-    // Returns the server's ID. If that is unknown, returns the part of its address that distinguishes it,
-    // such as "zk-a" or ":2182".
-    static QString nameOf(const Recording& recording, Sid sid);
     // Returns the server's epoch, or a dash if that is unknown.
     static QString epochOf(const SceneServer& server);
     // Returns true if the servers are only polled, so that their votes are unknown.
@@ -32,7 +32,7 @@ class ProtocolText {
     // Names the servers of which nothing is recorded, or returns an empty string if there are none.
     static QString missingLogs(const ElectionScene& scene);
     // Returns the polled servers that do not respond.
-    static std::set<Sid> unresponsive(const ElectionScene& scene);
+    static std::set<ServerKey> unresponsive(const ElectionScene& scene);
     // Describes a vote: its candidate, with the candidate's epoch and zxid, and its round.
     static QString of(const zk::trace::Vote& vote);
     // The reason why a server changed its vote. All texts are empty if it has not changed it.
@@ -48,7 +48,7 @@ class ProtocolText {
     // Returns true if the vote has another epoch or zxid than the scene shows for its candidate.
     static bool isOutdated(const zk::trace::Vote& vote, const ElectionScene& scene);
     // Like the next function, but during an election it points out a vote that is outdated.
-    static Reason reasonOf(const ElectionScene& scene, Sid sid);
+    static Reason reasonOf(const ElectionScene& scene, ServerKey key);
     static Reason reasonOf(const SceneServer& server);
     static QString whyChanged(const SceneServer& server) { return reasonOf(server).sentence; }
     // A prediction: a title such as "Prediction: server 3 will lead", and the reason.
@@ -62,8 +62,8 @@ class ProtocolText {
     static Caption summaryOf(const Recording& recording, const ElectionScene& scene, bool predicts);
     // The votes for one candidate. A follower counts only while it can reach its leader.
     struct Tally {
-        Sid candidate = 0;
-        std::set<Sid> votes{};
+        ServerKey candidate{};
+        std::set<ServerKey> votes{};
         bool elected = false; // The candidate is LEADING.
         bool even = false;    // There are several candidates, with one vote each.
     };
@@ -76,11 +76,11 @@ class ProtocolText {
         return tallyText(scene, talliesOf(scene).front());
     }
     // Returns true if the server is LEADING but can no longer reach a quorum of followers.
-    static bool lacksQuorum(const ElectionScene& scene, Sid sid);
+    static bool lacksQuorum(const ElectionScene& scene, ServerKey key);
     // Formats server IDs as a list, such as "1, 2 and 3".
     static QString list(const std::set<Sid>& servers);
-    // Works like list(), but with nameOf(). Use it for servers that may be polled.
-    static QString list(const Recording& recording, const std::set<Sid>& servers);
+    // Lists the names of these servers in the same way.
+    static QString list(const ElectionScene& scene, const std::set<ServerKey>& servers);
     // Formats a duration, such as "742.0 ms" or "12.345 s".
     static QString time(Duration since);
     // Formats a speed: "1:100" for slow motion, or "10:1" for faster than real time.

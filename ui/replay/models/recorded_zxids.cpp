@@ -8,7 +8,7 @@
 namespace viv {
 
 RecordedZxids::RecordedZxids(const Recording& recording) : recording_(recording) {
-    recorder_.sample(serversOf(recording.firstScene()), recording.start());
+    recorder_.sample(recording.firstScene().views(), recording.start());
 
     const auto& events = recording.events();
     auto next = events.begin();
@@ -30,9 +30,12 @@ RecordedZxids::RecordedZxids(const Recording& recording) : recording_(recording)
 void RecordedZxids::markGaps() {
     const auto& events = recording_.events();
     const Instant start = recording_.start(), firstPoll = events.empty() ? zk::kNever : events.front().at;
-    for (const auto& [sid, server] : recording_.sceneAt(start).servers)
+    const ElectionScene& scene = recording_.sceneAt(start);
+    for (const zk::ensemble::ServerView& view : scene.views()) {
+        const SceneServer& server = scene.servers.at(view.sid);
         if (server.inferred && !server.isUp())
-            recorder_.addGap(sid, start, server.hasNoLog ? zk::kNever : firstPoll);
+            recorder_.addGap(view.sid, start, server.hasNoLog ? zk::kNever : firstPoll);
+    }
 
     for (auto event = events.begin(); event != events.end(); ++event) {
         const auto* const log = event->as<zk::trace::Log>();
@@ -46,7 +49,7 @@ void RecordedZxids::markGaps() {
 zk::health::MetricHistory RecordedZxids::history(Instant to, std::chrono::seconds range) const {
     using zk::trace::ServerState;
     zk::health::MetricHistory history = recorder_.history(to, range, {});
-    const auto& unidentified = recording_.coverage().unidentified;
+    const ElectionScene& first = recording_.firstScene();
     const bool isPolled = ProtocolText::isPolled(recording_.sceneAt(to));
 
     for (zk::health::MemberHistory& member : history.members) {
@@ -57,14 +60,14 @@ zk::health::MetricHistory RecordedZxids::history(Instant to, std::chrono::second
         for (zk::health::StatePhase& phase : member.phases)
             if (isPolled && phase.state == ServerState::Stopped) phase.state = ServerState::Crashed;
 
-        if (!member.id || !unidentified.contains(*member.id)) continue;
-        member.address = {ProtocolText::nameOf(recording_, *member.id).toStdString(), 0};
+        if (!member.id || first.idOf(*member.id)) continue;
+        member.address = {first.nameOf(*member.id), 0};
         member.id.reset();
     }
 
     // Only the shortest text of an election does not name its winner.
     for (zk::health::HistoryNote& note : history.notes)
-        if (!unidentified.empty() && !note.shorter.empty())
+        if (!first.unidentified.empty() && !note.shorter.empty())
             note.text = std::exchange(note.shorter, {}).front();
     return history;
 }

@@ -81,20 +81,6 @@ bool isEarlier(const Event& one, const Event& other) {
 
 } // namespace
 
-std::vector<ServerView> serversOf(const ElectionScene& scene) {
-    std::vector<ServerView> servers;
-    for (const auto& [sid, server] : scene.servers) {
-        ServerView& view = servers.emplace_back();
-        static_cast<Seat&>(view) = server;
-        view.sid = sid;
-        view.state = server.state;
-        view.serving = server.phase == Phase::Broadcast;
-        view.epoch = server.epoch;
-        view.zxid = server.zxid.value_or(server.inferred ? zk::Zxid() : zk::ensemble::kUnknownZxid);
-    }
-    return servers;
-}
-
 zk::ensemble::Links cutsOf(const ElectionScene& scene) {
     zk::ensemble::Links links;
     for (const auto& [from, to] : scene.cuts)
@@ -112,10 +98,12 @@ void Recording::begin(const std::vector<ServerView>& servers, Instant at) {
     writes_.clear();
     written_.clear();
     isOver_ = false;
+    auto unidentified = firstScene().unidentified;
     checkpoints_.assign(1, {});
     start_ = end_ = at;
 
     ElectionScene& first = checkpoints_.front().scene;
+    first.unidentified = std::move(unidentified);
     for (const ServerView& view : servers) {
         first.setSeat(view.sid, view);
         SceneServer& server = first.servers[view.sid];
@@ -148,9 +136,10 @@ void Recording::begin(const std::vector<ServerView>& servers, Instant at) {
 }
 
 void Recording::begin(const Recorded& recorded) {
+    setUnidentified(recorded.unidentified);
     begin(recorded.servers, recorded.start);
     markMissingLogs(recorded);
-    coverage_ = {.unidentified = recorded.unidentified};
+    coverage_ = {};
     writes_ = recorded.writes;
     for (const Link& link : recorded.links)
         setLink(link);
@@ -162,14 +151,20 @@ void Recording::begin(const Recorded& recorded) {
     extendTo(recorded.end);
 }
 
+void Recording::setUnidentified(const std::map<Sid, zk::client::Address>& addresses) {
+    if (addresses == firstScene().unidentified) return;
+    checkpoints_.front().scene.unidentified = addresses;
+    discardFrom(Instant::min());
+}
+
 void Recording::markMissingLogs(const Recorded& recorded) {
-    std::set<Sid> reporting;
+    std::set<ServerKey> reporting;
     for (const Event& event : recorded.events)
         reporting.insert(event.server);
 
     for (auto& [sid, server] : checkpoints_.front().scene.servers) {
         // A server without an ID was polled, and has no events because it never responded.
-        if (recorded.unidentified.contains(sid)) continue;
+        if (!firstScene().idOf(sid)) continue;
         // Only the ensemble itself knows a silent server's timeout, or that it is serving.
         if (reporting.contains(sid) || server.silence != Duration(0) || server.phase == Phase::Broadcast)
             continue;
@@ -186,7 +181,7 @@ Recorded Recording::toRecorded(Instant until) const {
     made.start = start_;
     made.end = std::clamp(until, start_, end_);
     const ElectionScene& first = checkpoints_.front().scene;
-    made.servers = serversOf(first);
+    made.servers = first.views();
 
     const auto isIn = [&made](const auto& each) { return each.at <= made.end; };
     for (const auto& [from, to] : first.cuts)
@@ -195,7 +190,7 @@ Recorded Recording::toRecorded(Instant until) const {
     std::ranges::copy_if(members_, std::back_inserter(made.members), isIn);
     std::ranges::copy_if(notes_, std::back_inserter(made.notes), isIn);
 
-    made.unidentified = coverage_.unidentified;
+    made.unidentified = first.unidentified;
     made.writes = writes_;
     cutWritesAfter(made.writes, made.end, Write::Outcome::Waiting);
     made.hasNewNotes = hasNewNotes();
@@ -215,7 +210,6 @@ void Recording::restore(Contents contents) {
     members_ = std::move(contents.recorded.members);
     notes_ = std::move(contents.recorded.notes);
     writes_ = std::move(contents.recorded.writes);
-    coverage_.unidentified = std::move(contents.recorded.unidentified);
     cutWritesAfter(writes_, end_, Write::Outcome::ConnectionLost);
     written_ = std::move(contents.savedNotes);
     checkpoints_.assign(1, {std::move(contents.first)});
@@ -233,8 +227,7 @@ bool Recording::hasAnythingBetween(Instant from, Instant until) const {
 void Recording::setServers(const std::vector<ServerView>& servers, Instant at) {
     using zk::ensemble::seatsOf;
     std::map<Sid, Seat> seats = seatsOf(servers);
-    if (seats == (members_.empty() ? seatsOf(serversOf(checkpoints_.front().scene)) : members_.back().seats))
-        return;
+    if (seats == (members_.empty() ? seatsOf(firstScene().views()) : members_.back().seats)) return;
     if (at <= start_ && members_.empty())
         checkpoints_.front().scene.setSeats(seats);
     else

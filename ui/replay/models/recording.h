@@ -28,6 +28,7 @@ using zk::ensemble::ElectionScene;
 using zk::ensemble::Phase;
 using zk::ensemble::Prediction;
 using zk::ensemble::SceneServer;
+using zk::ensemble::ServerKey;
 using zk::ensemble::TimerInterval;
 using zk::recording::Replay;
 using zk::recording::ReplayStep;
@@ -66,7 +67,6 @@ class Recording : public QObject {
     // What a monitor knows about an ensemble beyond the states of the polled servers.
     struct Coverage {
         std::size_t missing = 0; // The number of voters that are not polled. It is not saved.
-        std::map<Sid, zk::client::Address> unidentified{}; // See Recorded::unidentified.
     };
 
     // A copy of a recording from which it can be continued.
@@ -112,7 +112,9 @@ class Recording : public QObject {
     // Adds a write, or replaces the one that has the same time.
     void setWrite(const Write& write);
     void setHandshake(Handshake handshake);
-    void setCoverage(Coverage coverage) { coverage_ = std::move(coverage); }
+    void setCoverage(Coverage coverage) { coverage_ = coverage; }
+    // Sets the servers whose IDs are unknown (see Recorded::unidentified). They remain set after begin().
+    void setUnidentified(const std::map<Sid, zk::client::Address>& addresses);
     // Extends the recording to this time. All events up to it must have been delivered.
     void extendTo(Instant moment);
     // Discards everything after this time.
@@ -139,7 +141,7 @@ class Recording : public QObject {
     const Coverage& coverage() const { return coverage_; }
     Handshake handshake() const { return elections_.handshake(); }
     // Returns, for each server, the indexes into events() of its state changes.
-    const std::map<Sid, std::vector<std::size_t>>& changes() const { return changes_; }
+    const std::map<ServerKey, std::vector<std::size_t>>& changes() const { return changes_; }
 
     // Returns the time of the last event or change of a link, not counting samples.
     Instant lastActivity() const;
@@ -206,7 +208,7 @@ class Recording : public QObject {
     std::vector<Message> messages_;
     // The most recent message for each message number.
     std::unordered_map<std::uint64_t, std::size_t> latest_;
-    std::map<Sid, std::vector<std::size_t>> changes_;
+    std::map<ServerKey, std::vector<std::size_t>> changes_;
     Duration longest_{}; // The highest latency, at most kMaxLatency.
     mutable std::vector<Checkpoint> checkpoints_ =
         std::vector<Checkpoint>(1); // The scene after every kEventsPerCheckpoint events.
@@ -214,8 +216,6 @@ class Recording : public QObject {
     mutable Instant shownAt_{};
 };
 
-// Returns the servers of a scene with their seats, states, epochs and zxids.
-std::vector<zk::ensemble::ServerView> serversOf(const ElectionScene& scene);
 // Returns the links that are cut in a scene.
 zk::ensemble::Links cutsOf(const ElectionScene& scene);
 

@@ -61,7 +61,7 @@ QString runningVotersText(const ElectionScene& scene) {
 }
 
 ProtocolText::Caption linksCaption(const ReplayStep& step, const ElectionScene& scene) {
-    const std::vector<zk::ensemble::ServerView> servers = serversOf(scene);
+    const std::vector<zk::ensemble::ServerView> servers = scene.views();
     const zk::ensemble::Partition partition = zk::ensemble::findPartition(servers, cutsOf(scene));
     if (!partition.isActive())
         return {faultTitle(step), scene.cuts.empty()
@@ -89,7 +89,7 @@ QString deposedLeaderText(const ElectionScene& scene) {
         if (ProtocolText::lacksQuorum(scene, sid))
             return ReplayText::tr(
                        "Server %1 is still LEADING. This is safe: no quorum follows it, so it cannot commit.")
-                .arg(sid);
+                .arg(nameOf(scene, sid));
     return {};
 }
 
@@ -115,10 +115,11 @@ QString timeoutTitle(ReplayStep step, const ElectionScene& scene) {
             .arg(step.servers.begin()->first)
             .arg(length);
 
-    for (const auto& [sid, server] : scene.servers)
-        if (server.state == ServerState::Following &&
+    for (const auto& [key, server] : scene.servers)
+        if (const auto sid = scene.idOf(key);
+            sid && server.state == ServerState::Following &&
             server.silenceTimeout.from <= step.until - step.length * 99 / 100)
-            step.servers.try_emplace(sid);
+            step.servers.try_emplace(*sid);
     return aboutServers(step, ReplayText::tr("Server %1 waits %2 for its leader"),
                         ReplayText::tr("Servers %1 wait %2 for their leader"))
         .arg(length);
@@ -224,15 +225,16 @@ QString whyElected(const zk::trace::Vote& winner, const ElectionScene& scene) {
 
     QString why = ReplayText::tr("The winner needs %1 of %2 votes.").arg(scene.needed()).arg(scene.voters());
     if (ProtocolText::isOutdated(winner, scene)) return why;
-    for (const Sid sid : scene.running()) {
-        const SceneServer& rival = scene.servers.at(sid);
-        if (sid == winner.leader || !scene.joined(sid, winner.leader) || !rival.zxid) continue;
+    for (const ServerKey key : scene.running()) {
+        const SceneServer& rival = scene.servers.at(key);
+        const auto sid = scene.idOf(key);
+        if (!sid || sid == winner.leader || !scene.joined(key, winner.leader) || !rival.zxid) continue;
         const QString lost =
-            ProtocolText::compare(winner, {sid, *rival.zxid, 0, rival.epoch}, rival.polls).caption;
+            ProtocolText::compare(winner, {*sid, *rival.zxid, 0, rival.epoch}, rival.polls).caption;
         if (lost.isEmpty())
             return ReplayText::tr(
                        "Server %1 is a better candidate, but the quorum agreed before it was considered.")
-                .arg(sid);
+                .arg(*sid);
         // The zxid of a server that has not joined the election may only be a sample.
         if (rival.phase <= Phase::Discovery) why = lost;
     }
@@ -274,8 +276,8 @@ QString whyStillLooking(const ReplayStep& step, const ElectionScene& scene) {
         return runningVotersText(scene);
 
     const bool areCutOff = std::ranges::none_of(step.servers, [&](const auto& each) {
-        std::set<Sid> reachable = scene.running();
-        std::erase_if(reachable, [&](Sid other) { return !scene.joined(each.first, other); });
+        std::set<ServerKey> reachable = scene.running();
+        std::erase_if(reachable, [&](ServerKey other) { return !scene.joined(each.first, other); });
         return scene.isMajority(reachable);
     });
 
@@ -284,7 +286,7 @@ QString whyStillLooking(const ReplayStep& step, const ElectionScene& scene) {
         tallies[0].votes.size() == tallies[1].votes.size())
         return ReplayText::tr(
                    "Servers %1 have %2 votes each, but a leader needs %3. No vote can cross the partition.")
-            .arg(ProtocolText::list({tallies[0].candidate, tallies[1].candidate}))
+            .arg(ProtocolText::list(scene, {tallies[0].candidate, tallies[1].candidate}))
             .arg(tallies[0].votes.size())
             .arg(scene.needed());
 

@@ -31,9 +31,9 @@ std::size_t countVotersIn(const std::set<Sid>& servers, const ElectionScene& sce
 
 // A voter with a slow disk can have received a proposal that it has not logged yet.
 bool mayReachMoreVoters(const ReplayStep& step, const ElectionScene& scene) {
-    for (const auto& [sid, server] : scene.servers) {
-        if (!scene.isVoter(sid) || step.progress.logged.contains(sid)) continue;
-        if (server.isUp() && scene.joined(sid, step.leader)) return true;
+    for (const auto& [key, server] : scene.servers) {
+        if (!scene.isVoter(key) || std::ranges::count(step.progress.logged, key) > 0) continue;
+        if (server.isUp() && scene.joined(key, step.leader)) return true;
     }
     return false;
 }
@@ -73,7 +73,7 @@ ProtocolText::Caption stalledWriteCaption(const Recording::Write& write, const R
 ProtocolText::Caption ReplayText::writeCaption(const Recording::Write& write, const ReplayStep& step,
                                                const ElectionScene& scene) {
     using Kind = ReplayStep::Kind;
-    const QString zxid = zxidText(step.progress.zxid.value_or(zk::Zxid()));
+    const QString zxid = zxidText(step.progress.zxid);
 
     switch (step.kind) {
     case Kind::NoSession:

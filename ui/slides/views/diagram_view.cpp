@@ -117,15 +117,19 @@ bool DiagramView::isMoving() const {
 
 // --- Selection and view ---
 
-void DiagramView::choose(std::optional<Sid> sid) {
-    if (sid == chosen_) return;
-    chosen_ = sid;
+std::optional<Sid> DiagramView::chosen() const {
+    return ensemble_ && chosen_ ? ensemble_->recording().firstScene().idOf(*chosen_) : std::nullopt;
+}
+
+void DiagramView::choose(std::optional<ServerKey> key) {
+    if (key == chosen_) return;
+    chosen_ = key;
     refresh();
     Q_EMIT choiceChanged();
 }
 
 void DiagramView::chooseNext(int step) {
-    std::vector<Sid> all;
+    std::vector<ServerKey> all;
     if (ensemble_)
         for (const auto& [sid, server] : ensemble_->scene().servers)
             all.push_back(sid);
@@ -413,9 +417,13 @@ void DiagramView::mouseDoubleClickEvent(QMouseEvent* event) {
 // Cuts the links that the line crosses. If all of them are already cut, restores them.
 void DiagramView::cutAcross(const QLineF& line) {
     ClassroomEnsemble::Links links;
-    for (const FrameItem& item : frame_.items)
-        if (item.server && item.peer && strokeCrosses(line, item))
-            links.emplace_back(*item.server, *item.peer);
+    const ElectionScene& scene = ensemble_->scene();
+    for (const FrameItem& item : frame_.items) {
+        if (!item.server || !item.peer || !strokeCrosses(line, item)) continue;
+        const auto one = scene.idOf(*item.server), other = scene.idOf(*item.peer);
+        if (one && other) links.emplace_back(*one, *other);
+    }
+
     const zk::ensemble::Links cuts = ensemble_->cuts();
     const bool cut = std::ranges::any_of(links, [&](const auto& link) {
         return !cuts.contains({link.first, link.second}) && !cuts.contains({link.second, link.first});

@@ -32,8 +32,12 @@ class DiagramView : public PaintedWidget {
     // Returns true if there is a lesson and it is not suspended.
     bool followsLesson() const { return lesson_ && !lesson_->isSuspended(); }
 
-    std::optional<Sid> chosen() const { return chosen_; }
-    void choose(std::optional<Sid> sid);
+    // Returns the ID of the selected server, or nothing if no server is selected or its ID is unknown.
+    std::optional<Sid> chosen() const;
+    // Returns true if this server is selected.
+    bool isChosen(ServerKey key) const { return chosen_ == key; }
+    // Selects a server, or clears the selection.
+    void choose(std::optional<ServerKey> key);
     // Selects the next server if `step` is 1, or the previous one if it is -1.
     void chooseNext(int step);
 
@@ -115,7 +119,7 @@ class DiagramView : public PaintedWidget {
     QPointer<ClassroomEnsemble> ensemble_;
     QPointer<LessonPlayback> lesson_;
     bool presenting_ = false;
-    std::optional<Sid> chosen_;
+    std::optional<ServerKey> chosen_;
     View view_ = View::Votes;
     std::optional<View> chosenView_;  // Overrides the view of the lesson's step.
     std::size_t step_ = 0;            // The step to which chosenView_ applies.

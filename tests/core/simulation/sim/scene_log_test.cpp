@@ -70,8 +70,8 @@ class SceneLogs : public testing::Test {
             events.push_back(event);
             scene.applyEvent(event);
         });
-        for (const auto& [sid, seated] : scene.servers)
-            act(Verb::Start, sid);
+        for (const ensemble::ServerView& server : scene.views())
+            act(Verb::Start, server.sid);
         settle();
 
         client::Options client;
@@ -314,7 +314,8 @@ TEST(SceneLogsOfOtherSources, RandomFaultsKeepTheSceneAccurate) {
         world.runFor(std::chrono::seconds(30));
 
         const std::vector<LogEntry>& first = scene.servers.at(1).log.entries;
-        for (const auto& [sid, shown] : scene.servers) {
+        for (const auto& [key, shown] : scene.servers) {
+            const Sid sid = scene.idOf(key).value();
             EXPECT_EQ(shown.zxid, world.node(sid)->lastZxid());
             EXPECT_EQ(logText(shown.log.entries), logText(first)) << sid;
         }

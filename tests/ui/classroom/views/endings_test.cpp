@@ -40,8 +40,8 @@ class Forks : public testing::Test {
         ASSERT_EQ(ensemble.endings().current().number, ending);
     }
     Sid leader() const {
-        for (const auto& [sid, server] : ensemble.scene().servers)
-            if (server.state == zk::trace::ServerState::Leading) return sid;
+        for (const zk::ensemble::ServerView& server : ensemble.scene().views())
+            if (server.state == zk::trace::ServerState::Leading) return server.sid;
         return 0;
     }
     // Lists the changes of state, for failure messages.

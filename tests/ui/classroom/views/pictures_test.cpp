@@ -70,7 +70,7 @@ class ClassroomPictures : public testing::TestWithParam<std::string> {
             if (item.role != FrameItem::Role::Server) continue;
             ++servers;
             SCOPED_TRACE(qPrintable(item.key));
-            const ServerState state = states.at(std::size_t(item.server.value() - 1));
+            const ServerState state = states.at(item.key.section(u':', 1).toUInt() - 1);
             EXPECT_EQ(std::ranges::count(item.shapes, stateWord(state), &Shape::text), 1)
                 << qPrintable(page.diagram.frame().description);
             const QRect area(page.diagram.toWidget(item.bounds.topLeft()),

@@ -145,7 +145,7 @@ TEST(ServersDiagram, NothingOverlapsAndEveryMessageIsLabelledAtAnySize) {
 
                 // The numbers and the reasons remain, however little room there is.
                 for (const auto& [sid, server] : input.recording.sceneAt(input.moment).servers) {
-                    const std::string row = "vote:" + std::to_string(sid);
+                    const std::string row = "vote:" + input.nameOf(sid).toStdString();
                     const std::string numbers =
                         std::to_string(server.epoch) + "|" + zxidText(server.zxid).toStdString();
                     EXPECT_TRUE(diagram.shows(numbers, row.c_str())) << name;

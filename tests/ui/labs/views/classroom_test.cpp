@@ -57,7 +57,9 @@ class Classroom : public LabWindow {
     // Returns the leader that the classroom shows, or 0.
     Sid leader() const {
         const Prediction now = classroom->ensemble()->scene().predict();
-        return now.kind == Prediction::Kind::HasLeader ? now.leader : 0;
+        return now.kind == Prediction::Kind::HasLeader
+                   ? classroom->ensemble()->scene().idOf(now.leader).value()
+                   : 0;
     }
 
     Playback& playback() const { return classroom->ensemble()->playback(); }

@@ -150,6 +150,12 @@ TEST(ClassroomEnsemble, ARemoteServerWithoutAResponseIsNotCalledDown) {
     EXPECT_EQ(ProtocolText::of(ServerState::Stopped, false).toStdString(), "STOPPED");
 }
 
+// A view must use nameOf() or idOf() to show a server.
+template <class Key>
+concept Printable = std::constructible_from<Sid, Key> || requires(Key key) { QString().arg(key); };
+static_assert(Printable<Sid> && !Printable<decltype(ElectionScene::servers)::key_type>);
+static_assert(!Printable<decltype(Prediction::leader)> && !Printable<decltype(SceneServer::zxid)>);
+
 // Checks that no view of a recording, and no text of its chart, gives a server a number.
 void expectNoServerIds(const Recording& recording) {
     QStringList texts;

@@ -154,7 +154,7 @@ void expectNoCommitBeforeTheLeader(const Recording& recording, Instant moment) {
     for (const LogRow& leader : grid.rows) {
         // A leader that is not yet established may have missed its predecessor's last commit. A successor may
         // commit what a paused leader had only proposed.
-        const bool isEstablished = recording.sceneAt(moment).servers.at(leader.sid).phase == Phase::Broadcast;
+        const bool isEstablished = recording.sceneAt(moment).servers.at(leader.key).phase == Phase::Broadcast;
         const auto isNewer = [&leader](const LogRow& row) { return row.epoch > leader.epoch; };
         if (leader.state != ServerState::Leading || !isEstablished || std::ranges::any_of(grid.rows, isNewer))
             continue;
@@ -166,7 +166,8 @@ void expectNoCommitBeforeTheLeader(const Recording& recording, Instant moment) {
         for (const LogRow& row : grid.rows)
             for (const LogCell& cell : row.cells)
                 if (cell.entry.committed && cell.entry.zxid.epoch() == leader.epoch) {
-                    EXPECT_LE(cell.entry.zxid, committed) << "Server " << row.sid;
+                    EXPECT_LE(cell.entry.zxid, committed)
+                        << "Server " << recording.firstScene().nameOf(row.key);
                 }
     }
 }
@@ -348,8 +349,8 @@ class WatchedEnsemble {
         const Frame taught = layOutDiagram(
             {.recording = recording(), .moment = step.until, .since = zk::kNever, .lesson = SlideStep()},
             {1300, 520});
-        for (const auto& [sid, server] : scene.servers)
-            checkRow(sid, drawnTexts(taught, QStringLiteral("vote:%1").arg(sid)), step.until);
+        for (const zk::ensemble::ServerView& server : scene.views())
+            checkRow(server.sid, drawnTexts(taught, QStringLiteral("vote:%1").arg(server.sid)), step.until);
         checkComparison(caption.reason, frame);
         if (step.kind == ReplayStep::Kind::VoteChange) checkChanges(step, caption.reason, frame);
         checkTally(frame, scene);
@@ -427,7 +428,8 @@ class WatchedEnsemble {
     void checkTally(const Frame& frame, const ElectionScene& scene) {
         static const QRegularExpression kTally(QStringLiteral(R"((\d+) votes? for server (\d+))"));
         QStringList discs;
-        for (const Sid sid : scene.running()) {
+        for (const ServerKey key : scene.running()) {
+            const Sid sid = scene.idOf(key).value();
             if (scene.servers.at(sid).state != ServerState::Looking) return;
             discs += drawnTexts(frame, QStringLiteral("server:%1").arg(sid));
         }
@@ -441,7 +443,8 @@ class WatchedEnsemble {
     void checkPrediction(const Frame& frame, Instant moment) {
         const ElectionScene scene = recording().sceneAt(moment);
         std::set<std::tuple<std::int64_t, zk::Zxid, Sid>, std::greater<>> ranks;
-        for (const Sid sid : scene.running()) {
+        for (const ServerKey key : scene.running()) {
+            const Sid sid = scene.idOf(key).value();
             const ServerHistory truth(recording().events(), sid, moment);
             if (truth.state != ServerState::Looking) return;
             ranks.emplace(truth.own().peerEpoch, truth.own().zxid, sid);

@@ -16,10 +16,10 @@ TEST(ElectionScene, TheThirdOfFiveServersStartedInTurnLeads) {
     five.play("start 1");
     five.run(1000);
     EXPECT_EQ(five.server(1, 900).state, ServerState::Looking);
-    EXPECT_EQ(five.scene(900).running(), std::set<Sid>{1});
+    EXPECT_EQ(five.scene(900).running(), std::set<ServerKey>{1});
     EXPECT_EQ(five.scene(900).needed(), 3);
     EXPECT_EQ(five.scene(900).predict().kind, Kind::TooFew);
-    EXPECT_EQ(five.scene(900).predict().out, (std::set<Sid>{2, 3, 4, 5}));
+    EXPECT_EQ(five.scene(900).predict().out, (std::set<ServerKey>{2, 3, 4, 5}));
 
     five.play("start 2");
     five.run(1000);
@@ -36,7 +36,7 @@ TEST(ElectionScene, TheThirdOfFiveServersStartedInTurnLeads) {
     EXPECT_EQ(expected.kind, Kind::WillLead);
     EXPECT_EQ(expected.leader, 3);
     EXPECT_EQ(expected.edge, DecidingField::Id);
-    EXPECT_EQ(expected.out, (std::set<Sid>{4, 5}));
+    EXPECT_EQ(expected.out, (std::set<ServerKey>{4, 5}));
     five.run(1000);
     EXPECT_EQ(five.server(3, 2990).state, ServerState::Leading);
     EXPECT_EQ(five.server(3, 2990).phase, Phase::Broadcast);
@@ -148,7 +148,7 @@ TEST(ElectionScene, ACandidateThatNoQuorumReachesDoesNotLead) {
     const Prediction expected = three.scene(100).predict();
     EXPECT_EQ(expected.kind, Kind::Partitioned);
     EXPECT_EQ(expected.leader, 5);
-    EXPECT_EQ(expected.out, (std::set<Sid>{1, 2, 3}));
+    EXPECT_EQ(expected.out, (std::set<ServerKey>{1, 2, 3}));
     EXPECT_EQ(three.scene(150).frontRunner().first, 5);
     EXPECT_NE(three.server(5, 900).phase, Phase::Broadcast);
 }
@@ -157,7 +157,7 @@ TEST(ElectionScene, AnObserverHasNoVote) {
     Simulated some(3, 1);
     some.play("start 1 4");
     some.run(1000);
-    EXPECT_EQ(some.scene(900).running(), std::set<Sid>{1});
+    EXPECT_EQ(some.scene(900).running(), std::set<ServerKey>{1});
     EXPECT_EQ(some.scene(900).voters(), 3);
     EXPECT_FALSE(some.server(4, 900).vote);
     EXPECT_TRUE(some.server(1, 900).heard.empty());
@@ -258,9 +258,9 @@ TEST(ElectionScene, APausedServerResumesInTheSameState) {
     tell(zk::trace::StateChanged{ServerState::Looking, zk::Zxid(2, 5), 2, {}});
     tell(zk::trace::VoteSent{2, ServerState::Looking, {1, zk::Zxid(2, 5), 1, 2}});
     tell(zk::trace::StateChanged{ServerState::Paused, {}, 0, {}});
-    EXPECT_EQ(scene.running(), std::set<Sid>());
+    EXPECT_EQ(scene.running(), std::set<ServerKey>());
     tell(zk::trace::StateChanged{ServerState::Looking, {}, 0, {}});
-    EXPECT_EQ(scene.running(), std::set<Sid>{1});
+    EXPECT_EQ(scene.running(), std::set<ServerKey>{1});
     EXPECT_EQ(scene.servers.at(1).zxid, zk::Zxid(2, 5));
     EXPECT_TRUE(scene.servers.at(1).vote);
 }

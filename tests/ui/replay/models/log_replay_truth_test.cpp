@@ -30,7 +30,8 @@ TEST(ClassroomTruth, HoldsInReplaysOfLogs) {
                 const Frame frame = layOutDiagram(input, {1300, 520});
                 captions += drawnTexts(frame, QStringLiteral("caption")).join(u' ') + u'\n';
                 for (const auto& [sid, server] : input.scene().servers) {
-                    const QString zxid = drawnTexts(frame, QStringLiteral("vote:%1").arg(sid)).value(2);
+                    const QString zxid =
+                        drawnTexts(frame, QStringLiteral("vote:%1").arg(input.nameOf(sid))).value(2);
                     if (server.phase == Phase::Broadcast || step.kind == ReplayStep::Kind::FirstVotes) {
                         EXPECT_EQ(zxid == QStringLiteral("–"), server.phase != Phase::Election)
                             << frame.description.toStdString();

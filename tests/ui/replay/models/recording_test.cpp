@@ -15,7 +15,7 @@ using zk::trace::ServerState;
 std::string sceneText(const ElectionScene& scene) {
     std::string text;
     for (const auto& [sid, server] : scene.servers) {
-        text += std::to_string(sid) + " " + std::string(name(server.state)) + " " + hex(server.zxid.value()) +
+        text += scene.nameOf(sid) + " " + std::string(name(server.state)) + " " + hex(server.zxid.value()) +
                 " votes " + (server.vote ? std::to_string(server.vote->leader) : "-") + " heard";
         for (const auto& [from, vote] : server.heard)
             text += " " + std::to_string(from) + ":" + std::to_string(vote.leader);
@@ -268,7 +268,7 @@ TEST(Recording, AChangeOfTheMembersDoesNotAlterThePast) {
     Simulated three(3);
     three.play("start all");
     three.run(1000);
-    std::vector<zk::ensemble::ServerView> servers = serversOf(three.scene(1000));
+    std::vector<zk::ensemble::ServerView> servers = three.scene(1000).views();
     servers.emplace_back().sid = 4;
     three.recording.setServers(servers, three.at(1500));
     Recording saved;

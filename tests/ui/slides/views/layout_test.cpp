@@ -89,11 +89,12 @@ QStringList summaryConflicts(const Frame& frame, const ElectionScene& scene) {
     const auto card = std::ranges::find(frame.items, QStringLiteral("caption"), &FrameItem::key);
     const ProtocolText::Tally tally = ProtocolText::talliesOf(scene).front();
     const bool led = tally.elected && scene.isMajority(tally.votes);
-    if (led != layoutTextOf(*card).startsWith(ProtocolText::tr("Leader: server %1").arg(tally.candidate)))
+    if (led != layoutTextOf(*card).startsWith(
+                   ProtocolText::tr("Leader: server %1").arg(nameOf(scene, tally.candidate))))
         return {QStringLiteral("the card and the tally disagree about the leader")};
     const bool deposed = std::ranges::any_of(
         scene.servers, [&](const auto& each) { return ProtocolText::lacksQuorum(scene, each.first); });
-    if (led && !deposed && !card->explanation.contains(ProtocolText::list(tally.votes)))
+    if (led && !deposed && !card->explanation.contains(ProtocolText::list(scene, tally.votes)))
         return {QStringLiteral("the card does not list the current voters")};
     return {};
 }
@@ -109,7 +110,7 @@ QStringList invisibleReferences(const Frame& frame, const QString& caption) {
     static const QRegularExpression kClient(QStringLiteral(u"(?:[Cc]lients?|客户端) ([A-Z])\\b"));
 
     QString shown;
-    std::set<Sid> servers;
+    std::set<ServerKey> servers;
     for (const FrameItem& item : frame.items) {
         if (kAround.contains(item.key)) continue;
         shown += layoutTextOf(item) + u'\n';
@@ -137,7 +138,8 @@ QStringList missingServerFacts(const Frame& frame, const ElectionScene& scene, V
     QStringList faults;
     if (view != View::Votes && view != View::Logs) return faults;
 
-    for (const auto& [sid, server] : scene.servers) {
+    for (const auto& [key, server] : scene.servers) {
+        const QString sid = nameOf(scene, key);
         const QString row = layoutTextOf(
             frame, (view == View::Votes ? QStringLiteral("vote:%1") : QStringLiteral("log:%1")).arg(sid));
         const QString all =
@@ -150,7 +152,7 @@ QStringList missingServerFacts(const Frame& frame, const ElectionScene& scene, V
             faults += QStringLiteral("no zxid of server %1").arg(sid);
 
         QStringList words = row.split(u' ');
-        words.removeOne(QString::number(sid));
+        words.removeOne(sid);
         if (!words.contains(QString::number(server.epoch)))
             faults += QStringLiteral("no epoch of server %1").arg(sid);
 
