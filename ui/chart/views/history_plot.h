@@ -54,6 +54,8 @@ class HistoryPlot : public QChartView {
     // Keeps an area in the bottom right corner free, and a right margin of at least its width.
     void reserveCorner(QSize size);
 
+    // Returns the displayed history, which is null before the first display().
+    const std::shared_ptr<const zk::health::MetricHistory>& history() const { return data_.history; }
     // These two return what the plot draws, apart from the selection.
     const HistoryPlotLayout::Marks& marks() const { return layout_.marks(); }
     const std::vector<Line>& lines() const { return drawn_; }

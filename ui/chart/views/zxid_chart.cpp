@@ -173,8 +173,9 @@ void ZxidChart::reload() {
                                });
 }
 
-// Names the members without an ID and a port by their hosts, and gives them colours that no ID has.
-static void nameByHost(std::vector<zk::health::ChartKey>& keys, const MetricHistory& history) {
+std::vector<zk::health::ChartKey> chartKeysOf(const MetricHistory& history,
+                                              const std::vector<zk::health::Member>& members) {
+    auto keys = zk::health::chartKeys(history, members);
     zk::Sid style = 0;
     for (std::size_t index = 0; index < keys.size(); ++index) {
         const zk::health::MemberHistory& member = history.members[index];
@@ -184,6 +185,11 @@ static void nameByHost(std::vector<zk::health::ChartKey>& keys, const MetricHist
             ++style;
         keys[index] = {style, member.address.host, member.address.host};
     }
+    return keys;
+}
+
+zk::health::Metric ZxidChart::metric() const {
+    return zk::health::Metric(metrics_->checkedId());
 }
 
 void ZxidChart::display(MetricHistory history) {
@@ -198,12 +204,10 @@ void ZxidChart::display(MetricHistory history) {
                                      : zk::WallTime{history.to.ms - range_.length().count() * 1000},
                     history.to);
 
-    auto keys = zk::health::chartKeys(history, health_ ? health_->report()->members
-                                                       : std::vector<zk::health::Member>());
-    nameByHost(keys, history);
+    auto keys =
+        chartKeysOf(history, health_ ? health_->report()->members : std::vector<zk::health::Member>());
     plot_->setPausedAt(range_.pausedAt());
-    plot_->display(std::make_shared<const MetricHistory>(std::move(history)), std::move(keys),
-                   zk::health::Metric(metrics_->checkedId()));
+    plot_->display(std::make_shared<const MetricHistory>(std::move(history)), std::move(keys), metric());
 }
 
 // --- Buttons, commands and full-screen presentation ---

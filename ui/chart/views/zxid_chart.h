@@ -8,6 +8,7 @@
 #include <QTimer>
 #include <QWidget>
 
+#include "health/chart.h"
 #include "ui/chart/models/chart_range.h"
 #include "ui/labs/models/open_lab.h"
 #include "ui/monitoring/models/ensemble_health.h"
@@ -21,6 +22,11 @@ class QToolButton;
 namespace viv {
 
 class HistoryPlot;
+
+// Works like health::chartKeys(), but names the members without an ID and a port by their hosts, and gives
+// them colours that no ID has.
+std::vector<zk::health::ChartKey> chartKeysOf(const zk::health::MetricHistory& history,
+                                              const std::vector<zk::health::Member>& members = {});
 
 class ZxidChart : public QWidget {
     Q_OBJECT
@@ -37,6 +43,9 @@ class ZxidChart : public QWidget {
     // Reloads the chart soon. Frequent calls are combined.
     void invalidate();
     HistoryPlot& plot() const { return *plot_; }
+    // These return the metric and the time range that the user has selected.
+    zk::health::Metric metric() const;
+    const ChartRange& range() const { return range_; }
     // If `activatable` is true, the chart offers to replay each election. The default is false.
     void setElectionsActivatable(bool activatable);
     // Makes this chart the panel of a slide: it has short labels, and a menu instead of the buttons.

@@ -283,7 +283,7 @@ RecordingMenu* ClassroomPage::makeRecordingMenu() {
         new RecordingMenu(this); // Its commands must remain available while the toolbar is hidden.
     records->setModel(&model_);
     connect(view_, &DiagramView::viewChanged, records, [this, records] {
-        records->setView(view_->view(), view_->showsChart() ? &view_->chart().plot() : nullptr);
+        records->setView(view_->view(), view_->showsChart() ? &view_->chart() : nullptr);
     });
 
     connect(records, &RecordingMenu::opened, this,

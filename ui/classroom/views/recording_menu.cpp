@@ -5,6 +5,7 @@
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
 #include "ui/bridge/write_file.h"
+#include "ui/chart/views/zxid_chart.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/keyboard.h"
@@ -82,7 +83,7 @@ void RecordingMenu::show(ClassroomEnsemble* ensemble) {
         each->setEnabled(ensemble != nullptr);
 }
 
-void RecordingMenu::setView(View view, QWidget* chart) {
+void RecordingMenu::setView(View view, const ZxidChart* chart) {
     view_ = view;
     chart_ = chart;
 }
@@ -260,6 +261,12 @@ std::unique_ptr<SlideWalk> RecordingMenu::makeWalk() const {
                                        view_);
 }
 
+// As in the window, the steps of lessons and replays have their own panels.
+std::unique_ptr<ExportedChart> RecordingMenu::makeChart() const {
+    if (!chart_ || lesson() != nullptr || !replaysToExport().empty()) return nullptr;
+    return std::make_unique<ExportedChart>(*chart_);
+}
+
 void RecordingMenu::exportTo(const QString& file) {
     if (!ensemble_) return;
 
@@ -267,11 +274,11 @@ void RecordingMenu::exportTo(const QString& file) {
     const auto done = [this, file](const zk::Result<void>& result) { reportResult(file, result); };
 
     if (end == QLatin1String("gif"))
-        runWithProgress(std::make_unique<GifExport>(makeWalk(), themeOf(*this), file),
+        runWithProgress(std::make_unique<GifExport>(makeWalk(), themeOf(*this), file, makeChart()),
                         tr("Creating the animated GIF…"), *this, done);
     else if (end == QLatin1String("html"))
-        runWithProgress(std::make_unique<WebPlayer>(makeWalk(), file), tr("Creating the HTML page…"), *this,
-                        done);
+        runWithProgress(std::make_unique<WebPlayer>(makeWalk(), file, CourseLinks(), makeChart()),
+                        tr("Creating the HTML page…"), *this, done);
     else if (end == QLatin1String("png") || end == QLatin1String("svg"))
         exportImage(file, end == QLatin1String("svg"));
     else
@@ -286,10 +293,13 @@ void RecordingMenu::exportImage(const QString& file, bool asSvg) {
     input.showsChart = !chart_.isNull();
     slide.status = statusOf(input);
     if (lesson() == nullptr) slide.title = nameOr(slide.title);
-    const Frame frame = layOutExportedSlide(slide, input);
+
+    Frame frame = layOutExportedSlide(slide, input);
+    if (chart_) ExportedChart(*chart_).addTo(frame);
+
     const Theme& theme = themeOf(*this);
-    const auto saved = writeFile(file, asSvg ? svgOfFrame(frame, theme, slide.title, chart_)
-                                             : pngOfFrame(frame, theme, chart_));
+    const auto saved =
+        writeFile(file, asSvg ? svgOfFrame(frame, theme, slide.title) : pngOfFrame(frame, theme));
     reportResult(file, saved);
 }
 

@@ -14,6 +14,9 @@
 
 namespace viv {
 
+class ExportedChart;
+class ZxidChart;
+
 class RecordingMenu : public QToolButton {
     Q_OBJECT
 
@@ -25,9 +28,9 @@ class RecordingMenu : public QToolButton {
     void show(ClassroomEnsemble* ensemble);
     // Sets the model whose lesson is exported, while it has one. The model must outlive the menu.
     void setModel(const ClassroomModel* model) { model_ = model; }
-    // Sets the view that images and exported recordings show. If `chart` is not null, an image of the current
-    // view has that widget as its panel.
-    void setView(View view, QWidget* chart);
+    // Sets the view that images and exported recordings show. If `chart` is not null, they show that chart
+    // instead.
+    void setView(View view, const ZxidChart* chart);
 
     void askToOpen();
     // These three read or write the file in the background.
@@ -62,13 +65,14 @@ class RecordingMenu : public QToolButton {
     std::vector<const Replay*> replaysToExport() const;
     QString exportLabel() const;
     std::unique_ptr<SlideWalk> makeWalk() const;
+    std::unique_ptr<ExportedChart> makeChart() const;
     void reportResult(const QString& file, const zk::Result<void>& result);
     // Returns the base name of the file that the recording was last loaded from or saved to, or else `usual`.
     QString nameOr(const QString& usual) const;
 
     const ClassroomModel* model_ = nullptr;
     View view_ = View::Votes;
-    QPointer<QWidget> chart_;
+    QPointer<const ZxidChart> chart_;
     bool exportsAll_ = false; // True if the latest export dialog was opened for all replays.
     QPointer<ClassroomEnsemble> ensemble_;
     std::vector<QPointer<ClassroomEnsemble>> known_; // The ensembles shown so far, which may be shown again.

@@ -28,8 +28,10 @@ SlideWalk::ScreenTime gifDuration(const SlideWalk::Stop& stop, const DiagramInpu
 
 } // namespace
 
-GifExport::GifExport(std::unique_ptr<SlideWalk> walk, const Theme& theme, QString file)
-    : walk_(std::move(walk)), theme_(theme), file_(std::move(file)), writer_(kExportedSlideSize, theme) {}
+GifExport::GifExport(std::unique_ptr<SlideWalk> walk, const Theme& theme, QString file,
+                     std::unique_ptr<ExportedChart> chart)
+    : walk_(std::move(walk)), theme_(theme), file_(std::move(file)), chart_(std::move(chart)),
+      writer_(kExportedSlideSize, theme) {}
 
 void GifExport::render() {
     if (!GifWriter::isSupported())
@@ -53,8 +55,10 @@ void GifExport::add(const SlideWalk::Stop& stop) {
         return Q_EMIT finished(translatedError(problem.arg(kLongest.count())));
     }
 
-    const DiagramInput input = walk_->diagramInput();
-    const Frame frame = layOutExportedSlide(walk_->slide(), input);
+    DiagramInput input = walk_->diagramInput();
+    input.showsChart = chart_ != nullptr;
+    Frame frame = layOutExportedSlide(walk_->slide(), input);
+    if (chart_) chart_->addTo(frame, input);
     writer_.add(imageOfFrame(frame, theme_, kExportedSlideSize), int(gifDuration(stop, input).count() / 10));
 }
 

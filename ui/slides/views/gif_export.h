@@ -4,6 +4,7 @@
 
 #include "ui/slides/models/slide_walk.h"
 #include "ui/slides/views/export_job.h"
+#include "ui/slides/views/exported_chart.h"
 #include "ui/slides/views/gif_writer.h"
 
 #include <chrono>
@@ -18,7 +19,9 @@ class GifExport : public ExportJob {
     // The maximum duration of the animation, without the pauses for reading.
     static constexpr std::chrono::minutes kLongest{3};
 
-    GifExport(std::unique_ptr<SlideWalk> walk, const Theme& theme, QString file);
+    // If `chart` is not null, it is the panel of every slide.
+    GifExport(std::unique_ptr<SlideWalk> walk, const Theme& theme, QString file,
+              std::unique_ptr<ExportedChart> chart = {});
     void render() override;
 
   private:
@@ -28,6 +31,7 @@ class GifExport : public ExportJob {
     const std::unique_ptr<SlideWalk> walk_;
     const Theme& theme_;
     const QString file_;
+    const std::unique_ptr<ExportedChart> chart_;
     GifWriter writer_;
     SlideWalk::ScreenTime played_{};
 };

@@ -8,7 +8,6 @@
 #include <QPainter>
 #include <QRegularExpression>
 #include <QStringList>
-#include <QWidget>
 #include <QXmlStreamWriter>
 
 #include <algorithm>
@@ -98,42 +97,6 @@ void writeSvgShape(QXmlStreamWriter& svg, const Shape& shape, const Theme& theme
     svg.writeEndElement();
 }
 
-// Returns the chart's place in the frame, with the proportions of its widget, or an empty rectangle.
-QRectF placeOfChart(const Frame& frame, const QWidget* chart) {
-    const auto item = std::ranges::find(frame.items, QStringLiteral("chart"), &FrameItem::key);
-    if (chart == nullptr || item == frame.items.end()) return {};
-    return {item->bounds.topLeft(), QSizeF(chart->size()).scaled(item->bounds.size(), Qt::KeepAspectRatio)};
-}
-
-// Returns an image of the chart that has this many pixels across.
-QImage imageOfChart(QWidget& chart, double width, const Theme& theme) {
-    const double ratio = width / chart.width();
-    QImage image(chart.size() * ratio, QImage::Format_RGB32);
-    image.setDevicePixelRatio(ratio);
-    image.fill(theme.ground);
-    chart.render(&image);
-    return image;
-}
-
-QByteArray pngOfImage(const QImage& image) {
-    QBuffer bytes;
-    bytes.open(QIODevice::WriteOnly);
-    image.save(&bytes, "PNG");
-    return bytes.data();
-}
-
-void writeSvgImage(QXmlStreamWriter& svg, const QImage& image, const QRectF& place) {
-    svg.writeStartElement(QStringLiteral("image"));
-    svg.writeAttribute(QStringLiteral("x"), svgNumber(place.x()));
-    svg.writeAttribute(QStringLiteral("y"), svgNumber(place.y()));
-    svg.writeAttribute(QStringLiteral("width"), svgNumber(place.width()));
-    svg.writeAttribute(QStringLiteral("height"), svgNumber(place.height()));
-    svg.writeNamespace(QStringLiteral("http://www.w3.org/1999/xlink"), QStringLiteral("xlink"));
-    svg.writeAttribute(QStringLiteral("xlink:href"),
-                       QString::fromLatin1("data:image/png;base64," + pngOfImage(image).toBase64()));
-    svg.writeEndElement();
-}
-
 } // namespace
 
 Frame layOutExportedSlide(const Slide& slide, const DiagramInput& input) {
@@ -151,16 +114,11 @@ QImage imageOfFrame(const Frame& frame, const Theme& theme, QSize pixels) {
     return image;
 }
 
-QByteArray pngOfFrame(const Frame& frame, const Theme& theme, QWidget* chart) {
-    QImage image = imageOfFrame(frame, theme, kExportedSlideSize * 2);
-    if (const QRectF place = placeOfChart(frame, chart); !place.isEmpty()) {
-        const double scale =
-            std::min(image.width() / frame.size.width(), image.height() / frame.size.height());
-        QImage panel = imageOfChart(*chart, place.width() * scale, theme);
-        panel.setDevicePixelRatio(1);
-        QPainter(&image).drawImage((place.topLeft() * scale).toPoint(), panel);
-    }
-    return pngOfImage(image);
+QByteArray pngOfFrame(const Frame& frame, const Theme& theme) {
+    QBuffer bytes;
+    bytes.open(QIODevice::WriteOnly);
+    imageOfFrame(frame, theme, kExportedSlideSize * 2).save(&bytes, "PNG");
+    return bytes.data();
 }
 
 SvgStyle svgStyleOf(const Shape& shape, const Theme& theme) {
@@ -179,7 +137,7 @@ SvgStyle svgStyleOf(const Shape& shape, const Theme& theme) {
     return style;
 }
 
-QByteArray svgOfFrame(const Frame& frame, const Theme& theme, const QString& title, QWidget* chart) {
+QByteArray svgOfFrame(const Frame& frame, const Theme& theme, const QString& title) {
     QByteArray bytes;
     QXmlStreamWriter svg(&bytes);
     svg.setAutoFormatting(true);
@@ -202,8 +160,6 @@ QByteArray svgOfFrame(const Frame& frame, const Theme& theme, const QString& tit
     for (const FrameItem& item : frame.items)
         for (const Shape& shape : item.shapes)
             writeSvgShape(svg, shape, theme);
-    if (const QRectF place = placeOfChart(frame, chart); !place.isEmpty())
-        writeSvgImage(svg, imageOfChart(*chart, 3 * place.width(), theme), place);
 
     svg.writeEndDocument();
     return bytes;

@@ -10,8 +10,6 @@
 #include <utility>
 #include <vector>
 
-class QWidget;
-
 namespace viv {
 
 // The size of an exported slide, in pixels.
@@ -21,12 +19,10 @@ inline constexpr QSize kExportedSlideSize(1280, 720);
 Frame layOutExportedSlide(const Slide& slide, const DiagramInput& input);
 // Returns an image in Format_RGB32. The frame is scaled to fit.
 QImage imageOfFrame(const Frame& frame, const Theme& theme, QSize pixels);
-// Returns a PNG file of twice the size of an exported slide. If the frame keeps a place free for the chart,
-// `chart` is drawn there.
-QByteArray pngOfFrame(const Frame& frame, const Theme& theme, QWidget* chart = nullptr);
-// Returns an SVG file. Its texts remain text, and are fitted to their measured widths in any font. The chart
-// is an embedded image.
-QByteArray svgOfFrame(const Frame& frame, const Theme& theme, const QString& title, QWidget* chart = nullptr);
+// Returns a PNG file of twice the size of an exported slide.
+QByteArray pngOfFrame(const Frame& frame, const Theme& theme);
+// Returns an SVG file. Its texts remain text, and are fitted to their measured widths in any font.
+QByteArray svgOfFrame(const Frame& frame, const Theme& theme, const QString& title);
 
 // Returns the SVG presentation attributes of a shape, which are also valid as CSS properties.
 using SvgStyle = std::vector<std::pair<QString, QString>>;

@@ -15,9 +15,11 @@ namespace {
 
 constexpr SlideWalk::Sampling kPageSampling{SlideWalk::ScreenTime(80), 60, 400};
 constexpr std::array kPageDiagramSizes{QSize(1040, 420), QSize(540, 760)};
-// The reader of a recording chooses among these views. A lesson's step has its own.
-constexpr std::array kPageViews{View::Votes, View::Logs, View::Timeline};
-constexpr std::array kPageViewNames{"votes", "logs", "timeline"};
+// The reader of a recording chooses among these views. A lesson's step has its own. The chart needs the same
+// room as the votes.
+constexpr std::array kPageViews{View::Votes, View::Logs, View::Timeline, View::Votes};
+constexpr std::array kPageViewNames{"votes", "logs", "timeline", "chart"};
+constexpr std::size_t kPageChartView = 3;
 
 // Returns the size at which to lay out a diagram. The page scales a larger diagram down.
 QSizeF pageDiagramSize(const DiagramInput& input, QSizeF usual) {
@@ -36,8 +38,14 @@ QJsonObject questionAsJson(const SlideQuestion& question) {
 
 } // namespace
 
-WebPlayer::WebPlayer(std::unique_ptr<SlideWalk> walk, QString file, CourseLinks links)
-    : walk_(std::move(walk)), file_(std::move(file)), links_(std::move(links)) {}
+WebPlayer::WebPlayer(std::unique_ptr<SlideWalk> walk, QString file, CourseLinks links,
+                     std::unique_ptr<ExportedChart> chart)
+    : walk_(std::move(walk)), file_(std::move(file)), links_(std::move(links)), chart_(std::move(chart)) {}
+
+std::size_t WebPlayer::viewCount() const {
+    if (walk_->isLesson()) return 1;
+    return chart_ ? kPageViews.size() : kPageChartView;
+}
 
 void WebPlayer::render() {
     if (const auto allowed = WebPage::checkReplaceable(file_, false); !allowed)
@@ -67,13 +75,15 @@ QJsonObject WebPlayer::sample(const SlideWalk::Stop& stop) {
         DiagramInput input = walk_->diagramInput();
         input.captioned = !input.lesson; // The page reflows a lesson's text, and its answers are buttons.
         elapsed = input.moment - input.recording.start();
-        for (std::size_t view = 0; view < (walk_->isLesson() ? 1 : kPageViews.size()); ++view) {
+        for (std::size_t view = 0; view < viewCount(); ++view) {
             if (!walk_->isLesson()) input.view = kPageViews[view];
+            input.showsChart = view == kPageChartView;
             status.append(frames_.addText(statusOf(input)));
 
             QString description;
             for (const QSize size : kPageDiagramSizes) {
-                const Frame frame = layOutDiagram(input, pageDiagramSize(input, size));
+                Frame frame = layOutDiagram(input, pageDiagramSize(input, size));
+                if (chart_) chart_->addTo(frame, input);
                 frames.append(frames_.add(frame));
                 // A screen reader cannot keep up with playback, so only the end of a step is described.
                 if (stop.kind != SlideWalk::Stop::Kind::Playing) description = frame.description;
@@ -120,6 +130,7 @@ QJsonObject WebPlayer::pageTexts() const {
         {"votes", tr("Votes")},
         {"logs", tr("Logs")},
         {"timeline", tr("Timeline")},
+        {"chart", tr("Chart")},
         {"steps", tr("Steps")},
         {"step", walk_->isReplay() ? tr("Slide %1 of %2") : tr("Step %1 of %2")},
         {"right", tr("Correct answer:")},
@@ -140,10 +151,11 @@ void WebPlayer::finish(const zk::Result<void>& result) {
     for (const Step& step : steps_)
         steps.append(
             QJsonObject{{QStringLiteral("texts"), step.texts}, {QStringLiteral("samples"), step.samples}});
-    for (std::size_t view = 0; view < (walk_->isLesson() ? 1 : kPageViews.size()); ++view)
+    for (std::size_t view = 0; view < viewCount(); ++view)
         views.append(QLatin1String(kPageViewNames[view]));
 
-    const auto first = std::ranges::find(kPageViews, walk_->diagramInput().view) - kPageViews.begin();
+    const auto shown = std::ranges::find(kPageViews, walk_->diagramInput().view) - kPageViews.begin();
+    const auto first = chart_ ? std::ptrdiff_t(kPageChartView) : shown;
     const QJsonObject data{{QStringLiteral("steps"), steps},
                            {QStringLiteral("pool"), frames_.pool()},
                            {QStringLiteral("views"), views},

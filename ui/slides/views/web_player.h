@@ -5,6 +5,7 @@
 
 #include "ui/slides/models/slide_walk.h"
 #include "ui/slides/views/export_job.h"
+#include "ui/slides/views/exported_chart.h"
 #include "ui/slides/views/web_frames.h"
 #include "ui/slides/views/web_page.h"
 
@@ -25,13 +26,16 @@ class WebPlayer : public ExportJob {
     // The export fails if the frames need more than this.
     static constexpr qsizetype kMaxMegabytes = 30;
 
-    WebPlayer(std::unique_ptr<SlideWalk> walk, QString file, CourseLinks links = {});
+    // If `chart` is not null, the page has the chart as another view, and opens on it.
+    WebPlayer(std::unique_ptr<SlideWalk> walk, QString file, CourseLinks links = {},
+              std::unique_ptr<ExportedChart> chart = {});
     void render() override;
 
   private:
     struct Step {
         QJsonArray texts{}, samples{};
     };
+    std::size_t viewCount() const;
     void add(const SlideWalk::Stop& stop);
     QJsonObject sample(const SlideWalk::Stop& stop);
     QJsonArray stepTexts() const;
@@ -41,6 +45,7 @@ class WebPlayer : public ExportJob {
     const std::unique_ptr<SlideWalk> walk_;
     const QString file_;
     const CourseLinks links_;
+    const std::unique_ptr<ExportedChart> chart_;
     WebPage page_;
     WebFrames frames_;
     std::vector<Step> steps_;

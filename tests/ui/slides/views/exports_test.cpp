@@ -3,6 +3,7 @@
 #include "tests/ui/classroom/views/simulated_classroom.h"
 
 #include "lesson/reader.h"
+#include "ui/chart/views/zxid_chart.h"
 #include "ui/classroom/views/recording_menu.h"
 #include "ui/common/views/style.h"
 #include "ui/diagram/models/lesson_language.h"
@@ -237,6 +238,34 @@ TEST_F(Exports, APageHasTheFramesThatTheWindowShows) {
     awaitStep();
     if (!lesson.isOver()) lesson.goForward();
     expectFrame(steps[1][u"samples"].toArray().last());
+}
+
+TEST_F(Exports, EveryFormatHasTheChartIfTheWindowShowsIt) {
+    ClassroomEnsemble ensemble(electionToExport(1000));
+    ensemble.playback().seek(ensemble.recording().end());
+    menu.show(&ensemble);
+    const QByteArray gifWithVotes =
+        GifWriter::isSupported() ? exportedBytes(exported("votes.gif")) : QByteArray();
+
+    ZxidChart chart;
+    const auto history = std::make_shared<const zk::health::MetricHistory>(
+        RecordedZxids(ensemble.recording()).history(ensemble.recording().end(), std::chrono::minutes(1)));
+    chart.plot().display(history, chartKeysOf(*history), chart.metric());
+    menu.setView(View::Votes, &chart);
+
+    const QJsonValue data = exportedPageData(exported("chart.html"));
+    const int view = data[u"view"].toInt();
+    EXPECT_EQ(data[u"views"][view].toString().toStdString(), "chart");
+    const QJsonValue last = data[u"steps"][0][u"samples"].toArray().last();
+    const auto texts = exportedTexts(data[u"pool"], last[u"frames"][2 * view].toArray());
+    EXPECT_EQ(std::ranges::count(texts, QStringLiteral("now"), [](const auto& each) { return each.first; }),
+              1);
+
+    EXPECT_TRUE(exportedBytes(exported("chart.svg")).contains(">now</text>"));
+    EXPECT_FALSE(QImage(exported("chart.png")).isNull());
+    if (GifWriter::isSupported()) {
+        EXPECT_TRUE(exportedBytes(exported("chart.gif")) != gifWithVotes);
+    }
 }
 
 TEST_F(Exports, AReplayExportsAsExactlyItsSteps) {
