@@ -48,7 +48,7 @@ LiveCaption captionOfDiagram(const DiagramInput& input) {
     if (asksInCaption(input)) return {};
     if (input.lesson) return {captionOfLesson(*input.lesson)};
     if (input.step != nullptr) return {ReplayText::captionOf(input.recording, *input.replay, *input.step)};
-    if (input.now) return liveCaptionOf(input.recording, input.moment, *input.now);
+    if (input.now) return liveCaptionOf(input.recording, input.moment, *input.now, input.predicts);
     return {ProtocolText::summaryOf(input.recording, input.scene(), input.predicts)};
 }
 

@@ -152,13 +152,13 @@ QString missingVotersText(const ElectionScene& scene, const Prediction& predicti
 
 } // namespace
 
-LiveCaption liveCaptionOf(const Recording& recording, Instant moment, Instant now) {
+LiveCaption liveCaptionOf(const Recording& recording, Instant moment, Instant now, bool predicts) {
     const ElectionScene& scene = recording.sceneAt(moment);
     const std::vector<LeaderTerm> terms = leaderTermsOf(recording, moment);
     if (ProtocolText::isPolled(scene)) return {polledCaption(recording, scene, terms, now)};
 
     const Prediction prediction = scene.predict();
-    LiveCaption caption{ProtocolText::of(prediction, scene)};
+    LiveCaption caption{ProtocolText::summaryOf(recording, scene, predicts)};
     if (prediction.kind == Prediction::Kind::TooFew && !scene.votesInGroups())
         caption.text.reason = missingVotersText(scene, prediction);
 

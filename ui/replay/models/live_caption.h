@@ -13,7 +13,7 @@ struct LiveCaption {
 };
 
 // Describes the scene at `moment`. Ages are measured up to `now`, because the recording of an idle ensemble
-// does not grow.
-LiveCaption liveCaptionOf(const Recording& recording, Instant moment, Instant now);
+// does not grow. If `predicts` is false, the caption does not name the next leader.
+LiveCaption liveCaptionOf(const Recording& recording, Instant moment, Instant now, bool predicts = true);
 
 } // namespace viv

@@ -307,7 +307,9 @@ ProtocolText::Caption ProtocolText::summaryOf(const Recording& recording, const 
     if (isPolled(scene)) return describeVisibleServers(scene, recording.coverage());
 
     const Prediction prediction = scene.predict();
-    if (predicts || prediction.kind != Prediction::Kind::WillLead || !missingLogs(scene).isEmpty())
+    const auto hasZxid = [&scene](ServerKey key) { return scene.servers.at(key).zxid.has_value(); };
+    const bool namesWinner = predicts && std::ranges::all_of(scene.running(), hasZxid);
+    if (namesWinner || prediction.kind != Prediction::Kind::WillLead || !missingLogs(scene).isEmpty())
         return of(prediction, scene);
 
     const bool waits = std::ranges::any_of(

@@ -58,7 +58,8 @@ class ProtocolText {
     static Caption of(const Prediction& prediction, const ElectionScene& scene);
     // Names the voters that a prediction leaves out, with the reasons.
     static QString absent(const Prediction& prediction, const ElectionScene& scene);
-    // Describes a scene outside a replay. If `predicts` is false, it does not name the next leader.
+    // Describes a scene outside a replay. It names the next leader only if `predicts` is true and the zxids
+    // of all running voters are known.
     static Caption summaryOf(const Recording& recording, const ElectionScene& scene, bool predicts);
     // The votes for one candidate. A follower counts only while it can reach its leader.
     struct Tally {

@@ -460,6 +460,11 @@ class WatchedEnsemble {
             QStringLiteral("server %1 has the largest %2.").arg(sid).arg(QLatin1String(field));
         EXPECT_TRUE(frame.description.contains(expected, Qt::CaseInsensitive))
             << frame.description.toStdString();
+
+        const Frame live = layOutDiagram(
+            {.recording = recording(), .moment = moment, .predicts = false, .now = moment}, {1300, 520});
+        EXPECT_EQ(drawnTexts(live, QStringLiteral("caption")).value(0).toStdString(),
+                  "Which server will lead next?");
     }
 
     // A vote from an older round must change neither the receiver's vote nor what it has counted.

@@ -43,6 +43,23 @@ TEST(ClassroomTruth, HoldsInReplaysOfLogs) {
     }
 }
 
+// A follower does not log its zxid, so no winner can be predicted before all servers have voted.
+TEST(ClassroomTruth, AnUnknownZxidPreventsAPrediction) {
+    for (const zk::Zxid zxid : {zk::Zxid(1, 3), zk::ensemble::kUnknownZxid}) {
+        std::vector<zk::ensemble::ServerView> servers(3);
+        for (Sid sid = 0; zk::ensemble::ServerView & server : servers) {
+            server.sid = ++sid;
+            server.state = zk::trace::ServerState::Looking;
+            server.zxid = sid == 1 ? zxid : zk::Zxid(1, 2);
+        }
+
+        Recording recording;
+        recording.begin(servers, {});
+        EXPECT_EQ(ProtocolText::summaryOf(recording, recording.firstScene(), true).title.toStdString(),
+                  zxid == zk::Zxid(1, 3) ? "Prediction: server 1 will lead" : "Which server will lead next?");
+    }
+}
+
 // A text log has a server's last zxid, but not whether that transaction was committed.
 TEST(ClassroomTruth, AReplayOfLogsCallsNoEntryUncommitted) {
     const auto inputs = zk::explain::inputsAt(VIV_TESTS_DIR "/vectors/logs/3.9.3/leader-killed.log.gz");
