@@ -77,10 +77,20 @@ bool lanesLookEqual(const std::vector<zk::health::StatePhase>& one,
     return differentMs <= (chart.to.ms - chart.from.ms) / 100;
 }
 
+// Returns the epoch of the last zxid that a member reported up to this time, or -1 if there is none.
+std::int64_t reportedEpochAt(const zk::health::MemberHistory& member, std::int64_t ms) {
+    const auto next =
+        std::ranges::upper_bound(member.points, ms, {}, [](const auto& each) { return each.time.ms; });
+    const auto last = std::find_if(std::make_reverse_iterator(next), member.points.rend(),
+                                   [](const auto& each) { return each.zxid.has_value(); });
+    return last == member.points.rend() ? -1 : last->zxid.value_or(zk::Zxid()).epoch();
+}
+
 } // namespace
 
 // During a partition, two members can be LEADING. A learner's leader has then led for most of the learner's
 // phase. Polls miss most elections, so one polled phase can have several leaders, of which the last counts.
+// In both cases, a leader in the learner's epoch comes first.
 std::optional<std::size_t> HistoryPlotData::leaderOf(std::size_t member, zk::WallTime time) const {
     using enum zk::trace::ServerState;
     const auto own = std::find_if(lanes[member].rbegin(), lanes[member].rend(), [&](const auto& phase) {
@@ -91,13 +101,17 @@ std::optional<std::size_t> HistoryPlotData::leaderOf(std::size_t member, zk::Wal
     if (own->state == Leading) return member;
 
     std::optional<std::size_t> leader;
-    std::pair<std::int64_t, std::int64_t> best;
+    const std::int64_t epoch = reportedEpochAt(history->members[member], std::min(own->to.ms, time.ms));
+    std::tuple<bool, std::int64_t, std::int64_t> best;
     for (std::size_t other = 0; other < lanes.size(); ++other)
         for (const zk::health::StatePhase& phase : lanes[other]) {
             const std::int64_t from = std::max(phase.from.ms, own->from.ms),
                                to = std::min({phase.to.ms, own->to.ms, time.ms});
-            const std::pair rank(history->polled ? to : to - from, phase.from.ms);
-            if (phase.state != Leading || to < from || (leader && rank < best)) continue;
+            if (phase.state != Leading || to < from) continue;
+
+            const std::tuple rank(reportedEpochAt(history->members[other], to) == epoch,
+                                  history->polled ? to : to - from, phase.from.ms);
+            if (leader && rank < best) continue;
             leader = other;
             best = rank;
         }

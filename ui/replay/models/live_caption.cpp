@@ -96,10 +96,10 @@ bool followsPollingPause(const Recording& recording, const zk::trace::Event& eve
     return before != events.rend() && before->is<zk::trace::Log>();
 }
 
+// Describes a term that has ended.
 QString previousPolledLeader(const Recording& recording, const LeaderTerm& previous, Instant now) {
     const QString name = nameOf(recording.firstScene(), previous.leader);
-    if (previous.end == nullptr || zk::ensemble::isRunning(previous.nextState()) ||
-        followsPollingPause(recording, *previous.end))
+    if (zk::ensemble::isRunning(previous.nextState()) || followsPollingPause(recording, *previous.end))
         return LiveText::tr("Server %1 led epoch %2.").arg(name).arg(previous.epoch);
     return LiveText::tr("The leader of epoch %1, server %2, stopped responding %3.")
         .arg(QString::number(previous.epoch), name, timeSince(previous.end->at, now));
@@ -126,7 +126,8 @@ ProtocolText::Caption polledCaption(const Recording& recording, const ElectionSc
                                 .arg(nameOf(recording.firstScene(), current.leader),
                                      QString::number(current.epoch), fromCore(zk::durationText(length)));
     }
-    if (!terms.empty())
+    // The summary already explains a previous leader that is still LEADING.
+    if (!terms.empty() && terms.back().end != nullptr)
         caption.reason =
             oneAfterTheOther({previousPolledLeader(recording, terms.back(), now), caption.reason});
     return caption;

@@ -214,6 +214,18 @@ std::set<ServerKey> votersFor(const ElectionScene& scene, ServerKey candidate) {
     return voters;
 }
 
+// Explains the polled servers that are LEADING in an epoch before `epoch`.
+QString staleLeadersText(const ElectionScene& scene, std::int64_t epoch) {
+    QStringList sentences;
+    for (const auto& [key, server] : scene.servers)
+        if (server.state == ServerState::Leading && server.epoch < epoch)
+            sentences += ProtocolText::tr(
+                             "Server %1 still reports LEADING, but it cannot commit in its old epoch, %2.")
+                             .arg(nameOf(scene, key))
+                             .arg(server.epoch);
+    return oneAfterTheOther(sentences);
+}
+
 // Describes an ensemble of which only the states of some servers are known.
 ProtocolText::Caption describeVisibleServers(const ElectionScene& scene,
                                              const Recording::Coverage& coverage) {
@@ -228,13 +240,21 @@ ProtocolText::Caption describeVisibleServers(const ElectionScene& scene,
         caption.title = ProtocolText::tr("Leader: server %1").arg(nameOf(scene, sid));
     }
 
-    QStringList details{ProtocolText::missingLogs(scene)};
+    QStringList details{staleLeadersText(scene, epoch), ProtocolText::missingLogs(scene)};
     if (coverage.missing > 0)
         details += ProtocolText::tr("%1 of %2 servers shown. Add the other addresses to the connection.")
                        .arg(scene.servers.size())
                        .arg(scene.servers.size() + coverage.missing);
-    if (!ProtocolText::unresponsive(scene).empty())
-        details += ProtocolText::tr("A server without a response may be down or only unreachable.");
+
+    const bool allRespond = ProtocolText::unresponsive(scene).empty();
+    const bool leaderMayLackQuorum =
+        epoch >= 0 && coverage.missing == 0 && !scene.isMajority(scene.running());
+    if (!allRespond)
+        details +=
+            leaderMayLackQuorum
+                ? ProtocolText::tr(
+                      "Fewer servers than a quorum respond. If the others are down, the leader will resign.")
+                : ProtocolText::tr("A server without a response may be down or only unreachable.");
     caption.reason = oneAfterTheOther(details);
     if (caption.reason.isEmpty())
         caption.reason = ProtocolText::tr("Polled servers do not report their votes.");

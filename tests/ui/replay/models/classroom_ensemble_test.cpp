@@ -248,6 +248,34 @@ TEST(ClassroomTruth, HoldsForPolledEnsembles) {
     }
 }
 
+// Each seed has an old leader that is still LEADING, and then a leader that is the only server to respond.
+TEST(ClassroomTruth, APolledLeaderWithoutAQuorumIsExplained) {
+    for (const std::uint64_t seed : zk::test::SeedRange(9)) {
+        zk::Rng rng(seed);
+        FakeMonitorService monitors;
+        ClassroomEnsemble ensemble(monitors, {});
+        const auto reasonAfter = [&](const zk::health::Report& report) {
+            monitors.publish(report);
+            return layOutDiagram(diagramInputOf(ensemble, nullptr), {1300, 520}).description;
+        };
+
+        const Sid old = 1 + Sid(rng.below(3)), leader = 1 + (old + Sid(rng.below(2))) % 3;
+        zk::health::Report report = healthyThreeMembers();
+        for (zk::health::Member& member : report.members) {
+            const bool leads = member.id == old || member.id == leader;
+            member.state = leads ? zk::health::State::Leading : zk::health::State::Following;
+            member.zxid = zk::Zxid(member.id == old ? 1 : 2, 0);
+        }
+        EXPECT_TRUE(reasonAfter(report).contains(QStringLiteral("Server %1 still reports LEADING").arg(old)));
+
+        for (zk::health::Member& member : report.members) {
+            member.reachable = member.id == leader;
+            if (!member.reachable) member.state = zk::health::State::Down;
+        }
+        EXPECT_TRUE(reasonAfter(report).contains(QLatin1String("Fewer servers than a quorum respond.")));
+    }
+}
+
 // Otherwise the countdown rings would not move.
 TEST(ClassroomEnsemble, TimePassesWhileAServerWaitsForATimeout) {
     const auto lab = std::make_shared<FakeEnsemble>(1);
