@@ -128,8 +128,8 @@ void HistoryPlotLayout::update(QSize size, const QFont& labelFont, const Theme& 
     placeValueAxis();
     placeTimeAxis();
     placeElections();
-    placeLanes();
     placeEnds();
+    placeLanes();
 }
 
 double HistoryPlotLayout::xOf(zk::WallTime time) const {
@@ -148,6 +148,12 @@ QString HistoryPlotLayout::laneText(zk::trace::ServerState state) const {
     return stateWord(state);
 }
 
+// A slide shows zxids without thousands separators, as its table and its captions do.
+QString HistoryPlotLayout::numberText(const std::string& label) const {
+    QString text = fromUtf8(label);
+    return data_.compact && text.contains(u'\u00b7') ? text.remove(u',') : text;
+}
+
 QString HistoryPlotLayout::laneName(std::size_t member) const {
     const QString name = fromUtf8(data_.keys[member].shortName);
     return data_.history->members[member].id && !data_.compact ? tr("Server %1").arg(name) : name;
@@ -158,7 +164,7 @@ QString HistoryPlotLayout::endText(const zk::health::ChartEnd& end) const {
     std::vector<zk::Sid> ids;
     for (const std::size_t member : end.members)
         if (data_.history->members[member].id) ids.push_back(data_.keys[member].style);
-    QString value = fromUtf8(zk::health::zxidLabel(end.zxid));
+    QString value = numberText(zk::health::zxidLabel(end.zxid));
     if (end.status) value = end.isBehind ? fromCore(end.status) : listed({value, fromCore(end.status)});
     const int count = int(end.members.size());
     if (count == 1) return ids.empty() ? value : tr("%1: %2").arg(laneName(end.members.front()), value);
@@ -171,7 +177,7 @@ QString HistoryPlotLayout::endText(const zk::health::ChartEnd& end) const {
 QStringList HistoryPlotLayout::endLines(const zk::health::ChartEnd& end) const {
     if (!data_.compact) return {endText(end)};
     return {rowName(end.members),
-            end.status ? fromCore(end.status) : fromUtf8(zk::health::zxidLabel(end.zxid))};
+            end.status ? fromCore(end.status) : numberText(zk::health::zxidLabel(end.zxid))};
 }
 
 // Returns the height at which a member's line ends.
@@ -222,7 +228,7 @@ void HistoryPlotLayout::placeAreas() {
     double labels =
         metrics.horizontalAdvance(data_.live ? QStringLiteral("000") : QStringLiteral("00,000,000"));
     for (const zk::health::ChartLabel& label : data_.lines.labels)
-        labels = std::max(labels, metrics.horizontalAdvance(fromUtf8(label.text)));
+        labels = std::max(labels, metrics.horizontalAdvance(numberText(label.text)));
     if (!data_.lanes.empty() && !data_.compact)
         labels = std::max(labels, metrics.horizontalAdvance(tr("Server %1").arg(1000)));
     for (const std::vector<std::size_t>& members : rows_)
@@ -234,8 +240,15 @@ void HistoryPlotLayout::placeAreas() {
 
     // The minimum keeps the plot from changing its width whenever a label does.
     const QFontMetricsF ends(data_.compact ? inBold(labelFont_) : labelFont_);
-    const double usual = (data_.compact ? 4 : 8) * row;
-    double right = std::max<double>(data_.ends.empty() && data_.live ? 3 : usual, data_.corner.width());
+    double usual = 8 * row;
+    if (data_.compact) {
+        usual = ends.horizontalAdvance(stateWord(zk::trace::ServerState::Following)) + 6;
+        for (const std::vector<zk::health::StatePhase>& lane : data_.lanes)
+            if (!lane.empty())
+                usual = std::max(usual, ends.horizontalAdvance(laneText(lane.back().state)) + 6);
+    }
+    double right = std::max<double>(data_.ends.empty() && data_.live && !data_.compact ? 3 : usual,
+                                    data_.corner.width());
     for (const zk::health::ChartEnd& end : data_.ends)
         for (const QString& line : endLines(end))
             right =
@@ -264,7 +277,7 @@ void HistoryPlotLayout::placeValueAxis() {
         const double y = std::floor(yOf(label.value)) + 0.5, row = metrics.height();
         if (y > free) continue;
         free = y - row;
-        const QString text = fromUtf8(label.text);
+        const QString text = numberText(label.text);
         const double length = metrics.horizontalAdvance(text);
         marks_.grid.emplace_back(area_.left(), y, area_.right(), y);
         marks_.labels.push_back(
@@ -392,8 +405,9 @@ void HistoryPlotLayout::placeElections() {
         marks_.labels.push_back(label);
 }
 
-// Names the state of one phase, and how much a single member caught up in it, as far as that fits.
-void HistoryPlotLayout::placePhase(const std::vector<std::size_t>& members,
+// Names the state of one phase, and how much a single member caught up in it, as far as that fits. Returns
+// false if nothing fits.
+bool HistoryPlotLayout::placePhase(const std::vector<std::size_t>& members,
                                    const zk::health::StatePhase& phase, const QRectF& cell,
                                    const QFont& font) {
     const Theme& theme = *theme_;
@@ -409,8 +423,21 @@ void HistoryPlotLayout::placePhase(const std::vector<std::size_t>& members,
         if (box.right() + 2 > cell.right()) continue;
         marks_.labels.push_back(
             {box, text, font, mixed(theme.state(phase.state), theme.text, 0.2), {}, true});
-        return;
+        return true;
     }
+    return false;
+}
+
+// Names a state that is too recent to fit in its lane in the right margin, unless another label is there.
+void HistoryPlotLayout::placePresentState(zk::trace::ServerState state, const QRectF& cell,
+                                          const QFont& font) {
+    const QString text = laneText(state);
+    const QRectF box(area_.right() + 4, cell.top(), QFontMetricsF(font).horizontalAdvance(text),
+                     cell.height());
+    const auto overlaps = [&box](const Label& label) { return label.box.intersects(box); };
+    if (box.right() > size_.width() || std::ranges::any_of(marks_.labels, overlaps)) return;
+
+    marks_.labels.push_back({box, text, font, mixed(theme_->state(state), theme_->text, 0.2)});
 }
 
 void HistoryPlotLayout::placeLanes() {
@@ -438,7 +465,10 @@ void HistoryPlotLayout::placeLanes() {
             cell.setRight(xOf(phase.to));
             marks_.lanes.emplace_back(cell,
                                       mixed(theme.ground, theme.state(phase.state), hasText ? 0.2 : 0.5));
-            if (hasText) placePhase(rows_[row], phase, cell, font);
+            if (!hasText || placePhase(rows_[row], phase, cell, font)) continue;
+
+            const bool isPresent = &phase == &data_.lanes[member].back() && cell.right() + 1 >= area_.right();
+            if (data_.compact && isPresent) placePresentState(phase.state, cell, font);
         }
     }
 }

@@ -94,9 +94,11 @@ class HistoryPlotLayout {
     void placeTimeAxis();
     void placeElections();
     void placeLanes();
-    void placePhase(const std::vector<std::size_t>& members, const zk::health::StatePhase& phase,
+    bool placePhase(const std::vector<std::size_t>& members, const zk::health::StatePhase& phase,
                     const QRectF& cell, const QFont& font);
+    void placePresentState(zk::trace::ServerState state, const QRectF& cell, const QFont& font);
     void placeEnds();
+    QString numberText(const std::string& label) const;
 
     const HistoryPlotData& data_;
     QSize size_;

@@ -189,8 +189,8 @@ void VoteTable::placeColumns() {
             width = std::max(width, measureText(cell(column, key), style(column)).width() +
                                         (column == Server ? 26 : 0));
 
-        if (column == Zxid && showsRound_)
-            width += gap_; // Otherwise the round looks like a part of the zxid.
+        // Otherwise the round looks like a part of the zxid, and the coloured box of a vote touches it.
+        if (column == Zxid) width += showsRound_ ? gap_ : 6;
         left_[column + 1] = left_[column] + (column == Round && !showsRound_ ? 0 : width + gap_);
     }
 }
