@@ -66,7 +66,7 @@ class EventWriter {
             if (server_.isOwnVote(entry) && after.state)
                 write(std::exchange(firstVoteAt_, {}).value_or(*entry.time),
                       trace::VoteSent{*entry.peer, entry.peerState.value_or(*after.state), entry.vote});
-            else if (entry.kind == Kind::VoteReceived && !server_.isOwnVote(entry))
+            else if (entry.kind == Kind::VoteReceived && !server_.isOwnVote(entry) && !isStarting_)
                 write(*entry.time, trace::VoteReceived{*entry.peer, *entry.peerState, entry.vote});
         }
     }
@@ -81,6 +81,8 @@ class EventWriter {
         if (entry.kind == Kind::VoteReceived || entry.kind == Kind::VoteSent || entry.kind == Kind::Decided)
             votes_[entry.vote.leader] = &entry;
 
+        const bool isRunning = after.state && ensemble::isRunning(*after.state);
+        isStarting_ = (isStarting_ || entry.kind == Kind::Starting) && !isRunning;
         if (after.state != server_.statuses[index].state) knowsEpoch_ = false;
         const bool hasEpoch =
             (entry.kind == Kind::EpochAdopted || entry.kind == Kind::Serving) && entry.vote.peerEpoch > 0;
@@ -162,6 +164,7 @@ class EventWriter {
     std::optional<LogTime> firstVoteAt_; // A server votes when it becomes LOOKING, but logs that later.
     Zxid zxid_ = kUnknownZxid;
     std::int64_t epoch_ = 0;
+    bool isStarting_ = false; // Apache logs incoming votes before it is LOOKING, but only queues them.
     bool knowsEpoch_ = false; // True if `epoch_` is that of the current leader.
 };
 

@@ -38,7 +38,7 @@ class TimelinePanel {
     void drawArrows(const TimelineRow& row, double y);
     void drawMessageLabel(const TimelineRow& row, double y);
     void drawStates(const TimelineRow& row, double y);
-    void drawIdle(const TimelineRow& row, double y);
+    void drawIdle(const TimelineRow& row, Duration later, double y);
     void drawTime(const TimelineRow& row, double y);
 
     const Recording::Message& messageAt(std::size_t index) const {
@@ -96,7 +96,8 @@ void TimelinePanel::draw() {
         } else if (row.kind == TimelineRow::Kind::State) {
             drawStates(row, y);
         } else {
-            drawIdle(row, y);
+            // The previous row may combine events of different times, but it shows only the first.
+            drawIdle(row, &row == timeline_.rows.data() ? row.idle : row.at - (&row - 1)->at, y);
         }
         drawTime(row, y);
         canvas_.describe(summaryOf(row));
@@ -297,7 +298,7 @@ void TimelinePanel::drawStates(const TimelineRow& row, double y) {
     canvas_.text(word, style, {area_.right() - kLabelColumn + 14, y});
 }
 
-void TimelinePanel::drawIdle(const TimelineRow& row, double y) {
+void TimelinePanel::drawIdle(const TimelineRow& row, Duration later, double y) {
     const double height = std::min(30.0, pitch_ - 3), left = area_.left() + (hasTimes_ ? kTimesWidth + 4 : 0);
     const QRectF band(left, y - height / 2, area_.right() - left, height);
     canvas_.begin(Role::Label,
@@ -305,7 +306,7 @@ void TimelinePanel::drawIdle(const TimelineRow& row, double y) {
                   tr("The timeline skips this period, in which the servers sent at most heartbeats and "
                      "repeated votes."));
     canvas_.box(band, {Hue::Raised}, {{Hue::Line}, 2, Stroke::Dash::Dashed}, 4);
-    canvas_.text(tr("%1 later").arg(timeText(row.idle)), kQuietText, band.center(), Qt::AlignCenter);
+    canvas_.text(tr("%1 later").arg(timeText(later)), kQuietText, band.center(), Qt::AlignCenter);
 }
 
 void TimelinePanel::drawTime(const TimelineRow& row, double y) {

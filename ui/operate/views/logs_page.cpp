@@ -189,9 +189,11 @@ void LogsPage::replay() {
     auto* menu = new QMenu(this);
     connect(menu, &QMenu::aboutToHide, menu, &QObject::deleteLater);
     for (const zk::explain::Election& election : analysis_.explanation()->elections) {
-        const QString name = fromCore(election.title);
+        // The recording is named by the time alone, because its name outlasts a change of language.
+        const QString name = fromCore(election.title.values().front());
         const auto recorded = std::make_shared<const zk::recording::Recorded>(recordingOf(election));
-        menu->addAction(name, this, [this, recorded, name] { Q_EMIT replayRequested(recorded, name); });
+        menu->addAction(fromCore(election.title), this,
+                        [this, recorded, name] { Q_EMIT replayRequested(recorded, name); });
     }
 
     if (menu->actions().size() > 1) return menu->popup(replay_->mapToGlobal(replay_->rect().bottomLeft()));

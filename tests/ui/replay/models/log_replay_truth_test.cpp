@@ -43,6 +43,22 @@ TEST(ClassroomTruth, HoldsInReplaysOfLogs) {
     }
 }
 
+TEST(ClassroomTruth, NoStoppedServerReceivesAVoteInReplaysOfLogs) {
+    for (const std::string release : {"3.4.13", "3.9.3", "vivarium"}) {
+        const auto inputs =
+            zk::explain::inputsAt(VIV_TESTS_DIR "/vectors/logs/" + release + "/leader-killed.log.gz");
+        const auto explanation = zk::explain::explainLogs(inputs.value());
+        for (const zk::explain::Election& election : explanation.value().elections) {
+            const ClassroomEnsemble opened(recordingOf(election));
+            for (const zk::trace::Event& event : opened.recording().events()) {
+                const bool isUp = opened.recording().sceneAt(event.at).servers.at(event.server).isUp();
+                EXPECT_TRUE(isUp || !event.is<zk::trace::VoteReceived>())
+                    << release << ", server " << event.server;
+            }
+        }
+    }
+}
+
 // A follower does not log its zxid, so no winner can be predicted before all servers have voted.
 TEST(ClassroomTruth, AnUnknownZxidPreventsAPrediction) {
     for (const zk::Zxid zxid : {zk::Zxid(1, 3), zk::ensemble::kUnknownZxid}) {
