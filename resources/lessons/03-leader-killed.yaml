@@ -45,9 +45,9 @@ steps:
     text:
       en: >-
         Server 2 wins the election and starts epoch 2. The ensemble was unavailable for little more than the
-        final wait of 200 ms. Apache ZooKeeper always waits. Outside the lessons, Vivarium's servers skip the
-        wait once all reachable servers agree.
-      zh: 服务器 2 当选，并开启纪元 2。集群不可用的时间，只比最后等待的 200 ms 略长。Apache ZooKeeper 总是等满这段时间；在课程之外，只要能连通的服务器意见一致，Vivarium 的服务器就不再等待。
+        final wait of 200 ms. Apache ZooKeeper always waits, and so do simulated servers. A lab's
+        servers skip the wait once all reachable servers agree.
+      zh: 服务器 2 当选，并开启纪元 2。集群不可用的时间，只比最后等待的 200 ms 略长。Apache ZooKeeper 和模拟的服务器总是等满这段时间；实验集群的服务器只要与能连通的服务器意见一致，就不再等待。
     show: votes
     until: [2 is LEADING, 1 and 2 serve, epoch is 2]
   - title: {en: The old leader restarts, zh: 原来的 Leader 重启}

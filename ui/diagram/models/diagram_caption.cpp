@@ -39,8 +39,10 @@ ProtocolText::Caption captionOfLesson(const SlideStep& step) {
 
     const SlideQuestion& question = *step.question;
     const QString answer = question.answers.value(qsizetype(question.right));
-    return {question.chosen == question.right ? CaptionText::tr("Correct: %1").arg(answer)
-                                              : CaptionText::tr("The correct answer is “%1”").arg(answer),
+    if (!question.chosen) return {CaptionText::tr("The correct answer is “%1”").arg(answer), question.why};
+    return {(question.chosen == question.right ? CaptionText::tr("Correct: %1")
+                                               : CaptionText::tr("Incorrect. The answer is “%1”"))
+                .arg(answer),
             question.why};
 }
 

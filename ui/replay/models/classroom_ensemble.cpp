@@ -255,13 +255,14 @@ void ClassroomEnsemble::runAction(std::function<void(Instant)> act, bool alwaysF
                "unsaved notes. Switch to one of them, and save it or delete its notes.")
                 .arg(Endings::kMaxEndings));
 
-    if (std::exchange(isDrivenExternally_, false)) Q_EMIT userTookOver();
+    const bool leavesLesson = std::exchange(isDrivenExternally_, false);
+    if (leavesLesson) Q_EMIT userTookOver();
     ++awaitedRewinds_;
     // The rewind expires the client's session. Reconnecting would advance the time before the action.
     cancelWrites();
 
     const auto restore = forks ? forkable_->saveHistory(seen) : nullptr;
-    ensemble_->returnTo(moment, whileAlive([this, moment, seen, restore, act = std::move(act)] {
+    ensemble_->returnTo(moment, whileAlive([this, moment, seen, restore, leavesLesson, act = std::move(act)] {
                             const int previous = endings_.current().number;
                             const auto removed =
                                 restore ? endings_.fork({recording_.contents(seen), restore}, moment)
@@ -276,7 +277,7 @@ void ClassroomEnsemble::runAction(std::function<void(Instant)> act, bool alwaysF
 
                             if (!restore) return;
                             Q_EMIT endingChanged();
-                            Q_EMIT forked(previous, removed.value_or(0));
+                            if (!leavesLesson) Q_EMIT forked(previous, removed.value_or(0));
                         }));
 }
 

@@ -121,7 +121,8 @@ class ClassroomEnsemble : public QObject {
 
   Q_SIGNALS:
     // A new ending was started. `previous` is the number of the ending that was kept, and `removed` is that
-    // of an ending that was removed to make room, or 0.
+    // of an ending that was removed to make room, or 0. It is not emitted for the ending that begins when
+    // the user leaves a lesson.
     void forked(int previous, int removed);
     void endingChanged();                       // Emitted after a fork and after switchToEnding().
     void actionFailed(const QString& sentence); // An action failed.

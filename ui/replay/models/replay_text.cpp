@@ -68,17 +68,15 @@ ProtocolText::Caption linksCaption(const ReplayStep& step, const ElectionScene& 
                                       ? ReplayText::tr("Messages can pass between all servers again.")
                                       : ReplayText::tr("Messages on the marked links do not arrive.")};
 
-    QStringList sides;
     QString quorum = ReplayText::tr("No side has a quorum, so no side can commit writes.");
     for (const std::set<Sid>& side : partition.sides) {
-        sides += ProtocolText::list(side);
         if (zk::ensemble::canFormQuorum(side, servers))
-            quorum =
-                ReplayText::tr("Only the side with %1 has a quorum, so only that side can commit writes.")
-                    .arg(sides.back());
+            quorum = ReplayText::tr(
+                         "Only the side with servers %1 has a quorum, so only that side can commit writes.")
+                         .arg(ProtocolText::list(side));
     }
     return {step.kind == StepKind::LinksCut
-                ? ReplayText::tr("The network splits: %1").arg(sides.join(QLatin1String(" | ")))
+                ? ReplayText::tr("The network splits into %1 sides").arg(partition.sides.size())
                 : faultTitle(step),
             quorum};
 }

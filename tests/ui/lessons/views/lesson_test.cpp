@@ -74,6 +74,16 @@ TEST_F(LessonWindow, AVeryLongTextIsOnTheSlideAndInADialogWithTheClientsOutput) 
     EXPECT_EQ(whole, text + "The end.\n\nA> create /app\nA: Created /app");
 }
 
+TEST_F(LessonWindow, TryItYourselfAnnouncesNoEnding) {
+    teach(kTwoQuestions);
+    press("PgDown PgDown PgDown PgDown PgDown PgUp PgUp PgUp PgUp");
+    ASSERT_TRUE(wait([&] { return isReady() && lesson().step() == 0; }));
+    const QSignalSpy forked(classroom->ensemble(), &ClassroomEnsemble::forked);
+    child<QPushButton>("tryItYourself").click();
+    ASSERT_TRUE(wait([&] { return classroom->ensemble()->endings().current().number == 2; }));
+    EXPECT_TRUE(forked.isEmpty());
+}
+
 TEST_F(LessonWindow, TryItYourselfOffersTheLabsButtonsAndReplaysTheirResult) {
     teach("title: T\nsteps: [{title: Three servers, do: start all, until: [3 is LEADING, all serve]}]");
     press("PgDown");

@@ -106,7 +106,7 @@ TEST(Replays, TheWriteOfAMinorityStallsAndIsTruncatedAlsoInASavedRecording) {
     five.run(5000);
     five.ensemble.healAll();
     five.run(40000);
-    EXPECT_TRUE(five.narrates({"Write at server 5", "The network splits: 1, 2 and 3 | 4 and 5", "as zxid 1·2",
+    EXPECT_TRUE(five.narrates({"Write at server 5", "The network splits into 2 sides", "as zxid 1·2",
                                "reaches only 2 of 5 voters The leader needs 3", "gets no response",
                                "A quorum elects server 3", "Write at server 3", "has succeeded",
                                "cannot open a session at server 4 A LOOKING", "does not have 1·2"}));
@@ -147,7 +147,7 @@ TEST(Replays, ASplitBrainTakesThirteenSteps) {
                                "A quorum elects server 3", "sends a write to server 3", "has succeeded",
                                "links are restored", "Servers 4 and 5 have discarded"}));
     EXPECT_TRUE(five.narrates({"Server 5 stops leading"}));
-    EXPECT_FALSE(five.narrates({"The network splits", "The network splits: ", "|", "The network splits"}));
+    EXPECT_FALSE(five.narrates({"The network splits", "The network splits"}));
 }
 
 // A lab's servers skip the final wait if all of them agree, so that no step of its own explains it.
