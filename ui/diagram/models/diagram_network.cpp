@@ -244,7 +244,6 @@ void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& p
 void drawLeaderLinks(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene,
                      const Ring& ring) {
     constexpr double kPulseSeconds = 1.4, kStagger = 0.37;
-    constexpr double kBadgeOverhang = 11; // A badge with a state is wider than one with a vote.
     const double pulses =
         std::chrono::duration<double>(*input.now - input.recording.start()).count() / kPulseSeconds;
 
@@ -268,7 +267,7 @@ void drawLeaderLinks(Canvas& canvas, const DiagramInput& input, const ElectionSc
         const bool isCovered = std::ranges::any_of(scene.servers, [&](const auto& each) {
             const QRectF disc = ring.body(each.first);
             return QLineF(disc.center(), pulse.center()).length() < disc.width() / 2 + 4 ||
-                   ring.badge(each.first).adjusted(-kBadgeOverhang, 0, kBadgeOverhang, 0).intersects(pulse);
+                   ring.badge(each.first).intersects(pulse);
         });
         canvas.begin(FrameItem::Role::Link, QStringLiteral("pulse:%1").arg(nameOf(scene, key)));
         canvas.ellipse(pulse, {isCovered ? Hue::None : hueOfCandidate(leader)});

@@ -21,7 +21,6 @@ class ServerText {
     Q_DECLARE_TR_FUNCTIONS(ServerText)
 };
 
-constexpr double kSmallestDiscForState = 46; // This is a radius.
 constexpr TextStyle kServerDetailStyle{.tint = {Hue::Quiet}};
 
 enum class Countdown { FinalWait, SyncTimeout, Session };
@@ -156,19 +155,15 @@ void drawVoteBadge(Canvas& canvas, const SceneServer& server, const QRectF& badg
                 Qt::AlignCenter);
 }
 
-// A small disc has no room for a state that the back row can read. A live diagram has no arrows, so there the
-// state becomes a wide badge, and the vote moves into the disc.
+// A small disc has no room for a state that the back row can read, so the state and the vote swap places.
 void drawStateAsBadge(Canvas& canvas, const SceneServer& server, const QRectF& disc, const QRectF& badge) {
-    constexpr double kWidth = 106;
     const QString state = ProtocolText::stateOf(server);
-    canvas.box(centredAt(badge.center(), {kWidth, badge.height()}), {hueOf(server.state)}, {}, 6);
-    canvas.text(state, shrunkToFit(state, {.tint = {Hue::Ground}, .bold = true}, kWidth - 4), badge.center(),
-                Qt::AlignCenter);
-
-    if (!server.vote || server.state != zk::trace::ServerState::Looking || server.observer) return;
-    const QString vote = ServerText::tr("Vote: %1").arg(server.vote->leader);
-    canvas.text(vote, shrunkToFit(vote, {.bold = true}, 0.8 * disc.width()),
-                disc.center() + QPointF(0, disc.height() * 0.12), Qt::AlignCenter);
+    canvas.box(badge, {hueOf(server.state)}, {}, 6);
+    canvas.text(state, shrunkToFit(state, {.tint = {Hue::Ground}, .bold = true}, badge.width() - 4),
+                badge.center(), Qt::AlignCenter);
+    drawVoteBadge(canvas, server,
+                  QRectF(QPointF(disc.left(), disc.center().y() - 1), QPointF(disc.right(), badge.top())),
+                  false);
 }
 
 void drawOneServer(Canvas& canvas, const DiagramInput& input, ServerKey key, const SceneServer& server,
@@ -202,7 +197,7 @@ void drawOneServer(Canvas& canvas, const DiagramInput& input, ServerKey key, con
     const QString name = elideText(id, {.size = 12, .bold = true}, 1.5 * radius, Qt::ElideMiddle);
     canvas.text(name, shrunkToFit(name, idStyle, 1.5 * radius), disc.center() - QPointF(0, radius * 0.38),
                 Qt::AlignCenter);
-    if (input.now && radius < kSmallestDiscForState) {
+    if (ring.hasSmallDiscs()) {
         drawStateAsBadge(canvas, server, disc, ring.badge(key));
     } else {
         canvas.text(state, shrunkToFit(state, stateStyle, 1.78 * radius),

@@ -10,8 +10,8 @@ namespace viv {
 
 namespace {
 
-constexpr int kLargestDisc = 62, kSmallestDisc = 32;
-constexpr double kBadgeHeight = 26, kNarrowestBadge = 84;
+constexpr int kLargestDisc = 62, kSmallestDiscForState = 46, kSmallestDisc = 32;
+constexpr double kBadgeHeight = 26, kNarrowestBadge = 84, kStateBadge = 106;
 constexpr double kBadgeOffset = 0.54; // A badge starts this share of the radius below the disc's centre.
 
 // Returns evenly spaced points on a unit circle, clockwise from the top.
@@ -40,7 +40,7 @@ double Ring::minimumHeight(std::size_t servers) {
 
 // Places the servers. Returns true if there is room for an arrow between neighbours.
 bool Ring::arrange(const QRectF& area, const std::vector<ServerKey>& servers) {
-    const double margin = radius_ + kTimerMargin, side = std::max(margin, kNarrowestBadge / 2);
+    const double margin = radius_ + kTimerMargin, side = std::max(margin, kStateBadge / 2);
     const QRectF room =
         area.adjusted(side, margin, -side, -std::max(margin, kBadgeOffset * radius_ + kBadgeHeight));
     const QPolygonF points = pointsOnCircle(servers.size());
@@ -69,8 +69,12 @@ QRectF Ring::body(ServerKey key) const {
     return {centres_.at(key) - QPointF(radius_, radius_), QSizeF(2 * radius_, 2 * radius_)};
 }
 
+bool Ring::hasSmallDiscs() const {
+    return radius_ < kSmallestDiscForState;
+}
+
 QRectF Ring::badge(ServerKey key) const {
-    const double width = std::max(kNarrowestBadge, 1.75 * radius_);
+    const double width = hasSmallDiscs() ? kStateBadge : std::max(kNarrowestBadge, 1.75 * radius_);
     return {centres_.at(key) + QPointF(-width / 2, kBadgeOffset * radius_),
             QSizeF(width, std::max(kBadgeHeight, 0.54 * radius_))};
 }
