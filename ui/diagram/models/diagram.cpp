@@ -162,7 +162,10 @@ Frame layOutDiagram(const DiagramInput& input, QSizeF size) {
     const QRectF area = QRectF({}, size).adjusted(side, kDiagramMargin, -side, -kDiagramMargin - caption);
     if (input.captioned) drawCaption(canvas, input, {area.bottomLeft(), QSizeF(area.width(), caption)});
     if (input.view == View::Clients) {
-        drawClients(canvas, input, area);
+        const Frame question = questionBelowPanel(input, area.width());
+        const QRectF panel = area.adjusted(0, 0, 0, -question.size.height());
+        canvas.add(question, panel.bottomLeft());
+        drawClients(canvas, input, panel);
         return canvas.releaseFrame();
     }
 
@@ -183,7 +186,10 @@ QSizeF minimumDiagramSize(const DiagramInput& input, QSizeF available) {
     const QSizeF margins(2 * kNarrowSideMargin,
                          2 * kDiagramMargin + captionHeight(input, area.width(), stacked));
     const QSizeF usual = stacked ? QSizeF(540, 760) : QSizeF(900, 400);
-    if (input.view == View::Clients) return usual.expandedTo(minimumClientsSize(stacked) + margins);
+    if (input.view == View::Clients) {
+        const QSizeF question(0, questionBelowPanel(input, area.width()).size.height());
+        return usual.expandedTo(minimumClientsSize(input, stacked) + question + margins);
+    }
 
     const std::size_t count = input.recording.sceneAt(input.moment).servers.size();
     const QSizeF servers(minimumServersWidth(count), minimumServersHeight(count));

@@ -76,6 +76,8 @@ struct DiagramInput {
     std::optional<Instant> now{};
     bool showsChart = false; // If true, the item "chart" keeps the panel free for the chart's widget.
 
+    // Returns true if the diagram draws a lesson's question.
+    bool hasQuestion() const { return captioned && lesson && lesson->question; }
     // Returns the name of a server. See ElectionScene::nameOf().
     QString nameOf(ServerKey key) const { return viv::nameOf(recording.firstScene(), key); }
     // Returns the scene to draw.

@@ -351,8 +351,9 @@ void ClientsPanel::drawEnsemble(const QRectF& area) {
 
 } // namespace
 
-QSizeF minimumClientsSize(bool stacked) {
-    return stacked ? QSizeF(490, 700) : QSizeF(840, 384);
+QSizeF minimumClientsSize(const DiagramInput& input, bool stacked) {
+    if (stacked) return {490, 700};
+    return {840, input.hasQuestion() ? 310.0 : 384.0};
 }
 
 void drawClients(Canvas& canvas, const DiagramInput& input, const QRectF& area) {

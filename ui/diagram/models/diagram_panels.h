@@ -12,10 +12,10 @@
 namespace viv {
 
 // These return the smallest area in which drawLogs(), drawTimeline() or drawClients() shows all important
-// content.
+// content. The timeline and the clients give up some rows to make room for a question.
 QSizeF minimumLogsSize(const DiagramInput& input);
 QSizeF minimumTimelineSize(const DiagramInput& input);
-QSizeF minimumClientsSize(bool stacked);
+QSizeF minimumClientsSize(const DiagramInput& input, bool stacked);
 
 // Returns the smallest area for the panel next to the servers, without a question and the legend below it.
 QSizeF minimumPanelSize(const DiagramInput& input);

@@ -128,14 +128,17 @@ Frame layOutQuestion(const SlideQuestion& question, double width, bool explains)
 
 // The decision assumes a projector, so that a question does not change its place with the window's size.
 const SlideQuestion* questionInPanel(const DiagramInput& input) {
-    constexpr QSizeF kPanelOnProjector(500, 360);
-    if (!input.captioned || !input.lesson || !input.lesson->question) return nullptr;
-    if (input.view != View::Votes && input.view != View::Logs) return nullptr;
+    constexpr QSizeF kPanelOnProjector(500, 360), kClientsOnProjector(1000, 390);
+    if (!input.hasQuestion()) return nullptr;
+
+    const bool showsClients = input.view == View::Clients;
+    const QSizeF room = showsClients ? kClientsOnProjector : kPanelOnProjector;
+    const QSizeF least = showsClients ? minimumClientsSize(input, false) : minimumPanelSize(input);
 
     SlideQuestion question = *input.lesson->question;
     question.hands.assign(std::size_t(question.answers.size()), 0); // Counting must not move it either.
-    const double height = layOutQuestion(question, kPanelOnProjector.width(), false).size.height();
-    const bool fits = minimumPanelSize(input).height() + height <= kPanelOnProjector.height();
+    const double height = layOutQuestion(question, room.width(), false).size.height();
+    const bool fits = least.height() + height <= room.height();
     return fits ? &*input.lesson->question : nullptr;
 }
 

@@ -383,7 +383,7 @@ QString TimelinePanel::summaryOf(const TimelineRow& row) const {
 
 QSizeF minimumTimelineSize(const DiagramInput& input) {
     const auto lanes = double(input.recording.sceneAt(input.moment).servers.size());
-    return {std::max(440.0, 164 + 23.5 * lanes), 340};
+    return {std::max(440.0, 164 + 23.5 * lanes), input.hasQuestion() ? 240.0 : 340.0};
 }
 
 void drawTimeline(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
