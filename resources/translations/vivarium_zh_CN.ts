@@ -11,6 +11,10 @@
         <source>The correct answer is “%1”</source>
         <translation>正确答案是“%1”</translation>
     </message>
+    <message>
+        <source>Incorrect. The answer is “%1”</source>
+        <translation>回答错误。正确答案是“%1”</translation>
+    </message>
 </context>
 <context>
     <name>ClassroomTooltips</name>
@@ -104,7 +108,7 @@
     </message>
     <message>
         <source>This server has lost contact with its leader or, if it is the leader, with the majority. When the countdown ring runs out (syncLimit), the server starts a new election.</source>
-        <translation>这台服务器与 Leader 失去了联系；若它就是 Leader，则是与多数派失去了联系。倒计时圆环走完时（syncLimit），该服务器会发起新的选举。</translation>
+        <translation>这台服务器与 Leader 失去了联系；若它就是 Leader，则是联系不上过半服务器。倒计时圆环走完时（syncLimit），该服务器会发起新的选举。</translation>
     </message>
     <message>
         <source>Unless the disconnected client reconnects before the small ring runs out, its session expires and its ephemeral znodes are deleted.</source>
@@ -120,7 +124,7 @@
     </message>
     <message>
         <source>A quorum is a majority of the voting servers. Any two quorums share a server, so an epoch never has two leaders.</source>
-        <translation>法定人数是指过半的投票服务器。任意两个多数派必有交集，所以同一纪元内不会有两个 Leader。</translation>
+        <translation>法定人数是指过半的投票服务器。任意两组这样的服务器必有交集，所以同一纪元内不会有两个 Leader。</translation>
     </message>
     <message>
         <source>During an election, this is the candidate that the server votes for. An arrow leads from its previous candidate to the current one. After the election, this is the server&apos;s role.</source>
@@ -13573,7 +13577,7 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
     <message>
         <source>Server %1 is still LEADING, but without a quorum it cannot commit writes.</source>
-        <translation>服务器 %1 仍处于 LEADING 状态，但已失去多数派，无法提交写入。</translation>
+        <translation>服务器 %1 仍处于 LEADING 状态，但已不足法定人数，无法提交写入。</translation>
     </message>
     <message>
         <source>No new leader possible</source>
@@ -13680,10 +13684,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>能看到 Follower，但看不到它的 Leader</translation>
     </message>
     <message>
-        <source>Leader: %1</source>
-        <translation>Leader：%1</translation>
-    </message>
-    <message>
         <source>%1 of %2 servers shown. Add the other addresses to the connection.</source>
         <translation>显示了 %2 台服务器中的 %1 台。请把其余地址加入连接。</translation>
     </message>
@@ -13738,6 +13738,14 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>A quorum supports server %1. Its voters: %2.</source>
         <translation>支持服务器 %1 的服务器已达到法定人数：%2。</translation>
+    </message>
+    <message>
+        <source>Server %1 still reports LEADING, but it cannot commit in its old epoch, %2.</source>
+        <translation>服务器 %1 仍报告 LEADING，但它无法在旧的纪元 %2 中提交写入。</translation>
+    </message>
+    <message>
+        <source>Fewer servers than a quorum respond. If the others are down, the leader will resign.</source>
+        <translation>有响应的服务器不足法定人数。如果其余服务器已宕机，Leader 将主动卸任。</translation>
     </message>
 </context>
 <context>
@@ -14112,14 +14120,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>No side has a quorum, so no side can commit writes.</source>
         <translation>任何一侧都达不到法定人数，因此都无法提交写入。</translation>
-    </message>
-    <message>
-        <source>Only the side with %1 has a quorum, so only that side can commit writes.</source>
-        <translation>只有服务器 %1 所在的一侧达到法定人数，因此只有这一侧能提交写入。</translation>
-    </message>
-    <message>
-        <source>The network splits: %1</source>
-        <translation>网络发生分区：%1</translation>
     </message>
     <message>
         <source>Server %1 is still LEADING. This is safe: no quorum follows it, so it cannot commit.</source>
@@ -14699,7 +14699,15 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
     <message>
         <source>A quorum waits up to %1 for a better vote.</source>
-        <translation>票数过半后，最多再等 %1，看是否有更优的选票。</translation>
+        <translation>达到法定人数后，最多再等 %1，看是否有更优的选票。</translation>
+    </message>
+    <message>
+        <source>Only the side with servers %1 has a quorum, so only that side can commit writes.</source>
+        <translation>只有服务器 %1 所在的一侧达到法定人数，因此只有这一侧能提交写入。</translation>
+    </message>
+    <message>
+        <source>The network splits into %1 sides</source>
+        <translation>网络分裂成 %1 个部分</translation>
     </message>
 </context>
 <context>
@@ -15289,7 +15297,7 @@ The rest of the value cannot be shown. %1</source>
     </message>
     <message>
         <source>has no quorum</source>
-        <translation>已失去多数派</translation>
+        <translation>不足法定人数</translation>
     </message>
     <message>
         <source>Server %1 is an observer and does not vote.</source>
@@ -28914,6 +28922,10 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>Slide %1 of %2</source>
         <translation>第 %1 页，共 %2 页</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>图表</translation>
     </message>
 </context>
 <context>

@@ -188,7 +188,7 @@ std::vector<zk::health::ChartKey> chartKeysOf(const MetricHistory& history,
     return keys;
 }
 
-zk::health::Metric ZxidChart::metric() const {
+zk::health::Metric ZxidChart::selectedMetric() const {
     return zk::health::Metric(metrics_->checkedId());
 }
 
@@ -207,7 +207,8 @@ void ZxidChart::display(MetricHistory history) {
     auto keys =
         chartKeysOf(history, health_ ? health_->report()->members : std::vector<zk::health::Member>());
     plot_->setPausedAt(range_.pausedAt());
-    plot_->display(std::make_shared<const MetricHistory>(std::move(history)), std::move(keys), metric());
+    plot_->display(std::make_shared<const MetricHistory>(std::move(history)), std::move(keys),
+                   selectedMetric());
 }
 
 // --- Buttons, commands and full-screen presentation ---

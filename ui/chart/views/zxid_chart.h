@@ -44,7 +44,7 @@ class ZxidChart : public QWidget {
     void invalidate();
     HistoryPlot& plot() const { return *plot_; }
     // These return the metric and the time range that the user has selected.
-    zk::health::Metric metric() const;
+    zk::health::Metric selectedMetric() const;
     const ChartRange& range() const { return range_; }
     // If `activatable` is true, the chart offers to replay each election. The default is false.
     void setElectionsActivatable(bool activatable);

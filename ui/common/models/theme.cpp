@@ -60,7 +60,7 @@ const Theme& lightTheme() {
         .crashed = 0xB93A0E,
         // Server 9 has the first colour. None resembles the text colour, which a line shared without a leader
         // has.
-        .servers = {0x00465A, 0x2A2F9C, 0xD97A00, 0xDD3BC9, 0x1DA570, 0x7501F8, 0xF00057, 0x007FFF, 0x99001E},
+        .servers = {0x00506E, 0x2A2F9C, 0xD97A00, 0xDD3BC9, 0x1DA570, 0x7501F8, 0xF00057, 0x007FFF, 0x99001E},
         // After Okabe and Ito, darkened where they would not stand out on white; no yellow.
         .marks = {0x1B1F24, 0x0072B2, 0xC25400, 0x00805E, 0xAF4E88, 0x946200, 0x6F4BC8},
     };

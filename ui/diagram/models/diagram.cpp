@@ -188,7 +188,7 @@ QSizeF minimumDiagramSize(const DiagramInput& input, QSizeF available) {
     const QSizeF usual = stacked ? QSizeF(540, 760) : QSizeF(900, 400);
     if (input.view == View::Clients) {
         const QSizeF question(0, questionBelowPanel(input, area.width()).size.height());
-        return usual.expandedTo(minimumClientsSize(input, stacked) + question + margins);
+        return usual.expandedTo(minimumClientsSize(stacked, input.hasQuestion()) + question + margins);
     }
 
     const std::size_t count = input.recording.sceneAt(input.moment).servers.size();

@@ -351,9 +351,9 @@ void ClientsPanel::drawEnsemble(const QRectF& area) {
 
 } // namespace
 
-QSizeF minimumClientsSize(const DiagramInput& input, bool stacked) {
+QSizeF minimumClientsSize(bool stacked, bool hasQuestion) {
     if (stacked) return {490, 700};
-    return {840, input.hasQuestion() ? 310.0 : 384.0};
+    return {840, hasQuestion ? 310.0 : 384.0};
 }
 
 void drawClients(Canvas& canvas, const DiagramInput& input, const QRectF& area) {

@@ -15,7 +15,7 @@ namespace viv {
 // content. The timeline and the clients give up some rows to make room for a question.
 QSizeF minimumLogsSize(const DiagramInput& input);
 QSizeF minimumTimelineSize(const DiagramInput& input);
-QSizeF minimumClientsSize(const DiagramInput& input, bool stacked);
+QSizeF minimumClientsSize(bool stacked, bool hasQuestion = false);
 
 // Returns the smallest area for the panel next to the servers, without a question and the legend below it.
 QSizeF minimumPanelSize(const DiagramInput& input);

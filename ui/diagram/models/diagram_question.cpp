@@ -133,7 +133,7 @@ const SlideQuestion* questionInPanel(const DiagramInput& input) {
 
     const bool showsClients = input.view == View::Clients;
     const QSizeF room = showsClients ? kClientsOnProjector : kPanelOnProjector;
-    const QSizeF least = showsClients ? minimumClientsSize(input, false) : minimumPanelSize(input);
+    const QSizeF least = showsClients ? minimumClientsSize(false, true) : minimumPanelSize(input);
 
     SlideQuestion question = *input.lesson->question;
     question.hands.assign(std::size_t(question.answers.size()), 0); // Counting must not move it either.

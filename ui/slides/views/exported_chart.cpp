@@ -70,7 +70,7 @@ Frame frameOfPlot(const HistoryPlot& plot) {
 } // namespace
 
 ExportedChart::ExportedChart(const ZxidChart& shown)
-    : history_(shown.plot().history()), metric_(shown.metric()), range_(shown.range().length()) {
+    : history_(shown.plot().history()), metric_(shown.selectedMetric()), range_(shown.range().length()) {
     plot_.setCompact(true);
     plot_.setPausedAt(shown.range().pausedAt());
     plot_.setFont(

@@ -232,6 +232,41 @@ TEST_F(InventedChart, EachSideOfAPartitionHasItsLeadersColour) {
     EXPECT_TRUE(ends.rbegin()->second == lightTheme().lineOf(5));
 }
 
+// Server 3 was paused, and still leads epoch 1 when it resumes.
+TEST_F(InventedChart, AResumedLeaderDoesNotColourTheLineOfANewerEpoch) {
+    servers.assign(3, {});
+    for (Sid sid = 1; sid <= 3; ++sid)
+        servers[std::size_t(sid - 1)].sid = sid;
+    recorder.sample(servers, now);
+    elect(0);
+    write(5, 50);
+
+    // Polls miss the election, so server 1 is FOLLOWING all the time.
+    become(3, Paused);
+    become(2, Leading);
+    zxid = zk::Zxid(2, 0);
+    write(2, 50);
+    become(3, Leading);
+    recorder.sample(servers, now += 8s);
+
+    open({1280, 400});
+    const HistoryPlotLayout::Label* const majority = labelWith("Servers 1, 2");
+    ASSERT_NE(majority, nullptr);
+    EXPECT_TRUE(majority->colour == lightTheme().lineOf(2));
+}
+
+TEST_F(InventedChart, OnASlideARecentStateHasALabelAndZxidsHaveNoSeparators) {
+    invent(5, 0);
+    become(1, Paused);
+    write(1, 50);
+    open({500, 300});
+    chart->makeCompact();
+    chart->setPaused(true);
+
+    EXPECT_TRUE(labelWith("PAUSED"));
+    EXPECT_TRUE(labelWith(qUtf8Printable(QStringLiteral("%1·%2").arg(zxid.epoch()).arg(zxid.counter()))));
+}
+
 TEST_F(InventedChart, NineServersShareLanesSoThatTheLabelsStayReadable) {
     invent(9, 0);
     open({1280, 200});

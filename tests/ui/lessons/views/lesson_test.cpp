@@ -10,6 +10,7 @@
 #include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QSpinBox>
 #include <QSplitter>
 #include <QToolButton>
@@ -133,7 +134,7 @@ TEST_F(LessonWindow, AnswersAreNumberedUnlessTheyAreDigits) {
     EXPECT_EQ(lesson().answered().chosen, 1U);
     press("PgUp D A");
     EXPECT_EQ(lesson().answered().chosen, 0U);
-    EXPECT_TRUE(says("caption", "The correct answer is “Server 2"));
+    EXPECT_TRUE(says("caption", "Incorrect. The answer is “Server 2"));
     saveScreenshot("answer");
 
     press("PgDown PgDown PgDown");

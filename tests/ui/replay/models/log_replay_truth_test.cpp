@@ -46,7 +46,7 @@ TEST(ClassroomTruth, HoldsInReplaysOfLogs) {
 TEST(ClassroomTruth, NoStoppedServerReceivesAVoteInReplaysOfLogs) {
     for (const std::string release : {"3.4.13", "3.9.3", "vivarium"}) {
         const auto inputs =
-            zk::explain::inputsAt(VIV_TESTS_DIR "/vectors/logs/" + release + "/leader-killed.log.gz");
+            zk::explain::inputsAt(VIV_TESTS_DIR "/vectors/logs/" + release + "/rolling-restart.log.gz");
         const auto explanation = zk::explain::explainLogs(inputs.value());
         for (const zk::explain::Election& election : explanation.value().elections) {
             const ClassroomEnsemble opened(recordingOf(election));

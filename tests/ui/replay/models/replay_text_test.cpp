@@ -147,7 +147,7 @@ TEST(Replays, ASplitBrainTakesThirteenSteps) {
                                "A quorum elects server 3", "sends a write to server 3", "has succeeded",
                                "links are restored", "Servers 4 and 5 have discarded"}));
     EXPECT_TRUE(five.narrates({"Server 5 stops leading"}));
-    EXPECT_FALSE(five.narrates({"The network splits", "The network splits"}));
+    EXPECT_FALSE(five.narrates({"The network splits", "sends a write", "The network splits"}));
 }
 
 // A lab's servers skip the final wait if all of them agree, so that no step of its own explains it.

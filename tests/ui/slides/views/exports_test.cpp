@@ -250,7 +250,7 @@ TEST_F(Exports, EveryFormatHasTheChartIfTheWindowShowsIt) {
     ZxidChart chart;
     const auto history = std::make_shared<const zk::health::MetricHistory>(
         RecordedZxids(ensemble.recording()).history(ensemble.recording().end(), std::chrono::minutes(1)));
-    chart.plot().display(history, chartKeysOf(*history), chart.metric());
+    chart.plot().display(history, chartKeysOf(*history), chart.selectedMetric());
     menu.setView(View::Votes, &chart);
 
     const QJsonValue data = exportedPageData(exported("chart.html"));
