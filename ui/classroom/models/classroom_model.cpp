@@ -22,8 +22,15 @@ void ClassroomModel::setLabs(const std::vector<OpenLab*>& labs, const std::vecto
     const Source& shown = before[std::size_t(current_)];
     for (OpenLab* lab : labs)
         sources_.push_back({Source::Kind::Lab, lab->name(), lab, {}, record(*lab, before)});
-    for (const Remote& each : remotes)
-        sources_.push_back({Source::Kind::Remote, each.name, {}, each.session});
+    for (const Remote& each : remotes) {
+        const auto known = std::ranges::find_if(
+            before, [&](const Source& source) { return source.session == each.session; });
+        sources_.push_back({Source::Kind::Remote,
+                            each.name,
+                            {},
+                            each.session,
+                            known != before.end() ? known->ensemble : nullptr});
+    }
     if (before.back().kind == Source::Kind::Recording) sources_.push_back(before.back());
 
     const auto found = std::ranges::find_if(sources_, [&](const Source& each) {
@@ -76,7 +83,7 @@ void ClassroomModel::choose(int index) {
         setEnsemble(source.ensemble);
         return updateOnScreen();
     case Source::Kind::Remote:
-        if (source.session) watch(source.session->options());
+        if (source.session) watch(sources_[std::size_t(index)]);
         return;
     case Source::Kind::Recording:
         if (hiddenRecording_) setEnsemble(std::move(hiddenRecording_));
@@ -143,8 +150,10 @@ void ClassroomModel::chooseFirstLab() {
     if (lab != sources_.end()) choose(int(lab - sources_.begin()));
 }
 
-void ClassroomModel::watch(const zk::client::Options& remote) {
-    setEnsemble(std::make_unique<ClassroomEnsemble>(*monitors_, remote));
+void ClassroomModel::watch(Source& source) {
+    if (!source.ensemble)
+        source.ensemble = std::make_shared<ClassroomEnsemble>(*monitors_, source.session->options());
+    setEnsemble(source.ensemble);
     updateOnScreen();
 }
 

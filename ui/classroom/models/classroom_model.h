@@ -1,6 +1,7 @@
 // ClassroomModel owns what the classroom shows: the ensemble, its recording and the lesson, if there is one.
 // The ensemble is simulated, or belongs to a lab or a connection, or comes from a file. Every open lab is
-// recorded, even if it is not shown, so that its recent elections can be replayed.
+// recorded, even if it is not shown, so that its recent elections can be replayed. A connection is recorded
+// only while it is shown, and keeps its recording until it is closed.
 //
 // The model outlives the widgets, so the window can be recreated without interrupting a lesson. Use it on the
 // GUI thread only.
@@ -26,9 +27,10 @@ class ClassroomModel : public QObject {
     struct Source {
         enum class Kind { Simulated, Lab, Remote, Recording } kind = Kind::Simulated;
         QString name{};
-        QPointer<OpenLab> lab{};                       // This is set only for a lab.
-        QPointer<Session> session{};                   // This is set only for a remote ensemble.
-        std::shared_ptr<ClassroomEnsemble> ensemble{}; // This is set only for a lab that has opened.
+        QPointer<OpenLab> lab{};     // This is set only for a lab.
+        QPointer<Session> session{}; // This is set only for a remote ensemble.
+        std::shared_ptr<ClassroomEnsemble>
+            ensemble{}; // This is set once a lab has opened or a connection is shown.
     };
     // An open connection to an ensemble that is not a lab.
     struct Remote {
@@ -105,7 +107,7 @@ class ClassroomModel : public QObject {
     void open(const zk::ensemble::SimulationOptions& options, ClassroomEnsemble::TimeSource time,
               const std::function<void(const Opened& opened)>& begin);
     std::shared_ptr<ClassroomEnsemble> record(OpenLab& lab, const std::vector<Source>& before);
-    void watch(const zk::client::Options& remote);
+    void watch(Source& source);
     void chooseFirstLab();
     void setLesson(std::unique_ptr<LessonPlayback> lesson, const QString& place);
     void setEnsemble(std::shared_ptr<ClassroomEnsemble> ensemble,

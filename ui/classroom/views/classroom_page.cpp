@@ -494,12 +494,10 @@ void ClassroomPage::showCurrent() {
     }
 }
 
-// Calls `replace`, after a confirmation if unsaved notes would be lost. The recording of a file or a lab is
-// kept.
+// Calls `replace`, after a confirmation if unsaved notes would be lost. Only the recording of a simulation is
+// discarded.
 void ClassroomPage::replaceEnsemble(const std::function<void()>& replace) {
-    if (ensemble() == nullptr || ensemble()->recording().isOver() || model_.lab() != nullptr ||
-        !ensemble()->hasNewNotes())
-        return replace();
+    if (ensemble() == nullptr || !ensemble()->isSimulated() || !ensemble()->hasNewNotes()) return replace();
     showCurrent(); // The toolbar must not show the new choice if the user declines.
     recordingMenu_->confirmDiscard(replace);
 }

@@ -39,7 +39,7 @@ static zk::client::Address polledAddressOf(const ServerView& server) {
     return {server.host, server.clientPort};
 }
 
-// Lists the members in `servers_`. If they or their numbers have changed, the recording starts again.
+// Lists the members in `servers_`.
 void PolledServers::followMembers(const std::vector<zk::health::Member>& members, std::size_t voters) {
     std::map<Sid, const zk::health::Member*> numbered;
     std::vector<const zk::health::Member*> others;
@@ -77,10 +77,37 @@ void PolledServers::followMembers(const std::vector<zk::health::Member>& members
     const auto identity = [](const ServerView& server) {
         return std::pair(server.sid, polledAddressOf(server));
     };
-    if (std::ranges::equal(servers, servers_, {}, identity, identity)) return;
+    if (!std::ranges::equal(servers, servers_, {}, identity, identity)) replaceServers(std::move(servers));
+}
 
+// Records the same history again for these servers. A server whose address was polled before keeps its
+// events, even if its number has changed because an ID has become known.
+void PolledServers::replaceServers(std::vector<ServerView> servers) {
+    zk::recording::Recorded before = recording_.toRecorded(recording_.end());
+    recording_.begin(servers, before.start);
+
+    std::map<Sid, Sid> numbers;
+    for (ServerView& server : servers) {
+        const auto known = std::ranges::find(servers_, polledAddressOf(server), polledAddressOf);
+        if (known == servers_.end()) continue;
+        numbers[known->sid] = server.sid;
+        server = *known;
+        server.sid = numbers[known->sid];
+    }
     servers_ = std::move(servers);
-    recording_.begin(servers_, LiveEnsemble::now());
+
+    std::set<Sid> unpolled;
+    for (const Sid sid : unpolled_)
+        if (numbers.contains(sid)) unpolled.insert(numbers.at(sid));
+    unpolled_ = std::move(unpolled);
+
+    std::erase_if(before.events, [&](const auto& event) { return !numbers.contains(event.server); });
+    for (zk::trace::Event& event : before.events)
+        event.server = numbers.at(event.server);
+    recording_.recordEvents(before.events);
+    recording_.extendTo(before.end);
+    for (const Recording::Note& note : before.notes)
+        recording_.note(note.at, note.text);
 }
 
 void PolledServers::setPolling(bool polling) {

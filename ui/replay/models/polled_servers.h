@@ -20,6 +20,7 @@ class PolledServers : public QObject {
 
   private:
     void followMembers(const std::vector<zk::health::Member>& members, std::size_t voters);
+    void replaceServers(std::vector<zk::ensemble::ServerView> servers);
     void receiveReport(const zk::health::Report& report);
 
     zk::health::MonitorService& monitors_;

@@ -3,6 +3,7 @@
 
 #include "lesson/reader.h"
 #include "lesson/shipped.h"
+#include "tests/seeds.h"
 #include "tests/ui/classroom/simulated_stage.h"
 #include "tests/ui/support/fake_monitor.h"
 #include "tests/ui/support/fakes.h"
@@ -46,6 +47,47 @@ TEST_F(ClassroomModelTest, OpensOnAConnectionIfThereIsNoLab) {
     connected.addViewer();
     ASSERT_NE(connected.ensemble(), nullptr);
     EXPECT_TRUE(connected.ensemble()->isPolled());
+}
+
+// After each election, a seed shows something else or learns the servers' IDs, and then returns.
+TEST(ClassroomTruth, AConnectionKeepsEveryElectionThatItHasRecorded) {
+    for (const std::uint64_t seed : zk::test::SeedRange(10)) {
+        zk::Rng rng(seed);
+        SimulatedStage stage;
+        FakeDialer dialer;
+        Session session(dialer, {});
+        FakeMonitorService monitors;
+        ClassroomModel model(stage, &monitors);
+        model.setLabs({}, {{QStringLiteral("staging"), &session}});
+        model.addViewer();
+
+        constexpr int kEpochs = 4;
+        const int firstWithIds = 1 + int(rng.below(kEpochs));
+        for (int epoch = 1; epoch <= kEpochs; ++epoch) {
+            zk::health::Report report = healthyThreeMembers();
+            for (zk::health::Member& member : report.members) {
+                member.zxid = zk::Zxid(epoch, 0);
+                member.id = epoch < firstWithIds ? std::nullopt : std::optional<Sid>(10 - *member.id);
+            }
+            monitors.publish(report);
+
+            switch (rng.below(3)) {
+            case 0: model.replay(model.ensemble()->toRecorded(), QStringLiteral("saved")); break;
+            case 1: model.teachFirst(); break;
+            default: model.choose(0); break;
+            }
+            ASSERT_TRUE(QTest::qWaitFor([&] { return !model.ensemble()->isPolled(); }, kPatienceMs));
+            model.setLabs({}, {{QStringLiteral("staging"), &session}});
+            model.choose(1);
+        }
+
+        std::vector<std::int64_t> epochs;
+        for (const zk::trace::Event& event : model.ensemble()->toRecorded().events)
+            if (const auto* const serving = event.as<zk::trace::Serving>();
+                serving != nullptr && event.server == 9)
+                epochs.push_back(serving->epoch);
+        EXPECT_EQ(epochs, (std::vector<std::int64_t>{1, 2, 3, 4}));
+    }
 }
 
 TEST_F(ClassroomModelTest, TheLatestChoiceWins) {
