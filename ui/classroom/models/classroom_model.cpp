@@ -166,7 +166,8 @@ void ClassroomModel::replay(const zk::recording::Recorded& recorded, const QStri
 
     auto opened = std::make_unique<ClassroomEnsemble>(recorded);
     opened->playback().setPace(Playback::Pace::Reading);
-    if (recorded.notes.empty()) opened->playback().step(Playback::Step::Caption, true);
+    if (recorded.notes.empty() && !opened->replays().empty())
+        opened->playback().step(Playback::Step::Caption, true);
     setEnsemble(std::move(opened));
     hiddenRecording_.reset();
 }

@@ -25,7 +25,14 @@ void ReplayMenu::fill() {
     if (!ensemble_) return;
 
     const std::vector<const Replay*> replays = ensemble_->replays();
-    if (replays.empty()) menu()->addAction(tr("No election or write yet"))->setEnabled(false);
+    if (replays.empty()) {
+        const bool isPolled = ProtocolText::isPolled(ensemble_->scene());
+        menu()
+            ->addAction(isPolled ? tr("Polled servers report no votes to replay")
+                                 : tr("No election or write yet"))
+            ->setEnabled(false);
+    }
+
     QMenu* list = menu();
     for (std::size_t number = replays.size(); number > 0; --number) {
         if (list->actions().size() == kReplaysPerMenu) list = list->addMenu(tr("Earlier replays"));

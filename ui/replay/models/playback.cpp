@@ -209,6 +209,10 @@ bool Playback::isStep(std::size_t event, Step what) const {
 }
 
 void Playback::step(Step what, bool forwards) {
+    // Polled servers have no replays, but each change of their states has a caption.
+    if (what == Step::Caption && ProtocolText::isPolled(recording_.firstScene()) &&
+        recording_.replays().empty())
+        what = Step::State;
     if (what == Step::Caption) return stepByCaption(forwards);
 
     const auto& events = recording_.events();

@@ -148,6 +148,10 @@ void PolledServers::receiveReport(const zk::health::Report& report) {
         }
     }
 
+    // Nothing is known before the first response, so that time must not look like an outage.
+    if (recording_.events().empty() && recording_.notes().empty() && !events.empty())
+        recording_.begin(recording_.firstScene().views(), events.front().at);
+
     recording_.setServers(servers_, recording_.start());
     recording_.recordEvents(events);
     recording_.extendTo(LiveEnsemble::now());

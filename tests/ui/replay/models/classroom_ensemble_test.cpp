@@ -240,6 +240,11 @@ TEST(ClassroomTruth, HoldsForPolledEnsembles) {
                 EXPECT_FALSE(frame.description.contains(QLatin1String(unknown))) << unknown;
         }
 
+        ClassroomEnsemble reopened(ensemble.toRecorded());
+        EXPECT_TRUE(ProtocolText::unresponsive(reopened.scene()).empty()) << "It opens on an outage.";
+        reopened.playback().step(Playback::Step::Caption, true);
+        EXPECT_EQ(reopened.scene().servers.begin()->second.epoch, 2);
+
         if (hasIds) continue;
         expectNoServerIds(ensemble.recording());
         const auto saved = zk::recording::read(zk::recording::write(ensemble.toRecorded()), "polled.jsonl");
