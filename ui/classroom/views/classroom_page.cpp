@@ -353,11 +353,13 @@ void ClassroomPage::makePresenter() {
         arrange();
     });
 
-    // After a confirmation, Space must continue the presentation instead of pressing the next button.
+    // After a confirmation, Space must continue the playback instead of pressing the next button.
     connect(qApp, &QApplication::focusChanged, view_,
             [this, bar = QPointer(presenterBar_), prompt = QPointer(&question())](QWidget* previous,
                                                                                   QWidget* next) {
-                if (bar && bar->isAncestorOf(next) && prompt && prompt->isAncestorOf(previous))
+                if (!bar || !prompt || !prompt->isAncestorOf(previous)) return;
+                const bool isAnswered = !prompt->isVisible();
+                if (bar->isAncestorOf(next) || (isAnswered && actions_->isAncestorOf(next)))
                     view_->setFocus();
             });
 
