@@ -14709,6 +14709,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <source>The network splits into %1 sides</source>
         <translation>网络分裂成 %1 个部分</translation>
     </message>
+    <message>
+        <source>Server %1 is not a member. Before it is added or after it is removed, it can follow but not vote.</source>
+        <translation>服务器 %1 不是集群成员。在加入之前或移除之后，它可以跟随 Leader，但不能投票。</translation>
+    </message>
 </context>
 <context>
     <name>Script</name>
@@ -24394,6 +24398,10 @@ You see a preview before anything is written.</source>
     <message>
         <source>Show every step</source>
         <translation>显示每一步</translation>
+    </message>
+    <message>
+        <source>Polled servers report no votes to replay</source>
+        <translation>轮询的服务器不报告选票，无法回放</translation>
     </message>
 </context>
 <context>

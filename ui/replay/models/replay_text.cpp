@@ -91,6 +91,17 @@ QString deposedLeaderText(const ElectionScene& scene) {
     return {};
 }
 
+// Explains a server that follows although it is about to be added or has been removed, or returns an empty
+// string.
+QString nonMemberText(const ReplayStep& step, const ElectionScene& scene) {
+    for (const auto& [key, server] : scene.servers)
+        if (step.involves(key) && server.observer && server.state == ServerState::Following)
+            return ReplayText::tr("Server %1 is not a member. Before it is added or after it is removed, it "
+                                  "can follow but not vote.")
+                .arg(nameOf(scene, key));
+    return {};
+}
+
 ProtocolText::Caption faultCaption(const ReplayStep& step, const ElectionScene& scene) {
     if (step.servers.empty()) return linksCaption(step, scene);
     if (const QString deposed = deposedLeaderText(scene);
@@ -433,6 +444,8 @@ ProtocolText::Caption ReplayText::captionOf(const Recording& recording, const Re
             return {handshakeCaption(step).title, survivor};
         if (const QString deposed = deposedLeaderText(scene); !deposed.isEmpty())
             return {handshakeCaption(step).title, deposed};
+        if (const QString outsider = nonMemberText(step, scene); !outsider.isEmpty())
+            return {handshakeCaption(step).title, outsider};
         return handshakeCaption(step);
     default: return handshakeCaption(step);
     }

@@ -353,6 +353,11 @@ class WatchedEnsemble {
             checkRow(server.sid, drawnTexts(taught, QStringLiteral("vote:%1").arg(server.sid)), step.until);
         checkComparison(caption.reason, frame);
         if (step.kind == ReplayStep::Kind::VoteChange) checkChanges(step, caption.reason, frame);
+        if (step.kind == ReplayStep::Kind::Serving && caption.reason.contains(QLatin1String(" leads epoch ")))
+            for (const auto& [key, server] : scene.servers) {
+                const bool isNonMember = server.observer && server.state == ServerState::Following;
+                EXPECT_FALSE(step.involves(key) && isNonMember) << "The caption treats it as a member.";
+            }
         checkTally(frame, scene);
         checkPrediction(frameAt(step.until), step.until);
         expectNoCommitBeforeTheLeader(recording(), step.until);
