@@ -161,9 +161,11 @@ void drawStateAsBadge(Canvas& canvas, const SceneServer& server, const QRectF& d
     canvas.box(badge, {hueOf(server.state)}, {}, 6);
     canvas.text(state, shrunkToFit(state, {.tint = {Hue::Ground}, .bold = true}, badge.width() - 4),
                 badge.center(), Qt::AlignCenter);
-    drawVoteBadge(canvas, server,
-                  QRectF(QPointF(disc.left(), disc.center().y() - 1), QPointF(disc.right(), badge.top())),
-                  false);
+
+    if (!server.vote || server.state != zk::trace::ServerState::Looking || server.observer) return;
+    const QString vote = ServerText::tr("Vote: %1").arg(server.vote->leader);
+    canvas.text(vote, shrunkToFit(vote, {.bold = true}, 0.8 * disc.width()),
+                disc.center() + QPointF(0, disc.height() * 0.12), Qt::AlignCenter);
 }
 
 void drawOneServer(Canvas& canvas, const DiagramInput& input, ServerKey key, const SceneServer& server,
@@ -193,11 +195,14 @@ void drawOneServer(Canvas& canvas, const DiagramInput& input, ServerKey key, con
     const TextStyle idStyle{
         .size = int(radius * 0.66), .tint = {server.isUp() ? Hue::Text : Hue::Quiet}, .bold = true};
     const TextStyle stateStyle{
-        .size = std::min(kSmallestText, int(radius * 0.31)), .tint = {hue}, .bold = true};
+        .size = std::min(kSmallestText, int(radius * 0.33)), .tint = {hue}, .bold = true};
     const QString name = elideText(id, {.size = 12, .bold = true}, 1.5 * radius, Qt::ElideMiddle);
     canvas.text(name, shrunkToFit(name, idStyle, 1.5 * radius), disc.center() - QPointF(0, radius * 0.38),
                 Qt::AlignCenter);
-    if (ring.hasSmallDiscs()) {
+    // Outside the present of a live ensemble, a vote is more important than the state, and keeps the badge.
+    const bool showsVote =
+        server.vote && server.isUp() && !server.observer && phaseOf(server) <= Phase::Discovery;
+    if (ring.hasStateBadges() && (input.now || !showsVote)) {
         drawStateAsBadge(canvas, server, disc, ring.badge(key));
     } else {
         canvas.text(state, shrunkToFit(state, stateStyle, 1.78 * radius),

@@ -28,10 +28,12 @@ QPolygonF pointsOnCircle(std::size_t count) {
 } // namespace
 
 Ring::Ring(const QRectF& area, const std::vector<ServerKey>& servers) : centre_(area.center()) {
-    for (int radius = kLargestDisc; radius >= kSmallestDisc; --radius) {
-        radius_ = radius;
-        if (arrange(area, servers)) return;
-    }
+    for (const bool allowsStateBadges : {true, false})
+        for (int radius = kLargestDisc; radius >= kSmallestDisc; --radius) {
+            radius_ = radius;
+            hasStateBadges_ = allowsStateBadges && radius < kSmallestDiscForState;
+            if (arrange(area, servers)) return;
+        }
 }
 
 double Ring::minimumHeight(std::size_t servers) {
@@ -40,7 +42,8 @@ double Ring::minimumHeight(std::size_t servers) {
 
 // Places the servers. Returns true if there is room for an arrow between neighbours.
 bool Ring::arrange(const QRectF& area, const std::vector<ServerKey>& servers) {
-    const double margin = radius_ + kTimerMargin, side = std::max(margin, kStateBadge / 2);
+    const double margin = radius_ + kTimerMargin,
+                 side = std::max(margin, (hasStateBadges_ ? kStateBadge : kNarrowestBadge) / 2);
     const QRectF room =
         area.adjusted(side, margin, -side, -std::max(margin, kBadgeOffset * radius_ + kBadgeHeight));
     const QPolygonF points = pointsOnCircle(servers.size());
@@ -69,12 +72,8 @@ QRectF Ring::body(ServerKey key) const {
     return {centres_.at(key) - QPointF(radius_, radius_), QSizeF(2 * radius_, 2 * radius_)};
 }
 
-bool Ring::hasSmallDiscs() const {
-    return radius_ < kSmallestDiscForState;
-}
-
 QRectF Ring::badge(ServerKey key) const {
-    const double width = hasSmallDiscs() ? kStateBadge : std::max(kNarrowestBadge, 1.75 * radius_);
+    const double width = hasStateBadges_ ? kStateBadge : std::max(kNarrowestBadge, 1.75 * radius_);
     return {centres_.at(key) + QPointF(-width / 2, kBadgeOffset * radius_),
             QSizeF(width, std::max(kBadgeHeight, 0.54 * radius_))};
 }
