@@ -477,8 +477,11 @@ void HistoryPlotLayout::placeLanes() {
 void HistoryPlotLayout::placeEnds() {
     const Theme& theme = *theme_;
     const double row = std::ceil(QFontMetricsF(labelFont_).height());
-    const double room = size_.height() - row - data_.corner.height(), left = area_.right() + 8;
-    const double lines = data_.compact ? 2 : 1;
+    const double lines = data_.compact ? 2 : 1, left = area_.right() + 8;
+    // A compact plot needs the margin next to the lanes for their present states.
+    const bool staysAboveLanes =
+        data_.compact && row + lines * row * double(data_.ends.size()) <= laneArea_.top();
+    const double room = (staysAboveLanes ? laneArea_.top() : size_.height() - data_.corner.height()) - row;
     const auto count =
         std::min(std::ssize(data_.ends), std::ptrdiff_t(room / lines / (kSmallestPlotText + 1)));
 

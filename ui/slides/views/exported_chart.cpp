@@ -31,7 +31,10 @@ Tint tintNearestTo(const QColor& colour, const Theme& theme) {
         const float share =
             std::clamp(QVector3D::dotProduct(wanted, pure) / pure.lengthSquared(), 0.0F, 1.0F);
         const float error = (pure * share - wanted).length();
-        if (error >= leastError) continue;
+        // A mixed colour must not become a server's colour, which can be very different in another theme.
+        const bool onlyResemblesServer = Hue(hue) >= Hue::Server0 && error > 0.01F;
+        if (error >= leastError || onlyResemblesServer) continue;
+
         leastError = error;
         nearest = {Hue(hue), qRound(100 * share)};
     }
