@@ -1,6 +1,7 @@
 // The classroom's model, without any widget.
 #include "ui/classroom/models/classroom_model.h"
 
+#include "base/rng.h"
 #include "lesson/reader.h"
 #include "lesson/shipped.h"
 #include "tests/seeds.h"

@@ -240,6 +240,13 @@ TEST_F(Presentation, ShowsConfirmationsAndErrors) {
     EXPECT_TRUE(view.hasFocus());
 }
 
+TEST_F(Presentation, InTheWindowAConfirmationAlsoReturnsTheFocusToTheSlide) {
+    classroom->question().ask(
+        QStringLiteral("Add it?"), QStringLiteral("Add"), [] {}, Question::Focus::Takes);
+    press("Space");
+    EXPECT_TRUE(view.hasFocus());
+}
+
 TEST_F(Presentation, ErasesTheDrawingBeforeEChoosesAnAnswer) {
     teach("title: T\nsteps: [{title: S, question: {ask: Q, answers: [a, b, c, d, e], right: 1, why: W}}]");
     present();
