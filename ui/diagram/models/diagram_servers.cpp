@@ -195,13 +195,12 @@ void drawOneServer(Canvas& canvas, const DiagramInput& input, ServerKey key, con
     const TextStyle idStyle{
         .size = int(radius * 0.66), .tint = {server.isUp() ? Hue::Text : Hue::Quiet}, .bold = true};
     const TextStyle stateStyle{
-        .size = std::min(kSmallestText, int(radius * 0.33)), .tint = {hue}, .bold = true};
+        .size = std::min(kSmallestText, int(radius * 0.31)), .tint = {hue}, .bold = true};
     const QString name = elideText(id, {.size = 12, .bold = true}, 1.5 * radius, Qt::ElideMiddle);
     canvas.text(name, shrunkToFit(name, idStyle, 1.5 * radius), disc.center() - QPointF(0, radius * 0.38),
                 Qt::AlignCenter);
     // Outside the present of a live ensemble, a vote is more important than the state, and keeps the badge.
-    const bool showsVote =
-        server.vote && server.isUp() && !server.observer && phaseOf(server) <= Phase::Discovery;
+    const bool showsVote = server.vote && !server.observer && server.state == zk::trace::ServerState::Looking;
     if (ring.hasStateBadges() && (input.now || !showsVote)) {
         drawStateAsBadge(canvas, server, disc, ring.badge(key));
     } else {
