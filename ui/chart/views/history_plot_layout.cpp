@@ -217,7 +217,9 @@ void HistoryPlotLayout::placeAreas() {
     const double row = std::ceil(metrics.height());
     const double gap = data_.lanes.empty() ? 0 : std::ceil(row / 2) + 0.5;
     const double top = row + std::max(0.5, gap);
-    const double room = std::max(2.0, size_.height() - top - gap - row - 6);
+    // In a compact plot, the margin next to the last lane must be above the corner.
+    const double bottom = std::max(row + 6, data_.compact ? data_.corner.height() + 1.0 : 0);
+    const double room = std::max(2.0, size_.height() - top - gap - bottom);
 
     const bool isCrowded =
         data_.lanes.size() > kMaxSeparateLanes && double(data_.lanes.size()) * row > room * 0.45;

@@ -190,7 +190,7 @@ TEST_F(Classroom, AnExportedImageHasTheChartIfTheWindowShowsIt) {
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     };
     ASSERT_TRUE(wait([this] { return !classroom->view().chart().plot().lines().empty(); }));
-    EXPECT_TRUE(exportedSvg().contains("data:image/png"));
+    EXPECT_TRUE(exportedSvg().contains(">now</text>"));
     EXPECT_FALSE(exportedSvg().contains(">Vote<"));
 
     const QString file = place.filePath(QStringLiteral("live.png"));
@@ -201,7 +201,7 @@ TEST_F(Classroom, AnExportedImageHasTheChartIfTheWindowShowsIt) {
     EXPECT_NE(panel, empty);
 
     classroom->view().setView(View::Votes);
-    EXPECT_FALSE(exportedSvg().contains("data:image/png"));
+    EXPECT_FALSE(exportedSvg().contains(">now</text>"));
     EXPECT_TRUE(exportedSvg().contains(">Vote<"));
 }
 
