@@ -239,7 +239,7 @@ TEST_F(InventedChart, AResumedLeaderDoesNotColourTheLineOfANewerEpoch) {
         servers[std::size_t(sid - 1)].sid = sid;
     recorder.sample(servers, now);
     elect(0);
-    write(5, 50);
+    write(20, 50);
 
     // Polls miss the election, so server 1 is FOLLOWING all the time.
     become(3, Paused);

@@ -8,6 +8,9 @@
 
 #include <gtest/gtest.h>
 
+#include <QFile>
+#include <QTemporaryDir>
+
 namespace viv::test {
 namespace {
 
@@ -43,19 +46,37 @@ TEST(ClassroomTruth, HoldsInReplaysOfLogs) {
     }
 }
 
+// Apache's receiver thread starts before the election does.
 TEST(ClassroomTruth, NoStoppedServerReceivesAVoteInReplaysOfLogs) {
-    for (const std::string release : {"3.4.13", "3.9.3", "vivarium"}) {
-        const auto inputs =
-            zk::explain::inputsAt(VIV_TESTS_DIR "/vectors/logs/" + release + "/rolling-restart.log.gz");
-        const auto explanation = zk::explain::explainLogs(inputs.value());
-        for (const zk::explain::Election& election : explanation.value().elections) {
-            const ClassroomEnsemble opened(recordingOf(election));
-            for (const zk::trace::Event& event : opened.recording().events()) {
-                const bool isUp = opened.recording().sceneAt(event.at).servers.at(event.server).isUp();
-                EXPECT_TRUE(isUp || !event.is<zk::trace::VoteReceived>())
-                    << release << ", server " << event.server;
-            }
-        }
+    const auto line = [](const char* seconds, const QByteArray& text) -> QByteArray {
+        return QByteArray("2027-01-03 00:44:") + seconds +
+               " [main] INFO org.apache.zookeeper.server.quorum.QuorumPeer - " + text + '\n';
+    };
+    const auto voteOf = [](const QByteArray& sid) -> QByteArray {
+        return "Notification: my state:LOOKING; n.sid:" + sid + ", n.state:LOOKING, n.leader:" + sid +
+               ", n.round:0x1, n.peerEpoch:0x1, n.zxid:0x100000002, message format version:0x2, n.config "
+               "version:0x0";
+    };
+
+    const QTemporaryDir folder;
+    for (const auto& [sid, other, looking] : {std::tuple("1", "2", "13,500"), {"2", "1", "13,000"}}) {
+        const bool isLate = sid == std::string_view("1");
+        QFile file(folder.filePath(QLatin1String(sid) + QLatin1String(".log")));
+        ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+        file.write(line("11,500", "Reading configuration from: zoo.cfg"));
+        file.write(line("11,600", QByteArray("Starting quorum peer, myid=") + sid));
+        if (isLate) file.write(line("13,100", voteOf(other)));
+        file.write(line(looking, "LOOKING"));
+        file.write(line(looking, voteOf(sid)));
+        file.write(line("13,600", voteOf(other)));
+    }
+
+    const auto inputs = zk::explain::inputsAt(folder.path().toStdString());
+    const ClassroomEnsemble opened(
+        recordingOf(zk::explain::explainLogs(inputs.value()).value().elections.at(0)));
+    for (const zk::trace::Event& event : opened.recording().events()) {
+        const bool isUp = opened.recording().sceneAt(event.at).servers.at(event.server).isUp();
+        EXPECT_TRUE(isUp || !event.is<zk::trace::VoteReceived>()) << "Server " << event.server;
     }
 }
 
