@@ -77,10 +77,20 @@ bool lanesLookEqual(const std::vector<zk::health::StatePhase>& one,
     return differentMs <= (chart.to.ms - chart.from.ms) / 100;
 }
 
+// Returns the epoch of the last zxid that a member reported up to this time, or -1 if there is none.
+std::int64_t reportedEpochAt(const zk::health::MemberHistory& member, std::int64_t ms) {
+    const auto next =
+        std::ranges::upper_bound(member.points, ms, {}, [](const auto& each) { return each.time.ms; });
+    const auto last = std::find_if(std::make_reverse_iterator(next), member.points.rend(),
+                                   [](const auto& each) { return each.zxid.has_value(); });
+    return last == member.points.rend() ? -1 : last->zxid.value_or(zk::Zxid()).epoch();
+}
+
 } // namespace
 
 // During a partition, two members can be LEADING. A learner's leader has then led for most of the learner's
 // phase. Polls miss most elections, so one polled phase can have several leaders, of which the last counts.
+// In both cases, a leader in the learner's epoch comes first.
 std::optional<std::size_t> HistoryPlotData::leaderOf(std::size_t member, zk::WallTime time) const {
     using enum zk::trace::ServerState;
     const auto own = std::find_if(lanes[member].rbegin(), lanes[member].rend(), [&](const auto& phase) {
@@ -91,13 +101,17 @@ std::optional<std::size_t> HistoryPlotData::leaderOf(std::size_t member, zk::Wal
     if (own->state == Leading) return member;
 
     std::optional<std::size_t> leader;
-    std::pair<std::int64_t, std::int64_t> best;
+    const std::int64_t epoch = reportedEpochAt(history->members[member], std::min(own->to.ms, time.ms));
+    std::tuple<bool, std::int64_t, std::int64_t> best;
     for (std::size_t other = 0; other < lanes.size(); ++other)
         for (const zk::health::StatePhase& phase : lanes[other]) {
             const std::int64_t from = std::max(phase.from.ms, own->from.ms),
                                to = std::min({phase.to.ms, own->to.ms, time.ms});
-            const std::pair rank(history->polled ? to : to - from, phase.from.ms);
-            if (phase.state != Leading || to < from || (leader && rank < best)) continue;
+            if (phase.state != Leading || to < from) continue;
+
+            const std::tuple rank(reportedEpochAt(history->members[other], to) == epoch,
+                                  history->polled ? to : to - from, phase.from.ms);
+            if (leader && rank < best) continue;
             leader = other;
             best = rank;
         }
@@ -114,8 +128,8 @@ void HistoryPlotLayout::update(QSize size, const QFont& labelFont, const Theme& 
     placeValueAxis();
     placeTimeAxis();
     placeElections();
-    placeLanes();
     placeEnds();
+    placeLanes();
 }
 
 double HistoryPlotLayout::xOf(zk::WallTime time) const {
@@ -134,6 +148,12 @@ QString HistoryPlotLayout::laneText(zk::trace::ServerState state) const {
     return stateWord(state);
 }
 
+// A slide shows zxids without thousands separators, as its table and its captions do.
+QString HistoryPlotLayout::numberText(const std::string& label) const {
+    QString text = fromUtf8(label);
+    return data_.compact && text.contains(u'\u00b7') ? text.remove(u',') : text;
+}
+
 QString HistoryPlotLayout::laneName(std::size_t member) const {
     const QString name = fromUtf8(data_.keys[member].shortName);
     return data_.history->members[member].id && !data_.compact ? tr("Server %1").arg(name) : name;
@@ -144,7 +164,7 @@ QString HistoryPlotLayout::endText(const zk::health::ChartEnd& end) const {
     std::vector<zk::Sid> ids;
     for (const std::size_t member : end.members)
         if (data_.history->members[member].id) ids.push_back(data_.keys[member].style);
-    QString value = fromUtf8(zk::health::zxidLabel(end.zxid));
+    QString value = numberText(zk::health::zxidLabel(end.zxid));
     if (end.status) value = end.isBehind ? fromCore(end.status) : listed({value, fromCore(end.status)});
     const int count = int(end.members.size());
     if (count == 1) return ids.empty() ? value : tr("%1: %2").arg(laneName(end.members.front()), value);
@@ -157,7 +177,7 @@ QString HistoryPlotLayout::endText(const zk::health::ChartEnd& end) const {
 QStringList HistoryPlotLayout::endLines(const zk::health::ChartEnd& end) const {
     if (!data_.compact) return {endText(end)};
     return {rowName(end.members),
-            end.status ? fromCore(end.status) : fromUtf8(zk::health::zxidLabel(end.zxid))};
+            end.status ? fromCore(end.status) : numberText(zk::health::zxidLabel(end.zxid))};
 }
 
 // Returns the height at which a member's line ends.
@@ -197,7 +217,9 @@ void HistoryPlotLayout::placeAreas() {
     const double row = std::ceil(metrics.height());
     const double gap = data_.lanes.empty() ? 0 : std::ceil(row / 2) + 0.5;
     const double top = row + std::max(0.5, gap);
-    const double room = std::max(2.0, size_.height() - top - gap - row - 6);
+    // In a compact plot, the margin next to the last lane must be above the corner.
+    const double bottom = std::max(row + 6, data_.compact ? data_.corner.height() + 1.0 : 0);
+    const double room = std::max(2.0, size_.height() - top - gap - bottom);
 
     const bool isCrowded =
         data_.lanes.size() > kMaxSeparateLanes && double(data_.lanes.size()) * row > room * 0.45;
@@ -208,7 +230,7 @@ void HistoryPlotLayout::placeAreas() {
     double labels =
         metrics.horizontalAdvance(data_.live ? QStringLiteral("000") : QStringLiteral("00,000,000"));
     for (const zk::health::ChartLabel& label : data_.lines.labels)
-        labels = std::max(labels, metrics.horizontalAdvance(fromUtf8(label.text)));
+        labels = std::max(labels, metrics.horizontalAdvance(numberText(label.text)));
     if (!data_.lanes.empty() && !data_.compact)
         labels = std::max(labels, metrics.horizontalAdvance(tr("Server %1").arg(1000)));
     for (const std::vector<std::size_t>& members : rows_)
@@ -220,8 +242,15 @@ void HistoryPlotLayout::placeAreas() {
 
     // The minimum keeps the plot from changing its width whenever a label does.
     const QFontMetricsF ends(data_.compact ? inBold(labelFont_) : labelFont_);
-    const double usual = (data_.compact ? 4 : 8) * row;
-    double right = std::max<double>(data_.ends.empty() && data_.live ? 3 : usual, data_.corner.width());
+    double usual = 8 * row;
+    if (data_.compact) {
+        usual = ends.horizontalAdvance(stateWord(zk::trace::ServerState::Following)) + 6;
+        for (const std::vector<zk::health::StatePhase>& lane : data_.lanes)
+            if (!lane.empty())
+                usual = std::max(usual, ends.horizontalAdvance(laneText(lane.back().state)) + 6);
+    }
+    double right = std::max<double>(data_.ends.empty() && data_.live && !data_.compact ? 3 : usual,
+                                    data_.corner.width());
     for (const zk::health::ChartEnd& end : data_.ends)
         for (const QString& line : endLines(end))
             right =
@@ -250,7 +279,7 @@ void HistoryPlotLayout::placeValueAxis() {
         const double y = std::floor(yOf(label.value)) + 0.5, row = metrics.height();
         if (y > free) continue;
         free = y - row;
-        const QString text = fromUtf8(label.text);
+        const QString text = numberText(label.text);
         const double length = metrics.horizontalAdvance(text);
         marks_.grid.emplace_back(area_.left(), y, area_.right(), y);
         marks_.labels.push_back(
@@ -378,8 +407,9 @@ void HistoryPlotLayout::placeElections() {
         marks_.labels.push_back(label);
 }
 
-// Names the state of one phase, and how much a single member caught up in it, as far as that fits.
-void HistoryPlotLayout::placePhase(const std::vector<std::size_t>& members,
+// Names the state of one phase, and how much a single member caught up in it, as far as that fits. Returns
+// false if nothing fits.
+bool HistoryPlotLayout::placePhase(const std::vector<std::size_t>& members,
                                    const zk::health::StatePhase& phase, const QRectF& cell,
                                    const QFont& font) {
     const Theme& theme = *theme_;
@@ -395,8 +425,21 @@ void HistoryPlotLayout::placePhase(const std::vector<std::size_t>& members,
         if (box.right() + 2 > cell.right()) continue;
         marks_.labels.push_back(
             {box, text, font, mixed(theme.state(phase.state), theme.text, 0.2), {}, true});
-        return;
+        return true;
     }
+    return false;
+}
+
+// Names a state that is too recent to fit in its lane in the right margin, unless another label is there.
+void HistoryPlotLayout::placePresentState(zk::trace::ServerState state, const QRectF& cell,
+                                          const QFont& font) {
+    const QString text = laneText(state);
+    const QRectF box(area_.right() + 4, cell.top(), QFontMetricsF(font).horizontalAdvance(text),
+                     cell.height());
+    const auto overlaps = [&box](const Label& label) { return label.box.intersects(box); };
+    if (box.right() > size_.width() || std::ranges::any_of(marks_.labels, overlaps)) return;
+
+    marks_.labels.push_back({box, text, font, mixed(theme_->state(state), theme_->text, 0.2)});
 }
 
 void HistoryPlotLayout::placeLanes() {
@@ -424,7 +467,10 @@ void HistoryPlotLayout::placeLanes() {
             cell.setRight(xOf(phase.to));
             marks_.lanes.emplace_back(cell,
                                       mixed(theme.ground, theme.state(phase.state), hasText ? 0.2 : 0.5));
-            if (hasText) placePhase(rows_[row], phase, cell, font);
+            if (!hasText || placePhase(rows_[row], phase, cell, font)) continue;
+
+            const bool isPresent = &phase == &data_.lanes[member].back() && cell.right() + 1 >= area_.right();
+            if (data_.compact && isPresent) placePresentState(phase.state, cell, font);
         }
     }
 }
@@ -433,8 +479,11 @@ void HistoryPlotLayout::placeLanes() {
 void HistoryPlotLayout::placeEnds() {
     const Theme& theme = *theme_;
     const double row = std::ceil(QFontMetricsF(labelFont_).height());
-    const double room = size_.height() - row - data_.corner.height(), left = area_.right() + 8;
-    const double lines = data_.compact ? 2 : 1;
+    const double lines = data_.compact ? 2 : 1, left = area_.right() + 8;
+    // A compact plot needs the margin next to the lanes for their present states.
+    const bool staysAboveLanes =
+        data_.compact && row + lines * row * double(data_.ends.size()) <= laneArea_.top();
+    const double room = (staysAboveLanes ? laneArea_.top() : size_.height() - data_.corner.height()) - row;
     const auto count =
         std::min(std::ssize(data_.ends), std::ptrdiff_t(room / lines / (kSmallestPlotText + 1)));
 

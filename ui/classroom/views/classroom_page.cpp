@@ -283,7 +283,7 @@ RecordingMenu* ClassroomPage::makeRecordingMenu() {
         new RecordingMenu(this); // Its commands must remain available while the toolbar is hidden.
     records->setModel(&model_);
     connect(view_, &DiagramView::viewChanged, records, [this, records] {
-        records->setView(view_->view(), view_->showsChart() ? &view_->chart().plot() : nullptr);
+        records->setView(view_->view(), view_->showsChart() ? &view_->chart() : nullptr);
     });
 
     connect(records, &RecordingMenu::opened, this,
@@ -353,11 +353,13 @@ void ClassroomPage::makePresenter() {
         arrange();
     });
 
-    // After a confirmation, Space must continue the presentation instead of pressing the next button.
+    // After a confirmation, Space must continue the playback instead of pressing the next button.
     connect(qApp, &QApplication::focusChanged, view_,
             [this, bar = QPointer(presenterBar_), prompt = QPointer(&question())](QWidget* previous,
                                                                                   QWidget* next) {
-                if (bar && bar->isAncestorOf(next) && prompt && prompt->isAncestorOf(previous))
+                if (!bar || !prompt || !prompt->isAncestorOf(previous)) return;
+                const bool isAnswered = !prompt->isVisible();
+                if (bar->isAncestorOf(next) || (isAnswered && actions_->isAncestorOf(next)))
                     view_->setFocus();
             });
 
@@ -494,12 +496,10 @@ void ClassroomPage::showCurrent() {
     }
 }
 
-// Calls `replace`, after a confirmation if unsaved notes would be lost. The recording of a file or a lab is
-// kept.
+// Calls `replace`, after a confirmation if unsaved notes would be lost. Only the recording of a simulation is
+// discarded.
 void ClassroomPage::replaceEnsemble(const std::function<void()>& replace) {
-    if (ensemble() == nullptr || ensemble()->recording().isOver() || model_.lab() != nullptr ||
-        !ensemble()->hasNewNotes())
-        return replace();
+    if (ensemble() == nullptr || !ensemble()->isSimulated() || !ensemble()->hasNewNotes()) return replace();
     showCurrent(); // The toolbar must not show the new choice if the user declines.
     recordingMenu_->confirmDiscard(replace);
 }

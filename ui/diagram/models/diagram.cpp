@@ -114,10 +114,10 @@ double drawPanelFooter(Canvas& canvas, const DiagramInput& input, const QRectF& 
 
 QString ensemblePhaseText(const ElectionScene& scene) {
     std::int64_t round = 0;
-    std::optional<Sid> isolatedLeader;
-    for (const auto& [sid, server] : scene.servers) {
+    std::optional<ServerKey> isolatedLeader;
+    for (const auto& [key, server] : scene.servers) {
         if (server.state == ServerState::Standalone) return DiagramStatusText::tr("Standalone");
-        if (server.state == ServerState::Leading) isolatedLeader = sid;
+        if (server.state == ServerState::Leading) isolatedLeader = key;
         if (server.state == ServerState::Looking && server.vote && !server.polls && !server.observer)
             round = std::max(round, server.vote->round);
     }
@@ -133,7 +133,8 @@ QString ensemblePhaseText(const ElectionScene& scene) {
     case Phase::Down: break;
     }
 
-    if (isolatedLeader) return DiagramStatusText::tr("Leader %1 cannot commit writes").arg(*isolatedLeader);
+    if (isolatedLeader)
+        return DiagramStatusText::tr("Leader %1 cannot commit writes").arg(nameOf(scene, *isolatedLeader));
     return scene.running().empty() ? DiagramStatusText::tr("Stopped") : DiagramStatusText::tr("No leader");
 }
 
@@ -161,7 +162,10 @@ Frame layOutDiagram(const DiagramInput& input, QSizeF size) {
     const QRectF area = QRectF({}, size).adjusted(side, kDiagramMargin, -side, -kDiagramMargin - caption);
     if (input.captioned) drawCaption(canvas, input, {area.bottomLeft(), QSizeF(area.width(), caption)});
     if (input.view == View::Clients) {
-        drawClients(canvas, input, area);
+        const Frame question = questionBelowPanel(input, area.width());
+        const QRectF panel = area.adjusted(0, 0, 0, -question.size.height());
+        canvas.add(question, panel.bottomLeft());
+        drawClients(canvas, input, panel);
         return canvas.releaseFrame();
     }
 
@@ -182,7 +186,10 @@ QSizeF minimumDiagramSize(const DiagramInput& input, QSizeF available) {
     const QSizeF margins(2 * kNarrowSideMargin,
                          2 * kDiagramMargin + captionHeight(input, area.width(), stacked));
     const QSizeF usual = stacked ? QSizeF(540, 760) : QSizeF(900, 400);
-    if (input.view == View::Clients) return usual.expandedTo(minimumClientsSize(stacked) + margins);
+    if (input.view == View::Clients) {
+        const QSizeF question(0, questionBelowPanel(input, area.width()).size.height());
+        return usual.expandedTo(minimumClientsSize(stacked, input.hasQuestion()) + question + margins);
+    }
 
     const std::size_t count = input.recording.sceneAt(input.moment).servers.size();
     const QSizeF servers(minimumServersWidth(count), minimumServersHeight(count));

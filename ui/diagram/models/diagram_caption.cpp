@@ -39,8 +39,10 @@ ProtocolText::Caption captionOfLesson(const SlideStep& step) {
 
     const SlideQuestion& question = *step.question;
     const QString answer = question.answers.value(qsizetype(question.right));
-    return {question.chosen == question.right ? CaptionText::tr("Correct: %1").arg(answer)
-                                              : CaptionText::tr("The correct answer is “%1”").arg(answer),
+    if (!question.chosen) return {CaptionText::tr("The correct answer is “%1”").arg(answer), question.why};
+    return {(question.chosen == question.right ? CaptionText::tr("Correct: %1")
+                                               : CaptionText::tr("Incorrect. The answer is “%1”"))
+                .arg(answer),
             question.why};
 }
 
@@ -48,7 +50,7 @@ LiveCaption captionOfDiagram(const DiagramInput& input) {
     if (asksInCaption(input)) return {};
     if (input.lesson) return {captionOfLesson(*input.lesson)};
     if (input.step != nullptr) return {ReplayText::captionOf(input.recording, *input.replay, *input.step)};
-    if (input.now) return liveCaptionOf(input.recording, input.moment, *input.now);
+    if (input.now) return liveCaptionOf(input.recording, input.moment, *input.now, input.predicts);
     return {ProtocolText::summaryOf(input.recording, input.scene(), input.predicts)};
 }
 

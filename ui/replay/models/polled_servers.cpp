@@ -39,7 +39,7 @@ static zk::client::Address polledAddressOf(const ServerView& server) {
     return {server.host, server.clientPort};
 }
 
-// Lists the members in `servers_`. If they or their numbers have changed, the recording starts again.
+// Lists the members in `servers_`.
 void PolledServers::followMembers(const std::vector<zk::health::Member>& members, std::size_t voters) {
     std::map<Sid, const zk::health::Member*> numbered;
     std::vector<const zk::health::Member*> others;
@@ -51,19 +51,20 @@ void PolledServers::followMembers(const std::vector<zk::health::Member>& members
     }
 
     const auto polledVoters = std::size_t(std::ranges::count(members, false, &zk::health::Member::observer));
-    Recording::Coverage coverage{.missing = voters - std::min(voters, polledVoters)};
+    recording_.setCoverage({.missing = voters - std::min(voters, polledVoters)});
 
     // A connect string usually lists the servers in the order of their IDs.
     std::ranges::stable_sort(others, {}, [this](const zk::health::Member* member) {
         return std::ranges::find(options_.connection.connect.servers, member->address);
     });
+    std::map<Sid, zk::client::Address> unidentified;
     Sid number = 1;
     for (const zk::health::Member* const member : others) {
         while (!numbered.emplace(number, member).second)
             ++number;
-        coverage.unidentified[number] = member->address;
+        unidentified[number] = member->address;
     }
-    recording_.setCoverage(std::move(coverage));
+    recording_.setUnidentified(unidentified);
 
     std::vector<ServerView> servers;
     for (const auto& [sid, member] : numbered) {
@@ -76,10 +77,37 @@ void PolledServers::followMembers(const std::vector<zk::health::Member>& members
     const auto identity = [](const ServerView& server) {
         return std::pair(server.sid, polledAddressOf(server));
     };
-    if (std::ranges::equal(servers, servers_, {}, identity, identity)) return;
+    if (!std::ranges::equal(servers, servers_, {}, identity, identity)) replaceServers(std::move(servers));
+}
 
+// Records the same history again for these servers. A server whose address was polled before keeps its
+// events, even if its number has changed because an ID has become known.
+void PolledServers::replaceServers(std::vector<ServerView> servers) {
+    zk::recording::Recorded before = recording_.toRecorded(recording_.end());
+    recording_.begin(servers, before.start);
+
+    std::map<Sid, Sid> numbers;
+    for (ServerView& server : servers) {
+        const auto known = std::ranges::find(servers_, polledAddressOf(server), polledAddressOf);
+        if (known == servers_.end()) continue;
+        numbers[known->sid] = server.sid;
+        server = *known;
+        server.sid = numbers[known->sid];
+    }
     servers_ = std::move(servers);
-    recording_.begin(servers_, LiveEnsemble::now());
+
+    std::set<Sid> unpolled;
+    for (const Sid sid : unpolled_)
+        if (numbers.contains(sid)) unpolled.insert(numbers.at(sid));
+    unpolled_ = std::move(unpolled);
+
+    std::erase_if(before.events, [&](const auto& event) { return !numbers.contains(event.server); });
+    for (zk::trace::Event& event : before.events)
+        event.server = numbers.at(event.server);
+    recording_.recordEvents(before.events);
+    recording_.extendTo(before.end);
+    for (const Recording::Note& note : before.notes)
+        recording_.note(note.at, note.text);
 }
 
 void PolledServers::setPolling(bool polling) {
@@ -119,6 +147,10 @@ void PolledServers::receiveReport(const zk::health::Report& report) {
             add(server, zk::trace::Committed{server.zxid});
         }
     }
+
+    // Nothing is known before the first response, so that time must not look like an outage.
+    if (recording_.events().empty() && recording_.notes().empty() && !events.empty())
+        recording_.begin(recording_.firstScene().views(), events.front().at);
 
     recording_.setServers(servers_, recording_.start());
     recording_.recordEvents(events);

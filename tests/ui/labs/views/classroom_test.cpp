@@ -57,7 +57,9 @@ class Classroom : public LabWindow {
     // Returns the leader that the classroom shows, or 0.
     Sid leader() const {
         const Prediction now = classroom->ensemble()->scene().predict();
-        return now.kind == Prediction::Kind::HasLeader ? now.leader : 0;
+        return now.kind == Prediction::Kind::HasLeader
+                   ? classroom->ensemble()->scene().idOf(now.leader).value()
+                   : 0;
     }
 
     Playback& playback() const { return classroom->ensemble()->playback(); }
@@ -188,7 +190,7 @@ TEST_F(Classroom, AnExportedImageHasTheChartIfTheWindowShowsIt) {
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     };
     ASSERT_TRUE(wait([this] { return !classroom->view().chart().plot().lines().empty(); }));
-    EXPECT_TRUE(exportedSvg().contains("data:image/png"));
+    EXPECT_TRUE(exportedSvg().contains(">now</text>"));
     EXPECT_FALSE(exportedSvg().contains(">Vote<"));
 
     const QString file = place.filePath(QStringLiteral("live.png"));
@@ -199,7 +201,7 @@ TEST_F(Classroom, AnExportedImageHasTheChartIfTheWindowShowsIt) {
     EXPECT_NE(panel, empty);
 
     classroom->view().setView(View::Votes);
-    EXPECT_FALSE(exportedSvg().contains("data:image/png"));
+    EXPECT_FALSE(exportedSvg().contains(">now</text>"));
     EXPECT_TRUE(exportedSvg().contains(">Vote<"));
 }
 

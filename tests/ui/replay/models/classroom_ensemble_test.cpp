@@ -150,6 +150,12 @@ TEST(ClassroomEnsemble, ARemoteServerWithoutAResponseIsNotCalledDown) {
     EXPECT_EQ(ProtocolText::of(ServerState::Stopped, false).toStdString(), "STOPPED");
 }
 
+// A view must use nameOf() or idOf() to show a server.
+template <class Key>
+concept Printable = std::constructible_from<Sid, Key> || requires(Key key) { QString().arg(key); };
+static_assert(Printable<Sid> && !Printable<decltype(ElectionScene::servers)::key_type>);
+static_assert(!Printable<decltype(Prediction::leader)> && !Printable<decltype(SceneServer::zxid)>);
+
 // Checks that no view of a recording, and no text of its chart, gives a server a number.
 void expectNoServerIds(const Recording& recording) {
     QStringList texts;
@@ -234,11 +240,44 @@ TEST(ClassroomTruth, HoldsForPolledEnsembles) {
                 EXPECT_FALSE(frame.description.contains(QLatin1String(unknown))) << unknown;
         }
 
+        ClassroomEnsemble reopened(ensemble.toRecorded());
+        EXPECT_TRUE(ProtocolText::unresponsive(reopened.scene()).empty()) << "It opens on an outage.";
+        reopened.playback().step(Playback::Step::Caption, true);
+        EXPECT_EQ(reopened.scene().servers.begin()->second.epoch, 2);
+
         if (hasIds) continue;
         expectNoServerIds(ensemble.recording());
         const auto saved = zk::recording::read(zk::recording::write(ensemble.toRecorded()), "polled.jsonl");
         ASSERT_TRUE(saved) << saved.error().message();
         expectNoServerIds(ClassroomEnsemble(*saved).recording());
+    }
+}
+
+// Each seed has an old leader that is still LEADING, and then a leader that is the only server to respond.
+TEST(ClassroomTruth, APolledLeaderWithoutAQuorumIsExplained) {
+    for (const std::uint64_t seed : zk::test::SeedRange(9)) {
+        zk::Rng rng(seed);
+        FakeMonitorService monitors;
+        ClassroomEnsemble ensemble(monitors, {});
+        const auto reasonAfter = [&](const zk::health::Report& report) {
+            monitors.publish(report);
+            return layOutDiagram(diagramInputOf(ensemble, nullptr), {1300, 520}).description;
+        };
+
+        const Sid old = 1 + Sid(rng.below(3)), leader = 1 + (old + Sid(rng.below(2))) % 3;
+        zk::health::Report report = healthyThreeMembers();
+        for (zk::health::Member& member : report.members) {
+            const bool leads = member.id == old || member.id == leader;
+            member.state = leads ? zk::health::State::Leading : zk::health::State::Following;
+            member.zxid = zk::Zxid(member.id == old ? 1 : 2, 0);
+        }
+        EXPECT_TRUE(reasonAfter(report).contains(QStringLiteral("Server %1 still reports LEADING").arg(old)));
+
+        for (zk::health::Member& member : report.members) {
+            member.reachable = member.id == leader;
+            if (!member.reachable) member.state = zk::health::State::Down;
+        }
+        EXPECT_TRUE(reasonAfter(report).contains(QLatin1String("Fewer servers than a quorum respond.")));
     }
 }
 

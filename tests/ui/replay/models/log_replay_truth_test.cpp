@@ -8,6 +8,9 @@
 
 #include <gtest/gtest.h>
 
+#include <QFile>
+#include <QTemporaryDir>
+
 namespace viv::test {
 namespace {
 
@@ -30,7 +33,8 @@ TEST(ClassroomTruth, HoldsInReplaysOfLogs) {
                 const Frame frame = layOutDiagram(input, {1300, 520});
                 captions += drawnTexts(frame, QStringLiteral("caption")).join(u' ') + u'\n';
                 for (const auto& [sid, server] : input.scene().servers) {
-                    const QString zxid = drawnTexts(frame, QStringLiteral("vote:%1").arg(sid)).value(2);
+                    const QString zxid =
+                        drawnTexts(frame, QStringLiteral("vote:%1").arg(input.nameOf(sid))).value(2);
                     if (server.phase == Phase::Broadcast || step.kind == ReplayStep::Kind::FirstVotes) {
                         EXPECT_EQ(zxid == QStringLiteral("–"), server.phase != Phase::Election)
                             << frame.description.toStdString();
@@ -39,6 +43,57 @@ TEST(ClassroomTruth, HoldsInReplaysOfLogs) {
             }
         }
         EXPECT_TRUE(captions.contains(QLatin1String("Server 3 was the leader."))) << captions.toStdString();
+    }
+}
+
+// Apache's receiver thread starts before the election does.
+TEST(ClassroomTruth, NoStoppedServerReceivesAVoteInReplaysOfLogs) {
+    const auto line = [](const char* seconds, const QByteArray& text) -> QByteArray {
+        return QByteArray("2027-01-03 00:44:") + seconds +
+               " [main] INFO org.apache.zookeeper.server.quorum.QuorumPeer - " + text + '\n';
+    };
+    const auto voteOf = [](const QByteArray& sid) -> QByteArray {
+        return "Notification: my state:LOOKING; n.sid:" + sid + ", n.state:LOOKING, n.leader:" + sid +
+               ", n.round:0x1, n.peerEpoch:0x1, n.zxid:0x100000002, message format version:0x2, n.config "
+               "version:0x0";
+    };
+
+    const QTemporaryDir folder;
+    for (const auto& [sid, other, looking] : {std::tuple("1", "2", "13,500"), {"2", "1", "13,000"}}) {
+        const bool isLate = sid == std::string_view("1");
+        QFile file(folder.filePath(QLatin1String(sid) + QLatin1String(".log")));
+        ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+        file.write(line("11,500", "Reading configuration from: zoo.cfg"));
+        file.write(line("11,600", QByteArray("Starting quorum peer, myid=") + sid));
+        if (isLate) file.write(line("13,100", voteOf(other)));
+        file.write(line(looking, "LOOKING"));
+        file.write(line(looking, voteOf(sid)));
+        file.write(line("13,600", voteOf(other)));
+    }
+
+    const auto inputs = zk::explain::inputsAt(folder.path().toStdString());
+    const ClassroomEnsemble opened(
+        recordingOf(zk::explain::explainLogs(inputs.value()).value().elections.at(0)));
+    for (const zk::trace::Event& event : opened.recording().events()) {
+        const bool isUp = opened.recording().sceneAt(event.at).servers.at(event.server).isUp();
+        EXPECT_TRUE(isUp || !event.is<zk::trace::VoteReceived>()) << "Server " << event.server;
+    }
+}
+
+// A follower does not log its zxid, so no winner can be predicted before all servers have voted.
+TEST(ClassroomTruth, AnUnknownZxidPreventsAPrediction) {
+    for (const zk::Zxid zxid : {zk::Zxid(1, 3), zk::ensemble::kUnknownZxid}) {
+        std::vector<zk::ensemble::ServerView> servers(3);
+        for (Sid sid = 0; zk::ensemble::ServerView & server : servers) {
+            server.sid = ++sid;
+            server.state = zk::trace::ServerState::Looking;
+            server.zxid = sid == 1 ? zxid : zk::Zxid(1, 2);
+        }
+
+        Recording recording;
+        recording.begin(servers, {});
+        EXPECT_EQ(ProtocolText::summaryOf(recording, recording.firstScene(), true).title.toStdString(),
+                  zxid == zk::Zxid(1, 3) ? "Prediction: server 1 will lead" : "Which server will lead next?");
     }
 }
 
