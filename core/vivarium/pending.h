@@ -38,7 +38,7 @@ class Pending {
                                         [this] { return state_->result.has_value(); });
     }
     // Moves the result out. Call it once, after wait() has returned true.
-    zk::Result<T> releaseResult() const { return std::move(*state_->result); }
+    zk::Result<T> releaseResult() const { return std::move(state_->result.value()); }
 
   private:
     struct State {

@@ -105,7 +105,7 @@ class Published : public std::enable_shared_from_this<Published<T>> {
         const std::lock_guard calling(calling_);
         std::unique_lock lock(mutex_);
         const auto callback = std::exchange(onError_, nullptr);
-        const Error error(error_->first, error_->second);
+        const Error error(error_.value().first, error_.value().second);
         lock.unlock();
         if (callback) (*callback)(error);
     }

@@ -11,6 +11,10 @@
         <source>The correct answer is “%1”</source>
         <translation>正确答案是“%1”</translation>
     </message>
+    <message>
+        <source>Incorrect. The answer is “%1”</source>
+        <translation>回答错误。正确答案是“%1”</translation>
+    </message>
 </context>
 <context>
     <name>ClassroomTooltips</name>
@@ -13680,10 +13684,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>能看到 Follower，但看不到它的 Leader</translation>
     </message>
     <message>
-        <source>Leader: %1</source>
-        <translation>Leader：%1</translation>
-    </message>
-    <message>
         <source>%1 of %2 servers shown. Add the other addresses to the connection.</source>
         <translation>显示了 %2 台服务器中的 %1 台。请把其余地址加入连接。</translation>
     </message>
@@ -13738,6 +13738,14 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>A quorum supports server %1. Its voters: %2.</source>
         <translation>支持服务器 %1 的服务器已达到法定人数：%2。</translation>
+    </message>
+    <message>
+        <source>Server %1 still reports LEADING, but it cannot commit in its old epoch, %2.</source>
+        <translation>服务器 %1 仍报告 LEADING，但它无法在旧的纪元 %2 中提交写入。</translation>
+    </message>
+    <message>
+        <source>Fewer servers than a quorum respond. If the others are down, the leader will resign.</source>
+        <translation>有响应的服务器不足法定人数。如果其余服务器已宕机，Leader 将主动卸任。</translation>
     </message>
 </context>
 <context>
@@ -14112,14 +14120,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>No side has a quorum, so no side can commit writes.</source>
         <translation>任何一侧都达不到法定人数，因此都无法提交写入。</translation>
-    </message>
-    <message>
-        <source>Only the side with %1 has a quorum, so only that side can commit writes.</source>
-        <translation>只有服务器 %1 所在的一侧达到法定人数，因此只有这一侧能提交写入。</translation>
-    </message>
-    <message>
-        <source>The network splits: %1</source>
-        <translation>网络发生分区：%1</translation>
     </message>
     <message>
         <source>Server %1 is still LEADING. This is safe: no quorum follows it, so it cannot commit.</source>
@@ -14700,6 +14700,18 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>A quorum waits up to %1 for a better vote.</source>
         <translation>票数过半后，最多再等 %1，看是否有更优的选票。</translation>
+    </message>
+    <message>
+        <source>Only the side with servers %1 has a quorum, so only that side can commit writes.</source>
+        <translation>只有服务器 %1 所在的一侧达到法定人数，因此只有这一侧能提交写入。</translation>
+    </message>
+    <message>
+        <source>The network splits into %1 sides</source>
+        <translation>网络分裂成 %1 个部分</translation>
+    </message>
+    <message>
+        <source>Server %1 is not a member. Before it is added or after it is removed, it can follow but not vote.</source>
+        <translation>服务器 %1 不是集群成员。在加入之前或移除之后，它可以跟随 Leader，但不能投票。</translation>
     </message>
 </context>
 <context>
@@ -24391,6 +24403,10 @@ You see a preview before anything is written.</source>
         <source>Show every step</source>
         <translation>显示每一步</translation>
     </message>
+    <message>
+        <source>Polled servers report no votes to replay</source>
+        <translation>轮询的服务器不报告选票，无法回放</translation>
+    </message>
 </context>
 <context>
     <name>viv::RequestTrace</name>
@@ -28926,6 +28942,10 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>Slide %1 of %2</source>
         <translation>第 %1 页，共 %2 页</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>图表</translation>
     </message>
 </context>
 <context>

@@ -98,7 +98,7 @@ class SearchProgressPrinter {
         if (progress.done == 0)
             std::cerr << Core::tr("Selected %1 {request|requests}. Trying %2 {fault|faults}, with a timeout "
                                   "of %3 s for each run.\n",
-                                  report.baseline->recording.requests, progress.total,
+                                  report.baseline.value().recording.requests, progress.total,
                                   timeoutSeconds(report));
         if (progress.done == progress.total || (!isTerminal_ && net::now() < nextLine_)) return;
 

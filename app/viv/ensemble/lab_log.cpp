@@ -7,7 +7,7 @@
 namespace zk::viv {
 
 Result<std::shared_ptr<LabLog>> LabLog::follow(ensemble::Ensemble& lab, bool writesFile) {
-    const auto log = std::make_shared<LabLog>();
+    auto log = std::make_shared<LabLog>();
     if (writesFile) {
         auto file = ServerLog::toFile(lab.view().directory + "/" + kLabLogName);
         if (!file) return file.error();

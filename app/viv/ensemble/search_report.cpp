@@ -250,7 +250,7 @@ std::string coverageWarnings(const search::Report& report) {
     if (unrecordedRequests(report) > 0)
         text +=
             fmt::format("Only the first {} of {} requests were considered. Select the others with --path.\n",
-                        search::kRecordedRequestLimit, report.baseline->recording.requests);
+                        search::kRecordedRequestLimit, report.baseline.value().recording.requests);
     if (report.count(search::Verdict::NotRun) > 0 && !report.wasInterrupted() && !report.error)
         text += "The search is incomplete. To try the remaining faults, raise --max-runs.\n";
     for (const std::string& path : report.unmatchedPaths)
@@ -439,7 +439,7 @@ std::string searchJunit(const search::Report& report, const RepeatCommand& repea
 
     if (errors > 0)
         addCase("search", {})
-            .add("error", hasFailedBaseline(report) ? endingText(*report.baseline, report) : "")
+            .add("error", hasFailedBaseline(report) ? endingText(report.baseline.value(), report) : "")
             .put("<xmlattr>.message", problem);
     for (const search::Outcome& outcome : report.outcomes) {
         ptree& test = addCase(idOf(outcome.injection), outcome.run.took);
@@ -455,7 +455,7 @@ std::string searchJunit(const search::Report& report, const RepeatCommand& repea
         if (outcome.verdict == Failed || outcome.verdict == Accepted)
             test.add("system-out", reportable(outcome.run.output));
     }
-    if (hasFailedBaseline(report)) suite.add("system-out", reportable(report.baseline->output));
+    if (hasFailedBaseline(report)) suite.add("system-out", reportable(report.baseline.value().output));
     suite.add("system-err", coverageWarnings(report));
 
     std::ostringstream text;

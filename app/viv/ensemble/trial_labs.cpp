@@ -79,7 +79,7 @@ Result<std::string> TrialLabs::save(const faultsearch::Trial& trial, const fault
     const std::string text = "Fault: " + (trial.injection ? idOf(*trial.injection) : "none") +
                              "\n\nHistory:\n" + historyText(run.recording.history) + "\nOutput:\n" +
                              run.output;
-    const std::string path = directory_ + "/run-" + std::to_string(++files_) + ".txt";
+    std::string path = directory_ + "/run-" + std::to_string(++files_) + ".txt";
     const auto file = disk->create(path);
     if (!file) return file.error();
     if (const auto written = (*file)->write(0, text); !written) return written.error();

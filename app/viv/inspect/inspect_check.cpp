@@ -173,7 +173,7 @@ Result<void> planAndRepair(const CheckArguments& arguments, const inspect::DataD
         return Error{make_error_code(boost::system::errc::operation_canceled),
                      Sentence::data("No copy was written.")};
 
-    const auto written = inspect::repairInto(directory, *plan, *arguments.repairInto, terminalProgress());
+    auto written = inspect::repairInto(directory, *plan, *arguments.repairInto, terminalProgress());
     if (!written) return written;
     json["repair"].as_object()["directory"] = asPrintableUtf8(*arguments.repairInto);
     if (!arguments.json)

@@ -75,7 +75,7 @@ inline std::ostream& operator<<(std::ostream& out, const Sentence& sentence) {
     return out << sentence.english();
 }
 
-inline const Sentence& toSentence(const Sentence& value) {
+inline Sentence toSentence(const Sentence& value) {
     return value;
 }
 Sentence toSentence(const std::string& value);

@@ -17,7 +17,7 @@ namespace {
 // Apache ZooKeeper reads the file as ISO 8859-1, so other characters must be written as \uXXXX. Characters
 // that need more than 16 bits are left as they are.
 std::string escapePath(const std::string& path) {
-    const std::string value = escapeValue(path);
+    std::string value = escapeValue(path);
     if (!isUtf8(value)) return value;
     std::string out;
     for (std::string_view rest = value; !rest.empty();) {

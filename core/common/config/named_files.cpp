@@ -151,7 +151,7 @@ Parser::Done Parser::findSelf() {
             Core::tr(
                 "%1 contains the server id %2, but %3 has no server.%2 line; correct one of the two files",
                 path, *sid, file_)};
-    config.self = *sid;
+    config.self = sid;
     return {};
 }
 

@@ -52,7 +52,7 @@ class SectionReader {
         if (kerberos_) {
             if (hasDigest)
                 warn(entry.line, Core::tr("the section uses Kerberos, so its passwords are ignored."));
-            return *kerberos_;
+            return kerberos_.value();
         }
         if (hasDigest) return digest_;
         return errorAt(entry.line,

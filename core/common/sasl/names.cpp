@@ -186,7 +186,7 @@ Result<std::string> mapName(const NameMapping& mapping, std::string_view name,
         if (!applied) return applied.error();
         if (!applied->has_value()) continue;
 
-        std::string mapped = **applied;
+        std::string mapped = applied->value();
         if (mapped.empty() || mapped.find_first_of("/@") != std::string::npos)
             return Error{Errc::Rejected, Core::tr("An auth_to_local rule maps %1 to \"%2\", but the result "
                                                   "must be a name without / or @.",

@@ -84,7 +84,7 @@ Result<SharedTicket> ticketFromKeyTab(const SaslLogin& login) {
     const std::pair key(login.keyTab, *principal);
     std::unique_lock lock(state.mutex);
     const auto known = state.keyTabs.find(key);
-    const SharedTicket old = known == state.keyTabs.end() ? nullptr : known->second.ticket;
+    SharedTicket old = known == state.keyTabs.end() ? nullptr : known->second.ticket;
     lock.unlock();
 
     const auto times = old ? findTicket(old->cache, {}) : Result<Ticket>(Ticket());

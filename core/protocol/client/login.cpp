@@ -25,9 +25,9 @@ AuthProblem problemOfStep(const boost::system::error_code& code) {
 } // namespace
 
 sasl::Target loginTarget(const Options& options, const Address& server) {
-    if (!options.tunnel) return sasl::targetOf(*options.sasl, server.host);
-    if (isLoopback(server.host)) return sasl::targetOf(*options.sasl, options.tunnel->host);
-    sasl::Target target = sasl::targetOf(*options.sasl, server.host);
+    if (!options.tunnel) return sasl::targetOf(options.sasl.value(), server.host);
+    if (isLoopback(server.host)) return sasl::targetOf(options.sasl.value(), options.tunnel->host);
+    sasl::Target target = sasl::targetOf(options.sasl.value(), server.host);
     target.canonicalizeHost = false; // The name belongs to the remote network, not to this machine's DNS.
     return target;
 }

@@ -14,7 +14,7 @@ bool SessionMachine::startLogin() {
     // Give up while the session is still valid, so that another attempt can resume it.
     deadline_ = now_ + std::max<Duration>(silenceMax(), kShortestDial);
     silentAt_ = now_ + kSilenceNoted;
-    login_.emplace(options_.sasl->login, loginTarget(options_, server_), server_);
+    login_.emplace(options_.sasl.value().login, loginTarget(options_, server_), server_);
     return continueLogin(login_->start());
 }
 
@@ -41,13 +41,14 @@ bool SessionMachine::continueLogin(Login::Next next) {
 
 void SessionMachine::stepped(Instant now, const Result<std::optional<std::string>>& token, bool isComplete) {
     now_ = now;
-    if (phase_ == Phase::Login && loginXid_ == 0) (void)continueLogin(login_->stepped(token, isComplete));
+    if (phase_ == Phase::Login && loginXid_ == 0)
+        (void)continueLogin(login_.value().stepped(token, isComplete));
 }
 
 bool SessionMachine::loginReply(const jute::ReplyHeader& header, std::string_view body) {
     if (loginXid_ == 0 || header.xid != loginXid_)
         return drop(Core::tr("%1 replied to request %2 out of order", toString(server_), header.xid));
-    return continueLogin(login_->replied(static_cast<ErrorCode>(header.err), body));
+    return continueLogin(login_.value().replied(static_cast<ErrorCode>(header.err), body));
 }
 
 void SessionMachine::loginIsSlow() {

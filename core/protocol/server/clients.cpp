@@ -346,7 +346,7 @@ void Clients::connect(Connection& connection, std::string_view payload) {
 
 void Clients::openSession(Connection& connection) {
     do
-        connection.session = ids_->next();
+        connection.session = ids_.value().next();
     while (history_.tree().sessions().contains(connection.session));
     connection.link.session = connection.session;
     bySession_[connection.session] = connection.link.id;

@@ -136,7 +136,7 @@ void Role::abstainUntilStored() {
 
 void Role::endAbstention() {
     if (!abstention_) return; // The server has stopped.
-    const Abstention ended = *std::exchange(abstention_, std::nullopt);
+    const Abstention ended = std::exchange(abstention_, std::nullopt).value();
     if (ended.warnAt == kNever)
         common_.tracer.log(trace::Severity::Info,
                            Core::tr("the disk has caught up, so this server joins the election"));

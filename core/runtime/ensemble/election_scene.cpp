@@ -274,7 +274,7 @@ std::set<Sid> ElectionScene::supporters(Sid of) const {
     if (found == servers.end() || !found->second.vote) return all;
     all.insert(of);
     for (const auto& [sid, vote] : found->second.heard)
-        if (vote == *found->second.vote) all.insert(sid);
+        if (vote == found->second.vote.value()) all.insert(sid);
     return all;
 }
 
@@ -300,7 +300,7 @@ void ElectionScene::decide(Sid sid, const ElectionDecided& decided) {
 void ElectionScene::adoptDecision(Sid sid) {
     SceneServer& server = servers.at(sid);
     if (quorum_.isVoter(sid) && !server.inferred && server.vote && server.vote != server.decision) {
-        if (server.vote->leader != server.decision->leader) server.before = server.vote;
+        if (server.vote->leader != server.decision.value().leader) server.before = server.vote;
         server.joined = true;
     }
     server.vote = server.decision;

@@ -109,7 +109,7 @@ class LogTracker {
     // Those commits therefore count only from UPTODATE on.
     void committed(Zxid zxid) {
         if (isSynchronising()) {
-            log_.sync->committed = std::max(log_.sync->committed, zxid);
+            log_.sync.value().committed = std::max(log_.sync.value().committed, zxid);
             return;
         }
         extendTo(zxid);
@@ -257,8 +257,8 @@ class LogTracker {
         if (eraseOldestEntries(log_.entries)) log_.hasEarlier = true;
         if (!isSynchronising()) return;
         for (const LogEntry& entry : log_.entries)
-            if (entry.zxid > previous) log_.sync->added.push_back(entry.zxid);
-        eraseOldestEntries(log_.sync->added);
+            if (entry.zxid > previous) log_.sync.value().added.push_back(entry.zxid);
+        eraseOldestEntries(log_.sync.value().added);
     }
 
     const std::map<ServerKey, SceneServer>& servers_;

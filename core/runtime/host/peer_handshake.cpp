@@ -113,7 +113,8 @@ void PeerHandshake::afterTls() {
     if (security_.learnerRequireSasl) {
         step_ = Step::Sasl;
         sasl_ = std::make_unique<net::SaslStepper>(
-            gate_.loop(), sasl::initiate(*security_.learnerLogin, quorumSaslTarget(security_, dialledHost_)));
+            gate_.loop(),
+            sasl::initiate(security_.learnerLogin.value(), quorumSaslTarget(security_, dialledHost_)));
         return sasl_->step({}, [this](const auto& token) { initiatorStepped(token); });
     }
 
@@ -160,7 +161,7 @@ void PeerHandshake::readInitialMessage() {
     if (!initial) return fail(initial.error().sentence());
     if (!*initial) return;
 
-    initial_ = std::move(**initial);
+    initial_ = std::move(initial->value());
     in_.erase(0, in_.size() - rest.size());
     step_ = Step::SaslOrNot;
     if (security_.enableSasl && maySkipSasl())
@@ -188,7 +189,7 @@ void PeerHandshake::detectSasl() {
     step_ = Step::Sasl;
     deadline_.at(startedAt_ + gate_.timeout(), [this] { timedOut(); });
     sasl_ = std::make_unique<net::SaslStepper>(
-        gate_.loop(), sasl::accept(*security_.serverLogin, quorumSaslTarget(security_, {})));
+        gate_.loop(), sasl::accept(security_.serverLogin.value(), quorumSaslTarget(security_, {})));
     readSaslPacket();
 }
 
@@ -236,8 +237,9 @@ void PeerHandshake::acceptorStepped(const Result<std::optional<std::string>>& to
         out_ += encodePeerSasl({PeerSaslStatus::InProgress, token->value_or("")});
         return stream_->flush();
     }
-    const auto authorized = authorizePeer(security_.serverLogin->mechanism, exchange.authenticatedName(),
-                                          exchange.requestedName(), gate_.memberHosts());
+    const auto authorized =
+        authorizePeer(security_.serverLogin.value().mechanism, exchange.authenticatedName(),
+                      exchange.requestedName(), gate_.memberHosts());
     if (!authorized) return refuseLogin(authorized.error().sentence());
     step_ = Step::LastWrite;
     out_ += encodePeerSasl({PeerSaslStatus::Success, *token});
@@ -257,7 +259,7 @@ void PeerHandshake::refuseLogin(const Sentence& why) {
 // Returns true if the election's rules close this connection after its handshake.
 bool PeerHandshake::isDiscarded() const {
     if (port_ != trace::Port::Election) return false;
-    const Sid self = *gate_.settings().self;
+    const Sid self = gate_.settings().self.value();
     const auto rule =
         dialled_ ? election::afterDialling(self, *dialled_) : election::afterAccepting(self, initial_.sid);
     return rule != election::Connection::Keep;

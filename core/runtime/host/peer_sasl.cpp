@@ -33,7 +33,7 @@ std::string encodePeerSasl(const PeerSaslPacket& packet) {
 }
 
 Result<std::optional<PeerSaslPacket>> takePeerSasl(std::string& input) {
-    const std::optional<PeerSaslPacket> incomplete;
+    std::optional<PeerSaslPacket> incomplete;
     if (!kPeerSaslMagic.starts_with(std::string_view(input).substr(0, kPeerSaslMagic.size())))
         return Error{Errc::Malformed, Core::tr("the peer did not send a SASL packet; check that "
                                                "quorum.auth.enableSasl=true is set on that server")};

@@ -86,11 +86,11 @@ void ServerRegistration::publish(const config::ServerConfig& config, std::uint16
     const std::string dataDir = absolutePathOf(config.dataDir);
     ptree tree;
     tree.put("process", processId());
-    if (!config.standalone()) tree.put("sid", *config.self);
+    if (!config.standalone()) tree.put("sid", config.self.value());
     tree.put("host", config.client.host);
     tree.put("clientPort", clientPort);
     if (secureClientPort != 0) {
-        tree.put("secureHost", config.secureClient->host);
+        tree.put("secureHost", config.secureClient.value().host);
         tree.put("secureClientPort", secureClientPort);
     }
     tree.put("dataDir", dataDir);

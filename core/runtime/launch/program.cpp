@@ -43,17 +43,17 @@ struct RunningProgram : Program, std::enable_shared_from_this<RunningProgram> {
     // A closed pipe suggests that the exit is near. Otherwise the polls become rare.
     void awaitExit(std::chrono::milliseconds pause) {
         std::error_code ignored;
-        if (!group->child().running(ignored)) {
+        if (!group.value().child().running(ignored)) {
             if (openPipes == 0 || ++pollsAfterExit > kPollsAfterExit) {
                 timer.cancel();
-                return std::exchange(events.ended, nullptr)(group->child().exit_code());
+                return std::exchange(events.ended, nullptr)(group.value().child().exit_code());
             }
             pause = kProgramPoll;
         }
         timer.at(net::now() + pause, [this, pause] { awaitExit(std::min(2 * pause, kSlowestProgramPoll)); });
     }
 
-    void killSparingChildren() override { group->killProgram(); }
+    void killSparingChildren() override { group.value().killProgram(); }
 
     Events events;
     process::async_pipe out, err;

@@ -202,8 +202,8 @@ bool killAdoptedChildren() {
         const auto child = parseInteger<pid_t>(takeUntil(list, ' '));
         // /proc may belong to another PID namespace, so waitpid() must confirm that this is a child.
         const pid_t ended = child ? ::waitpid(*child, nullptr, WNOHANG) : -1;
-        if (ended < 0 || (ended == 0 && ::kill(*child, SIGKILL) != 0)) continue;
-        awaitChild(*child);
+        if (ended < 0 || (ended == 0 && ::kill(child.value(), SIGKILL) != 0)) continue;
+        awaitChild(child.value());
         hasKilled = true;
     }
     return hasKilled;

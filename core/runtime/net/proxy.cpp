@@ -153,7 +153,7 @@ void ClientDial::fail(const boost::system::error_code& code, const Sentence& why
     finish(
         Error{code, Core::tr("cannot connect to %1 through the system proxy %2: %3. To connect directly, add "
                              "the host to the proxy exceptions",
-                             client::toString(server_), client::toString(*proxy_), why)});
+                             client::toString(server_), client::toString(proxy_.value()), why)});
 }
 
 void ClientDial::finish(Result<std::unique_ptr<Stream>> result) {

@@ -82,7 +82,8 @@ void chooseViews(Lesson& lesson, std::span<const std::optional<View>> requested)
     View previous = View::Votes;
     for (std::size_t each = 0; each < lesson.steps.size(); ++each) {
         Step& step = lesson.steps[each];
-        step.view = requested[each] ? *requested[each] : viewFor(step, isAboutClients(whole), previous);
+        step.view =
+            requested[each] ? requested[each].value() : viewFor(step, isAboutClients(whole), previous);
         previous = step.view;
     }
 }

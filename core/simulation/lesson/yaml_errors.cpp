@@ -87,7 +87,7 @@ Sentence mistakeInLine(std::string_view line, std::span<const std::string_view> 
 
     const std::string_view key = leadingName(content), rest = content.substr(key.size());
     if (rest.empty() || std::ranges::find(keys, key) == keys.end()) return {};
-    if (rest.starts_with("：")) return Core::tr("Invalid YAML: %1.", *lookAlike("："));
+    if (rest.starts_with("：")) return Core::tr("Invalid YAML: %1.", lookAlike("：").value());
     if (rest[0] != ':') return {};
 
     if (gap.empty()) return Core::tr("Invalid YAML: a space is missing after “%1”.", '-');

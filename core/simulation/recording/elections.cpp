@@ -303,7 +303,8 @@ void ElectionNarrator::decide(const Event& event, const SceneServer& before, con
         if (link.first == event.server && heard.first == vote.leader) step.messages.push_back(heard.second);
     begin(step);
 
-    const bool isFirst = current_->steps.empty() || current_->steps.back().kind < StepKind::FinalWait;
+    const bool isFirst =
+        current_.value().steps.empty() || current_.value().steps.back().kind < StepKind::FinalWait;
     if (isFirst && before.finalizeWait.until <= event.at) {
         ReplayStep wait = stepOf(StepKind::FinalWait, before.finalizeWait.from, event.server);
         wait.until = event.at - kStepGap;
@@ -419,8 +420,8 @@ void ElectionNarrator::begin(const ReplayStep& first, Instant silentSince) {
 
 // After a decision, the steps follow the fastest server. A slower one joins the step that it catches up with.
 void ElectionNarrator::add(const ReplayStep& step) {
-    if (current_->steps.empty()) return append(step);
-    ReplayStep& last = current_->steps.back();
+    if (current_.value().steps.empty()) return append(step);
+    ReplayStep& last = current_.value().steps.back();
     if (continuesStep(last, step)) {
         extendStep(last, step);
         last_ = last.until;
@@ -436,8 +437,8 @@ void ElectionNarrator::add(const ReplayStep& step) {
     if (isSlower && step.from - active_ < kElectionSilence) return;
 
     // Many servers can change their votes many times, and inStages() merges those steps.
-    if (std::size_t(std::ranges::count(current_->steps, false, &ReplayStep::isVoting)) >= kMostSteps ||
-        current_->steps.size() >= kMostSteps * Recorded::kMaxServers) {
+    if (std::size_t(std::ranges::count(current_.value().steps, false, &ReplayStep::isVoting)) >= kMostSteps ||
+        current_.value().steps.size() >= kMostSteps * Recorded::kMaxServers) {
         end();
         begin(step);
     }
@@ -447,9 +448,9 @@ void ElectionNarrator::add(const ReplayStep& step) {
 void ElectionNarrator::append(ReplayStep step) {
     step.from = std::max(step.from, last_ + kStepGap);
     step.until = std::max(step.until, step.from);
-    if (!step.isWait() && !current_->steps.empty()) step.length = step.until - last_;
+    if (!step.isWait() && !current_.value().steps.empty()) step.length = step.until - last_;
     last_ = step.until;
-    current_->steps.push_back(std::move(step));
+    current_.value().steps.push_back(std::move(step));
 }
 
 void ElectionNarrator::updateOutlook(Instant at, const ElectionScene& scene) {
@@ -478,7 +479,7 @@ void ElectionNarrator::endIfIdle(Instant now) {
 
 void ElectionNarrator::end() {
     if (auto step = std::exchange(reconfiguration_, std::nullopt)) append(std::move(*step));
-    ended_.push_back(inStages(*std::exchange(current_, std::nullopt)));
+    ended_.push_back(inStages(std::exchange(current_, std::nullopt).value()));
     decided_.clear();
     votes_.clear();
 }

@@ -187,7 +187,7 @@ class Parser {
             refuse(Core::tr("The recording %1 is truncated: it stops at line %2 without an End record. Copy "
                             "the original file again.",
                             file_, line_));
-        if (wrong_) return *std::exchange(wrong_, {});
+        if (wrong_) return std::exchange(wrong_, {}).value();
 
         const auto byTime = [](auto& all) {
             std::ranges::stable_sort(all, {}, [](const auto& each) { return each.at; });

@@ -77,7 +77,7 @@ class BulkReader : public Application {
 class SharedCounter : public Application {
     using Application::Application;
     void step() override {
-        if (version_) return set(kCounter, 1, *std::exchange(version_, std::nullopt));
+        if (version_) return set(kCounter, 1, std::exchange(version_, std::nullopt).value());
 
         send({.op = OpCode::Sync, .path = kCounter}, jute::encode(jute::PathRecord{kCounter}));
         get(OpCode::GetData, kCounter, false, [this](const Call& call) { version_ = call.stat.version; });

@@ -121,7 +121,7 @@ void Reconfigurer::send(const config::Members& current, Sid leader) {
     // Without a version, the request may apply to other members than `current`, so its result is unknown.
     const auto expected = rng_.chance(0.5) ? std::optional(wanted) : std::nullopt;
     onRequest_(lists.command());
-    session_->use([&](client::Client& client) {
+    session_.value().use([&](client::Client& client) {
         client.request(
             jute::OpCode::Reconfig, lists.body(expected ? static_cast<std::int64_t>(current.version) : -1),
             [this, expected](const Result<std::string>& response) { completed(response, expected); });

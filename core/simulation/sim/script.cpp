@@ -116,7 +116,7 @@ std::string Script::create(const std::string& path) {
                       [told](Result<client::Created> result) { *told = std::move(result); });
     });
     if (!world_->runUntil([&] { return told->has_value(); }, kClientTimeout)) return "no response";
-    const Result<client::Created>& answer = **told;
+    const Result<client::Created>& answer = told->value();
     return answer ? "created " + answer->path : answer.error().message();
 }
 

@@ -19,7 +19,7 @@ bool World::isSendBlocked(ClientId client) const {
     const auto found = clients_.find(client);
     if (found == clients_.end()) return false;
 
-    const ClientSocket& socket = *found->second->socket;
+    const ClientSocket& socket = found->second->socket.value();
     return socket.inFlight + socket.input.size() > socket.capacity;
 }
 
@@ -28,7 +28,7 @@ void World::consumeOutput(ClientId client, std::size_t bytes) {
     const auto found = clients_.find(client);
     if (found == clients_.end()) return;
 
-    ClientSocket& socket = *found->second->socket;
+    ClientSocket& socket = found->second->socket.value();
     socket.unread -= bytes;
     if (!socket.full || socket.unread > socket.capacity / 2) return;
 
@@ -62,7 +62,7 @@ bool World::readsSocket(const ClientPipe& pipe) const {
 }
 
 void World::readSocket(ClientPipe& pipe, server::Node& node) {
-    ClientSocket& socket = *pipe.socket;
+    ClientSocket& socket = pipe.socket.value();
     while (!socket.input.empty() && readsSocket(pipe)) {
         socket.read += std::min(socket.input.size(), socket.capacity);
         pipe.inbox.append(socket.input, 0, socket.capacity);
@@ -76,7 +76,7 @@ void World::readSocket(ClientPipe& pipe, server::Node& node) {
 
 // Removes and returns as much of the node's output as the socket accepts.
 std::string World::writeSocket(ClientPipe& pipe) {
-    ClientSocket& socket = *pipe.socket;
+    ClientSocket& socket = pipe.socket.value();
     if (socket.closedByClient) endClient(pipe.id);
     if (socket.full) return {};
 

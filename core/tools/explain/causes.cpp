@@ -192,22 +192,23 @@ std::optional<Cause> connectionProblem(const Server& server, const Entry& entry,
             Weight::Transient,
             Ending::PeerHeard,
             Rank::Consequence,
-            Core::tr("%1 repeatedly lost its election connection to server %2", who, *peer),
+            Core::tr("%1 repeatedly lost its election connection to server %2", who, peer.value()),
             Core::tr("Check that server %1 is running. If a proxy such as Istio accepts its connections, set "
                      "quorumListenOnAllIPs=true, or exclude the election and quorum ports from the proxy.",
-                     *peer)};
+                     peer.value())};
     case Kind::AwaitingCallback:
         return Cause{
             "no-callback",
             Weight::Transient,
             Ending::PeerHeard,
             Rank::Peer,
-            Core::tr("%1 reached the election port of server %2, but received no vote from it", who, *peer),
+            Core::tr("%1 reached the election port of server %2, but received no vote from it", who,
+                     peer.value()),
             Core::tr("Check that server %1 can resolve and reach the election address of %2. If the server.N "
                      "lines contain 0.0.0.0, or a proxy such as Istio is in use, use real names and set "
                      "quorumListenOnAllIPs=true. If the addresses are correct, restart server %1 at a time "
                      "when the ensemble can tolerate it.",
-                     *peer, server.name),
+                     peer.value(), server.name),
             Core::tr("The server with the lower ID always closes its connection, and the other server must "
                      "then connect back.")};
     case Kind::ListenerEnded:
@@ -341,7 +342,8 @@ Cause exitProblem(const Server& server, const Entry& entry) {
                 "Usually another program uses its port, which is 8080 by default. Set admin.serverPort in "
                 "zoo.cfg to a free port, or set admin.enableServer=false."));
 
-    if (entry.stage == Stage::Loading) return *causeOf(server, {{Kind::DataUnreadable, entry.failure}}, {});
+    if (entry.stage == Stage::Loading)
+        return causeOf(server, {{Kind::DataUnreadable, entry.failure}}, {}).value();
     if (entry.failure >= Failure::InUse || entry.failure == Failure::Unresolved)
         return bindProblem(server, entry);
     return consequence("fatal-error", Weight::Fatal, Core::tr("%1 logged a fatal error", who),
@@ -368,12 +370,13 @@ std::optional<Cause> configurationProblem(const Server& server, const Entry& ent
         return fatalProblem("id-missing", Core::tr("%1 found no valid myid file", who), setId);
     case Kind::UnknownPeer:
         // A new member follows the leader before a reconfiguration adds it.
-        return ownProblem("unknown-server",
-                          entry.stage == Stage::Registering ? Weight::Change : Weight::Fault, Ending::Quiet,
-                          Core::tr("%1 did not recognise server %2 as a voting member", who, *entry.peer),
-                          compareLists,
-                          Core::tr("Unless that server was just being added or removed, the server lists "
-                                   "differ or a myid is wrong."));
+        return ownProblem(
+            "unknown-server", entry.stage == Stage::Registering ? Weight::Change : Weight::Fault,
+            Ending::Quiet,
+            Core::tr("%1 did not recognise server %2 as a voting member", who, entry.peer.value()),
+            compareLists,
+            Core::tr("Unless that server was just being added or removed, the server lists "
+                     "differ or a myid is wrong."));
     case Kind::ListsDiffer:
         return ownProblem("server-lists-differ", Weight::Fault, Ending::Restarted,
                           Core::tr("%1 found that another server has a different server list", who),

@@ -28,7 +28,7 @@ std::map<VoteKey, LogTime> firstSendings(const Server& sender) {
     bool isVoting = false;
     for (const Entry& entry : sender.entries) {
         if (entry.kind == Kind::State) isVoting = entry.state == trace::ServerState::Looking;
-        if (isVoting && sender.isOwnVote(entry)) sent.try_emplace(keyOf(entry.vote), *entry.time);
+        if (isVoting && sender.isOwnVote(entry)) sent.try_emplace(keyOf(entry.vote), entry.time.value());
     }
     return sent;
 }
@@ -60,7 +60,8 @@ std::optional<Delivery> fastestDelivery(const Server& sender, const Server& rece
         const auto found = sent.find(keyOf(entry.vote));
         if (found == sent.end()) continue;
 
-        const Delivery delivery{*entry.time - found->second, *entry.time - *receiver.from()};
+        const Delivery delivery{entry.time.value() - found->second,
+                                entry.time.value() - receiver.from().value()};
         Delivery& paired = deliveries.try_emplace(found->first, delivery).first->second;
         if (isLikelierDelay(delivery.delay, paired.delay)) paired = delivery;
     }
@@ -95,7 +96,7 @@ std::optional<LogTime> clockOffset(const Server& reference, const Server& other)
 void shiftClock(Server& server, LogTime offset, const Server& reference, std::vector<Sentence>& notes) {
     if (offset == 0ms) return;
     for (Entry& entry : server.entries)
-        *entry.time -= offset;
+        entry.time.value() -= offset;
 
     const Sentence amount = durationText(std::chrono::abs(offset));
     notes.push_back(

@@ -95,7 +95,7 @@ Finding merged(const Group& same) {
     all.count = 0;
     std::set<Sid> servers;
     for (const RankedFinding* const each : same) {
-        servers.insert(*each->finding.server);
+        servers.insert(each->finding.server.value());
         all.count += each->finding.count;
         all.since.ms = std::min(all.since.ms, each->finding.since.ms);
     }

@@ -23,7 +23,7 @@ struct Sequel {
     bool joins() const { return server.joinsAt(index); }
     bool endsBy(Ending ending) const { return problem.cause.ending == ending; }
     bool isLongAfter(const Entry& other, LogTime time) const {
-        return entry().time && *entry().time - *other.time > time;
+        return entry().time && *entry().time - other.time.value() > time;
     }
 };
 
@@ -192,7 +192,7 @@ bool matchesLeaderAgain(const Server& server, const Problem& problem, const std:
 
     const Entry& previous = server.entries[problem.entries.end()[-2]];
     const bool isCopy = previous.kind == last.kind && previous.time == last.time;
-    if (isCopy || *last.time - *previous.time >= kBeforePeriodicCount) return false;
+    if (isCopy || *last.time - previous.time.value() >= kBeforePeriodicCount) return false;
 
     const auto isNewMismatch = [&last](const Entry& each) {
         return each.kind == Kind::DigestMismatch && each.time > *last.time - kClockError;

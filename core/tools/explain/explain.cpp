@@ -45,7 +45,7 @@ ServerSummary summaryOf(const Server& server, const std::vector<Leader>& leaders
                   : finalStatusText(server.status());
 
     const Sentence heading =
-        server.from() ? Core::tr("%1, %2.", server.subject, periodText(*server.from(), *server.to()))
+        server.from() ? Core::tr("%1, %2.", server.subject, periodText(*server.from(), server.to().value()))
                       : Core::tr("%1, without timestamps.", server.subject);
     return {server.id,     server.source, server.status().state,
             server.from(), server.to(),   health::rules::followedBy(heading, status)};
@@ -86,18 +86,20 @@ std::vector<Outage> outagesOf(const std::vector<Server>& servers) {
     for (const Server& server : servers) {
         for (Outage outage : server.outages) {
             if (outage.from == outage.to || server.status().state == trace::ServerState::Standalone) continue;
-            if (outage.end == Outage::End::Recovery && *outage.to - *outage.from < kShortestOutage) continue;
+            if (outage.end == Outage::End::Recovery &&
+                outage.to.value() - outage.from.value() < kShortestOutage)
+                continue;
 
-            const Sentence length = durationText(*outage.to - *outage.from);
+            const Sentence length = durationText(outage.to.value() - outage.from.value());
             if (outage.end == Outage::End::Recovery)
-                outage.text =
-                    Core::tr("%1: %2 (%3)", server.subject, periodText(*outage.from, *outage.to), length);
+                outage.text = Core::tr("%1: %2 (%3)", server.subject,
+                                       periodText(outage.from.value(), outage.to.value()), length);
             else if (outage.end == Outage::End::Gap)
                 outage.text = Core::tr("%1: from %2 to a gap in its log (at least %3)", server.subject,
-                                       timeText(*outage.from), length);
+                                       timeText(outage.from.value()), length);
             else
                 outage.text = Core::tr("%1: from %2 to the end of its log (at least %3)", server.subject,
-                                       timeText(*outage.from), length);
+                                       timeText(outage.from.value()), length);
             outages.push_back(std::move(outage));
         }
     }

@@ -193,9 +193,9 @@ class Examination {
                                   "killed, or the log is incomplete.",
                                   leader->name);
         if (next->kind == Kind::Starting)
-            return Core::tr("%1 started again at %2.", leader->subject, timeText(*next->time));
+            return Core::tr("%1 started again at %2.", leader->subject, timeText(next->time.value()));
         if (next->state == trace::ServerState::Stopped)
-            return Core::tr("%1 was stopped at %2.", leader->subject, timeText(*next->time));
+            return Core::tr("%1 was stopped at %2.", leader->subject, timeText(next->time.value()));
 
         const bool noticedLate =
             loss.failure == Failure::Silent && next->kind == Kind::QuorumLost && next->time > *loss.time + 1s;
@@ -241,7 +241,7 @@ class Examination {
         finding.isLikely = true;
         finding.peer = problem.peer;
         finding.evidence = Core::tr("It tries to reach server %1, which the log of %2 never mentions.",
-                                    *problem.peer, other->name);
+                                    problem.peer.value(), other->name);
         finding.remedy = Core::tr("Compare the server.N lines and the myid files of all servers.");
     }
 
@@ -255,12 +255,12 @@ class Examination {
         if (server_.twin.empty() || server_.status().state == trace::ServerState::Standalone) return;
         Finding& finding =
             add("duplicate-id", isStuck_ ? Severity::Critical : Severity::Warning, Rank::OwnSetup,
-                Core::tr("Two servers probably have the ID %1", *server_.id), lastQuoted(Kind::State));
+                Core::tr("Two servers probably have the ID %1", server_.id.value()), lastQuoted(Kind::State));
         finding.isLikely = true;
         finding.evidence =
             Core::tr("The logs %1 and %2 both have this ID. They could also belong to different ensembles.",
                      server_.twin, server_.origin());
-        finding.remedy = causeOf(server_, {{Kind::DuplicateId}}, {})->remedy;
+        finding.remedy = causeOf(server_, {{Kind::DuplicateId}}, {}).value().remedy;
     }
 
     void checkStandalone() {
@@ -307,7 +307,7 @@ class Examination {
 
             const auto index = static_cast<std::size_t>(
                 std::ranges::upper_bound(entries_, term.since, {}, &Entry::time) - entries_.begin() - 1);
-            judge({*causeOf(server_, {{Kind::EpochReused}}, {}), {}, {index}, index});
+            judge({causeOf(server_, {{Kind::EpochReused}}, {}).value(), {}, {index}, index});
             return;
         }
     }
@@ -379,7 +379,7 @@ class Examination {
         for (const Entry& entry :
              std::span(entries_).subspan(server_.joinings.empty() ? 0 : server_.joinings.back()))
             if (entry.kind == Kind::VoteReceived && !server_.isOwnVote(entry))
-                heard.insert(std::to_string(*entry.peer));
+                heard.insert(std::to_string(entry.peer.value()));
 
         Finding& finding = add(
             "no-leader", isStuck_ ? Severity::Critical : Severity::Warning, Rank::Consequence,

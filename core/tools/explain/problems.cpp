@@ -70,7 +70,7 @@ class ProblemCollector {
             const bool isDial = entry.kind == Kind::ElectionDialFailed;
             const bool isOwnDial = isDial && &of == &server_;
             if (isOwnDial) dialledHosts_.insert(at.host());
-            if (isOwnDial && entry.failure != Failure::Unknown) explainedPeers_.insert(*entry.peer);
+            if (isOwnDial && entry.failure != Failure::Unknown) explainedPeers_.insert(entry.peer.value());
 
             if (at.ip.empty() || isWildcard(at.ip)) continue;
             if (isOwnDial && isLoopback(at.ip)) hasLocalPeers_ = true;
@@ -91,7 +91,7 @@ class ProblemCollector {
         if (entry.kind == Kind::NameUnresolved) return dialledHosts_.contains(Endpoint(entry.address).host());
         if (entry.kind == Kind::Listening) return !listensOutOfReach(Endpoint(entry.address));
         if (entry.kind == Kind::ElectionDialFailed)
-            return entry.failure == Failure::Unknown && explainedPeers_.contains(*entry.peer);
+            return entry.failure == Failure::Unknown && explainedPeers_.contains(entry.peer.value());
 
         return std::ranges::any_of(entriesNear(server_, index),
                                    [&entry](const Entry* other) { return isExplainedBy(entry, *other); });
@@ -178,7 +178,7 @@ std::vector<const Entry*> entriesNear(const Server& server, std::size_t index) {
     std::vector<const Entry*> nearby;
     for (std::size_t at = first; at < std::min(server.entries.size(), first + 2 * kEntries); ++at) {
         const Entry& other = server.entries[at];
-        if (at != index && (!entry.time || std::chrono::abs(*entry.time - *other.time) <= kTime))
+        if (at != index && (!entry.time || std::chrono::abs(*entry.time - other.time.value()) <= kTime))
             nearby.push_back(&other);
     }
     return nearby;

@@ -24,7 +24,7 @@ std::vector<Period> electionPeriods(const std::vector<Server>& servers) {
     for (const Server& server : servers)
         if (server.from() && findServer(servers, server.id) != nullptr)
             for (const Outage& outage : server.outages)
-                outages.push_back({server.clock, *outage.from, *outage.to});
+                outages.push_back({server.clock, outage.from.value(), outage.to.value()});
     std::ranges::sort(outages, {}, [](const Period& each) { return std::pair(each.clock, each.from); });
 
     for (const Period& outage : outages) {
@@ -45,7 +45,7 @@ class EventWriter {
         : server_(server), all_(all), period_(period), election_(election), formerLeaders_(formerLeaders) {}
 
     void run() {
-        election_.members[*server_.id].zxid = kUnknownZxid;
+        election_.members[server_.id.value()].zxid = kUnknownZxid;
         bool hasBegun = false;
         constexpr std::ptrdiff_t kLookback =
             500; // These earlier entries provide the server's epoch and zxid.
@@ -108,7 +108,7 @@ class EventWriter {
     }
 
     void writeInitialState(const Status& status) {
-        ensemble::ServerView& view = election_.members[*server_.id];
+        ensemble::ServerView& view = election_.members[server_.id.value()];
         view.state = status.state.value_or(view.state);
         view.serving = status.hasJoined == true;
         view.epoch = epoch_;
@@ -146,13 +146,13 @@ class EventWriter {
             write(time, trace::StateChanged{*after.state, zxid_, epoch_, {}});
         }
         if (after.hasJoined != true || before.hasJoined == true) return;
-        write(time, trace::SyncFinished{*server_.id, kUnknownZxid});
+        write(time, trace::SyncFinished{server_.id.value(), kUnknownZxid});
         if (knowsEpoch_) write(time, trace::Serving{epoch_});
     }
 
     void write(LogTime time, trace::What what) {
         election_.events.push_back(
-            {Instant(time - period_.from), {time.count()}, *server_.id, std::move(what)});
+            {Instant(time - period_.from), {time.count()}, server_.id.value(), std::move(what)});
     }
 
     const Server& server_;
@@ -176,12 +176,14 @@ void orderWithinMilliseconds(std::vector<trace::Event>& events) {
     for (int pass = 0; pass < kLongestChain; ++pass) {
         std::map<std::uint64_t, Instant> firstSent;
         for (const trace::Event& event : events)
-            if (event.is<trace::VoteSent>()) firstSent.try_emplace(*trace::messageNumber(event), event.at);
+            if (event.is<trace::VoteSent>())
+                firstSent.try_emplace(trace::messageNumber(event).value(), event.at);
 
         std::map<Sid, Instant> latest;
         for (trace::Event& event : events) {
-            const auto sent = event.is<trace::VoteReceived>() ? firstSent.find(*trace::messageNumber(event))
-                                                              : firstSent.end();
+            const auto sent = event.is<trace::VoteReceived>()
+                                  ? firstSent.find(trace::messageNumber(event).value())
+                                  : firstSent.end();
             if (sent != firstSent.end() && sent->second < event.at + kResolution)
                 event.at = std::max(event.at, sent->second + kStep);
             event.at = latest[event.server] = std::max(event.at, latest[event.server]);
@@ -197,7 +199,7 @@ std::vector<trace::Event> withSendings(const std::vector<trace::Event>& events) 
     std::set<Sid> logged;
     for (const trace::Event& event : events) {
         logged.insert(event.server);
-        if (event.is<trace::VoteSent>()) sendings[*trace::messageNumber(event)].push_back(&event);
+        if (event.is<trace::VoteSent>()) sendings[trace::messageNumber(event).value()].push_back(&event);
     }
 
     std::vector<trace::Event> proven;
@@ -205,19 +207,19 @@ std::vector<trace::Event> withSendings(const std::vector<trace::Event>& events) 
     for (const trace::Event& event : events) {
         const auto* const received = event.as<trace::VoteReceived>();
         if (received == nullptr || !logged.contains(received->from) ||
-            sendings.contains(*trace::messageNumber(event)))
+            sendings.contains(trace::messageNumber(event).value()))
             continue;
 
         trace::Event sent{event.at - kTransit, event.wall, received->from,
                           trace::VoteSent{received->from, received->state, received->vote}};
-        if (const auto copies = sendings.find(*trace::messageNumber(sent)); copies != sendings.end()) {
+        if (const auto copies = sendings.find(trace::messageNumber(sent).value()); copies != sendings.end()) {
             sent.at = std::min(sent.at, copies->second.front()->at);
             replaced.insert(copies->second.begin(), copies->second.end());
         } else if (received->state == trace::ServerState::Looking) {
             continue; // The vote has waited in a queue since an earlier election.
         }
         std::get<trace::VoteSent>(sent.what).to = event.server;
-        sendings.try_emplace(*trace::messageNumber(sent));
+        sendings.try_emplace(trace::messageNumber(sent).value());
         proven.push_back(std::move(sent));
     }
 
@@ -240,12 +242,12 @@ Election electionIn(const Period& period, const std::vector<Server>& servers) {
     for (const Server& server : servers) {
         if (server.clock != period.clock) continue;
         EventWriter(server, servers, period, election, formerLeaders).run();
-        election.members[*server.id].sid = *server.id;
-        election.members[*server.id].observer =
+        election.members[server.id.value()].sid = server.id.value();
+        election.members[server.id.value()].observer =
             std::ranges::count(server.entries, trace::ServerState::Observing, &Entry::state) > 0;
         for (const Entry& entry : server.entries)
             if (entry.peer >= 0 && entry.kind != Kind::UnknownPeer && entry.kind != Kind::ChannelBroken)
-                election.members[*entry.peer].sid = *entry.peer;
+                election.members[entry.peer.value()].sid = entry.peer.value();
     }
 
     for (const trace::Event& event : election.events)
@@ -282,7 +284,8 @@ health::MetricHistory stateHistory(const std::vector<Server>& servers) {
             if (!state || entry.kind == Kind::Starting || entry.followsGap)
                 continue; // The end of that state is unknown.
 
-            const WallTime from{server.entries[index - 1].time->count()}, to{entry.time->count()};
+            const WallTime from{server.entries[index - 1].time.value().count()},
+                to{entry.time.value().count()};
             if (member.phases.empty() || member.phases.back().state != state ||
                 member.phases.back().to.ms != from.ms)
                 member.phases.push_back({from, to, *state});
@@ -291,9 +294,9 @@ health::MetricHistory stateHistory(const std::vector<Server>& servers) {
         const auto isInstant = [](const health::StatePhase& each) { return each.from.ms == each.to.ms; };
         if (std::ranges::all_of(member.phases, isInstant)) continue;
 
-        const std::int64_t from = server.from()->count();
+        const std::int64_t from = server.from().value().count();
         history.from.ms = history.members.empty() ? from : std::min(history.from.ms, from);
-        history.to.ms = std::max<std::int64_t>({history.to.ms, server.to()->count(), from + 1});
+        history.to.ms = std::max<std::int64_t>({history.to.ms, server.to().value().count(), from + 1});
         history.members.push_back(std::move(member));
     }
     return history;

@@ -120,7 +120,7 @@ void joinCorrectedIds(std::vector<Server>& parts, std::vector<Sentence>& notes) 
         if (part->id)
             notes.push_back(Core::tr("In %1, the ID changes from %2 to %3 at a restart, so myid was probably "
                                      "corrected. If these are two servers, use a separate file for each.",
-                                     part->origin(), *part->id, *next->id));
+                                     part->origin(), *part->id, next->id.value()));
 
         // With the wrong ID, the server has confused itself with its peers.
         for (Entry& entry : part->entries)
@@ -186,8 +186,8 @@ void nameServer(Server& server, const std::vector<Server>& all) {
         origin = Core::tr("%1 from line %2", server.origin(), quoted->lines.front().number);
 
     if (findServer(all, server.id) != nullptr) {
-        server.name = Core::tr("server %1", *server.id);
-        server.subject = Core::tr("Server %1", *server.id);
+        server.name = Core::tr("server %1", server.id.value());
+        server.subject = Core::tr("Server %1", server.id.value());
     } else if (server.id) {
         server.name = Core::tr("server %1 (%2)", *server.id, origin);
         server.subject = Core::tr("Server %1 (%2)", *server.id, origin);

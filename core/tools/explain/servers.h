@@ -51,7 +51,9 @@ struct Server {
     const Status& status() const { return statuses.back(); }
     const std::string& origin() const { return label.empty() ? source : label; }
     // Returns the time from an entry to the end of the log, or 0 if there are no timestamps.
-    LogTime timeAfter(std::size_t index) const { return to() ? *to() - *entries[index].time : LogTime(); }
+    LogTime timeAfter(std::size_t index) const {
+        return to() ? *to() - entries[index].time.value() : LogTime();
+    }
     std::span<const Entry> after(std::size_t index) const { return std::span(entries).subspan(index + 1); }
     bool joinsAt(std::size_t index) const { return std::ranges::binary_search(joinings, index); }
     // Returns true if the log shows that the lasting outage continues until its end.

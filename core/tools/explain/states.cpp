@@ -72,7 +72,7 @@ class StateTracker {
         for (std::size_t at = index + 1; at-- > 0;) {
             const Entry& entry = server_.entries[at];
             if (entry.kind == Kind::Synchronising && entry.vote.zxid != Zxid() && server_.entries[index].time)
-                server_.committed[*server_.entries[index].time] = entry.vote.zxid;
+                server_.committed[server_.entries[index].time.value()] = entry.vote.zxid;
             if (entry.kind == Kind::Synchronising || entry.kind == Kind::State || entry.followsGap) return;
         }
     }
@@ -90,7 +90,7 @@ class StateTracker {
     // Keeps the part of a lasting outage that precedes the gap.
     void skipGap() {
         if (status_.hasJoined == false && lastElection_ &&
-            *lastElection_ - *server_.outages.back().from >= kLongElection) {
+            *lastElection_ - server_.outages.back().from.value() >= kLongElection) {
             Outage& outage = server_.outages.back();
             outage.to = lastElection_;
             outage.end = Outage::End::Gap;
@@ -207,7 +207,7 @@ class StateTracker {
     // Only this leader creates the transactions of its epoch. A learner that has more of them when it first
     // connects must have them from an earlier leader with the same epoch.
     void takeLearner(Entry& entry) {
-        const bool isFirstConnection = learners_ && learners_->insert(*entry.peer).second;
+        const bool isFirstConnection = learners_ && learners_->insert(entry.peer.value()).second;
         const Zxid last = entry.learnerZxid;
         const bool isFromThisEpoch = epoch_ > 0 && last.epoch() == epoch_ && last.counter() > 0;
         if (isFirstConnection && isFromThisEpoch && last > entry.vote.zxid) entry.kind = Kind::EpochReused;
@@ -242,13 +242,13 @@ class StateTracker {
         if (server_.isOwnVote(entry)) {
             // A server's vote for itself has the epoch of the last leader that it joined.
             if (status_.state == ServerState::Looking && vote.leader == server_.id && lastLeader_)
-                addLeader(*std::exchange(lastLeader_, {}), vote.peerEpoch, {});
+                addLeader(std::exchange(lastLeader_, {}).value(), vote.peerEpoch, {});
             ownVote_ = vote;
             return;
         }
 
         // A leader raises the epoch in its vote when a quorum has accepted it.
-        const Entry*& previous = votes_[*entry.peer];
+        const Entry*& previous = votes_[entry.peer.value()];
         if (previous != nullptr && entry.peerState == ServerState::Leading && vote.peerEpoch > 0 &&
             previous->vote == trace::Vote{vote.leader, vote.zxid, vote.round, vote.peerEpoch - 1})
             addLeader(vote.leader, vote.peerEpoch, {});

@@ -47,7 +47,7 @@ bool contradicts(const Server& witness, const Server& server, const Entry& proof
     if (witness.clock != server.clock) return isLoss;
 
     const bool isRejoining = last.peerState == ServerState::Looking || last.kind == Kind::LearnerCompared;
-    return isLoss ? last.time >= proof.time : isRejoining && last.time > *proof.time + kClockError;
+    return isLoss ? last.time >= proof.time : isRejoining && last.time > proof.time.value() + kClockError;
 }
 
 // Returns true if the last thing that a leader has logged about its learners is the loss of one, which may be
@@ -86,7 +86,7 @@ std::set<Sid> missingServers(const std::vector<Server>& servers) {
         for (const Entry& entry : server.entries) {
             // A connection that never identified itself is closed as that of learner 0.
             const bool namesMember = entry.kind != Kind::UnknownPeer && entry.kind != Kind::LearnerClosed;
-            if (entry.peer >= 0 && namesMember) missing.insert(*entry.peer);
+            if (entry.peer >= 0 && namesMember) missing.insert(entry.peer.value());
             if (entry.kind == Kind::VoteReceived && entry.vote.leader >= 0) missing.insert(entry.vote.leader);
         }
     }

@@ -121,7 +121,7 @@ std::string keyOfLine(const std::string& text) {
 
 // A shell reports a process that a signal has ended as 128 plus the number of the signal.
 std::string statusText(int status) {
-    const std::string text = "exit status " + std::to_string(status);
+    std::string text = "exit status " + std::to_string(status);
     switch (status - 128) {
     case 6: return text + " (SIGABRT)";
     case 9: return text + " (SIGKILL)";

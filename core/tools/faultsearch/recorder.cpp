@@ -76,7 +76,7 @@ Recorder::Decision Recorder::requested(const Request& request) {
     const auto client = clients_.find(request.session);
     if (client == clients_.end() || request.op == jute::OpCode::Sasl) return {};
 
-    const bool isExpiring = victim_ == request.session && injection_->kind == Kind::Expire;
+    const bool isExpiring = victim_ == request.session && injection_.value().kind == Kind::Expire;
     if (request.op == jute::OpCode::CloseSession && !isExpiring) client->second.hasEnded = true;
 
     Step step{Step::Type::Request, client->second.number, request.op, request.path, request.setsWatch};
@@ -99,7 +99,7 @@ void Recorder::completed(std::uint64_t ticket, jute::ErrorCode result, std::stri
     step.result = result;
     if (result == jute::ErrorCode::Ok && path.size() > step.path.size() && path.starts_with(step.path))
         step.created = path;
-    if (step.fault == Kind::Expire && expire_) expire_(*victim_);
+    if (step.fault == Kind::Expire && expire_) expire_(victim_.value());
 }
 
 void Recorder::event(const trace::Event& event) {

@@ -155,7 +155,7 @@ class Searcher {
     void tryFaults() {
         started_ = net::now();
         progress_.total = std::min(report_.outcomes.size(), search_.maxRuns);
-        progress_.left = report_.baseline->took * static_cast<int>(progress_.total) / search_.jobs;
+        progress_.left = report_.baseline.value().took * static_cast<int>(progress_.total) / search_.jobs;
         search_.progressed(report_, progress_);
         inParallel(progress_.total, [this](std::size_t index) { return tryFault(report_.outcomes[index]); });
 

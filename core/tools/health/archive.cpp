@@ -113,7 +113,7 @@ Result<void> Archive::open(const std::string& file) {
     auto database = openPrivateDatabase(file, limits_.lockTimeout);
     const auto number = [&](const std::string& sql) { return SqlStatement(*database, sql).scalar(); };
     std::optional<std::int64_t> application, schema;
-    const auto opened = database->transaction(SqlDatabase::Access::Write, [&] {
+    auto opened = database->transaction(SqlDatabase::Access::Write, [&] {
         if (number("SELECT count(*) FROM sqlite_master") == 0 && number("PRAGMA user_version") == 0) {
             database->execute("PRAGMA application_id = " + std::to_string(kArchiveApplicationId) +
                               "; PRAGMA user_version = " + std::to_string(kSchema));
@@ -206,7 +206,7 @@ Result<void> Archive::flush() {
     const std::size_t rows = writtenSincePruning_ + unwritten_->size();
     const bool prunes =
         !pruned_ || std::abs(now_.ms - pruned_->ms) >= kPruningIntervalMs || rows >= kPruningRows;
-    const auto written = database_->transaction(SqlDatabase::Access::Write, [&] {
+    auto written = database_->transaction(SqlDatabase::Access::Write, [&] {
         tables::writeSamples(*database_, unwritten_->samples);
         tables::writeEvents(*database_, unwritten_->events, writer_);
         tables::writeSessions(*database_, unwritten_->sessions);

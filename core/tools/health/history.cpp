@@ -14,7 +14,7 @@ void HistoryPoint::merge(const HistoryPoint& other) {
     if (other.zxid && (!zxid || *zxid < *other.zxid)) zxid = other.zxid;
     for (std::size_t i = 0; i < kMetrics; ++i) {
         if (!other.values[i]) continue;
-        const Extremes added = *other.values[i], known = values[i].value_or(added);
+        const Extremes added = other.values[i].value(), known = values[i].value_or(added);
         values[i] = Extremes{std::min(known.low, added.low), std::max(known.high, added.high)};
     }
 }

@@ -185,7 +185,7 @@ class HtmlReportWriter {
                 htmlStateTone(member.state), "'>", text(htmlStateWord(member.state)),
                 "</b></td><td class='number'>", member.zxid ? zxidLabel(*member.zxid) : unknown, "</td>");
             for (std::size_t i = 1; i < kMetrics; ++i)
-                add("<td class='number'>", member.values[i] ? valueLabel(*member.values[i]) : unknown,
+                add("<td class='number'>", member.values[i] ? valueLabel(member.values[i].value()) : unknown,
                     "</td>");
             add("<td>", member.version.empty() ? unknown : htmlEscaped(member.version), "</td></tr>\n");
         }

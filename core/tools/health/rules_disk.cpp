@@ -111,7 +111,8 @@ SlowDisk findVerySlowSync(const MemberTrend& trend) {
         const Reading& reading = trend.before(age);
         longestMs = std::max(longestMs, reading.fsyncMs.value_or(0));
         // The threshold is a second by default, but may have been lowered.
-        const bool mayHaveTakenASecond = !reading.fsyncMs || *reading.fsyncMs * *reading.syncs >= kVerySlowMs;
+        const bool mayHaveTakenASecond =
+            !reading.fsyncMs || *reading.fsyncMs * reading.syncs.value() >= kVerySlowMs;
         if (mayHaveTakenASecond) overThreshold += reading.slowSyncs;
     }
 
@@ -166,7 +167,7 @@ void raiseStuckWrite(const Situation& situation, const MemberTrend& member, Alar
         member, Core::tr("Server %1 is waiting for its own disk", shortName(member.member)),
         Core::tr("A disk write has been in progress for %1. Until it completes, the server acknowledges no "
                  "writes. A voter in this state does not count towards the quorum.",
-                 durationText(*member.stuckWrite)));
+                 durationText(member.stuckWrite.value())));
 
     if (situation.voting.isBlockedByDisks()) finding.severity = Severity::Critical;
 }
@@ -194,7 +195,7 @@ void checkDisk(const Situation& situation, Alarm& alarm) {
 
         if (const auto lag = situation.lag(each, each.before(0)); lag > 1)
             slow.evidence =
-                followedBy(slow.evidence, Core::tr("It is %1 transactions behind.", grouped(*lag)));
+                followedBy(slow.evidence, Core::tr("It is %1 transactions behind.", grouped(lag.value())));
         Finding& finding =
             alarm.raise(each, Core::tr("Server %1 has a slow disk", shortName(each.member)), slow.evidence);
         finding.metric = Metric::Fsync;

@@ -28,7 +28,7 @@ struct LimitUsage {
     std::optional<double> perSecond;
 
     bool isReached() const { return value >= limit; }
-    double secondsLeft() const { return (limit - value) / *perSecond; }
+    double secondsLeft() const { return (limit - value) / perSecond.value(); }
     bool hasForecast() const { return !isReached() && perSecond > 0 && secondsLeft() < 520 * kWeekSeconds; }
     // A finding that is already active has a wider margin, so that it does not flap.
     bool isWithin(const Margin& margin, bool active) const {
@@ -251,7 +251,7 @@ void checkZxid(const Situation& situation, Alarm& alarm) {
                  "and all clients are disconnected.",
                  member.zxid->epoch(), grouped(counter.value), grouped(counter.limit));
     if (counter.hasForecast())
-        evidence = followedBy(evidence, Core::tr("It rises by %1.", rateText(*counter.perSecond)));
+        evidence = followedBy(evidence, Core::tr("It rises by %1.", rateText(counter.perSecond.value())));
 
     Finding& finding = alarm.raise(kEnsemble,
                                    counter.hasForecast() ? Core::tr("The zxid will overflow in about %1",

@@ -48,7 +48,7 @@ WriteSource findWriteSource(const Situation& situation, double writesPerSecond) 
     WriteSource source;
     const bool hidden = situation.hidesClients();
     if (busiest && busiest->perSecond >= std::max(enough, kNearlyAll * ofWriters)) {
-        const double others = std::max(listed, received) - *busiest->perSecond;
+        const double others = std::max(listed, received) - busiest->perSecond.value();
         if (busiest->writingPolls >= 3 || (!hidden && others <= writesPerSecond - enough))
             source.session = busiest;
     }
@@ -76,7 +76,7 @@ WriteSource findWriteSource(const Situation& situation, double writesPerSecond) 
 Sentence describeSource(const WriteSource& source) {
     if (source.session)
         return Core::tr("Session %1 sends %2 {request|requests} per second.", hex(source.session->session),
-                        grouped(*source.session->perSecond));
+                        grouped(source.session->perSecond.value()));
     if (!source.host.empty()) return Core::tr("The busiest client is %1.", source.host);
     if (source.partlyListed)
         return Core::tr("The writer is unknown, because the latest poll did not list all sessions.");
@@ -100,7 +100,7 @@ std::optional<WriteLoad> lastingWriteLoad(const MemberTrend& trend, double atLea
     WriteLoad load;
     for (std::size_t age = 0; age < polls; ++age) {
         if (trend.before(age).writesPerSecond < atLeast) return std::nullopt;
-        load.perSecond += *trend.before(age).writesPerSecond / static_cast<double>(polls);
+        load.perSecond += trend.before(age).writesPerSecond.value() / static_cast<double>(polls);
     }
 
     std::size_t start = 0;
@@ -109,8 +109,8 @@ std::optional<WriteLoad> lastingWriteLoad(const MemberTrend& trend, double atLea
         ++start;
     if (start >= polls) {
         const Reading &now = trend.before(0), &earlier = trend.before(polls);
-        load.znodesPerSecond = (*now.znodes - *earlier.znodes) / inSeconds(now.at - earlier.at);
-        load.addedZnodes = *now.znodes - *trend.before(start).znodes;
+        load.znodesPerSecond = (now.znodes.value() - earlier.znodes.value()) / inSeconds(now.at - earlier.at);
+        load.addedZnodes = now.znodes.value() - trend.before(start).znodes.value();
     }
     return load;
 }
@@ -238,7 +238,7 @@ void checkReads(const Situation& situation, Alarm& alarm) {
     // read.
     constexpr std::string_view kReads[] = {"GETD", "GETC", "GETA", "EXIS", "MLTR"};
     if (!busiest || std::ranges::count(kReads, busiest->lastOperation) == 0) return;
-    const double rate = *busiest->requestsPerSecond;
+    const double rate = busiest->requestsPerSecond.value();
     if (rate < kShare * total || reference->readings.size() < 2) return;
 
     // The members are polled at different moments, so the rates of a single poll are not comparable.
@@ -258,7 +258,7 @@ void checkWatches(const Situation& situation, Alarm& alarm) {
     constexpr double kFewestAdded = 10'000, kAddedPerSecond = 1000;
     const Series& totals = situation.watches;
     if (totals.size() < 3) return;
-    const double usual = *totals.median(2), lasting = std::min(totals.before(0), totals.before(1));
+    const double usual = totals.median(2).value(), lasting = std::min(totals.before(0), totals.before(1));
     bool climbs = true;
     for (std::size_t age = 0; age < std::min<std::size_t>(totals.size() - 1, 3); ++age)
         if (totals.before(age) - totals.before(age + 1) < kAddedPerSecond * inSeconds(situation.interval))

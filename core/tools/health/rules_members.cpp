@@ -220,7 +220,7 @@ void checkCertificates(const Situation& situation, Alarm& alarm) {
     for (const MemberTrend& each : situation.members) {
         if (each.fails() || !expiresSoon(each.member.certificate, situation.time)) continue;
         names.push_back(shortName(each.member));
-        firstExpiryMs = std::min(firstExpiryMs, each.member.certificate.validUntil->ms);
+        firstExpiryMs = std::min(firstExpiryMs, each.member.certificate.validUntil.value().ms);
     }
 
     // An expired certificate makes the server inaccessible, which another rule reports.
@@ -262,7 +262,7 @@ void checkDataLoss(const Situation& situation, Alarm& alarm) {
     alarm.raise(kEnsemble, Core::tr("Data has probably been lost"),
                 Core::tr("The zxid of server %1 decreased from %2 to %3. Its data was deleted or replaced, "
                          "or its address now leads to another ensemble.",
-                         shortName(leader->member), hex(*lost), hex(*leader->before(0).zxid)));
+                         shortName(leader->member), hex(*lost), hex(leader->before(0).zxid.value())));
 }
 
 void checkAgreement(const Situation& situation, Alarm& alarm) {
@@ -287,8 +287,8 @@ void checkAgreement(const Situation& situation, Alarm& alarm) {
         Sentence evidence;
         if (differs)
             evidence = Core::tr("At zxid %1 it has %2 {znode|znodes}, but the leader has %3.",
-                                hex(*counts.member->zxid), grouped(*counts.member->znodes),
-                                grouped(*counts.leader->znodes));
+                                hex(counts.member->zxid.value()), grouped(counts.member->znodes.value()),
+                                grouped(counts.leader->znodes.value()));
         if (mismatches > 0)
             evidence = followedBy(evidence,
                                   Core::tr("Digest mismatches since it started: %1.", grouped(mismatches)));

@@ -91,8 +91,8 @@ class Tracker::Impl {
             situation.votersSettleAt = kNever; // The next sample sets the time.
             if (started_ && membership.voters > 0u)
                 record({situation.time, Event::Kind::StateChanged, Severity::Info,
-                        Core::tr("The number of voters changed from %1 to %2", *situation.configuredVoters,
-                                 *membership.voters)});
+                        Core::tr("The number of voters changed from %1 to %2",
+                                 situation.configuredVoters.value(), membership.voters.value())});
         }
         situation.configuredVoters = membership.voters;
 
@@ -235,7 +235,7 @@ class Tracker::Impl {
         const std::int64_t epoch = hasEpoch ? member.zxid->epoch() : 0;
         // A follower is used only if the leader has had a whole poll in which to report the new epoch itself.
         const bool settled = hasEpoch && member.state != State::Standalone && trend.before(0).continues &&
-                             trend.before(1).zxid && trend.before(1).zxid->epoch() == epoch;
+                             trend.before(1).zxid && trend.before(1).zxid.value().epoch() == epoch;
         if (!leads && !settled) return;
 
         const bool changed =

@@ -36,7 +36,7 @@ bool isRelease34(const MemberTrend& trend) {
 }
 
 Sentence whitelistRemedy(const Situation& situation) {
-    const Sentence remedy =
+    Sentence remedy =
         Core::tr("Add these commands to 4lw.commands.whitelist in zoo.cfg. Keep the commands that are "
                  "allowed now, because probes may need them. Restart one server at a time, and wait for it "
                  "to rejoin. Anyone who can reach the client port can then send these commands.");

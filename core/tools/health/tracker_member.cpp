@@ -142,7 +142,7 @@ Reading MemberTrend::read(const Sample& sample) {
     reading.latencyMs = currentLatency(sample);
     reading.syncs = increase(sample, "cnt_fsynctime");
     if (const auto syncMs = increase(sample, "sum_fsynctime"); reading.syncs > 0 && syncMs)
-        reading.fsyncMs = *syncMs / *reading.syncs;
+        reading.fsyncMs = *syncMs / reading.syncs.value();
     reading.addedWatches = increase(sample, "watch_count").value_or(0);
     reading.expiredSessions = increase(sample, "stale_sessions_expired").value_or(0);
     reading.rejectedConnections = increase(sample, "connection_rejected").value_or(0);
@@ -194,7 +194,7 @@ std::optional<double> MemberTrend::currentLatency(const Sample& sample) const {
     const auto packets = increase(sample, "packets_sent"); // Requests in progress are not in the mean yet.
     if (!mean || !earlierMean || !packets || *packets < kFewestPackets) return std::nullopt;
 
-    const double weight = *metric("packets_sent") / *packets;
+    const double weight = metric("packets_sent").value() / *packets;
     const double estimate = *mean + (*mean - *earlierMean) * weight;
     const bool integers = *mean == std::floor(*mean) && *earlierMean == std::floor(*earlierMean);
     const double error = (integers ? 1 : 0.0001) * (weight + 1);

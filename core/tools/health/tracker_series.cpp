@@ -52,12 +52,12 @@ std::optional<Growth> Series::growth(std::size_t minPoints) const {
     }
     if (addedAt_ - roseAt_ > longestPause * 3 / 2) return std::nullopt;
 
-    const double total = *floors.back() - *floors.front();
+    const double total = floors.back().value() - floors.front().value();
     const double seconds = inSeconds(points_.back().at - points_.front().at);
     if (total <= 0 || seconds <= 0) return std::nullopt;
     for (std::size_t quarter = 1; quarter < floors.size(); ++quarter)
-        if (*floors[quarter] - *floors[quarter - 1] < total / 10) return std::nullopt;
-    return Growth{*floors.front(), points_.back().value, seconds};
+        if (floors[quarter].value() - floors[quarter - 1].value() < total / 10) return std::nullopt;
+    return Growth{floors.front().value(), points_.back().value, seconds};
 }
 
 void Trend::add(Instant at, double value) {

@@ -41,12 +41,13 @@ std::vector<ZnodeCounts> latestRounds(const MemberTrend& member, const MemberTre
 bool areApart(const std::vector<ZnodeCounts>& rounds) {
     double fewestExtra = INFINITY, fewestMissing = INFINITY, transactions = 1;
     for (const ZnodeCounts& round : rounds) {
-        const auto distance =
-            static_cast<double>(round.member->zxid->value) - static_cast<double>(round.leader->zxid->value);
+        const auto distance = static_cast<double>(round.member->zxid.value().value) -
+                              static_cast<double>(round.leader->zxid.value().value);
         transactions = std::max(transactions, std::abs(distance));
         for (const ZnodeCounts& other : rounds) {
-            fewestExtra = std::min(fewestExtra, *round.member->znodes - *other.leader->znodes);
-            fewestMissing = std::min(fewestMissing, *other.leader->znodes - *round.member->znodes);
+            fewestExtra = std::min(fewestExtra, round.member->znodes.value() - other.leader->znodes.value());
+            fewestMissing =
+                std::min(fewestMissing, other.leader->znodes.value() - round.member->znodes.value());
         }
     }
     return std::max(fewestExtra, fewestMissing) > transactions;

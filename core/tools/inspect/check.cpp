@@ -25,7 +25,7 @@ Sentence describeStoppedServers(ServerSet stops) {
 }
 
 Sentence describeStartupEffect(StartupEffect effect, const std::string& apacheError) {
-    const Sentence loss = Core::tr("A server that starts on these files lacks some of the logged changes.");
+    Sentence loss = Core::tr("A server that starts on these files lacks some of the logged changes.");
     if (effect.stops == 0) return loss;
     Sentence text = describeStoppedServers(effect.stops);
     if (!apacheError.empty())

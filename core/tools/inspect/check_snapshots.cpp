@@ -288,9 +288,9 @@ Result<std::optional<SnapshotCandidate>> SnapshotChecker::replaceFuzzy(Candidate
     for (int tries = 0; tries < kFuzzyFallbacks; ++tries) {
         auto older = loadBefore(index);
         if (!older) return older;
-        if (!*older || reachOf(files_[(*older)->index].zxid) != state.zxid) break;
-        if ((*older)->fuzzyUntil <= state.zxid) return older;
-        index = (*older)->index;
+        if (!*older || reachOf(files_[(*older).value().index].zxid) != state.zxid) break;
+        if ((*older).value().fuzzyUntil <= state.zxid) return older;
+        index = (*older).value().index;
     }
 
     state.doubts.push_back(problem);

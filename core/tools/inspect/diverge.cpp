@@ -245,7 +245,7 @@ void MemberComparer::describeAgreement() {
 
 // The files do not show whether the transactions were committed.
 void MemberComparer::describeAbandonedTail() {
-    const Divergence& divergence = *result_.divergence;
+    const Divergence& divergence = result_.divergence.value();
     const DataDirectory& owner = *members_[divergence.first];
     const std::string &first = nameOf(divergence.first), &second = nameOf(divergence.second);
     const Position start = owner.countUpTo(divergence.zxid) - 1, last = owner.size() - 1;
@@ -265,13 +265,13 @@ void MemberComparer::describeAbandonedTail() {
 }
 
 void MemberComparer::describeDivergence() {
-    const std::string zxid = hex(result_.divergence->zxid);
-    const std::string &first = nameOf(result_.divergence->first),
-                      &second = nameOf(result_.divergence->second);
+    const std::string zxid = hex(result_.divergence.value().zxid);
+    const std::string &first = nameOf(result_.divergence.value().first),
+                      &second = nameOf(result_.divergence.value().second);
     result_.advice = Core::tr("Decide which member has the correct data. Stop the other one, move its "
                               "version-2 directory aside, and let it resynchronise.");
 
-    switch (result_.divergence->kind) {
+    switch (result_.divergence.value().kind) {
     case Divergence::Kind::Transaction:
         result_.verdict.setFound(
             Core::tr("%1 and %2 have different transactions at zxid %3.", first, second, zxid));
@@ -282,8 +282,8 @@ void MemberComparer::describeDivergence() {
     case Divergence::Kind::Uncommitted: describeAbandonedTail(); break;
     case Divergence::Kind::Tree:
         result_.verdict.setFound(Core::tr("The trees of %1 and %2 differ in %3 {znode|znodes} at zxid %4.",
-                                          first, second, result_.divergence->differingZnodes, zxid));
-        if (result_.divergence->differingZnodes > kMaxDivergentZnodes)
+                                          first, second, result_.divergence.value().differingZnodes, zxid));
+        if (result_.divergence.value().differingZnodes > kMaxDivergentZnodes)
             result_.notes.push_back(Core::tr("Only the first %1 znodes are listed.", kMaxDivergentZnodes));
         break;
     }

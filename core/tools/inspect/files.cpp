@@ -136,14 +136,14 @@ Result<void> useLogsAt(Files& files, const std::string& path) {
 // A server resolves a relative path against its working directory, which is usually the directory of its
 // zoo.cfg or the one above.
 Result<std::string> findConfiguredDirectory(const std::string& configFile, const config::Property& setting) {
-    const std::string named = withoutFinalSlash(setting.value), home = storage::parentOf(configFile);
+    std::string named = withoutFinalSlash(setting.value), home = storage::parentOf(configFile);
     if (pathOf(named).is_relative())
         for (const std::string& candidate : {home + "/" + named, home + "/../" + named})
             if (isExistingDirectory(candidate))
                 return withoutFinalSlash(pathText(pathOf(candidate).lexically_normal()));
 
     // The directory may have been moved or copied together with the zoo.cfg, which still names the original.
-    const std::string copy =
+    std::string copy =
         (fileNameIn(home) == "conf" ? storage::parentOf(home) : home) + "/" + fileNameIn(named);
     const bool hasCopy = isExistingDirectory(copy + "/version-2");
     std::error_code ignored;
@@ -155,7 +155,7 @@ Result<std::string> findConfiguredDirectory(const std::string& configFile, const
                      "these directories instead of the file.",
                      configFile, setting.key, setting.value, copy)};
     if (isExistingDirectory(named)) return named;
-    if (const std::string moved = home + "/" + fileNameIn(named); isExistingDirectory(moved + "/version-2"))
+    if (std::string moved = home + "/" + fileNameIn(named); isExistingDirectory(moved + "/version-2"))
         return moved;
     if (hasCopy) return copy;
 
@@ -169,7 +169,7 @@ Result<std::string> findConfiguredDirectory(const std::string& configFile, const
 
 // Reads only dataDir and dataLogDir, so that a zoo.cfg with which no server would start still works.
 Result<Files> listConfiguredFiles(const std::string& configFile, bool withLogs) {
-    const Error unknown{
+    Error unknown{
         storage::Errc::Missing,
         Core::tr("%1 is not a ZooKeeper snapshot, a transaction log, or a zoo.cfg that sets dataDir.",
                  configFile)};

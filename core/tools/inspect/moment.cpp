@@ -261,14 +261,14 @@ Result<RangeEnd> readRangeEnd(std::string_view text, const DataDirectory& direct
 // Returns false if a time of day had to move to another day only because the user has swapped the ends.
 bool isPlausibleRange(const RangeEnd& from, const RangeEnd& to, const TimePeriod& logs) {
     const bool hasTimeOfDay = from.isTimeOfDay() || to.isTimeOfDay();
-    if (!hasTimeOfDay || from.period->day == to.period->day) return true;
+    if (!hasTimeOfDay || from.period.value().day == to.period.value().day) return true;
 
     // A zxid does not show its day, so the user cannot be expected to stay within that day.
-    const bool isWithinLogs = from.period->distanceTo(logs) + to.period->distanceTo(logs) == 0;
+    const bool isWithinLogs = from.period.value().distanceTo(logs) + to.period.value().distanceTo(logs) == 0;
     if ((from.zxid || to.zxid) && isWithinLogs) return true;
 
     // "23:00 to 01:00" crosses midnight, but in "15:00 to 13:00" the ends have been swapped.
-    return to.period->first - from.period->last < kDayMs / 2;
+    return to.period.value().first - from.period.value().last < kDayMs / 2;
 }
 
 // Moves a time of day to the day that fits the other end. Returns false if the range runs backwards.

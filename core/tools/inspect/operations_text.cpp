@@ -167,7 +167,7 @@ Result<void> Selection::write(std::ostream& out, Format format, const OnProgress
         return going && out.good();
     };
 
-    const auto visited = visit(0, [&](const jute::TxnHeader& header, const TxnPart& part) {
+    auto visited = visit(0, [&](const jute::TxnHeader& header, const TxnPart& part) {
         formatter.add(header, part);
         ++rows;
         return formatter.text().size() < kFlushBytes || flush();

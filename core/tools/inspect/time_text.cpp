@@ -183,7 +183,7 @@ class TimeTextParser {
         if (halfDay_) {
             const std::int64_t hour = time_.clockMs / 3'600'000;
             require(hour >= 1 && hour <= 12);
-            time_.clockMs = time_.clockMs % (kDayMs / 2) + *halfDay_ * (kDayMs / 2);
+            time_.clockMs = time_.clockMs % (kDayMs / 2) + halfDay_.value() * (kDayMs / 2);
         }
         require(time_.month.has_value() == time_.day.has_value() && (time_.month || !time_.year));
         require(hasClock() || (time_.month && time_.zone.empty()));
@@ -239,7 +239,7 @@ std::string plainMomentText(std::string_view text) {
                                               {"\r", ' '},
                                               {"\n", ' '}})
             if (text.starts_with(spelling)) {
-                code = ascii;
+                code = static_cast<unsigned char>(ascii);
                 length = spelling.size();
             }
 

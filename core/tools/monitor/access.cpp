@@ -71,7 +71,7 @@ bool Access::setServers(const std::vector<client::Address>& members,
 
 // A stored secret is used once per tunnel. If ssh asks again, it was wrong, and the user is asked.
 TunnelOptions Access::tunnelOptions() const {
-    TunnelOptions options = *connection_.tunnel;
+    TunnelOptions options = connection_.tunnel.value();
     if (!options.ask) return options;
 
     options.ask = [ask = options.ask, secrets = secrets_, seen = std::make_shared<std::set<std::string>>()](

@@ -74,7 +74,7 @@ void Broadcast::send(Channel& channel, const health::MemberInfo& member) {
     if (command_.kind == health::Command::Kind::Word)
         channel.sendWord(command_.name, take);
     else
-        channel.sendAdmin(*command_.adminPort, command_.name, take);
+        channel.sendAdmin(command_.adminPort.value(), command_.name, take);
 }
 
 Result<void> Broadcast::checkResponse(const Response& response) const {

@@ -75,20 +75,22 @@ bool Channel::isOwnConfiguration(std::string_view json) const {
     // An AdminServer does not report the TLS port, so the ID identifies the member.
     const auto member = std::ranges::find(access_->identities, member_, &health::MemberInfo::address);
     return access_->connection().tls && member != access_->identities.end() && member->id.value_or(0) > 0 &&
-           sample.settings["serverId"] == std::to_string(*member->id);
+           sample.settings["serverId"] == std::to_string(member->id.value());
 }
 
 void Channel::checkVersion(const health::Command& command, std::function<void(Result<void>)> done) {
-    sendAdmin(*command.adminPort, "srvr", [this, command, done = std::move(done)](const Response& response) {
-        health::Sample sample;
-        health::parseAdminResponse(health::Topic::Status, response.text, sample);
-        // A development build can be older than the fixes in the release that it is named after.
-        if (response.text.find("-SNAPSHOT") != std::string::npos) sample.version.clear();
-        const auto safe = health::checkSafeToSend(command, sample.product, sample.version);
-        if (!response.problem) return done(safe);
-        done(makeError(Core::tr("The server's version could not be read: %1. %2 %3", response.problem,
-                                adminServerAdvice(transport(), access_->connection()), errorMessage(safe))));
-    });
+    sendAdmin(command.adminPort.value(), "srvr",
+              [this, command, done = std::move(done)](const Response& response) {
+                  health::Sample sample;
+                  health::parseAdminResponse(health::Topic::Status, response.text, sample);
+                  // A development build can be older than the fixes in the release that it is named after.
+                  if (response.text.find("-SNAPSHOT") != std::string::npos) sample.version.clear();
+                  const auto safe = health::checkSafeToSend(command, sample.product, sample.version);
+                  if (!response.problem) return done(safe);
+                  done(makeError(
+                      Core::tr("The server's version could not be read: %1. %2 %3", response.problem,
+                               adminServerAdvice(transport(), access_->connection()), errorMessage(safe))));
+              });
 }
 
 // With HTTP/1.0, the server sends no chunks and closes the connection after the response.

@@ -190,7 +190,7 @@ void Poller::adminReceived(Topic topic, const Response& response) {
     adminProblem_ = response.problem;
     if (!adminProblem_ && health::parseAdminResponse(topic, response.text, sample_) == Parsed::Invalid)
         adminProblem_ = Core::tr("the response of %1 is not from a ZooKeeper AdminServer",
-                                 client::toString({member_.host, *adminPort_}));
+                                 client::toString({member_.host, adminPort_.value()}));
     if (adminProblem_) adminDue_ = polls_ + kAdminRetryPeriod;
     continueAfter(topic);
 }

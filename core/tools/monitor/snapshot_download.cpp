@@ -179,8 +179,8 @@ Result<void> downloadSnapshot(const health::SnapshotRequest& request, const net:
     access->timeout = request.timeout;
     access->adminTransport = request.transport;
     access->setServers({}, {}, {});
-    const Error cancelled{make_error_code(boost::system::errc::operation_canceled),
-                          Core::tr("The operation was cancelled.")};
+    Error cancelled{make_error_code(boost::system::errc::operation_canceled),
+                    Core::tr("The operation was cancelled.")};
 
     Channel channel(access, request.server);
     std::optional<Result<void>> safe;

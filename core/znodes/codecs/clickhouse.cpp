@@ -30,7 +30,7 @@ constexpr std::string_view kPartHeaderLine = "part header format version: 1\n";
 // After the line come a hash, two varints and three more hashes. Each hash has 16 bytes.
 Result<Decoded> decodePartHeader(std::string_view bytes, const Context&) {
     constexpr std::size_t hashBytes = 16;
-    const Error incomplete{Errc::Malformed, Core::tr("The header is missing or incomplete.")};
+    Error incomplete{Errc::Malformed, Core::tr("The header is missing or incomplete.")};
     if (!bytes.starts_with(kPartHeaderLine) || bytes.size() < kPartHeaderLine.size() + hashBytes)
         return incomplete;
     bytes.remove_prefix(kPartHeaderLine.size());

@@ -93,7 +93,7 @@ class FolderReader {
 
     // Ignoring a damaged list would allow an upload to delete its znodes.
     Result<void> loadOmissions(const fs::path& file, const std::string& parent) {
-        const Error damaged = makeError(
+        Error damaged = makeError(
             Core::tr("%1 is damaged or is from a newer version of Vivarium. It lists the znodes that a "
                      "download skipped. Download the folder again, or repair or delete this file.",
                      pathText(file)));
@@ -151,7 +151,7 @@ class FolderReader {
     }
 
     std::string relativeName(const std::string& path) const {
-        const std::string file = path.substr(branch_.znodes.front().path.size() + 1);
+        std::string file = path.substr(branch_.znodes.front().path.size() + 1);
         if (tree::isValidPath(path)) return file;
         return withoutControls(isUtf8(file) ? file : utf8FromLatin1(file));
     }

@@ -119,7 +119,8 @@ class JsonExportParser : public ExportParser {
                 Core::tr("This file is not a subtree exported by Vivarium. It must contain the keys "
                          "\"%1\" (an integer) and \"znodes\" (a list).",
                          kJsonVersion));
-        if (auto supported = checkSubtreeFileVersion(*wholeNumberOf(*version)); !supported) return supported;
+        if (auto supported = checkSubtreeFileVersion(wholeNumberOf(*version).value()); !supported)
+            return supported;
         if (const json::value* flag = object.if_contains("valuesOnly"); flag != nullptr && !flag->is_bool())
             return makeError(Core::tr("\"valuesOnly\" must be true or false."));
         const auto known = checkKeys(object, {kJsonVersion, "znodes", "valuesOnly", "omitted"});

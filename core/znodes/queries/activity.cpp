@@ -149,7 +149,7 @@ bool Activity::admit(const client::WatchEvent& event) {
 }
 
 void Activity::read(client::Client& client) {
-    if (status_.stage == Stage::Watching) window_->fill([&] { return readNext(client); });
+    if (status_.stage == Stage::Watching) window_.value().fill([&] { return readNext(client); });
 }
 
 // Sends one read, and returns false if there is none to send now. Changes have priority over the preload.

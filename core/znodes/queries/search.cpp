@@ -138,7 +138,7 @@ void Search::lookAtValue(const std::string& path, const std::string& value, cons
 
     ++report_.scope.searched;
     if (*excerpt)
-        hit({path, false, std::move(**excerpt), static_cast<std::size_t>(stat.numChildren), stat.mtime,
+        hit({path, false, std::move(excerpt->value()), static_cast<std::size_t>(stat.numChildren), stat.mtime,
              writes::revisionOf(stat)});
 }
 

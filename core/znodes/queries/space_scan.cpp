@@ -110,7 +110,8 @@ void SpaceScan::takeStat(Request request, const Result<std::optional<jute::Stat>
     if (stat && !*stat) return takeError(std::move(request), acts::refusal(jute::ErrorCode::NoNode, {}));
     Parent* const parent = request.parent;
     const bool tooLarge = request.kind == Request::Kind::StatOfTooLarge;
-    ZnodeUsage usage = accept(std::move(request), stat ? **stat : jute::Stat(), tooLarge ? kListTooLarge : 0);
+    ZnodeUsage usage =
+        accept(std::move(request), stat ? stat->value() : jute::Stat(), tooLarge ? kListTooLarge : 0);
     if (tooLarge) usage.subtree.znodes += usage.children;
     ++status_.unreadable;
     open(parent, std::move(usage), {});

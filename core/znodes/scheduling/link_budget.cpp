@@ -41,7 +41,7 @@ void LinkBudget::received(const Ticket& ticket, std::size_t bytes, std::optional
     delivered_.bytes += bytes;
     if (!roundTrip || *roundTrip <= Duration(0)) return;
     if (!shortest_) restart(roundTrip);
-    shortest_ = std::min(*shortest_, *roundTrip);
+    shortest_ = std::min(shortest_.value(), *roundTrip);
 
     // A limit becomes the amount that the link delivers in the target time. A response that is early does not
     // lower it, because there may have been little to send.

@@ -56,7 +56,7 @@ struct ValueRewriter {
     // Returns true if a search would find the value. Otherwise it records how much of it was searched.
     Result<bool> search(const acts::Image& znode) const {
         const Content content =
-            contentOf(znode.path, *znode.bytes, options.encode ? options.decode : Decode());
+            contentOf(znode.path, znode.bytes.value(), options.encode ? options.decode : Decode());
         const TextTest matches = [this](std::string_view text) { return replacer.matcher().matches(text); };
 
         Result<bool> result = testUnescaped(content.bytes, matches);
@@ -84,7 +84,8 @@ struct ValueRewriter {
             return omitMatch(znode,
                              Core::tr("a match contains escape sequences. Replace its escaped form first."));
 
-        Result<std::string> bytes = replaced->text == text ? *znode.bytes : value.store(replaced->text);
+        Result<std::string> bytes =
+            replaced->text == text ? znode.bytes.value() : value.store(replaced->text);
         if (!bytes) return omitMatch(znode, bytes.error().sentence());
 
         scope.matches += replaced->count;
@@ -95,10 +96,10 @@ struct ValueRewriter {
 
     // The value is decoded even if it looks like text, because a codec rule may apply to it.
     EditableValue open(const acts::Image& znode) const {
-        if (!options.decode || !options.encode) return openWithoutCodecs(*znode.bytes);
+        if (!options.decode || !options.encode) return openWithoutCodecs(znode.bytes.value());
 
-        Content content = options.decode(znode.path, *znode.bytes);
-        if (!content.isText || content.problem) return openWithoutCodecs(*znode.bytes);
+        Content content = options.decode(znode.path, znode.bytes.value());
+        if (!content.isText || content.problem) return openWithoutCodecs(znode.bytes.value());
         return {std::move(content), [this, &znode](const std::string& edited) {
                     return options.encode(znode.path, *znode.bytes, edited);
                 }};

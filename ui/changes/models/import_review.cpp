@@ -65,7 +65,7 @@ void ImportReview::planFor(SubtreeContents contents, const QString& status) {
     if (const zk::Sentence fault = zk::tree::pathFault(*destination_))
         return setStage(Stage::Idle, fromCore(fault));
 
-    editRequest().roots = movedFrom(place, contents.roots, *destination_);
+    editRequest().roots = movedFrom(place, contents.roots, destination_.value());
     if (contents.isFolder) return planUpload(std::move(contents), status);
     SourceReview::planFor(std::move(contents), status);
 }

@@ -213,7 +213,7 @@ void ReviewModel::count() {
         if (!row.isApplied()) continue;
 
         const bool hasValue = row.goal == plan::Goal::Write && row.value();
-        totals_.bytes += hasValue ? std::ssize(*row.value()) : row.seen.bytes;
+        totals_.bytes += hasValue ? std::ssize(row.value().value()) : row.seen.bytes;
         totals_.selectedExtras += row.goal == plan::Goal::DeleteExtra;
         totals_.irreversible += isIrreversible(*plan_, row);
     }

@@ -352,7 +352,7 @@ QString rowAclText(const plan::Row& row) {
     if (row.action == plan::Action::Create || row.setsAcl())
         return Review::tr("The ACL will be %1.").arg(acl);
 
-    const QString stays = Review::tr("The ACL stays %1.").arg(acl);
+    QString stays = Review::tr("The ACL stays %1.").arg(acl);
     if (row.sourceAcl == nullptr || zk::acts::looksLikeAcl(*row.acl, *row.sourceAcl)) return stays;
     return oneAfterTheOther({stays, Review::tr("The source has %1.").arg(aclWithoutDigests(*row.sourceAcl))});
 }

@@ -75,8 +75,8 @@ QString changePreview(const PerSide<ValueDocument>& values) {
         return ReviewValues::tr("masked and other text differ");
 
     const auto before = linesOf(texts.left.revealed), after = linesOf(texts.right.revealed);
-    const QString from = valueLine(values.left, kPreviewCharacters),
-                  to = valueLine(values.right, kPreviewCharacters);
+    const QString from = valueLine(values.left, kPreviewCharacters);
+    QString to = valueLine(values.right, kPreviewCharacters);
     if (!readableText(values.right)) return to;
     if (before.size() <= 1 && after.size() <= 1 && from != to) return transitionText(from, to);
 
@@ -101,7 +101,7 @@ QString plainPreview(const plan::Row& row) {
         return ReviewValues::tr("ACL: %1").arg(row.acl != nullptr ? newAclPreview(row) : QString());
 
     const bool writes = row.action != plan::Action::Delete && row.value();
-    const qint64 before = row.seen.bytes, after = writes ? std::ssize(*row.value()) : 0;
+    const qint64 before = row.seen.bytes, after = writes ? std::ssize(row.value().value()) : 0;
     if (std::max(before, after) <= kMaxPreviewedBytes) return {};
     if (row.action != plan::Action::Change) return sizeText(std::max(before, after));
     return QStringLiteral("%1 → %2").arg(sizeText(before), sizeText(after));

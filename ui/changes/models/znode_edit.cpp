@@ -267,7 +267,7 @@ void ZnodeEdit::discardUndoably() {
 bool ZnodeEdit::undoDiscard() {
     if (!discarded_ || modified() || isWriting()) return false;
 
-    restore(*std::exchange(discarded_, std::nullopt));
+    restore(std::exchange(discarded_, std::nullopt).value());
     reload();
     return true;
 }
@@ -388,7 +388,7 @@ void ZnodeEdit::beginWrite(const Ready& ready, WriteKind kind) {
 
     // While the write is in flight, decode the written value, which becomes the new base.
     BackgroundTask::run(
-        ready->bytes->size(), this,
+        ready->bytes.value().size(), this,
         [ready, path = path_]() -> Document {
             if (!ready->typed) return ready->document;
 
@@ -425,7 +425,7 @@ void ZnodeEdit::onWriteResponse(const zk::Result<zk::jute::Stat>& result) {
         if (conflict) return Q_EMIT versionMismatch();
         if (writing->needsReload) reload();
         return Q_EMIT refused(failureSentence(recreates ? OperationType::Create : OperationType::Write, path_,
-                                              result.error(), writing->ready->bytes->size()));
+                                              result.error(), writing->ready->bytes.value().size()));
     }
 
     // Servers compare only versions, so they cannot reject a write to a znode that was recreated just now.

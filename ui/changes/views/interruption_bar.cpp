@@ -46,7 +46,7 @@ InterruptionBar::InterruptionBar(Session& session, QWidget* parent)
 void InterruptionBar::refresh() {
     if (!session_ || !Journal::of(*session_).interruption()) return hide();
 
-    const Journal::Interruption& found = *Journal::of(*session_).interruption();
+    const Journal::Interruption& found = Journal::of(*session_).interruption().value();
     const Operation::Kind kind = found.operation.kind;
     // Delete and SetAcl save the previous state only if the user asks for it.
     const bool hasNoCopy =

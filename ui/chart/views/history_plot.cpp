@@ -242,7 +242,7 @@ QPen HistoryPlot::penOf(const zk::health::ChartRun& run) const {
 
 // Returns the note that is nearest to the selected period, if one is close enough.
 const zk::health::HistoryNote* HistoryPlot::selectedNote() const {
-    const std::int64_t start = selected_->ms, step = data_.history->step.count();
+    const std::int64_t start = selected_.value().ms, step = data_.history->step.count();
     // With short periods, an election may fall between two points.
     std::int64_t reach = data_.history->recorded ? step : std::max<std::int64_t>(0, 2500 - step / 2);
     const zk::health::HistoryNote* nearest = nullptr;
@@ -257,14 +257,14 @@ const zk::health::HistoryNote* HistoryPlot::selectedNote() const {
 }
 
 QString HistoryPlot::selectedTimeText() const {
-    const std::int64_t start = selected_->ms, step = data_.history->step.count();
+    const std::int64_t start = selected_.value().ms, step = data_.history->step.count();
     //: A date and time in the format of QDateTime::toString().
     const QString format = step < 60'000 ? QStringLiteral("HH:mm:ss") : tr("MMM d, HH:mm");
     const QString time =
         data_.history->recorded
             ? tr("%L1 s ago")
                   .arg(double(data_.pausedAt.value_or(data_.lines.to).ms - start) / 1000, 0, 'f', 2)
-            : historyTimeText(*selected_, format);
+            : historyTimeText(selected_.value(), format);
     const zk::health::HistoryNote* const note = selectedNote();
     return note == nullptr ? time
                            : listed({time, data_.lanes.empty() ? tr("Election") : fromCore(note->text)});
@@ -274,11 +274,11 @@ std::vector<HistoryPlot::Reading> HistoryPlot::readings() const {
     std::vector<Reading> all;
     for (std::size_t member = 0; member < data_.keys.size(); ++member) {
         const auto& points = data_.history->members[member].points;
-        const auto point = std::ranges::lower_bound(points, selected_->ms, {},
+        const auto point = std::ranges::lower_bound(points, selected_.value().ms, {},
                                                     [](const auto& each) { return each.time.ms; });
-        if (point == points.end() || point->time.ms != selected_->ms) continue;
+        if (point == points.end() || point->time.ms != selected_.value().ms) continue;
         QString value = historyValueText(*point, metric_);
-        if (const auto* phase = data_.history->members[member].phaseAt(*selected_))
+        if (const auto* phase = data_.history->members[member].phaseAt(selected_.value()))
             value = listed({layout_.laneText(phase->state), value});
         all.push_back({member, fromUtf8(data_.keys[member].shortName), value});
     }
@@ -377,7 +377,7 @@ void HistoryPlot::drawSelection(QPainter& painter, const Theme& theme) const {
         std::ceil(double(rows + 1) * row + kPadding));
     if (!data_.lanes.empty())
         box.moveTop(std::max(box.top(), layout_.laneArea().bottom() - box.height() + 0.5));
-    const double x = std::floor(layout_.xOf(*selected_)) + 0.5;
+    const double x = std::floor(layout_.xOf(selected_.value())) + 0.5;
     box.moveLeft(std::max(0.5, x > width() / 2.0 ? x - 8 - box.width()
                                                  : std::min(x + 8, width() - box.width() - 0.5)));
 
@@ -390,7 +390,8 @@ void HistoryPlot::drawSelection(QPainter& painter, const Theme& theme) const {
     painter.drawText(QRectF(box.left() + kPadding, box.top() + kPadding / 2, box.width(), row), time);
     for (std::size_t i = 0; i < all.size(); ++i) {
         const double cellWidth = box.width() / double(columns);
-        const QRectF cell(box.left() + kPadding + cellWidth * double(i / rows),
+        const std::size_t column = i / rows;
+        const QRectF cell(box.left() + kPadding + cellWidth * double(column),
                           box.top() + kPadding / 2 + row * double(i % rows + 1), cellWidth - 2 * kPadding,
                           row);
         painter.setPen(historyPen(data_.keys[all[i].member], theme));

@@ -293,7 +293,7 @@ std::vector<std::pair<zk::WallTime, QString>> HistoryPlotLayout::timeTicks(int l
     if (!data_.history->recorded) {
         using Unit = zk::health::ChartTick::Unit;
         //: A date in the format of QDateTime::toString().
-        const QString date = tr("MMM d");
+        QString date = tr("MMM d");
         const auto formatOf = [&date](Unit unit) -> QString {
             if (unit == Unit::Date) return date;
             return unit == Unit::Seconds ? QStringLiteral("HH:mm:ss") : QStringLiteral("HH:mm");

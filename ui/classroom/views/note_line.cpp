@@ -125,7 +125,7 @@ void NoteLine::leave() {
 void NoteLine::remove() {
     if (!ensemble_ || !of_) return;
     const auto& notes = ensemble_->recording().notes();
-    const auto found = std::ranges::find(notes, *std::exchange(of_, {}), &Recording::Note::at);
+    const auto found = std::ranges::find(notes, std::exchange(of_, {}).value(), &Recording::Note::at);
     if (found == notes.end()) return refresh();
     const Recording::Note gone = *found;
     ensemble_->note(gone.at, {});

@@ -45,7 +45,7 @@ std::string_view distinctSuffix(std::string_view name, std::string_view before, 
 }
 
 QString elidedName(const QModelIndex& cell, int role, const QFontMetrics& metrics, int width) {
-    const QString whole = cell.data(role).toString();
+    QString whole = cell.data(role).toString();
     if (metrics.horizontalAdvance(whole) <= width) return whole;
     if (!whole.contains(u"://")) return metrics.elidedText(whole, Qt::ElideMiddle, width);
     const auto at = [&](int row) { return cell.siblingAtRow(row).data(role).toString().toStdString(); };
@@ -56,7 +56,7 @@ QString elidedName(const QModelIndex& cell, int role, const QFontMetrics& metric
 }
 
 static QString pathWithLongestName(const QModelIndex& cell, const QFontMetrics& metrics, int width) {
-    const QString whole = cell.data().toString(), name = cell.data(kZnodeNameRole).toString();
+    QString whole = cell.data().toString(), name = cell.data(kZnodeNameRole).toString();
     if (metrics.horizontalAdvance(whole) <= width) return whole;
 
     const QString prefix = metrics.elidedText(whole.chopped(name.size()), Qt::ElideMiddle,

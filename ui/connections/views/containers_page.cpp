@@ -178,7 +178,8 @@ void ContainersPage::showEnsembles(const std::vector<zk::ensemble::Deployment>& 
         if (!std::ranges::all_of(members, hasProblem)) name->setData(fromUtf8(toString(place)), Qt::UserRole);
         if (const auto failed = std::ranges::find_if(members, hasProblem); failed != members.end()) {
             name->setIcon(icon(QStringLiteral("warning")));
-            name->setToolTip(tr("Ensemble %1: %2.").arg(name->text(), fromCore(failed->problem->sentence())));
+            name->setToolTip(
+                tr("Ensemble %1: %2.").arg(name->text(), fromCore(failed->problem.value().sentence())));
             if (problem_->text().isEmpty()) setProblem(name->toolTip());
         }
 

@@ -243,7 +243,7 @@ QString statusOf(const DiagramInput& input) {
     const int running = int(scene.running().size()), voters = scene.voters();
     if (input.view == View::Clients)
         return DiagramStatusText::tr("Ensemble: %1 of %2 running").arg(running).arg(voters);
-    const QString phase = ensemblePhaseText(scene);
+    QString phase = ensemblePhaseText(scene);
     if (voters < 2) return phase;
     if (scene.votesInGroups())
         return DiagramStatusText::tr("%1 · %2 of %3 running").arg(phase).arg(running).arg(voters);

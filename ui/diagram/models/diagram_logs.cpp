@@ -177,10 +177,10 @@ void LogsPanel::layOutColumns() {
     slots_ = slotsFor(shown, widths);
 
     // The narrow columns share the spare room, so that all columns have the same width if possible.
-    for (double width = 160; width > 72; width -= 4) {
+    for (int width = 160; width > 72; width -= 4) {
         std::vector<Slot> wider = slots_;
         for (Slot& slot : wider)
-            if (!slot.ellipsis) slot.width = std::max(slot.width, width);
+            if (!slot.ellipsis) slot.width = std::max<double>(slot.width, width);
         if (spareRoom(wider) < 0) continue;
         slots_ = std::move(wider);
         break;
@@ -266,10 +266,10 @@ void LogsPanel::drawRow(const LogRow& row, double top) {
         if (cell->mark != Mark::None) marked[cell->mark] |= box;
 
         const bool isFirstDiscarded = cell == std::ranges::find_if(row.cells, &LogCell::isDiscarded);
-        if (!isFirstDiscarded || row.sync->method != Method::Trunc) continue;
+        if (!isFirstDiscarded || row.sync.value().method != Method::Trunc) continue;
         canvas_.begin(Role::Link, QStringLiteral("log:%1:cut").arg(input_.nameOf(row.key)),
                       tr("TRUNC %1: the leader instructs this server to remove every entry after zxid %1.")
-                          .arg(zxidText(row.sync->zxid)));
+                          .arg(zxidText(row.sync.value().zxid)));
         const double overhang = rowMargin_ >= 8 ? 8 : 2;
         canvas_.box(QRectF(box.left() - kGap / 2 - 2, cellTop - overhang, 4, cellHeight_ + 2 * overhang),
                     {Hue::Crashed}, {}, 0);

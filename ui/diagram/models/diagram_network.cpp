@@ -161,7 +161,8 @@ void drawCutLink(Canvas& canvas, const QLineF& line, bool forwardCut, bool backw
 bool isCommitting(const DiagramInput& input, ServerKey key) {
     constexpr Duration kRecently = std::chrono::milliseconds(800);
     const auto& events = input.recording.events();
-    for (auto event = events.rbegin(); event != events.rend() && *input.now - event->at < kRecently; ++event)
+    for (auto event = events.rbegin(); event != events.rend() && input.now.value() - event->at < kRecently;
+         ++event)
         if (event->server == key && event->is<zk::trace::Committed>()) return true;
     return false;
 }
@@ -245,7 +246,7 @@ void drawLeaderLinks(Canvas& canvas, const DiagramInput& input, const ElectionSc
                      const Ring& ring) {
     constexpr double kPulseSeconds = 1.4, kStagger = 0.37;
     const double pulses =
-        std::chrono::duration<double>(*input.now - input.recording.start()).count() / kPulseSeconds;
+        std::chrono::duration<double>(input.now.value() - input.recording.start()).count() / kPulseSeconds;
 
     double stagger = 0;
     for (const auto& [key, server] : scene.servers) {

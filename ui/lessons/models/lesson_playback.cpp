@@ -224,7 +224,7 @@ void LessonPlayback::show(std::size_t step) {
 // --- The step's question ---
 
 void LessonPlayback::answer(std::size_t choice) {
-    if (!isQuestionDue() || answered().revealed || choice >= shown().question->answers.size()) return;
+    if (!isQuestionDue() || answered().revealed || choice >= shown().question.value().answers.size()) return;
     answered_[step_].chosen = choice;
     reveal();
 }
@@ -245,7 +245,7 @@ void LessonPlayback::countHands(std::size_t choice, int hands) {
 }
 
 void LessonPlayback::countNext(std::size_t answer) {
-    counted_ = answer % shown().question->answers.size();
+    counted_ = answer % shown().question.value().answers.size();
     replacesCount_ = true;
     Q_EMIT changed();
 }

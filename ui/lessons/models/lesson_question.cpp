@@ -22,7 +22,7 @@ QStringList answerKeys(const QStringList& answers) {
 }
 
 SlideQuestion questionOf(const LessonPlayback& lesson) {
-    const zk::lesson::Question& asked = *lesson.shown().question;
+    const zk::lesson::Question& asked = lesson.shown().question.value();
     const LessonPlayback::Answered& answered = lesson.answered();
 
     SlideQuestion question;

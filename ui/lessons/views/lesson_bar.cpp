@@ -243,7 +243,7 @@ bool LessonBar::typeCount(int key) {
     else if (key == Qt::Key_Tab || key == Qt::Key_Return || key == Qt::Key_Enter)
         lesson_->countNext(lesson_->countedAnswer() + 1);
     else if (key == Qt::Key_Backtab)
-        lesson_->countNext(lesson_->countedAnswer() + lesson_->shown().question->answers.size() - 1);
+        lesson_->countNext(lesson_->countedAnswer() + lesson_->shown().question.value().answers.size() - 1);
     else
         return false;
     return true;

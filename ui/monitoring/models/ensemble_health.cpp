@@ -135,7 +135,7 @@ void EnsembleHealth::followLab() {
     if (lab() != nullptr) {
         membership.emplace().voters = 0;
         for (const zk::ensemble::ServerView& server : lab()->servers().servers()) {
-            if (!server.observer) ++*membership->voters;
+            if (!server.observer) ++membership->voters.value();
             // If a server failed to start, its port may belong to another program.
             if (server.problem.empty())
                 membership->members.push_back(

@@ -53,7 +53,7 @@ QString MembersModel::text(const zk::health::Member& member, int column) {
     default: break;
     }
 
-    const std::optional<double> value = member.value(*metricOfMemberColumn(column));
+    const std::optional<double> value = member.value(metricOfMemberColumn(column).value());
     if (!value) return {};
     if (column != Latency && column != Fsync) return QLocale().toString(*value, 'f', 0);
     return fromCore(zk::latencyText(std::chrono::duration<double, std::milli>(*value)));

@@ -181,7 +181,7 @@ std::optional<std::size_t> SessionTable::owned(const zk::health::SessionInfo& se
 }
 
 QString SessionTable::cell(const zk::health::SessionInfo& session, int column) const {
-    const QString unknown = QStringLiteral("\u2013");
+    QString unknown = QStringLiteral("\u2013");
     switch (column) {
     case Id: return fromUtf8(zk::hex(session.id));
     case Client: return clientAddressText(session);

@@ -164,7 +164,7 @@ QString ActivityDetails::explanation() const {
 
 QString ActivityDetails::whyUnread() const {
     using Unread = zk::queries::ActivityEntry::Unread;
-    switch (entry_->unread) {
+    switch (entry_.value().unread) {
     case Unread::Overwritten: return tr("The new value was overwritten before it could be read.");
     case Unread::Deleted: return tr("The znode was deleted before its value could be read.");
     case Unread::Denied: return tr("The ACL does not allow reading the new value.");

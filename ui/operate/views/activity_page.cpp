@@ -286,8 +286,9 @@ QString ActivityPage::statusText(const zk::queries::Activity::Status& status) co
     return oneAfterTheOther(
         {state_.paused ? tr("Paused.") : QString(),
          tr("Following %1. Changes: %2.").arg(fromUtf8(state_.root), countText(std::size_t(status.changes))),
-         status.perSecond >= 0.5 ? tr("Per second: %1.").arg(countText(std::size_t(status.perSecond + 0.5)))
-                                 : QString(),
+         status.perSecond >= 0.5
+             ? tr("Per second: %1.").arg(countText(std::size_t(qRound64(status.perSecond))))
+             : QString(),
          status.preloading ? tr("Reading the current values\u2026") : QString(),
          status.rootIsMissing ? tr("This znode does not exist.") : QString(),
          status.denied > 0 ? tr("ACLs hide %Ln znodes.", nullptr, int(status.denied)) : QString()});

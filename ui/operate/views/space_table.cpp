@@ -56,7 +56,7 @@ class SpaceCellDelegate : public QStyledItemDelegate {
         painter->setPen(colour);
         const Qt::Alignment side = column == Column::Name ? Qt::AlignLeft : Qt::AlignRight;
         painter->drawText(
-            area, (side | Qt::AlignVCenter).toInt() | Qt::TextSingleLine,
+            area, int(side | Qt::AlignVCenter) | Qt::TextSingleLine,
             painter->fontMetrics().elidedText(index.data().toString(), Qt::ElideMiddle, area.width() + 1));
         painter->restore();
     }

@@ -257,7 +257,7 @@ const Replay* Playback::replay() const {
 const ReplayStep* Playback::replayStep() const {
     const Replay* const shown = step_ ? replay() : nullptr;
     if (shown == nullptr) return nullptr;
-    return &*std::prev(std::ranges::upper_bound(shown->steps, *step_, {}, &ReplayStep::from));
+    return &*std::prev(std::ranges::upper_bound(shown->steps, step_.value(), {}, &ReplayStep::from));
 }
 
 double Playback::stepProgress() const {

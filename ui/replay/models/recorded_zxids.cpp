@@ -60,8 +60,8 @@ zk::health::MetricHistory RecordedZxids::history(Instant to, std::chrono::second
         for (zk::health::StatePhase& phase : member.phases)
             if (isPolled && phase.state == ServerState::Stopped) phase.state = ServerState::Crashed;
 
-        if (!member.id || first.idOf(*member.id)) continue;
-        member.address = {first.nameOf(*member.id), 0};
+        if (!member.id || first.idOf(member.id.value())) continue;
+        member.address = {first.nameOf(member.id.value()), 0};
         member.id.reset();
     }
 

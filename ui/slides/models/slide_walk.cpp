@@ -49,7 +49,7 @@ void SlideWalk::start(const Sampling& sampling) {
     connect(&pace_, &QTimer::timeout, this, &SlideWalk::proceed);
     if (!isLesson()) return pace_.start();
     awaitsStep_ = true;
-    stage_->openSimulation(lesson_->simulation(),
+    stage_->openSimulation(lesson_.value().simulation(),
                            guarded(this, [this](const auto& opened) { beginLesson(opened); }));
 }
 
@@ -59,7 +59,7 @@ void SlideWalk::beginLesson(const zk::Result<zk::ensemble::Stage::Opened>& opene
     simulation_ = std::make_unique<LiveEnsemble>(opened->ensemble, false);
     ensemble_ = std::make_unique<ClassroomEnsemble>(*simulation_, opened->dialer,
                                                     ClassroomEnsemble::TimeSource::External);
-    play_ = std::make_unique<LessonPlayback>(*lesson_, *ensemble_, *opened);
+    play_ = std::make_unique<LessonPlayback>(lesson_.value(), *ensemble_, *opened);
     connect(play_.get(), &LessonPlayback::changed, this, &SlideWalk::awaitStep);
 }
 
@@ -110,7 +110,7 @@ void SlideWalk::proceed() {
     ensemble().playback().seek(latest_.moment);
 
     const double steps = double(step_ + 1) - double(stops_.size()) / double(planned_);
-    Q_EMIT progressed(int(100 * steps / double(isLesson() ? lesson_->steps.size() : starts_.size())));
+    Q_EMIT progressed(int(100 * steps / double(isLesson() ? lesson_.value().steps.size() : starts_.size())));
     Q_EMIT reached(latest_);
 }
 

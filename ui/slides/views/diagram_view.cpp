@@ -382,7 +382,7 @@ void DiagramView::mousePressEvent(QMouseEvent* event) {
     const FrameItem* const item = itemAt(event->position());
     if (item != nullptr && item->server && !item->peer) return choose(item->server);
     if (event->button() != Qt::LeftButton) return;
-    if (item != nullptr && item->role == FrameItem::Role::Answer) return chooseAnswer(*item->index);
+    if (item != nullptr && item->role == FrameItem::Role::Answer) return chooseAnswer(item->index.value());
     if (ensemble_->supportsActions()) stroke_ = QLineF(event->position(), event->position());
 }
 

@@ -97,7 +97,7 @@ void reviewPendingChanges(NodeTree& tree) {
 void finishInterrupted(NodeTree& tree) {
     if (tree.session() == nullptr || !Journal::of(*tree.session()).interruption()) return;
     Journal* const journal = &Journal::of(*tree.session());
-    const Journal::Interruption found = *journal->interruption();
+    const Journal::Interruption found = journal->interruption().value();
     const Operation& operation = found.operation;
     const auto resolve = [journal, atMs = operation.atMs] { journal->resolveInterruption(atMs); };
     if (found.complete) {

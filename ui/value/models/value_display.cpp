@@ -109,7 +109,7 @@ zk::Result<std::string> shellBytes(const ValueDocument& document, std::string_vi
 
     const BytesOrWhy stored = document.ofText(text);
     if (!stored) return zk::Error{zk::Errc::Malformed, zk::Sentence::data(stored.why.toStdString())};
-    return *stored.bytes;
+    return stored.bytes.value();
 }
 
 } // namespace viv

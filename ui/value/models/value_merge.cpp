@@ -34,8 +34,8 @@ std::string ValueMerge::displayed(const std::string& text) const {
 }
 
 std::vector<int> ValueMerge::linesChangedBy(const std::vector<JsonSide>& choices) const {
-    const std::string now = displayed(json_->text);
-    const std::string other = displayed(zk::formats::mergeJson(base_, mine_, theirs_, choices)->text);
+    const std::string now = displayed(json_.value().text);
+    const std::string other = displayed(zk::formats::mergeJson(base_, mine_, theirs_, choices).value().text);
     std::vector<int> lines;
     for (const Change& change : changesBetween(linesOf(other), linesOf(now)))
         for (std::size_t line = change.bFrom; line < std::max(change.bTo, change.bFrom + 1); ++line)
@@ -55,8 +55,9 @@ std::vector<int> ValueMerge::conflictLines() const {
     }
     std::vector<int> lines;
     for (std::size_t conflict = 0; conflict < conflicts(); ++conflict) {
-        const std::string text = lines_->conflict(conflict).text();
-        const int first = lines_->lineOf(conflict), count = std::max(1, int(std::ranges::count(text, '\n')));
+        const std::string text = lines_.value().conflict(conflict).text();
+        const int first = lines_.value().lineOf(conflict),
+                  count = std::max(1, int(std::ranges::count(text, '\n')));
         for (int line = first; line < first + count; ++line)
             lines.push_back(line);
     }

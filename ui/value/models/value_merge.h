@@ -16,13 +16,13 @@ class ValueMerge {
     // Returns true if the texts are JSON and were merged by key.
     bool isByKey() const { return json_.has_value(); }
     // Returns the number of keys, or groups of lines, that both sides changed differently.
-    std::size_t conflicts() const { return json_ ? json_->collisions.size() : lines_->conflicts(); }
+    std::size_t conflicts() const { return json_ ? json_->collisions.size() : lines_.value().conflicts(); }
     // Returns the key of a conflict, as "db.pool". Requires isByKey().
-    const std::string& keyOf(std::size_t conflict) const { return json_->collisions[conflict]; }
+    const std::string& keyOf(std::size_t conflict) const { return json_.value().collisions[conflict]; }
     // Resolves a conflict. Side::MineThenTheirs is not available for keys.
     void choose(std::size_t conflict, Side side);
     // Returns the merged text as it is to be saved.
-    std::string text() const { return json_ ? json_->text : lines_->text(); }
+    std::string text() const { return json_ ? json_->text : lines_.value().text(); }
 
     // Returns a text as it is displayed: JSON is indented, so that every key has its own line.
     std::string displayed(const std::string& text) const;

@@ -104,8 +104,9 @@ QLayout* CodecRulesDialog::makeList() {
     };
 
     const auto moveBy = [this](int step) {
-        std::swap(rules_[std::size_t(row())], rules_[std::size_t(row() + step)]);
-        showRules(row() + step);
+        const int target = row() + step;
+        std::swap(rules_[std::size_t(row())], rules_[std::size_t(target)]);
+        showRules(target);
     };
 
     addButton(tr("&Add rule"), "addRule", [this] {

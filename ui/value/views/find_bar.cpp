@@ -66,7 +66,7 @@ QLayout* FindBar::makeFindRow() {
     set.addButton(*before, "value.previousMatch", tr("Previous match"), "Shift+F3");
     connect(before, &QToolButton::clicked, this, [this] { goToMatch(Move::Previous); });
     connect(next, &QToolButton::clicked, this, [this] { goToMatch(Move::Next); });
-    connect(close, &QToolButton::clicked, this, &FindBar::close);
+    connect(close, &QToolButton::clicked, this, &FindBar::dismiss);
     connect(searchText_, &QLineEdit::textChanged, this, [this] { search(Move::Nearest); });
     for (const QCheckBox* option : {matchCase_, expression_})
         connect(option, &QCheckBox::toggled, this, [this] { search(Move::Nearest); });
@@ -113,7 +113,7 @@ void FindBar::open(Mode mode) {
     search(Move::Nearest);
 }
 
-void FindBar::close() {
+void FindBar::dismiss() {
     task_.cancel();
     editor_.highlight({});
     hide();
@@ -165,7 +165,7 @@ void FindBar::takeMatches(const zk::Result<std::vector<TextRange>>& found) {
                        int(hiddenMatches_)),
                     false);
 
-    editor_.highlight(*matches_);
+    editor_.highlight(matches_.value());
     goToMatch(pendingMove_);
 }
 
@@ -240,7 +240,7 @@ bool FindBar::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::KeyPress) return false;
     const auto* key = static_cast<QKeyEvent*>(event);
     if (key->key() == Qt::Key_Escape) {
-        close();
+        dismiss();
         return true;
     }
     if (key->key() != Qt::Key_Return && key->key() != Qt::Key_Enter) return false;

@@ -27,7 +27,8 @@ class FindBar : public QWidget {
 
     // Shows the bar, with the editor's selection as the search text.
     void open(Mode mode);
-    void close();
+    // Hides the bar, and returns the focus to the editor.
+    void dismiss();
     // Searches again without moving the cursor. Call it if the text changes while the editor's signals are
     // blocked.
     void noticeNewText();

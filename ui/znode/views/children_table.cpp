@@ -47,7 +47,7 @@ void ChildrenTable::focusInEvent(QFocusEvent* event) {
     const bool isReturning = reason == Qt::PopupFocusReason || reason == Qt::MenuBarFocusReason ||
                              reason == Qt::ActiveWindowFocusReason;
     if (!currentIndex().isValid() && (isReturning || selectionModel()->hasSelection()))
-        return QAbstractScrollArea::focusInEvent(event);
+        return QAbstractScrollArea::focusInEvent(event); // NOLINT(bugprone-parent-virtual-call)
     Table::focusInEvent(event);
 }
 

@@ -33,6 +33,7 @@ class EnsembleSettingsMap {
         insert(first, last);
     }
 
+    // NOLINTNEXTLINE(bugprone-unhandled-self-assignment): The maps are compared instead.
     constexpr EnsembleSettingsMap& operator=(const EnsembleSettingsMap& other) {
         if (map_ != other.map_) map() = other.map();
         return *this;
