@@ -12080,14 +12080,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>新值第 %1 行中的敏感信息被掩码 *** 代替了。</translation>
     </message>
     <message>
-        <source>The new value starts with a byte order mark, unlike the current one.</source>
-        <translation>新值以字节顺序标记（BOM）开头，而当前值没有。</translation>
-    </message>
-    <message>
-        <source>The current value is UTF-8 text, but the new one has another encoding.</source>
-        <translation>当前值是 UTF-8 文本，但新值使用了其他编码。</translation>
-    </message>
-    <message>
         <source>Stop the applications that write. Check that dataDir and dataLogDir are persistent, and keep any server or backup that still has the earlier data. Clients that have seen a later zxid cannot reconnect until they restart. If the data was reset on purpose, restart the clients and the monitoring.</source>
         <translation>请停止会写入的应用。请检查 dataDir 和 dataLogDir 是否位于持久存储上，并保留仍有原先数据的服务器或备份。见过更大 zxid 的客户端在重启之前无法重新连接。如果数据是有意重置的，请重启客户端并重新开始监控。</translation>
     </message>
@@ -12182,10 +12174,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>The current value is compressed or encoded, but the new one is plain text.</source>
         <translation>当前值经过压缩或编码，而新值是纯文本。</translation>
-    </message>
-    <message>
-        <source>The current value is plain text, but the new one is compressed.</source>
-        <translation>当前值是纯文本，而新值经过压缩。</translation>
     </message>
     <message>
         <source>Line %1 of the new value starts an unresolved merge conflict.</source>
@@ -12450,6 +12438,34 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 {ACL was|ACLs were} not compared, because only values were read from the source.</source>
         <translation>有 %1 个 ACL 未比较，因为只从源中读取了值。</translation>
+    </message>
+    <message>
+        <source>UTF-8 text</source>
+        <translation>UTF-8 文本</translation>
+    </message>
+    <message>
+        <source>UTF-8 text with a byte order mark</source>
+        <translation>带字节顺序标记的 UTF-8 文本</translation>
+    </message>
+    <message>
+        <source>%1 inside %2</source>
+        <translation>%2 中的 %1</translation>
+    </message>
+    <message>
+        <source>The encoding changes from %1 to %2.</source>
+        <translation>编码将从“%1”变为“%2”。</translation>
+    </message>
+    <message>
+        <source>The bytes after the compressed data change too, but cannot be shown as text.</source>
+        <translation>压缩数据之后的字节也会改变，但无法显示为文本。</translation>
+    </message>
+    <message>
+        <source>binary data</source>
+        <translation>二进制数据</translation>
+    </message>
+    <message>
+        <source>%1 text</source>
+        <translation>%1 文本</translation>
     </message>
 </context>
 <context>
@@ -25680,6 +25696,10 @@ You see a preview before anything is written.</source>
     <message>
         <source>only the ACL differs</source>
         <translation>仅 ACL 不同</translation>
+    </message>
+    <message>
+        <source>This ephemeral znode belongs to another session, and cannot be restored.</source>
+        <translation>此临时节点属于另一个会话，删除后无法恢复。</translation>
     </message>
 </context>
 <context>

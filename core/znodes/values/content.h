@@ -14,6 +14,7 @@ struct Content {
     std::string bytes;     // The text in UTF-8 without a byte order mark, or else the innermost known bytes.
     bool isText = false;   // True if `bytes` is the text that the console displays, in its stored layout.
     Sentence problem = {}; // If set, it explains why a part of the value is missing from `bytes`.
+    Sentence form = {};    // A Decode function names the encoding and codecs of a text here, as in "GBK".
 };
 
 // Decodes a value with the console's codecs. A program without them passes a null function.

@@ -69,28 +69,45 @@ std::optional<std::size_t> conflictLineOf(const Buffer* bytes) {
     return 1 + std::ranges::count(std::string_view(text).substr(0, start), '\n');
 }
 
+// Describes how a value is stored, as in "gzip, UTF-8". Returns an empty sentence if that is unknown.
+Sentence storedFormOf(const std::string& path, const std::string& bytes, const Decode& decode) {
+    const Unpacked value = unpack(bytes);
+    const bool isCompressed = value.packing != formats::Packing::None;
+
+    if (!value.content.isText) {
+        const Content decoded = contentOf(path, bytes, decode);
+        if (decoded.isText) return decoded.form;
+        return isCompressed ? nameOf(value.packing) : Sentence();
+    }
+
+    const Sentence text =
+        value.byteOrderMark.empty() ? Core::tr("UTF-8 text") : Core::tr("UTF-8 text with a byte order mark");
+    return isCompressed ? Core::tr("%1 inside %2", text, nameOf(value.packing)) : text;
+}
+
+// Returns the bytes after the compressed stream that no codec decodes.
+std::string_view trailerOf(const std::string& bytes) {
+    const formats::Packing packing = unpack(bytes).packing;
+    if (packing == formats::Packing::None) return {};
+    return std::string_view(bytes).substr(bytes.size() - unknownTrailerBytes(bytes, packing));
+}
+
 // A review compares decoded texts, so it does not show that a value is stored in another form.
 Sentence encodingChange(const std::string& path, const std::string& before, const std::string& after,
                         const Decode& decode) {
     if (before.empty() || after.empty()) return {};
 
-    const Unpacked oldValue = unpack(before), newValue = unpack(after);
-    const bool wasEncoded = oldValue.packing != formats::Packing::None || contentOf(path, before, {}).problem;
-    if (wasEncoded && formats::isPlainText(after))
+    const Sentence oldForm = storedFormOf(path, before, decode), newForm = storedFormOf(path, after, decode);
+    if (oldForm && newForm && oldForm != newForm)
+        return Core::tr("The encoding changes from %1 to %2.", oldForm, newForm);
+
+    const bool hasUnknownEncoding = !oldForm && contentOf(path, before, {}).problem;
+    if (hasUnknownEncoding && formats::isPlainText(after))
         return Core::tr("The current value is compressed or encoded, but the new one is plain text.");
-    if (formats::isPlainText(before) && newValue.packing != formats::Packing::None)
-        return Core::tr("The current value is plain text, but the new one is compressed.");
-    if (!oldValue.content.isText) return {};
 
-    if (newValue.content.isText) {
-        const bool gainsMark = oldValue.byteOrderMark.empty() && !newValue.byteOrderMark.empty();
-        return gainsMark ? Core::tr("The new value starts with a byte order mark, unlike the current one.")
-                         : Sentence();
-    }
-
-    const bool isOtherText = !isUtf8(newValue.content.bytes) && contentOf(path, after, decode).isText;
-    return isOtherText ? Core::tr("The current value is UTF-8 text, but the new one has another encoding.")
-                       : Sentence();
+    if (trailerOf(before) != trailerOf(after))
+        return Core::tr("The bytes after the compressed data change too, but cannot be shown as text.");
+    return {};
 }
 
 } // namespace

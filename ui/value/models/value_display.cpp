@@ -14,12 +14,24 @@ ValueDecoder decoderFor(const ViewChoices* choices) {
     return [](const zk::Buffer& bytes, std::string_view path) { return documentOf(bytes, path, {}); };
 }
 
+// Binary formats are not distinguished, because they are often guessed from a few bytes.
+static zk::Sentence storedFormOf(const ValueDocument& document) {
+    const Reading& reading = document.reading();
+    const bool isBinary = reading.codecs.format != nullptr || document.isJava();
+    zk::Sentence form = isBinary ? zk::Core::tr("binary data") : zk::Core::tr("%1 text", reading.encoding);
+
+    for (const zk::codecs::Codec* codec : {reading.codecs.framing, reading.codecs.compression})
+        if (codec != nullptr) form = zk::Core::tr("%1 inside %2", form, codec->name);
+    return form;
+}
+
 zk::values::Decode contentDecoder(ValueDecoder decode) {
     return [decode = std::move(decode)](const std::string& path, const std::string& bytes) {
         const ValueDocument document = decode(bytes, path);
         const std::optional<std::string> text = readableText(document);
         return zk::values::Content{text ? document.storedText(*text) : document.content(), text.has_value(),
-                                   zk::Sentence::data(document.notice().toStdString())};
+                                   zk::Sentence::data(document.notice().toStdString()),
+                                   storedFormOf(document)};
     };
 }
 

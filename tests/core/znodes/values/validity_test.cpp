@@ -42,7 +42,9 @@ TEST(ValueValidity, ChecksTextInAnUnknownEncoding) {
 }
 
 TEST(ValueValidity, ReportsAChangeOfTheEncoding) {
-    const Decode readsGbk = [](const std::string&, const std::string&) { return Content{"a=中", true}; };
+    const Decode readsGbk = [](const std::string&, const std::string&) {
+        return Content{"a=中", true, {}, Sentence::data("GBK")};
+    };
     EXPECT_TRUE(warns("/a", "a=中", "a=\xD6\xD0", readsGbk));
     EXPECT_TRUE(warns("/a", "a=1",
                       "\xEF\xBB\xBF"

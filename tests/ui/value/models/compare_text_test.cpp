@@ -2,6 +2,7 @@
 #include "ui/value/models/compare_text.h"
 
 #include "formats/packing.h"
+#include "values/validity.h"
 
 #include <gtest/gtest.h>
 
@@ -28,6 +29,32 @@ TEST(ComparedTexts, AreDecodedUnlessThatHidesTheDifference) {
     const std::string compressed = zk::formats::packed("timeout 30", zk::formats::Packing::Gzip);
     EXPECT_EQ(display(compressed, "timeout 60"), "timeout 30");
     EXPECT_TRUE(display(compressed, "timeout 30").starts_with("00000000  1f 8b"));
+}
+
+TEST(ComparedTexts, EveryDifferenceThatDecodingHidesGetsAWarning) {
+    using zk::formats::Packing;
+    const auto storedForms = [](const std::string& line) {
+        const std::string text = "# 订单服务配置，请勿手动修改\n" + line;
+        const std::string gbk = encoded(text, {}, "GBK").bytes.value();
+        return std::vector<std::string>{text,
+                                        "\xEF\xBB\xBF" + text,
+                                        gbk,
+                                        encoded(text, "\xFF\xFE", "UTF-16LE").bytes.value(),
+                                        packed(text, Packing::Gzip),
+                                        packed(text, Packing::Zlib),
+                                        packed(gbk, Packing::Gzip),
+                                        packed(text, Packing::Gzip) + packed("rule=deny", Packing::Gzip)};
+    };
+    if (std::ranges::count(encodings(), "GBK") == 0) GTEST_SKIP() << "This build of Qt has no GBK.";
+
+    const std::vector<std::string> before = storedForms("timeout=30\n"), after = storedForms("timeout=60\n");
+    const zk::values::Decode decode = contentDecoder(decoderFor(nullptr));
+    for (std::size_t from = 0; from < before.size(); ++from)
+        for (std::size_t to = 0; to < after.size(); ++to) {
+            const zk::Buffer current = before[from];
+            const zk::Sentence warning = zk::values::checkValue("/a", &current, after[to], decode);
+            EXPECT_EQ(warning.empty(), from == to) << from << " to " << to << ": " << warning;
+        }
 }
 
 TEST(ComparedTexts, ShowALineBreakThatOnlyOneSideHas) {
