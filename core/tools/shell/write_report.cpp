@@ -142,7 +142,14 @@ class WriteReport {
         if (write_.changedLines.contains(row.path)) text_ += write_.changedLines.at(row.path);
         if (row.hasInvalidValue)
             valueWarnings_ += invalidValueWarning(row.path, plan_.valueProblems.at(row.path));
+        noteCaution(row);
         noteAccess(row);
+    }
+
+    // The option -f overrides a caution, so it is reported both with and without that option.
+    void noteCaution(const plan::Row& row) {
+        if (row.caution == plan::Caution::None) return;
+        valueWarnings_ += fmt::format("Warning: {}: {}.\n", row.path, describe(row.caution).english());
     }
 
     void addUnselectedChange(const plan::Row& row) {
@@ -155,6 +162,7 @@ class WriteReport {
         }
 
         needsForce_ = true;
+        noteCaution(row);
         if (!row.setsAcl()) return addSkipped(row, "value", "it exists with a different value");
         if (!row.seen.valueDiffers) return addSkipped(row, "acl", "it exists with a different ACL");
         addSkipped(row, "valueAndAcl", "it exists with a different value and ACL");

@@ -84,6 +84,19 @@ TEST_F(ShellWrites, ExportsKeepSequenceCounters) {
     EXPECT_TRUE(mentions(run("import @/old /old"), "may repeat"));
 }
 
+TEST_F(ShellWrites, AReusedSequenceNumberGetsAWarningWithAndWithoutForce) {
+    for (const std::string queue : {"/old", "/new"}) {
+        run("create " + queue);
+        run("create -s " + queue + "/job- " + queue);
+    }
+    run("export /old @/queue");
+
+    for (const std::string options : {"", "-f -n", "-f"})
+        EXPECT_TRUE(mentions(runOn(*session, "import " + options + " @/queue /new").err,
+                             "Warning: /new/job-0000000000: an application may have reused"))
+            << options;
+}
+
 TEST_F(ShellWrites, AHandwrittenFileWarnsOnlyIfItHasSequentialNames) {
     writeFile("plain", "vivarium-branch 1\n/a\n/a/b\n");
     writeFile("queue", "vivarium-branch 1\n/q\n/q/n-0000000000\n");
