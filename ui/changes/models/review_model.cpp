@@ -24,10 +24,14 @@ ReviewModel::Category reviewCategoryOf(const plan::Row& row) {
     }
 }
 
+bool deletesLiveEphemeral(const plan::Row& row) {
+    return row.action == plan::Action::Delete && row.seen.owner == plan::SeenState::Owner::OtherSession;
+}
+
 bool hasReviewWarning(const plan::Plan& whole, const plan::Row& row) {
     if (row.action == plan::Action::None) return row.isBlocked();
     return row.caution != plan::Caution::None || row.widening != plan::Widening::None ||
-           row.risk != plan::Risk::None || row.hasInvalidValue ||
+           row.risk != plan::Risk::None || row.hasInvalidValue || deletesLiveEphemeral(row) ||
            (row.selected && row.hasAclConflict && whole.needsAclChoice());
 }
 
@@ -38,6 +42,9 @@ QString reviewWarningText(const plan::Plan& whole, const plan::Row& row) {
     for (const zk::Sentence& reason : warningsOf(row))
         sentences += ReviewModel::tr("Warning: %1.").arg(fromCore(reason));
     if (row.hasInvalidValue) sentences += fromCore(whole.valueProblems.at(row.path));
+    if (deletesLiveEphemeral(row))
+        sentences +=
+            ReviewModel::tr("This ephemeral znode belongs to another session, and cannot be restored.");
     if (row.risk == plan::Risk::Unknown)
         sentences += ReviewModel::tr("This may fail: %1.").arg(fromCore(expectedError(row.risk).sentence()));
     if (row.isExpectedToFail())
