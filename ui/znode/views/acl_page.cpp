@@ -263,7 +263,7 @@ void AclPage::showPermissions() {
     const std::vector<zk::jute::Id> all = identities();
     me_->setVisible(!ownIdentities(all).empty());
     lockOut_->setVisible(apply_->isEnabled() && locksOut(model_->acl(), all));
-    if (!session_ || path_.empty()) return mine_->clear();
+    if (!session_ || path_.empty() || !readProblem_.isEmpty()) return mine_->clear();
     QStringList who;
     for (const zk::jute::Id& identity : all)
         who += fromUtf8(identity.scheme + ":" + zk::tree::userName(identity));
