@@ -13,9 +13,9 @@ namespace zk::summary {
 
 namespace {
 
-constexpr std::string_view kSecretWords[] = {"password",   "passwd",      "passphrase", "pwd",       "secret",
-                                             "token",      "jaas",        "credential", "accesskey", "apikey",
-                                             "privatekey", "keystorekey", "storedkey",  "serverkey"};
+constexpr std::string_view kSecretWords[] = {
+    "password",  "passwd", "passphrase", "pwd",         "secret",    "token",     "jaas",  "credential",
+    "accesskey", "apikey", "privatekey", "keystorekey", "storedkey", "serverkey", "aeskey"};
 // A name whose last word is one of these describes a secret, but does not hold it.
 constexpr std::string_view kHarmlessEndings[] = {
     "file",     "filename", "filepath",  "path",    "location", "class",     "provider", "timeout",

@@ -85,6 +85,7 @@ TEST(Secrets, AreMaskedInTheFormatsOfApplications) {
         {R"({"pwd":1234,"url":"jdbc:x://h?password=a","n":1})",
          R"({"pwd":***,"url":"jdbc:x://h?password=***","n":1})"},
         {R"({"inner":"{\"apiKey\":\"a\",\"n\":1}"})", R"({"inner":"{\"apiKey\":\"***\",\"n\":1}"})"},
+        {"aes-key-value: abc", "aes-key-value: ***"},
         {"{\"credentials\": {\n\"solr\": \"a} b\"\n}, \"n\": 1}",
          "{\"credentials\": ***\n***\n***, \"n\": 1}"},
         {"\"salt=a,stored_key=b,server_key=c\"", "\"salt=a,stored_key=***"},
