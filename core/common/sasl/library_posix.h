@@ -9,6 +9,7 @@
 
 // Declares `member` in a table of functions. It points to the library's `function`, with the type that the
 // library's header gives it.
+// NOLINTNEXTLINE(bugprone-macro-parentheses): `member` is the name of a declaration.
 #define ZK_LIBRARY_FUNCTION(member, function) std::add_pointer_t<decltype(function)> member = find(#function)
 
 namespace zk::sasl::gss {

@@ -23,7 +23,8 @@ class Scripts : public ServerCommands {
         const Variable server("ZK", "127.0.0.1:" + std::to_string(port));
         const Variable userHome("HOME", folder.string());
         write("script", script + "\nexit $?\n");
-        const int status = std::system("cd && bash script < /dev/null > out 2> err");
+        const int status =
+            std::system("cd && bash script < /dev/null > out 2> err"); // NOLINT(bugprone-command-processor)
 
         std::ifstream err(folder / "err");
         return {WEXITSTATUS(status), {}, {std::istreambuf_iterator<char>(err), {}}};

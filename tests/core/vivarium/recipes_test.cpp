@@ -127,7 +127,7 @@ TEST_F(LibraryRecipes, AQueueOrdersByPriorityAndLosesNothingToTimeouts) {
     EXPECT_EQ(consumer.tryTake(0ms).value().name, name);
     EXPECT_EQ(consumer.take().data, "second");
 
-    auto produced = inBackground([&] {
+    [[maybe_unused]] const auto produced = inBackground([&] {
         for (int number = 0; number < 100; ++number)
             producer.put(std::to_string(number));
     });

@@ -20,6 +20,7 @@
 #include <QTemporaryDir>
 
 #include <algorithm>
+#include <cmath>
 #include <ctime>
 #include <random>
 
@@ -53,7 +54,7 @@ Report noisyReport(std::int64_t time) {
         setZxid(member, zk::Zxid(1 + shifted / kDay, std::uint32_t(shifted % kDay * 80)));
         setValue(member, Metric::Latency, slow ? 700 + noise(200) : 1 + noise(30));
         setValue(member, Metric::Connections, double((slow ? 17 : 30 + 5 * *member.id) + int(noise(2))));
-        setValue(member, Metric::Znodes, double(180'000 + time / 100));
+        setValue(member, Metric::Znodes, 180'000 + std::floor(double(time) / 100));
         if (member.id == 4 && ofDay / (5 * kMinute) == 282) freeze(member);
     }
     if (shifted % kDay != 0) return report;

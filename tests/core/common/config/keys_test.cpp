@@ -152,7 +152,7 @@ TEST(Keys, ANumberIsAcceptedInRangeAndReportedOutOfRange) {
         const Bounds& bounds = row.bounds;
         const std::string range = ": the value must be an integer from " + std::to_string(bounds.least) +
                                   " to " + std::to_string(bounds.most) + " (" + bounds.unit.english() + ")";
-        const std::string least = std::to_string(bounds.least), most = std::to_string(bounds.most);
+        const std::string least = std::to_string(bounds.least);
         const std::string below = std::to_string(bounds.least - 1);
         const std::string above = std::to_string(static_cast<std::uint64_t>(bounds.most) + 1);
 

@@ -562,7 +562,7 @@ TEST(Rules, ARestartIsReportedAsDataLossOnlyIfTheZxidDecreased) {
         std::mt19937 random(seed);
         Model model;
         model.srvrOnly = random() % 2 == 0;
-        model.zxid = Zxid(1 + random() % 3, 100);
+        model.zxid = Zxid(1 + int(random() % 3), 100);
         model.writesPerSecond = static_cast<std::int64_t>(random() % 10);
         model.poll(3);
         stopServers(model, static_cast<int>(1 + random() % 100));

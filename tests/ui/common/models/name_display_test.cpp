@@ -33,7 +33,7 @@ TEST(ElidedPath, NeighboursWithLongPathsLookDifferent) {
             model.appendRow(item);
         }
 
-        const int width = metrics.horizontalAdvance(QString(30 + random() % 40, u'0'));
+        const int width = metrics.horizontalAdvance(QString(30 + int(random() % 40), u'0'));
         QString above;
         for (int row = 0; row < model.rowCount(); ++row) {
             const QString text = elidedPath(model.index(row, 0), metrics, width);
