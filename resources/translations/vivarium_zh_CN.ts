@@ -13011,6 +13011,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <extracomment>%2 is &quot;just now&quot;, or an age such as &quot;13 s ago&quot;.</extracomment>
         <translation>服务器 %1 当选 Leader（%2）</translation>
     </message>
+    <message>
+        <source>Server %1 last reported: %2.</source>
+        <translation>服务器 %1 最近报告：%2。</translation>
+    </message>
+    <message>
+        <source>Server %1 became the leader %2</source>
+        <translation>服务器 %1 成为 Leader（%2）</translation>
+    </message>
 </context>
 <context>
     <name>LogsPanel</name>
@@ -13388,14 +13396,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>各得 1 票</translation>
     </message>
     <message>
-        <source>Server %1 was predicted to win, but a majority had already chosen another server.</source>
-        <translation>原本预测服务器 %1 当选，但过半服务器此前已选定了另一台。</translation>
-    </message>
-    <message>
-        <source>Server %1 was predicted to win, but its vote did not reach server %2 before the final wait ended.</source>
-        <translation>原本预测服务器 %1 当选，但最后的等待结束时，它的选票还没有到达服务器 %2。</translation>
-    </message>
-    <message>
         <source>No leader possible</source>
         <translation>无法选出 Leader</translation>
     </message>
@@ -13752,16 +13752,24 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>服务器 %1 没有报告任何事件，因此它们的状态和选票未知。</translation>
     </message>
     <message>
-        <source>A quorum supports server %1. Its voters: %2.</source>
-        <translation>支持服务器 %1 的服务器已达到法定人数：%2。</translation>
-    </message>
-    <message>
         <source>Server %1 still reports LEADING, but it cannot commit in its old epoch, %2.</source>
         <translation>服务器 %1 仍报告 LEADING，但它无法在旧的纪元 %2 中提交写入。</translation>
     </message>
     <message>
         <source>Fewer servers than a quorum respond. If the others are down, the leader will resign.</source>
         <translation>有响应的服务器不足法定人数。如果其余服务器已宕机，Leader 将主动卸任。</translation>
+    </message>
+    <message>
+        <source>A quorum supports server %1.</source>
+        <translation>支持服务器 %1 的服务器已达到法定人数。</translation>
+    </message>
+    <message>
+        <source>Server %1 is not synchronised with it, and serves no clients.</source>
+        <translation>服务器 %1 尚未与它同步，不为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>Servers %1 are not synchronised with it, and serve no clients.</source>
+        <translation>服务器 %1 尚未与它同步，不为客户端提供服务。</translation>
     </message>
 </context>
 <context>
@@ -14254,18 +14262,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>只有一致的选票达到法定人数，选举才会结束。</translation>
     </message>
     <message>
-        <source>Server %1 has discarded what was never committed</source>
-        <translation>服务器 %1 丢弃了从未提交的写入</translation>
-    </message>
-    <message>
-        <source>Servers %1 have discarded what was never committed</source>
-        <translation>服务器 %1 丢弃了从未提交的写入</translation>
-    </message>
-    <message>
-        <source>The new leader does not have %1, so %2 removed it before any client was served.</source>
-        <translation>新的 Leader 没有 %1，因此在恢复服务之前，%2 就已删除了它。</translation>
-    </message>
-    <message>
         <source>A reconfiguration changes the voters</source>
         <translation>重新配置改变了投票成员</translation>
     </message>
@@ -14728,6 +14724,22 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>Server %1 is not a member. Before it is added or after it is removed, it can follow but not vote.</source>
         <translation>服务器 %1 不是集群成员。在加入之前或移除之后，它可以跟随 Leader，但不能投票。</translation>
+    </message>
+    <message>
+        <source>%1 had been committed, but the new leader does not have it. %2 removed it, so that write is lost.</source>
+        <translation>%1 已经提交，但新的 Leader 没有它。%2 将其删除，因此这次写入丢失了。</translation>
+    </message>
+    <message>
+        <source>The new leader does not have %1, so %2 removed it.</source>
+        <translation>新的 Leader 没有 %1，因此 %2 将其删除。</translation>
+    </message>
+    <message>
+        <source>Server %1 has discarded what the new leader lacks</source>
+        <translation>服务器 %1 丢弃了新的 Leader 没有的写入</translation>
+    </message>
+    <message>
+        <source>Servers %1 have discarded what the new leader lacks</source>
+        <translation>服务器 %1 丢弃了新的 Leader 没有的写入</translation>
     </message>
 </context>
 <context>
@@ -19184,10 +19196,6 @@ What to do: %2</source>
         <translation>恢复全部链路(&amp;K)</translation>
     </message>
     <message>
-        <source>Wipe the disk of server %1? On its next start, it copies the data from the other servers. Data that exists only on this server will be lost.</source>
-        <translation>要清空服务器 %1 的磁盘吗？它下次启动时会从其他服务器复制数据。只存在于这台服务器上的数据将会丢失。</translation>
-    </message>
-    <message>
         <source>W&amp;ipe disk</source>
         <translation>清空磁盘(&amp;I)</translation>
     </message>
@@ -19258,6 +19266,10 @@ What to do: %2</source>
     <message>
         <source>More</source>
         <translation>更多</translation>
+    </message>
+    <message>
+        <source>Wipe the disk of server %1? On its next start, it copies the data from the other servers. Even a committed write is lost if no other server of the next quorum has it.</source>
+        <translation>要清空服务器 %1 的磁盘吗？下次启动时，它会从其他服务器复制数据。如果组成下一个法定人数的其他服务器都没有某次写入，即使它已提交也会丢失。</translation>
     </message>
 </context>
 <context>

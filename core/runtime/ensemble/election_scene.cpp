@@ -288,12 +288,7 @@ void ElectionScene::updateFinalizeWait(Sid sid, Instant at) {
 }
 
 void ElectionScene::decide(Sid sid, const ElectionDecided& decided) {
-    SceneServer& server = servers.at(sid);
-    if (decided.vote.leader == sid && !server.inferred) { // An inferred server's vote is not known.
-        const Prediction expected = predict();
-        outcome = {sid, expected, expected.leader == sid || server.heard.contains(expected.leader.sid_)};
-    }
-    server.decision = decided.vote;
+    servers.at(sid).decision = decided.vote;
     adoptDecision(sid);
 }
 

@@ -115,18 +115,6 @@ class ElectionScene {
     std::set<std::pair<Sid, Sid>> cuts;          // (from, to): `to` receives nothing from `from`.
     std::map<SessionId, SceneSession> sessions;
 
-    // The winner of the last election, and the prediction just before it was decided.
-    struct Outcome {
-        Sid leader = 0;
-        Prediction expected;
-        bool heard = true; // True if the leader had received the predicted winner's vote.
-        bool cameTrue() const {
-            return expected.kind != Prediction::Kind::WillLead || expected.leader == leader;
-        }
-        bool operator==(const Outcome&) const = default;
-    };
-    std::optional<Outcome> outcome;
-
     // Returns the server's ID. If that is unknown, returns the part of its address that distinguishes it,
     // such as "zk-a" or ":2182". No two servers have the same name.
     std::string nameOf(ServerKey key) const;

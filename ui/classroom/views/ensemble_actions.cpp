@@ -282,7 +282,7 @@ void EnsembleActions::wipe(Sid sid) {
         if (of && of == ensemble_) of->act(Verb::Wipe, sid);
     };
     question_->ask(tr("Wipe the disk of server %1? On its next start, it copies the data from the other "
-                      "servers. Data that exists only on this server will be lost.")
+                      "servers. Even a committed write is lost if no other server of the next quorum has it.")
                        .arg(sid),
                    tr("W&ipe disk"), act, Question::Focus::Takes);
 }

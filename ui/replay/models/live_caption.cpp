@@ -133,6 +133,26 @@ ProtocolText::Caption polledCaption(const Recording& recording, const ElectionSc
     return caption;
 }
 
+// Quotes the last reason that a server has given for failing to join this leader, if there is one.
+QString whyNotJoined(const Recording& recording, const ElectionScene& scene, const LeaderTerm& term,
+                     Instant moment) {
+    const std::set<ServerKey> waiting = ProtocolText::unsynchronised(scene, term.leader);
+    QString text;
+    for (const auto& [key, changes] : recording.changes()) {
+        if (!waiting.contains(key)) continue;
+
+        for (const std::size_t index : changes) {
+            const zk::trace::Event& event = recording.events()[index];
+            const auto& changed = *event.as<zk::trace::StateChanged>();
+            const bool isInTerm = event.at > term.from && event.at <= moment;
+            if (isInTerm && changed.state == ServerState::Looking && changed.why)
+                text = LiveText::tr("Server %1 last reported: %2.")
+                           .arg(nameOf(scene, key), fromCore(changed.why));
+        }
+    }
+    return text;
+}
+
 QString observersText(const ElectionScene& scene) {
     std::set<ServerKey> observers;
     for (const auto& [key, server] : scene.servers)
@@ -163,18 +183,21 @@ LiveCaption liveCaptionOf(const Recording& recording, Instant moment, Instant no
     if (prediction.kind == Prediction::Kind::TooFew && !scene.votesInGroups())
         caption.text.reason = missingVotersText(scene, prediction);
 
-    QString change;
+    QString change, refusal;
     const auto term = std::ranges::find(terms.rbegin(), terms.rend(), prediction.leader, &LeaderTerm::leader);
     if (prediction.kind == Prediction::Kind::HasLeader && term != terms.rend() && term->end == nullptr &&
         term->from != Instant::min()) {
+        // The successor of a leader that a reconfiguration removes sends no vote.
+        const bool hasVoted = scene.servers.at(term->leader).sent.has_value();
         //: %2 is "just now", or an age such as "13 s ago".
-        caption.text.title = LiveText::tr("Server %1 was elected %2")
-                                 .arg(nameOf(scene, term->leader))
-                                 .arg(timeSince(term->from, now));
+        const QString title = hasVoted ? LiveText::tr("Server %1 was elected %2")
+                                       : LiveText::tr("Server %1 became the leader %2");
+        caption.text.title = title.arg(nameOf(scene, term->leader), timeSince(term->from, now));
         caption.election = recording.electionAt(term->from, std::chrono::seconds(1));
         if (term + 1 != terms.rend()) change = whyLeaderChanged(recording, term[1], *term);
+        refusal = whyNotJoined(recording, scene, *term, moment);
     }
-    caption.text.reason = oneAfterTheOther({change, caption.text.reason, observersText(scene)});
+    caption.text.reason = oneAfterTheOther({change, caption.text.reason, refusal, observersText(scene)});
     return caption;
 }
 

@@ -261,27 +261,20 @@ ProtocolText::Caption describeVisibleServers(const ElectionScene& scene,
     return caption;
 }
 
-// Lists the voters that support the leader now, or explains why the predicted server lost the election.
+// A vote for the leader does not prove that a server has joined it, so this names those that have not.
 QString explainLeader(const ElectionScene& scene, ServerKey leader) {
     if (scene.servers.at(leader).state == ServerState::Standalone)
         return ProtocolText::tr("There is no other candidate.");
 
-    const auto& outcome = scene.outcome;
-    if (!outcome || outcome->leader != leader || outcome->cameTrue())
-        return ProtocolText::tr("A quorum supports server %1. Its voters: %2.")
-            .arg(nameOf(scene, leader))
-            .arg(ProtocolText::list(scene, votersFor(scene, leader)));
+    QString quorum = ProtocolText::tr("A quorum supports server %1.").arg(nameOf(scene, leader));
+    const std::set<ServerKey> waiting = ProtocolText::unsynchronised(scene, leader);
+    if (waiting.empty()) return quorum;
 
-    const ServerKey expected = outcome->expected.leader;
-    return outcome->heard
-               ? ProtocolText::tr(
-                     "Server %1 was predicted to win, but a majority had already chosen another server.")
-                     .arg(nameOf(scene, expected))
-               : ProtocolText::tr(
-                     "Server %1 was predicted to win, but its vote did not reach server %2 before the "
-                     "final wait ended.")
-                     .arg(nameOf(scene, expected))
-                     .arg(nameOf(scene, leader));
+    const QString text =
+        waiting.size() == 1
+            ? ProtocolText::tr("Server %1 is not synchronised with it, and serves no clients.")
+            : ProtocolText::tr("Servers %1 are not synchronised with it, and serve no clients.");
+    return oneAfterTheOther({quorum, text.arg(ProtocolText::list(scene, waiting))});
 }
 
 } // namespace
@@ -294,8 +287,18 @@ QString ProtocolText::stateOf(const SceneServer& server) {
     return server.hasNoLog ? tr("UNKNOWN") : of(server.state, server.inferred);
 }
 
+std::set<ServerKey> ProtocolText::unsynchronised(const ElectionScene& scene, ServerKey leader) {
+    std::set<ServerKey> servers;
+    for (const auto& [key, server] : scene.servers)
+        if (key != leader && server.isUp() && server.phase != Phase::Broadcast && scene.joined(key, leader))
+            servers.insert(key);
+    return servers;
+}
+
+// A poll returns only a zxid. That of a follower is still from the previous epoch until the next write.
 QString ProtocolText::epochOf(const SceneServer& server) {
-    const bool isKnown = server.zxid || (!server.inferred && server.epoch > 0);
+    const bool leads = server.state == ServerState::Leading || server.state == ServerState::Standalone;
+    const bool isKnown = server.inferred ? leads && server.zxid : server.zxid || server.epoch > 0;
     return isKnown ? QString::number(server.epoch) : QStringLiteral("\u2013");
 }
 

@@ -27,6 +27,8 @@ class ProtocolText {
     static QString stateOf(const SceneServer& server);
     // Returns the server's epoch, or a dash if that is unknown.
     static QString epochOf(const SceneServer& server);
+    // Returns the running servers that can reach this leader, but have not finished synchronising with it.
+    static std::set<ServerKey> unsynchronised(const ElectionScene& scene, ServerKey leader);
     // Returns true if the servers are only polled, so that their votes are unknown.
     static bool isPolled(const ElectionScene& scene);
     // Names the servers of which nothing is recorded, or returns an empty string if there are none.

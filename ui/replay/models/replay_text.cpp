@@ -304,16 +304,25 @@ QString whyStillLooking(const ReplayStep& step, const ElectionScene& scene) {
                : ReplayText::tr("An election ends only when a quorum agrees.");
 }
 
-// Names the user's own write if it is among the removed entries, or else the last of them.
+// Names the user's own write if it is among the removed entries, or else the last of them. A committed entry
+// comes first, because losing it is the exception.
 ProtocolText::Caption truncationCaption(const ReplayStep& step) {
-    const ReplayStep::Part& part = firstPartOf(step);
-    const auto own = std::ranges::find_if(
-        part.removed, [](const auto& entry) { return entry.path.starts_with(WriteClient::kPath); });
-    const zk::Zxid zxid = (own != part.removed.end() ? *own : part.removed.back()).zxid;
-    return {aboutServers(step, ReplayText::tr("Server %1 has discarded what was never committed"),
-                         ReplayText::tr("Servers %1 have discarded what was never committed")),
-            ReplayText::tr("The new leader does not have %1, so %2 removed it before any client was served.")
-                .arg(zxidText(zxid), fromUtf8(zk::jute::name(part.method)))};
+    const auto rank = [](const zk::ensemble::LogEntry& entry) {
+        return std::tuple(entry.committed, entry.path.starts_with(WriteClient::kPath), entry.zxid);
+    };
+    const ReplayStep::Part* part = &firstPartOf(step);
+    const zk::ensemble::LogEntry* named = &part->removed.back();
+    for (const auto& [sid, each] : step.servers)
+        for (const zk::ensemble::LogEntry& entry : each.removed)
+            if (rank(entry) > rank(*named)) std::tie(part, named) = std::pair(&each, &entry);
+
+    const QString reason = named->committed
+                               ? ReplayText::tr("%1 had been committed, but the new leader does not have it. "
+                                                "%2 removed it, so that write is lost.")
+                               : ReplayText::tr("The new leader does not have %1, so %2 removed it.");
+    return {aboutServers(step, ReplayText::tr("Server %1 has discarded what the new leader lacks"),
+                         ReplayText::tr("Servers %1 have discarded what the new leader lacks")),
+            reason.arg(zxidText(named->zxid), fromUtf8(zk::jute::name(part->method)))};
 }
 
 // Explains that the step's new leader has committed a stalled write of the user, or returns an empty string.

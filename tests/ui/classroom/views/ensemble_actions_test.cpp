@@ -30,7 +30,7 @@ TEST(EnsembleActions, AnActionInThePastForksTheSimulation) {
     three.go(60000);
     EXPECT_EQ(stateOf(three, 2), ServerState::Leading) << "3 never led in this story";
     EXPECT_EQ(three.ensemble.recording().countAt(three.at(99)), before);
-    EXPECT_EQ(three.ensemble.scene().outcome->leader, 2);
+    EXPECT_EQ(three.ensemble.scene().predict().leader, 2);
 }
 
 TEST(EnsembleActions, AnActionDuringPlaybackTakesEffectAtThePlaybackPosition) {

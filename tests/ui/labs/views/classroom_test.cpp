@@ -93,8 +93,7 @@ TEST_F(Classroom, ShowsTheElectedLeaderOfALabAndTheReason) {
     ensemble.act(ClassroomEnsemble::Verb::Crash, first);
     ASSERT_TRUE(wait([&] { return leader() != 0 && leader() != first; }));
     EXPECT_EQ(ensemble.scene().servers.at(first).state, ServerState::Crashed);
-    ASSERT_TRUE(ensemble.scene().outcome);
-    EXPECT_TRUE(ensemble.scene().outcome->cameTrue());
+    EXPECT_EQ(ensemble.scene().predict().leader, leader());
     EXPECT_FALSE(ensemble.recording().messages().empty());
 }
 

@@ -213,7 +213,8 @@ TEST(ClassroomTruth, HoldsForPolledEnsembles) {
             for (zk::health::Member& member : report.members) {
                 member.state =
                     member.id == leader ? zk::health::State::Leading : zk::health::State::Following;
-                member.zxid = zk::Zxid(epoch, 0);
+                // Until the next write, a follower reports the last zxid of the previous epoch.
+                member.zxid = member.id == leader || epoch == 2 ? zk::Zxid(epoch, 0) : zk::Zxid(epoch - 1, 5);
                 if (member.id == leader) title = "epoch " + std::to_string(epoch);
                 if (member.id == leader) leaderAddress = member.address;
                 if (!hasIds) member.id.reset();
@@ -222,6 +223,11 @@ TEST(ClassroomTruth, HoldsForPolledEnsembles) {
             const Instant before = LiveEnsemble::now();
             monitors.publish(report);
             EXPECT_GE(ensemble.playback().moment(), before) << "The chart moves on without a change.";
+
+            for (const auto& [key, server] : ensemble.scene().servers) {
+                const QString shown = ProtocolText::epochOf(server);
+                EXPECT_TRUE(shown == QString::number(epoch) || shown == u"\u2013") << shown.toStdString();
+            }
 
             const Frame frame = layOutDiagram(diagramInputOf(ensemble, nullptr), {1300, 520});
             const QString drawn = drawnTexts(frame, QStringLiteral("caption")).value(0);

@@ -192,6 +192,7 @@ class WatchedEnsemble {
         for (const FaultStep& step : scenario.steps) {
             const Instant from = now();
             const int votersBefore = voters();
+            reconfiguringSince_ = step.kind >= FaultStep::Kind::AddVoter ? from : zk::kNever;
             apply(step);
             ++counts_.faults;
 
@@ -229,6 +230,22 @@ class WatchedEnsemble {
     }
 
   private:
+    // A leader that has voted was elected. If a reconfiguration has just appointed it, it was not.
+    bool namesLeader(const LiveCaption& live, Sid leader) const {
+        if (live.election == nullptr) return false;
+
+        const bool hasVoted = std::ranges::any_of(live.election->steps, [leader](const ReplayStep& step) {
+            return step.kind == ReplayStep::Kind::FirstVotes && step.servers.contains(leader);
+        });
+        const bool saysElected =
+            live.text.title.startsWith(QStringLiteral("Server %1 was elected ").arg(leader));
+        const bool saysAppointed =
+            live.text.title.startsWith(QStringLiteral("Server %1 became the leader ").arg(leader));
+
+        if (hasVoted) return saysElected;
+        return live.election->until() >= reconfiguringSince_ ? saysAppointed : saysElected || saysAppointed;
+    }
+
     // A time during which the ensemble had this many voters.
     struct Period {
         Instant from, until;
@@ -305,9 +322,9 @@ class WatchedEnsemble {
         if (!status.endsWith(count)) return "The status line is wrong: " + status.toStdString();
 
         const LiveCaption live = liveCaptionOf(recording(), moment, moment);
-        const QString title = leader == 0 ? QStringLiteral("No leader possible")
-                                          : QStringLiteral("Server %1 was elected ").arg(leader);
-        if (!live.text.title.startsWith(title) || (live.election != nullptr) != (leader != 0))
+        const bool isTrue =
+            leader == 0 ? live.text.title == QLatin1String("No leader possible") : namesLeader(live, leader);
+        if (!isTrue || (live.election != nullptr) != (leader != 0))
             return "The live caption is wrong: " + live.text.title.toStdString();
 
         const QString tally = drawnTexts(frame, QStringLiteral("tally")).value(0);
@@ -685,6 +702,7 @@ class WatchedEnsemble {
     FaultDriver driver_;
     TruthCounts& counts_;
     std::vector<Period> periods_;
+    Instant reconfiguringSince_ = zk::kNever; // It is set during a step that changes the members.
 };
 
 void checkRandomFaults(bool isReal, unsigned defaultSeeds) {

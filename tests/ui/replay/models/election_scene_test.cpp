@@ -40,9 +40,6 @@ TEST(ElectionScene, TheThirdOfFiveServersStartedInTurnLeads) {
     five.run(1000);
     EXPECT_EQ(five.server(3, 2990).state, ServerState::Leading);
     EXPECT_EQ(five.server(3, 2990).phase, Phase::Broadcast);
-    ASSERT_TRUE(five.scene(2990).outcome);
-    EXPECT_EQ(five.scene(2990).outcome->leader, 3);
-    EXPECT_TRUE(five.scene(2990).outcome->cameTrue());
 
     five.play("start 4 5");
     five.run(1000);
@@ -104,7 +101,6 @@ TEST(ElectionScene, ALongerHistoryBeatsALargerId) {
     EXPECT_EQ(expected.leader, 1);
     EXPECT_EQ(expected.edge, DecidingField::Epoch);
     EXPECT_EQ(three.scene(at + 9999).servers.at(1).state, ServerState::Leading);
-    EXPECT_TRUE(three.scene(at + 9999).outcome->cameTrue());
 }
 
 TEST(ElectionScene, TheElectionDoesNotWaitForALateServer) {
@@ -113,12 +109,8 @@ TEST(ElectionScene, TheElectionDoesNotWaitForALateServer) {
     three.run(201);
     three.play("start 3"); // Its first vote is in flight while server 2 decides.
     three.run(1000);
-    const auto& outcome = three.scene(1200).outcome;
-    ASSERT_TRUE(outcome);
-    EXPECT_EQ(outcome->leader, 2);
-    EXPECT_EQ(outcome->expected.leader, 3);
-    EXPECT_FALSE(outcome->cameTrue());
-    EXPECT_FALSE(outcome->heard);
+    EXPECT_EQ(three.server(2, 1200).state, ServerState::Leading);
+    EXPECT_EQ(three.server(3, 1200).state, ServerState::Following);
 }
 
 TEST(ElectionScene, DisconnectedServersElectNoLeader) {

@@ -27,7 +27,7 @@ TEST(LiveCaptions, StateWhoLeadsSinceWhenAndWhy) {
     five.ensemble.act(ClassroomEnsemble::Verb::Crash, 5);
     EXPECT_EQ(five.captionAfter(13'900),
               "Server 4 was elected 13 s ago. The previous leader, server 5, crashed. "
-              "A quorum supports server 4. Its voters: 1, 2, 3 and 4.");
+              "A quorum supports server 4.");
 
     five.ensemble.partition({4});
     const std::string partitioned = five.captionAfter(20'000);
@@ -36,14 +36,37 @@ TEST(LiveCaptions, StateWhoLeadsSinceWhenAndWhy) {
         << partitioned;
 }
 
+TEST(LiveCaptions, NameAServerThatRefusesTheLeader) {
+    using Verb = ClassroomEnsemble::Verb;
+    CaptionedEnsemble five(5, 0);
+    for (const Sid sid : {5, 4, 3, 2, 1}) {
+        five.captionAfter(3000);
+        five.ensemble.act(Verb::Crash, sid);
+    }
+
+    for (const Verb verb : {Verb::Wipe, Verb::Start})
+        for (const Sid sid : {1, 2, 3}) {
+            five.settle();
+            five.ensemble.act(verb, sid);
+        }
+    five.captionAfter(3000);
+    five.ensemble.act(Verb::Start, 4);
+    five.captionAfter(3000);
+
+    for (int sample = 0; sample < 20; ++sample) {
+        const std::string caption = five.captionAfter(137);
+        EXPECT_NE(caption.find("Server 4 is not synchronised"), std::string::npos) << caption;
+        EXPECT_NE(caption.find("has already accepted epoch"), std::string::npos) << caption;
+    }
+}
+
 TEST(LiveCaptions, AShortPauseOfTheLeaderIsNotAnElection) {
     CaptionedEnsemble three(3, 0);
     three.captionAfter(5000);
     three.ensemble.act(ClassroomEnsemble::Verb::Pause, 3);
     three.captionAfter(900);
     three.ensemble.act(ClassroomEnsemble::Verb::Resume, 3);
-    EXPECT_EQ(three.captionAfter(1000),
-              "Server 3 was elected 6 s ago. A quorum supports server 3. Its voters: 1, 2 and 3.");
+    EXPECT_EQ(three.captionAfter(1000), "Server 3 was elected 6 s ago. A quorum supports server 3.");
 }
 
 TEST(LiveCaptions, StateWhatAQuorumLacksAndThatObserversDoNotCount) {

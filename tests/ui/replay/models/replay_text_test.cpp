@@ -131,6 +131,22 @@ TEST(Replays, TheWriteOfAMinorityStallsAndIsTruncatedAlsoInASavedRecording) {
     EXPECT_EQ(narrationOf(ClassroomEnsemble(*saved).recording()), narrationOf(five.ensemble.recording()));
 }
 
+TEST(Replays, ACommittedWriteThatAWipeLosesIsCalledLost) {
+    using Verb = Experiment::Verb;
+    Experiment five(5);
+    for (const Sid sid : {4, 5})
+        five.act(Verb::Crash, sid, 2000);
+    five.ensemble.writeAt(2);
+    five.run(2000);
+
+    for (const Sid sid : {1, 2, 3})
+        five.act(Verb::Crash, sid, 0);
+    five.act(Verb::Wipe, 3, 100);
+    for (const Sid sid : {3, 4, 5, 1, 2})
+        five.act(Verb::Start, sid, 3000);
+    EXPECT_TRUE(five.narrates({"has succeeded", "has discarded", "had been committed"}));
+}
+
 TEST(Replays, ASplitBrainTakesThirteenSteps) {
     Experiment five(5);
     five.ensemble.partitionAndWrite({4, 5});
@@ -147,6 +163,7 @@ TEST(Replays, ASplitBrainTakesThirteenSteps) {
                                "A quorum elects server 3", "sends a write to server 3", "has succeeded",
                                "links are restored", "Servers 4 and 5 have discarded"}));
     EXPECT_TRUE(five.narrates({"Server 5 stops leading"}));
+    EXPECT_FALSE(five.narrates({"had been committed"}));
     EXPECT_FALSE(five.narrates({"The network splits", "sends a write", "The network splits"}));
 }
 
