@@ -145,8 +145,9 @@ Result<void> addCondition(Filter& filter, std::string_view key, std::string_view
 }
 
 Result<void> checkCanMatch(const Filter& filter) {
+    // A percent-encoded URL is also matched in its decoded form, which has two slashes in a row.
     for (const std::string& word : filter.words)
-        if (!tree::isValidPath("/x" + word + "x"))
+        if (word.find("://") == std::string::npos && !tree::isValidPath("/x" + word + "x"))
             return Error{Errc::Malformed,
                          Core::tr("No path can contain \"%1\". Paths have no empty names, relative names or "
                                   "control characters.",

@@ -1,5 +1,6 @@
 #include "inspect/operations.h"
 
+#include "acts/names.h"
 #include "inspect/txn_index.h"
 #include "tree/path.h"
 
@@ -66,8 +67,10 @@ class OperationMatcher {
                 return letter >= 'A' && letter <= 'Z' ? letter + ('a' - 'A') : letter;
             };
             const auto same = [&lower](char left, char right) { return lower(left) == lower(right); };
-            return word.empty() ||
-                   std::search(path.begin(), path.end(), word.begin(), word.end(), same) != path.end();
+            return word.empty() || acts::matchesName(path, [&](std::string_view form) {
+                       return std::search(form.begin(), form.end(), word.begin(), word.end(), same) !=
+                              form.end();
+                   });
         };
 
         if (!filter_.sessions.empty() && !contains(filter_.sessions, header.clientId)) return false;

@@ -1,4 +1,5 @@
 // Selects the deletions that a user is looking for, and the state from which to restore them.
+#include "acts/names.h"
 #include "base/characters.h"
 #include "inspect/check_run.h"
 #include "inspect/deletion_search.h"
@@ -154,7 +155,8 @@ Result<std::vector<Deletion>> findDeleted(const DataDirectory& directory, std::s
     DeletionList list(wanted, limits);
     DeletionQuery query;
     query.matches = [&wanted](std::string_view path) {
-        return lowered(path).find(wanted) != std::string::npos;
+        return acts::matchesName(
+            path, [&](std::string_view form) { return lowered(form).find(wanted) != std::string::npos; });
     };
     query.take = [&list](Deletion deletion) {
         list.add(std::move(deletion));

@@ -96,6 +96,17 @@ TEST_F(OperationTable, RefusesAFilterThatCannotMatch) {
     EXPECT_FALSE(findDeleted(*directory, "//app", {10}));
 }
 
+TEST_F(OperationTable, FindsAPercentEncodedNameInBothForms) {
+    const std::string path = "/app/override%3A%2F%2F10.0.0.1%3A20880%2Fshop";
+    builder.create(path);
+    builder.remove(path);
+
+    for (const char* const text : {"10.0.0.1%3A20880", "10.0.0.1:20880", "override://10.0.0.1"}) {
+        EXPECT_EQ(matching(text).size(), 2U) << text;
+        EXPECT_EQ(findDeleted(*builder.open(), text, {10}).value().size(), 1U) << text;
+    }
+}
+
 TEST_F(OperationTable, ATimeInAFilterNeedsNoQuotationMarks) {
     EXPECT_EQ(matching("from:Sun Mar 01 12:00:01 UTC 2026 apple to:3/1/26, 12:00:03 PM UTC"),
               RowTexts{"3 create /apple"});
