@@ -54,7 +54,8 @@ Excerpt valueExcerpt(const Search::Query& query, const Matcher& matcher, const s
     const zk::values::TextTest matches = [&](std::string_view text) { return matcher.matches(text); };
     const auto test = [&](std::string_view text) { return zk::values::testUnescaped(text, matches); };
     const auto match = zk::values::testValue(path, bytes, test, query.decode,
-                                             zk::values::displayedLayoutsFor(matcher.pattern()));
+                                             zk::values::displayedLayoutsFor(matcher.pattern()),
+                                             zk::values::soughtBy(matcher.pattern().text));
 
     if (!match) return match.error();
     if (match->problem) return zk::Error{zk::Errc::Malformed, match->problem};

@@ -30,6 +30,7 @@ struct FindQuery {
     std::vector<values::TextTest> name, path, value;
     std::vector<std::function<bool(const jute::Stat&)>> stat;
     std::int64_t minDepth = 0, maxDepth = 0;
+    values::Sought sought = values::Sought::Ascii; // It describes the tests of values.
 };
 
 // Returns true if the text passes all tests.
@@ -54,11 +55,14 @@ Result<void> addPatternTest(FindQuery& query, const std::string& option, const s
     if (!matcher) return matcher.error();
 
     const values::TextTest matches = std::bind_front(&matching::Matcher::matches, *matcher);
-    if (option == "regex")
+    if (option == "regex") {
         query.path.emplace_back([matches](std::string_view path) { return values::testName(path, matches); });
-    else
-        query.value.emplace_back(
-            [matches](std::string_view value) { return values::testUnescaped(value, matches); });
+        return {};
+    }
+
+    query.value.emplace_back(
+        [matches](std::string_view value) { return values::testUnescaped(value, matches); });
+    query.sought = std::max(query.sought, values::soughtBy(text));
     return {};
 }
 
@@ -194,8 +198,8 @@ class Finder : public std::enable_shared_from_this<Finder> {
         if (!data || !candidate || problem_) return;
 
         const auto test = [this](std::string_view text) { return passesAll(query_.value, text); };
-        const Result<values::ValueMatch> match =
-            values::testValue(path, data->bytes.value_or(""), test, decode_, values::Layouts::Stored);
+        const Result<values::ValueMatch> match = values::testValue(
+            path, data->bytes.value_or(""), test, decode_, values::Layouts::Stored, query_.sought);
         if (!match) {
             problem_ = acts::Failure{acts::OperationType::Read, path, match.error()};
             return;

@@ -51,6 +51,11 @@ Unpacked unpack(const std::string& bytes) {
     return value;
 }
 
+bool mayBeTextInUnknownEncoding(const Content& content) {
+    const auto isControl = [](unsigned char byte) { return byte < '\t' || (byte > '\r' && byte < ' '); };
+    return !content.isText && std::ranges::none_of(content.bytes, isControl);
+}
+
 Content contentOf(const std::string& path, const std::string& bytes, const Decode& decode) {
     if (formats::isPlainText(bytes))
         return {bytes.substr(bytes.starts_with(kUtf8Mark) ? kUtf8Mark.size() : 0), true};

@@ -26,6 +26,9 @@ using Encode = std::function<Result<std::string>(const std::string& path, const 
 // Returns the content of a value. UTF-8 text is never passed to `decode`.
 Content contentOf(const std::string& path, const std::string& bytes, const Decode& decode);
 
+// Returns true if the content was not decoded as text, although it has no control characters.
+bool mayBeTextInUnknownEncoding(const Content& content);
+
 // A value that has been decoded with the codecs that every program has: gzip, zlib and Snappy.
 struct Unpacked {
     Content content;

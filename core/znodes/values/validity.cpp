@@ -29,9 +29,7 @@ std::optional<CheckedText> textToCheck(const std::string& path, const Buffer* by
     if (bytes == nullptr || !*bytes) return CheckedText();
 
     Content content = contentOf(path, **bytes, {});
-    const auto isControl = [](unsigned char byte) { return byte < '\t' || (byte > '\r' && byte < ' '); };
-    const bool needsCodecs =
-        !content.isText && (content.problem || std::ranges::none_of(content.bytes, isControl));
+    const bool needsCodecs = (!content.isText && content.problem) || mayBeTextInUnknownEncoding(content);
     if (needsCodecs && decode) content = contentOf(path, **bytes, decode);
 
     if (content.isText) return CheckedText{std::move(content.bytes)};

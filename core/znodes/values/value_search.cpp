@@ -4,6 +4,8 @@
 #include "formats/escapes.h"
 #include "syntax/json_text.h"
 
+#include <algorithm>
+
 namespace zk::values {
 namespace {
 
@@ -43,8 +45,13 @@ Layouts displayedLayoutsFor(const matching::Pattern& pattern) {
     return mayMatchSpace ? Layouts::StoredAndIndented : Layouts::Stored;
 }
 
+Sought soughtBy(std::string_view pattern) {
+    const bool isAscii = std::ranges::all_of(pattern, [](unsigned char byte) { return byte < 0x80; });
+    return isAscii ? Sought::Ascii : Sought::OtherText;
+}
+
 Result<ValueMatch> testValue(const std::string& path, const std::string& bytes, const TextTest& test,
-                             const Decode& decode, Layouts layouts) {
+                             const Decode& decode, Layouts layouts, Sought sought) {
     Result<bool> result = test(bytes);
     const auto isUndecided = [&result] { return result && !*result; };
 
@@ -54,7 +61,10 @@ Result<ValueMatch> testValue(const std::string& path, const std::string& bytes, 
         result = testIndented(content.bytes, test);
 
     if (!result) return result.error();
-    return *result ? ValueMatch{true} : ValueMatch{false, content.problem};
+    if (*result) return ValueMatch{true};
+    if (!content.problem && sought == Sought::OtherText && mayBeTextInUnknownEncoding(content))
+        return ValueMatch{false, Core::tr("The value may be text in an encoding that was not recognised.")};
+    return ValueMatch{false, content.problem};
 }
 
 } // namespace zk::values

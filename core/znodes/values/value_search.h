@@ -20,6 +20,11 @@ enum class Layouts { Stored, StoredAndIndented };
 // Returns the layouts that the console must search. Text without white space matches both or neither.
 Layouts displayedLayoutsFor(const matching::Pattern& pattern);
 
+// ASCII text is found in the bytes of most encodings, but other text only if the value has been decoded.
+enum class Sought { Ascii, OtherText };
+// Returns the kind of text that a pattern contains.
+Sought soughtBy(std::string_view pattern);
+
 // The result of searching one value.
 struct ValueMatch {
     bool isFound = false;
@@ -28,6 +33,6 @@ struct ValueMatch {
 // Applies the test to the stored bytes, and then to the whole content. It fails if the test does. It may
 // block.
 Result<ValueMatch> testValue(const std::string& path, const std::string& bytes, const TextTest& test,
-                             const Decode& decode, Layouts layouts);
+                             const Decode& decode, Layouts layouts, Sought sought);
 
 } // namespace zk::values
