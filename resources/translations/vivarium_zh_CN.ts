@@ -11356,10 +11356,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 为了与 Leader 保持一致，丢弃了 %2 之后的事务</translation>
     </message>
     <message>
-        <source>If the other servers have lost their data or were restored from a backup, committed writes were lost, and only a backup has them. Otherwise these transactions were never committed.</source>
-        <translation>如果其他服务器丢失了数据或是从备份恢复的，那么已提交的写入已经丢失，只能从备份中找回。否则，这些事务从未被提交。</translation>
-    </message>
-    <message>
         <source>Its last transaction was %1.</source>
         <translation>它的最后一个事务是 %1。</translation>
     </message>
@@ -12466,6 +12462,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 text</source>
         <translation>%1 文本</translation>
+    </message>
+    <message>
+        <source>This is normal for writes that were not yet committed at the election. The log does not show whether they were, so run &quot;viv health&quot; to check that all servers have the same data. If the other servers have lost their data or were restored from a backup, committed writes were lost.</source>
+        <translation>对于选举时尚未提交的写入，这是正常现象。日志无法表明它们是否已提交，因此请运行“viv health”，检查所有服务器的数据是否一致。如果其他服务器丢失了数据或从备份恢复过，则已提交的写入已经丢失。</translation>
+    </message>
+    <message>
+        <source>The value may be text in an encoding that was not recognised.</source>
+        <translation>该值可能是文本，但无法识别其编码。</translation>
     </message>
 </context>
 <context>

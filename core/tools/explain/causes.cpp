@@ -426,9 +426,12 @@ std::optional<Cause> synchronisationProblem(const Server& server, const Entry& e
         return consequence(
             "log-rolled-back", Weight::Change,
             Core::tr("%1 discarded its transactions after %2 to match the leader", who, hex(entry.vote.zxid)),
-            Core::tr(
-                "If the other servers have lost their data or were restored from a backup, committed writes "
-                "were lost, and only a backup has them. Otherwise these transactions were never committed."),
+            Core::tr("This is normal for writes that were not yet committed at the election. The log does "
+                     "not show "
+                     "whether they were, so run \"viv health\" to check that all servers have the same data. "
+                     "If the "
+                     "other servers have lost their data or were restored from a backup, committed writes "
+                     "were lost."),
             entry.learnerZxid > entry.vote.zxid
                 ? Core::tr("Its last transaction was %1.", hex(entry.learnerZxid))
                 : Sentence());
