@@ -12,9 +12,11 @@ conda_prefix() {
     echo "This check installs packages from conda-forge. Install micromamba, and then run it again." >&2
     return 1
   fi
-  [ ! -d "$prefix/conda-meta" ] || action=install # The list has changed: add to the existing packages.
-  micromamba "$action" --quiet --yes --override-channels --channel conda-forge --prefix "$prefix" --file "$list" "$@" &&
-    cp "$list" "$prefix/packages.txt"
+  if [ -d "$prefix/conda-meta" ]; then action=install; else rm -rf "$prefix"; fi # A failed installation is started again.
+  mkdir -p "$cache"
+  micromamba "$action" --yes --override-channels --channel conda-forge --prefix "$prefix" --file "$list" "$@" >"$prefix.log" 2>&1 ||
+    { tail -20 "$prefix.log" >&2; return 1; }
+  cp "$list" "$prefix/packages.txt"
 }
 
 # conda-forge has QScintilla and QtKeychain only for Qt 5. Qt 6 is binary compatible with its earlier versions, so the
