@@ -12471,6 +12471,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>The value may be text in an encoding that was not recognised.</source>
         <translation>该值可能是文本，但无法识别其编码。</translation>
     </message>
+    <message>
+        <source>The leader handed over</source>
+        <translation>Leader 已交接</translation>
+    </message>
+    <message>
+        <source>This character is stored as UTF-8, but the value declares %1. Declare UTF-8, or use a character reference such as &amp;#246;.</source>
+        <translation>此字符以 UTF-8 存储，但该值声明的编码是 %1。请改为声明 UTF-8，或使用 &amp;#246; 这样的字符引用。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -14744,6 +14752,22 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>Servers %1 have discarded what the new leader lacks</source>
         <translation>服务器 %1 丢弃了新的 Leader 没有的写入</translation>
+    </message>
+    <message>
+        <source>The leader hands over to server %1</source>
+        <translation>Leader 交接给服务器 %1</translation>
+    </message>
+    <message>
+        <source>A reconfiguration has named the next leader, so no server votes.</source>
+        <translation>重新配置已指定下一任 Leader，因此没有服务器投票。</translation>
+    </message>
+    <message>
+        <source>Handover</source>
+        <translation>交接</translation>
+    </message>
+    <message>
+        <source>Handover to server %1</source>
+        <translation>交接给服务器 %1</translation>
     </message>
 </context>
 <context>

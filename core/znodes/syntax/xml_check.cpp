@@ -61,4 +61,15 @@ std::vector<Fault> faultsOfXml(std::string_view text) {
     return {faultAt(text, errorOffsetOf(parser.get()), messageOfXmlError(XML_GetErrorCode(parser.get())))};
 }
 
+std::string_view declaredEncodingOf(std::string_view text) {
+    if (!text.starts_with("<?xml")) return {};
+
+    const std::string_view declaration = text.substr(0, text.find("?>"));
+    const std::size_t quote = declaration.find_first_of("\"'", declaration.find("encoding"));
+    if (quote == std::string_view::npos) return {};
+
+    const std::string_view rest = declaration.substr(quote + 1);
+    return rest.substr(0, rest.find(declaration[quote]));
+}
+
 } // namespace zk::syntax

@@ -9,4 +9,7 @@ namespace zk::syntax {
 // whatever encoding it declares.
 std::vector<Fault> faultsOfXml(std::string_view text);
 
+// Returns the encoding that the XML declaration at the start of the text names, or an empty text.
+std::string_view declaredEncodingOf(std::string_view text);
+
 } // namespace zk::syntax

@@ -3,7 +3,7 @@
 #include "base/characters.h"
 #include "formats/znode_text.h"
 #include "summary/secrets.h"
-#include "syntax/check.h"
+#include "syntax/xml_check.h"
 
 #include <algorithm>
 
@@ -49,6 +49,23 @@ std::optional<syntax::Fault> newEncodingFault(const CheckedText& before, const C
     for (std::size_t count = 0; count < *after.firstInvalidByte; ++count)
         offset += firstCharacter(std::string_view(after.text).substr(offset)).bytes;
     return syntax::faultAt(after.text, offset, Core::tr("This character is not valid UTF-8."));
+}
+
+// Text in another encoding is almost never valid UTF-8, unless it is ASCII.
+std::optional<syntax::Fault> declarationFaultOf(const Buffer* bytes) {
+    if (bytes == nullptr || !*bytes) return {};
+
+    const Content content = unpack(**bytes).content;
+    const std::string declared(syntax::declaredEncodingOf(content.bytes));
+    const bool declaresUtf8 = declared.empty() || lowered(declared) == "utf-8" || lowered(declared) == "utf8";
+    if (!content.isText || declaresUtf8) return {};
+
+    const auto first = std::ranges::find_if(content.bytes, [](unsigned char byte) { return byte >= 0x80; });
+    if (first == content.bytes.end()) return {};
+    return syntax::faultAt(content.bytes, static_cast<std::size_t>(first - content.bytes.begin()),
+                           Core::tr("This character is stored as UTF-8, but the value declares %1. Declare "
+                                    "UTF-8, or use a character reference such as &#246;.",
+                                    declared));
 }
 
 // Returns the first line that has the mask in place of a secret.
@@ -110,6 +127,10 @@ Sentence encodingChange(const std::string& path, const std::string& before, cons
 
 } // namespace
 
+std::optional<syntax::Fault> newDeclarationFault(const Buffer* before, const Buffer& after) {
+    return declarationFaultOf(before) ? std::nullopt : declarationFaultOf(&after);
+}
+
 Sentence checkSyntax(const std::string& path, const Buffer* before, const Buffer& after,
                      const Decode& decode) {
     if (before != nullptr && *before == after) return {};
@@ -123,6 +144,7 @@ Sentence checkSyntax(const std::string& path, const Buffer* before, const Buffer
 
     std::optional<syntax::Fault> fault = newEncodingFault(oldValue, *newValue, expected);
     if (!fault) fault = newFaultOf(oldValue.text, newValue->text, expected);
+    if (!fault) fault = newDeclarationFault(before, after);
     if (!fault) return {};
     return Core::tr("The new value is not valid %1. %2", displayName(expected), describe(*fault));
 }

@@ -10,6 +10,7 @@
 #include "ui/value/models/hex_text.h"
 #include "ui/value/models/value_merge.h"
 #include "ui/value/models/view_choices.h"
+#include "values/validity.h"
 
 #include <algorithm>
 
@@ -40,7 +41,9 @@ static std::optional<Fault> newFaultOfEdit(const ValueDocument& document, const 
         return value == document.raw() ? document.text() : ValueDocument(value, reading).text();
     };
     const bool isTypedText = typed && reading.face != Face::Hex;
-    return newFaultOf(textOf(base), isTypedText ? *typed : textOf(bytes), reading.syntax);
+    const std::optional<Fault> fault =
+        newFaultOf(textOf(base), isTypedText ? *typed : textOf(bytes), reading.syntax);
+    return fault ? fault : zk::values::newDeclarationFault(&base, bytes);
 }
 
 namespace {

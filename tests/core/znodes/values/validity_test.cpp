@@ -41,6 +41,28 @@ TEST(ValueValidity, ChecksTextInAnUnknownEncoding) {
     EXPECT_FALSE(warns("/a.properties", "a=1", "a=caf\xE9"));
 }
 
+TEST(ValueValidity, ReportsUtf8InXmlThatDeclaresAnotherEncoding) {
+    for (const formats::Packing packing : formats::packings())
+        for (const std::string name : {"ISO-8859-1", "GBK", "US-ASCII", "UTF-8", "utf-8"})
+            for (const std::string quote : {"'", "\""}) {
+                const auto xml = [&](const std::string& text) {
+                    return packed("<?xml version='1.0' encoding = " + quote + name + quote + "?><a>" + text +
+                                      "</a>",
+                                  packing);
+                };
+                const bool isOther = !name.ends_with("-8");
+                EXPECT_EQ(warns("/a", xml("x"), xml("Köln")), isOther) << name;
+                EXPECT_EQ(!checkValue("/a.xml", nullptr, xml("张三"), {}).empty(), isOther) << name;
+                EXPECT_FALSE(warns("/a", xml("x"), xml("K&#246;ln")));
+                EXPECT_FALSE(warns("/a", xml("ö"), xml("Köln")));
+            }
+
+    const std::string latin1 = "<?xml version='1.0' encoding='ISO-8859-1'?>";
+    EXPECT_FALSE(warns("/a", latin1 + "<a/>", latin1 + "<a>K\xF6ln</a>"));
+    EXPECT_TRUE(warns("/a", "<a>Köln</a>", latin1 + "<a>Köln</a>"));
+    EXPECT_FALSE(warns("/a", "<a/>", "<?xml version='1.0'?><a encoding='GBK'>Köln</a>"));
+}
+
 TEST(ValueValidity, ReportsAChangeOfTheEncoding) {
     const Decode readsGbk = [](const std::string&, const std::string&) {
         return Content{"a=中", true, {}, Sentence::data("GBK")};

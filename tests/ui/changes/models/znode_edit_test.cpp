@@ -90,6 +90,19 @@ TEST_F(Edits, TheFirstTextOfAnEmptyZnodeDeterminesItsSyntax) {
     EXPECT_EQ(bytesOf("/empty"), R"({"pool":10})");
 }
 
+TEST_F(Edits, AsksBeforeSavingUtf8InXmlThatDeclaresAnotherEncoding) {
+    const std::string declaration = R"(<?xml version="1.0" encoding="ISO-8859-1"?>)";
+    make("/job", declaration + "<job>x</job>");
+    ZnodeEdit& edit = open("/job");
+    const QSignalSpy validationFailed(&edit, &ZnodeEdit::validationFailed);
+
+    edit.type(declaration + "<job>Köln</job>");
+    edit.save();
+    settle();
+    EXPECT_EQ(validationFailed.size(), 1);
+    EXPECT_EQ(bytesOf("/job"), declaration + "<job>x</job>");
+}
+
 // Another client changes the value just before each attempt to save it.
 class MergeRetries : public Edits {
   protected:
