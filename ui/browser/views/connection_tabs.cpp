@@ -140,6 +140,7 @@ int ConnectionTabs::unsaved(const Session* session) const {
 
 QWidget* ConnectionTabs::makeBanner(Session* session, QWidget* parent) {
     auto* strip = new LinkStrip(session, parent);
+    connect(session, &QObject::destroyed, strip, &QObject::deleteLater);
     connect(strip, &LinkStrip::diagnosisAsked, this, [this, session] { Q_EMIT diagnosisAsked(session); });
     connect(strip, &LinkStrip::changeAsked, this, [this, session] { Q_EMIT changeAsked(session); });
     return strip;

@@ -38,6 +38,7 @@ class ConnectionTabs : public QWidget {
     // Makes the session's tab the last one.
     void moveToEnd(const Session* session);
     // Creates a banner that shows the session's connection problems. Its buttons emit this object's signals.
+    // The banner is deleted with the session.
     QWidget* makeBanner(Session* session, QWidget* parent);
     void step(int by); // to the next tab, or the one before
     Browser& current() const;

@@ -199,7 +199,8 @@ void ClassroomPage::showProblemsOf(ConnectionTabs& tabs) {
     const auto update = [this, &tabs] {
         const auto index = std::size_t(model_.current());
         Session* session = index < model_.sources().size() ? model_.sources()[index].session.data() : nullptr;
-        delete std::exchange(banner_, session != nullptr ? tabs.makeBanner(session, bannerArea_) : nullptr);
+        delete banner_;
+        banner_ = session != nullptr ? tabs.makeBanner(session, bannerArea_) : nullptr;
         if (banner_ != nullptr) bannerArea_->layout()->addWidget(banner_);
     };
     connect(&model_, &ClassroomModel::currentChanged, this, update);

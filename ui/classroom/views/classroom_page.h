@@ -5,6 +5,7 @@
 #include "ui/classroom/models/classroom_model.h"
 #include "ui/window/views/workspace.h"
 
+#include <QPointer>
 #include <QWidget>
 
 #include <functional>
@@ -110,7 +111,7 @@ class ClassroomPage : public QWidget, public Workspace {
 
     ClassroomModel& model_;
     QWidget* bannerArea_; // Presentation mode hides this area, because the banner shows addresses.
-    QWidget* banner_ = nullptr;
+    QPointer<QWidget> banner_;
     QWidget* head_;
     QComboBox* which_;
     QSpinBox *voters_, *observers_;

@@ -476,9 +476,12 @@ TEST_F(Registry, TheClassroomShowsTheBannerOfARemoteEnsemble) {
     auto* classroom = &window().classroom();
     window().showWorkspace(classroom);
     classroom->model().choose(1);
-    const auto* diagnose = child<QPushButton>("diagnoseLink", classroom);
-    ASSERT_NE(diagnose, nullptr);
+    const QPointer diagnose = child<QPushButton>("diagnoseLink", classroom);
+    ASSERT_FALSE(diagnose.isNull());
     EXPECT_TRUE(wait([&] { return diagnose->isVisible(); }));
+
+    command("connection.close").trigger();
+    EXPECT_TRUE(wait([&] { return diagnose.isNull(); })) << "Its buttons would use the deleted session.";
 }
 
 TEST(EditedShortcuts, AreAppliedOrReported) {
