@@ -94,8 +94,10 @@ QStringList summaryConflicts(const Frame& frame, const ElectionScene& scene) {
         return {QStringLiteral("the card and the tally disagree about the leader")};
     const bool deposed = std::ranges::any_of(
         scene.servers, [&](const auto& each) { return ProtocolText::lacksQuorum(scene, each.first); });
-    if (led && !deposed && !card->explanation.contains(ProtocolText::list(scene, tally.votes)))
-        return {QStringLiteral("the card does not list the current voters")};
+    const QString support =
+        ProtocolText::tr("A quorum supports server %1.").arg(nameOf(scene, tally.candidate));
+    if (led && !deposed && !card->explanation.contains(support))
+        return {QStringLiteral("the card does not name the server that the quorum supports")};
     return {};
 }
 
