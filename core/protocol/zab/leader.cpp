@@ -1,6 +1,7 @@
 #include "zab/leader_impl.h"
 
 #include "base/assert.h"
+#include "trace/handover.h"
 
 #include <algorithm>
 
@@ -48,7 +49,7 @@ void Leader::Impl::stepDown(Sentence why) {
 }
 
 void Leader::Impl::finishHandOver() {
-    stepDown(Core::tr("the ensemble was reconfigured, and server %1 is the new leader", successor));
+    stepDown(trace::handoverReason(successor));
     ready.successor = successor;
 }
 

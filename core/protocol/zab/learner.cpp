@@ -1,5 +1,6 @@
 #include "base/bytes.h"
 #include "jute/txn.h"
+#include "trace/handover.h"
 #include "zab/learner_impl.h"
 
 #include <algorithm>
@@ -186,7 +187,7 @@ void Learner::Impl::checkLeader(std::string_view named) {
         return fail(Core::tr("the leader committed a reconfiguration without specifying the next leader"));
     const auto leader = loadBigEndian<Sid>(named.data());
     if (leader == options.leader) return;
-    fail(Core::tr("the ensemble was reconfigured, and server %1 is the new leader", leader));
+    fail(trace::handoverReason(leader));
     ready.successor = leader;
 }
 

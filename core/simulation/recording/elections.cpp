@@ -3,6 +3,7 @@
 #include "ensemble/recent_elections.h"
 #include "recording/stages.h"
 #include "recording/writes.h"
+#include "trace/handover.h"
 
 #include <algorithm>
 #include <chrono>
@@ -81,7 +82,8 @@ bool reachesQuorum(const ElectionScene& scene, Sid sid, bool asLeader) {
 bool continuesStep(const ReplayStep& last, const ReplayStep& next) {
     if (last.kind != next.kind || last.leader != next.leader || last.epoch != next.epoch) return false;
     if (next.isFault()) return next.from - last.until < kElectionSilence;
-    if (next.kind == StepKind::Decided) return last.established == next.established;
+    if (next.kind == StepKind::Decided)
+        return last.established == next.established && last.isHandover == next.isHandover;
     return !next.isVoting();
 }
 
@@ -243,6 +245,13 @@ void ElectionNarrator::changeState(const Event& event, const SceneServer& before
                 .isCutOff = !reachesQuorum(scene, event.server, before.state == ServerState::Leading)});
     syncs_.erase(event.server);
 
+    // In a handover, the server decides at once, and only that becomes a step.
+    inHandover_.erase(event.server);
+    if (trace::isHandover(*event.as<trace::StateChanged>())) {
+        inHandover_.insert(event.server);
+        return;
+    }
+
     const bool isFirst = !current_;
     begin(looking, timedOut ? silence.from : kNever);
     if (isFirst && timedOut) {
@@ -299,6 +308,7 @@ void ElectionNarrator::decide(const Event& event, const SceneServer& before, con
         stepOf(StepKind::Decided, event.at, event.server, {.vote = vote, .before = before.vote});
     step.leader = vote.leader;
     step.established = isServingLeader(scene, vote.leader);
+    step.isHandover = inHandover_.contains(event.server) && !before.sent;
     for (const auto& [link, heard] : votes_)
         if (link.first == event.server && heard.first == vote.leader) step.messages.push_back(heard.second);
     begin(step);

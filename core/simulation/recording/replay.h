@@ -83,6 +83,7 @@ struct ReplayStep {
     Sid leader = 0;           // The elected leader. It is 0 before a decision.
     std::int64_t epoch = 0;   // The leader's new epoch, once it is known.
     bool established = false; // True if the leader was already serving.
+    bool isHandover = false;  // True if the previous leader named this one, so that no server voted.
     Instant write = kNever;   // The Write::at of the step's write, or kNever in an election.
     Progress progress{};
     // While the servers vote, a step shows these votes instead of those at its end. A server without a vote

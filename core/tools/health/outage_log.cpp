@@ -1,5 +1,7 @@
 #include "health/outage_log.h"
 
+#include "trace/handover.h"
+
 #include "base/time_format.h"
 #include "ensemble/availability.h"
 
@@ -51,7 +53,7 @@ void OutageLog::recordEvent(const trace::Event& event) {
     const auto server = std::ranges::find(servers_, event.server, &ServerView::sid);
     if (server == servers_.end()) return;
     if (const auto* changed = event.as<trace::StateChanged>()) {
-        changeState(*server, changed->state, event.at);
+        changeState(*server, *changed, event.at);
     } else if (const auto* vote = event.as<trace::VoteReceived>()) {
         if (vote->state != ServerState::Looking) return;
         // The two servers could vote together as soon as both were LOOKING and connected.
@@ -82,8 +84,9 @@ void OutageLog::serve(ServerView& server, std::int64_t epoch, Instant at) {
     update(at, cuts_.empty() ? Sentence() : Core::tr("Network partition"), Start::Noticed);
 }
 
-void OutageLog::changeState(ServerView& server, ServerState state, Instant at) {
+void OutageLog::changeState(ServerView& server, const trace::StateChanged& change, Instant at) {
     const Sid sid = server.sid;
+    const ServerState state = change.state;
     const bool isFirstStart = std::ranges::none_of(servers_, ensemble::isRunning, &ServerView::state);
     const ServerState before = std::exchange(server.state, state);
     if (state != ServerState::Paused && (before != ServerState::Paused || !ensemble::isRunning(state)))
@@ -104,6 +107,8 @@ void OutageLog::changeState(ServerView& server, ServerState state, Instant at) {
         update(at, Core::tr("Server %1 was stopped", sid), Start::Exact);
     else if (state == ServerState::Paused)
         update(at, Core::tr("Server %1 was paused", sid), Start::Exact);
+    else if (trace::isHandover(change))
+        update(at, Core::tr("The leader handed over"), Start::Exact);
     else if (leader_ == 0)
         update(at, {}, Start::Unknown);
     else

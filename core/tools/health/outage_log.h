@@ -46,7 +46,7 @@ class OutageLog {
         std::map<Sid, Instant> firstVotes; // The server first received a vote of each peer at this time.
     };
 
-    void changeState(ensemble::ServerView& server, ensemble::ServerState state, Instant at);
+    void changeState(ensemble::ServerView& server, const trace::StateChanged& change, Instant at);
     void serve(ensemble::ServerView& server, std::int64_t epoch, Instant at);
     void win(Sid winner, Instant at);
     std::optional<Instant> quorumVotingSince(Sid winner) const;

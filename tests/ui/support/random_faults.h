@@ -37,10 +37,11 @@ struct FaultStep {
         IsolateLeader,
         Heal,
         Recover, // Restores all links, and resumes and starts all servers.
-        // These three first restore all links and resume all servers.
+        // These four first restore all links and resume all servers.
         AddVoter,
         AddObserver,
         Remove,
+        RemoveLeader,
     };
     Kind kind = Kind::StartAll;
     // Selects the servers among those to which the step applies. If there are none, the step does nothing.
@@ -112,6 +113,7 @@ class FaultDriver {
             if (ensemble_.view().servers.size() < 9) changeMembers(Verb::AddServer, step.kind == AddObserver);
             return;
         case Remove: return changeMembers(Verb::RemoveServer, pick([](State) { return true; }));
+        case RemoveLeader: return changeMembers(Verb::RemoveServer, leader());
         }
     }
 

@@ -251,6 +251,10 @@ QString whyElected(const zk::trace::Vote& winner, const ElectionScene& scene) {
 }
 
 ProtocolText::Caption decisionCaption(const ReplayStep& step, const ElectionScene& scene) {
+    if (step.isHandover)
+        return {ReplayText::tr("The leader hands over to server %1").arg(step.leader),
+                ReplayText::tr("A reconfiguration has named the next leader, so no server votes.")};
+
     const ReplayStep::Part& part = firstPartOf(step);
     if (step.established) {
         QStringList details{ReplayText::tr("A quorum already follows it, so there is no new election.")};
@@ -264,10 +268,10 @@ ProtocolText::Caption decisionCaption(const ReplayStep& step, const ElectionScen
                 oneAfterTheOther(details)};
     }
 
-    // Only a leader that hands over during a reconfiguration ends an election in which no voter has voted.
-    const bool isAppointed = std::ranges::none_of(
-        step.servers, [&](const auto& each) { return each.second.before || !scene.isVoter(each.first); });
-    if (isAppointed && step.messages.empty())
+    // A log can lack the votes, and does not identify a handover.
+    const bool hasVotes =
+        std::ranges::any_of(step.servers, [](const auto& each) { return each.second.before.has_value(); });
+    if (!hasVotes && step.messages.empty())
         return {ReplayText::tr("Server %1 becomes the leader").arg(step.leader),
                 ReplayText::tr("No votes were recorded.")};
 
@@ -469,7 +473,9 @@ QString ReplayText::stageOf(const ReplayStep& step) {
     case StepKind::FirstVotes: return tr("First votes");
     case StepKind::VoteChange: return tr("Vote changes");
     case StepKind::FinalWait: return tr("Quorum");
-    case StepKind::Decided: return step.established ? tr("Leader found") : tr("Quorum");
+    case StepKind::Decided:
+        if (step.isHandover) return tr("Handover");
+        return step.established ? tr("Leader found") : tr("Quorum");
     case StepKind::Contact:
     case StepKind::EpochOffered:
     case StepKind::EpochAccepted: return tr("Epoch");
@@ -495,6 +501,7 @@ QString ReplayText::titleOf(const Replay& replay) {
     if (replay.write) return tr("Write at server %1").arg(replay.write->server);
 
     const ReplayStep& first = replay.cause ? *replay.cause : replay.steps.front();
+    if (first.isHandover) return tr("Handover to server %1").arg(first.leader);
     if (isStartOfServers(first)) {
         ReplayStep all = first;
         for (const ReplayStep& step : replay.steps)
@@ -535,7 +542,8 @@ QString ReplayText::bannerOf(const Replay& replay) {
 
 QString ReplayText::placeOf(const Replay& replay, const ReplayStep& step) {
     QStringList parts{tr("Step %1 of %2").arg(&step - replay.steps.data() + 1).arg(replay.steps.size())};
-    if (const std::int64_t round = roundOfStep(step); round > 0) parts += tr("round %1").arg(round);
+    if (const std::int64_t round = roundOfStep(step); round > 0 && !step.isHandover)
+        parts += tr("round %1").arg(round);
     // Steps that happened at the same moment have no length of their own.
     if (step.length >= std::chrono::microseconds(5) && !replay.write)
         parts += tr("real time: %1").arg(stepDurationText(step.length));

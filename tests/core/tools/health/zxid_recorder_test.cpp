@@ -2,6 +2,7 @@
 #include "health/zxid_recorder.h"
 
 #include "health/chart.h"
+#include "trace/handover.h"
 
 #include <gtest/gtest.h>
 
@@ -83,6 +84,16 @@ TEST_F(ZxidRecording, ACrashedLeaderStaysFlatWhileTheNextEpochRises) {
     EXPECT_EQ(axis, "1·0=0 1·500=500 1·1,000=1000 2·0=1362 2·500=1862 ");
     commit({2, 1820});
     EXPECT_EQ(chartOf(history(), Metric::Zxid).labels.size(), 7U) << "the step is still 500";
+}
+
+TEST_F(ZxidRecording, AHandoverIsNoLossOfTheQuorum) {
+    commit({1, 10});
+    for (const Sid sid : {1, 2, 3})
+        report(sid, trace::StateChanged{Looking, {1, 10}, 1, trace::handoverReason(2)});
+    become(1, Following);
+    become(2, Leading);
+    report(2, trace::Serving{2});
+    EXPECT_TRUE(notes().starts_with("The leader handed over · no writes for ")) << notes();
 }
 
 TEST_F(ZxidRecording, CatchingUpIsNotedButIsNoPeakOfCommits) {

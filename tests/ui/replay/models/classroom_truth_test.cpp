@@ -174,7 +174,7 @@ void expectNoCommitBeforeTheLeader(const Recording& recording, Instant moment) {
 
 struct TruthCounts {
     int faults = 0, elections = 0, steps = 0, followers = 0, comparisons = 0, quorums = 0;
-    int votes = 0, tallies = 0, predictions = 0, writes = 0, lanes = 0;
+    int votes = 0, tallies = 0, predictions = 0, writes = 0, lanes = 0, handovers = 0;
 };
 
 // One ensemble with its recording, as the classroom keeps them.
@@ -369,6 +369,7 @@ class WatchedEnsemble {
         for (const zk::ensemble::ServerView& server : scene.views())
             checkRow(server.sid, drawnTexts(taught, QStringLiteral("vote:%1").arg(server.sid)), step.until);
         checkComparison(caption.reason, frame);
+        if (step.kind == ReplayStep::Kind::Decided) checkDecision(step, caption.title);
         if (step.kind == ReplayStep::Kind::VoteChange) checkChanges(step, caption.reason, frame);
         if (step.kind == ReplayStep::Kind::Serving && caption.reason.contains(QLatin1String(" leads epoch ")))
             for (const auto& [key, server] : scene.servers) {
@@ -399,6 +400,22 @@ class WatchedEnsemble {
                         QStringLiteral("needs %1 of %2 votes").arg(period.voters / 2 + 1).arg(period.voters));
                 }
             }
+    }
+
+    // If none of the step's servers has sent or received a vote, there was no election.
+    void checkDecision(const ReplayStep& step, const QString& title) {
+        std::set<Sid> voted;
+        for (const Event& event : recording().events()) {
+            if (event.at > step.until || !step.servers.contains(event.server)) continue;
+            const auto* const changed = event.as<zk::trace::StateChanged>();
+            if (changed != nullptr && changed->state == ServerState::Looking) voted.erase(event.server);
+            if (event.is<zk::trace::VoteSent>() || event.is<zk::trace::VoteReceived>())
+                voted.insert(event.server);
+        }
+        if (!voted.empty() || recording().sceneAt(step.until).voters() == 1) return;
+
+        ++counts_.handovers;
+        EXPECT_TRUE(title.startsWith(QLatin1String("The leader hands over")));
     }
 
     // A change starts from a vote that its server has sent, and a caption's reason holds for all of its
@@ -888,6 +905,23 @@ TEST(ClassroomTruth, AWriteIsReplayedOnASecuredLabAndThroughItsControlPort) {
         EXPECT_TRUE(
             QTest::qWaitFor([&] { return std::ranges::any_of(ensemble.replays(), isReplayed); }, kPatienceMs))
             << "Attached: " << isAttached;
+    }
+}
+
+TEST(ClassroomTruth, AHandoverIsNotAnElection) {
+    using enum FaultStep::Kind;
+    for (const unsigned seed : zk::test::SeedRange(3)) {
+        FaultScenario scenario;
+        scenario.steps = {{StartAll}, {RemoveLeader}, {RemoveLeader}};
+        scenario.options.servers = 4 + int(seed % 2);
+        scenario.options.observers = int(seed % 3);
+        scenario.options.tickTimeMs = 500;
+        const auto opened = zk::local::openReal(scenario.options);
+        ASSERT_TRUE(opened) << opened.error().message();
+
+        TruthCounts counts;
+        WatchedEnsemble(*opened, counts).run(scenario);
+        EXPECT_GT(counts.handovers, 0);
     }
 }
 
