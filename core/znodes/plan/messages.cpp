@@ -73,8 +73,10 @@ Error expectedError(Risk risk) {
     case Risk::ParentDenies: return refusal(NoAuth, Core::tr("its parent's ACL denies this"));
     case Risk::Unknown: return refusal(NoAuth, Core::tr("the ACL of an ancestor cannot be read"));
     case Risk::ChildRemains: return refusal(NotEmpty, Core::tr("a child will remain"));
-    default: return refusal(NoAuth, Core::tr("its ACL denies this"));
+    case Risk::None:
+    case Risk::Denied: break;
     }
+    return refusal(NoAuth, Core::tr("its ACL denies this"));
 }
 
 Sentence unfinishedWarning(std::size_t count) {
