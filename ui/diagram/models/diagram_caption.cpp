@@ -85,7 +85,7 @@ double captionHeight(const DiagramInput& input, double width, bool stacked) {
     const QSizeF room = insideOfCaption({0, 0, width, usual}).size();
     double needed = wrapCaption(captionOfDiagram(input).text, input.lesson->problem, room).height;
     if (asksInCaption(input))
-        needed += layOutQuestion(input.lesson->question.value(), room.width(), true).size.height();
+        needed += layOutQuestion(input.lesson.value().question.value(), room.width(), true).size.height();
     return usual + std::max(0.0, needed - room.height());
 }
 
@@ -107,7 +107,7 @@ void drawCaption(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
     canvas.begin(FrameItem::Role::Background, QStringLiteral("card"));
     canvas.box(card, {Hue::Raised}, {{Hue::Line}}, 10);
     if (asksInCaption(input)) {
-        const Frame question = layOutQuestion(input.lesson->question.value(), inner.width(), true);
+        const Frame question = layOutQuestion(input.lesson.value().question.value(), inner.width(), true);
         const double spare = problem.isEmpty() ? inner.height() - question.size.height() : 0;
         canvas.add(question, inner.topLeft() + QPointF(0, spare / 2));
         inner.setTop(inner.top() + question.size.height());

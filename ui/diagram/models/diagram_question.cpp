@@ -135,11 +135,11 @@ const SlideQuestion* questionInPanel(const DiagramInput& input) {
     const QSizeF room = showsClients ? kClientsOnProjector : kPanelOnProjector;
     const QSizeF least = showsClients ? minimumClientsSize(false, true) : minimumPanelSize(input);
 
-    SlideQuestion question = input.lesson->question.value();
+    SlideQuestion question = input.lesson.value().question.value();
     question.hands.assign(std::size_t(question.answers.size()), 0); // Counting must not move it either.
     const double height = layOutQuestion(question, room.width(), false).size.height();
     const bool fits = least.height() + height <= room.height();
-    return fits ? &input.lesson->question.value() : nullptr;
+    return fits ? &input.lesson.value().question.value() : nullptr;
 }
 
 } // namespace viv
