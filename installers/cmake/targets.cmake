@@ -94,7 +94,7 @@ endfunction()
 
 # zk_test(NAME SOURCES file... DEPENDS module... EXTERNAL target... [SLOW filter] PROPERTIES name value...)
 # Adds the GoogleTest program NAME_test, and registers each of its cases with CTest under the label NAME.
-# The cases that match the GoogleTest filter SLOW get the label NAME.slow instead.
+# The cases that match the GoogleTest filter SLOW get the label NAME.slow instead, and a longer timeout.
 function(zk_test name)
   cmake_parse_arguments(arg "" "SLOW" "SOURCES;DEPENDS;EXTERNAL;PROPERTIES" ${ARGN})
   zk_program(${name}_test SOURCES ${arg_SOURCES} DEPENDS ${arg_DEPENDS} EXTERNAL ${arg_EXTERNAL} GTest::gtest_main)
@@ -112,6 +112,6 @@ function(zk_test name)
   set(common TEST_PREFIX ${name}. DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT ${timeout} ${arg_PROPERTIES})
   gtest_discover_tests(${name}_test TEST_FILTER "*-${arg_SLOW}" ${common} LABELS ${name})
   if(arg_SLOW)
-    gtest_discover_tests(${name}_test TEST_FILTER "${arg_SLOW}" ${common} LABELS ${name}.slow)
+    gtest_discover_tests(${name}_test TEST_FILTER "${arg_SLOW}" ${common} LABELS ${name}.slow TIMEOUT 1200)
   endif()
 endfunction()
