@@ -427,11 +427,9 @@ std::optional<Cause> synchronisationProblem(const Server& server, const Entry& e
             "log-rolled-back", Weight::Change,
             Core::tr("%1 discarded its transactions after %2 to match the leader", who, hex(entry.vote.zxid)),
             Core::tr("This is normal for writes that were not yet committed at the election. The log does "
-                     "not show "
-                     "whether they were, so run \"viv health\" to check that all servers have the same data. "
-                     "If the "
-                     "other servers have lost their data or were restored from a backup, committed writes "
-                     "were lost."),
+                     "not show whether they were, so run \"viv health\" to check that all servers have the "
+                     "same data. If the other servers have lost their data or were restored from a backup, "
+                     "committed writes were lost."),
             entry.learnerZxid > entry.vote.zxid
                 ? Core::tr("Its last transaction was %1.", hex(entry.learnerZxid))
                 : Sentence());
