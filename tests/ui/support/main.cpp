@@ -5,6 +5,7 @@
 
 #include <QApplication>
 #include <QStandardPaths>
+#include <QTemporaryDir>
 #include <QTest>
 #include <QWidget>
 
@@ -27,6 +28,13 @@ int main(int argc, char** argv) {
     qunsetenv("LANGUAGE");
     if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
     QStandardPaths::setTestModeEnabled(true);
+
+    // The console lists all running labs of the user. A test that clicks everything would otherwise open a
+    // lab of the developer or of another test, and write to it.
+    const QTemporaryDir userData;
+    if (!userData.isValid()) qFatal("%s", qPrintable(userData.errorString()));
+    qputenv("XDG_DATA_HOME", userData.path().toLocal8Bit());
+
     QApplication application(argc, argv);
     QApplication::setApplicationName(QStringLiteral("vivarium-test"));
     viv::installEnglishPlurals();
