@@ -15364,8 +15364,8 @@ The rest of the value cannot be shown. %1</source>
         <translation>服务器 %1 是观察者，不参加投票。</translation>
     </message>
     <message>
-        <source>Server %1 won the election.</source>
-        <translation>服务器 %1 赢得了选举。</translation>
+        <source>Server %1 is the leader.</source>
+        <translation>服务器 %1 是 Leader。</translation>
     </message>
     <message>
         <source>Server %1 votes for server %2.</source>

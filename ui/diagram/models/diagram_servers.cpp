@@ -139,9 +139,11 @@ TextStyle shrunkToFit(const QString& text, TextStyle style, double width) {
 }
 
 // The vote stays until the synchronisation begins, so that the winner's colour is seen on its quorum. In the
-// present of a live ensemble, the badge then names the server's leader.
+// present of a live ensemble, the badge then names the server's leader. In a handover, a server decides
+// without having exchanged a vote.
 void drawVoteBadge(Canvas& canvas, const SceneServer& server, const QRectF& badge, bool isLive) {
-    const bool votes = phaseOf(server) <= Phase::Discovery;
+    const bool decidedWithoutVoting = server.decision && !server.sent && server.heard.empty();
+    const bool votes = phaseOf(server) <= Phase::Discovery && !decidedWithoutVoting;
     if (!server.vote || !server.isUp() || server.observer || server.inferred || (!votes && !isLive)) return;
 
     QString text = ServerText::tr("Leads");

@@ -93,7 +93,7 @@ QString describeVote(const ElectionScene& scene, ServerKey key, const SceneServe
         return VoteText::tr("Server %1 is not a member, so its vote does not count.").arg(name);
     if (server.observer) return VoteText::tr("Server %1 is an observer and does not vote.").arg(name);
     if (!server.vote || !server.isUp() || server.state == ServerState::Standalone) return {};
-    if (server.state == ServerState::Leading) return VoteText::tr("Server %1 won the election.").arg(name);
+    if (server.state == ServerState::Leading) return VoteText::tr("Server %1 is the leader.").arg(name);
     return (isElecting(server) ? VoteText::tr("Server %1 votes for server %2.")
                                : VoteText::tr("Server %1 follows server %2."))
         .arg(name, nameOf(scene, server.vote->leader));

@@ -11,6 +11,7 @@
 #include "tests/seeds.h"
 #include "tests/ui/diagram/models/drawn_texts.h"
 #include "tests/ui/replay/models/continued_votes.h"
+#include "tests/ui/replay/models/server_history.h"
 #include "tests/ui/support/random_faults.h"
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/diagram.h"
@@ -43,91 +44,6 @@ namespace {
 using zk::trace::Event;
 using zk::trace::ServerState;
 using zk::trace::Vote;
-
-// What one server has reported up to a moment.
-struct ServerHistory {
-    ServerHistory(const std::vector<Event>& events, Sid sid, Instant moment) {
-        for (const Event& event : events) {
-            if (const auto* const sent = event.as<zk::trace::VoteSent>();
-                sent != nullptr && event.at <= moment) {
-                if (sent->vote.leader < 0) observers_.insert(event.server);
-                if (sent->vote.leader == event.server) observers_.erase(event.server);
-            }
-            if (event.server != sid) continue;
-            if (event.at <= moment) {
-                take(event);
-                continue;
-            }
-            // A learner reveals its leader by connecting to it, which may happen after the moment.
-            if (event.is<zk::trace::StateChanged>()) break;
-            noteLeader(event);
-        }
-    }
-
-    ServerState state = ServerState::Stopped;
-    std::optional<Sid> leader;
-    std::vector<Vote> adopted; // The votes that the server has held in its current round, in order.
-
-    // Returns the server's own epoch and zxid when it became LOOKING.
-    const Vote& own() const { return own_; }
-
-    // Returns the comparison that decided the latest vote, as the table words it.
-    QString comparison() const {
-        if (adopted.size() < 2) return {};
-        const Vote &winner = adopted.back(), &loser = adopted[adopted.size() - 2];
-        if (winner.peerEpoch != loser.peerEpoch)
-            return QStringLiteral("larger epoch: %1 > %2").arg(winner.peerEpoch).arg(loser.peerEpoch);
-        if (winner.zxid != loser.zxid)
-            return QStringLiteral("larger zxid: %1 > %2").arg(zxidText(winner.zxid), zxidText(loser.zxid));
-        return QStringLiteral("larger ID: %1 > %2").arg(winner.leader).arg(loser.leader);
-    }
-
-  private:
-    void noteLeader(const Event& event) {
-        const auto* const link = event.as<zk::trace::LinkUp>();
-        if (link != nullptr && link->port == zk::trace::Port::Quorum && !leader) leader = link->peer;
-    }
-    void take(const Event& event) {
-        noteLeader(event);
-
-        if (const auto* const changed = event.as<zk::trace::StateChanged>()) {
-            const bool resumes = state == ServerState::Paused && zk::ensemble::isRunning(changed->state);
-            state = changed->state;
-            if (resumes || state == ServerState::Paused) return;
-            leader.reset();
-            if (state != ServerState::Looking) return;
-
-            own_ = {event.server, changed->zxid, 0, changed->epoch};
-            adopted.clear();
-            isVoting_ = false;
-        } else if (const auto* const truncated = event.as<zk::trace::LogTruncated>()) {
-            own_.zxid = truncated->zxid;
-        } else if (event.is<zk::trace::ElectionDecided>()) {
-            isVoting_ = false;
-        } else if (const auto* const sent = event.as<zk::trace::VoteSent>()) {
-            const bool isNewRound = adopted.empty() || sent->vote.round > adopted.back().round;
-            if (sent->state == ServerState::Looking && sent->vote.leader >= 0 && isNewRound) {
-                adopted = {{own_.leader, own_.zxid, sent->vote.round, own_.peerEpoch}};
-                compare(sent->vote); // A server can receive a vote before it has sent its own.
-                isVoting_ = true;
-            }
-        } else if (const auto* const received = event.as<zk::trace::VoteReceived>()) {
-            if (isVoting_ && received->state == ServerState::Looking && !observers_.contains(received->from))
-                compare(received->vote);
-        }
-    }
-    void compare(const Vote& vote) {
-        const auto rank = [](const Vote& each) { return std::tie(each.peerEpoch, each.zxid, each.leader); };
-        if (vote.leader < 0 || vote.round < adopted.back().round) return;
-        if (vote.round > adopted.back().round)
-            adopted = {{own_.leader, own_.zxid, vote.round, own_.peerEpoch}};
-        if (rank(vote) > rank(adopted.back())) adopted.push_back(vote);
-    }
-
-    Vote own_;
-    std::set<Sid> observers_; // These servers pass votes on, but are not counted.
-    bool isVoting_ = false;
-};
 
 // A line that is on a gridline, or too close to it to tell apart, must be in the epoch of that gridline.
 void expectLinesInTheirOwnEpochs(const zk::health::MetricHistory& history) {
@@ -369,7 +285,7 @@ class WatchedEnsemble {
         for (const zk::ensemble::ServerView& server : scene.views())
             checkRow(server.sid, drawnTexts(taught, QStringLiteral("vote:%1").arg(server.sid)), step.until);
         checkComparison(caption.reason, frame);
-        if (step.kind == ReplayStep::Kind::Decided) checkDecision(step, caption.title);
+        if (step.kind == ReplayStep::Kind::Decided) checkDecision(step, caption.title, frame);
         if (step.kind == ReplayStep::Kind::VoteChange) checkChanges(step, caption.reason, frame);
         if (step.kind == ReplayStep::Kind::Serving && caption.reason.contains(QLatin1String(" leads epoch ")))
             for (const auto& [key, server] : scene.servers) {
@@ -403,7 +319,7 @@ class WatchedEnsemble {
     }
 
     // If none of the step's servers has sent or received a vote, there was no election.
-    void checkDecision(const ReplayStep& step, const QString& title) {
+    void checkDecision(const ReplayStep& step, const QString& title, const Frame& frame) {
         std::set<Sid> voted;
         for (const Event& event : recording().events()) {
             if (event.at > step.until || !step.servers.contains(event.server)) continue;
@@ -416,6 +332,10 @@ class WatchedEnsemble {
 
         ++counts_.handovers;
         EXPECT_TRUE(title.startsWith(QLatin1String("The leader hands over")));
+        for (const auto& [sid, part] : step.servers) {
+            const QString disc = drawnTexts(frame, QStringLiteral("server:%1").arg(sid)).join(u' ');
+            EXPECT_FALSE(disc.contains(QLatin1String("Vote"))) << disc.toStdString();
+        }
     }
 
     // A change starts from a vote that its server has sent, and a caption's reason holds for all of its
