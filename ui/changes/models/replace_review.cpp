@@ -11,6 +11,8 @@
 #include "ui/value/models/value_display.h"
 #include "values/replacement.h"
 
+#include <algorithm>
+
 namespace viv {
 
 static bool changesSecret(const std::string& path, std::string_view before, std::string_view after) {
@@ -38,7 +40,10 @@ void ReplaceReview::start() {
 }
 
 bool ReplaceReview::canRetry() const {
-    return Review::canRetry() || (stage() == Stage::Ready && model().totals().withheld > 0);
+    const auto isOutdated = [](const plan::Row& row) {
+        return row.caution == plan::Caution::Changed && !row.selected;
+    };
+    return Review::canRetry() || (stage() == Stage::Ready && std::ranges::any_of(plan().rows, isOutdated));
 }
 
 std::vector<Review::Field> ReplaceReview::fields() {

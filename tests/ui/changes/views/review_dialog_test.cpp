@@ -309,6 +309,17 @@ TEST_F(ReviewJobs, ARetriedReplacementUsesTheNewerValueAndReplacesNothingTwice) 
     EXPECT_EQ(bytesOf("/app/busy"), "db2, newer");
 }
 
+TEST_F(ReviewJobs, AReplacementThatMakesAValueInvalidOffersNoRetry) {
+    make("/app.json", R"({"port": 1})");
+    ASSERT_TRUE(go("/app.json"));
+    tree().replaceText();
+    typeInReview("1");
+    reviewPart<QLineEdit>("newText").setText(QStringLiteral("one"));
+
+    ASSERT_TRUE(reviewShows("not valid JSON"));
+    EXPECT_FALSE(reviewPart<QPushButton>("retry").isVisible());
+}
+
 TEST_F(ReviewJobs, UploadingAnEditedFolderKeepsTheServersChanges) {
     for (const char* path : {"/products", "/products/edited", "/products/removed", "/products/schema"})
         make(path, "old");
