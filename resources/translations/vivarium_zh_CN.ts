@@ -10064,8 +10064,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>命令未完成。请再次运行以写入其余节点。</translation>
     </message>
     <message>
-        <source>To advance %1 more sequence {counter|counters}, repeat the command with --all-counters. This creates and deletes %2 temporary {child|children}, and triggers watches.</source>
-        <translation>要再推进 %1 个顺序计数器，请加上 --all-counters 重新运行。这会创建并删除 %2 个辅助子节点，并触发监听。</translation>
+        <source>To advance %1 more sequence {counter|counters}, repeat the shell command %3 with --all-counters. This creates and deletes %2 temporary {child|children}, and triggers watches.</source>
+        <translation>要再推进 %1 个顺序计数器，请加上 --all-counters 重新运行 Shell 命令 %3。这会创建并删除 %2 个辅助子节点，并触发监听。</translation>
     </message>
     <message>
         <source>Sequence counters advanced: %1 of %2.</source>
@@ -27780,8 +27780,8 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>连接中断期间无法显示摘要。</translation>
     </message>
     <message>
-        <source>Last read</source>
-        <translation>上次读取</translation>
+        <source>Summary updated</source>
+        <translation>摘要更新时间</translation>
     </message>
     <message>
         <source>This znode is not a known structure, such as a lock, a queue or a Kafka cluster.</source>

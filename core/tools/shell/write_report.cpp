@@ -214,10 +214,10 @@ class WriteReport {
         const plan::Summary& summary = plan_.summary;
         if (summary.offeredCounters > 0 && plan_.choices.counters != plan::CounterRule::None)
             lines.push_back(
-                Core::tr("To advance %1 more sequence {counter|counters}, repeat the command with "
+                Core::tr("To advance %1 more sequence {counter|counters}, repeat the shell command %3 with "
                          "--all-counters. This creates and deletes %2 temporary {child|children}, "
                          "and triggers watches.",
-                         summary.offeredCounters, summary.offeredCounterSteps));
+                         summary.offeredCounters, summary.offeredCounterSteps, task_.command.spec->name));
         if (summary.advances.empty()) return;
 
         if (dryRun_)

@@ -82,7 +82,7 @@ void SummaryLoader::reload() {
         // A summary that is not refreshed at the usual interval shows its age.
         if (!isLive_() || pauseMs(requests_, session_->isProduction(), false) > pauseMs(0, false, false))
             result->summary.facts.push_back(
-                {{"read", zk::Sentence::data(tr("Last read").toStdString())},
+                {{"read", zk::Sentence::data(tr("Summary updated").toStdString())},
                  {zk::summary::Cell::Type::Age, QDateTime::currentMSecsSinceEpoch()}});
         show(std::move(result->summary), {});
     });
