@@ -1,9 +1,8 @@
 #include "health/outage_log.h"
 
-#include "trace/handover.h"
-
 #include "base/time_format.h"
 #include "ensemble/availability.h"
+#include "trace/handover.h"
 
 #include <algorithm>
 

@@ -128,7 +128,8 @@ Sentence encodingChange(const std::string& path, const std::string& before, cons
 } // namespace
 
 std::optional<syntax::Fault> newDeclarationFault(const Buffer* before, const Buffer& after) {
-    return declarationFaultOf(before) ? std::nullopt : declarationFaultOf(&after);
+    const std::optional<syntax::Fault> fault = declarationFaultOf(&after);
+    return fault && !declarationFaultOf(before) ? fault : std::nullopt;
 }
 
 Sentence checkSyntax(const std::string& path, const Buffer* before, const Buffer& after,
