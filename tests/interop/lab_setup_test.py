@@ -7,9 +7,13 @@ import shutil
 import signal
 import socket
 import subprocess
+import sys
 import tempfile
 import time
 import unittest
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "manual"))
+from examples_test import kill_leftovers  # noqa: E402
 
 VIV = os.environ["VIV"]
 DETACHED = ("up", "--detach", "--json", "--client-port", "0")
@@ -55,8 +59,8 @@ class LabCase(unittest.TestCase):
         return [lab for lab in json.loads(self.ensemble("list", "--all", "--json").stdout) if lab["process"]]
 
     def stop_all(self):
-        for lab in self.running():
-            os.kill(lab["process"], signal.SIGKILL)
+        # The server processes of a killed lab would otherwise write to the directory while it is being deleted.
+        self.wait_for(lambda: not kill_leftovers(self.home))
 
     def wait_for(self, condition):
         deadline = time.monotonic() + 60
