@@ -43,8 +43,8 @@ class ListedChanges : public QSortFilterProxyModel {
         QSortFilterProxyModel::setSourceModel(journal);
         if (journal == nullptr) return;
 
-        connect(journal, &QAbstractItemModel::rowsInserted, &filtering_, [this] { invalidateFilter(); });
-        connect(journal, &QAbstractItemModel::dataChanged, &filtering_, [this] { invalidateFilter(); });
+        connect(journal, &QAbstractItemModel::rowsInserted, &filtering_, [this] { refilter(); });
+        connect(journal, &QAbstractItemModel::dataChanged, &filtering_, [this] { refilter(); });
     }
 
   protected:
@@ -53,6 +53,15 @@ class ListedChanges : public QSortFilterProxyModel {
     }
 
   private:
+    void refilter() {
+#if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
+        beginFilterChange();
+        endFilterChange();
+#else
+        invalidateFilter();
+#endif
+    }
+
     QObject filtering_;
 };
 

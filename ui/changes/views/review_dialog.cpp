@@ -196,7 +196,12 @@ void ReviewDialog::addOptions(QBoxLayout& place, bool aboveList) {
         auto* box = options_[index] = new QCheckBox(body_);
         box->setObjectName(QLatin1String(options[index].name));
         place.addWidget(box, 0, Qt::AlignLeft);
-        connect(box, &QCheckBox::stateChanged, this,
+#if QT_VERSION >= QT_VERSION_CHECK(6, 7, 0)
+        const auto changed = &QCheckBox::checkStateChanged;
+#else
+        const auto changed = &QCheckBox::stateChanged;
+#endif
+        connect(box, changed, this,
                 [this, index](int state) { review_->options()[index].set(state != Qt::Unchecked); });
     }
 }
