@@ -12,12 +12,17 @@ target_link_libraries(ui_test_support PUBLIC zk_options zk::bridge Qt6::Widgets 
 
 # The longest randomised tests are slow. Each is registered a second time, as NAME.short, with only its first seeds.
 # In the tests with random faults, seed N has N servers, so the first two seeds would not be enough.
-set(short TEST_SUFFIX .short DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 900)
+function(add_short_version name filter seeds)
+  if(NOT CMAKE_CROSSCOMPILING) # The program would have to run to list its cases.
+    gtest_discover_tests(${name}_test TEST_FILTER ${filter} TEST_PREFIX ${name}. TEST_SUFFIX .short DISCOVERY_TIMEOUT 60
+      PROPERTIES TIMEOUT 900 LABELS ${name} ENVIRONMENT VIV_SEEDS=${seeds})
+  endif()
+endfunction()
 
 zk_test(bridge SOURCES ${bridge} DEPENDS bridge EXTERNAL ui_test_support)
 set(random ClassroomTruth.HoldsInSimulations:ClassroomTruth.HoldsInRealLabs)
 zk_test(models SOURCES ${models} DEPENDS local models sim EXTERNAL ui_test_support SLOW ${random})
-gtest_discover_tests(models_test TEST_FILTER ${random} TEST_PREFIX models. ${short} LABELS models ENVIRONMENT VIV_SEEDS=4)
+add_short_version(models ${random} 4)
 
 zk_test(classroom SOURCES ${classroom} DEPENDS views sim EXTERNAL ui_test_support SLOW Screens/*)
 # The layout of slides is checked in both languages.
@@ -33,8 +38,8 @@ zk_test(window
   DEPENDS examine launch monitor sim views
   EXTERNAL vivarium_console ui_test_support
   SLOW LabOperations.*:RandomFaults.*SimulatedServers:Locked.NothingThatTheWindowOffersChangesAnything)
-gtest_discover_tests(window_test TEST_FILTER LabOperations.* TEST_PREFIX window. ${short} LABELS window ENVIRONMENT VIV_SEEDS=1)
-gtest_discover_tests(window_test TEST_FILTER RandomFaults.*SimulatedServers TEST_PREFIX window. ${short} LABELS window ENVIRONMENT VIV_SEEDS=4)
+add_short_version(window LabOperations.* 1)
+add_short_version(window RandomFaults.*SimulatedServers 4)
 # Which ssh starts to ask.
 target_compile_definitions(window_test PRIVATE VIV_PROGRAM="$<TARGET_FILE:vivarium>" VIV_COMMAND="$<TARGET_FILE:viv>")
 add_dependencies(window_test vivarium viv)
@@ -45,7 +50,7 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   set(random RandomUsers.TheConsoleAgreesWithTheServer:OneUndo.AnInterruptedMove*)
   zk_test(seeded SOURCES ${seeded} DEPENDS sim views EXTERNAL vivarium_console ui_test_support ${CMAKE_DL_LIBS}
     SLOW ${random} PROPERTIES TIMEOUT 900)
-  gtest_discover_tests(seeded_test TEST_FILTER ${random} TEST_PREFIX seeded. ${short} LABELS seeded ENVIRONMENT VIV_SEEDS=4)
+  add_short_version(seeded ${random} 4)
 endif()
 
 zk_glob(screens screens/*.cpp)
