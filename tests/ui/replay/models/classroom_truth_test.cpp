@@ -43,7 +43,6 @@ namespace {
 
 using zk::trace::Event;
 using zk::trace::ServerState;
-using zk::trace::Vote;
 
 // A line that is on a gridline, or too close to it to tell apart, must be in the epoch of that gridline.
 void expectLinesInTheirOwnEpochs(const zk::health::MetricHistory& history) {
