@@ -66,7 +66,9 @@ if(VIV_GUI AND NOT VIV_LIBRARY_ONLY)
   zk_require(Qt6Charts_FOUND "Qt Charts" qt6-qtcharts-devel qt6-charts)
   zk_require(Qt6Svg_FOUND "Qt SVG" qt6-qtsvg-devel qt6-svg)
   # The moc of Qt 6.4 fails in libstdc++ if <compare> or <concepts> is the first standard header that it reads.
-  set(CMAKE_AUTOMOC_MOC_OPTIONS --include QtCore/qglobal.h)
+  # moc copies the path into its dependency file, where a relative one would make every build run moc again.
+  find_file(qt_global_header qglobal.h PATHS ${Qt6Core_INCLUDE_DIRS} NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH NO_CACHE)
+  set(CMAKE_AUTOMOC_MOC_OPTIONS --include ${qt_global_header})
   if(QT_HOST_PATH) # When cross-compiling, Qt's tools are those of the build machine.
     set(qt_tools ${QT_HOST_PATH}/${QT6_HOST_INFO_BINDIR})
   else()
