@@ -106,8 +106,7 @@ TEST_F(ComparedMembers, AFaultySnapshotIsNotHiddenByAnOlderOne) {
     DirectoryBuilder faulty;
     for (const char* const path : {"/a", "/b", "/x"})
         faulty.create(path);
-    std::filesystem::copy_file(faulty.snapshot(), other.snapshot(),
-                               std::filesystem::copy_options::overwrite_existing);
+    std::filesystem::rename(faulty.snapshot(), other.snapshot());
     onBoth("/d");
 
     EXPECT_EQ(compared().divergence.value().differingZnodes, 2U);

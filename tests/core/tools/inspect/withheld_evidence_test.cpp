@@ -162,7 +162,8 @@ TEST(WithheldEvidence, FilesOutsideVersion2AreNotSound) {
         member.close();
 
         const auto inner = pathOf(random() % 2 == 0 ? member.snapshots() : member.logs());
-        std::filesystem::copy(inner, inner.parent_path());
+        for (const auto& file : std::filesystem::directory_iterator(inner))
+            std::filesystem::copy_file(file, inner.parent_path() / file.path().filename());
         std::filesystem::remove_all(inner);
         EXPECT_EQ(check(*member.open()).value().verdict.outcome(), VerdictOutcome::CannotTell);
 

@@ -294,7 +294,8 @@ TEST(FolderRecords, ARecordOfTheFirstVersionOpensAndOffersNoDeletion) {
         file << '\n' << state.hash << ' ' << state.czxid.value << ' ' << state.version << ' ' << path;
         state.isDownloaded = false;
     }
-    file << "\nend" << std::endl;
+    file << "\nend\n";
+    file.close();
     EXPECT_EQ(folder.store.load(folder.link).value(), record);
 
     folder.asOther("delete /app/retired");
