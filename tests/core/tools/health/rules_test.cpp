@@ -650,7 +650,9 @@ TEST(Rules, EarlierDigestMismatchesAreAProblemUntilATransactionMatches) {
         model.poll(startsEarly ? 7 : 3);
         const Finding* finding = model.finding("members-disagree");
         ASSERT_EQ(finding == nullptr, isRepaired && !isIdle);
-        if (finding) EXPECT_EQ(finding->severity, isIdle ? Severity::Warning : Severity::Critical);
+        if (finding) {
+            EXPECT_EQ(finding->severity, isIdle ? Severity::Warning : Severity::Critical);
+        }
 
         model.writesPerSecond = 0;
         model.eachRound = nullptr;

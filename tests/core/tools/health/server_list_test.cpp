@@ -63,7 +63,9 @@ TEST(ServerLists, ADifferenceIsFoundOrItsListIsReportedAsUnread) {
         const bool isDoubtful = hidden == 2 && owner == hidden; // The leader's znode may be outdated.
         EXPECT_EQ(verdict.outcome() == Verdict::Outcome::Found,
                   owner != hidden || (model.hasSession && !isDoubtful));
-        if (!model.hasSession || isDoubtful) EXPECT_TRUE(verdict.hasOmission("unread-server-list"));
+        if (!model.hasSession || isDoubtful) {
+            EXPECT_TRUE(verdict.hasOmission("unread-server-list"));
+        }
     }
 }
 
