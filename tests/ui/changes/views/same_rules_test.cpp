@@ -92,9 +92,9 @@ class OnePattern : public EveryRoute {
 TEST_F(OnePattern, MatchesAndReplacesTheSameText) {
     for (const unsigned seed : zk::test::SeedRange(8, 0)) {
         random.seed(seed);
-        const Atom &first = atoms[seed % atoms.size()], &second = pick(atoms);
-        const TextPattern pattern{first.typed + "|" + second.typed, true, random() % 2 == 0};
-        QRegularExpression reference(first.reference + u'|' + second.reference,
+        const Atom &first = atoms[seed % atoms.size()], &other = pick(atoms);
+        const TextPattern pattern{first.typed + "|" + other.typed, true, random() % 2 == 0};
+        QRegularExpression reference(first.reference + u'|' + other.reference,
                                      QRegularExpression::MultilineOption);
         if (pattern.ignoresCase)
             reference.setPatternOptions(reference.patternOptions() |

@@ -181,7 +181,6 @@ TEST_F(Classroom, TheLiveSlideIsPaintedAgainWhenAServerOrTheThemeChanges) {
 }
 
 TEST_F(Classroom, AnExportedImageHasTheChartIfTheWindowShowsIt) {
-    const QTemporaryDir folder;
     const QDir place(qEnvironmentVariable("VIV_PICTURES", folder.path()));
     const auto exportedSvg = [&] {
         QFile file(place.filePath(QStringLiteral("live.svg")));
