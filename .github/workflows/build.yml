@@ -5,6 +5,10 @@ permissions:
   contents: read
 jobs:
   linux:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [checks, tests] # These run in parallel.
     runs-on: ubuntu-24.04
     container:
       image: debian:12 # The tests download Apache ZooKeeper's releases from the system's Debian mirror.
@@ -20,10 +24,12 @@ jobs:
           fetch-depth: 0 # .ci/includes compares the sources with an earlier commit.
       - uses: actions/cache@v4
         with:
-          path: ~/.cache/ccache
-          key: linux-${{ github.sha }}
-          restore-keys: linux-
-      - run: .ci/run
+          path: |
+            ~/.cache/ccache
+            ~/.cache/vivarium/proofs
+          key: linux-${{ matrix.part }}-${{ github.sha }}
+          restore-keys: linux-${{ matrix.part }}-
+      - run: .ci/run ${{ matrix.part }}
         env:
           VIV_BASE_COMMIT: ${{ github.event.pull_request.base.sha || github.event.before }}
   windows: # Cross-compiled on Linux, and tested under Wine.

@@ -83,7 +83,3 @@ set_tests_properties(interop.logs_apache PROPERTIES LABELS "interop;release")
 set_tests_properties(interop.releases interop.logs_apache PROPERTIES FIXTURES_REQUIRED apache_releases)
 set_tests_properties(interop.node interop.names PROPERTIES SKIP_RETURN_CODE 77)
 set_tests_properties(interop.crowd PROPERTIES RUN_SERIAL ON) # ten thousand connections take the whole machine
-
-if(TARGET vivarium_console)
-  set_tests_properties(interop.console PROPERTIES TIMEOUT 1800) # It runs several hundred window tests, one after another.
-endif()

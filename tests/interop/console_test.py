@@ -1,7 +1,6 @@
-"""The console against a server of Apache's: the tests of the window on a real server (tests/ui/support/lab_window.h) run
-once more, connected to that one, a process for each suite.
+"""Runs the window's tests whose result can depend on the server once more, against Apache ZooKeeper.
 
-Every test of the program runs here, new ones too, except those that are listed with the reason why they cannot.
+The tests use the fixture in tests/ui/support/lab_window.h, and each suite gets a process of its own.
 """
 import base64
 import fnmatch
@@ -14,76 +13,35 @@ import peers
 
 PROGRAM = os.environ.get("WINDOW_TEST", "build/release/bin/window_test")
 
-NO_SERVER = "takes no server"
-LEFT_OUT = {
-    "Window.*": NO_SERVER,
-    "AtHand.*": NO_SERVER,
-    "ContainersWindow.*": "runs on Apache's servers in tests/container",
-    "Language*.*": NO_SERVER,
-    "Notices.*": NO_SERVER,
-    "Texts.*": NO_SERVER,
-    "DockTest.*": NO_SERVER,
-    "HistoryPageTest.*": NO_SERVER,
-    "HistoryClients.*": NO_SERVER,
-    "ValuesEverywhere.InChildrenVersionsAndCompare": "reads the files of a lab",
-    "CompareWindow.NamesTheConnectionThatItWaitsFor": "stops the server of a lab",
-    "Znodes.*": NO_SERVER,
-    "Conflict.*": NO_SERVER,
-    "CheckPageTest.*": NO_SERVER,
-    "Connecting.*": NO_SERVER,
-    "FakeLink.*": NO_SERVER,
-    "Help.*": NO_SERVER,
-    "Portable.*": NO_SERVER,
-    "PasswordPrompt.*": NO_SERVER,
-    "Production.*": NO_SERVER,
-    "Importing.*": NO_SERVER,
-    "Plans.*": NO_SERVER,
-    "ReviewedLines.*": NO_SERVER,
-    "StoredHistory.*": NO_SERVER,
-    "WindowDetails.*": NO_SERVER,
-    "OperateWindow.*": NO_SERVER,
-    "SessionsPageTest.*": NO_SERVER,
-    "CommandsPageTest.*": NO_SERVER,
-    "CompareRecovery.*": NO_SERVER,
-    "HealthArchiveTest.*": NO_SERVER,
-    "HistoryChartsTest.*": NO_SERVER,
-    "SpacePages.*": NO_SERVER,
-    "EditedShortcuts.*": NO_SERVER,
-    "ReopenedTabs.*": NO_SERVER,
-    "PreviewResults.*": NO_SERVER,
-    "ProductionRoutes.*": NO_SERVER,
-    "ValuePresentation.*": NO_SERVER,
-    "ChildrenList.AVeryLongList*": "creates more znodes than the fixture can delete for the next test",
-    "NightCall.*": "needs three servers, and has its own test below",
-    "MemberWindow.*": "starts three servers of ours, and changes their members",
-    "RealConnection.*": "starts servers of ours, with TLS and behind an sshd",
-    "SaslWindow.*": "starts servers of ours that require SASL",
-    "RecreatedServer.*": "starts a server of ours, and deletes its data",
-    "LiveLink.OneThatFailsIsDiagnosedFromItsStripAndSaysWhatToDo": NO_SERVER,
-    "LiveLink.TheConnectDialogDiagnosesWhatIsTypedBeforeAnythingIsSaved": NO_SERVER,
-    "LiveLink.OneThatFailsIsChangedWhereItSaysSo": NO_SERVER,
-    "LabPanel.*": NO_SERVER,
-    "LabQuestions.*": NO_SERVER,
-    "InventedChart.*": NO_SERVER,
-    "ImportMemory.*": NO_SERVER,
-    "LabOperations.*": "starts, copies and changes labs",
-    "RandomFaults.*": "injects faults into labs and simulations",
-    "LabHealth.*": "crashes a server of a lab",
-    "LabChart.*": "generates load in a lab, and crashes its leader",
-    "Registry.*": "includes the commands of a lab",
-    "ManyServers.*": NO_SERVER,
-    "LabServers.*": "starts servers of ours, and looks at their pages and ports",
-    "Classroom.*": "starts servers of ours, and shows how they elect",
-    "DirectoryWindow.*": "reads the files of labs, and starts labs and servers of ours",
-    "Faults*.*": "injects faults, which only labs support",
-    "Labs.*": "makes, opens and deletes servers of ours",
-    "Live.*": "starts three servers of ours and crashes one",
-    "SettingsWindow.APortableLabStandsBesideTheSettings": "starts a server of ours, and looks where its data is",
-    "LiveLink.AServerThatStopsAndComesBackIsSeen": "stops the server",
-    "LiveLink.WhatWasLostOnTheWayIsReadAgain": "stops the server",
-    "ShellWindow.WhatIsLeftWhileThereIsNoServerIsNotDoneLater": "stops the server",
-    "Access.ContainersAndLifetimesStandInTheServersLog": "restarts the server on another zoo.cfg, and reads its log",
+# These tests depend on how the server responds. The others test widgets, or read and write plain values as these do too.
+SELECTED = {
+    "versions, conflicts and recreated znodes": [
+        "Writes.*", "MergeAndSave.SavesShortJsonThatKeepsChanging", "Editing.Overwrit*", "Changes.*",
+        "Unsaved.TextStaysWhereItsZnodeCannotBeReadAnyMore", "ChildrenTab.AnEditObeysTheLockProductionAndTheVersion",
+        "CompareWindow.WritesOnlyWhatWasReviewed", "ReviewJobs.ABusyZnodeIsDeletedOnRequest",
+        "FoundZnodes.AreNotDeletedIfTheyHaveBeenWrittenSinceTheSearch", "Care.TheUndoOfACreation*",
+    ],
+    "ACLs, identities, quotas and kinds of znodes": [
+        "Access.*", "NewZnode.Inherits*", "NewZnode.NeedsAChoice*", "ZnodePages.ARefusedSave*", "ZnodePages.QuotaUsage*",
+        "TreePaths.AProtectedZnode*", "TreePaths.APadlock*", "SearchTabs.OffersToAuthenticate*", "ReviewJobs.*Acl*",
+        "ReviewJobs.*Protected", "ReviewJobs.*Lockout", "ReviewJobs.*Quotas*", "CompareWindow.*Acl*",
+        "CompareWindow.StatesWhatItDidNotExamine", "ShellWindow.AnAcl*", "ShellWindow.AQuota*",
+    ],
+    "subtrees, sequence counters and undo": [
+        "JournalWindow.*", "ShellAndWindow.*", "Moves.*Undo*", "Moves.ACutSubtree*", "Moves.ASubtreeIsExported*",
+        "CompareWindow.AppliesTheSelection*", "CompareWindow.*Counters", "ReviewJobs.*Counter*", "ShellWindow.WhatACommandChanged*",
+    ],
+    "watches, sessions and stats": [
+        "TreeLive.*", "ActivityLive.*", "SessionsLive.*", "SpaceOnAServer.*", "ShellWindow.WatchEvents*",
+        "SearchTabs.AReplacedSession*", "ChildrenTab.ShowsDecodedValues*", "TreeSelection.SortsByStatFields",
+        "Summaries.KeepTheSelection*", "LiveLink.AGoodConnection*", "ProductionFingerprints.*",
+    ],
+    "names, chroots and large values": [
+        "TreePaths.OddNamesSurvive", "TreePaths.SearchFinds*", "TreeSelection.AChroot*", "Browsing.ThePageNamesAMissingChroot",
+        "ReviewJobs.*Chroot*", "Value.ALargeValue*",
+    ],
 }
+LEFT_OUT = {"Access.ContainersAndLifetimesStandInTheServersLog"}  # It restarts the server on another zoo.cfg, and reads its log.
 
 # The fixture empties the server before each test, whatever the one before has forbidden; the disk is no matter here.
 SUPERUSER = "super:" + base64.b64encode(hashlib.sha1(b"super:secret").digest()).decode()
@@ -113,14 +71,16 @@ class Console(unittest.TestCase):
     def test_what_the_window_does_on_apache(self):
         suites = every_test()
         names = [name for tests in suites.values() for name in tests]
-        for pattern, reason in LEFT_OUT.items():
-            left_out = fnmatch.filter(names, pattern)
-            self.assertTrue(left_out, f"{pattern} is left out, and is no test any more")
-            print(f"left out: {pattern} ({len(left_out)}): {reason}")
+        selected = set()
+        for pattern in (pattern for patterns in SELECTED.values() for pattern in patterns):
+            matches = fnmatch.filter(names, pattern)
+            self.assertTrue(matches, f"{pattern} matches no test. Update SELECTED.")
+            selected.update(matches)
+
         with peers.Ensemble(["apache"], java=JAVA) as ensemble:
             server = ensemble.start()
             for suite, tests in suites.items():
-                wanted = [name for name in tests if not any(fnmatch.fnmatch(name, each) for each in LEFT_OUT)]
+                wanted = [name for name in tests if name in selected - LEFT_OUT]
                 if wanted:
                     with self.subTest(suite):
                         self.run_on(server, wanted)
@@ -152,7 +112,7 @@ class Console(unittest.TestCase):
         print(*(line for line in told if line.endswith(" ms total)") or "FACT" in line), sep="\n", flush=True)
         # Each test has opened a session to clear up and one for the window, and closed at least the first.
         self.assertGreaterEqual(last_zxid(server) - before, 3 * len(tests),
-                                f"{tests[0]}… took another server: use LabWindow's, or say in LEFT_OUT why not")
+                                f"{tests[0]} used another server. Use that of LabWindow, or remove the test from SELECTED.")
 
 
 if __name__ == "__main__":

@@ -11,7 +11,7 @@ SCRIPT = pathlib.Path(__file__).resolve().parents[2] / ".ci/includes"
 FILES = {
     "CMakeLists.txt": "cmake_minimum_required(VERSION 3.22)\nproject(sample CXX)\nadd_library(sample a.cpp b.cpp)\n"
                       "target_precompile_headers(sample PRIVATE precompiled.h)\n",
-    ".gitignore": "build\n",
+    ".gitignore": "build\n__pycache__\n",
     "precompiled.h": "#pragma once\nstruct Precompiled {};\n",
     "a.cpp": "struct Neighbour {};\n",
     "b.h": '#include "precompiled.h"\n',
@@ -26,7 +26,8 @@ class Includes(unittest.TestCase):
         cls.root = pathlib.Path(tempfile.mkdtemp(prefix="with space "))
         cls.addClassCleanup(shutil.rmtree, cls.root)
         (cls.root / ".ci").mkdir()
-        shutil.copy(SCRIPT, cls.root / ".ci")
+        for script in (SCRIPT, SCRIPT.with_name("proofs.py")):
+            shutil.copy(script, cls.root / ".ci")
         for name, text in FILES.items():
             (cls.root / name).write_text(text)
         subprocess.run(["cmake", "-B", "build/release", "-G", "Ninja", "-DCMAKE_UNITY_BUILD=ON", "-DCMAKE_EXPORT_COMPILE_COMMANDS=ON"],
@@ -34,6 +35,7 @@ class Includes(unittest.TestCase):
 
     def setUp(self):
         shutil.rmtree(self.root / ".git", ignore_errors=True)
+        os.environ["XDG_CACHE_HOME"] = tempfile.mkdtemp(dir=self.root / "build")
         self.git("init")
         self.commit(FILES)
 
@@ -47,7 +49,9 @@ class Includes(unittest.TestCase):
         self.git("add", ".")
         self.git("commit", "-m", "Change")
 
-    def expect(self, status, text, *options):
+    def expect(self, status, text, *options, keep_proofs=False):
+        if not keep_proofs:
+            shutil.rmtree(os.environ["XDG_CACHE_HOME"], ignore_errors=True)
         done = subprocess.run([sys.executable, self.root / ".ci/includes", *options], capture_output=True, text=True)
         self.assertEqual(done.returncode, status, done.stdout + done.stderr)
         self.assertIn(text, done.stdout)
@@ -80,8 +84,14 @@ class Includes(unittest.TestCase):
         shutil.rmtree(self.root / ".git")
         self.expect(0, "Passed: 2.")
 
-    def test_the_sources_beyond_the_time_limit_are_listed(self):
-        self.expect(0, "a.cpp b.cpp\nPassed: 0. Failed: 0. Left to ./test --all: 2.", "--seconds", "0")
+    def test_a_source_that_has_passed_is_skipped_until_a_file_that_it_includes_changes(self):
+        self.commit({"a.cpp": "int first;\n", "b.cpp": FILES["b.cpp"] + "int second;\n"})
+        self.expect(0, "Passed: 2.")
+        self.expect(0, "Passed: 0. Failed: 0. Unchanged since they passed: 2.", keep_proofs=True)
+
+        self.commit({"precompiled.h": ""})
+        for _ in range(2):
+            self.expect(1, "Passed: 0. Failed: 1. Unchanged since they passed: 1.", keep_proofs=True)
 
 
 if __name__ == "__main__":

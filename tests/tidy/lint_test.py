@@ -29,13 +29,13 @@ class Lint(unittest.TestCase):
         """Creates a small, clean project with the linters' settings and an empty Git repository."""
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
-        self.root = pathlib.Path(folder.name)
-        (self.root / ".ci").mkdir()
-        for name in (".ci/lint", ".clang-format", ".clang-tidy", ".flake8", ".eslintrc.json"):
+        self.root = pathlib.Path(folder.name) / "project"
+        (self.root / ".ci").mkdir(parents=True)
+        for name in (".ci/lint", ".ci/proofs.py", ".clang-format", ".clang-tidy", ".flake8", ".eslintrc.json"):
             shutil.copy(ROOT / name, self.root / name)
-        self.write(".gitignore", "/build/\n")
+        self.write(".gitignore", "/build/\n/.ci/proofs.py\n__pycache__/\n")
         self.write(".ci/lint-exempt", ".ci/lint\n")
-        self.environment = {**os.environ, "VIV_PHASES": ""}
+        self.environment = {**os.environ, "VIV_PHASES": "", "XDG_CACHE_HOME": f"{folder.name}/cache"}
         self.write("CMakeLists.txt", BUILD)
         self.write("core/a.cpp", '#include "a.h"\n\nint one() {\n    return 1;\n}\n')
         self.write("core/a.h", "int one();\n")
@@ -100,6 +100,43 @@ class Lint(unittest.TestCase):
         status, told = self.lint()
         self.assertEqual(status, 0, told)
 
+    def test_a_unit_that_has_passed_is_skipped_in_another_checkout_too(self):
+        self.assertIn("clang-tidy: 1 runs, 0 unchanged", self.lint()[1])
+        self.root = shutil.copytree(self.root, self.root.with_name("clone"), ignore=shutil.ignore_patterns("build"))
+        self.assertIn("clang-tidy: 0 runs, 1 unchanged", self.lint()[1])
+
+    def test_a_unit_that_has_passed_is_checked_again_after_any_of_its_inputs_changes(self):
+        """The unit has five mistakes, each of which one input hides. Each change reveals one, in every run."""
+        settings = (ROOT / ".clang-tidy").read_text()
+        build = BUILD + "target_include_directories(planted PRIVATE first second)\n"
+        clean = {
+            "CMakeLists.txt": build,
+            ".clang-tidy": settings,
+            ".ci/lint-exempt": ".ci/lint\ncore/b.cpp\n",
+            "core/a.cpp": '#include "a.h"\n#include "c.h"\n\n#ifdef ZK_EXTRA\nint by_flag();\n#endif\n',
+            "core/a.h": "int by_comment(); // NOLINT\nint bySettings();\n",
+            "core/b.cpp": "int by_exemption();\n",
+            "second/c.h": "int three();\n",
+        }
+        changes = {
+            "by_flag": ("CMakeLists.txt", build + "add_compile_definitions(ZK_EXTRA)\n"),
+            "bySettings": (".clang-tidy", settings.replace("FunctionCase, value: camelBack", "FunctionCase, value: lower_case")),
+            "by_exemption": (".ci/lint-exempt", ".ci/lint\n"),
+            "by_comment": ("core/a.h", clean["core/a.h"].replace("NOLINT", "A comment.")),
+            "by_new_header": ("first/c.h", "int by_new_header();\n"),
+        }
+        for name, text in clean.items():
+            self.write(name, text)
+        status, told = self.lint()
+        self.assertEqual(status, 0, told)
+
+        for function, (name, text) in changes.items():
+            with self.subTest(function):
+                self.write(name, text)
+                for _ in range(2):
+                    self.assertFinds(f"invalid case style for function '{function}'")
+            self.write(name, clean.get(name, ""))
+
     def test_python(self):
         self.write("fine.py", "import os\n")
         self.assertFinds("fine.py:1:1: F401")
@@ -148,6 +185,7 @@ class Lint(unittest.TestCase):
         for name in ("installers/setup", "test", ".ci/includes"):
             self.write(name, f"#!/usr/bin/env bash\necho this was {name} \"$@\"\n")
             (self.root / name).chmod(0o755)
+        self.write("CMakePresets.json", '{"version": 6, "configurePresets": [{"name": "release"}]}')
         # At the lowest priority, the linters would wait for minutes while other tests use the processors.
         self.write("build/bin/nice", '#!/bin/sh\nshift 2\nexec "$@"\n')
         (self.root / "build/bin/nice").chmod(0o755)
@@ -156,7 +194,13 @@ class Lint(unittest.TestCase):
             self.write("fine.py", content)
             done = subprocess.run(["bash", self.root / ".ci/run"], env=self.environment, capture_output=True, text=True)
             self.assertEqual(done.returncode, status, done.stdout + done.stderr)
-            self.assertRegex(done.stdout, r"(?s)this was test --slow\n.*this was .ci/includes\n.*\d+ s +Linting\n.*\d+ s +Total")
+            self.assertRegex(done.stdout, r"(?s)this was test --slow\n.*this was .ci/includes .*\d+ s +Linting\n.*\d+ s +Total")
+
+        for part, status, present, absent in (("checks", 1, ".ci/includes", "test"), ("tests", 0, "test", ".ci/includes")):
+            done = subprocess.run(["bash", self.root / ".ci/run", part], env=self.environment, capture_output=True, text=True)
+            self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+            self.assertIn(f"this was {present} ", done.stdout)
+            self.assertNotIn(f"this was {absent} ", done.stdout)
 
 
 if __name__ == "__main__":

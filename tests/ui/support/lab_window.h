@@ -3,7 +3,7 @@
 //
 // The server is one of ours, which the window starts on a free port. Where the environment names another
 // (VIV_SERVER=host:port), the window is connected to that one instead and finds it empty, whoever has written
-// it: tests/interop/console_test.py runs these tests so on Apache's, and says which of them cannot. A test
+// it: tests/interop/console_test.py runs a selection of these tests on Apache's server. A test
 // that wants to run there asks connectString() for the server, and not the console's lab.
 #pragma once
 
