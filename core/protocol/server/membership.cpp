@@ -20,8 +20,15 @@ bool sameRoles(const Servers& some, const Servers& others) {
                       });
 }
 
+// Returns true if a history that ends with this zxid contains the list's transaction.
 bool isWithin(const config::Members& members, Zxid zxid) {
     return static_cast<std::int64_t>(members.version) <= zxid.value;
+}
+
+// Lists can arrive repeatedly and out of order, from logs, snapshots, votes and leaders. Only a higher
+// version may therefore replace one. A list without servers, as in a standalone server's data, replaces none.
+bool supersedes(const config::Members& members, const config::Members& other) {
+    return !members.servers.empty() && members.version > other.version;
 }
 
 bool hasRole(const config::Members& members, Sid sid, config::Role role) {
@@ -36,6 +43,7 @@ Membership::Membership(const config::ServerConfig& config)
     const Sid sid = config.self.value_or(1);
     if (const auto self = config.servers.find(sid); self != config.servers.end()) own_ = self->second;
     own_.sid = sid;
+
     if (config.pendingMembers) setProposed(config.pendingMembers);
     update();
     own_.client = config.plainClients ? std::optional(config.client) : std::nullopt;
@@ -44,6 +52,9 @@ Membership::Membership(const config::ServerConfig& config)
 
 // Recomputes everything that depends on the lists.
 void Membership::update() {
+    // A pending change may already be committed elsewhere, or may never be. Only a quorum of both lists
+    // overlaps every other quorum in both cases. The planted bug shows that the simulator's checkers detect a
+    // breach of this rule.
     const bool isJoint = proposed_ && config_.plantedBug != config::PlantedBug::ElectionIgnoresPending;
     quorum_ = isJoint ? Quorum(agreed_.quorum(), newest().quorum()) : agreed_.quorum();
     changed_ = unsaved_ = true;
@@ -54,15 +65,20 @@ const config::Members& Membership::at(Zxid zxid) const {
 }
 
 bool Membership::observes(Zxid lastLogged) const {
-    return hasRole(agreed_, own_.sid, config::Role::Observer) &&
-           !hasRole(at(lastLogged), own_.sid, config::Role::Participant) &&
-           !(reported_ && hasRole(*reported_, own_.sid, config::Role::Participant));
+    if (!hasRole(agreed_, own_.sid, config::Role::Observer)) return false;
+
+    // An observer that is being promoted must vote, because the new list's quorum may need it.
+    const bool isPromotedInLog = hasRole(at(lastLogged), own_.sid, config::Role::Participant);
+    const bool isPromotedByReport = reported_ && hasRole(*reported_, own_.sid, config::Role::Participant);
+    return !isPromotedInLog && !isPromotedByReport;
 }
 
 std::map<Sid, config::Server> Membership::everyone() const {
+    // insert() keeps existing entries, so a committed address takes precedence over a pending one.
     std::map<Sid, config::Server> all = agreed_.servers;
     all.insert(newest().servers.begin(), newest().servers.end());
     if (reported_) all.insert(reported_->servers.begin(), reported_->servers.end());
+
     const Quorum voters = electionQuorum();
     for (auto& [sid, server] : all) {
         if (voters.isVoter(sid)) server.role = config::Role::Participant;
@@ -73,29 +89,38 @@ std::map<Sid, config::Server> Membership::everyone() const {
 
 std::map<Sid, config::Endpoint> Membership::pendingElectionAddresses() const {
     std::map<Sid, config::Endpoint> moved;
-    for (const auto& [sid, server] : newest().servers)
-        if (const auto old = agreed_.servers.find(sid);
-            old != agreed_.servers.end() && old->second.election != server.election)
-            moved[sid] = server.election;
+    for (const auto& [sid, server] : newest().servers) {
+        const auto old = agreed_.servers.find(sid);
+        const bool hasMoved = old != agreed_.servers.end() && old->second.election != server.election;
+        if (hasMoved) moved[sid] = server.election;
+    }
     return moved;
 }
 
 void Membership::setProposed(std::optional<config::Members> members) {
-    if (members && (members->servers.empty() || members->version <= agreed_.version)) members.reset();
-    if ((members ? members->version : agreed_.version) == newest().version) return;
+    if (members && !supersedes(*members, agreed_)) members.reset();
+
+    // A version identifies its list, so the same version needs no new quorum and no write to the disk.
+    const config::Members& next = members ? *members : agreed_;
+    if (next.version == newest().version) return;
+
     proposed_ = std::move(members);
     update();
 }
 
 void Membership::propose(config::Members members, Zxid lastLogged) {
-    if (members.servers.empty() || members.version <= agreed_.version) return;
-    if (members.version > newest().version) agreeUpTo(lastLogged);
+    if (!supersedes(members, agreed_)) return;
+
+    // A leader proposes one change at a time, so a later proposal proves that the logged one is committed.
+    if (supersedes(members, newest())) agreeUpTo(lastLogged);
     setProposed(std::move(members));
 }
 
 void Membership::adoptFromLeader(config::Members members, Zxid lastLogged) {
     if (members.servers.empty()) return;
-    if (members.version <= agreed_.version) setProposed({});
+
+    // The leader's history replaces ours, so a pending change that the leader lacks will never be committed.
+    if (!supersedes(members, agreed_)) setProposed({});
     propose(std::move(members), lastLogged);
 }
 
@@ -109,16 +134,20 @@ void Membership::dropBeyond(Zxid lastLogged) {
 }
 
 void Membership::agree(config::Members members) {
-    if (members.servers.empty() || members.version <= agreed_.version) return;
-    if (proposed_ && proposed_->version <= members.version) proposed_.reset();
+    if (!supersedes(members, agreed_)) return;
+
+    if (proposed_ && !supersedes(*proposed_, members)) proposed_.reset();
     agreed_ = std::move(members);
     reported_.reset();
     update();
+
+    // A removed server keeps its addresses, so that a later change can add it again.
     const auto self = agreed_.servers.find(own_.sid);
     if (self == agreed_.servers.end()) return;
+
     // A running server that accepts only TLS never opens a port for unencrypted clients.
-    const bool moves =
-        self->second.client && config_.reconfigEnabled && (config_.plainClients || !config_.secureClient);
+    const bool acceptsOnlyTls = config_.secureClient && !config_.plainClients;
+    const bool moves = self->second.client && config_.reconfigEnabled && !acceptsOnlyTls;
     const std::optional<config::Endpoint> client = moves ? self->second.client : own_.client;
     own_ = self->second;
     own_.client = client;
@@ -152,7 +181,10 @@ void Membership::noteReported(Sid from, std::string_view text) {
     if (lines.empty()) return;
 
     auto members = config::parseMembers(lines);
-    if (!members || members->version <= (reported_ ? *reported_ : newest()).version) return;
+    const config::Members& newestKnown = reported_ ? *reported_ : newest();
+    if (!members || members->version <= newestKnown.version) return;
+
+    // If all of its voters are known, this server can already support and reach every candidate.
     const Quorum theirs = members->quorum();
     if (std::ranges::includes(quorum_.voters(), theirs.voters())) return;
 
@@ -174,22 +206,26 @@ bool Membership::isOurs(const config::Members& members) const {
 
 void Membership::recover(const Recovered& recovered) {
     const std::optional<SavedMembers>& saved = recovered.savedMembers;
-    // Every address may have changed since zoo.cfg was last written.
-    const bool isTrusted = saved && (config::quorumText(saved->configured) == config::quorumText(config_) ||
-                                     isOurs(saved->committed));
+
+    // A copy of another ensemble's data must not make this server contact that ensemble. But every address
+    // may have changed since zoo.cfg was last written, so data that was saved with this zoo.cfg is trusted
+    // too.
+    const bool hasSameConfig = saved && config::quorumText(saved->configured) == config::quorumText(config_);
+    const bool isTrusted = hasSameConfig || (saved && isOurs(saved->committed));
     const auto parse = [&](const std::string& text) -> std::optional<config::Members> {
         auto members = config::parseMembers(text);
         if (!members || !(isTrusted || isOurs(*members))) return {};
         return std::move(*members);
     };
 
+    // A crash can leave either the saved lists or the logged ones behind, so the newer of each applies.
     if (saved && isTrusted) {
         agree(saved->committed);
         if (saved->pending && saved->pending->version > newest().version) setProposed(saved->pending);
     }
     if (auto members = parse(recovered.members)) agree(std::move(*members));
-    if (auto members = parse(recovered.proposedMembers); members && members->version > agreed_.version)
-        setProposed(std::move(members));
+    auto logged = parse(recovered.proposedMembers);
+    if (logged && logged->version > agreed_.version) setProposed(std::move(logged));
 
     dropBeyond(recovered.lastLogged);
     if (config_.plantedBug == config::PlantedBug::RestartForgetsPending) setProposed({});
@@ -203,8 +239,11 @@ std::shared_ptr<const SavedMembers> Membership::save() {
 
 Sentence Membership::takeOutdatedConfigWarning() {
     if (std::exchange(reportedVersion_, agreed_.version) == agreed_.version) return {};
-    if (config_.reconfigEnabled || !config_.writesConfigFiles || sameRoles(agreed_.servers, config_.servers))
-        return {};
+
+    // With reconfigEnabled, the server rewrites zoo.cfg itself. Without files, there is nothing to update.
+    const bool isEditedByUser = config_.writesConfigFiles && !config_.reconfigEnabled;
+    if (!isEditedByUser || sameRoles(agreed_.servers, config_.servers)) return {};
+
     std::string lines = config::quorumText(agreed_);
     std::replace(lines.begin(), lines.end(), '\n', ' ');
     return Core::tr("the server list in %1 is out of date because the ensemble was reconfigured; update it "

@@ -11,11 +11,14 @@ bool isEveryone(const jute::Id& id) {
     return id.scheme == "world" && id.id == "anyone";
 }
 
+// Every connection has an identity with its address, so that one does not count as a login.
 bool isAuthenticated(const std::vector<jute::Id>& identities) {
     return std::ranges::any_of(identities, [](const jute::Id& each) { return each.scheme != "ip"; });
 }
 
+// Returns true if the entry could admit the connection, although its reported identities do not prove that.
 bool mayMatch(const jute::Acl& entry, const std::vector<jute::Id>& identities) {
+    // If the server has reported no identities, no entry can be ruled out.
     if (identities.empty()) return true;
     if (entry.id.scheme != "digest") return entry.id.scheme == "auth" && isAuthenticated(identities);
 
@@ -30,6 +33,7 @@ bool mayMatch(const jute::Acl& entry, const std::vector<jute::Id>& identities) {
     return std::ranges::count(identities, jute::Id{"digest", tree::userName(entry.id)}) > 0;
 }
 
+// Returns true if `acl` gives somebody one of these permissions, and `other` does not.
 bool hasAdditionalGrant(const Acl& acl, const Acl& other, std::int32_t permissions) {
     return std::ranges::any_of(acl, [&](const jute::Acl& entry) {
         std::int32_t additional = entry.perms & permissions;
@@ -39,6 +43,7 @@ bool hasAdditionalGrant(const Acl& acl, const Acl& other, std::int32_t permissio
     });
 }
 
+// Returns true if `acl` is the wanted one plus a temporary entry, as an interrupted creation leaves it.
 bool isTemporaryAcl(const Acl& acl, const Acl& wanted) {
     const auto isExpected = [&](const jute::Acl& entry) {
         return entry.perms == kTemporaryPermissions || std::ranges::count(wanted, entry) > 0;
@@ -56,12 +61,14 @@ bool isOpen(const Acl& acl) {
 }
 
 bool grantsMore(const Acl& acl, const Acl& other, std::int32_t permissions) {
+    // A hidden hash differs from every real one, so both sides are then compared by user name only.
     if (acts::hidesDigests(acl) || acts::hidesDigests(other))
         return hasAdditionalGrant(tree::masked(acl), tree::masked(other), permissions);
     return hasAdditionalGrant(acl, other, permissions);
 }
 
 bool Access::mayHave(const Acl* acl, std::int32_t permissions) const {
+    // An unknown ACL may allow the request, so it must not predict a failure.
     if (acl == nullptr || tree::permits(*acl, permissions, identities)) return true;
     return std::ranges::any_of(*acl, [&](const jute::Acl& entry) {
         return (entry.perms & permissions) != 0 && mayMatch(entry, identities);
@@ -82,8 +89,11 @@ jute::Id Access::grantee() const {
 }
 
 bool isUnfinished(const Buffer& value, const Acl& acl, const SeenState& seen) {
-    if (seen.acl == nullptr || seen.revision.aversion != 0 || !isTemporaryAcl(*seen.acl, acl)) return false;
+    // Somebody else's znode must not be mistaken for ours, so only the states that a RowWrite leaves qualify.
+    const bool hasOriginalAcl = seen.acl != nullptr && seen.revision.aversion == 0;
+    if (!hasOriginalAcl || !isTemporaryAcl(*seen.acl, acl)) return false;
 
+    // It is created either empty or with its value, and the value is set at most once.
     const bool isWithheld = seen.revision.version == 0 && seen.bytes == 0;
     const bool hasValue =
         !seen.valueDiffers && static_cast<std::size_t>(seen.bytes) == (value ? value->size() : 0);

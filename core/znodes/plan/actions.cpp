@@ -17,6 +17,7 @@ class ActionRules {
             reset(row);
             if (row.exclusion == Skip::None) decide(row);
 
+            // A znode that is being resumed has only a temporary ACL, which its children must not inherit.
             const bool exists = row.seen.presence != Presence::Missing && row.method != Method::Resume;
             existingAcls_.push_back(exists ? row.seen.acl : existingAclAbove(row));
         }
@@ -76,13 +77,15 @@ class ActionRules {
     Skip obstacleToCreation(const Row& row, const Acl* acl) const {
         if (row.parent != Row::kNoParent) {
             const Row& parent = plan_.rows[row.parent];
-            if (parent.seen.presence == Presence::Missing && parent.skip != Skip::None)
-                return Skip::ParentSkipped;
+            const bool staysMissing = parent.seen.presence == Presence::Missing && parent.skip != Skip::None;
+            if (staysMissing) return Skip::ParentSkipped;
         }
 
         if (acl == nullptr) return Skip::UnknownParentAcl;
         if (!acts::hidesDigests(*acl)) return Skip::None;
-        if (acl != row.sourceAcl || rule_ == AclRule::Parent) return Skip::UnknownParentAcl;
+
+        const bool isInherited = acl != row.sourceAcl || rule_ == AclRule::Parent;
+        if (isInherited) return Skip::UnknownParentAcl;
         return rule_ == AclRule::ReproduceOrOpen ? Skip::None : Skip::HiddenAcl;
     }
 
@@ -108,6 +111,7 @@ class ActionRules {
         } else if (aclDiffers) {
             row.keepsOtherAcl = true;
         } else if (aclIsHidden && reproduces()) {
+            // The passwords may differ, so the znode cannot be reported as identical.
             row.skip = Skip::HiddenAcl;
         }
     }
@@ -149,18 +153,24 @@ class ActionRules {
         if (rule_ == AclRule::PreferParent && hasConflict(row)) return existingAclAbove(row);
         if (hasProtectedSource(row)) return row.sourceAcl;
 
+        // ZooKeeper does not inherit ACLs, so an open source would leave a hole in a protected subtree. The
+        // znode therefore takes the ACL that its parent has after the plan.
         if (row.parent == Row::kNoParent) return existingAclAbove(row);
         const Row& parent = plan_.rows[row.parent];
-        return parent.action == Action::Create || parent.isApplied() ? parent.acl : existingAclAbove(row);
+        const bool planSetsParent = parent.action == Action::Create || parent.isApplied();
+        return planSetsParent ? parent.acl : existingAclAbove(row);
     }
 
+    // If the source and the destination are protected differently, either ACL can expose the value or lock
+    // an application out, so the user must choose. An unreadable destination counts as protected.
     bool hasConflict(const Row& row) {
         if (reproduces() || !hasProtectedSource(row)) return false;
         const Acl* const destination = existingAclAbove(row);
-        return destination == nullptr ||
-               (!isOpen(*destination) && compare(row.sourceAcl, destination).differs);
+        if (destination == nullptr) return true;
+        return !isOpen(*destination) && compare(row.sourceAcl, destination).differs;
     }
 
+    // A znode that an interrupted attempt has left with a temporary ACL is finished, and not overwritten.
     bool isResumable(const Row& row) {
         if (row.seen.acl == nullptr || row.seen.acl->back().perms != kTemporaryPermissions) return false;
         const Acl* const acl = aclOfNewZnode(row);

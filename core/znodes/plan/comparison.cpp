@@ -16,8 +16,10 @@ struct Coverage {
         else if (row.action != Action::None || row.keepsOtherAcl)
             ++differing;
 
-        if (row.goal != Goal::Write || row.skip != Skip::None || row.seen.presence != Presence::Present)
-            return;
+        // Even a znode that both sides have may be compared only in part, and the verdict must say so.
+        const bool isOnBothSides = row.goal == Goal::Write && row.seen.presence == Presence::Present;
+        if (!isOnBothSides || row.skip != Skip::None) return;
+
         withoutValue += !row.wanted->value && row.seen.bytes > 0;
         if (row.sourceAcl == nullptr)
             ++withoutAcl;

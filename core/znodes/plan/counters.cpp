@@ -17,6 +17,7 @@ struct CounterLevels {
 };
 using LaggingCounters = std::map<std::size_t, CounterLevels>; // The key is the index of the row.
 
+// Returns true if the znode will replace its source. Only then must its numbers not repeat the source's.
 bool willExistAsCopy(const Row& row) {
     if (row.goal != Goal::Write || row.exclusion != Skip::None || row.skip == Skip::EphemeralTarget)
         return false;
@@ -28,6 +29,8 @@ std::int64_t generatedNumber(const Plan& plan, const Row& row) {
     const std::int64_t number = subtrees::sequenceOf(row.path);
     if (number < 0) return -1;
 
+    // A server has generated only the numbers below the source parent's counter. A name that merely looks
+    // sequential, such as user-0000090000, must not cause thousands of writes.
     const Row& parent = plan.rows[row.parent];
     std::optional<std::int32_t> sourceCounter = row.wanted->parentCounter;
     if (plan.isUndo) sourceCounter = parent.seen.counter;
@@ -36,7 +39,8 @@ std::int64_t generatedNumber(const Plan& plan, const Row& row) {
 
     // More than ten digits, as in a timestamp in milliseconds, are unlikely to end in a sequence number.
     const bool hasMoreDigits = row.path.size() - row.path.find_last_not_of("0123456789") > 11;
-    return hasMoreDigits && number - parent.seen.counter >= subtrees::kMaxCounterSteps ? -1 : number;
+    const bool isOutOfReach = number - parent.seen.counter >= subtrees::kMaxCounterSteps;
+    return hasMoreDigits && isOutOfReach ? -1 : number;
 }
 
 // Servers do not report this type to clients, so only the source can reveal it.
@@ -49,8 +53,10 @@ LaggingCounters findLaggingCounters(const Plan& plan) {
     std::vector<std::int32_t> created(rows.size()), namedChildren(rows.size());
     for (const Row& row : rows) {
         if (row.parent == Row::kNoParent) continue;
-        if (row.isApplied() && row.seen.presence == Presence::Missing && !row.isExpectedToFail())
-            ++created[row.parent];
+
+        // Every creation advances the parent's counter by itself, whatever the child's name.
+        const bool isCreated = row.isApplied() && row.seen.presence == Presence::Missing;
+        if (isCreated && !row.isExpectedToFail()) ++created[row.parent];
         if (row.goal == Goal::Write && generatedNumber(plan, row) < 0) ++namedChildren[row.parent];
     }
 
@@ -68,7 +74,9 @@ LaggingCounters findLaggingCounters(const Plan& plan) {
 
     for (std::size_t index = 0; index < rows.size(); ++index) {
         const Row& row = rows[index];
-        if (!willExistAsCopy(row) || (plan.isComparison && !row.isApplied())) continue;
+        // A comparison writes only what the user has selected, so its other rows must not advance a counter.
+        const bool isUnchosen = plan.isComparison && !row.isApplied();
+        if (!willExistAsCopy(row) || isUnchosen) continue;
         if (row.parent != Row::kNoParent) require(row.parent, generatedNumber(plan, row) + 1, true);
 
         // If the children with ordinary names explain the counter, the source has never generated a number.
@@ -85,8 +93,9 @@ std::int64_t reachableLevel(const Plan& plan, const Row& row, const CounterLevel
         row.action == Action::Create || (riskBelow(plan, row, jute::kPermCreate) == Risk::None &&
                                          riskBelow(plan, row, jute::kPermDelete) == Risk::None);
     if (!allowsSteps) return levels.unadvanced;
-    return levels.complete - levels.unadvanced > subtrees::kMaxCounterSteps ? levels.beyondChildren
-                                                                            : levels.complete;
+
+    const bool exceedsLimit = levels.complete - levels.unadvanced > subtrees::kMaxCounterSteps;
+    return exceedsLimit ? levels.beyondChildren : levels.complete;
 }
 
 // Returns the paths of the first rows.
@@ -122,6 +131,8 @@ void planCounters(Plan& plan) {
         const std::int64_t reachable = reachableLevel(plan, row, levels);
 
         std::int64_t target = std::min(levels.beyondChildren, reachable);
+
+        // The steps trigger child watches, so by default only a new znode takes more than its children need.
         const bool isAffordable = row.action == Action::Create && reachable - target <= budget;
         if (plan.choices.counters == CounterRule::None) {
             target = levels.unadvanced;

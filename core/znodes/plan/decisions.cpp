@@ -6,11 +6,13 @@ std::set<std::size_t> Decisions::applyTo(Plan& fresh) {
     initialSelection_.clear();
     for (Row& row : fresh.rows) {
         initialSelection_.push_back(row.selected);
+
+        // A selection that was made without a warning is not consent to a row that has one now.
         const auto decided = selection_.find(row.path);
         const bool needsNewConsent =
             fresh.isComparison && (row.hasInvalidValue || row.widening != Widening::None);
-        if (decided != selection_.end() && row.caution == Caution::None && !needsNewConsent)
-            row.selected = decided->second;
+        const bool hasWarning = row.caution != Caution::None || needsNewConsent;
+        if (decided != selection_.end() && !hasWarning) row.selected = decided->second;
     }
     if (!choices_) return {};
 
@@ -53,6 +55,7 @@ void Decisions::rememberStates(const Plan& shown, const Executor* run) {
     seen_.clear();
     for (std::size_t index = 0; index < shown.rows.size(); ++index) {
         const Row& row = shown.rows[index];
+        // A conflict lasts until the user selects its row, so that planning again cannot clear it.
         const bool isAccepted = row.selected && !shown.choices.evenIfChanged;
 
         if (row.caution == Caution::Changed && !isAccepted)

@@ -23,21 +23,29 @@ std::vector<std::int32_t> permissionsForChildren(const Plan& plan) {
 void predictChange(const Access& access, Row& row, std::int32_t neededByChildren) {
     const Acl* const current = row.seen.acl;
     const bool isAllowed = access.mayHave(current, row.setsAcl() ? kPermAdmin : jute::kPermWrite);
-    if (!isAllowed || (current == nullptr && row.seen.presence == Presence::Unreadable))
-        row.risk = Risk::Denied;
+
+    // A znode is read before it is written, so one whose ACL cannot even be read counts as denied.
+    const bool isInaccessible = current == nullptr && row.seen.presence == Presence::Unreadable;
+    if (!isAllowed || isInaccessible) row.risk = Risk::Denied;
     if (row.risk != Risk::None || !row.setsAcl() || current == nullptr) return;
 
     // The new value must not be readable under the old ACL, nor the old value under the new one.
-    if (row.seen.valueDiffers &&
-        (grantsMore(*current, *row.acl, kPermRead) || !access.mayHave(current, jute::kPermWrite)))
-        row.method = Method::TemporaryAcl;
+    if (row.seen.valueDiffers) {
+        const bool losesReaders = grantsMore(*current, *row.acl, kPermRead);
+        const bool deniesWriting = !access.mayHave(current, jute::kPermWrite);
+        if (losesReaders || deniesWriting) row.method = Method::TemporaryAcl;
+    }
 
-    for (const std::int32_t permission : {kPermCreate, kPermDelete})
-        if ((neededByChildren & permission) != 0 && !access.mayHave(current, permission) &&
-            access.mayHave(row.acl, permission))
-            row.precedesChildren = true;
+    // The parent's ACL governs creating and deleting children. If only the new one allows that, it is set
+    // first.
+    for (const std::int32_t permission : {kPermCreate, kPermDelete}) {
+        if ((neededByChildren & permission) == 0) continue;
+        const bool isGained = !access.mayHave(current, permission) && access.mayHave(row.acl, permission);
+        if (isGained) row.precedesChildren = true;
+    }
 }
 
+// A server deletes only a znode without children, so the rows are visited from the leaves upwards.
 void predictDeletions(Plan& plan) {
     std::vector<std::int32_t> deletedChildren(plan.rows.size());
     for (std::size_t index = plan.rows.size(); index-- > 0;) {
@@ -59,8 +67,12 @@ void predictDeletions(Plan& plan) {
 } // namespace
 
 Risk riskBelow(const Plan& plan, const Row& parent, std::int32_t permission) {
-    if (parent.action == Action::Create)
-        return parent.selected && !parent.isExpectedToFail() ? parent.risk : Risk::NoParent;
+    // A new parent gets a temporary ACL if its own would deny the write, so only its creation can fail.
+    if (parent.action == Action::Create) {
+        const bool willExist = parent.selected && !parent.isExpectedToFail();
+        return willExist ? parent.risk : Risk::NoParent;
+    }
+
     if (parent.seen.presence == Presence::Missing) return Risk::NoParent;
     if (parent.seen.presence == Presence::Unreadable && parent.seen.acl == nullptr) return Risk::Unknown;
     if (parent.seen.owner != SeenState::Owner::None) return Risk::ParentEphemeral;
@@ -76,13 +88,17 @@ void predictRisks(Plan& plan) {
         if (!row.selected) continue;
 
         if (row.action == Action::Change) predictChange(plan.access, row, needed[index]);
-        if (row.action == Action::Create && row.method != Method::Resume && row.parent != Row::kNoParent)
+
+        // A resumed znode exists already, so its parent's ACL no longer matters.
+        const bool sendsCreate = row.action == Action::Create && row.method != Method::Resume;
+        if (sendsCreate && row.parent != Row::kNoParent)
             row.risk = riskBelow(plan, plan.rows[row.parent], kPermCreate);
     }
     predictDeletions(plan);
 }
 
 void planTemporaryAcls(Plan& plan) {
+    // A new znode's own ACL may deny the writes below it, so it then gets that ACL only after them.
     const auto require = [&plan](Row& row, std::int32_t permissions) {
         const bool isNew = row.action == Action::Create && row.method == Method::Direct;
         if (isNew && !plan.access.has(*row.acl, permissions)) row.method = Method::TemporaryAcl;
@@ -92,6 +108,7 @@ void planTemporaryAcls(Plan& plan) {
         if (row.selected && row.action == Action::Create && row.parent != Row::kNoParent)
             require(plan.rows[row.parent], kPermCreate);
 
+    // Advancing a counter reads it, and then creates and deletes children.
     for (const CounterAdvance& advance : plan.summary.advances)
         for (const std::int32_t permissions : {kPermCreate, kPermDelete, kPermRead | kPermAdmin})
             require(plan.rows[advance.row], permissions);

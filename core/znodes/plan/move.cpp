@@ -66,6 +66,8 @@ void checkIdenticalRows(client::Client& client, std::shared_ptr<const Plan> plan
 
 void keepUncopiedSources(const Executor& copy, Plan& deletion) {
     const std::vector<bool> isCopied = copiedSources(copy);
+
+    // Deleting a source that has no copy, or that is itself a copy, would lose its value.
     const auto mustRemain = [&](const Row& row) {
         if (row.wanted == nullptr || !isCopied[row.wanted->sourceIndex]) return true;
         return isAlsoDestination(copy.plan(), deletion, row);
@@ -87,6 +89,7 @@ void findRemainder(client::Client& client, const std::vector<std::string>& roots
         if (isCopied[index]) tally->copied[source[index].path] = source[index].revision;
 
     const auto listed = [tally](const std::string& path, const Result<client::Children>& children) {
+        // A deleted znode does not remain. An unreadable one does, and only other errors leave that unknown.
         if (!children && client::is(children.error(), jute::ErrorCode::NoNode)) return;
         if (!children && !client::is(children.error(), jute::ErrorCode::NoAuth))
             tally->error = children.error();

@@ -30,6 +30,8 @@ bool inheritsSelection(const std::vector<Row>& rows, const Row& row, bool select
     return false;
 }
 
+// A znode needs its parent to be created, and its children to be deleted. Selecting a row therefore selects
+// the rows that it needs, and deselecting it deselects those that need it.
 void spreadSelection(Plan& plan, bool selected) {
     const Action upwards = selected ? Action::Create : Action::Delete;
     const Action downwards = selected ? Action::Delete : Action::Create;
@@ -88,6 +90,7 @@ void evaluate(Plan& plan) {
 void addOwnDigests(Plan& plan, const std::vector<client::Identity>& identities) {
     if (plan.access.identities.empty() || identities.empty()) return;
 
+    // The server does not report its digest algorithm, so the hash is computed with each usual one.
     for (const auto& [scheme, credentials] : identities) {
         if (scheme != "digest") continue;
         for (const char* algorithm : {"SHA1", "SHA-256", "SHA-384", "SHA-512", "SHA3-256"})
@@ -143,7 +146,8 @@ static bool recordSeenState(Plan& plan, std::size_t index, const acts::Image* no
     if (row.action == Action::Change) row.acl = state.acl; // evaluate() does not set it for a transaction.
 
     // Only a write would recreate a znode that has vanished, and only a transaction would fail.
-    if (!hasVanished || row.goal == Goal::Write || !plan.transaction.empty()) {
+    const bool changeMatters = !hasVanished || row.goal == Goal::Write || !plan.transaction.empty();
+    if (changeMatters) {
         row.caution = Caution::Changed;
         if (hasVanished || !plan.choices.evenIfChanged) row.selected = false;
     }

@@ -102,10 +102,13 @@ void Planner::listRoots() {
 void Planner::inspectRows() {
     arrangeRows(plan_.rows, request_.createsAncestors);
 
+    // Quotas are looked up for whole subtrees, so only the topmost written znodes are needed.
     std::vector<std::string> written;
-    for (const Row& row : plan_.rows)
-        if (row.goal == Goal::Write && (written.empty() || !tree::isAtOrBelow(row.path, written.back())))
-            written.push_back(row.path);
+    for (const Row& row : plan_.rows) {
+        if (row.goal != Goal::Write) continue;
+        const bool isCovered = !written.empty() && tree::isAtOrBelow(row.path, written.back());
+        if (!isCovered) written.push_back(row.path);
+    }
     if (!written.empty()) {
         ++running_;
         subtrees::findQuotas(client_, written, [self = shared_from_this()](const subtrees::Quotas& quotas) {
@@ -154,8 +157,8 @@ void Planner::findExtraChildren() {
         [this, addExtras, known = existingChildren(plan_.rows)](scheduling::BulkClient& bulk, Row& row) {
             const auto index = static_cast<std::size_t>(&row - plan_.rows.data());
             const bool isCopy = row.goal == Goal::Write && row.exclusion == Skip::None;
-            if (!isCopy || row.seen.presence != Presence::Present || row.seen.children <= known[index])
-                return;
+            const bool hasExtras = row.seen.presence == Presence::Present && row.seen.children > known[index];
+            if (!isCopy || !hasExtras) return;
 
             bulk.getNames(row.path, [this, addExtras, &row](const Result<client::Children>& children) {
                 if (!children) return noteError(row, children.error());
@@ -194,9 +197,8 @@ void Planner::identify() {
     if (!needsIdentities || std::ranges::all_of(*plan_.acls, isOpen)) return proceed();
 
     client_.whoAmI([this, self = shared_from_this()](const auto& identities) {
-        if (!identities && writes::isInDoubt(identities.error()) &&
-            lostIdentifications_++ < scheduling::kLossRetries)
-            return identify();
+        const bool isLost = !identities && writes::isInDoubt(identities.error());
+        if (isLost && lostIdentifications_++ < scheduling::kLossRetries) return identify();
 
         plan_.access.isUnreported = !identities;
         if (identities)
@@ -254,10 +256,13 @@ void Planner::forEachRow(std::function<void(scheduling::BulkClient&, Row&)> visi
 }
 
 void Planner::inspect(scheduling::BulkClient& bulk, Row& row) {
+    // A listed znode needs another request only for its ACL: to replace it, or to predict whether its
+    // children can be deleted.
     const Presence listed = row.seen.presence;
     const bool needsAcl =
         row.goal == Goal::SetAcl || (row.goal == Goal::DeleteExtra && row.seen.children > 0);
-    if (listed != Presence::Unknown && (!needsAcl || row.seen.acl != nullptr)) return;
+    const bool lacksAcl = needsAcl && row.seen.acl == nullptr;
+    if (listed != Presence::Unknown && !lacksAcl) return;
 
     if (row.parent != Row::kNoParent && plan_.rows[row.parent].seen.presence == Presence::Missing) {
         row.seen = {.presence = Presence::Missing};
@@ -286,6 +291,8 @@ void Planner::compareValue(scheduling::BulkClient& bulk, Row& row) {
             row.seen.valueDiffers = value->bytes != row.value();
             if (row.seen.valueDiffers) checkValue(row, &value->bytes);
 
+            // Two connections can reach one tree, and a move onto the source itself would delete the only
+            // copy.
             const bool looksLikeSource = !row.seen.valueDiffers && row.wanted->origin == row.seen.identity();
             if (looksLikeSource && request_.relation == TreeRelation::MayBeOneTree)
                 row.exclusion = Skip::Itself;
@@ -312,6 +319,7 @@ void Planner::checkExpectation(Row& row) const {
         expected = listed->second;
     if (std::holds_alternative<Anything>(expected)) return;
 
+    // Without a stat, the expectation cannot be checked, so a write could destroy somebody else's change.
     if (row.seen.presence == Presence::Unreadable && row.seen.acl == nullptr) {
         row.exclusion = Skip::Unreadable;
     } else if (!matches(expected, row.seen.revision)) {
@@ -344,6 +352,8 @@ void Planner::report(const Row& row) const {
     options_.inspected(row.path, action);
 }
 
+// An extra znode is deleted only if the source provably lacks it and an undo can restore it. A source omits
+// ephemeral and skipped znodes, so their absence proves nothing. The ancestors of a spared znode remain too.
 void Planner::spareExtras() {
     std::vector<Row>& rows = plan_.rows;
     for (Row& row : rows) {

@@ -32,7 +32,8 @@ Planner::Request requestFor(SharedWanted znodes) {
 // A parent that was recreated numbers its children from 0 again, so equal names need not be related.
 bool mayBeUnrelated(const Plan& plan, const Row& row) {
     const std::optional<Identity>& origin = row.wanted->origin;
-    if (!row.seen.valueDiffers || (origin && origin->czxid == row.seen.revision.czxid)) return false;
+    const bool isSameZnode = origin && origin->czxid == row.seen.revision.czxid;
+    if (!row.seen.valueDiffers || isSameZnode) return false;
 
     const std::int64_t number = subtrees::sequenceOf(row.path);
     return number >= 0 && number < plan.rows[row.parent].seen.counter;
@@ -49,6 +50,7 @@ void deselectUnneededAncestors(Plan& plan) {
     evaluate(plan);
 }
 
+// An overwrite that may destroy somebody else's value or widen access needs the user's explicit selection.
 void deselectDoubtfulChanges(Plan& plan) {
     for (Row& row : plan.rows) {
         if (row.action != Action::Change) continue;
@@ -67,6 +69,8 @@ WriteRequest requestToWrite(subtrees::SubtreeContents source, const std::vector<
     request.excludesName = source.excludesName;
     if (Sentence warning = subtrees::omittedQuotasWarning(source))
         request.warnings.push_back(std::move(warning));
+
+    // If the source has no children, all of the destination's would be extras, which is probably a mistake.
     if (source.znodes.size() > 1 && source.znodes.size() == source.roots.size())
         request.extrasProblem =
             Core::tr("The source has only single znodes without their parents, so no znodes are deleted.");
@@ -191,8 +195,8 @@ void planUndo(client::Client& client, SharedWanted previous, PlanningOptions opt
     for (Row& row : request.plan.rows) {
         const Lifetime& lifetime = row.wanted->lifetime;
         const bool isRecreated = std::holds_alternative<Missing>(row.wanted->expected);
-        if (isRecreated && lifetime.mode == jute::CreateMode::Ephemeral && lifetime.owner != session)
-            row.exclusion = Skip::Ephemeral;
+        const bool hasOtherOwner = lifetime.mode == jute::CreateMode::Ephemeral && lifetime.owner != session;
+        if (isRecreated && hasOtherOwner) row.exclusion = Skip::Ephemeral;
     }
     Planner::run(client, std::move(request), std::move(options), std::move(done));
 }
@@ -207,8 +211,8 @@ void planIntents(client::Client& client, SharedWanted intents, PlanningOptions o
 
         // If a znode has the wanted value, the operation itself has written it, and only its ACL may remain.
         for (Row& row : plan->rows) {
-            if (row.goal != Goal::Write || row.seen.presence != Presence::Present || row.seen.valueDiffers)
-                continue;
+            const bool hasWantedValue = row.seen.presence == Presence::Present && !row.seen.valueDiffers;
+            if (row.goal != Goal::Write || !hasWantedValue) continue;
             row.caution = Caution::None;
             row.selected = true;
         }

@@ -78,10 +78,13 @@ void RowWrite::finishCreation() {
     });
 }
 
+// Without a login, the temporary entry also admits other clients, which could use it to gain read access. A
+// protected value is then written only after the children, just before the final ACL.
 bool RowWrite::withholdsValue() const {
     const Buffer& value = row_.value();
-    return plan_.access.grantee().scheme != "auth" && value && !value->empty() &&
-           !acts::letsEveryoneRead(*row_.acl);
+    const bool admitsOthers = plan_.access.grantee().scheme != "auth";
+    const bool isProtected = value && !value->empty() && !acts::letsEveryoneRead(*row_.acl);
+    return admitsOthers && isProtected;
 }
 
 // All deletions of a plan send the same kinds of request, so no parent overtakes its children.
@@ -118,9 +121,11 @@ void RowWrite::check(Result<Image> now, Step step) {
     // Even if the user accepts changes, a value is not written for readers whom the user has not seen.
     const bool hasNewReaders = row_.seen.valueDiffers && row_.seen.acl != nullptr &&
                                grantsMore(now->acl, *row_.seen.acl, jute::kPermRead);
-    if (hasChanged && (!plan_.choices.evenIfChanged || hasNewReaders)) return end(Outcome::Changed);
+    const bool acceptsChange = plan_.choices.evenIfChanged && !hasNewReaders;
+    if (hasChanged && !acceptsChange) return end(Outcome::Changed);
     foundChange_ = hasChanged;
 
+    // An ACL with hidden digests cannot be written back, so the promised undo would lock its users out.
     const bool losesAcl = row_.setsAcl() || (row_.action == Action::Delete && !plan_.isUndo);
     if (undo_ != nullptr && losesAcl && acts::hidesAcl(*now))
         return end(
@@ -136,6 +141,7 @@ void RowWrite::check(Result<Image> now, Step step) {
 
 void RowWrite::remove() {
     client_->remove(row_.path, condition(before_.stat.version), [this](const Result<void>& result) {
+        // A write whose response was lost may have been applied, so it needs an undo record too.
         if (result || isInDoubt(result.error())) recordUndo();
         if (!result) return fail(result.error());
         end(Outcome::Applied);
@@ -164,6 +170,7 @@ void RowWrite::setTemporaryAcl() {
 
 void RowWrite::setValue() {
     const auto written = [this](const Result<Stat>& stat) {
+        // An unconditional write shows only by the new version that it has overwritten another change.
         if (stat && stat->version - 1 != before_.stat.version) foundChange_ = true;
         if (stat || isInDoubt(stat.error())) {
             before_.stat.version = stat ? stat->version : before_.stat.version + 1;
@@ -195,7 +202,7 @@ void RowWrite::setAcl(const Acl& acl, std::function<void()> then) {
                     });
 }
 
-// Returns the version for a conditional write.
+// Returns the version for a conditional write, or -1 if any version is accepted or none could be read.
 std::int32_t RowWrite::condition(std::int32_t version) const {
     const bool isUnknown = row_.action == Action::Delete && row_.seen.presence == Presence::Unreadable;
     return plan_.choices.evenIfChanged || isUnknown ? -1 : version;

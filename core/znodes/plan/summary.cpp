@@ -54,6 +54,7 @@ void checkQuota(Plan& plan, const std::string& path, const subtrees::Quota& quot
         bytes += bytesAfter(row) - row.seen.bytes;
     }
 
+    // A subtree that is already over its quota gets a warning only if the plan adds to it.
     const auto exceeds = [](std::int64_t used, std::int64_t added, std::int64_t limit) {
         return limit >= 0 && added > 0 && used + added > limit;
     };

@@ -69,6 +69,7 @@ struct Commit {
     void check(std::size_t position, Result<acts::Image> now) {
         const Row& row = plan->rows[rows[position]];
         if (!now) {
+            // An ACL may allow writing without reading, so an unreadable znode prevents only the undo.
             if (!client::is(now.error(), ErrorCode::NoAuth)) reject(position, now.error());
             canBeUndone = false;
             return;
@@ -95,9 +96,11 @@ struct Commit {
                 results.emplace(rows[position], outcomes.error());
                 continue;
             }
+
+            // In a failed multi, the operations before the cause report Ok, and those after it this code.
             const ErrorCode code = (*outcomes)[position].err;
-            if (code != ErrorCode::Ok && code != ErrorCode::RuntimeInconsistency)
-                reject(position, acts::refusal(code, {}));
+            const bool isCause = code != ErrorCode::Ok && code != ErrorCode::RuntimeInconsistency;
+            if (isCause) reject(position, acts::refusal(code, {}));
         }
         if (!results.empty()) return;
 
@@ -167,6 +170,7 @@ void decideAtomicity(Plan& plan) {
     summary.isAtomic = !plan.transaction.empty();
     if (!plan.prefersTransaction) return;
 
+    // Clients see a mixture of old and new states if the rows take several requests, or if some are left out.
     const auto isLeftOut = [](const Row& row) { return row.isListed() && !row.isApplied(); };
     summary.isAtomic = fitsOneRequest(plan);
     summary.splitsTransaction =
