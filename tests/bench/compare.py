@@ -12,7 +12,7 @@ client (viv bench); rounds alternate between the two. Apache is warmed up first.
   reads      pipelined getData of 100 bytes: one server, then sessions on all three
   writes     pipelined setData of 100 bytes: one server, then sessions on all three
   TLS        the same writes on three servers that use TLS between them; clients connect without TLS
-  16 by 16   the same on one server, with 16 sessions of 16 requests in flight, beside what the client reaches so itself
+  16 by 16   the same on one server, with 16 sessions of 16 requests in flight
   latency    one request at a time, on one server
   nodes      znodes of 100 bytes below one parent: the time to create them, the server's resident memory, the longest
              wait of another session's reads while all of them are listed, and the time from a start after SIGKILL
@@ -214,7 +214,6 @@ class Comparison:
         self.loads("pipelined writes a second, three servers with quorum TLS", 3, "write", settings=settings)
 
     def sixteen(self):
-        self.ceiling(", 16 sessions by 16 requests", SIXTEEN)
         self.loads("reads a second, 16 sessions by 16 requests", 1, "read", SIXTEEN)
         self.loads("writes a second, 16 sessions by 16 requests", 1, "write", SIXTEEN)
 
@@ -247,22 +246,6 @@ class Comparison:
                     self.keep(f"{named}, ready again after kill -9, ms", kind, number, taken * 1000)
                 finally:
                     team.stop()
-
-    def ceiling(self, title="", shape=()):
-        process = subprocess.Popen([self.arguments.viv, "bench", "ceiling"], stdout=subprocess.PIPE, text=True)
-        try:
-            address = process.stdout.readline().split()[2]
-            for workload in ("read", "write"):
-                result = run_json([self.arguments.viv, "bench", "--server", address, "--workload", workload,
-                                   "--rounds", "3", "--seconds", str(self.arguments.seconds), "--warm-up", "1",
-                                   "--json", *shape])
-                self.raw.write(json.dumps({"what": f"ceiling, {workload}{title}", "value": result["median"],
-                                           "detail": result}) + "\n")
-                print(f"The load client itself reaches {result['median']:,.0f} {workload}s a second{title}.",
-                      flush=True)
-        finally:
-            process.kill()
-            process.wait()
 
     def table(self):
         lines = [f"| | {NAMES['other']} | {NAMES['viv']} | ratio |", "|---|---|---|---|"]
@@ -312,7 +295,6 @@ def main():
         comparison.run_overhead()
         arguments.nodes = 0
     elif not arguments.only_nodes:
-        comparison.ceiling()
         comparison.readiness()
         comparison.loads("pipelined reads a second, one server", 1, "read")
         comparison.loads("pipelined reads a second, three servers", 3, "read")
