@@ -6,6 +6,7 @@
 #include "base/characters.h"
 #include "base/parse.h"
 #include "config/environment.h"
+#include "shell/columns.h"
 
 #include <fmt/ranges.h>
 
@@ -21,25 +22,8 @@ struct HelpRow {
     std::string heading, label, text;
 };
 
-std::size_t helpWidth() {
-    const auto columns = parseInteger<std::size_t>(config::processVariable("COLUMNS"));
-    const std::size_t detected = std::min(terminalWidth().value_or(kUsualHelpWidth), kUsualHelpWidth);
-    return std::max(columns.value_or(detected), kNarrowestHelp);
-}
-
-// Appends the words to `start`. Further lines are indented by its length.
-std::string wrappedAfter(const std::string& start, std::string_view words) {
-    const std::size_t width = helpWidth();
-    std::string text, line = start;
-    for (const std::string_view word : listItems(words, ' ')) {
-        const bool isFirst = line.size() == start.size();
-        if (!isFirst && line.size() + 1 + word.size() > width)
-            text += std::exchange(line, std::string(start.size(), ' ')) + "\n";
-        else if (!isFirst)
-            line += ' ';
-        line += word;
-    }
-    return text + line + "\n";
+std::string wrappedHelp(const std::string& start, std::string_view words) {
+    return shell::wrappedAfter(start, words, helpWidth());
 }
 
 // An indented line of a footer is a row of a table, whose last column is wrapped.
@@ -48,7 +32,7 @@ std::string wrappedFooter(std::string_view footer) {
     while (!footer.empty()) {
         const std::string_view line = takeLine(footer);
         const std::size_t column = line.starts_with(' ') ? line.rfind("  ") + 2 : 0;
-        text += wrappedAfter(std::string(line.substr(0, column)), line.substr(column));
+        text += wrappedHelp(std::string(line.substr(0, column)), line.substr(column));
     }
     return text;
 }
@@ -109,7 +93,7 @@ HelpRow rowOf(const CLI::Option& option) {
 // Only the program itself lists --help.
 std::vector<const CLI::Option*> visibleOptions(const CLI::App& command) {
     return command.get_options([&command](const CLI::Option* option) {
-        return !option->get_group().empty() &&
+        return !option->get_group().empty() && option->get_group() != kUnlistedOptions &&
                (option != command.get_help_ptr() || command.get_parent() == nullptr);
     });
 }
@@ -145,13 +129,19 @@ std::string tablesOf(const std::vector<HelpRow>& rows) {
             if (row.heading != heading) continue;
             const bool fits = row.label.size() <= width;
             if (!fits) text += "  " + row.label + "\n";
-            text += wrappedAfter(fmt::format("  {:<{}}  ", fits ? row.label : "", width), row.text);
+            text += wrappedHelp(fmt::format("  {:<{}}  ", fits ? row.label : "", width), row.text);
         }
     }
     return text;
 }
 
 } // namespace
+
+std::size_t helpWidth() {
+    const auto columns = parseInteger<std::size_t>(config::processVariable("COLUMNS"));
+    const std::size_t detected = std::min(terminalWidth().value_or(kUsualHelpWidth), kUsualHelpWidth);
+    return std::max(columns.value_or(detected), kNarrowestHelp);
+}
 
 std::string fullNameOf(const CLI::App& command) {
     const CLI::App* const parent = command.get_parent();
@@ -190,7 +180,7 @@ std::string helpText(const CLI::App& command) {
         rows.push_back(rowOf(*option));
 
     std::string text =
-        wrappedAfter({}, command.get_description()) + "\n" + usageLine(command) + tablesOf(rows);
+        wrappedHelp({}, command.get_description()) + "\n" + usageLine(command) + tablesOf(rows);
     if (!command.get_footer().empty()) text += "\n" + wrappedFooter(command.get_footer());
 
     // An example is not wrapped, so that it can be copied.

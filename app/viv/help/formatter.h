@@ -8,6 +8,9 @@
 
 namespace zk::viv {
 
+// The group of the options that --help omits. With an empty group, CLI11's errors would omit their names too.
+inline constexpr const char* kUnlistedOptions = "Unlisted";
+
 // Returns the words that invoke a command, such as "viv ensemble up".
 std::string fullNameOf(const CLI::App& command);
 // Returns the subcommands that --help lists.
@@ -17,7 +20,9 @@ const CLI::App* subcommandNamed(const CLI::App& command, const std::string& name
 // Returns the values of an option that accepts only a few, or nothing.
 std::vector<std::string> choicesOf(const CLI::Option& option);
 
-// Returns a command's help. It is wrapped at $COLUMNS, or else at the terminal's width.
+// Returns the width at which help is wrapped: $COLUMNS, or else the terminal's width.
+std::size_t helpWidth();
+// Returns a command's help, wrapped at that width.
 std::string helpText(const CLI::App& command);
 
 } // namespace zk::viv

@@ -20,6 +20,7 @@
 #include <csignal>
 #include <cstdio>
 #include <filesystem>
+#include <utility>
 
 namespace zk::viv {
 
@@ -57,6 +58,15 @@ bool readTerminalByte(EditLine* edit, std::string& bytes) {
     ::sigaction(SIGCONT, &previous, nullptr);
     if (count == 1) bytes += byte;
     return count == 1;
+}
+
+// Makes Ctrl+C arrive as a character instead of a signal while libedit edits a line. libedit restores the
+// terminal when the line is complete, so Ctrl+C still interrupts a command.
+void readInterruptAsCharacter() {
+    termios mode{};
+    if (::tcgetattr(STDIN_FILENO, &mode) != 0 || (mode.c_lflag & ICANON) != 0) return;
+    mode.c_cc[VINTR] = _POSIX_VDISABLE;
+    ::tcsetattr(STDIN_FILENO, TCSANOW, &mode);
 }
 
 bool continuesCharacter(char byte) {
@@ -101,7 +111,10 @@ class TerminalReader : public LineReader {
         prompt_ = text;
         int count = 0;
         reading_ = true;
-        const char* const got = el_gets(edit_, &count);
+        const char* got = nullptr;
+        do
+            got = el_gets(edit_, &count);
+        while (std::exchange(isCancelled_, false) && got != nullptr);
         reading_ = false;
         if (!got || count <= 0) return std::nullopt;
         std::string line(got, static_cast<std::size_t>(count));
@@ -130,6 +143,7 @@ class TerminalReader : public LineReader {
     // between would appear twice. At this point, its signal handlers are ready to restore the terminal.
     static char* prompt(EditLine* edit) {
         el_set(edit, EL_PREP_TERM, 1);
+        readInterruptAsCharacter();
         return of(edit).prompt_.data();
     }
 
@@ -138,6 +152,11 @@ class TerminalReader : public LineReader {
         TerminalReader& self = of(edit);
         while (isPartialCharacter(self.pending_))
             if (!readTerminalByte(edit, self.pending_)) return 0;
+        // As in other shells, Ctrl+C marks the end of the line (Ctrl+E moves there), and discards the line.
+        if (self.pending_.starts_with('\x03')) {
+            self.pending_ = "\x05^C\n";
+            self.isCancelled_ = true;
+        }
         const Character character = firstCharacter(self.pending_);
         self.pending_.erase(0, character.bytes);
         if (!character.valid) self.sawInvalidInput_ = true;
@@ -178,6 +197,7 @@ class TerminalReader : public LineReader {
     std::string historyFile_, prompt_;
     std::string pending_; // The bytes that were read, but not yet passed to libedit.
     bool sawInvalidInput_ = false;
+    bool isCancelled_ = false;                  // True from Ctrl+C until libedit has returned that line.
     const pthread_t thread_ = ::pthread_self(); // that reads
     std::atomic<bool> reading_ = false;
     EditLine* edit_;

@@ -1,6 +1,7 @@
 // viv shell: a session from the command line. Knows the options, the files and the terminal; the shell itself
 // is ShellLoop.
 #include "viv/commands.h"
+#include "viv/help/formatter.h"
 #include "viv/help/usage_errors.h"
 
 #include "viv/common/auth_arguments.h"
@@ -117,6 +118,7 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
         [tls = options->tls](const client::ConnectString& connect) { return whyNoServer(connect, tls); });
     loop.setMonitors([] { return monitor::makeService(launch::makeContainerTunnels()); });
     loop.setCodecs(launch::consoleDecoder(), launch::consoleEncoder());
+    if (terminals().out) loop.setHelpWidth(helpWidth());
     const bool asksUser = canAskUser() && (words.empty() || wasStartedByHand());
     loop.setRootGuard([asksUser](const auto& connect) { return permitRootDeletion(connect, asksUser); });
     if (!words.empty()) return loop.runWords(words);

@@ -61,6 +61,9 @@ class ShellLoop {
     using RootGuard = std::function<Result<void>(const client::ConnectString& connect)>;
     void setRootGuard(RootGuard guard) { rootGuard_ = std::move(guard); }
 
+    // See shell::Interpreter::setHelpWidth().
+    void setHelpWidth(std::size_t columns) { interpreter_.setHelpWidth(columns); }
+
     // One command; its exit status.
     int runWords(const std::vector<std::string>& words);
     // Lines until quit or the end of the input; the status of the last one that failed.

@@ -5,6 +5,7 @@
 #include "client/target.h"
 #include "shell/print.h"
 #include "shell/task.h"
+#include "shell/terminal_help.h"
 #include "shell/words.h"
 
 #include <boost/json/array.hpp>
@@ -38,7 +39,7 @@ Interpreter::Step Interpreter::read(const std::vector<std::string>& words) {
     auto command = parseCommand(words);
     if (!command) return misunderstood(command.error(), json_);
     switch (command->spec->verb) {
-    case Verb::Help: return help(*command, json_);
+    case Verb::Help: return describe(*command);
     case Verb::Version: return version(json_);
     case Verb::History: return listHistory();
     case Verb::PrintWatches: return printWatches(*command);
@@ -51,6 +52,15 @@ Interpreter::Step Interpreter::read(const std::vector<std::string>& words) {
     default: break;
     }
     return std::move(*command);
+}
+
+Outcome Interpreter::describe(const Command& command) const {
+    if (json_ || helpWidth_ == 0) return help(command, json_);
+    if (command.arguments.empty()) return {kStatusOk, wrappedCommandList(helpWidth_), {}};
+
+    const Spec* const spec = findSpec(command.arguments[0]);
+    if (spec == nullptr) return help(command, json_);
+    return {kStatusOk, wrappedCommandHelp(*spec, helpWidth_), {}};
 }
 
 Outcome Interpreter::listHistory() const {

@@ -23,17 +23,22 @@ class Interpreter {
     // A command that stands alone.
     Step read(const std::vector<std::string>& words);
 
+    // Makes `help` wrap its text for a terminal with this many columns.
+    void setHelpWidth(std::size_t columns) { helpWidth_ = columns; }
+
     std::size_t linesRead() const { return history_.size(); }
     // Hands `print` the text of each event while printwatches is on. May be called on any thread, and outlive
     // this.
     client::Watcher watcher(std::function<void(const std::string&)> print) const;
 
   private:
+    Outcome describe(const Command& command) const;
     Outcome listHistory() const;
     Outcome printWatches(const Command& command);
     Step redo(const Command& command);
 
     const bool json_;
+    std::size_t helpWidth_ = 0; // It is 0 unless the output is a terminal.
     std::vector<std::string> history_;
     std::shared_ptr<std::atomic<bool>> printsWatches_ = std::make_shared<std::atomic<bool>>(true);
 };

@@ -1,6 +1,6 @@
 // summary: explains a lock, a queue or an application's cluster.
-#include "base/characters.h"
 #include "base/time_format.h"
+#include "shell/columns.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
 #include "summary/secrets.h"
@@ -41,23 +41,13 @@ std::string summaryCellText(const summary::Cell& cell, const Environment& enviro
 }
 
 std::string summaryTableText(const summary::Table& table, const Environment& environment) {
-    std::vector<std::string> lines(table.rows.size() + 1);
+    std::vector<std::vector<std::string>> rows(table.rows.size() + 1);
     for (std::size_t column = 0; column < table.columns.size(); ++column) {
-        std::vector<std::string> cells{table.columns[column].title.english()};
-        for (const summary::Row& row : table.rows)
-            cells.push_back(summaryCellText(row.cells[column], environment));
-
-        const std::size_t width = displayWidth(std::ranges::max(cells, {}, displayWidth));
-        const bool last = column + 1 == table.columns.size();
-        for (std::size_t line = 0; line < lines.size(); ++line)
-            lines[line] +=
-                cells[line] + (last ? "\n" : std::string(width - displayWidth(cells[line]) + 2, ' '));
+        rows.front().push_back(table.columns[column].title.english());
+        for (std::size_t row = 0; row < table.rows.size(); ++row)
+            rows[row + 1].push_back(summaryCellText(table.rows[row].cells[column], environment));
     }
-
-    std::string text;
-    for (const std::string& line : lines)
-        text += line;
-    return text;
+    return alignedColumns(rows);
 }
 
 std::string summaryText(const summary::Summary& found, const Environment& environment) {
