@@ -2,11 +2,13 @@
 
 #include "base/error_message.h"
 #include "control/election_journal.h"
+#include "control/recent_log.h"
 #include "control/remote_faults.h"
 #include "ensemble/observers.h"
 #include "net/clock.h"
 #include "net/loop_thread.h"
 
+#include <atomic>
 #include <future>
 #include <map>
 #include <mutex>
@@ -16,11 +18,11 @@ namespace zk::control {
 namespace {
 
 Sentence cutOff() {
-    return Core::tr("The connection to the process that runs this ensemble was lost and is being restored. "
+    return Core::tr("The connection to the process that runs this lab was lost and is being restored. "
                     "Check whether the operation took effect.");
 }
 Sentence gone() {
-    return Core::tr("The process that was running this ensemble has exited.");
+    return Core::tr("The process that was running this lab has exited.");
 }
 constexpr Duration kRelinkPause = std::chrono::milliseconds(200);
 constexpr int kRelinkRefusals = 10; // in a row, by who takes the connection: it is another process by now
@@ -78,6 +80,18 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
         ask(requestOf(ControlOp::Configure), done, encodeChange(change));
     }
     void shutDown(std::function<void(Sentence)> done) override { ask(requestOf(ControlOp::ShutDown), done); }
+    bool refusesShutDown() const override { return (features_ & kRefusesShutDown) != 0; }
+    void join(std::function<void(Sentence)> done) override {
+        if ((features_ & kSupportsJoin) == 0) return done({});
+        ask(requestOf(ControlOp::Join), done);
+    }
+
+    void recentLog(std::function<void(Result<std::vector<trace::Event>>)> done) override {
+        send(requestOf(ControlOp::RecentLog), [done = std::move(done)](const ControlMessage& answer) {
+            if (const Sentence problem = problemOf(answer)) return done(makeError(problem));
+            done(decodeRecentLog(answer.body));
+        });
+    }
 
     void status(Sid sid, std::function<void(std::optional<admin::NodeStatus>)> done) override {
         send(requestOf(ControlOp::Status, sid), [done = std::move(done)](const ControlMessage& answer) {
@@ -142,7 +156,8 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
     void send(ControlRequest request, Answered answered, std::string rest = {}) {
         thread_.post([this, request, answered = std::move(answered), rest = std::move(rest)]() mutable {
             if (gone_) return answered(refusal(gone()));
-            if (request.op == static_cast<std::int32_t>(ControlOp::Fault) && !supportsFaults_)
+            if (request.op == static_cast<std::int32_t>(ControlOp::Fault) &&
+                (features_ & kSupportsFaults) == 0)
                 return answered(refusal(Core::tr(
                     "This lab was started by an older version of Vivarium, which cannot list sessions "
                     "or inject faults. Stop the lab, and start it again with this version.")));
@@ -220,7 +235,7 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
             return;
         case ControlWhat::Report: return faults_.received(message.body);
         case ControlWhat::View:
-            supportsFaults_ = (message.id & kSupportsFaults) != 0;
+            features_ = message.id;
             if (auto view = decodeView(message.body)) show(std::move(*view));
             linked();
             return opened({});
@@ -284,6 +299,7 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
     mutable std::mutex mutex_; // of the view
     ensemble::EnsembleView view_;
     ensemble::Observers observers_;
+    std::atomic<std::int64_t> features_ = 0; // The host's bits, such as kSupportsFaults.
     // The thread's own:
     std::unique_ptr<net::Dial> dial_;
     std::unique_ptr<net::Stream> stream_;
@@ -296,7 +312,7 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
     std::uint16_t port_ = 0;
     std::string token_;
     Duration patience_{};
-    bool linked_ = false, gone_ = false, supportsFaults_ = false;
+    bool linked_ = false, gone_ = false;
     bool transactions_ = false; // are asked for
     int refusals_ = 0;
     net::LoopThread thread_;

@@ -10,6 +10,13 @@ class AttachedEnsemble : public ensemble::Ensemble {
   public:
     // Asks the process that hosts it to stop the servers and end.
     virtual void shutDown(std::function<void(Sentence)> done) = 0;
+    // Returns true if shutDown() is known to fail, as it does for a lab that the console runs.
+    virtual bool refusesShutDown() const = 0;
+    // Waits until the host has started the lab. A host that would stop the lab by itself, like `viv ensemble
+    // run`, then keeps it running while this object exists. Fails if the host exits instead.
+    virtual void join(std::function<void(Sentence)> done) = 0;
+    // Requests the latest events of the servers' log, oldest first. Fails if the host is an older version.
+    virtual void recentLog(std::function<void(Result<std::vector<trace::Event>>)> done) = 0;
     // Returns the interface of a server's child process. The result lives as long as this object.
     virtual ensemble::ServerFaults& serverFaults() = 0;
 };

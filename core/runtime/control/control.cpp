@@ -134,6 +134,19 @@ void ControlServer::onLeft(std::function<void()> left) {
     });
 }
 
+void ControlServer::admitOthers() {
+    thread_->post([this] { joined_.open(); });
+}
+
+bool ControlServer::closeIfUnused() {
+    const auto isUnused = std::make_shared<std::promise<bool>>();
+    thread_->post([this, isUnused] {
+        if (joined_.empty()) joined_.close();
+        isUnused->set_value(joined_.empty());
+    });
+    return isUnused->get_future().get();
+}
+
 void ControlServer::tellLeft() {
     const bool attached =
         std::ranges::any_of(connections_, [](const auto& one) { return one.second->greeted; });
@@ -166,6 +179,7 @@ void ControlServer::remove(std::uint64_t connection) {
     // Later: its own calls may still be under way.
     thread_->post([gone = std::make_shared<std::unique_ptr<Connection>>(std::move(found->second))] {});
     connections_.erase(found);
+    joined_.remove(connection);
     if (wasAttached) tellLeft();
 }
 
@@ -176,7 +190,7 @@ void ControlServer::carryOut(std::uint64_t connection, const ControlRequest& req
     };
     const auto verb = static_cast<ensemble::Verb>(request.verb);
     if (ensemble::findLabCommand(verb) == nullptr)
-        return done(Core::tr("The process that runs this ensemble does not support this operation, because "
+        return done(Core::tr("The process that runs this lab does not support this operation, because "
                              "it is a different version of Vivarium."));
     switch (static_cast<ControlOp>(request.op)) {
     case ControlOp::Act: return ensemble_.act(verb, request.sid, done);
@@ -204,18 +218,22 @@ void ControlServer::carryOut(std::uint64_t connection, const ControlRequest& req
     case ControlOp::RecentElections:
         tellEvents();
         return answer(connection, request.id, {}, journal_ ? journal_->encode() : std::string());
+    case ControlOp::RecentLog: tellEvents(); return answer(connection, request.id, {}, log_.encode());
+    case ControlOp::Join: return joined_.request(connection, [done] { done({}); });
     case ControlOp::Transactions:
         connections_.at(connection)->transactions = request.flag;
         return followTransactions();
     case ControlOp::ShutDown:
         if (!shutDown_)
-            return done(Core::tr("This ensemble runs inside a console window, so it cannot be shut down from "
-                                 "here. Stop its servers instead, or close that window."));
+            return done(
+                Core::tr("This lab runs inside a console window, so it cannot be shut down from here. "
+                         "Stop its servers instead, or close the lab in that window."));
+        joined_.close();
         done({});
         thread_->post([shutDown = shutDown_] { shutDown(); }); // after the answer is written
         return;
     }
-    done(Core::tr("The process that runs this ensemble does not support this request, because it is a "
+    done(Core::tr("The process that runs this lab does not support this request, because it is a "
                   "different version of Vivarium."));
 }
 
@@ -250,7 +268,8 @@ void ControlServer::sendReports(std::uint64_t connection) {
 }
 
 void ControlServer::sendView(Connection& connection, std::string view) {
-    say(connection, {static_cast<std::int32_t>(ControlWhat::View), kSupportsFaults, {}, std::move(view)});
+    const std::int64_t features = kSupportsFaults | kSupportsJoin | (shutDown_ ? 0 : kRefusesShutDown);
+    say(connection, {static_cast<std::int32_t>(ControlWhat::View), features, {}, std::move(view)});
 }
 
 void ControlServer::answer(std::uint64_t connection, std::int64_t id, const Sentence& problem,
@@ -276,8 +295,10 @@ void ControlServer::tellEvents() {
     const auto taken = events_.take();
     if (ration_ <= 0) followTransactions();
     if (journal_)
-        for (const trace::Event& event : taken.values)
+        for (const trace::Event& event : taken.values) {
             journal_->recordEvent(event);
+            log_.record(event);
+        }
     const std::vector<Connection*> told = followers();
     if (taken.values.empty() || told.empty()) return;
     std::string frames;

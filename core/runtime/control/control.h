@@ -4,6 +4,8 @@
 
 #include "control/control_records.h"
 #include "control/election_journal.h"
+#include "control/joined_clients.h"
+#include "control/recent_log.h"
 #include "ensemble/mailbox.h"
 #include "ensemble/server_faults.h"
 #include "net/loop_thread.h"
@@ -27,6 +29,11 @@ class ControlServer : private ensemble::Observer {
     void onShutDown(std::function<void()> shutDown);
     // Called likewise where nobody is attached any more: the last one has left, or none has come in time.
     void onLeft(std::function<void()> left);
+    // Lets other processes join the lab. Call it when the lab has started. See AttachedEnsemble::join().
+    void admitOthers();
+    // Returns false while a process that has joined is still connected. After it has returned true, no
+    // process can join. It waits for the control port's thread.
+    bool closeIfUnused();
 
   private:
     struct Connection;
@@ -61,6 +68,8 @@ class ControlServer : private ensemble::Observer {
     std::map<std::uint64_t, std::unique_ptr<Connection>> connections_;
     std::string toldView_;
     std::optional<ElectionJournal> journal_; // A server's child process has none, because its lab has one.
+    RecentLog log_;                          // It remains empty in a server's child process.
+    JoinedClients joined_;
     std::function<void()> shutDown_, left_;
     // Shared with the outcomes that are on their way: where those come after our end they find a loop that
     // does nothing.

@@ -28,9 +28,11 @@ enum class ControlOp : std::int32_t {
     RemoveServer = 7,
     MoveClientPorts = 8,
     ActOnLink = 9,
-    Fault = 10,          // See control/fault_records.h.
-    Configure = 11,      // The request is followed by encodeChange().
-    RecentElections = 12 // See control/election_journal.h.
+    Fault = 10,           // See control/fault_records.h.
+    Configure = 11,       // The request is followed by encodeChange().
+    RecentElections = 12, // See control/election_journal.h.
+    Join = 13,            // See AttachedEnsemble::join().
+    RecentLog = 14        // See control/recent_log.h.
 };
 
 struct ControlRequest {
@@ -49,7 +51,7 @@ ensemble::Link unpackLink(std::int64_t packed);
 enum class ControlWhat : std::int32_t { Answer = 1, View = 2, Event = 3, Report = 4 };
 
 // The `id` of a View has one bit for each optional feature of the host. Older hosts send 0.
-inline constexpr std::int64_t kSupportsFaults = 1;
+inline constexpr std::int64_t kSupportsFaults = 1, kSupportsJoin = 2, kRefusesShutDown = 4;
 
 struct ControlMessage {
     std::int32_t what = 0;

@@ -29,9 +29,9 @@ void FaultEndpoint::perform(std::string_view bytes, const Respond& respond) {
     if (!request) return respond(request.error());
     if (injector_ != nullptr && performOnLab(*request, respond)) return;
     if (server_ != nullptr && performOnServer(*request, respond)) return;
-    respond(makeError(
-        Core::tr("The process that runs this ensemble does not support this request, because it is a "
-                 "different version of Vivarium.")));
+    respond(
+        makeError(Core::tr("The process that runs this lab does not support this request, because it is a "
+                           "different version of Vivarium.")));
 }
 
 bool FaultEndpoint::performOnLab(const FaultRequest& request, const Respond& respond) {

@@ -125,9 +125,7 @@ void Group::act(Verb verb, std::int64_t operand, std::function<void(Sentence)> d
     const Sid sid = operand;
     const auto member = find(sid);
     if (!member)
-        return post([sid, done = std::move(done)] {
-            done(Core::tr("There is no server %1 in this ensemble.", sid));
-        });
+        return post([sid, done = std::move(done)] { done(Core::tr("There is no server %1.", sid)); });
     if (verb == Verb::Advance && !isRunning(member->view().state)) return advance(sid, std::move(done));
     dispatchVerb(*member, verb, std::move(done));
 }
@@ -173,8 +171,7 @@ void Group::actOnLink(LinkVerb verb, Sid from, Sid to, std::function<void(Senten
     const auto sender = find(from), receiver = find(to);
     if (!sender || !receiver || from == to)
         return post([from, to, done = std::move(done)] {
-            done(Core::tr("There is no link from server %1 to server %2. Specify two different servers of "
-                          "this ensemble.",
+            done(Core::tr("There is no link from server %1 to server %2. Specify two different servers.",
                           from, to));
         });
 

@@ -5,6 +5,6 @@ else()
 endif()
 zk_module(lab
   SOURCES authority.cpp credentials.cpp files.cpp layout.cpp member_list.cpp members.cpp pass.cpp ports.cpp relocation.cpp saved_labs.cpp
-          running_labs.cpp secured.cpp setup.cpp temporary.cpp ttl_check.cpp user_folder.cpp ${of_system}
+          rollback.cpp running_labs.cpp secured.cpp setup.cpp temporary.cpp ttl_check.cpp user_folder.cpp ${of_system}
   DEPENDS ensemble sasl
   EXTERNAL OpenSSL::Crypto)

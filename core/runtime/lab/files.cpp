@@ -1,5 +1,6 @@
 #include "lab/files.h"
 
+#include "base/parse.h"
 #include "base/path.h"
 #include "lab/credentials.h"
 #include "lab/layout.h"
@@ -41,6 +42,14 @@ bool isOwnLog(std::string_view name) {
     return number.empty() || (number.size() == 2 && number[0] >= '1' && number[0] <= '9' && number[1] == '.');
 }
 
+// Returns true for the default name of the audit log, and for its rotated files: zookeeper_audit.log.1.
+bool isAuditLog(std::string_view name) {
+    constexpr std::string_view kName = "zookeeper_audit.log";
+    if (!name.starts_with(kName)) return false;
+    name.remove_prefix(kName.size());
+    return name.empty() || (name.starts_with('.') && parseInteger<unsigned>(name.substr(1)));
+}
+
 bool isData(std::string_view name) {
     if (name.starts_with(storage::kUnfinishedPrefix)) name.remove_prefix(storage::kUnfinishedPrefix.size());
     return storage::zxidOfName("log", name) || storage::zxidOfName("snapshot", name) ||
@@ -54,7 +63,7 @@ bool isOwnFile(Place place, std::string_view name) {
         return isOneOf(name, {"ensemble.json", "ensemble.json.new", kLock, kTemporaryMark}) || isOwnLog(name);
     case Place::Server:
         return without(name, ".tmp") == "zoo.cfg" || isDynamicConfigName(without(name, ".tmp"));
-    case Place::Data: return isOneOf(name, {"myid", "myid.tmp", kLock});
+    case Place::Data: return isOneOf(name, {"myid", "myid.tmp", kLock}) || isAuditLog(name);
     case Place::Version: return isData(name);
     case Place::Credentials: return isCredentialsName(without(name, ".tmp"));
     }
@@ -152,7 +161,7 @@ Result<void> removeEach(const std::vector<std::string>& paths) {
 
 // Files that are locked go last: some systems remove no open file.
 Result<void> removeLab(const std::string& directory,
-                       std::vector<std::unique_ptr<storage::DirectoryLock>>& locks) {
+                       std::vector<std::unique_ptr<storage::DirectoryLock>>& locks, TopDirectory top) {
     auto files = filesOf(directory);
     if (!files) return files.error();
     const auto open = std::stable_partition(files->rest.begin(), files->rest.end(),
@@ -164,13 +173,15 @@ Result<void> removeLab(const std::string& directory,
     (void)removeEach(locked);
     locks.clear();
     if (auto removed = removeEach(locked); !removed) return removed;
+    if (top == TopDirectory::Keep) files->directories.pop_back();
     return removeEach(files->directories);
 }
 
-Result<void> removeLab(const std::string& directory, std::unique_ptr<storage::DirectoryLock> lock) {
+Result<void> removeLab(const std::string& directory, std::unique_ptr<storage::DirectoryLock> lock,
+                       TopDirectory top) {
     std::vector<std::unique_ptr<storage::DirectoryLock>> locks;
     locks.push_back(std::move(lock));
-    return removeLab(directory, locks);
+    return removeLab(directory, locks, top);
 }
 
 Result<void> removeServerFiles(const std::string& directory) {

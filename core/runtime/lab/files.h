@@ -32,9 +32,14 @@ Result<Files> filesOf(const std::string& lab);
 // gone already is no error.
 Result<void> removeEach(const std::vector<std::string>& paths);
 
+// Determines whether removeLab() also deletes the lab's directory itself, if nothing else is in it.
+enum class TopDirectory { Remove, Keep };
+
 // Removes everything that the lab has made, and nothing else. `locks`: those that the caller has on it.
-Result<void> removeLab(const std::string& lab, std::vector<std::unique_ptr<storage::DirectoryLock>>& locks);
-Result<void> removeLab(const std::string& lab, std::unique_ptr<storage::DirectoryLock> lock);
+Result<void> removeLab(const std::string& lab, std::vector<std::unique_ptr<storage::DirectoryLock>>& locks,
+                       TopDirectory top = TopDirectory::Remove);
+Result<void> removeLab(const std::string& lab, std::unique_ptr<storage::DirectoryLock> lock,
+                       TopDirectory top = TopDirectory::Remove);
 // Removes what the lab has made in that directory of one of its servers, the configuration first: without it
 // the server is none.
 Result<void> removeServerFiles(const std::string& directory);

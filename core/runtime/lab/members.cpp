@@ -103,7 +103,7 @@ Result<std::vector<Server>> withoutServer(std::vector<Server> servers, Sid sid) 
         std::erase_if(servers, [sid](const Server& one) { return one.sid() == sid; });
     const std::size_t erasedMembers = members.servers.erase(sid);
     if (erasedServers == 0 && erasedMembers == 0)
-        return Error{storage::Errc::Missing, Core::tr("There is no server %1 in this ensemble.", sid)};
+        return Error{storage::Errc::Missing, Core::tr("There is no server %1.", sid)};
 
     if (servers.empty())
         return invalidChange(Core::tr("Cannot remove the only server of a lab. Delete the lab instead."));

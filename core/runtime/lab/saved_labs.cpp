@@ -299,23 +299,28 @@ Result<ensemble::LabContents> SavedLabs::read(const std::string& name) const {
     return contentsOf(*recovered->tree);
 }
 
-std::uint16_t SavedLabs::findClientPorts(std::uint16_t from, int count) const {
+std::set<std::uint16_t> SavedLabs::savedClientPorts() const {
     std::set<std::uint16_t> taken;
     if (const auto labs = list())
         for (const ensemble::SavedLab& lab : *labs)
             taken.insert(lab.clientPorts.begin(), lab.clientPorts.end());
-    return findFreePortRange(isFree_, from, count, taken);
+    return taken;
 }
 
-ensemble::LabOptions SavedLabs::withPorts(ensemble::LabOptions options, const std::string& directory) const {
+std::uint16_t SavedLabs::findClientPorts(std::uint16_t from, int count) const {
+    return findFreePortRange(isFree_, from, count, savedClientPorts());
+}
+
+ensemble::LabOptions SavedLabs::withPorts(ensemble::LabOptions options, const std::string& directory,
+                                          const PortIsFree& claim) const {
     if (options.clientPort) return options;
     if (const auto there = readLayout(*disk_, directory); !there || !there->empty()) return options;
     // Scripts rely on 2181 for a lab that is not saved by name, so only a listener makes such a lab move.
     const bool saved = options.data == ensemble::LabOptions::Data::Kept &&
                        (options.directory.empty() || !options.name.empty());
     const int count = options.servers + options.observers;
-    options.clientPort =
-        saved ? findClientPorts(kClientPort, count) : findFreePortRange(isFree_, kClientPort, count, {});
+    options.clientPort = findFreePortRange(claim ? claim : isFree_, kClientPort, count,
+                                           saved ? savedClientPorts() : std::set<std::uint16_t>());
     return options;
 }
 

@@ -31,7 +31,9 @@ class SavedLabs {
     Result<ensemble::LabContents> read(const std::string& name) const;
     std::uint16_t findClientPorts(std::uint16_t from, int count) const;
     // The same options, but that a lab which is not there yet has client ports of its own.
-    ensemble::LabOptions withPorts(ensemble::LabOptions options, const std::string& directory) const;
+    // If `claim` is given, it replaces the check of each port, and can reserve the port for the caller.
+    ensemble::LabOptions withPorts(ensemble::LabOptions options, const std::string& directory,
+                                   const PortIsFree& claim = {}) const;
     Result<void> create(const ensemble::LabOptions& options) const;
     Result<void> rename(const std::string& name, const std::string& newName) const;
     // If `directory` is given, these three work on the lab in it, and use `name` only in their messages.
@@ -46,6 +48,7 @@ class SavedLabs {
     struct Held;
     Result<Held> hold(const std::string& name, const Sentence& failure, const std::string& place = {}) const;
     Result<std::string> newPlace(const std::string& name) const;
+    std::set<std::uint16_t> savedClientPorts() const;
 
     const PortIsFree isFree_;
     const std::string home_;

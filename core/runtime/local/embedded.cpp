@@ -133,7 +133,7 @@ Result<void> EmbeddedEnsemble::checkDirectory() {
 
 void EmbeddedEnsemble::configure(ensemble::LabChange wanted, std::function<void(Sentence)> done) {
     changes_.post([this, wanted = std::move(wanted), done = std::move(done)] {
-        if (rollout_.closed()) return done(Core::tr("The ensemble is shutting down."));
+        if (rollout_.closed()) return done(Core::tr("The lab is shutting down."));
         if (const auto owned = checkDirectory(); !owned) return done(owned.error().sentence());
         done(errorMessage(change(wanted)));
     });
@@ -144,7 +144,7 @@ void EmbeddedEnsemble::changeLab(ensemble::Verb verb, std::int64_t operand,
     if (verb == ensemble::Verb::MovePorts)
         return configure({.clientPort = static_cast<std::uint16_t>(operand)}, std::move(done));
     changes_.post([this, verb, operand, done = std::move(done)] {
-        if (rollout_.closed()) return done(Core::tr("The ensemble is shutting down."));
+        if (rollout_.closed()) return done(Core::tr("The lab is shutting down."));
         switch (verb) {
         case ensemble::Verb::AddServer: return done(errorMessage(add(operand != 0)));
         case ensemble::Verb::RemoveServer: return done(errorMessage(remove(operand)));

@@ -60,13 +60,12 @@ Result<void> EmbeddedEnsemble::checkQuorum(const Servers& before, const Servers&
         serving.insert(external.sid); // Only the leader knows whether it runs.
     const Quorum now = lab::quorumOf(before), then = lab::quorumOf(after);
     if (!now.contains(serving))
-        return makeError(Core::tr(
-            "Cannot add or remove a server while the ensemble has no quorum. Start more servers first."));
+        return makeError(
+            Core::tr("Cannot add or remove a server while the lab has no quorum. Start more servers first."));
     for (const Sid sid : then.voters())
         if (!now.isVoter(sid)) serving.insert(sid); // The change starts it.
     if (then.contains(serving)) return {};
-    return makeError(
-        Core::tr("This change would leave the ensemble with no quorum. Start more servers first."));
+    return makeError(Core::tr("This change would leave the lab with no quorum. Start more servers first."));
 }
 
 // Changes the files of a lab whose servers are all stopped.

@@ -32,6 +32,12 @@ bool HeldPorts::claim(const std::string& host, std::uint16_t port) {
     return true;
 }
 
+void HeldPorts::keepOnlyClaims(std::uint16_t first, int count) {
+    const std::lock_guard lock(mutex_);
+    std::erase_if(claimed_,
+                  [&](const auto& claim) { return claim.first < first || claim.first >= first + count; });
+}
+
 bool HeldPorts::hold(const std::string& host, std::uint16_t port) {
     if (!claim(host, port)) return false;
 

@@ -24,6 +24,8 @@ class HeldPorts {
     // Keeps other labs away from the port, without listening on it. Returns false if the port is in use or
     // another lab has claimed it.
     bool claim(const std::string& host, std::uint16_t port);
+    // Gives up all claims except those on the `count` ports from `first`.
+    void keepOnlyClaims(std::uint16_t first, int count);
     // Releases the server's ports so that it can bind them.
     void release(const config::ServerConfig& server);
 

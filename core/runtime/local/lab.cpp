@@ -3,13 +3,13 @@
 #include "base/error_message.h"
 #include "base/path.h"
 #include "control/control.h"
-#include "ensemble/lab_clients.h"
 #include "host/process_status.h"
 #include "host/quit.h"
 #include "lab/files.h"
 #include "lab/layout.h"
 #include "lab/pass.h"
 #include "lab/relocation.h"
+#include "lab/rollback.h"
 #include "lab/running_labs.h"
 #include "lab/saved_labs.h"
 #include "lab/secured.h"
@@ -17,6 +17,7 @@
 #include "local/ask_and_wait.h"
 #include "local/embedded.h"
 #include "local/file_budget.h"
+#include "local/lab_names.h"
 #include "local/stopped_lab.h"
 #include "net/clock.h"
 #include "net/dialer.h"
@@ -35,10 +36,11 @@ constexpr Duration kAttachPatience = std::chrono::seconds(3);
 constexpr auto kAttachPause =
     std::chrono::milliseconds(50); // between two tries, while the other process is starting
 constexpr auto kShutDownPoll = std::chrono::milliseconds(10);
+constexpr Duration kExitTimeout = std::chrono::seconds(30);
 
 // A lab that this process hosts. Its parts end in this order: control port, servers, ensemble.json, lock,
 // the directory if it is temporary, and the registration.
-struct Hosted {
+struct Hosted : Hosting {
     std::optional<lab::Registration> registration;
     std::unique_ptr<storage::Disk> disk;
     std::string directory;
@@ -46,14 +48,25 @@ struct Hosted {
     std::unique_ptr<storage::DirectoryLock> lock;
     std::unique_ptr<EmbeddedEnsemble> ensemble;
     std::unique_ptr<control::ControlServer> control;
+    std::optional<lab::Rollback> rollback; // Only a lab that keeps its data has one.
+    bool hasFailed = false;
 
-    ~Hosted() {
+    void markStarted() override {
+        if (control) control->admitOthers();
+    }
+    void markFailed() override { hasFailed = true; }
+    bool closeIfUnused() override { return !control || control->closeIfUnused(); }
+
+    ~Hosted() override {
         control.reset();
         const bool isLost = ensemble && !ensemble->checkDirectory();
         ensemble.reset();
         if (isLost) return; // The path may now lead to another lab.
         if (disk && lock) (void)disk->remove(lab::passFile(directory));
-        if (temporary) (void)lab::removeLab(directory, std::move(lock));
+        if (temporary)
+            (void)lab::removeLab(directory, std::move(lock));
+        else if (hasFailed && rollback)
+            (void)rollback->apply(*disk, std::move(lock));
     }
 };
 
@@ -74,9 +87,9 @@ Result<std::shared_ptr<control::AttachedEnsemble>> attachTo(storage::Disk& disk,
         why = attached ? Core::tr("ensemble.json belongs to another lab") : attached.error().sentence();
     }
     return Error{storage::Errc::Locked,
-                 Core::tr("Another process is running the ensemble in %1 but cannot be reached (%2). Stop "
-                          "that process, or choose another directory.",
-                          directory, why)};
+                 Core::tr("Another process is running lab \"%1\" but cannot be reached (%2). Stop that "
+                          "process, or choose another lab.",
+                          labWord(directory), why)};
 }
 
 // Tries `open` as long as another process may be on its way up, or down.
@@ -135,9 +148,24 @@ void stopPredecessor(const std::string& directory) {
     }
 }
 
+// Chooses the client ports of a new lab. Each port is claimed as it is checked, so labs that start at the
+// same moment choose different ones.
+ensemble::LabOptions withClaimedPorts(const lab::SavedLabs& others, const ensemble::LabOptions& options,
+                                      const std::string& directory, HeldPorts& ports) {
+    ensemble::LabOptions placed =
+        others.withPorts(options, directory, std::bind_front(&HeldPorts::claim, &ports));
+    ports.keepOnlyClaims(placed.clientPort.value_or(0), options.servers + options.observers);
+    return placed;
+}
+
+OpenedLab openedBy(const std::shared_ptr<Hosted>& hosted) {
+    return {std::shared_ptr<ensemble::Ensemble>(hosted, hosted->ensemble.get()), nullptr, hosted.get()};
+}
+
 Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::DirectoryLock> lock,
-                       const ensemble::LabOptions& options, const lab::SavedLabs& others,
-                       std::function<void()> onShutDown, const MakeMember& makeMember) {
+                       lab::TopDirectory top, const ensemble::LabOptions& options,
+                       const lab::SavedLabs& others, std::function<void()> onShutDown,
+                       const MakeMember& makeMember) {
     auto hosted = std::make_shared<Hosted>();
     hosted->disk = storage::privateDisk();
     hosted->directory = directory;
@@ -146,11 +174,13 @@ Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::Di
     std::error_code ignored; // what older versions made could be read by everybody
     fs::permissions(pathOf(directory), fs::perms::others_all, fs::perm_options::remove, ignored);
     stopPredecessor(directory);
+    if (!hosted->temporary) hosted->rollback.emplace(*hosted->disk, directory, options, top);
+    hosted->hasFailed = true; // This applies to each of the following errors.
     if (auto fits = checkFits(*hosted->disk, directory, options, makeMember != nullptr); !fits)
         return fits.error();
     auto ports = std::make_unique<HeldPorts>();
-    auto servers =
-        lab::openLayout(*hosted->disk, directory, others.withPorts(options, directory), ports->finder());
+    auto servers = lab::openLayout(*hosted->disk, directory,
+                                   withClaimedPorts(others, options, directory, *ports), ports->finder());
     if (!servers) return servers.error();
     auto access = lab::readClientAccess(*hosted->disk, *servers);
     if (!access) return access.error();
@@ -158,7 +188,8 @@ Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::Di
     hosted->ensemble = std::make_unique<EmbeddedEnsemble>(directory, *servers, std::move(*access),
                                                           std::move(ports), makeMember);
     if (auto opened = openControlPort(*hosted, std::move(onShutDown)); !opened) return opened.error();
-    return OpenedLab{std::shared_ptr<ensemble::Ensemble>(hosted, hosted->ensemble.get()), nullptr};
+    hosted->hasFailed = false;
+    return openedBy(hosted);
 }
 
 // The lab has a control port only if the options name a temporary directory. If it is secured, such a
@@ -185,7 +216,8 @@ Result<OpenedLab> hostInMemory(const ensemble::LabOptions& options, const lab::S
     host::VolatileDisk disk;
     if (auto fits = checkFits(disk, directory, options, false); !fits) return fits.error();
     auto ports = std::make_unique<HeldPorts>();
-    auto servers = lab::openLayout(disk, directory, others.withPorts(options, directory), ports->finder());
+    auto servers = lab::openLayout(disk, directory, withClaimedPorts(others, options, directory, *ports),
+                                   ports->finder());
     if (!servers) return servers.error();
     if (secured)
         if (auto copied = lab::copyCredentials(disk, directory, *hosted->disk, directory); !copied)
@@ -202,7 +234,7 @@ Result<OpenedLab> hostInMemory(const ensemble::LabOptions& options, const lab::S
                                                           std::move(ports), makeMember, disk);
     if (reachable)
         if (auto opened = openControlPort(*hosted, std::move(onShutDown)); !opened) return opened.error();
-    return OpenedLab{std::shared_ptr<ensemble::Ensemble>(hosted, hosted->ensemble.get()), nullptr};
+    return openedBy(hosted);
 }
 
 // Fails if a lab that another process runs lacks a feature that the options ask for.
@@ -244,10 +276,13 @@ Result<OpenedLab> openAmong(const lab::SavedLabs& others, const ensemble::LabOpt
             Core::tr("A lab needs the name %1, but another file has it. Move that file, or choose "
                      "another directory.",
                      lab::passFile(*directory)));
-    if (const auto made = disk->makeDirectories(*directory); !made) return made.error();
     return soon([&]() -> Result<OpenedLab> {
+        // Another process that fails to start the lab may delete the directory between two attempts.
+        const auto top =
+            lab::isKnownToExist(*disk, *directory) ? lab::TopDirectory::Keep : lab::TopDirectory::Remove;
+        if (const auto made = disk->makeDirectories(*directory); !made) return made.error();
         auto lock = disk->lock(*directory);
-        if (lock) return host(*directory, std::move(*lock), options, others, onShutDown, makeMember);
+        if (lock) return host(*directory, std::move(*lock), top, options, others, onShutDown, makeMember);
         if (lock.error().code != storage::Errc::Locked) return lock.error();
         auto attached = attachTo(*disk, *directory);
         if (!attached) return attached.error();
@@ -264,6 +299,7 @@ class LocalStage : public ensemble::Stage {
         thread_.post([this, options = std::move(options), done = std::move(done)]() mutable {
             auto opened = openAmong(*labs_, options);
             if (!opened) return done(opened.error());
+            if (opened->hosting != nullptr) opened->hosting->markStarted();
             done(Opened{std::move(opened->ensemble), opened->attached != nullptr || options.attachOnly,
                         dialer_});
         });
@@ -359,23 +395,19 @@ Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& 
             return attachTo(*disk, *directory);
         if (const auto pass = findRegistered(*directory))
             if (auto attached = control::attach(pass->port, pass->token, kAttachPatience)) return attached;
-        Sentence problem = Core::tr(
-            "No ensemble is running in %1. Start it, or specify the directory in which it was started.",
-            *directory);
-        if (!wanted.empty()) return Error{storage::Errc::Missing, problem};
-        // They are only named, because a command such as "down" must not reach the lab of another program.
-        if (const auto saved = lab::SavedLabs(net::portIsFree).list())
-            for (const ensemble::SavedLab& other : *saved)
-                if (other.process != 0)
-                    problem = Core::tr("%1 %2", problem,
-                                       Core::tr("Lab %1 is running. To use it, add --name %1.",
-                                                ensemble::commandWord(other.name)));
-        for (const std::string& other : lab::runningTemporaries(*disk))
-            problem =
-                Core::tr("%1 %2", problem,
-                         Core::tr("To use a running temporary or in-memory lab, add \"--dir %1\".", other));
-        return Error{storage::Errc::Missing, problem};
+        return notRunningError(wanted);
     });
+}
+
+bool joinLab(control::AttachedEnsemble& running, const std::string& directory) {
+    const std::optional<long> owner = storage::lockOwner(directory);
+    if (askAndWait([&](const auto& done) { running.join(done); })) return true;
+
+    // The control port closes before the servers have stopped.
+    const Instant until = net::now() + kExitTimeout;
+    while (owner && storage::lockOwner(directory) == owner && net::now() < until)
+        std::this_thread::sleep_for(kShutDownPoll);
+    return false;
 }
 
 Result<void> shutDownLab(control::AttachedEnsemble& running, const std::string& wanted, Duration timeout) {
@@ -393,8 +425,9 @@ Result<void> shutDownLab(control::AttachedEnsemble& running, const std::string& 
     };
     for (const Instant until = net::now() + timeout; isRunning(); std::this_thread::sleep_for(kShutDownPoll))
         if (net::now() > until)
-            return Error{storage::Errc::Locked,
-                         Core::tr("Timed out waiting for the ensemble's process to exit.")};
+            return Error{
+                storage::Errc::Locked,
+                Core::tr("Timed out waiting for the process of lab \"%1\" to exit.", labWord(*directory))};
     return {};
 }
 
@@ -405,14 +438,21 @@ hostLab(const ensemble::LabOptions& options, host::Quit& quit,
     auto opened = openLab(options, [&quit] { quit.request(); }, makeMember);
     if (!opened) return opened.error();
     if (opened->attached)
-        return Error{storage::Errc::Locked, Core::tr("Another process is already running the ensemble in %1. "
-                                                     "Use the running ensemble, or stop it first.",
-                                                     opened->ensemble->view().directory)};
+        return Error{storage::Errc::Locked,
+                     Core::tr("Another process is already running this lab. Use it, or stop it first.")};
     const auto logging = beforeStart ? beforeStart(*opened->ensemble) : ensemble::Subscription();
-    if (!logging) return logging.error();
+    if (!logging) {
+        opened->hosting->markFailed();
+        return logging.error();
+    }
+
     const auto started =
         askAndWait([&](const auto& done) { opened->ensemble->actOnAll(ensemble::Verb::Start, done); });
     const auto watching = up(*opened->ensemble, errorMessage(started));
+    if (!started && quit.wait(std::chrono::milliseconds(0)))
+        opened->hosting->markFailed();
+    else
+        opened->hosting->markStarted();
     quit.wait();
     return {};
 }

@@ -22,10 +22,25 @@ using Simulate = std::function<Result<ensemble::Stage::Opened>(const ensemble::S
 // Works with labs on a thread of its own. Without `simulate` it refuses simulations.
 std::unique_ptr<ensemble::Stage> makeStage(Simulate simulate = {});
 
+// The operations of the process that hosts a lab. Call them on one thread.
+class Hosting {
+  public:
+    virtual ~Hosting() = default;
+    // Reports that the lab has started. Until then, joinLab() waits in other processes.
+    virtual void markStarted() = 0;
+    // Reports that the lab could not start. Closing it then undoes what opening it has saved.
+    virtual void markFailed() = 0;
+    // Returns false while another process that has called joinLab() is attached. After it has returned true,
+    // no process can join.
+    virtual bool closeIfUnused() = 0;
+};
+
 struct OpenedLab {
     std::shared_ptr<ensemble::Ensemble> ensemble;
     std::shared_ptr<control::AttachedEnsemble>
         attached; // the same, where another process hosts it; otherwise null
+    Hosting* hosting =
+        nullptr; // It is null unless this process hosts the lab, and lives as long as `ensemble`.
 };
 // The same at once, on the caller's thread; may take some seconds where the process that hosts it does not
 // answer. `onShutDown`: somebody asks, through the control port, that this process ends. Without it such a
@@ -37,8 +52,13 @@ Result<OpenedLab> openLab(const ensemble::LabOptions& options, std::function<voi
 // Real servers in place of simulated ones, with the same election: in memory, on free ports, not yet started.
 Result<ensemble::Stage::Opened> openReal(const ensemble::SimulationOptions& like);
 
-// Only attaches. It also finds a lab whose directory has been deleted. Errors: nobody hosts it now.
+// Only attaches. It also finds a lab whose directory has been deleted. It fails with notRunningError() if
+// no process hosts the lab, and with storage::Errc::Locked if that process cannot be reached.
 Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& directory);
+// Waits until the process that hosts the lab in `directory` has started it, and keeps `viv ensemble run` from
+// stopping it while `running` exists. Returns false if that process has closed the lab instead, in which case
+// the caller may open it again.
+bool joinLab(control::AttachedEnsemble& running, const std::string& directory);
 // Stops the lab that attachLab() returned for the directory `wanted`, and waits until it has released its
 // ports and files. Fails if a console runs the lab, or after the timeout.
 Result<void> shutDownLab(control::AttachedEnsemble& running, const std::string& wanted, Duration timeout);
@@ -49,7 +69,8 @@ using BeforeStart = std::function<Result<ensemble::Subscription>(ensemble::Ensem
 // Hosts a lab, its servers started, until somebody requests the end, here or through the control port; then
 // stops it cleanly. `up` is told the ensemble and what could not be started, or an empty string; the
 // subscription that it returns, if any, ends before the servers are stopped. `makeMember` as above. Errors:
-// it cannot be opened, or another process hosts it.
+// it cannot be opened, or another process hosts it. If `up` receives a problem and requests the end, the
+// start counts as failed, and nothing that it has saved remains.
 Result<void>
 hostLab(const ensemble::LabOptions& options, host::Quit& quit,
         const std::function<ensemble::Subscription(ensemble::Ensemble&, const Sentence& problem)>& up,

@@ -83,14 +83,12 @@ Result<void> LabFaults::checkTarget(const ensemble::Fault& fault) const {
     const bool exists = servers_.contains(fault.subject);
     if (fault.type().target == FaultTarget::Server) {
         if (exists) return {};
-        return makeError(Core::tr("There is no server %1 in this ensemble.", fault.subject));
+        return makeError(Core::tr("There is no server %1.", fault.subject));
     }
 
     if (exists && fault.subject != fault.receiver && servers_.contains(fault.receiver)) return {};
-    return makeError(
-        Core::tr("There is no link from server %1 to server %2. Specify two different servers of this "
-                 "ensemble.",
-                 fault.subject, fault.receiver));
+    return makeError(Core::tr("There is no link from server %1 to server %2. Specify two different servers.",
+                              fault.subject, fault.receiver));
 }
 
 void LabFaults::injectOnce(const ensemble::Fault& fault, const Done& done) {

@@ -188,7 +188,7 @@ Result<void> Rollout::awaitNone(const std::function<std::set<Sid>()>& findLate) 
     std::unique_lock lock(mutex_);
     if (!wakeUp_.wait_for(lock, rejoinTimeout_, [&] { return closed_ || allServe(); }))
         return makeError(rejoinError(*late.begin(), ensemble_.view().cuts));
-    if (closed_) return makeError(Core::tr("The ensemble was shut down before the change finished."));
+    if (closed_) return makeError(Core::tr("The lab was shut down before the change finished."));
     return {};
 }
 

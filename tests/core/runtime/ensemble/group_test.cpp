@@ -171,8 +171,7 @@ TEST(Group, TellsOneOutcomeOfSeveral) {
 
 TEST(Group, AnswersForAServerThatThereIsNot) {
     FakeGroup group({ServerState::Leading});
-    EXPECT_EQ(group.outcomeOf([&](auto done) { group.act(Verb::Stop, 7, done); }),
-              "There is no server 7 in this ensemble.");
+    EXPECT_EQ(group.outcomeOf([&](auto done) { group.act(Verb::Stop, 7, done); }), "There is no server 7.");
     std::optional<admin::NodeStatus> status = admin::NodeStatus();
     group.status(7, [&](std::optional<admin::NodeStatus> answer) { status = std::move(answer); });
     runAll(group.later);
