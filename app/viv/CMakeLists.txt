@@ -28,5 +28,21 @@ endif()
 target_include_directories(viv_shell PUBLIC ${PROJECT_SOURCE_DIR}/app)
 target_link_libraries(viv_shell PUBLIC zk_options zk::config zk::ensemble zk::shell)
 
-zk_program(viv SOURCES ${sources}
+# viv completion prints the same scripts that the packages install.
+set(rows)
+foreach(shell bash fish zsh)
+  set(script ${PROJECT_SOURCE_DIR}/installers/linux/completion/viv.${shell})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${script})
+  file(READ ${script} text)
+  string(APPEND rows "{\"${shell}\", R\"script(${text})script\"},\n")
+endforeach()
+set(scripts ${CMAKE_CURRENT_BINARY_DIR}/completion_scripts.cpp)
+file(CONFIGURE OUTPUT ${scripts} @ONLY CONTENT "#include \"viv/completion/scripts.h\"
+
+std::map<std::string, std::string_view> zk::viv::completionScripts() {
+    return {@rows@};
+}
+")
+
+zk_program(viv SOURCES ${sources} ${scripts}
   DEPENDS examine explain faultsearch inspect launch lesson load monitor recording sim EXTERNAL viv_shell CLI11::CLI11 spdlog::spdlog)

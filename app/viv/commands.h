@@ -51,8 +51,8 @@ void addLessonCommand(CLI::App& program, Action& chosen);
 
 // Adds --lab to a command that already has --server.
 void addLabNameOption(CLI::App& command);
-// Makes a parsed shell, health or bench command without --server use the lab that --lab names, or else that
-// of an enclosing `viv ensemble run`, with its credentials. Fails if the lab is not running.
+// Makes a parsed shell, health or bench command without --server use the lab that --lab names, or else the
+// one in VIV_LAB, with its credentials. Fails if the lab is not running.
 Result<void> useSelectedLab(CLI::App& program);
 
 // Adds the second dash to -server and -client-configuration if the words are a viv health command.

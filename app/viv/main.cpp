@@ -102,7 +102,7 @@ int runCommandLine(int count, char** arguments) {
     zk::viv::addBenchCommand(program, chosen);
     zk::viv::addSimulateCommand(program, chosen);
     zk::viv::addLessonCommand(program, chosen);
-    zk::viv::addCompleteCommand(program, chosen);
+    zk::viv::addCompletionCommands(program, chosen);
     program.footer(kFooter); // Set last, so that the subcommands do not inherit it.
     zk::viv::groupByTopic(program);
     if (const auto status = parseWords(program, {arguments + 1, arguments + count})) return *status;

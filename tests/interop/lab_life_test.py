@@ -77,7 +77,7 @@ class Life(LabCase):
     def test_a_clone_runs_beside_its_original(self):
         self.up("--name", "shop", "--sasl")
         self.viv("shell", "--lab", "shop", "create", "/a")
-        self.assertIn("viv ensemble down --name shop", self.ensemble("clone", "copy", "--name", "shop", status=1).stderr)
+        self.assertIn("viv ensemble down --lab shop", self.ensemble("clone", "copy", "--name", "shop", status=1).stderr)
         self.ensemble("down", "--name", "shop")
         self.ensemble("clone", "copy", "--name", "shop", "--client-port", "0")
         self.assertIn("zxid -", self.ensemble("add-server", "--name", "copy").stdout)
@@ -90,13 +90,13 @@ class Life(LabCase):
 
     def test_all_servers_stop_and_start_and_the_log_follows(self):
         self.up("--name", "shop")
-        self.assertIn("--name shop", self.ensemble("status", status=1).stderr)
+        self.assertIn("--lab shop", self.ensemble("status", status=1).stderr)
         self.viv("shell", "--lab", "typo", "ls", "/", status=3)
         with subprocess.Popen([VIV, "lab", "logs", "-f", "--name", "shop"], stdout=subprocess.PIPE, text=True,
                               env=self.environment) as following:
             following.stdout.readline()
             self.ensemble("stop", "all", "--name", "shop")
-            self.assertIn("start all --name shop", self.ensemble("up", "--detach", "--name", "shop", status=1).stderr)
+            self.assertIn("start all --lab shop", self.ensemble("up", "--detach", "--name", "shop", status=1).stderr)
             self.ensemble("start", "all", "--wait", "--name", "shop")
             self.ensemble("restart", "all", "--wait", "--name", "shop")
             self.ensemble("down", "--name", "shop")
@@ -105,7 +105,7 @@ class Life(LabCase):
 
     def test_run_reports_that_it_created_a_lab(self):
         run = "run", "--name", "typo", "--servers", "1", "true"
-        self.assertIn("viv ensemble rm --name typo", self.ensemble(*run).stderr)
+        self.assertIn("viv ensemble rm --lab typo", self.ensemble(*run).stderr)
         self.assertEqual(self.ensemble(*run).stderr, "")
 
     def test_completion_and_colours(self):

@@ -2,6 +2,7 @@
 
 The tests run in a private network with their own /etc/hosts, so no port is opened on the real machine.
 """
+import concurrent.futures
 import json
 import os
 import re
@@ -35,6 +36,19 @@ class Network(LabCase):
 
     def reachable_from_container(self, port):
         return self.in_container("bash", "-c", f": </dev/tcp/{GATEWAY}/{port}").returncode == 0
+
+    def test_labs_that_start_at_the_same_moment_get_different_default_ports(self):
+        def start(lab):
+            return ports_of(json.loads(self.ensemble("up", "--detach", "--json", "--lab", lab).stdout)["connectString"])
+
+        with concurrent.futures.ThreadPoolExecutor(8) as pool:
+            ports = sum(pool.map(start, (f"{place}lab{number}" for place in ("", "./") for number in range(4))), [])
+        self.assertEqual(sorted(ports), [2181 + 100 * lab + server for lab in range(8) for server in range(3)])
+
+    def test_up_names_the_stopped_lab_that_has_the_default_ports(self):
+        self.ensemble("up", "--detach", "--lab", "shop", "--servers", "1")
+        self.ensemble("down", "--lab", "shop")
+        self.assertIn('belong to lab "shop"', self.ensemble("up", "--detach", "--lab", "other", "--servers", "1").stderr)
 
     def test_a_lab_listens_on_both_loopback_addresses_and_nowhere_else(self):
         for port in self.up():

@@ -141,7 +141,8 @@ class Search(RunCase):
                              ("mkdir once && viv shell create /a", "passed once")):
             self.assertIn(hint, self.script(script, "--faults", "each", "--path", "/a", status=1).stderr)
         self.assertIn("Not reached", self.script("true", "--inject", "expire:1:create:/a:1", status=1).stdout)
-        for options in "--faults all", "--inject x", "--json", "--faults each --name a", "--faults each --jobs 2 --client-port 9000":
+        for options in "--faults all", "--inject x", "--json", "--faults each --name a", \
+                "--faults each --lab a", "--faults each --jobs 2 --client-port 9000":
             self.script("true", *options.split(), status=2)
 
     def test_every_report_states_what_may_not_have_been_tested(self):

@@ -41,7 +41,7 @@ class Labs(unittest.TestCase):
                 self.assertEqual(started["directory"], "")
                 refused = self.run_ensemble("down")
                 self.assertEqual(refused.returncode, 1)
-                self.assertIn(f"--dir {directory}", refused.stderr)
+                self.assertIn(f"--lab {directory}", refused.stderr)
                 self.assertEqual(self.run_ensemble("up", "--memory", "--dir", directory).returncode, 1)
 
                 self.assertEqual(json.loads(self.ensemble("client-settings", "--json", "--dir", directory)), started["client"])

@@ -132,6 +132,7 @@ void addNodes(CLI::App& bench, const std::shared_ptr<BenchArguments>& common, Ac
                                       "them delays reads in another session");
     nodes->add_option("--server", common->servers, "Servers to benchmark, as HOST:PORT,...[/chroot]")
         ->capture_default_str();
+    addLabNameOption(*nodes);
     nodes->add_option("--count", arguments->load.count, "Number of znodes to create")
         ->check(CLI::Range(1, 100000000))
         ->capture_default_str();
@@ -189,10 +190,11 @@ void addCeiling(CLI::App& bench, const std::shared_ptr<BenchArguments>& argument
     });
 }
 
-// Adds --server and --json.
+// Adds --server, --lab and --json.
 void addServerOptions(CLI::App& command, BenchArguments& arguments) {
     command.add_option("--server", arguments.servers, "Servers to benchmark, as HOST:PORT,...[/chroot]")
         ->capture_default_str();
+    addLabNameOption(command);
     command.add_flag("--json", arguments.json, "Print the result as one line of JSON");
 }
 

@@ -14,11 +14,17 @@ struct Candidate {
     bool operator==(const Candidate&) const = default;
 };
 
-// Returns the completions for the last of `words`, which are the arguments after the program name. The last
-// word may be empty. Returns no candidates if the shell should complete file names instead.
-std::vector<Candidate> candidates(const CLI::App& program, const std::vector<std::string>& words);
+struct Completions {
+    std::vector<Candidate> candidates;
+    bool acceptsFile = true; // If true and there are no candidates, the shell completes file names.
+};
 
-// Adds the hidden subcommand `viv complete -- WORD...`, which prints "candidate<TAB>description" lines.
-void addCompleteCommand(CLI::App& program, std::function<int()>& chosen);
+// Returns the completions for the last of `words`, which are the arguments after the program name. The last
+// word may be empty.
+Completions completionsOf(const CLI::App& program, const std::vector<std::string>& words);
+
+// Adds `viv completion SHELL`, which prints a script, and the hidden subcommand that the scripts call:
+// `viv complete -- WORD...` prints "candidate<TAB>description" lines, and exits with 3 if no file name fits.
+void addCompletionCommands(CLI::App& program, std::function<int()>& chosen);
 
 } // namespace zk::viv

@@ -1,8 +1,5 @@
 #include "viv/completion/lab_words.h"
 
-#include "viv/ensemble/ensemble_arguments.h"
-
-#include "config/environment.h"
 #include "config/keys.h"
 #include "ensemble/lab_settings.h"
 #include "faultsearch/plan.h"
@@ -20,11 +17,10 @@ std::vector<Candidate> labNames() {
     return names;
 }
 
-std::vector<Candidate> serverWords(const CLI::Option& argument, const std::string& name,
-                                   std::string directory) {
-    if (name.empty() && directory.empty()) directory = config::processVariable(kLabVariable);
+std::vector<Candidate> serverWords(const CLI::Option& argument, LabChoice choice) {
+    if (choice.name.empty() && choice.directory.empty()) choice = labChoiceOfEnvironment();
     std::vector<Candidate> words;
-    if (const auto place = lab::SavedLabs(net::portIsFree).placeOf(directory, name))
+    if (const auto place = lab::SavedLabs(net::portIsFree).placeOf(choice.directory, choice.name))
         if (const auto servers = lab::readLayout(*storage::systemDisk(), *place))
             for (const lab::Server& server : *servers)
                 words.push_back({std::to_string(server.sid()), "server " + std::to_string(server.sid())});

@@ -3,14 +3,14 @@
 #pragma once
 
 #include "viv/completion/completion.h"
+#include "viv/ensemble/lab_selection.h"
 
 namespace zk::viv {
 
 std::vector<Candidate> labNames();
-// Returns the IDs of the servers in the lab that `name` or `directory` selects, and the words such as
-// "leader" that this argument accepts.
-std::vector<Candidate> serverWords(const CLI::Option& argument, const std::string& name,
-                                   std::string directory);
+// Returns the IDs of the servers in the lab that the options select, and the words such as "leader"
+// that this argument accepts.
+std::vector<Candidate> serverWords(const CLI::Option& argument, LabChoice choice);
 // Returns the ways to complete the last item of a list for --faults.
 std::vector<Candidate> faultKinds(const std::string& typed);
 // Returns "KEY=" for each key that a lab accepts.

@@ -46,28 +46,19 @@ bool isSettingInEffect(const ensemble::EnsembleView& view, const std::string& ke
     return servers && lab::setupOf(*servers, {}).settings == view.setup.settings;
 }
 
-// Others may be using a running lab, so its servers are not restarted to apply an option.
+Error inapplicableOption(const std::string& option) {
+    return makeError(Core::tr("%1 cannot be applied, because another process is running this lab. Remove the "
+                              "option, or stop the lab first.",
+                              option));
+}
+
 Result<void> checkRunningLab(const EnsembleArguments& arguments, const ensemble::EnsembleView& view) {
-    const auto refuse = [](const std::string& option) {
-        return makeError(
-            Core::tr("%1 cannot be applied, because another process is running this lab. Remove the "
-                     "option, or stop the lab first.",
-                     option));
-    };
     if (std::ranges::none_of(view.servers, ensemble::isRunning, &ensemble::ServerView::state))
         return makeError(
             Core::tr("Another process has this lab open, but all of its servers are stopped. Start them, "
                      "or close the lab."));
-
-    const ensemble::LabOptions& wanted = arguments.lab;
-    for (const auto& [key, value] : wanted.settings)
-        if (!isSettingInEffect(view, key, value)) return refuse("The setting " + key);
-    if (wanted.listenAddress && *wanted.listenAddress != ensemble::listenAddressOf(view))
-        return refuse("--listen");
-    if (wanted.clientPort.value_or(0) != 0 && wanted.clientPort != view.servers.front().clientPort)
-        return refuse("--client-port");
-    if (arguments.processes) return refuse("--processes");
-    return {};
+    if (arguments.processes) return inapplicableOption("--processes");
+    return checkOptionsInEffect(arguments.lab, view);
 }
 
 // The command may read from any server, so each must have applied the imports.
@@ -85,12 +76,24 @@ void awaitImports(const ensemble::Ensemble& lab) {
 
 } // namespace
 
-Result<void> CommandLab::open(std::function<void()> onShutDown) {
+Result<void> checkOptionsInEffect(const ensemble::LabOptions& wanted, const ensemble::EnsembleView& view) {
+    for (const auto& [key, value] : wanted.settings)
+        if (!isSettingInEffect(view, key, value)) return inapplicableOption("The setting " + key);
+    if (wanted.listenAddress && *wanted.listenAddress != ensemble::listenAddressOf(view))
+        return inapplicableOption("--listen");
+    if (wanted.clientPort.value_or(0) != 0 && wanted.clientPort != view.servers.front().clientPort)
+        return inapplicableOption("--client-port");
+    return {};
+}
+
+Result<void> CommandLab::open(const std::function<void()>& onShutDown) {
     const auto options = withRunDirectory(arguments_);
     if (!options) return options.error();
-    auto opened = local::openLab(*options, std::move(onShutDown), memberFactoryOf(arguments_));
-    if (!opened) return opened.error();
-    lab_ = std::move(*opened);
+    do {
+        auto opened = local::openLab(*options, onShutDown, memberFactoryOf(arguments_));
+        if (!opened) return opened.error();
+        lab_ = std::move(*opened);
+    } while (lab_.attached && !local::joinLab(*lab_.attached, options->directory));
 
     const ensemble::EnsembleView view = ensemble().view();
     directory_ = view.directory.empty() ? options->directory : view.directory;
@@ -102,12 +105,13 @@ Result<void> CommandLab::open(std::function<void()> onShutDown) {
 
     const auto startAll = [this](const auto& done) { ensemble().actOnAll(ensemble::Verb::Start, done); };
     const auto ready = lab_.attached ? checkRunningLab(arguments_, view) : local::askAndWait(startAll);
-    if (!ready) return Error{config::Errc::Contradiction, ready.error().sentence()};
-    return {};
+    if (ready) return {};
+    if (lab_.hosting != nullptr && !arguments_.keep) lab_.hosting->markFailed();
+    return Error{config::Errc::Contradiction, ready.error().sentence()};
 }
 
-Result<void> CommandLab::start(bool isQuiet, std::function<void()> onShutDown) {
-    if (auto opened = open(std::move(onShutDown)); !opened) return opened;
+Result<void> CommandLab::start(bool isQuiet, const std::function<void()>& onShutDown) {
+    if (auto opened = open(onShutDown); !opened) return opened;
     if (!isQuiet) printLabNotices(arguments_, ensemble().view());
     if (auto ready = awaitServing(ensemble(), kServingTimeout); !ready) return ready;
 
@@ -117,6 +121,7 @@ Result<void> CommandLab::start(bool isQuiet, std::function<void()> onShutDown) {
             !imported)
             return imported;
     if (!arguments_.imports.empty()) awaitImports(ensemble());
+    if (lab_.hosting != nullptr) lab_.hosting->markStarted();
     return {};
 }
 

@@ -17,24 +17,29 @@ class CommandLab {
 
     // Starts the lab or attaches to it, waits until it serves clients, and imports the fixtures. If `isQuiet`
     // is true, it prints no notices. See local::openLab() for `onShutDown`.
-    Result<void> start(bool isQuiet, std::function<void()> onShutDown = {});
+    Result<void> start(bool isQuiet, const std::function<void()>& onShutDown = {});
     // Stops the lab, unless another process runs it. Returns the servers' latest warnings.
     std::vector<std::string> stop();
 
-    // These two require a lab that has started.
+    // These three require a lab that has started. See local::Hosting for the first.
+    bool closeIfUnused() { return lab_.hosting == nullptr || lab_.hosting->closeIfUnused(); }
     ensemble::Ensemble& ensemble() const { return *lab_.ensemble; }
     launch::UserCommand command() const;
     // Returns the directory that has the lab's log and data because of --keep, or an empty text.
     const std::string& keptDirectory() const { return keptDirectory_; }
 
   private:
-    Result<void> open(std::function<void()> onShutDown);
+    Result<void> open(const std::function<void()>& onShutDown);
 
     const EnsembleArguments& arguments_;
     std::string directory_, keptDirectory_;
     local::OpenedLab lab_;
     std::shared_ptr<LabLog> log_;
 };
+
+// Fails if the options request settings or ports that a running lab does not have. Others may be using that
+// lab, so its servers are not restarted to apply an option.
+Result<void> checkOptionsInEffect(const ensemble::LabOptions& wanted, const ensemble::EnsembleView& view);
 
 // Returns the lines that report the servers' warnings and a kept directory. Either may be empty.
 std::string evidenceText(const std::vector<std::string>& warnings, const std::string& keptDirectory);

@@ -2,6 +2,7 @@
 // and worked with from other processes through its control port.
 #include "viv/commands.h"
 
+#include "viv/common/terminal.h"
 #include "viv/ensemble/ensemble_clients.h"
 #include "viv/ensemble/ensemble_faults.h"
 #include "viv/ensemble/ensemble_files.h"
@@ -10,11 +11,13 @@
 #include "viv/ensemble/ensemble_up.h"
 #include "viv/ensemble/fault_search.h"
 #include "viv/ensemble/fault_targets.h"
+#include "viv/ensemble/lab_selection.h"
+#include "viv/ensemble/lab_table.h"
 
-#include "config/environment.h"
 #include "ensemble/lab_settings.h"
 #include "lab/saved_labs.h"
 #include "local/lab.h"
+#include "local/lab_names.h"
 #include "net/sockets.h"
 
 #include <boost/json/serialize.hpp>
@@ -33,18 +36,30 @@ int printLabs(const EnsembleArguments& arguments) {
     if (arguments.all) std::ranges::move(saved.listUnsaved(), std::back_inserter(*labs));
     if (arguments.json)
         std::cout << boost::json::serialize(labsJson(*labs)) << "\n";
+    else if (labs->empty())
+        std::cout << "There are no saved labs. To create one, run: viv ensemble up\n";
     else
-        std::cout << (labs->empty() ? "There are no saved labs. To create one, run: viv ensemble up\n"
-                                    : labsText(*labs));
+        std::cout << (terminals().out ? labTable(*labs) : labsText(*labs));
     return 0;
 }
 
 int down(const EnsembleArguments& arguments) {
-    const auto attached = local::attachLab(arguments.lab.directory);
-    if (!attached) return fail(attached.error().message());
-    if (const auto stopped = local::shutDownLab(**attached, arguments.lab.directory, kDownTimeout); !stopped)
-        return fail(stopped.error().message());
-    std::cout << "Stopped\n";
+    const std::string& directory = arguments.lab.directory;
+    const auto attached = local::attachLab(directory);
+    const auto stopped =
+        attached ? local::shutDownLab(**attached, directory, kDownTimeout) : attached.error();
+    if (stopped) {
+        std::cout << "Stopped\n";
+        return 0;
+    }
+
+    if (!arguments.ifNeeded) return fail(stopped.error().message());
+
+    // Another command may have stopped the lab at the same moment, so it is checked again.
+    const auto again = local::attachLab(directory);
+    if (again || again.error().code != storage::Errc::Missing) return fail(stopped.error().message());
+    std::cerr << "Lab \"" << local::labWord(directory)
+              << (local::hasLabFiles(directory) ? "\" is already stopped.\n" : "\" does not exist.\n");
     return 0;
 }
 
@@ -112,6 +127,7 @@ changeLab(const EnsembleArguments& arguments,
     ensemble::LabOptions lab = arguments.lab;
     lab.mustExist = true;
     lab.attachOnly = local::attachLab(lab.directory).has_value(); // The lab may be in memory.
+    if (!lab.attachOnly && !local::hasLabFiles(lab.directory)) return local::notRunningError(lab.directory);
     printConfigWarnings(lab.directory);
     const auto opened = local::openLab(lab);
     if (!opened) return opened.error();
@@ -232,9 +248,7 @@ void addRun(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments,
                 arguments->command = commandAfterOptions(words, parsed);
                 return runWithLab(*arguments, parsed);
             });
-    command->get_option("--dir")->description(
-        "Use the lab in this directory instead of a temporary lab, and keep it");
-    command->get_option("--name")->description("Use the saved lab with this name instead of a temporary lab");
+    command->get_option("--lab")->description("Use and keep this lab instead of a temporary lab");
     addUpOptions(*command, *arguments, false);
     command
         ->add_option("--import", arguments->imports,
@@ -265,29 +279,13 @@ void addEnsembleCommand(CLI::App& program, Action& chosen, const std::vector<std
     const auto arguments = std::make_shared<EnsembleArguments>();
     const Add add = [&](const char* name, const char* what, std::function<int()> work) {
         CLI::App* const command = ensemble->add_subcommand(name, what);
-        CLI::Option* const place = command->add_option(
-            "--dir", arguments->lab.directory, "Use the lab in this directory instead of a saved lab");
-        // An unset shell variable must not select the default lab for deletion.
-        const auto checkEmpty = [isDestructive =
-                                     name == std::string_view("rm") ||
-                                     name == std::string_view("reset")](const std::string& value) {
-            return isDestructive && value.empty() ? "the value is empty" : "";
-        };
-        command->add_option("--name", arguments->name, "Name of the saved lab (default: lab)")
-            ->check(checkEmpty)
-            ->excludes(place->check(checkEmpty));
+        addLabOptions(*command, *arguments);
         command->callback(
             [arguments, work = std::move(work), &chosen, isRun = name == std::string_view("run")] {
                 chosen = [arguments, work, isRun] {
                     const bool isNew = isRun || arguments->memory || arguments->temporary;
-                    if (arguments->name.empty() && arguments->lab.directory.empty() && !isNew)
-                        arguments->lab.directory = config::processVariable(kLabVariable);
-                    if (arguments->name.empty()) return work();
-                    const auto directory = lab::SavedLabs(net::portIsFree).directoryOf(arguments->name);
-                    if (!directory) return fail(directory.error().message());
-                    arguments->lab.name = arguments->name;
-                    arguments->lab.directory = *directory;
-                    return work();
+                    const auto resolved = resolveLab(*arguments, !isNew);
+                    return resolved ? work() : fail(resolved.error().message());
                 };
             });
         return command;
@@ -309,8 +307,9 @@ void addEnsembleCommand(CLI::App& program, Action& chosen, const std::vector<std
     for (CLI::App* command : {upCommand, status, list, settings})
         command->add_flag("--json", arguments->json, "Print the result as one line of JSON");
     addClientSettings(add, arguments);
-    add("down", "Shut down all servers cleanly and stop the process that runs them",
-        [arguments] { return down(*arguments); });
+    add("down", "Shut down all servers cleanly and stop the process that runs them", [arguments] {
+        return down(*arguments);
+    })->add_flag("--if-needed", arguments->ifNeeded, "Succeed if the lab is stopped or does not exist");
     for (const zk::ensemble::LabCommand& command : zk::ensemble::labCommands())
         if (command.help != nullptr) addLabCommand(add, arguments, command);
     addFileCommands(add, arguments);
@@ -318,9 +317,11 @@ void addEnsembleCommand(CLI::App& program, Action& chosen, const std::vector<std
     addRecording(add, arguments);
     // This is set last, so that the subcommands do not inherit it.
     ensemble->footer(
-        "viv lab is another name for viv ensemble. Each command works on the saved lab that --name "
-        "selects, or on the one named \"lab\". Inside \"run\", the default is the lab of that run "
-        "(VIV_LAB).");
+        "viv lab is another name for viv ensemble. Each command works on the lab that --lab selects, or "
+        "else on the one in VIV_LAB, or else on the one named \"lab\". A value that contains a slash or "
+        "starts "
+        "with a dot is a directory. \"run\" ignores VIV_LAB, and sets it for its command. --name NAME is the "
+        "same as --lab NAME.");
 }
 
 } // namespace zk::viv

@@ -7,6 +7,7 @@
 #include "ensemble/lab_settings.h"
 #include "lab/layout.h"
 #include "lab/saved_labs.h"
+#include "local/lab_names.h"
 #include "net/clock.h"
 #include "net/sockets.h"
 
@@ -35,8 +36,8 @@ std::string settingProblem(const std::string& text) {
 } // namespace
 
 std::string labSelector(const EnsembleArguments& arguments) {
-    if (!arguments.name.empty()) return " --name " + ensemble::commandWord(arguments.name);
-    return arguments.lab.directory.empty() ? "" : " --dir " + ensemble::commandWord(arguments.lab.directory);
+    const std::string& directory = arguments.lab.directory;
+    return directory.empty() ? "" : " --lab " + ensemble::commandWord(local::labWord(directory));
 }
 
 void addSetupOptions(CLI::App& command, EnsembleArguments& arguments) {

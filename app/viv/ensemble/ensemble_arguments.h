@@ -14,7 +14,7 @@ class App;
 
 namespace zk::viv {
 
-// The variable in which `viv ensemble run` passes the directory of its lab to its command.
+// The variable that selects the default lab. `viv ensemble run` sets it to the directory of its lab.
 inline constexpr const char* kLabVariable = "VIV_LAB";
 
 // A command waits this long for a lab's process to exit, and for its servers to serve clients.
@@ -42,6 +42,8 @@ struct EnsembleArguments {
     bool isNew = false;             // True if the lab did not exist when the command started.
     bool expectsUsualPorts = false; // The lab is new, and no client port was given.
     bool wait = false, all = false, follow = false, yes = false;
+    bool ifNeeded = false;             // If true, up and down succeed if the lab is already in that state.
+    std::optional<std::size_t> tail;   // The number of lines that `logs` prints.
     std::string copyName;              // The name of a clone.
     std::vector<std::string> settings; // Each value of --set, as KEY=VALUE.
     std::optional<std::string> listen;
@@ -55,7 +57,7 @@ struct EnsembleArguments {
     SearchArguments search;
 };
 
-// Returns the option that selects this lab in another command, such as " --name shop", or an empty text.
+// Returns the option that selects this lab in another command, such as " --lab shop", or an empty text.
 std::string labSelector(const EnsembleArguments& arguments);
 
 // Adds --set and --listen. Their values are validated during parsing.

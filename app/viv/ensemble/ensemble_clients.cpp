@@ -7,6 +7,7 @@
 #include "lab/saved_labs.h"
 #include "lab/secured.h"
 #include "local/lab.h"
+#include "local/lab_names.h"
 #include "net/sockets.h"
 
 #include <boost/json/serialize.hpp>
@@ -20,7 +21,7 @@ Result<ensemble::EnsembleView> readClientView(const std::string& wanted) {
     options.directory = wanted;
     options.attachOnly = true;
     const auto opened = local::openLab(options);
-    if (!opened) return opened.error();
+    if (!opened) return local::hasLabFiles(wanted) ? opened.error() : local::notRunningError(wanted);
     return opened->ensemble->view();
 }
 

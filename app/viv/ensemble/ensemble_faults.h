@@ -10,7 +10,7 @@
 
 namespace zk::viv {
 
-// Adds a subcommand that has the options --dir and --name. `work` returns its exit status.
+// Adds a subcommand that has the options that select a lab. `work` returns its exit status.
 using AddLabCommand = std::function<CLI::App*(const char* name, const char* what, std::function<int()> work)>;
 
 // Runs a request as askAndWait() does, prints its error if it fails, and returns the exit status.

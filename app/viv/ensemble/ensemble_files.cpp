@@ -1,20 +1,19 @@
 #include "viv/ensemble/ensemble_files.h"
 
 #include "viv/common/terminal.h"
-#include "viv/ensemble/lab_log.h"
+#include "viv/ensemble/lab_log_output.h"
 
 #include "base/path.h"
 #include "ensemble/reset.h"
-#include "host/quit.h"
 #include "lab/layout.h"
 #include "lab/saved_labs.h"
 #include "local/lab.h"
+#include "local/lab_names.h"
 #include "net/sockets.h"
 
 #include <fmt/format.h>
 
 #include <filesystem>
-#include <fstream>
 
 namespace zk::viv {
 
@@ -53,6 +52,7 @@ Result<SelectedLab> selectLab(const EnsembleArguments& arguments) {
     if (selected.running || (isOwn && selected.files.servers > 0) || (selected.isSaved && isDamaged))
         return selected;
     if (isOwn && isDamaged) return makeError(selected.files.problem);
+    if (selected.files.servers == 0) return local::notRunningError(arguments.lab.directory);
     return makeError(Sentence::data(
         fmt::format("There is no lab in {}. To list the labs, run: viv ensemble list --all", *directory)));
 }
@@ -70,6 +70,9 @@ bool confirmsDeletion(const std::string& preview, const char* question, const En
 int removeWholeLab(const EnsembleArguments& arguments) {
     const auto selected = selectLab(arguments);
     if (!selected) return fail(selected.error().message());
+    if (selected->running && selected->running->refusesShutDown())
+        return fail("Cannot delete " + selected->title() +
+                    " while the console runs it. Close it there first.");
     const ensemble::SavedLab& files = selected->files;
 
     std::string preview = "This deletes " + selected->title() + ", with its znodes, settings and logs.\n";
@@ -143,48 +146,17 @@ int cloneLab(const EnsembleArguments& arguments) {
     return 0;
 }
 
-// Returns false if the file cannot be read.
-bool printLogFile(const std::string& directory) {
-    std::ifstream file(pathOf(directory + "/" + kLabLogName), std::ios::binary);
-    for (std::string line; std::getline(file, line);)
-        std::cout << line << "\n";
-    std::cout << std::flush;
-    return file.eof();
-}
-
-// New lines come from the lab's process, because a lab in the console or in memory writes no file.
-int followLog(ensemble::Ensemble& lab, const std::string& directory) {
-    constexpr std::chrono::milliseconds kExitCheckInterval{200};
-    host::Quit quit;
-    const host::EndSignals signals([&quit](int) { quit.request(); });
-    const std::unique_ptr<ServerLog> output = ServerLog::toStandardOutput();
-
-    std::mutex order; // Lines that arrive while the file is printed wait for its end.
-    EnsembleWatch watch([&](const trace::Event& event) {
-        const std::lock_guard lock(order);
-        output->event(event, labLogPrefix(event));
-    });
-    std::unique_lock printing(order);
-    const ensemble::Subscription subscription = lab.subscribe(watch);
-    printLogFile(directory);
-    printing.unlock();
-
-    while (!quit.wait(kExitCheckInterval) && !lab.view().hostExited) {
-    }
-    return 0;
-}
-
 int printLog(const EnsembleArguments& arguments) {
     const auto selected = selectLab(arguments);
     if (!selected) return fail(selected.error().message());
-    if (arguments.follow && selected->running)
-        return followLog(*selected->running, selected->files.directory);
-    if (printLogFile(selected->files.directory)) return 0;
 
-    return fail(
-        fmt::format("Cannot read {}/{}. Only a lab that viv runs and keeps on disk writes this file. To see "
-                    "the new lines of any running lab, add --follow.",
-                    selected->files.directory, kLabLogName));
+    const std::string& directory = selected->files.directory;
+    if (arguments.follow && selected->running) {
+        followLabLog(directory, *selected->running, arguments.tail);
+        return 0;
+    }
+    const auto printed = printLabLog(directory, selected->running.get(), arguments.tail);
+    return printed ? 0 : fail(printed.error().message());
 }
 
 } // namespace
@@ -206,9 +178,12 @@ void addFileCommands(const AddLabCommand& add, const std::shared_ptr<EnsembleArg
         "Client port of the copy's first server; 0 picks free ports. By default, the copy gets ports "
         "that no saved lab has");
 
-    add("logs", "Print the log of a lab's servers", [arguments] { return printLog(*arguments); })
-        ->add_flag("-f,--follow", arguments->follow,
+    CLI::App* const logs =
+        add("logs", "Print the log of a lab's servers", [arguments] { return printLog(*arguments); });
+    logs->add_flag("-f,--follow", arguments->follow,
                    "Also print new lines, until Ctrl+C or until the lab stops");
+    logs->add_option("--tail", arguments->tail, "Print only the last N of the existing lines")
+        ->check(CLI::Range(0, INT32_MAX));
 }
 
 } // namespace zk::viv

@@ -5,11 +5,9 @@
 #include "viv/ensemble/command_lab.h"
 #include "viv/ensemble/fault_search.h"
 
-#include "config/environment.h"
 #include "host/quit.h"
-#include "lab/saved_labs.h"
-#include "net/sockets.h"
 
+#include <atomic>
 #include <csignal>
 #include <future>
 
@@ -17,16 +15,37 @@ namespace zk::viv {
 
 namespace {
 
+// Keeps the lab running for the other `run` commands that have joined it, or until `quit` is requested.
+// Returns true if Ctrl+C has ended the wait.
+bool awaitOtherCommands(CommandLab& lab, host::Quit& quit) {
+    constexpr std::chrono::milliseconds kUseCheckInterval{20};
+    if (quit.wait(std::chrono::milliseconds(0)) || lab.closeIfUnused()) return false;
+
+    std::atomic<bool> wasInterrupted = false;
+    const host::EndSignals signals([&](int number) {
+        wasInterrupted = number == SIGINT;
+        quit.request();
+    });
+    std::cerr << "Waiting for another command that uses this lab. To stop the lab now, press Ctrl+C.\n";
+    while (!quit.wait(kUseCheckInterval) && !lab.closeIfUnused()) {
+    }
+    return wasInterrupted;
+}
+
 int runInForeground(const EnsembleArguments& arguments) {
     const launch::Foreground
-        foreground; // It is created first, to record which files this process has inherited.
-    host::Quit quit;
+        foreground;         // It is created first, to record which files this process has inherited.
+    host::Quit quit, ended; // `ended` is also requested when the command exits.
     std::optional<host::StopDeadline> deadline(std::in_place, quit);
     CommandLab lab(arguments);
-    const auto started = lab.start(false, [&quit] { quit.request(); });
+    const auto started = lab.start(false, [&] {
+        quit.request();
+        ended.request();
+    });
 
     // The command has its own thread, because it may stop the lab with `viv ensemble down`.
     std::future<launch::Foreground::End> running;
+    bool wasWaitInterrupted = false;
     if (started) {
         if (arguments.isNew && !arguments.name.empty())
             std::cerr << "There was no lab named \"" << arguments.name
@@ -34,10 +53,11 @@ int runInForeground(const EnsembleArguments& arguments) {
                       << "viv ensemble rm" << labSelector(arguments) << "\n";
         running = std::async(std::launch::async, [&, command = lab.command()] {
             const launch::Foreground::End end = foreground.run(command);
-            quit.request();
+            ended.request();
             return end;
         });
-        quit.wait();
+        ended.wait();
+        wasWaitInterrupted = awaitOtherCommands(lab, quit);
     }
     quit.request();
     std::vector<std::string> warnings = lab.stop();
@@ -49,7 +69,7 @@ int runInForeground(const EnsembleArguments& arguments) {
                                         : started.error().code == boost::system::errc::operation_canceled;
     if (end.status == 0) warnings.clear();
     std::cerr << evidenceText(warnings, lab.keptDirectory());
-    return wasInterrupted ? launch::endWithSignal(SIGINT) : end.status;
+    return wasInterrupted || wasWaitInterrupted ? launch::endWithSignal(SIGINT) : end.status;
 }
 
 } // namespace
@@ -73,59 +93,6 @@ int runWithLab(EnsembleArguments arguments, const CLI::App& parsed) {
     if (std::exchange(arguments.expectsUsualPorts, false)) arguments.lab.clientPort = 0;
 
     return searches ? runFaultSearch(arguments, parsed) : runInForeground(arguments);
-}
-
-void addLabNameOption(CLI::App& command) {
-    // An unset shell variable must not select the default server.
-    const auto checkEmpty = [](const std::string& name) { return name.empty() ? "the name is empty" : ""; };
-    command.add_option("--lab", "Use the running lab with this name, and its credentials")
-        ->type_name("NAME")
-        ->check(checkEmpty)
-        ->excludes("--server");
-}
-
-Result<void> useSelectedLab(CLI::App& program) {
-    CLI::App& command = *program.get_subcommands().front();
-    if (command.get_name() != "shell" && command.get_name() != "health" && command.get_name() != "bench")
-        return {};
-
-    // The subcommands of viv bench repeat some of its options.
-    const CLI::App& inner = command.get_subcommands().empty() ? command : *command.get_subcommands().front();
-    if (inner.get_option_no_throw("--server") == nullptr) return {};
-    const auto isGiven = [&](const char* name) {
-        return command.count(name) > 0 ||
-               (inner.get_option_no_throw(name) != nullptr && inner.count(name) > 0);
-    };
-
-    std::string directory = config::processVariable(kLabVariable);
-    const CLI::Option* const named = command.get_option_no_throw("--lab");
-    const std::string name = named != nullptr && named->count() > 0 ? named->as<std::string>() : "";
-    if (!name.empty()) {
-        const auto saved = lab::SavedLabs(net::portIsFree).directoryOf(name);
-        if (!saved) return saved.error();
-        directory = *saved;
-    }
-    if (directory.empty() || isGiven("--server")) return {};
-
-    const auto lab = local::attachLab(directory);
-    if (!lab && !name.empty())
-        return makeError(Sentence::data("No lab named \"" + name +
-                                        "\" is running. To list the labs, run: viv ensemble list"));
-    if (!lab)
-        return Error{lab.error().code,
-                     Core::tr("The lab in %1, which %2 names, is not running. Specify --server, or unset %2.",
-                              directory, kLabVariable)};
-    const ensemble::EnsembleView view = (*lab)->view();
-    const ensemble::LabUserFiles files = ensemble::userFiles(view);
-    for (const auto& [flag, value] :
-         {std::pair("--server", view.connectString), std::pair("--jaas", files.jaas),
-          std::pair("--trust", files.trustStore), std::pair("--cert", files.keyStore)}) {
-        CLI::Option* const option = command.get_option(flag);
-        if (value.empty() || isGiven(flag)) continue;
-        option->add_result(value);
-        option->run_callback();
-    }
-    return {};
 }
 
 } // namespace zk::viv

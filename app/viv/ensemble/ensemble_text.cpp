@@ -16,10 +16,6 @@ namespace zk::viv {
 
 namespace {
 
-std::string_view securityFeatures(bool tls, bool sasl) {
-    return tls && sasl ? "TLS and SASL" : tls ? "TLS" : sasl ? "SASL" : "";
-}
-
 std::string shownValue(const std::string& key, const std::string& value) {
     return config::isSecret(key) ? "***" : value;
 }
@@ -35,12 +31,15 @@ boost::json::array remoteJson(const ensemble::EnsembleView& view) {
     return boost::json::array(all.begin(), all.end());
 }
 
-// A lab that is not saved by name is known by its directory.
+} // namespace
+
+std::string_view securityFeatures(bool tls, bool sasl) {
+    return tls && sasl ? "TLS and SASL" : tls ? "TLS" : sasl ? "SASL" : "";
+}
+
 const std::string& titleOfLab(const ensemble::SavedLab& lab) {
     return lab.name.empty() ? lab.directory : lab.name;
 }
-
-} // namespace
 
 std::string viewText(const ensemble::EnsembleView& view, Colours colours) {
     std::string text;

@@ -37,6 +37,10 @@ std::string composeText(const ensemble::EnsembleView& view, std::string_view use
 boost::json::object clientJson(const ensemble::EnsembleView& view,
                                std::string_view user = ensemble::kLabUser);
 
+// Returns a text such as "TLS and SASL", which is empty for a plain lab.
+std::string_view securityFeatures(bool tls, bool sasl);
+// Returns the lab's name, or its directory if it is not saved by name.
+const std::string& titleOfLab(const ensemble::SavedLab& lab);
 // Returns one line per lab, followed by the lab's problem if it has one:
 // "lab  voting servers: 1; observers: 0; client ports: 2181; in use by process 4711".
 std::string labsText(const std::vector<ensemble::SavedLab>& labs);

@@ -3,6 +3,7 @@
 #include "base/error_message.h"
 #include "viv/commands.h"
 #include "viv/common/background.h"
+#include "viv/ensemble/command_lab.h"
 #include "viv/ensemble/ensemble_clients.h"
 #include "viv/ensemble/ensemble_text.h"
 #include "viv/ensemble/ensemble_watch.h"
@@ -16,6 +17,7 @@
 #include "lab/temporary.h"
 #include "launch/process_server.h"
 #include "local/lab.h"
+#include "local/lab_names.h"
 #include "net/sockets.h"
 
 #include <boost/json/serialize.hpp>
@@ -43,7 +45,22 @@ std::string sizeMismatchNotice(const EnsembleArguments& arguments, const ensembl
                     voters, observers)
                .english() +
            " To resize it, use viv ensemble add-server or remove-server. To create another lab, pass a "
-           "different --name or --dir.\n";
+           "different --lab.\n";
+}
+
+// Returns the name of a saved lab whose client ports have kept a new lab from the default ones, if any. A
+// stopped lab affects only other saved labs.
+std::optional<std::string> ownerOfUsualPorts(const EnsembleArguments& arguments, std::size_t count) {
+    const bool isSaved = arguments.lab.data == ensemble::LabOptions::Data::Kept &&
+                         (arguments.lab.directory.empty() || !arguments.name.empty());
+    const auto isUsual = [count](std::size_t port) {
+        return port >= lab::kClientPort && port < lab::kClientPort + count;
+    };
+    if (const auto labs = lab::SavedLabs(net::portIsFree).list())
+        for (const ensemble::SavedLab& other : *labs)
+            if ((isSaved || other.process != 0) && std::ranges::any_of(other.clientPorts, isUsual))
+                return other.name;
+    return std::nullopt;
 }
 
 // Returns a notice if a new lab did not get the usual client ports, or else an empty text.
@@ -51,9 +68,10 @@ std::string movedNotice(const EnsembleArguments& arguments, const ensemble::Ense
     if (!arguments.expectsUsualPorts || view.servers.empty() ||
         view.servers.front().clientPort == lab::kClientPort)
         return {};
+    const auto owner = ownerOfUsualPorts(arguments, view.servers.size());
     return "The default client ports, starting at " + std::to_string(lab::kClientPort) +
-           ", are in use, so this lab uses " + view.connectString +
-           " instead. Use --client-port to choose the ports.\n";
+           (owner ? ", belong to lab \"" + *owner + "\"" : ", are in use") + ", so this lab uses " +
+           view.connectString + " instead. Use --client-port to choose the ports.\n";
 }
 
 // Returns the client settings of a secured lab, or an empty text for a plain lab.
@@ -80,18 +98,58 @@ Result<ensemble::Subscription> startLogFile(ensemble::Ensemble& lab) {
     return ensemble::Subscription(*log);
 }
 
-// A lab's process outlives its servers, for example after "stop all".
-Result<void> checkNotOpenAndStopped(const EnsembleArguments& arguments) {
+// Returns the lab if another process hosts it and has started it, or else null.
+std::shared_ptr<control::AttachedEnsemble> joinRunningLab(const EnsembleArguments& arguments) {
+    const auto directory = lab::SavedLabs(net::portIsFree).placeOf(arguments.lab.directory);
+    // A process without the lock has lost the directory, and a new lab replaces its lab.
+    while (directory && storage::lockOwner(*directory)) {
+        const auto running = local::attachLab(*directory);
+        if (!running) break;
+        if (local::joinLab(**running, *directory)) return *running;
+    }
+    return nullptr;
+}
+
+// Handles --if-needed for a lab that another process hosts: starts its stopped servers, and prints its
+// status. Returns the exit status, or nothing if the lab has to be started.
+std::optional<int> useRunningLab(const EnsembleArguments& arguments) {
+    const auto running = arguments.ifNeeded ? joinRunningLab(arguments) : nullptr;
+    if (!running) return std::nullopt;
+    if (const auto same = checkOptionsInEffect(arguments.lab, running->view()); !same)
+        return fail(same.error().message());
+
+    // Another command may start the same servers at this moment, so only the result matters.
+    const auto started =
+        local::askAndWait([&](const auto& done) { running->actOnAll(ensemble::Verb::Start, done); });
+    if (!started && !std::ranges::all_of(running->view().servers, isServerRunning))
+        return fail(started.error().message());
+
+    (void)awaitServing(*running, kDetachTimeout);
+    std::cerr << sizeMismatchNotice(arguments, running->view());
+    return printLabStatus(arguments);
+}
+
+// Reports why the lab did not start, unless --if-needed accepts that another process was quicker.
+int failToStart(const EnsembleArguments& arguments, const std::string& problem) {
+    if (const auto status = useRunningLab(arguments)) return *status;
+    return fail(problem);
+}
+
+// Fails if another process hosts the lab. That process outlives its servers, for example after "stop all".
+Result<void> checkNotHosted(const EnsembleArguments& arguments) {
     if (arguments.lab.data != ensemble::LabOptions::Data::Kept) return {};
     const auto open = local::attachLab(arguments.lab.directory);
-    if (!open || std::ranges::any_of((*open)->view().servers, isServerRunning)) return {};
-
+    if (!open) return {};
     const auto directory = lab::SavedLabs(net::portIsFree).placeOf(arguments.lab.directory);
     if (!directory || !storage::lockOwner(*directory)) return {}; // That process has lost the directory.
-    return makeError(
-        Sentence::data("Another process has this lab open, but its servers are stopped. To start "
-                       "them, run: viv ensemble start all" +
-                       labSelector(arguments)));
+
+    const std::string title = "Lab \"" + local::labWord(*directory) + "\"";
+    if (std::ranges::any_of((*open)->view().servers, isServerRunning))
+        return makeError(Sentence::data(title + " is already running. To accept that, add --if-needed."));
+    return makeError(Sentence::data(title +
+                                    " is open in another process, but its servers are stopped. To start "
+                                    "them, run: viv ensemble start all" +
+                                    labSelector(arguments)));
 }
 
 // With --json, it prints one line with the lab's addresses and nothing else, so that a program can wait for
@@ -136,7 +194,7 @@ int upInForeground(const EnsembleArguments& arguments) {
         memberFactoryOf(arguments),
         options.data == ensemble::LabOptions::Data::Kept ? startLogFile : nullptr);
 
-    if (!hosted) return fail(hosted.error().message());
+    if (!hosted) return failToStart(arguments, hosted.error().message());
     if (!arguments.json) std::cout << "Stopped\n";
     return failed ? 1 : 0;
 }
@@ -146,18 +204,20 @@ int runDetached(const EnsembleArguments& arguments, const Report& report) {
     host::Quit quit;
     const host::StopDeadline deadline(quit);
     const host::EndSignals signals([&quit](int) { quit.request(); });
-    bool failed = false;
+    std::string failure;
     const auto started = [&](ensemble::Ensemble&, const Sentence& problem) -> ensemble::Subscription {
-        failed = !problem.empty();
-        report(problem.english());
-        if (failed) quit.request();
+        failure = problem.english();
+        failure.empty() ? report({}) : quit.request();
         return {};
     };
 
+    // A failure is reported only when the lab has been closed, and its files have been restored.
     const auto hosted =
         local::hostLab(arguments.lab, quit, started, memberFactoryOf(arguments), startLogFile);
-    if (!hosted) report(hosted.error().message());
-    return hosted && !failed ? 0 : 1;
+    if (!hosted) failure = hosted.error().message();
+    if (failure.empty()) return 0;
+    report(failure);
+    return 1;
 }
 
 } // namespace
@@ -233,13 +293,17 @@ Result<void> prepareLab(EnsembleArguments& arguments, const CLI::App& parsed) {
 int labUp(EnsembleArguments arguments, const CLI::App& parsed) {
     if (const auto prepared = prepareLab(arguments, parsed); !prepared)
         return fail(prepared.error().message());
-    if (const auto free = checkNotOpenAndStopped(arguments); !free) return fail(free.error().message());
+    if (const auto status = useRunningLab(arguments)) return *status;
+    if (const auto free = checkNotHosted(arguments); !free)
+        return failToStart(arguments, free.error().message());
     if (!arguments.detach) return upInForeground(arguments);
     if (std::string& directory = arguments.lab.directory; !directory.empty())
         directory = std::filesystem::absolute(pathOf(directory)).generic_string();
     const auto process =
         runInBackground([&](const Report& report) { return runDetached(arguments, report); });
-    if (!process) return fail("Cannot start the ensemble: " + process.error().message());
+    if (!process)
+        return failToStart(arguments, "Cannot start lab \"" + local::labWord(arguments.lab.directory) +
+                                          "\": " + process.error().message());
     if (!arguments.json) std::cout << "Started as process " << *process << "\n" << std::flush;
     if (const auto attached = local::attachLab(arguments.lab.directory))
         (void)awaitServing(**attached, kDetachTimeout);
@@ -293,7 +357,13 @@ void addUpOptions(CLI::App& command, EnsembleArguments& arguments, bool canDetac
             .add_flag("--temporary", arguments.temporary,
                       "Keep the data in a temporary directory that is deleted when the lab stops")
             ->excludes(memory);
-    if (canDetach) detach->excludes(temporary)->excludes(memory);
+    if (canDetach) {
+        detach->excludes(temporary)->excludes(memory);
+        command
+            .add_flag("--if-needed", arguments.ifNeeded,
+                      "If the lab is already running, start its stopped servers and succeed")
+            ->excludes(temporary, memory);
+    }
 
     command
         .add_flag("--processes", arguments.processes,

@@ -1,8 +1,14 @@
 # shellcheck shell=bash
-# Bash completion for viv. `viv complete` prints the candidates. If there are none, file names are completed.
+# Bash completion for viv. `viv complete` prints the candidates. If there are none, file names are completed, unless it exits with 3.
 _viv() {
-    local IFS=$'\n'
-    mapfile -t COMPREPLY < <("$1" complete -- "${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null | cut -f 1)
+    local found word
+    found=$("$1" complete --bash -- "${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null)
+    if (($? == 3)); then compopt +o default 2>/dev/null; fi
+
+    COMPREPLY=()
+    while IFS= read -r word; do
+        if [[ $word ]]; then COMPREPLY+=("$word"); fi
+    done <<<"$found"
     if [[ ${COMPREPLY[0]:-} == *= ]]; then compopt -o nospace 2>/dev/null; fi # A setting's value follows.
 }
 complete -o default -F _viv viv

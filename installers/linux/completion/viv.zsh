@@ -1,11 +1,20 @@
 #compdef viv
-# Zsh completion for viv. `viv complete` prints the candidates. If there are none, file names are completed.
-local -a found
-found=(${(f)"$("${words[1]}" complete -- "${(@)words[2,CURRENT]}" 2>/dev/null | sed 's/:/\\:/g; s/\t/:/')"})
-if [[ ${found[1]%%:*} == *= ]]; then
-    _describe viv found -S '' # A setting's value follows.
-elif (( $#found )); then
-    _describe viv found
-else
-    _files
-fi
+# Zsh completion for viv. `viv complete` prints the candidates. If there are none, file names are completed, unless it exits with 3.
+_viv() {
+    local output
+    local -a found
+    output=$("${words[1]}" complete -- "${(@)words[2,CURRENT]}" 2>/dev/null)
+    (( $? == 3 )) && return 1
+
+    found=(${(f)"$(print -r -- "$output" | sed $'s/:/\\\\:/g; s/\t/:/')"})
+    if [[ ${found[1]%%:*} == *= ]]; then
+        _describe viv found -S '' # A setting's value follows.
+    elif (( $#found )); then
+        _describe viv found
+    else
+        _files
+    fi
+}
+
+# Zsh either loads this file as the function _viv, or evaluates it at startup.
+if [[ ${funcstack[1]} == _viv ]]; then _viv "$@"; else compdef _viv viv; fi

@@ -3,17 +3,21 @@
 
 #include <gtest/gtest.h>
 
+#include <fstream>
+#include <iterator>
 #include <sstream>
 
 namespace zk::viv {
 
 namespace {
 
+constexpr int kNoFileFits = 3;
+
 // Returns the candidates without their descriptions.
 std::vector<std::string> offered(std::vector<std::string> words) {
     words.insert(words.begin(), {"complete", "--"});
     const Ran ran = runViv(words);
-    EXPECT_EQ(ran.status, 0) << ran.err;
+    EXPECT_TRUE(ran.status == 0 || ran.status == kNoFileFits) << ran.err;
     std::istringstream lines(ran.out);
     std::vector<std::string> found;
     for (std::string line; std::getline(lines, line);)
@@ -49,6 +53,36 @@ TEST(Completion, LeavesFilesAndTheShellsCommandsToTheShell) {
     EXPECT_TRUE(offered({"server", "run", ""}).empty());
     EXPECT_TRUE(offered({"server", "run", "--log-file", "s"}).empty());
     EXPECT_TRUE(offered({"shell", "ls", "s"}).empty());
+}
+
+TEST(Completion, OffersAliasesHelpTopicsAndLessons) {
+    EXPECT_EQ(offered({"la"}), Words{"lab"});
+    EXPECT_EQ(offered({"help", "ens"}), Words{"ensemble"});
+    EXPECT_EQ(offered({"help", "lab", "dow"}), Words{"down"});
+    EXPECT_EQ(offered({"lab", "help", "dow"}), Words{"down"});
+    EXPECT_EQ(offered({"lesson", "run", "leader-kil"}), Words{"leader-killed"});
+}
+
+TEST(Completion, OffersTheProgramOfRunButNoOptionsOfVivAfterIt) {
+    EXPECT_EQ(offered({"lab", "run", "--", "printen"}), Words{"printenv"});
+    EXPECT_EQ(offered({"lab", "run", "--memory", "printen"}), Words{"printenv"});
+    EXPECT_TRUE(offered({"lab", "run", "--", "pytest", "--mem"}).empty());
+    EXPECT_TRUE(offered({"lab", "run", "pytest", "printen"}).empty());
+}
+
+TEST(Completion, OffersShellCommandsAndNoFileForAZnode) {
+    EXPECT_EQ(offered({"shell", "-server", "zk1", "deletea"}), Words{"deleteall"});
+    EXPECT_EQ(runViv({"complete", "--", "shell", "ls", "/"}).status, kNoFileFits);
+    EXPECT_EQ(runViv({"complete", "--", "shell", "import", "/"}).status, 0);
+    EXPECT_EQ(runViv({"complete", "--", "shell", "set", "/a", "-file", "/"}).status, 0);
+}
+
+TEST(Completion, PrintsTheScriptsThatThePackagesInstall) {
+    for (const std::string shell : {"bash", "zsh", "fish"}) {
+        std::ifstream file(VIV_TESTS_DIR "/../installers/linux/completion/viv." + shell);
+        EXPECT_EQ(runViv({"completion", shell}).out, std::string(std::istreambuf_iterator<char>(file), {}));
+    }
+    EXPECT_EQ(runViv({"completion", "csh"}).status, 2);
 }
 
 TEST(Completion, SaysWhatEachWordMeans) {

@@ -1,0 +1,28 @@
+// How a command selects its lab: with --lab, with the older options --name and --dir, or else with VIV_LAB.
+#pragma once
+
+#include "base/result.h"
+#include "viv/ensemble/ensemble_arguments.h"
+
+#include <string>
+
+namespace zk::viv {
+
+// At most one field is set. If neither is, the choice is the default lab.
+struct LabChoice {
+    std::string name, directory;
+};
+
+// Interprets the value of --lab. See local::isLabDirectoryWord().
+LabChoice labChoiceOf(const std::string& word);
+// Interprets VIV_LAB in the same way. Because the variable used to hold only directories, a plain word is
+// still a directory if that contains a lab.
+LabChoice labChoiceOfEnvironment();
+
+// Adds --lab, --dir and --name to a subcommand of viv ensemble.
+void addLabOptions(CLI::App& command, EnsembleArguments& arguments);
+// Sets the directory in `arguments.lab` after parsing, and leaves it empty for the default lab. If no option
+// has selected a lab, and `usesVariable` is true, VIV_LAB does. Fails if the lab's name is invalid.
+Result<void> resolveLab(EnsembleArguments& arguments, bool usesVariable);
+
+} // namespace zk::viv
