@@ -152,6 +152,7 @@ void LabDesk::showLabs() {
 void LabDesk::showNew() {
     refresh([this] {
         auto* dialog = new LabDialog(LabDialog::For::New, labs_.labs(), {}, front());
+        dialog->checkPortsOn(stage_);
         const auto made = [this, dialog = QPointer<LabDialog>(dialog)](const LabOptions& lab) {
             const bool samples = dialog && dialog->wantsSamples();
             const bool starts = !dialog || dialog->startsServers();
@@ -203,7 +204,8 @@ void LabDesk::openAtFreePorts(const LabOptions& lab) {
                                        made, &OpenLab::opened, this,
                                        [this, made, ports = portsInRow(first, count)] {
                                            console_.window().notices().say(
-                                               tr("The default client ports, starting at %1, are in use, so "
+                                               tr("The default client ports, starting at %1, are in use or "
+                                                  "belong to a saved lab, so "
                                                   "the lab uses these ports instead: %2.")
                                                    .arg(kFirstPort)
                                                    .arg(ports),
@@ -310,6 +312,7 @@ zk::ensemble::Stage::Done LabDesk::movingHistory(const std::string& from, const 
 
 void LabDesk::clone(const SavedLab& lab) {
     auto* dialog = new LabDialog(LabDialog::For::Copy, labs_.labs(), lab, front());
+    dialog->checkPortsOn(stage_);
     if (openHere(lab) != nullptr)
         dialog->note(tr("This lab is open. Its servers will stop during the copy and then restart."));
     connect(dialog, &LabDialog::entered, this, [this, dialog, lab](const LabOptions& copy) {

@@ -16,6 +16,7 @@
 #include "launch/tunnel.h"
 #include "launch/value_decoder.h"
 #include "local/lab.h"
+#include "local/lab_names.h"
 #include "monitor/service.h"
 #include "net/dialer.h"
 #include "net/open_files.h"
@@ -73,8 +74,10 @@ void addOptions(QCommandLineParser& parser) {
          QStringLiteral("N")},
         {QStringLiteral("connect"), QStringLiteral("Connect to these ZooKeeper servers."),
          QStringLiteral("HOST:PORT,...")},
-        {QStringLiteral("lab"), QStringLiteral("Start the saved lab NAME, creating it if it does not exist."),
-         QStringLiteral("NAME")},
+        {QStringLiteral("lab"),
+         QStringLiteral(
+             "Start a saved lab, or the lab in a directory such as ./lab. It is created if necessary."),
+         QStringLiteral("NAME|DIR")},
         {QStringLiteral("tls"), QStringLiteral("With --lab or --ensemble, create a lab that requires TLS.")},
         {QStringLiteral("sasl"),
          QStringLiteral("With --lab or --ensemble, create a lab that requires a SASL login.")},
@@ -202,6 +205,10 @@ QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
     if (!choices.lab.directory.empty() && !choices.lab.name.empty())
         return QStringLiteral("--lab and --dir cannot be used together; use --lab for a saved lab, or --dir "
                               "for a lab in another directory");
+    if (zk::local::isLabDirectoryWord(choices.lab.name)) { // It is then the same as --dir.
+        std::swap(choices.lab.directory, choices.lab.name);
+        choices.startLab = false;
+    }
     if (!choices.theme.isEmpty() && viv::themeNamed(choices.theme) == nullptr)
         return QStringLiteral("unknown theme “%1”; use light, dark or contrast").arg(choices.theme);
     if (parser.isSet(QStringLiteral("ensemble"))) {
@@ -221,7 +228,7 @@ QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
         if (holdsOtherFiles(choices.lab.directory))
             return QStringLiteral("--dir: “%1” is not empty and contains no lab; choose another directory, "
                                   "or add --ensemble 3 to create a lab in it")
-                .arg(parser.value(QStringLiteral("dir")));
+                .arg(QString::fromStdString(choices.lab.directory));
         choices.startLab = true;
     }
     choices.lab.tls = parser.isSet(QStringLiteral("tls"));

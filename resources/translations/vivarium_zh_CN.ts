@@ -524,8 +524,8 @@
         <translation>转发的请求</translation>
     </message>
     <message>
-        <source>There is no server %1 in this ensemble.</source>
-        <translation>此集群中没有服务器 %1。</translation>
+        <source>There is no server %1.</source>
+        <translation>没有服务器 %1。</translation>
     </message>
     <message>
         <source>A lab needs a name.</source>
@@ -2388,8 +2388,8 @@
         <translation>值必须是正的毫秒数</translation>
     </message>
     <message>
-        <source>The connection to the process that runs this ensemble was lost and is being restored. Check whether the operation took effect.</source>
-        <translation>与运行此集群的进程之间的连接已中断，正在恢复。请检查该操作是否已生效。</translation>
+        <source>The connection to the process that runs this lab was lost and is being restored. Check whether the operation took effect.</source>
+        <translation>与运行此实验集群的进程之间的连接已中断，正在恢复。请检查该操作是否已生效。</translation>
     </message>
     <message>
         <source>the control port rejected the token in ensemble.json and closed the connection</source>
@@ -2400,16 +2400,16 @@
         <translation>该进程没有响应</translation>
     </message>
     <message>
-        <source>The process that runs this ensemble does not support this operation, because it is a different version of Vivarium.</source>
-        <translation>运行此集群的进程是另一个版本的 Vivarium，不支持此操作。</translation>
+        <source>The process that runs this lab does not support this operation, because it is a different version of Vivarium.</source>
+        <translation>运行此实验集群的进程是另一个版本的 Vivarium，不支持此操作。</translation>
     </message>
     <message>
-        <source>This ensemble runs inside a console window, so it cannot be shut down from here. Stop its servers instead, or close that window.</source>
-        <translation>此集群在控制台窗口中运行，无法从这里关闭。请改为停止其服务器，或关闭该窗口。</translation>
+        <source>This lab runs inside a console window, so it cannot be shut down from here. Stop its servers instead, or close the lab in that window.</source>
+        <translation>此实验集群在控制台窗口中运行，无法从这里关闭。请改为停止其服务器，或在该窗口中关闭实验集群。</translation>
     </message>
     <message>
-        <source>The process that runs this ensemble does not support this request, because it is a different version of Vivarium.</source>
-        <translation>运行此集群的进程是另一个版本的 Vivarium，不支持此请求。</translation>
+        <source>The process that runs this lab does not support this request, because it is a different version of Vivarium.</source>
+        <translation>运行此实验集群的进程是另一个版本的 Vivarium，不支持此请求。</translation>
     </message>
     <message>
         <source>an event of type %1</source>
@@ -2448,8 +2448,8 @@
         <translation>无法向服务器 %2 的日志添加事务，因为服务器 %1 仍可能使用同一个 zxid。请先停止服务器 %1。</translation>
     </message>
     <message>
-        <source>There is no link from server %1 to server %2. Specify two different servers of this ensemble.</source>
-        <translation>不存在从服务器 %1 到服务器 %2 的链路。请指定此集群中两台不同的服务器。</translation>
+        <source>There is no link from server %1 to server %2. Specify two different servers.</source>
+        <translation>不存在从服务器 %1 到服务器 %2 的链路。请指定两台不同的服务器。</translation>
     </message>
     <message>
         <source>the server is running, but its ensemble has no leader. Start more servers to reach a quorum</source>
@@ -3268,36 +3268,54 @@
         <translation>%1（超时时间：%2 秒）</translation>
     </message>
     <message>
-        <source>The ensemble is shutting down.</source>
-        <translation>集群正在关闭。</translation>
+        <source>The lab is shutting down.</source>
+        <translation>实验集群正在关闭。</translation>
     </message>
     <message>
-        <source>Cannot add or remove a server while the ensemble has no quorum. Start more servers first.</source>
-        <translation>集群未达到法定人数时，无法添加或移除服务器。请先启动更多服务器。</translation>
+        <source>Cannot add or remove a server while the lab has no quorum. Start more servers first.</source>
+        <translation>实验集群未达到法定人数时，无法添加或移除服务器。请先启动更多服务器。</translation>
     </message>
     <message>
-        <source>This change would leave the ensemble with no quorum. Start more servers first.</source>
-        <translation>此更改会使集群达不到法定人数。请先启动更多服务器。</translation>
+        <source>This change would leave the lab with no quorum. Start more servers first.</source>
+        <translation>此更改会使实验集群达不到法定人数。请先启动更多服务器。</translation>
     </message>
     <message>
         <source>ensemble.json is missing</source>
         <translation>缺少 ensemble.json</translation>
     </message>
     <message>
-        <source>Another process is running the ensemble in %1 but cannot be reached (%2). Stop that process, or choose another directory.</source>
-        <translation>%1 中的集群由另一个进程运行，但无法连接到该进程（%2）。请结束该进程，或选择其他目录。</translation>
+        <source>Another process is running lab &quot;%1&quot; but cannot be reached (%2). Stop that process, or choose another lab.</source>
+        <translation>实验集群“%1”由另一个进程运行，但无法连接到该进程（%2）。请结束该进程，或选择其他实验集群。</translation>
     </message>
     <message>
         <source>A temporary or in-memory lab cannot be stored in a directory. Omit the directory %1, or create a lab that keeps its data.</source>
         <translation>临时或内存中的实验集群不能指定目录。请去掉目录 %1，或创建保留数据的实验集群。</translation>
     </message>
     <message>
-        <source>No ensemble is running in %1. Start it, or specify the directory in which it was started.</source>
-        <translation>%1 中没有正在运行的集群。请启动集群，或指定启动它时使用的目录。</translation>
+        <source>Lab &quot;%1&quot; is not running. To start it, run: viv ensemble up --detach --lab %2</source>
+        <translation>实验集群“%1”未在运行。要启动它，请运行：viv ensemble up --detach --lab %2</translation>
     </message>
     <message>
-        <source>Another process is already running the ensemble in %1. Use the running ensemble, or stop it first.</source>
-        <translation>另一个进程已在运行 %1 中的集群。请直接使用该集群，或先将其停止。</translation>
+        <source>There is no lab in %1. To list the labs, run: viv ensemble list --all</source>
+        <translation>%1 中没有实验集群。要列出实验集群，请运行：viv ensemble list --all</translation>
+    </message>
+    <message>
+        <source>There is no lab named &quot;%1&quot;. To use the lab in that directory, specify --lab %2</source>
+        <translation>没有名为“%1”的实验集群。要使用同名目录中的实验集群，请指定 --lab %2</translation>
+    </message>
+    <message>
+        <source>There is no lab named &quot;%1&quot; in %2. To list the labs, run: viv ensemble list --all</source>
+        <translation>%2 中没有名为“%1”的实验集群。要列出实验集群，请运行：viv ensemble list --all</translation>
+    </message>
+    <message>
+        <source>%1
+Another lab is running. To use it, add --lab %2</source>
+        <translation>%1
+另一个实验集群正在运行。要使用它，请加上 --lab %2</translation>
+    </message>
+    <message>
+        <source>Another process is already running this lab. Use it, or stop it first.</source>
+        <translation>另一个进程已在运行此实验集群。请直接使用它，或先将其停止。</translation>
     </message>
     <message>
         <source>Server %1 is still not serving clients after the configuration change. See its log for the cause.</source>
@@ -3316,8 +3334,8 @@
         <translation>从服务器 %1 到服务器 %2 的链路已切断。请在课堂中恢复该链路，或运行：viv ensemble heal %1 %2</translation>
     </message>
     <message>
-        <source>The ensemble was shut down before the change finished.</source>
-        <translation>更改尚未完成，集群已被关闭。</translation>
+        <source>The lab was shut down before the change finished.</source>
+        <translation>更改尚未完成，实验集群已被关闭。</translation>
     </message>
     <message>
         <source>timed out waiting for a response</source>
@@ -8580,10 +8598,6 @@
         <translation>该范围不在日志之内，日志涵盖 %1 (zxid %2) 至 %3 (zxid %4)。</translation>
     </message>
     <message>
-        <source>To use a running temporary or in-memory lab, add &quot;--dir %1&quot;.</source>
-        <translation>如需使用正在运行的临时或内存实验集群，请加上“--dir %1”。</translation>
-    </message>
-    <message>
         <source>%1 requires HTTPS</source>
         <translation>%1 要求使用 HTTPS</translation>
     </message>
@@ -9732,8 +9746,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>未知的配置项 %1（是否想写 %2？）</translation>
     </message>
     <message>
-        <source>The process that was running this ensemble has exited.</source>
-        <translation>运行此集群的进程已退出。</translation>
+        <source>The process that was running this lab has exited.</source>
+        <translation>运行此实验集群的进程已退出。</translation>
     </message>
     <message>
         <source>Only the settings of a lab can be changed.</source>
@@ -9800,8 +9814,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>已恢复原来的配置。</translation>
     </message>
     <message>
-        <source>Timed out waiting for the ensemble&apos;s process to exit.</source>
-        <translation>等待集群进程退出超时。</translation>
+        <source>Timed out waiting for the process of lab &quot;%1&quot; to exit.</source>
+        <translation>等待实验集群“%1”的进程退出超时。</translation>
     </message>
     <message>
         <source>The lab is not running. Start it first.</source>
@@ -12322,10 +12336,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Connect with credentials that the servers accept, or allow the command conf.</source>
         <translation>请使用服务器接受的凭据连接，或允许 conf 命令。</translation>
-    </message>
-    <message>
-        <source>Lab %1 is running. To use it, add --name %1.</source>
-        <translation>实验集群 %1 正在运行。要使用它，请加上 --name %1。</translation>
     </message>
     <message>
         <source>Quorum: %1 of %2 {voter|voters}</source>
@@ -20637,8 +20647,8 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>只能清除“已保存的实验集群”中列出的实验集群。要删除此实验集群的数据，请手动删除其目录。</translation>
     </message>
     <message>
-        <source>The default client ports, starting at %1, are in use, so the lab uses these ports instead: %2.</source>
-        <translation>从 %1 开始的默认客户端端口已被占用，因此实验集群改用以下端口：%2。</translation>
+        <source>The default client ports, starting at %1, are in use or belong to a saved lab, so the lab uses these ports instead: %2.</source>
+        <translation>从 %1 开始的默认客户端端口已被占用或属于已保存的实验集群，因此实验集群改用以下端口：%2。</translation>
     </message>
     <message>
         <source>Open the lab “%1”</source>
@@ -20654,6 +20664,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>An&amp;y free ports</source>
         <translation>任意空闲端口(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Another program is using one of these client ports. Enter another first port, or select “Any free ports”.</source>
+        <translation>另一个程序正在使用其中的某个客户端端口。请输入其他起始端口，或选择“任意空闲端口”。</translation>
     </message>
     <message>
         <source>New lab</source>

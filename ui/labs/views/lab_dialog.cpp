@@ -1,5 +1,6 @@
 #include "ui/labs/views/lab_dialog.h"
 
+#include "ui/bridge/guarded.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/keyboard.h"
@@ -211,13 +212,38 @@ void LabDialog::makeButtons() {
                             : what_ == For::Copy ? tr("&Clone")
                                                  : tr("&Rename"),
                             "makeLab");
-    connect(make_, &QPushButton::clicked, this, [this] {
-        make_->setEnabled(false); // until it is done, or refused
-        Q_EMIT entered(options());
-    });
+    connect(make_, &QPushButton::clicked, this, &LabDialog::submit);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(name_, &QLineEdit::textChanged, this, &LabDialog::judge);
     layout()->addWidget(buttons);
+}
+
+void LabDialog::checkPortsOn(zk::ensemble::Stage& stage) {
+    stage_ = &stage;
+    const auto proposed = std::uint16_t(port_->value());
+    stage.findClientPorts(proposed, count(), guarded(this, [this, proposed](std::uint16_t first) {
+                              if (first != 0 && port_->value() == proposed) port_->setValue(first);
+                          }));
+}
+
+void LabDialog::submit() {
+    make_->setEnabled(false); // It remains disabled until the dialog is accepted or the input is refused.
+    const LabOptions lab = options();
+    const std::uint16_t wanted = lab.clientPort.value_or(0);
+
+    // The user may share the ports of another lab, about which the dialog has already warned.
+    if (stage_ == nullptr || wanted == 0 || labAtPorts(labs_, wanted, count()) != nullptr) {
+        Q_EMIT entered(lab);
+        return;
+    }
+    stage_->findClientPorts(wanted, count(), guarded(this, [this, lab, wanted](std::uint16_t first) {
+                                if (!isVisible()) return; // The user has cancelled the dialog.
+                                if (first == wanted)
+                                    Q_EMIT entered(lab);
+                                else
+                                    refuse(tr("Another program is using one of these client ports. Enter "
+                                              "another first port, or select “Any free ports”."));
+                            }));
 }
 
 // Tab goes as one reads.

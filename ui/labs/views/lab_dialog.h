@@ -32,6 +32,10 @@ class LabDialog : public QDialog {
     LabDialog(For what, std::vector<zk::ensemble::SavedLab> labs, const zk::ensemble::SavedLab& of,
               QWidget* parent = nullptr);
 
+    // Makes the dialog propose client ports that are free on this machine, and refuse those that another
+    // program uses. The stage must outlive the dialog.
+    void checkPortsOn(zk::ensemble::Stage& stage);
+
     zk::ensemble::LabOptions options() const;
     bool wantsSamples() const; // a new lab is to have something to look at
     // Returns false if the servers of the new lab should remain stopped.
@@ -55,11 +59,13 @@ class LabDialog : public QDialog {
     void makeButtons();
     void orderKeys();
     void judge();
+    void submit();
     int count() const;
 
     const For what_;
     const std::vector<zk::ensemble::SavedLab> labs_;
     const zk::ensemble::SavedLab of_;
+    zk::ensemble::Stage* stage_ = nullptr; // If it is null, the ports are not checked.
     QFormLayout* form_;
     QLineEdit* name_;
     QSpinBox *servers_, *observers_, *port_, *tick_;

@@ -460,6 +460,45 @@ TEST_F(Labs, TheConsoleStaysOpenIfVivFailsWithoutAMessage) {
     }
 }
 
+TEST_F(Labs, ANewOneAvoidsThePortsOfAnotherProgram) {
+    zk::net::Loop loop;
+    const auto listen = [&](std::uint16_t port) {
+        return zk::net::Listener::open(loop, "127.0.0.1", port, 0, zk::Sentence::data("port"));
+    };
+    const auto usual = listen(zk::lab::kClientPort); // If this fails, another program has the port anyway.
+    const auto taken = listen(0);
+    ASSERT_TRUE(taken);
+
+    choose("New lab");
+    auto* const port = child<QSpinBox>("port", shown<LabDialog>());
+    EXPECT_TRUE(wait([&] { return port->value() != zk::lab::kClientPort; }));
+    port->setValue((*taken)->port());
+    press("makeLab");
+    EXPECT_TRUE(wait([this] { return problem().contains(QStringLiteral("Another program")); }));
+    EXPECT_TRUE(saved().empty());
+}
+
+TEST_F(Labs, VivPrintsTheLogOfTheConsolesLabAndDoesNotOfferToDeleteIt) {
+    makeLab(QStringLiteral("a"));
+    ASSERT_TRUE(isOpen("a"));
+    const QString directory = QString::fromStdString(console->ensemble()->view().directory);
+    QFile earlier(directory + QStringLiteral("/viv-ensemble.log"));
+    ASSERT_TRUE(earlier.open(QIODevice::WriteOnly) && earlier.write("an earlier run\n") > 0 &&
+                earlier.flush());
+    const auto printed = [&](const char* command) {
+        QProcess viv;
+        viv.setProcessChannelMode(QProcess::MergedChannels);
+        viv.start(QStringLiteral(VIV_COMMAND),
+                  {QStringLiteral("lab"), QString::fromLatin1(command), QStringLiteral("--lab"), directory});
+        EXPECT_TRUE(wait([&] { return viv.state() == QProcess::NotRunning; }));
+        return viv.readAll();
+    };
+
+    const QByteArray log = printed("logs");
+    EXPECT_TRUE(log.contains("STANDALONE") && !log.contains("an earlier run")) << log.toStdString();
+    EXPECT_TRUE(printed("rm").startsWith("Cannot delete"));
+}
+
 TEST_F(Labs, ANewOneHasSampleZnodesWhereTheyAreAskedFor) {
     choose("New lab");
     ASSERT_TRUE(wait([this] { return child<QCheckBox>("samples", &console->window()) != nullptr; }));
