@@ -62,7 +62,8 @@ void Executor::commit(Client& client) {
 
 // Works through this client whenever it is connected.
 void Executor::follow(Client& client) {
-    progress_.stage = Stage::Working;
+    // A client without a connection would queue the requests, and send them even after stop().
+    progress_.stage = client.status().state == SessionState::Connecting ? Stage::Waiting : Stage::Working;
     connection_ = client.subscribe([weak = weak_from_this(), &client](const client::Status& status) {
         const auto self = weak.lock();
         if (!self || self->progress_.hasEnded() || status.state == SessionState::Connecting) return;
@@ -143,7 +144,7 @@ bool Executor::belongsToPass(std::size_t index) const {
 
 void Executor::write(scheduling::BulkClient& client, std::size_t index) {
     const Row& row = plan_->rows[index];
-    RowWrite& rowWrite = writes_.try_emplace(index, *plan_, row, undo_.get()).first->second;
+    RowWrite& rowWrite = writes_.try_emplace(index, *plan_, row, undo_.get(), stopped_).first->second;
     if (row.seen.presence == Presence::Present) client.expectValue(row.path, row.seen.bytes);
 
     rowWrite.run(client, [this, index, &row, &rowWrite, &client](const Result<Outcome>& result) {

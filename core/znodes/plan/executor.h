@@ -42,9 +42,9 @@ class Executor : public std::enable_shared_from_this<Executor> {
     // The plan must not need a choice of ACLs. If `undo` is null, no previous states are read or kept.
     Executor(std::shared_ptr<const Plan> plan, std::shared_ptr<UndoRecord> undo, scheduling::Stopped stopped);
 
-    // Starts applying the plan. `ended` may be null; it is called once, when Progress::hasEnded() first
-    // becomes true. A transaction cannot be stopped, and its lost response is checked only if the client is
-    // an writes::ResolvingClient.
+    // Starts applying the plan, or waits for a connection first. `ended` may be null; it is called once, when
+    // Progress::hasEnded() first becomes true. A transaction is passed to the client at once and cannot be
+    // stopped, and its lost response is checked only if the client is a writes::ResolvingClient.
     void start(client::Client& client, std::function<void()> ended = {});
     // Call this once `stopped` returns true. Otherwise a waiting executor would not notice it.
     void stop(client::Client& client);

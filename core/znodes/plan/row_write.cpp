@@ -100,6 +100,8 @@ void RowWrite::readThen(Step step) {
 }
 
 void RowWrite::check(Result<Image> now, Step step) {
+    if (scheduling::isStopped(stopped_)) return end(acts::withheldWrite());
+
     const bool wasUnreadable = row_.seen.presence == Presence::Unreadable && row_.seen.acl == nullptr;
     if (!now && is(now.error(), ErrorCode::NoAuth)) {
         if (undo_ != nullptr)

@@ -10,6 +10,7 @@
 #include "plan/outcome.h"
 #include "plan/plan.h"
 #include "plan/undo_record.h"
+#include "scheduling/scheduler.h"
 
 namespace zk::plan {
 
@@ -18,8 +19,10 @@ client::CreateOp creationOf(const Row& row);
 
 class RowWrite {
   public:
-    // `undo` may be null.
-    RowWrite(const Plan& plan, const Row& row, UndoRecord* undo) : plan_(plan), row_(row), undo_(undo) {}
+    // `undo` may be null. If `stopped` returns true after the znode has been read, the row fails with
+    // acts::withheldWrite(), because a read can take as long as an outage. `stopped` must outlive the object.
+    RowWrite(const Plan& plan, const Row& row, UndoRecord* undo, const scheduling::Stopped& stopped)
+        : plan_(plan), row_(row), undo_(undo), stopped_(stopped) {}
 
     // Applies the row. If the result is Outcome::Unfinished, call it again after the znode's children have
     // been written.
@@ -58,6 +61,7 @@ class RowWrite {
     const Plan& plan_;
     const Row& row_;
     UndoRecord* const undo_;
+    const scheduling::Stopped& stopped_;
     client::Client* client_ = nullptr;
     client::Callback<Outcome> done_;
     acts::Image before_;                   // The previous state, with the stat after the latest write.
