@@ -57,7 +57,7 @@ class LocalConnection : public ensemble::Dialer::Connection {
     const std::uint64_t id_;
 };
 
-class LocalDialer : public ensemble::Dialer {
+class LocalDialer : public ensemble::RestrictableDialer {
   public:
     explicit LocalDialer(Tunnels tunnels)
         : tunnels_(std::move(tunnels)), thread_([this] { floor_->loop.run([] {}); }) {}
@@ -66,12 +66,12 @@ class LocalDialer : public ensemble::Dialer {
         thread_.join();
     }
 
-    std::shared_ptr<Connection> dial(client::Options options,
+    std::shared_ptr<Connection> dialOnly(ensemble::AddressFilter mayDial, client::Options options,
                                      std::function<void(const client::Status&)> onStatus) override {
         const std::uint64_t id = ++lastId_;
         floor_->loop.post([floor = floor_.get(), id, options = std::move(options),
-                           onStatus = std::move(onStatus), tunnels = tunnels_] {
-            floor->transports[id] = std::make_unique<Transport>(floor->loop, options, onStatus, tunnels);
+                           onStatus = std::move(onStatus), tunnels = tunnels_, mayDial = std::move(mayDial)] {
+            floor->transports[id] = std::make_unique<Transport>(floor->loop, options, onStatus, tunnels, mayDial);
         });
         return std::make_shared<LocalConnection>(floor_, id);
     }

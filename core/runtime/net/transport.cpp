@@ -12,8 +12,8 @@ constexpr Duration kDialBound = std::chrono::minutes(1);
 } // namespace
 
 Transport::Transport(Loop& loop, client::Options options, std::function<void(const client::Status&)> onStatus,
-                     const Tunnels& tunnels)
-    : loop_(loop), tlsOptions_(options.tls), route_(routeFor(loop, options, tunnels)),
+                     const Tunnels& tunnels, ensemble::AddressFilter mayDial)
+    : loop_(loop), mayDial_(std::move(mayDial)), tlsOptions_(options.tls), route_(routeFor(loop, options, tunnels)),
       lost_(needsRoute(options) && !route_),
       members_(client::targetOf(options.connect.servers) ? options.connect.servers
                                                          : std::vector<client::Address>()),
@@ -108,6 +108,10 @@ void Transport::find(const client::Address& server, Found found) {
             now(),
             Core::tr(
                 "this program does not support SSH tunnels; connect directly or use the Vivarium console"));
+        return pump();
+    }
+    if (mayDial_ && !mayDial_(server)) {
+        session_->disconnected(now(), Core::tr("the server is not running"));
         return pump();
     }
     if (!route_) return found(server);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "client/session.h"
+#include "ensemble/restrictable_dialer.h"
 #include "net/proxy.h"
 #include "net/route.h"
 #include "net/sasl_stepper.h"
@@ -19,7 +20,7 @@ class Transport : private StreamUser {
     // The session is on its way at once; `onStatus` is told each change of it. `tunnels` makes the way where
     // the options ask for one.
     Transport(Loop& loop, client::Options options, std::function<void(const client::Status&)> onStatus,
-              const Tunnels& tunnels = nullptr);
+              const Tunnels& tunnels = nullptr, ensemble::AddressFilter mayDial = nullptr);
     // Drops the connection, without closing the session.
     ~Transport() override;
 
@@ -44,6 +45,7 @@ class Transport : private StreamUser {
     Result<std::shared_ptr<const TlsContext>> tlsContext();
 
     Loop& loop_;
+    const ensemble::AddressFilter mayDial_; // It may be null.
     const std::optional<TlsOptions> tlsOptions_;
     std::unique_ptr<TlsSource> tls_;       // null: plain, or its files could not be read yet
     const std::shared_ptr<Route> route_;   // null: the servers are called directly
