@@ -85,13 +85,20 @@ void BackgroundLabs::host(Done done) {
 }
 
 void BackgroundLabs::hostHere(OpenLab& lab) {
+    if (!lab.canBeHostedHere()) return;
+
     lab.close([this, lab = QPointer<OpenLab>(&lab)] {
         run({QStringLiteral("down")}, *lab, [this, lab](const zk::Result<void>& stopped) {
-            if (lab) lab->open();
-            if (lab && !stopped)
-                console_.window().say(errorText(stopped))->until(lab.data(), &OpenLab::opened, [lab] {
-                    return lab->isHostedHere();
-                });
+            if (!lab) return;
+            lab->open();
+            if (stopped) return;
+
+            // Opening the lab shows a notice of its own, which would hide an earlier one.
+            const auto report = [this, why = errorText(stopped), lab] {
+                console_.window().notices().say(tr("The lab could not be moved to this window. %1").arg(why),
+                                                lab->session());
+            };
+            connect(lab, &OpenLab::opened, this, report, Qt::SingleShotConnection);
         });
     });
 }

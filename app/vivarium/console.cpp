@@ -1,11 +1,14 @@
 #include "vivarium/console.h"
 
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/changes/views/review_dialog.h"
 #include "ui/common/models/theme.h"
+#include "ui/common/views/notice_bar.h"
 #include "ui/common/views/sizing.h"
 #include "ui/common/views/style.h"
 #include "ui/window/views/settings_dialog.h"
 #include "vivarium/home.h"
+#include "vivarium/losses.h"
 
 #include <QApplication>
 
@@ -28,6 +31,7 @@ Console::Console(zk::ensemble::Stage& stage, zk::ensemble::Dialer& dialer, Choic
             QMetaObject::invokeMethod(this, &Console::recreateWindow, Qt::QueuedConnection);
     });
     connect(&settings_, &Settings::changedElsewhere, &viewChoices_.rules(), &CodecRules::readSettings);
+    connect(&sessions_, &OpenSessions::opened, &openLabs_, &OpenLabs::follow);
     connect(&openLabs_, &OpenLabs::changed, this, &Console::showFront);
     connect(&openLabs_, &OpenLabs::changed, this, [this] { labs_.refresh(); });
     if (monitored()) connect(monitored(), &MonitoredEnsembles::replaced, this, &Console::showFront);
@@ -58,11 +62,20 @@ void Console::makeWindow() {
     showFront();
 }
 
+// Returns true if the dialog shows the progress of an operation. Edits move to a new window, but this does not.
+static bool showsOperation(const QDialog& dialog) {
+    const auto* review = qobject_cast<const ReviewDialog*>(&dialog);
+    Session* const session = review != nullptr ? review->review().session() : nullptr;
+    return session != nullptr && findLoss(lossesOf(*session), Loss::Kind::Operation) != nullptr;
+}
+
 void Console::recreateWindow() {
     if (isClosing()) return;
     bool choosing = false;
     for (QDialog* dialog : window_->findChildren<QDialog*>()) {
-        if (!dialog->isVisible() || !dialog->isModal()) continue;
+        if (!dialog->isVisible() || (!dialog->isModal() && !showsOperation(*dialog))) continue;
+        if (!dialog->isModal())
+            window_->say(tr("An operation is still changing znodes. The language changes when you close its window."));
         if (qobject_cast<SettingsDialog*>(dialog) == nullptr) { // Wait until the user closes this dialog.
             connect(dialog, &QDialog::finished, this, &Console::recreateWindow,
                     Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection));

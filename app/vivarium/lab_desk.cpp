@@ -17,6 +17,7 @@
 #include "ui/operate/views/operate_workspace.h"
 #include "ui/window/views/welcome.h"
 #include "vivarium/console.h"
+#include "vivarium/losses.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -92,11 +93,11 @@ void LabDesk::join(ConsoleWindow& window) {
     connect(&window.ensemblePanel(), &EnsemblePanel::portsWanted, this, &LabDesk::proposePorts);
     connect(&window.ensemblePanel().menu(), &LabMenu::closeRequested, this, [this] { close(); });
     connect(&window.ensemblePanel().menu(), &LabMenu::samplesRequested, this, [this] {
-        if (console_.lab() != nullptr) fill(*console_.session());
+        if (commandTarget() != nullptr) addSamples(*commandTarget());
     });
     connect(&window.ensemblePanel().menu(), &LabMenu::hostHereRequested, this, [this, &window] {
         window.notices().dismiss(window.session()); // The notice reports that another process runs the lab.
-        if (console_.lab() != nullptr) console_.background().hostHere(*console_.lab());
+        if (commandTarget() != nullptr) console_.background().hostHere(*commandTarget());
     });
     if (window.operate() != nullptr)
         connect(window.operate(), &OperateWorkspace::labFromTreeRequested, this, &LabDesk::showNewFrom);
@@ -162,7 +163,7 @@ void LabDesk::showNew() {
             if (open != nullptr && !starts) open->leaveStopped();
             if (open != nullptr && samples)
                 connect(
-                    open, &OpenLab::opened, this, [this, open] { fill(*open->session()); },
+                    open, &OpenLab::opened, this, [this, open] { addSamplesWhenConnected(*open); },
                     Qt::SingleShotConnection);
         };
         connect(dialog, &LabDialog::entered, this, [this, dialog, made](const LabOptions& lab) {
@@ -216,11 +217,30 @@ void LabDesk::openAtFreePorts(const LabOptions& lab) {
     });
 }
 
-void LabDesk::fill(Session& session) {
-    addSampleZnodes(session, this,
-                    [this, about = QPointer<Session>(&session)](const zk::Result<void>& added) {
+OpenLab* LabDesk::commandTarget() const {
+    return console_.window().ensemblePanel().lab();
+}
+
+void LabDesk::addSamples(const OpenLab& lab) {
+    const QString refusal = tr("No sample znodes were added.");
+    if (lab.session() == nullptr || !lab.session()->admits(Need::Write, refusal)) return;
+
+    addSampleZnodes(*lab.session(), this,
+                    [this, about = QPointer<Session>(lab.session())](const zk::Result<void>& added) {
                         if (about && !added) console_.window().notices().say(errorText(added), about);
                     });
+}
+
+// The user has requested the samples as the initial contents of a new lab.
+void LabDesk::addSamplesWhenConnected(OpenLab& lab) {
+    if (lab.session() == nullptr) return;
+
+    auto* waiting = new QObject(&lab);
+    connect(lab.session(), &Session::availabilityChanged, waiting, [this, &lab, waiting] {
+        if (!lab.session()->connected()) return;
+        lab.session()->disconnect(waiting);
+        addSamples(lab);
+    });
 }
 
 void LabDesk::proposePorts(OpenLab* lab) {
@@ -233,7 +253,7 @@ void LabDesk::proposePorts(OpenLab* lab) {
 }
 
 void LabDesk::close() {
-    if (console_.lab() != nullptr) close(*console_.lab());
+    if (commandTarget() != nullptr) close(*commandTarget());
 }
 
 void LabDesk::offerToClose(OpenLab& lab) {
@@ -247,37 +267,32 @@ void LabDesk::offerToClose(OpenLab& lab) {
 }
 
 void LabDesk::close(OpenLab& lab) {
-    leave(lab, tr("Close the lab"), [this, lab = QPointer<OpenLab>(&lab)] {
-        if (!lab) return;
-        console_.openLabs().close(*lab, OpenLabs::Tab::Closes, [this, lab] {
-            if (lab) console_.openLabs().forget(*lab);
-        });
-    });
-}
-
-// At once where nothing is interrupted or lost, otherwise when the button is pressed.
-void LabDesk::leave(OpenLab& lab, const QString& button, std::function<void()> then) {
-    lab.ensemble()->statuses([this, button, then, lab = &lab,
-                              stops = lab.isHostedHere()](const std::vector<zk::admin::NodeStatus>& servers) {
+    lab.ensemble()->statuses([this, lab = &lab](const std::vector<zk::admin::NodeStatus>& servers) {
         std::set<zk::SessionId> others;
         for (const auto& server : servers)
             for (const auto& connection : server.connections)
                 if (connection.session != 0) others.insert(connection.session);
         for (const auto& own : console_.sessions().all())
             others.erase(own->status().session);
-        QStringList reasons;
-        if (stops && !others.empty())
-            reasons += tr("%Ln other clients will be disconnected.", nullptr, int(others.size()));
-        if (!lab->isSaved()) reasons += tr("The lab's data will be lost.");
-        if (const int unsaved = console_.window().connections().unsaved(lab->session()); unsaved > 0)
-            reasons += tr("Unsaved edits and pending changes that will be lost: %1.").arg(unsaved);
-        if (reasons.isEmpty()) return then();
-        console_.window()
-            .notices()
-            .offer(tr("Close the lab “%1”? %2").arg(lab->name(), oneAfterTheOther(reasons)), button, then,
-                   lab->session())
-            ->until(lab, &QObject::destroyed);
+        confirmClosing(*lab, lab->isHostedHere() ? int(others.size()) : 0);
     });
+}
+
+void LabDesk::confirmClosing(OpenLab& lab, int otherClients) {
+    const auto list = [otherClients, open = QPointer(&lab)] {
+        Losses losses = open ? lossesOf(*open) : Losses();
+        if (open && otherClients > 0)
+            losses.push_back({Loss::Kind::Clients, tr("%Ln other clients will be disconnected.", nullptr, otherClients)});
+        return losses;
+    };
+    const auto proceed = [this, open = QPointer(&lab)] {
+        if (!open) return;
+        console_.openLabs().close(*open, OpenLabs::Tab::Closes, [this, open] {
+            if (open) console_.openLabs().forget(*open);
+        });
+    };
+    confirmLosses(console_.window().notices(),
+                  {tr("Close the lab “%1”?").arg(lab.name()), tr("Close the lab"), list, proceed});
 }
 
 // The dialog goes when it is done, and says why where it is not. `nameAfter`: what the lab is then called;
@@ -394,6 +409,7 @@ void LabDesk::readInto(LabRemovalDialog* dialog, const SavedLab& lab) {
                        }));
         return;
     }
+    dialog->showLosses(lossesText(unfinishedWorkOf(*open)));
     open->ensemble()->statuses(
         [alive = QPointer<LabRemovalDialog>(dialog)](const std::vector<zk::admin::NodeStatus>& servers) {
             if (!alive) return;
@@ -405,11 +421,12 @@ void LabDesk::readInto(LabRemovalDialog* dialog, const SavedLab& lab) {
 }
 
 void LabDesk::wipe() {
-    refresh([this] {
+    refresh([this, open = QPointer(commandTarget())] {
+        if (!open) return;
         for (const SavedLab& lab : labs_.labs())
-            if (console_.lab() != nullptr && openHere(lab) == console_.lab()) return remove(lab, false);
+            if (openHere(lab) == open) return remove(lab, false);
 
-        if (OpenLab* const open = console_.lab(); open != nullptr && open->runsElsewhere()) {
+        if (open->runsElsewhere()) {
             SavedLab unsaved;
             unsaved.name = open->name().toStdString();
             unsaved.directory = open->ensemble()->view().directory;

@@ -58,9 +58,12 @@ class LabDesk : public QObject {
     template <class Dialog>
     void change(Dialog* dialog, const SavedLab& lab, const std::string& nameAfter, OpenLabs::Tab tab,
                 const Change& change);
-    void fill(Session& session); // its lab, with sample znodes
+    // Returns the lab that the commands of the lab menu apply to, or null.
+    OpenLab* commandTarget() const;
+    void addSamples(const OpenLab& lab);
+    void addSamplesWhenConnected(OpenLab& lab);
     void close(OpenLab& lab);
-    void leave(OpenLab& lab, const QString& button, std::function<void()> then);
+    void confirmClosing(OpenLab& lab, int otherClients);
     void proposePorts(OpenLab* lab);
     OpenLab* openHere(const SavedLab& lab) const;
     QWidget* front() const;

@@ -1,13 +1,15 @@
 #include "vivarium/open_labs.h"
 
-#include "base/address.h"
 #include "ensemble/temporary_name.h"
 #include "ui/bridge/text.h"
+#include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/faults/models/lab_faults.h"
+#include "ui/tree/views/create_dialog.h"
 #include "ui/window/views/welcome.h"
 #include "vivarium/console.h"
+#include "vivarium/losses.h"
 
 #include <QDir>
 #include <QRandomGenerator>
@@ -74,7 +76,7 @@ OpenLab* OpenLabs::open(const LabOptions& lab, OpenLab::When when) {
         if (there->isSaved() && there->options().directory.empty()) remember(there->name());
         window_->perform(Workspace::Request::ShowConnection);
         browse(*there);
-        if (there->isUnhosted() && when == OpenLab::When::Always) there->open();
+        if ((there->isUnhosted() || there->isClosed()) && when == OpenLab::When::Always) there->open();
         return there;
     }
 
@@ -82,6 +84,10 @@ OpenLab* OpenLabs::open(const LabOptions& lab, OpenLab::When when) {
     OpenLab* const made = open_.back().get();
     connect(made, &OpenLab::opened, this, [this, made] { onOpened(*made); });
     connect(made, &OpenLab::refused, this, [this, made](const QString& why) { onRefused(*made, why); });
+    connect(made, &OpenLab::changed, this, [this] {
+        for (const auto& entry : followed_)
+            identify(*entry.first);
+    });
     connect(made, &OpenLab::operationFailed, this, [this, made](const QString& sentence) {
         const auto isWell = [made] {
             return std::ranges::all_of(made->servers().servers(),
@@ -103,10 +109,12 @@ OpenLab* OpenLabs::open(const LabOptions& lab, OpenLab::When when) {
     return made;
 }
 
-// The temporary lab of a command cannot be started again. Its tab stays only if it has unsaved edits.
+// The temporary lab of a command cannot be started again. Its tab stays only if it has unfinished work.
 void OpenLabs::closeIfCommandEnded(OpenLab& lab) {
     if (console_.isClosing() || !lab.isUnhosted() || find(lab.options()) != &lab) return;
-    if (window_->connections().unsaved(lab.session()) > 0) return;
+    if (!unfinishedWorkOf(lab).empty()) return;
+    for (const Browser* browser : window_->connections().browsers())
+        if (browser->session() == lab.session() && browser->findChild<CreateDialog*>() != nullptr) return;
 
     close(lab, Tab::Closes, [this, lab = QPointer<OpenLab>(&lab)] {
         if (!lab || find(lab->options()) != lab) return;
@@ -119,7 +127,8 @@ void OpenLabs::closeIfCommandEnded(OpenLab& lab) {
 
 void OpenLabs::onRefused(OpenLab& lab, const QString& why) {
     const LabOptions asked = lab.options();
-    forget(lab);
+    // The user has not asked to close the tab of a lab that was open before.
+    if (lab.session() == nullptr) forget(lab);
     if (why.isEmpty()) return;
     if (asked.mustExist && asked.name == lastLab().toStdString())
         remember({}); // The lab may have been deleted, so the next start uses the default one.
@@ -213,12 +222,37 @@ OpenLab* OpenLabs::ownerOf(const Session* session) const {
 OpenLab* OpenLabs::of(const Session* session) const {
     if (session == nullptr) return nullptr;
     if (OpenLab* const owner = ownerOf(session)) return owner;
-    for (const auto& lab : open_)
-        for (const auto& own : lab->addresses().servers)
-            for (const auto& address : session->options().connect.servers)
-                if (address.port == own.port && zk::normalisedHost(address.host) == "127.0.0.1")
-                    return lab.get();
-    return nullptr;
+
+    const auto followed = followed_.find(session);
+    if (followed == followed_.end()) return nullptr;
+    const auto lab = std::ranges::find(open_, followed->second.lab.data(), &std::unique_ptr<OpenLab>::get);
+    return lab == open_.end() ? nullptr : lab->get();
+}
+
+void OpenLabs::follow(Session* session) {
+    if (session->options().tunnel) return; // Its "localhost" is another machine.
+
+    followed_[session] = {};
+    connect(session, &Session::statusChanged, this, [this, session] { identify(*session); });
+    connect(session, &QObject::destroyed, this, [this, session] { followed_.erase(session); });
+    identify(*session);
+}
+
+// Only one program can listen on a port, so an address identifies a lab while its server is running there. The
+// tab keeps its lab during an outage, and loses it when it connects to anything else.
+void OpenLabs::identify(const Session& session) {
+    const std::optional<zk::client::Address>& connected = session.status().server;
+    const auto addresses = connected ? std::vector{*connected} : session.options().connect.servers;
+    const auto found = std::ranges::find_if(open_, [&](const auto& lab) {
+        return std::ranges::any_of(addresses, [&](const auto& address) { return lab->runsServerAt(address); });
+    });
+
+    Followed& known = followed_.at(&session);
+    const bool hasJustConnected = !std::exchange(known.wasConnected, session.connected()) && session.connected();
+    if (found == open_.end() && !hasJustConnected) return;
+
+    OpenLab* const lab = found == open_.end() ? nullptr : found->get();
+    if (std::exchange(known.lab, lab) != lab) Q_EMIT changed();
 }
 
 void OpenLabs::browse(OpenLab& lab) {

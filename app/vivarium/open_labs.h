@@ -3,6 +3,8 @@
 
 #include "vivarium/console_window.h"
 
+#include <map>
+
 namespace viv {
 
 class OpenLabs : public QObject {
@@ -30,14 +32,16 @@ class OpenLabs : public QObject {
     const std::vector<std::unique_ptr<OpenLab>>& all() const { return open_; }
     // Returns the lab that opened the session for its tab, or null.
     OpenLab* ownerOf(const Session* session) const;
-    // Returns the lab whose servers the session connects to, or null.
+    // Finds out, now and whenever it connects, whether a connection that the user has entered leads to a lab.
+    void follow(Session* session);
+    // Returns the lab that owns the session, or to whose running server it was last connected, or null.
     OpenLab* of(const Session* session) const;
     // Returns the lab of the current tab, or else a placeholder without servers.
     OpenLab& shown() { return of(window_->session()) != nullptr ? *of(window_->session()) : none_; }
 
   Q_SIGNALS:
     void opened(viv::OpenLab* lab);
-    // Emitted after a lab has been opened or forgotten.
+    // Emitted after a lab has been opened or forgotten, or if of() has another result.
     void changed();
 
   private:
@@ -45,6 +49,7 @@ class OpenLabs : public QObject {
     QString lastLab() const;
     void remember(const QString& lab);
     OpenLab* find(const OpenLab::Options& lab) const;
+    void identify(const Session& session);
     void onOpened(OpenLab& lab);
     void closeIfCommandEnded(OpenLab& lab);
     void onRefused(OpenLab& lab, const QString& why);
@@ -56,6 +61,13 @@ class OpenLabs : public QObject {
     ConsoleWindow* window_ = nullptr;
     OpenLab none_;
     std::vector<std::unique_ptr<OpenLab>> open_;
+
+    // What is known about a session that follow() was called for.
+    struct Followed {
+        QPointer<OpenLab> lab;
+        bool wasConnected = false;
+    };
+    std::map<const Session*, Followed> followed_;
 };
 
 } // namespace viv

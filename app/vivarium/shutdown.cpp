@@ -1,33 +1,33 @@
 #include "vivarium/shutdown.h"
 
 #include "ui/bridge/error_text.h"
-#include "ui/bridge/text.h"
-#include "ui/browser/views/browser.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/changes/models/drafts.h"
-#include "ui/changes/models/journal.h"
-#include "ui/changes/models/session_models.h"
 #include "ui/changes/views/write_confirmation.h"
 #include "ui/common/views/notice_bar.h"
 #include "vivarium/console.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include <QApplication>
 
 namespace viv {
 
-static QString historyLossWarning(const QString& connections, int changes) {
-    return Shutdown::tr("The undo history of %1 is not saved on disk. If you close now, you can no longer "
-                        "restore the data that %Ln changes deleted or overwrote.",
-                        nullptr, changes)
-        .arg(connections);
+// Returns true if quitting stops the lab's servers.
+static bool runsHere(const OpenLab& lab) {
+    return lab.ensemble() != nullptr && !lab.ensemble()->attached() &&
+           lab.quorumStatus().state() != QuorumStatus::State::Stopped;
+}
+
+// Returns the label of the button that accepts the losses.
+static QString acceptanceOf(const Losses& losses, const QString& otherwise) {
+    return findLoss(losses, Loss::Kind::Edits) != nullptr ? Shutdown::tr("Close without saving") : otherwise;
 }
 
 void Shutdown::attachTo(ConsoleWindow& window) {
     window_ = &window;
     connect(&window.browse(), &BrowseWorkspace::closeSessionRequested, this, &Shutdown::closeTab);
-    connect(&window, &MainWindow::closeAsked, this, &Shutdown::quitUnlessOperationRuns);
+    connect(&window, &MainWindow::closeAsked, this, &Shutdown::quit);
 }
 
 void Shutdown::closeTab(Session* session) {
@@ -37,71 +37,46 @@ void Shutdown::closeTab(Session* session) {
         console_.closeSession(session);
         if (lab != nullptr) console_.labs().offerToClose(*lab);
     };
-    const int copies = Journal::of(*session).onlyCopies();
-    if (copies == 0) return closeNow();
-    window_->notices().offer(historyLossWarning(session->name(), copies), tr("Close and discard the history"),
-                             closeNow, session);
+    const auto list = [open = QPointer(session)] { return open ? lossesOf(*open) : Losses(); };
+    confirmLosses(window_->notices(), {tr("Close the connection “%1”?").arg(session->name()),
+                                       acceptanceOf(list(), tr("Close anyway")), list, closeNow, session});
 }
 
-// The question is a dialog, because a review blocks the window's notices.
-void Shutdown::quitUnlessOperationRuns() {
-    for (const auto& session : console_.sessions().all()) {
-        if (SessionModels::of(*session).activeRuns().isEmpty()) continue;
+Losses Shutdown::lossesOfQuitting() const {
+    Losses all;
+    for (const auto& session : console_.sessions().all())
+        if (console_.openLabs().ownerOf(session.get()) == nullptr)
+            std::ranges::copy(lossesOf(*session), std::back_inserter(all));
 
-        QWidget* const review = QApplication::activeModalWidget();
-        const auto quit = [this, dialog = QPointer(review)] {
-            if (dialog) dialog->hide();
-            quitUnlessEditsAreLost();
-        };
-        return openWriteWarning(review != nullptr ? *review : *window_, *session, "/",
-                                tr("An operation is still changing znodes. If you quit now, applications "
-                                   "will see it half finished."),
-                                tr("Quit anyway"), quit);
-    }
-    quitUnlessEditsAreLost();
+    // If a lab is running, the dialog that asks whether to stop it also warns about its data.
+    for (const auto& lab : console_.openLabs().all())
+        std::ranges::copy_if(lossesOf(*lab), std::back_inserter(all),
+                             [&](const Loss& loss) { return loss.kind != Loss::Kind::LabData || !runsHere(*lab); });
+    return all;
 }
 
-void Shutdown::quitUnlessEditsAreLost() {
-    ConnectionTabs* const tabs = &window_->connections();
-    if (tabs->unsaved() == 0) return quitUnlessHistoryIsLost();
-    QStringList places;
-    for (const Browser* browser : tabs->browsers())
-        if (browser->unsaved() > 0)
-            places += browser->session()->describe(pathsText(browser->unsavedPaths()));
-    window_->notices()
-        .offer(tr("You have %Ln unsaved changes (%1). Save or commit them, or close without saving.", nullptr,
-                  tabs->unsaved())
-                   .arg(listed(places)),
-               tr("Close without saving"), [this] { quitUnlessHistoryIsLost(); })
-        ->until(tabs, &ConnectionTabs::unsavedChanged, [tabs] { return tabs->unsaved() == 0; });
-}
+void Shutdown::quit() {
+    const auto proceed = [this] { window_->confirmQuit([this] { askToClose(); }); };
+    const Losses losses = lossesOfQuitting();
+    const Loss* const operation = findLoss(losses, Loss::Kind::Operation);
+    if (operation == nullptr)
+        return confirmLosses(window_->notices(), {tr("Quit Vivarium?"), acceptanceOf(losses, tr("Quit anyway")),
+                                                  [this] { return lossesOfQuitting(); }, proceed});
 
-void Shutdown::quitUnlessHistoryIsLost() {
-    const auto quit = [this] { window_->confirmQuit([this] { askToClose(); }); };
-
-    QStringList names;
-    int copies = 0;
-    for (const auto& each : console_.sessions().all()) {
-        const OpenLab* const owner = console_.openLabs().ownerOf(each.get());
-        const int own = Journal::of(*each).onlyCopies();
-        // A temporary lab loses all of its data anyway, and has its own warning.
-        if (own == 0 || (owner != nullptr && !owner->isSaved())) continue;
-        names += each->name();
-        copies += own;
-    }
-
-    if (copies == 0) return quit();
-    window_->notices().offer(historyLossWarning(listed(names), copies), tr("Quit and discard the history"),
-                             quit);
+    // This question is a dialog, because a review blocks the window's notices.
+    QWidget* const review = QApplication::activeModalWidget();
+    openWriteWarning(review != nullptr ? *review : *window_, *operation->session, "/", lossesText(losses),
+                     tr("Quit anyway"), [proceed, dialog = QPointer(review)] {
+                         if (dialog) dialog->hide();
+                         proceed();
+                     });
 }
 
 void Shutdown::askToClose() {
     if (closing_) return;
     std::vector<OpenLab*> running;
     for (const auto& lab : console_.openLabs().all())
-        if (lab->ensemble() != nullptr && !lab->ensemble()->attached() &&
-            lab->quorumStatus().state() != QuorumStatus::State::Stopped)
-            running.push_back(lab.get());
+        if (runsHere(*lab)) running.push_back(lab.get());
     if (running.empty()) return closeWithoutDrafts();
     console_.background().ask(running, window_, [this](bool keepsRunning) {
         if (keepsRunning)

@@ -1,8 +1,9 @@
-// Shutdown closes a tab or the whole console. It first asks for confirmation if that would lose edits or the
-// only copy of an undo history, or stop a lab. GUI thread only.
+// Shutdown closes a tab or the whole console. It first asks for confirmation if that would lose anything
+// (losses.h), or stop a lab. GUI thread only.
 #pragma once
 
 #include "vivarium/console_window.h"
+#include "vivarium/losses.h"
 
 namespace viv {
 
@@ -25,9 +26,8 @@ class Shutdown : public QObject {
 
   private:
     void closeTab(Session* session);
-    void quitUnlessOperationRuns();
-    void quitUnlessEditsAreLost();
-    void quitUnlessHistoryIsLost();
+    Losses lossesOfQuitting() const;
+    void quit();
     void leaveRunning();
     void closeWithoutDrafts();
 

@@ -66,6 +66,23 @@
     </message>
 </context>
 <context>
+    <name>Loss</name>
+    <message numerus="yes">
+        <source>%Ln unsaved changes will be lost (%1).</source>
+        <translation>
+            <numerusform>%Ln unsaved change will be lost (%1).</numerusform>
+            <numerusform>%Ln unsaved changes will be lost (%1).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The undo history of “%1” is not saved on disk, so you will no longer be able to restore the data that %Ln changes deleted or overwrote.</source>
+        <translation>
+            <numerusform>The undo history of “%1” is not saved on disk, so you will no longer be able to restore the data that %Ln change deleted or overwrote.</numerusform>
+            <numerusform>The undo history of “%1” is not saved on disk, so you will no longer be able to restore the data that %Ln changes deleted or overwrote.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>QuorumStatus</name>
     <message numerus="yes">
         <source>%1 of %n voters</source>
@@ -150,16 +167,6 @@
         <translation>
             <numerusform>%Ln change not listed</numerusform>
             <numerusform>%Ln changes not listed</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>viv::BrowseWorkspace</name>
-    <message numerus="yes">
-        <source>This connection has %Ln unsaved changes (%1). Save or commit them, or close the connection without saving.</source>
-        <translation>
-            <numerusform>This connection has %Ln unsaved change (%1). Save or commit it, or close the connection without saving.</numerusform>
-            <numerusform>This connection has %Ln unsaved changes (%1). Save or commit them, or close the connection without saving.</numerusform>
         </translation>
     </message>
 </context>
@@ -998,23 +1005,6 @@
         <translation>
             <numerusform>Applied %Ln change.</numerusform>
             <numerusform>Applied %Ln changes.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>viv::Shutdown</name>
-    <message numerus="yes">
-        <source>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln changes deleted or overwrote.</source>
-        <translation>
-            <numerusform>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln change deleted or overwrote.</numerusform>
-            <numerusform>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln changes deleted or overwrote.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>You have %Ln unsaved changes (%1). Save or commit them, or close without saving.</source>
-        <translation>
-            <numerusform>You have %Ln unsaved change (%1). Save or commit it, or close without saving.</numerusform>
-            <numerusform>You have %Ln unsaved changes (%1). Save or commit them, or close without saving.</numerusform>
         </translation>
     </message>
 </context>

@@ -12489,6 +12489,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>This character is stored as UTF-8, but the value declares %1. Declare UTF-8, or use a character reference such as &amp;#246;.</source>
         <translation>此字符以 UTF-8 存储，但该值声明的编码是 %1。请改为声明 UTF-8，或使用 &amp;#246; 这样的字符引用。</translation>
     </message>
+    <message>
+        <source>the server is not running</source>
+        <translation>服务器未运行</translation>
+    </message>
+    <message>
+        <source>the change was cancelled before it was sent.</source>
+        <translation>更改在发送之前已被取消。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -13187,6 +13195,29 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>commit unknown</source>
         <translation>是否提交未知</translation>
+    </message>
+</context>
+<context>
+    <name>Loss</name>
+    <message>
+        <source>An operation is still changing znodes on “%1”, and will be left half finished.</source>
+        <translation>仍有操作正在更改“%1”上的节点，该操作将只完成一部分。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unsaved changes will be lost (%1).</source>
+        <translation>
+            <numerusform>%Ln 项未保存的更改将丢失（%1）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The undo history of “%1” is not saved on disk, so you will no longer be able to restore the data that %Ln changes deleted or overwrote.</source>
+        <translation>
+            <numerusform>“%1”的撤销历史未保存到磁盘，因此您将无法再恢复被 %Ln 项更改删除或覆盖的数据。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The lab “%1” is not saved, so its data will be lost.</source>
+        <translation>实验集群“%1”不会被保存，其数据将丢失。</translation>
     </message>
 </context>
 <context>
@@ -15819,6 +15850,10 @@ The rest of the value cannot be shown. %1</source>
         <source>Add me</source>
         <translation>添加我</translation>
     </message>
+    <message>
+        <source>The ACL was not changed.</source>
+        <translation>ACL 未更改。</translation>
+    </message>
 </context>
 <context>
     <name>viv::AclTable</name>
@@ -16215,6 +16250,10 @@ The rest of the value cannot be shown. %1</source>
         <source>The program %1 exited with status %2 and printed no error message.</source>
         <translation>程序 %1 已退出，退出码为 %2，且未输出错误信息。</translation>
     </message>
+    <message>
+        <source>The lab could not be moved to this window. %1</source>
+        <translation>无法将实验集群移到此窗口中运行。%1</translation>
+    </message>
 </context>
 <context>
     <name>viv::BookmarkBar</name>
@@ -16248,10 +16287,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>%1 – Vivarium</source>
         <translation>%1 – Vivarium</translation>
-    </message>
-    <message>
-        <source>Close without saving</source>
-        <translation>不保存并关闭</translation>
     </message>
     <message>
         <source>Panels</source>
@@ -16345,12 +16380,6 @@ The rest of the value cannot be shown. %1</source>
         <source>Add the value to the pending changes</source>
         <translation>把值加入待提交的更改</translation>
     </message>
-    <message numerus="yes">
-        <source>This connection has %Ln unsaved changes (%1). Save or commit them, or close the connection without saving.</source>
-        <translation>
-            <numerusform>此连接有 %Ln 项未保存的更改（%1）。请保存或提交，或者不保存直接关闭连接。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Show or hide the zxid chart</source>
         <translation>显示或隐藏 zxid 图表</translation>
@@ -16362,10 +16391,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Compare this subtree…</source>
         <translation>比较此子树…</translation>
-    </message>
-    <message>
-        <source>This connection is read-only. To change znodes, click “read-only” in the status bar and unlock it.</source>
-        <translation>此连接是只读的。要修改节点，请单击状态栏中的“只读”并解锁。</translation>
     </message>
     <message>
         <source>Search this subtree…</source>
@@ -17541,6 +17566,10 @@ The rest of the value cannot be shown. %1</source>
         <source>More</source>
         <translation>更多</translation>
     </message>
+    <message>
+        <source>“%1” is not available now.</source>
+        <translation>“%1”现在不可用。</translation>
+    </message>
 </context>
 <context>
     <name>viv::CommandPalette</name>
@@ -18330,6 +18359,13 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>An older version of Vivarium saved the passwords for “%1” without recording which hosts they are for. Check the hosts before you connect.</source>
         <translation>“%1”的密码由旧版 Vivarium 保存，没有记录对应的主机。请在连接前核对主机。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::Console</name>
+    <message>
+        <source>An operation is still changing znodes. The language changes when you close its window.</source>
+        <translation>仍有操作正在更改节点。关闭该操作的窗口后，语言才会切换。</translation>
     </message>
 </context>
 <context>
@@ -20509,10 +20545,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>此更改已撤销。</translation>
     </message>
     <message>
-        <source>Changes cannot be undone on a read-only connection.</source>
-        <translation>只读连接上无法撤销更改。</translation>
-    </message>
-    <message>
         <source>No copy of the previous state of %1 was kept.</source>
         <translation>未保留 %1 之前状态的副本。</translation>
     </message>
@@ -20594,6 +20626,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>%1 (replaced %2)</source>
         <translation>%1（替换：%2）</translation>
     </message>
+    <message>
+        <source>The change cannot be undone now.</source>
+        <translation>现在无法撤销此更改。</translation>
+    </message>
 </context>
 <context>
     <name>viv::KnownFolders</name>
@@ -20612,23 +20648,11 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>Close the lab</source>
         <translation>关闭实验集群</translation>
     </message>
-    <message>
-        <source>Close the lab “%1”? %2</source>
-        <translation>关闭实验集群“%1”？%2</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln other clients will be disconnected.</source>
         <translation>
             <numerusform>另有 %Ln 个客户端将被断开连接。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The lab&apos;s data will be lost.</source>
-        <translation>实验集群的数据将会丢失。</translation>
-    </message>
-    <message>
-        <source>Unsaved edits and pending changes that will be lost: %1.</source>
-        <translation>%1 项未保存的编辑和待提交的更改将会丢失。</translation>
     </message>
     <message>
         <source>This lab is open. Its servers will stop during the copy and then restart.</source>
@@ -20653,6 +20677,14 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Open the lab “%1”</source>
         <translation>打开实验集群“%1”</translation>
+    </message>
+    <message>
+        <source>No sample znodes were added.</source>
+        <translation>未添加示例节点。</translation>
+    </message>
+    <message>
+        <source>Close the lab “%1”?</source>
+        <translation>要关闭实验集群“%1”吗？</translation>
     </message>
 </context>
 <context>
@@ -22153,16 +22185,8 @@ Uses Qt %1.</source>
         <translation>无法读取 /zookeeper/config：%1</translation>
     </message>
     <message>
-        <source>This connection is read-only. Unlock it to change the members.</source>
-        <translation>此连接是只读的。请先解锁，再更改成员。</translation>
-    </message>
-    <message>
         <source>The lab has been closed.</source>
         <translation>实验集群已关闭。</translation>
-    </message>
-    <message>
-        <source>The console is not connected. The members can change only while the ensemble has a quorum.</source>
-        <translation>控制台尚未连接。只有集群达到法定人数时才能更改成员。</translation>
     </message>
 </context>
 <context>
@@ -23461,6 +23485,14 @@ Uses Qt %1.</source>
     <message>
         <source>Restore all links</source>
         <translation>恢复全部链路</translation>
+    </message>
+    <message>
+        <source>The lab no longer exists, or its files cannot be read.</source>
+        <translation>实验集群已不存在，或者无法读取其文件。</translation>
+    </message>
+    <message>
+        <source>Copy any unsaved edits before you close this tab.</source>
+        <translation>关闭此标签页之前，请先复制未保存的编辑。</translation>
     </message>
 </context>
 <context>
@@ -25488,10 +25520,6 @@ You see a preview before anything is written.</source>
         <source>Compared at %1.</source>
         <translation>比较时间：%1。</translation>
     </message>
-    <message>
-        <source>Waiting for “%1”, which is not connected. Its tab shows the reason.</source>
-        <translation>“%1”未连接，正在等待。原因请查看它的标签页。</translation>
-    </message>
     <message numerus="yes">
         <source>&amp;Undo changes to %Ln znodes</source>
         <translation>
@@ -25501,6 +25529,14 @@ You see a preview before anything is written.</source>
     <message>
         <source>The selection was cleared, because this is a new comparison.</source>
         <translation>已重新比较，之前的勾选已清除。</translation>
+    </message>
+    <message>
+        <source>The copy was kept, and some znodes may remain at %1.</source>
+        <translation>副本已保留，%1 中可能还留有部分节点。</translation>
+    </message>
+    <message>
+        <source>The operation is stopping. Writes that are already in progress may still be applied.</source>
+        <translation>正在停止操作。已在进行中的写入仍可能生效。</translation>
     </message>
 </context>
 <context>
@@ -26445,6 +26481,38 @@ Double-click for details</source>
         <source>No sample znodes were added, because /shop already exists.</source>
         <translation>/shop 已存在，因此未添加示例节点。</translation>
     </message>
+    <message>
+        <source>Authentication failed.</source>
+        <translation>认证失败。</translation>
+    </message>
+    <message>
+        <source>Edit the connection, and try again.</source>
+        <translation>请编辑连接后重试。</translation>
+    </message>
+    <message>
+        <source>There is no connection to the servers.</source>
+        <translation>未连接到服务器。</translation>
+    </message>
+    <message>
+        <source>Wait until the console has reconnected.</source>
+        <translation>请等待控制台重新连接。</translation>
+    </message>
+    <message>
+        <source>The server has no quorum, so it accepts no writes.</source>
+        <translation>服务器未达到法定人数，因此不接受写入。</translation>
+    </message>
+    <message>
+        <source>Wait until the quorum is restored.</source>
+        <translation>请等待法定人数恢复。</translation>
+    </message>
+    <message>
+        <source>This connection is read-only.</source>
+        <translation>此连接是只读的。</translation>
+    </message>
+    <message>
+        <source>To unlock it, click “read-only”.</source>
+        <translation>如需解锁，请单击“只读”。</translation>
+    </message>
 </context>
 <context>
     <name>viv::SessionDetails</name>
@@ -27044,6 +27112,10 @@ Double-click for details</source>
         <source>Nothing was written, because the digest ACL seems to contain a password instead of its hash. Enter the command again to apply it.</source>
         <translation>未写入任何内容，因为 digest ACL 中似乎是密码而不是其哈希值。再次输入该命令即可应用。</translation>
     </message>
+    <message>
+        <source>Nothing was written.</source>
+        <translation>未写入任何内容。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ShellPanel</name>
@@ -27191,23 +27263,9 @@ Double-click for details</source>
 </context>
 <context>
     <name>viv::Shutdown</name>
-    <message numerus="yes">
-        <source>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln changes deleted or overwrote.</source>
-        <translation>
-            <numerusform>%1 的撤销历史未保存到磁盘。如果现在关闭，将无法恢复 %Ln 项更改所删除或覆盖的数据。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Close and discard the history</source>
-        <translation>关闭并丢弃历史</translation>
-    </message>
     <message>
         <source>Close without saving</source>
         <translation>不保存并关闭</translation>
-    </message>
-    <message>
-        <source>Quit and discard the history</source>
-        <translation>退出并丢弃历史</translation>
     </message>
     <message>
         <source>Moving labs to the background…</source>
@@ -27217,19 +27275,21 @@ Double-click for details</source>
         <source>Stopping the labs. Their data is kept.</source>
         <translation>正在停止实验集群。数据会保留。</translation>
     </message>
-    <message numerus="yes">
-        <source>You have %Ln unsaved changes (%1). Save or commit them, or close without saving.</source>
-        <translation>
-            <numerusform>您有 %Ln 项未保存的更改（%1）。请保存或提交，或者不保存直接关闭。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>An operation is still changing znodes. If you quit now, applications will see it half finished.</source>
-        <translation>仍有操作正在更改节点。如果现在退出，应用会看到只完成了一部分的结果。</translation>
-    </message>
     <message>
         <source>Quit anyway</source>
         <translation>仍然退出</translation>
+    </message>
+    <message>
+        <source>Close the connection “%1”?</source>
+        <translation>要关闭连接“%1”吗？</translation>
+    </message>
+    <message>
+        <source>Close anyway</source>
+        <translation>仍然关闭</translation>
+    </message>
+    <message>
+        <source>Quit Vivarium?</source>
+        <translation>要退出 Vivarium 吗？</translation>
     </message>
 </context>
 <context>
@@ -29177,6 +29237,10 @@ Click to see the tree just before.</source>
     <message>
         <source>%1 was saved, but another client had just recreated it. That client&apos;s value was overwritten, and undo cannot restore it.</source>
         <translation>%1 已保存，但其他客户端刚刚重新创建了该节点。对方的值已被覆盖，且无法通过撤销恢复。</translation>
+    </message>
+    <message>
+        <source>The edit of %1 was discarded, but it had already been sent, so the server may still save it. If it does, you can undo the change.</source>
+        <translation>已放弃对 %1 的编辑，但它已经发出，服务器仍可能保存它。如果保存了，您可以撤销该更改。</translation>
     </message>
 </context>
 <context>

@@ -9,15 +9,15 @@ namespace viv {
 
 using zk::client::Client;
 
-void setValueOf(Session& session, const std::string& path, zk::Buffer bytes, const zk::jute::Stat& read,
+WriteHandle setValueOf(Session& session, const std::string& path, zk::Buffer bytes, const zk::jute::Stat& read,
                 QObject* receiver, Session::Done<zk::jute::Stat> done) {
-    session.write([path, bytes = std::move(bytes), read, back = guarded(receiver, std::move(done))](
+    return session.write([path, bytes = std::move(bytes), read, back = guarded(receiver, std::move(done))](
                       Client& client) { zk::writes::setValueOf(client, path, bytes, read, back); });
 }
 
-void setAclOf(Session& session, const std::string& path, std::vector<zk::jute::Acl> acl,
+WriteHandle setAclOf(Session& session, const std::string& path, std::vector<zk::jute::Acl> acl,
               const zk::jute::Stat& read, QObject* receiver, Session::Done<zk::jute::Stat> done) {
-    session.write([path, acl = std::move(acl), read, back = guarded(receiver, std::move(done))](
+    return session.write([path, acl = std::move(acl), read, back = guarded(receiver, std::move(done))](
                       Client& client) { zk::writes::setAclOf(client, path, acl, read, back); });
 }
 

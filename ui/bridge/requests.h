@@ -9,9 +9,9 @@
 namespace viv {
 
 // See writes/overwrite.h.
-void setValueOf(Session& session, const std::string& path, zk::Buffer bytes, const zk::jute::Stat& read,
+WriteHandle setValueOf(Session& session, const std::string& path, zk::Buffer bytes, const zk::jute::Stat& read,
                 QObject* receiver, Session::Done<zk::jute::Stat> done);
-void setAclOf(Session& session, const std::string& path, std::vector<zk::jute::Acl> acl,
+WriteHandle setAclOf(Session& session, const std::string& path, std::vector<zk::jute::Acl> acl,
               const zk::jute::Stat& read, QObject* receiver, Session::Done<zk::jute::Stat> done);
 
 // See subtrees/quota.h. Where a quota above or below would contradict this one, a sentence says so.

@@ -55,6 +55,9 @@ Session::Session(zk::ensemble::Dialer& dialer, zk::client::Options options, Begi
         if (UnlockHold::existsFor(*this)) return relock_.start(kStatusEveryMs);
         setReadOnly(true);
     });
+    reportedObstacle_ = whyNot(Need::Write);
+    connect(this, &Session::statusChanged, this, &Session::reportAvailability);
+    connect(this, &Session::lockChanged, this, &Session::reportAvailability);
     makeFollower();
     if (begins == Begins::Now) dial();
 }
@@ -152,8 +155,20 @@ void Session::forgetUnresolvedWrites() {
     Q_EMIT unknownWritesChanged();
 }
 
-void Session::write(Work work) {
-    use([writer = writer_, work = std::move(work)](Client&) { work(*writer); });
+// Returns the error with which the write path reports an obstacle.
+static zk::Error errorOfObstacle(const Obstacle& obstacle) {
+    const auto code = obstacle.kind == Obstacle::Kind::Locked
+                          ? zk::client::toErrorCode(zk::jute::ErrorCode::NotReadOnly)
+                          : zk::writes::notApplied().code;
+    return {code, zk::Sentence::data(obstacle.text().toStdString())};
+}
+
+WriteHandle Session::write(Work work) {
+    const std::optional<Obstacle> obstacle = whyNot(Need::Write);
+    WriteHandle handle;
+    use([gate = makeWriteGate(writer_, handle, obstacle ? std::optional(errorOfObstacle(*obstacle)) : std::nullopt),
+         work = std::move(work)](Client&) { work(*gate); });
+    return handle;
 }
 
 std::shared_ptr<Client> Session::writer() const {

@@ -9,6 +9,8 @@
 
 #include "ensemble/ensemble.h"
 #include "ui/bridge/guarded.h"
+#include "ui/bridge/obstacle.h"
+#include "ui/bridge/write_gate.h"
 
 #include <functional>
 #include <memory>
@@ -45,6 +47,11 @@ class Session : public QObject {
     // Returns true if the connection is open, but no request has had a response for about a second.
     bool isWaiting() const;
     bool readOnly() const { return options_.readOnly; }
+    // Returns why a command with this need cannot run now, or nothing if it can.
+    std::optional<Obstacle> whyNot(Need need) const;
+    // Returns true if whyNot() has no objection. Otherwise emits commandRefused(). `refusal` is the first
+    // sentence of that message, such as "The ACL was not changed."
+    bool admits(Need need, const QString& refusal);
     // Sets the name by which the user knows the connection, and whether it is marked as production.
     void setLabel(const QString& name, bool production) { name_ = name, production_ = production; }
     const QString& name() const { return name_; }
@@ -63,6 +70,7 @@ class Session : public QObject {
     // connection.
     struct Absence {
         QString sentence, remedy; // the remedy as a button says it; empty: there is none
+        QString advice = {};      // What to do if there is no remedy, and waiting does not help.
         bool operator==(const Absence&) const = default;
     };
     const Absence& absence() const { return absence_; }
@@ -105,10 +113,12 @@ class Session : public QObject {
              Done<zk::jute::Stat> done);
     // For work of many requests: runs on the dialer's thread.
     void use(Work work);
-    // Like use(), but for work that writes. If a response is lost, the write's callback receives the true
-    // result after reconnecting. See writes/resolving_client.h.
-    void write(Work work);
-    // Returns the client that write() passes to its work. Call it only from work on the dialer's thread.
+    // Like use(), but for work that writes. Its requests never wait for a connection: they fail if whyNot()
+    // objects now, or if the connection is lost before they are sent (write_gate.h). If a response is lost,
+    // the write's callback receives the true result after reconnecting (writes/resolving_client.h).
+    WriteHandle write(Work work);
+    // Returns the client that checks lost writes. Unlike with write(), its requests wait for a connection, so
+    // the user must be able to see and cancel them. Call it only from work on the dialer's thread.
     std::shared_ptr<zk::client::Client> writer() const;
     // Returns the paths of the writes whose result has not been checked yet.
     const std::vector<std::string>& unknownWrites() const { return unknownWrites_; }
@@ -132,6 +142,10 @@ class Session : public QObject {
   Q_SIGNALS:
     void statusChanged();
     void lockChanged();
+    // Emitted when whyNot() may have another result.
+    void availabilityChanged();
+    // Emitted by admits(), so that the session's tab shows the message.
+    void commandRefused(const QString& message);
     void unknownWritesChanged();
     void identified(); // as one more: what was refused may be allowed now
     void watchFired(zk::jute::EventType type, const std::string& path);
@@ -145,6 +159,7 @@ class Session : public QObject {
     void dial();
     void renew();
     void poll();
+    void reportAvailability();
     void take(const zk::client::Status& status);
     // A watcher to leave on the znode, and what to call if it was not left after all. Both null where one
     // stands.
@@ -170,6 +185,7 @@ class Session : public QObject {
     std::vector<Work> early_; // before there is a connection
     zk::client::Status status_;
     Absence absence_;
+    std::optional<Obstacle> reportedObstacle_;
     QString name_;
     bool production_ = false;
     int generation_ = 0; // of the connection; what an older one still tells is not heard

@@ -23,7 +23,9 @@ inline bool isOutside(QString text) {
                               "Close this",
                               "Close the connection",
                               "Close the lab",
+                              "Close anyway",
                               "Close without",
+                              "Start all",
                               "Start a lab",
                               "New lab",
                               "Classroom",
@@ -35,6 +37,7 @@ inline bool isOutside(QString text) {
                               "Theme: Next",
                               "Edit connection",
                               "Open a recording",
+                              "Open a copy of the data", // Its dialog leads back to the one that has this button.
                               "Unlock",
                               "Take a lesson",
                               "Save to a file",
@@ -108,14 +111,15 @@ class Tamer : public QObject {
         // A few rounds: its buttons may become enabled once it has asked the server.
         if (times > 12) return dialog->close(), void();
         QList<QPointer<QLineEdit>> lines; // Filling one field of a comparison replaces those of its review.
+        // The widgets of a child dialog are handled with that dialog. Those of a file dialog must not be used.
         for (QLineEdit* line : dialog->findChildren<QLineEdit*>())
-            lines += line;
+            if (line->window() == dialog) lines += line;
         for (const auto& line : lines)
             if (line && line->isEnabled() && !line->isReadOnly() && line->text().isEmpty())
                 line->setText(QStringLiteral("config"));
         QList<QPointer<QAbstractButton>> buttons;
         for (QAbstractButton* button : dialog->findChildren<QAbstractButton*>())
-            buttons += button;
+            if (button->window() == dialog) buttons += button;
         for (const auto& button : buttons) {
             if (!alive || !alive->isVisible()) return;
             if (!button || !button->isVisible() || !button->isEnabled() || leaves(*button) ||

@@ -116,6 +116,10 @@ void Browser::setSession(Session* session) {
     chrootKnown_ = session->options().connect.chroot.empty();
     connect(session, &Session::statusChanged, this, &Browser::lookForChroot);
     connect(session, &Session::lockChanged, this, &Browser::showBand);
+    connect(session, &Session::commandRefused, this, [this, session](const QString& message) {
+        // The notice outlasts a lost connection, because the user may expect the command to run afterwards.
+        say(message)->until(session, &Session::lockChanged);
+    });
     static_cast<QVBoxLayout*>(layout())->insertWidget(1, new UnknownWritesBar(*session, this));
     followDrafts();
     Journal& journal = Journal::of(*session);

@@ -168,7 +168,8 @@ void ChangesPanel::makePending() {
     connect(commit_, &QPushButton::clicked, this, [this] { reviewPendingChanges(browser_->tree()); });
     addButtonCommand(*commit_, {.id = "changes.commit",
                                 .text = tr("Commit the pending changes"),
-                                .section = MenuSection::EditPending});
+                                .section = MenuSection::EditPending})
+        ->require(Need::Review, [this] { return session_.data(); });
     addButtonCommand(*clear_, {.id = "changes.discard",
                                .text = tr("Discard the pending changes"),
                                .section = MenuSection::EditPending});
@@ -194,7 +195,7 @@ void ChangesPanel::setBrowser(Browser* browser) {
     if (session == session_ && session != nullptr) return enable();
     if (session_) PendingChanges::of(*session_).disconnect(this), session_->disconnect(this);
     session_ = session;
-    if (session != nullptr) connect(session, &Session::lockChanged, this, &ChangesPanel::enable);
+    if (session != nullptr) connect(session, &Session::availabilityChanged, this, &ChangesPanel::enable);
     PendingChanges* const pending = session != nullptr ? &PendingChanges::of(*session) : nullptr;
     draftRows_->setSourceModel(session != nullptr ? &Drafts::of(*session) : nullptr);
     pendingRows_->setSourceModel(pending);

@@ -22,6 +22,8 @@ class DownloadReview : public Review {
     const QString& resultText() const { return resultText_; }
 
   protected:
+    // The values have been read when the plan is ready.
+    Needs needs() const override { return {{session(), stage() == Stage::Reading ? Need::Read : Need::Nothing}}; }
     void produce() override;
     void confirm() override;
 

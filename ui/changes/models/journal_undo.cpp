@@ -5,6 +5,7 @@
 #include "ui/changes/models/known_folders.h"
 #include "ui/changes/models/plan_run.h"
 #include "undo/reversal.h"
+#include "writes/lost_write.h"
 
 #include <algorithm>
 
@@ -48,8 +49,8 @@ QString Journal::whyNot(int row) const {
                              entry.kind == Kind::Delete || entry.kind == Kind::Write;
     if (wantsImages && !entry.before)
         return tr("No copy of the previous state of %1 was kept.").arg(rootsText(entry.roots));
-    if (session_.readOnly() && !needsUndoReview(entry)) // A review offers to unlock the connection.
-        return tr("Changes cannot be undone on a read-only connection.");
+    if (const auto obstacle = session_.whyNot(needsUndoReview(entry) ? Need::Review : Need::Write))
+        return oneAfterTheOther({tr("The change cannot be undone now."), obstacle->text()});
     if (std::any_of(entries_.begin(), entries_.end(),
                     [](const Entry& each) { return each.stage == Stage::InProgress; }))
         return tr("Another change is being undone. Try again in a moment.");
@@ -129,6 +130,10 @@ void Journal::undoAlone(const Entry& entry, bool asks) {
     connect(&session_, &Session::renewed, planning, [planned, path = entry.roots.front()] {
         planned(Failure{OperationType::Read, path, refusal(ErrorCode::SessionExpired, {})});
     });
+    // No dialog shows this undo, so it must not wait for a connection.
+    connect(&session_, &Session::availabilityChanged, planning, [this, planned, path = entry.roots.front()] {
+        if (session_.whyNot(Need::Read)) planned(Failure{OperationType::Read, path, zk::writes::notApplied()});
+    });
     session_.use([change = zk::undo::Change(entry), planned](zk::client::Client& client) {
         zk::undo::planReversal(client, change, {}, planned);
     });
@@ -148,11 +153,13 @@ void Journal::applyAlone(int id, plan::Plan made) {
             return Q_EMIT journal.previewAsked(id);
         }
 
-        const zk::Error error =
-            result.errors.empty() ? refusal(ErrorCode::SessionExpired, {}) : result.errors.begin()->second;
+        const zk::Error error = result.errors.empty() ? zk::writes::notApplied() : result.errors.begin()->second;
         journal.fail(id, {failure.operationType, failure.path, error});
     };
-    new PlanRun(session_, std::make_shared<const plan::Plan>(std::move(made)), {record});
+    auto* run = new PlanRun(session_, std::make_shared<const plan::Plan>(std::move(made)), {record});
+    connect(run, &PlanRun::progressed, run, [run] {
+        if (run->result().progress.stage == plan::Progress::Stage::Waiting) run->stop();
+    });
 }
 
 void Journal::undoQuota(const Entry& entry) {

@@ -39,11 +39,6 @@ QString MoveReview::destinationProblem(const std::string& root) const {
     return {};
 }
 
-Session* MoveReview::lockedSession() const {
-    if (Session* destination = CopyReview::lockedSession()) return destination;
-    return origin() != nullptr && origin()->readOnly() ? origin() : nullptr;
-}
-
 void MoveReview::limitTo(PathSet paths) {
     editRequest().adjust = [wanted = std::move(paths)](plan::Plan& made) {
         plan::selectIf(
@@ -96,7 +91,7 @@ QStringList MoveReview::notes() const {
 }
 
 bool MoveReview::canApply() const {
-    return deletion_ && origin() != nullptr && !origin()->readOnly() && CopyReview::canApply();
+    return deletion_ && origin() != nullptr && CopyReview::canApply();
 }
 
 bool MoveReview::needsTypedCount() const {
@@ -154,6 +149,13 @@ void MoveReview::listRemainder(const RunResult& copy, const RunResult& deletion)
         ZnodeEdits::of(*origin()).followMove(sourceRoots(), request().roots, ZnodeEdits::of(*session()));
     Q_EMIT worked();
     if (deletion.applied() == originals()->size() && copy.hasSucceeded()) return succeed(copy);
+
+    // Stop must not wait for a connection.
+    if (isStopped(stopped()) && origin()->whyNot(Need::Read))
+        return report(oneAfterTheOther({runResultText(deletion),
+                                        Review::tr("The copy was kept, and some znodes may remain at %1.")
+                                            .arg(request().source)}),
+                      problemsOf(copy));
 
     setStage(Stage::Applying, Review::tr("Listing the znodes that remain at the source…"));
     const auto found =

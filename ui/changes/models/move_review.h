@@ -18,7 +18,6 @@ class MoveReview : public CopyReview {
     bool hasOnlyDeleted() const { return hasOnlyDeleted_; }
 
     Session* secondSession() const override { return origin(); }
-    Session* lockedSession() const override;
     QStringList notes() const override;
     std::size_t count() const override { return Review::count() + plan().summary.identical; }
     bool canApply() const override;
@@ -26,6 +25,7 @@ class MoveReview : public CopyReview {
     Undoability undoability() const override;
 
   protected:
+    Needs needs() const override { return {{session(), Need::Write}, {origin(), Need::Write}}; }
     QString destinationProblem(const std::string& root) const override;
     void prepare(plan::WriteRequest& write) override;
     void confirm() override;

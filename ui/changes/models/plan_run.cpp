@@ -16,7 +16,7 @@ PlanRun::PlanRun(Session& session, std::shared_ptr<const plan::Plan> applied, Op
 
     const auto start = [executor = executor_](zk::client::Client& client) { executor->start(client); };
     if (result_.plan->summary.isAtomic)
-        session.write(start);
+        transaction_ = session.write(start);
     else
         session.use(start);
 
@@ -35,10 +35,12 @@ PlanRun::PlanRun(Session& session, std::shared_ptr<const plan::Plan> applied, Op
 
 PlanRun::~PlanRun() {
     *stopped_ = true;
+    transaction_.withdraw();
 }
 
 void PlanRun::stop() {
     *stopped_ = true;
+    transaction_.withdraw();
     session_.use([executor = executor_](zk::client::Client& client) { executor->stop(client); });
 }
 

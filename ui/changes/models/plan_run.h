@@ -39,14 +39,16 @@ class PlanRun : public QObject {
         std::optional<Operation> operation = {}; // If set, the run is logged.
     };
 
-    // Starts at once. The plan must not be modified afterwards.
+    // Starts at once. The plan must not be modified afterwards. Without a connection, a transaction fails, and
+    // any other plan waits, so the caller must show the run and offer to stop it.
     PlanRun(Session& session, std::shared_ptr<const plan::Plan> applied, Options options);
     // Stops the run, and leaves its log for recovery.
     ~PlanRun() override;
 
     const RunResult& result() const { return result_; }
-    // Sends no further writes. A transaction cannot be stopped.
+    // Sends no further writes. Those that have been sent may still be applied.
     void stop();
+    bool isStopped() const { return *stopped_; }
 
   Q_SIGNALS:
     // Emitted when result() has changed. If the run has ended, some writes have yet to be verified.
@@ -62,6 +64,7 @@ class PlanRun : public QObject {
     const Options options_;
     const std::shared_ptr<std::atomic<bool>> stopped_ = std::make_shared<std::atomic<bool>>(false);
     const std::shared_ptr<plan::Executor> executor_; // It is used on the session's thread only.
+    WriteHandle transaction_;
     Journal::Log log_;
     RunResult result_;
 };

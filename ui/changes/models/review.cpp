@@ -61,7 +61,7 @@ Review::Review(Session& session, ReviewRequest request)
     });
 
     connect(&session, &Session::lockChanged, this, &Review::changed);
-    connect(&session, &Session::statusChanged, this, &Review::changed);
+    connect(&session, &Session::availabilityChanged, this, &Review::changed);
     connect(&session, &Session::renewed, this, [this] {
         if (stage_ == Stage::Reading || stage_ == Stage::Checking) start();
     });
@@ -216,15 +216,22 @@ std::vector<Review::Option> Review::options() {
 }
 
 Session* Review::lockedSession() const {
-    return session_ && session_->readOnly() && request_.kind != Kind::Download ? session_.data() : nullptr;
+    for (const auto& [used, need] : needs())
+        if (used != nullptr && need == Need::Write && used->readOnly()) return used;
+    return nullptr;
 }
 
-Session* Review::disconnectedSession() const {
-    return session_ && !session_->connected() ? session_.data() : nullptr;
+Session* Review::unavailableSession() const {
+    for (const auto& [used, need] : needs()) {
+        const std::optional<Obstacle> obstacle = used != nullptr ? used->whyNot(need) : std::nullopt;
+        if (obstacle && obstacle->kind == Obstacle::Kind::Unavailable) return used;
+    }
+    return nullptr;
 }
 
 bool Review::canApply() const {
-    if (stage_ != Stage::Ready || !session_ || session_->readOnly() || plan().needsAclChoice()) return false;
+    if (stage_ != Stage::Ready || !session_ || plan().needsAclChoice()) return false;
+    if (lockedSession() != nullptr || unavailableSession() != nullptr) return false;
 
     // Only the user may split a transaction.
     if (!plan().transaction.empty() && !model_->dropped().empty()) return false;
@@ -336,7 +343,7 @@ void Review::watchRun(PlanRun* run, const std::function<void(const RunResult&)>&
     connect(run, &PlanRun::progressed, this, [this, run] {
         const RunResult& result = run->result();
         if (result.progress.hasEnded()) return report(runResultText(result), problemsOf(result));
-        setStage(Stage::Applying, runProgressText(result));
+        setStage(Stage::Applying, run->isStopped() ? runStoppingText(result) : runProgressText(result));
     });
     connect(run, &PlanRun::finished, this, [this, run, then] {
         run_.clear();
@@ -416,13 +423,17 @@ void Review::report(const QString& text, std::vector<Annotation> problems) {
 }
 
 bool Review::stop() {
-    if (stage_ == Stage::Applying && run_ && !run_->result().plan->summary.isAtomic) {
-        *stopped_ = true;
+    *stopped_ = true;
+    if (stage_ == Stage::Applying && run_ && !run_->isStopped()) {
         run_->stop();
-        return false;
+
+        // A transaction has no partial result to show.
+        if (!run_->result().plan->summary.isAtomic) {
+            setStage(Stage::Applying, runStoppingText(run_->result()));
+            return false;
+        }
     }
 
-    *stopped_ = true;
     attempt_ = std::make_unique<QObject>();
     model_->setEditable(false);
     return true;

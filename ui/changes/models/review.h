@@ -95,7 +95,8 @@ class Review : public QObject {
     virtual void start();
     // Applies the selected rows, if canApply() is true.
     void apply();
-    // Stops whatever is in progress. Returns false if a result will follow that the user should see.
+    // Stops whatever is in progress. Returns false if a result will follow that the user should see. A second
+    // call returns true, so that a server that does not respond cannot keep the review open.
     virtual bool stop();
 
     // Returns the session, or null if it has been closed.
@@ -131,9 +132,11 @@ class Review : public QObject {
     using ValueReader = std::function<zk::Result<zk::Buffer>(const std::string& path)>;
     virtual ValueReader valueReader() const { return {}; }
     // Returns a connection that must be unlocked before the plan can be applied, or null.
-    virtual Session* lockedSession() const;
-    // Returns a connection that the review needs and that is not connected, or null.
-    virtual Session* disconnectedSession() const;
+    Session* lockedSession() const;
+    // Returns a connection that the review needs and that is unavailable, or null.
+    Session* unavailableSession() const;
+    // Returns true if the user has stopped the run, which still waits for the responses to its last writes.
+    bool isStopping() const { return stage_ == Stage::Applying && run_ && run_->isStopped(); }
 
     virtual bool canApply() const;
     virtual bool canRetry() const { return stage_ == Stage::Ended && !run_ && !isComplete_; }
@@ -162,6 +165,9 @@ class Review : public QObject {
     void succeeded();
 
   protected:
+    // Returns the sessions that the review uses, and what it needs from each. A closed session is null.
+    using Needs = std::vector<std::pair<Session*, Need>>;
+    virtual Needs needs() const { return {{session(), Need::Write}}; }
     // Starts making the plan. An override must lead to planWith() or setStage().
     virtual void produce() { planWith(request_.produce); }
     // Called when the user has confirmed the plan. An override may check something before runPlan().

@@ -269,10 +269,6 @@ QStringList reviewWarnings(const Review& review) {
 
 QString reviewBannerText(const Review& review) {
     if (review.stage() == Review::Stage::Ended) return review.status();
-    if (review.stage() == Review::Stage::Reading || review.stage() == Review::Stage::Checking)
-        if (const Session* absent = review.disconnectedSession())
-            return Review::tr("Waiting for “%1”, which is not connected. Its tab shows the reason.")
-                .arg(absent->name());
     if (review.stage() != Review::Stage::Ready || review.session() == nullptr) return {};
 
     QStringList sentences{review.status()};
@@ -364,6 +360,12 @@ QString runProgressText(const RunResult& result) {
     else if (result.progress.count(plan::Outcome::NotAttempted) == 0 && result.plan->summary.counterSteps > 0)
         sentences += Review::tr("Advancing the sequence counters…");
     return oneAfterTheOther(sentences);
+}
+
+QString runStoppingText(const RunResult& result) {
+    return oneAfterTheOther(
+        {appliedRowsText(result),
+         Review::tr("The operation is stopping. Writes that are already in progress may still be applied.")});
 }
 
 QString runResultText(const RunResult& result) {

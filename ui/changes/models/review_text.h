@@ -25,6 +25,8 @@ QString rowAclText(const plan::Row& row);
 
 // These describe a run that is in progress, and one that has ended.
 QString runProgressText(const RunResult& result);
+// Describes a run that the user has stopped, and that has not ended yet.
+QString runStoppingText(const RunResult& result);
 QString runResultText(const RunResult& result);
 // Lists the rows that have failed, followed by the skipped ones. `dropped` is ReviewModel::dropped().
 std::vector<Annotation> runProblems(const RunResult& result, const std::set<std::size_t>& dropped);

@@ -106,11 +106,7 @@ CopyReview::CopyReview(Session& from, Session& to, const std::map<std::string, s
     for (const std::string& root : sourceRoots_)
         editRequest().roots.push_back(targets.at(root));
     editRequest().source = from.describe(displayedName(rootsText(sourceRoots_).toStdString()));
-    if (&from != &to) connect(&from, &Session::statusChanged, this, &Review::changed);
-}
-
-Session* CopyReview::disconnectedSession() const {
-    return origin_ && !origin_->connected() ? origin_.data() : SourceReview::disconnectedSession();
+    if (&from != &to) connect(&from, &Session::availabilityChanged, this, &Review::changed);
 }
 
 std::vector<Review::Option> CopyReview::options() {

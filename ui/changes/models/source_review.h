@@ -54,10 +54,10 @@ class CopyReview : public SourceReview {
     std::vector<Option> options() override;
     std::vector<Field> fields() override;
     QStringList notes() const override;
-    Session* disconnectedSession() const override;
     const std::vector<std::string>& sourceRoots() const { return sourceRoots_; }
 
   protected:
+    Needs needs() const override { return {{origin(), Need::Read}, {session(), Need::Write}}; }
     // Returns why a root of the source cannot be written at this valid path, or an empty string.
     virtual QString destinationProblem(const std::string& /*root*/) const { return {}; }
 

@@ -17,6 +17,7 @@ UndoMoveReview::UndoMoveReview(const RecordedChange& removal, const RecordedChan
     editRequest().source = destination_;
 
     connect(copy.session, &Session::lockChanged, this, &Review::changed);
+    connect(copy.session, &Session::availabilityChanged, this, &Review::changed);
     connect(copy.session, &QObject::destroyed, this, [this] {
         if (stage() != Stage::Applying) discardPlan();
         report(Review::tr("The connection has been closed."), {});

@@ -19,6 +19,8 @@ class UndoMoveReview : public Review {
     bool needsTypedCount() const override;
 
   protected:
+    // If the copy's connection is locked, the copy stays.
+    Needs needs() const override { return {{session(), Need::Write}, {copy_.session, Need::Read}}; }
     void produce() override;
     void confirm() override;
     void conclude(const RunResult& result) override;

@@ -254,6 +254,12 @@ void ZnodeEdit::replace(zk::Buffer bytes) {
 }
 
 void ZnodeEdit::discard() {
+    if (writing_ && writing_->handle.withdraw()) writing_.reset();
+    if (writing_)
+        Q_EMIT refused(tr("The edit of %1 was discarded, but it had already been sent, so the server may still "
+                          "save it. If it does, you can undo the change.")
+                           .arg(fromUtf8(path_)));
+
     resetEdit();
     if (document_->raw() == base_.bytes)
         setDocument(document_);
@@ -346,8 +352,18 @@ void ZnodeEdit::write(const Ready& ready) {
     setValue(ready, WriteKind::IfUnchanged);
 }
 
+// Returns true if the session accepts a write now. Otherwise reports why not, and keeps the edit.
+bool ZnodeEdit::checkWritable() {
+    const std::optional<Obstacle> obstacle = session_.whyNot(Need::Write);
+    if (!obstacle) return true;
+
+    stopMerging();
+    Q_EMIT refused(tr("%1 was not saved. %2").arg(fromUtf8(path_), obstacle->text()));
+    return false;
+}
+
 void ZnodeEdit::setValue(const Ready& ready, WriteKind kind) {
-    if (!isCurrent(ready->count)) return;
+    if (!isCurrent(ready->count) || !checkWritable()) return;
     if (writing_) {
         next_ = ready->bytes == writing_->ready->bytes ? nullptr : ready;
         return;
@@ -366,23 +382,27 @@ void ZnodeEdit::setValue(const Ready& ready, WriteKind kind) {
             if (latest) writing->replaced.emplace(latest->bytes);
         });
     }
-    setValueOf(session_, path_, ready->bytes, expected, this,
-               [this](const zk::Result<zk::jute::Stat>& result) { onWriteResponse(result); });
+    writing_->handle = setValueOf(session_, path_, ready->bytes, expected, this,
+               [this, writing = writing_](const zk::Result<zk::jute::Stat>& result) {
+                   if (writing == writing_) onWriteResponse(result); // Otherwise it has been withdrawn.
+               });
 }
 
 void ZnodeEdit::recreate(const Ready& ready) {
-    if (writing_ || !isCurrent(ready->count)) return;
+    if (writing_ || !isCurrent(ready->count) || !checkWritable()) return;
     const Image znode{path_, ready->bytes, acl_, base_.stat};
     if (acl_.empty() || hidesAcl(znode))
         return Q_EMIT refused(tr("%1 was not recreated, because its complete ACL is not known. Create the "
                                  "znode in the tree, and then save your edit.")
                                   .arg(fromUtf8(path_)));
     beginWrite(ready, WriteKind::Recreate);
-    createWithParents(session_, creationOf(znode), this, [this](const auto& result) {
+    const auto created = [this, writing = writing_](const auto& result) {
+        if (writing != writing_) return; // It has been withdrawn.
         if (!result) return onWriteResponse(result.error());
         onWriteResponse(result->znode.stat);
         readAcl();
-    });
+    };
+    writing_->handle = createWithParents(session_, creationOf(znode), this, created);
 }
 
 void ZnodeEdit::beginWrite(const Ready& ready, WriteKind kind) {

@@ -80,7 +80,9 @@ class ZnodeEdit : public QObject {
     // returns to automatic detection. Emits decodingFailed() if the settings do not fit the value.
     void readAs(const std::optional<Reading>& wanted);
     void replace(zk::Buffer bytes); // Replaces the contents as an unsaved edit.
-    void discard();                 // Discards the edit, and shows the server's value.
+    // Discards the edit, and shows the server's value. A write of the edit is withdrawn. If it has already been
+    // sent, refused() reports that, and isWriting() remains true.
+    void discard();
     // Like discard(), but keeps the edit for undoDiscard() until the value is edited again.
     void discardUndoably();
     // Restores the discarded edit with its original base. Returns false if there is none.
@@ -196,9 +198,11 @@ class ZnodeEdit : public QObject {
         WriteKind kind = WriteKind::IfUnchanged;
         std::optional<zk::Buffer> replaced = {}; // For AnyVersion, the value just before the write.
         bool needsReload = false;                // True if a change was reported during the write.
+        WriteHandle handle = {};
     };
     void receiveData(zk::client::Data read);
     void decodeBase(Job job = Job::ReplacesTyped);
+    bool checkWritable();
     void setValue(const Ready& ready, WriteKind kind);
     void beginWrite(const Ready& ready, WriteKind kind);
     void decode(std::size_t bytes, std::function<Decoded()> work, Job job = Job::ReplacesTyped);

@@ -12,6 +12,7 @@
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/connections/views/lock_button.h"
+#include "ui/connections/views/obstacle_bar.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
@@ -118,6 +119,8 @@ void ReviewDialog::setReview(std::unique_ptr<Review> review) {
     column->addWidget(list_, 1);
     addNotes(*column);
     addOptions(*column, false);
+    obstacle_ = new ObstacleBar(body_);
+    column->addWidget(obstacle_);
     addButtons(*column);
     static_cast<QBoxLayout*>(layout())->addWidget(body_, 1);
 
@@ -348,6 +351,7 @@ void ReviewDialog::refresh() {
     progress_->setRange(0, total);
     progress_->setValue(done);
 
+    obstacle_->setSession(hasEnded && !review_->canRetry() ? nullptr : review_->unavailableSession());
     showInputs();
     showAclRule();
     showButtons();
@@ -434,7 +438,7 @@ void ReviewDialog::showButtons() {
     if (shownStage_ < Review::Stage::Applying)
         cancel_->setText(review_->request().isComparison ? tr("Close") : tr("Cancel"));
     else
-        cancel_->setText(hasEnded || kind == Review::Kind::Commit ? tr("Close") : tr("Stop"));
+        cancel_->setText(hasEnded || review_->isStopping() ? tr("Close") : tr("Stop"));
     retry_->setVisible(review_->canRetry());
 
     const bool isConfirmed =

@@ -18,6 +18,7 @@ class QScrollArea;
 
 namespace viv {
 
+class ObstacleBar;
 class ReviewList;
 
 class ReviewDialog : public QDialog {
@@ -78,6 +79,7 @@ class ReviewDialog : public QDialog {
     std::vector<QLineEdit*> fields_;
     std::map<std::size_t, QCheckBox*> options_; // The key is the index in Review::options().
     ReviewList* list_ = nullptr;
+    ObstacleBar* obstacle_ = nullptr;
     QScrollArea* notesArea_ = nullptr;
     QProgressBar* progress_ = nullptr;
     QLineEdit* typed_ = nullptr;

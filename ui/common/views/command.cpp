@@ -1,5 +1,6 @@
 #include "ui/common/views/command.h"
 
+#include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/icons.h"
 
@@ -60,7 +61,8 @@ CommandAction::CommandAction(QWidget& owner, const CommandDefinition& definition
     setCheckable(bool(checked_));
 
     connect(this, &QAction::triggered, &owner, [this, run = definition.run] {
-        if (run && (!enabled_ || enabled_())) run(); // The state may have changed while a menu was open.
+        // The state may have changed while a menu was open.
+        if (run && (!enabled_ || enabled_()) && isAdmitted()) run();
     });
     if (checked_) connect(this, &QAction::triggered, this, &CommandAction::refresh);
 
@@ -83,7 +85,34 @@ quint64 CommandAction::revision() {
     return registeredCommands().revision;
 }
 
+CommandAction* CommandAction::require(Need need, std::function<Session*()> session) {
+    need_ = need;
+    session_ = std::move(session);
+    if (!enabled_) enabled_ = [] { return true; };
+    return this;
+}
+
+std::optional<Obstacle> CommandAction::obstacle() const {
+    const Session* const target = session();
+    return target != nullptr ? target->whyNot(need_) : std::nullopt;
+}
+
+// Returns true if the session allows the command. Otherwise its tab shows the reason.
+bool CommandAction::isAdmitted() const {
+    Session* const target = session();
+    return target == nullptr || target->admits(need_, tr("“%1” is not available now.").arg(title().remove(u'…')));
+}
+
 void CommandAction::refresh() {
+    const std::optional<Obstacle> found = obstacle();
+    if (need_ != Need::Nothing) setToolTip(found ? found->text() : QString());
+    if (!found) return refreshForShortcut();
+
+    setEnabled(false);
+    connect(session(), &Session::availabilityChanged, this, &CommandAction::refresh, Qt::UniqueConnection);
+}
+
+void CommandAction::refreshForShortcut() {
     if (enabled_) setEnabled(enabled_());
     if (checked_) setChecked(checked_());
 }
@@ -135,9 +164,9 @@ CommandAction* CommandSet::addChoice(QAnyStringView id, const QString& text, std
         owner, {id, text, nullptr, "", section, group, context, enabled, std::move(checked), std::move(run)});
 }
 
-void CommandSet::addButton(QAbstractButton& button, QAnyStringView id, const QString& text,
+CommandAction* CommandSet::addButton(QAbstractButton& button, QAnyStringView id, const QString& text,
                            QAnyStringView keys) const {
-    addButtonCommand(button, {id, text, nullptr, keys, section, group, context});
+    return addButtonCommand(button, {id, text, nullptr, keys, section, group, context});
 }
 
 CommandAction* findCommand(const QWidget& widget, QAnyStringView id) {
@@ -174,15 +203,21 @@ CommandAction* addButtonCommand(QAbstractButton& button, CommandDefinition defin
     return addCommand(*button.parentWidget(), definition);
 }
 
-void showCommandMenu(QWidget& owner, const QPoint& position) {
+QMenu& makeContextMenu(QWidget& owner) {
     auto* menu = new QMenu(&owner);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addActions(owner.actions());
-    refreshOnShow(*menu);
-    menu->popup(position);
+    return *menu;
+}
+
+void showCommandMenu(QWidget& owner, const QPoint& position) {
+    QMenu& menu = makeContextMenu(owner);
+    menu.addActions(owner.actions());
+    refreshOnShow(menu);
+    menu.popup(position);
 }
 
 void refreshOnShow(QMenu& menu) {
+    menu.setToolTipsVisible(true); // They explain why a command is disabled.
     QObject::connect(&menu, &QMenu::aboutToShow, &menu, [&menu] {
         for (QAction* action : menu.actions())
             if (auto* command = qobject_cast<CommandAction*>(action)) command->refresh();

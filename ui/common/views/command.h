@@ -3,16 +3,20 @@
 // widgets in the window. GUI thread only.
 #pragma once
 
+#include "ui/bridge/obstacle.h"
 #include "ui/common/models/shortcuts.h"
 
 #include <QAction>
 
 #include <functional>
+#include <optional>
 
 class QAbstractButton;
 class QMenu;
 
 namespace viv {
+
+class Session;
 
 // The sections of the menu bar, in their order. The first word of a name is its menu. A section for which
 // submenuTitle() returns a title is a submenu.
@@ -101,8 +105,17 @@ class CommandAction : public QAction {
     // Returns a number that changes whenever a command is created or deleted.
     static quint64 revision();
 
-    // Evaluates the definition's `enabled` and `checked`.
+    // Declares what the command needs from the session on which it would run. `session` may return null. While
+    // Session::whyNot() objects, the command does not run, and menus show it as disabled. Returns this.
+    CommandAction* require(Need need, std::function<Session*()> session);
+    Need need() const { return need_; }
+    // Returns why the session prevents the command now, or nothing.
+    std::optional<Obstacle> obstacle() const;
+
+    // Evaluates the definition's `enabled` and `checked`, and obstacle().
     void refresh();
+    // Like refresh(), but an obstacle does not disable the command, so that its shortcut can report it.
+    void refreshForShortcut();
     // Returns true if the user can run the command now. Call refresh() first.
     bool isAvailable() const { return isEnabled() && isInContext(); }
     // Returns false if the command needs a visible owner, and its owner is hidden or disabled.
@@ -126,7 +139,12 @@ class CommandAction : public QAction {
     const QList<QKeySequence> defaultKeys;
 
   private:
+    Session* session() const { return session_ ? session_() : nullptr; }
+    bool isAdmitted() const;
+
     std::function<bool()> enabled_, checked_;
+    Need need_ = Need::Nothing;
+    std::function<Session*()> session_;
     QString shortText_, fullText_; // They are empty unless shortenInMenus() has been called.
 };
 
@@ -146,7 +164,7 @@ struct CommandSet {
     CommandAction* add(QAnyStringView id, const QString& text, const char* icon, QAnyStringView keys,
                        std::function<void()> run, const std::function<bool()>& condition = {}) const;
     // Registers a command that clicks `button`. See addButtonCommand().
-    void addButton(QAbstractButton& button, QAnyStringView id, const QString& text,
+    CommandAction* addButton(QAbstractButton& button, QAnyStringView id, const QString& text,
                    QAnyStringView keys = {}) const;
     // Registers a command that has a check mark while `checked` returns true.
     CommandAction* addChoice(QAnyStringView id, const QString& text, std::function<void()> run,
@@ -164,6 +182,10 @@ QString standardKeys(Shortcut key);
 // hidden. If the definition has no text, the command has the button's current text. The owner is the button,
 // or the parent of a tool button.
 CommandAction* addButtonCommand(QAbstractButton& button, CommandDefinition definition);
+
+// Returns an empty menu that deletes itself when it closes. Open it with QMenu::popup(). Unlike exec(), that
+// is safe if `owner` is deleted while the menu is open.
+QMenu& makeContextMenu(QWidget& owner);
 
 // Opens a context menu with the commands that `owner` has registered, at a global position.
 void showCommandMenu(QWidget& owner, const QPoint& position);

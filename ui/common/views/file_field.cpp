@@ -1,9 +1,9 @@
 #include "ui/common/views/file_field.h"
 
 #include "ui/common/views/buttons.h"
+#include "ui/common/views/file_dialog.h"
 #include "ui/common/views/style.h"
 
-#include <QFileDialog>
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QToolButton>
@@ -22,11 +22,10 @@ FileField::FileField(const QString& name, const QString& placeholder, const QStr
         (filter.isEmpty() ? tr("Choose a directory: %1") : tr("Choose a file: %1")).arg(name), this);
     connect(line_, &QLineEdit::textChanged, this, &FileField::changed);
     connect(choose, &QToolButton::clicked, this, [this, name, filter] {
-        const QString chosen =
-            filter.isEmpty()
-                ? QFileDialog::getExistingDirectory(this, name, line_->text())
-                : QFileDialog::getOpenFileName(this, name, line_->text(), filter + tr(";;All files (*)"));
-        if (!chosen.isEmpty()) line_->setText(chosen);
+        const FileRequest request =
+            filter.isEmpty() ? FileRequest{FileRequest::Kind::Directory, name, {}, line_->text()}
+                             : FileRequest{FileRequest::Kind::File, name, filter + tr(";;All files (*)"), line_->text()};
+        chooseFiles(*this, request, [this](const QString& chosen) { line_->setText(chosen); });
     });
     auto* row = makeInnerRow(this, 4);
     row->addWidget(line_, 1);

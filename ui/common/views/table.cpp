@@ -3,6 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/models/name_display.h"
 #include "ui/common/models/table_model.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 
@@ -189,7 +190,7 @@ void Table::contextMenuEvent(QContextMenuEvent* event) {
     const QModelIndex cell =
         event->reason() == QContextMenuEvent::Keyboard ? currentIndex() : indexAt(event->pos());
     if (!cell.isValid()) return;
-    QMenu menu(this);
+    QMenu& menu = makeContextMenu(*this);
     if (menuEntries_) menuEntries_(menu, cell);
     if (isSortingEnabled()) {
         QMenu* const sorting = menu.addMenu(tr("Sort by"));
@@ -208,7 +209,7 @@ void Table::contextMenuEvent(QContextMenuEvent* event) {
     copy->setEnabled(text.has_value());
     menu.addAction(selectedRowNumbers().size() > 1 ? tr("Copy rows") : tr("Copy row"), this,
                    &Table::copyRows);
-    menu.exec(event->globalPos());
+    menu.popup(event->globalPos());
 }
 
 } // namespace viv

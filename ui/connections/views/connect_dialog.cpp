@@ -7,6 +7,7 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
+#include "ui/common/views/file_dialog.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/containers_page.h"
 #include "ui/connections/views/identities_page.h"
@@ -17,7 +18,6 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QDialogButtonBox>
-#include <QFileDialog>
 #include <QFormLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -191,7 +191,7 @@ QWidget* ConnectDialog::makeGeneral(const QStringList& recent) {
     auto* page = new QWidget(this);
     auto* fromFile = makeIconButton(QStringLiteral("folder"), tr("Read the hosts from a zoo.cfg file"), {});
     fromFile->setObjectName(QStringLiteral("fromZooCfg"));
-    connect(fromFile, &QToolButton::clicked, this, &ConnectDialog::readZooCfg);
+    connect(fromFile, &QToolButton::clicked, this, &ConnectDialog::chooseZooCfg);
     auto* hosts = new QHBoxLayout;
     hosts->setSpacing(4);
     hosts->addWidget(hosts_, 1);
@@ -397,10 +397,13 @@ void ConnectDialog::say(const QString& sentence) {
     note_->setVisible(!sentence.isEmpty());
 }
 
-void ConnectDialog::readZooCfg() {
-    const QString path = QFileDialog::getOpenFileName(this, tr("Read the hosts from a zoo.cfg file"), {},
-                                                      tr("ZooKeeper configuration (*.cfg);;All files (*)"));
-    if (path.isEmpty()) return;
+void ConnectDialog::chooseZooCfg() {
+    chooseFiles(*this, {FileRequest::Kind::File, tr("Read the hosts from a zoo.cfg file"),
+                        tr("ZooKeeper configuration (*.cfg);;All files (*)")},
+                [this](const QString& path) { readZooCfg(path); });
+}
+
+void ConnectDialog::readZooCfg(const QString& path) {
     const auto text = zk::readTextFile(path.toStdString(), zk::kSmallFileLimit);
     if (!text) return say(fromCore(text.error().sentence()));
     const auto hosts = zk::config::connectStringOf(*text, path.toStdString());

@@ -70,7 +70,8 @@ class ConnectDialog : public QDialog {
     QString careText() const;
     void showTarget(const Connection& entered);
     void judge();
-    void readZooCfg();
+    void chooseZooCfg();
+    void readZooCfg(const QString& path);
     QString problemOf(const Connection& entered);
 
     const Connections* saved_;

@@ -114,10 +114,10 @@ void LinkStrip::refresh() {
     wasConnected_ = wasConnected_ || status.session != 0; // The banner can be younger than the session.
     if (!expiry_.isEmpty() && status.failedAttempts == 0 && status.session == 0) return;
     if (const auto& known = session_->absence(); !known.sentence.isEmpty()) {
-        if (known.remedy.isEmpty()) return hide(); // it passes by itself
-        say(known.sentence, false, false);
+        if (known.remedy.isEmpty() && known.advice.isEmpty()) return hide(); // it passes by itself
+        say(oneAfterTheOther({known.sentence, known.advice}), false, false);
         remedy_->setText(known.remedy);
-        return remedy_->show();
+        return remedy_->setVisible(!known.remedy.isEmpty());
     }
     if (status.loginStalled)
         return say(tr("Waiting for the SASL login.") + QLatin1Char('\n') + fromCore(status.lastError), true,

@@ -2,6 +2,7 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
+#include "ui/common/views/file_dialog.h"
 #include "ui/common/views/file_field.h"
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
@@ -9,7 +10,6 @@
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QFormLayout>
 #include <QHBoxLayout>
@@ -196,10 +196,9 @@ void SaslPage::focusLogin() {
 }
 
 void SaslPage::chooseFile() {
-    const QString file =
-        QFileDialog::getOpenFileName(this, tr("Import a JAAS file"), importedFile_,
-                                     tr("JAAS files (*.conf *.config *.jaas);;All files (*)"));
-    if (!file.isEmpty()) importFile(file);
+    chooseFiles(*this, {FileRequest::Kind::File, tr("Import a JAAS file"),
+                        tr("JAAS files (*.conf *.config *.jaas);;All files (*)"), importedFile_},
+                [this](const QString& file) { importFile(file); });
 }
 
 void SaslPage::importFile(const QString& file) {

@@ -1,5 +1,6 @@
 #include "ui/labs/models/open_lab.h"
 
+#include "base/address.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/port_check.h"
@@ -70,6 +71,16 @@ QString OpenLab::placeOf(const Options& lab) {
     return lab.name.empty() ? QStringLiteral("lab") : fromUtf8(lab.name);
 }
 
+bool OpenLab::canBeHostedHere() const {
+    // A temporary lab of another process is opened by its directory, so isSaved() is true for it.
+    const bool isTemporary = QDir(place()).dirName().startsWith(fromUtf8(zk::ensemble::kTemporaryPrefix));
+    return runsElsewhere() && !closed_ && !isTemporary;
+}
+
+bool OpenLab::runsServerAt(const zk::client::Address& address) const {
+    return dialer_ && dialer_->hasPort(address.port) && zk::normalisedHost(address.host) == "127.0.0.1";
+}
+
 void OpenLab::rename(const std::string& name) {
     options_.name = name;
     options_.directory.clear(); // The directory belonged to the old name.
@@ -97,6 +108,7 @@ void OpenLab::lookForHost() {
     options.attachOnly = true;
     stage_.openLab(options, guarded(this, [this](zk::Result<zk::ensemble::Stage::Opened> found) {
                        hostPoll_.start();
+                       if (!busy_ && isUnhosted()) setGone(!found);
                        if (!found) return;
                        const zk::ensemble::EnsembleView view = found->ensemble->view();
                        const bool isNews = !view.hostExited || !describeSameFiles(view, ensemble_->view());
@@ -109,6 +121,7 @@ void OpenLab::finishOpening(zk::Result<zk::ensemble::Stage::Opened> result, When
     busy_ = false;
     if (!result) {
         request_ = nullptr;
+        if (closed_) setGone(true);
         Q_EMIT refused(fromCore(result.error().sentence()));
     } else if (when == When::OnlyIfHosted && (!result->attached || result->ensemble->view().hostExited)) {
         // Destroying an ensemble joins its threads, which must not block the GUI thread.
@@ -135,7 +148,7 @@ void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
 
     if (ensemble_) ensemble_.release()->deleteLater(); // This call may come from the old ensemble.
     ensemble_ = std::make_unique<LiveEnsemble>(opened.ensemble, opened.attached);
-    dialer_ = opened.dialer;
+    if (!dialer_) dialer_ = std::make_shared<LabDialer>(opened.dialer); // The tab keeps its session.
     faults_->setEnsemble(ensemble_.get());
 
     connect(ensemble_.get(), &LiveEnsemble::viewChanged, this, &OpenLab::onView);
@@ -146,7 +159,7 @@ void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
             [this] { progress_.sample(ensemble_->view().servers, LiveEnsemble::now(), true); });
 
     sampler_.start(zk::health::ZxidRecorder::kSampleInterval);
-    closed_ = false;
+    closed_ = isGone_ = false;
     if (isSaved()) { // The lab is now saved, so reopening it must use its saved servers and ports.
         options_.mustExist = true;
         options_.clientPort.reset();
@@ -179,6 +192,7 @@ void OpenLab::close(std::function<void()> next) {
     ensemble_->shutDown([this, next](const QString& problem) {
         busy_ = false;
         closed_ = true;
+        updatePorts();
         sampler_.stop();
         faults_->setEnsemble(nullptr);
 
@@ -243,6 +257,18 @@ zk::client::ConnectString OpenLab::addresses() const {
     return all;
 }
 
+void OpenLab::updatePorts() {
+    std::set<std::uint16_t> ports;
+    if (!closed_ && !isUnhosted())
+        for (const ServerView& server : servers_.servers())
+            if (zk::ensemble::isRunning(server.state)) ports.insert(server.clientPort);
+    dialer_->setPorts(std::move(ports));
+}
+
+void OpenLab::setGone(bool isGone) {
+    if (std::exchange(isGone_, isGone) != isGone) updateSession();
+}
+
 // Gives the session the servers' addresses once one is serving. Until then, sets the message that explains
 // why the lab is unavailable.
 void OpenLab::updateSession() {
@@ -253,7 +279,10 @@ void OpenLab::updateSession() {
     const QString trouble = quorumStatus_.outageReason();
     const bool offersStart = quorumStatus_.state() == QuorumStatus::State::Stopped ||
                              quorumStatus_.state() == QuorumStatus::State::NoQuorum;
-    if (hasPortConflict()) // The sidebar offers other ports; starting again would not help.
+    if (isGone_)
+        session_->setAbsence({tr("The lab no longer exists, or its files cannot be read."), {},
+                              tr("Copy any unsaved edits before you close this tab.")});
+    else if (hasPortConflict()) // The sidebar offers other ports; starting again would not help.
         session_->setAbsence({tr("Another program is using a client port of this lab."), {}});
     else if (quorumStatus_.isPartitioned())
         session_->setAbsence({trouble, tr("Restore all links")});
@@ -272,12 +301,29 @@ void OpenLab::updateSession() {
     if (!knowsAServer) session_->goTo(addresses().servers);
 }
 
+// After a reset, the servers refuse a session that has seen a newer zxid than theirs. The client alone would
+// need a whole session timeout to find out why.
+void OpenLab::replaceSessionAfterReset() {
+    if (!session_ || session_->connected() || leader() == nullptr || !leader()->serving) return;
+
+    const zk::Zxid seen = session_->status().lastZxid;
+    const auto isOlder = [seen](const ServerView& server) { return server.zxid < seen; };
+    if (!std::ranges::all_of(servers_.servers(), isOlder)) return;
+
+    // The zxids of a lab in another process may be out of date, so ask the leader itself.
+    ensemble_->status(leader()->sid, [this, seen](const std::optional<zk::admin::NodeStatus>& now) {
+        const bool isStillRefused = session_ && !session_->connected() && session_->status().lastZxid == seen;
+        if (isStillRefused && now && now->serving && now->zxid < seen) session_->retry();
+    });
+}
+
 // Polls the servers' zxids once per chart update, because an event for every transaction would slow them
 // down. This also picks up any other change that was not reported.
 void OpenLab::sample() {
     ensemble_->look();
     servers_.setServers(serversToShow(ensemble_->view()));
     progress_.sample(servers_.servers(), LiveEnsemble::now());
+    replaceSessionAfterReset();
     Q_EMIT sampled();
 }
 
@@ -289,6 +335,7 @@ void OpenLab::onView() {
     quorumStatus_.setServers(servers_.servers(), starting_, ensemble_->view().cuts);
     if (isUnhosted() && !hostPoll_.isActive()) hostPoll_.start();
     findPortConflicts();
+    updatePorts();
     updateSession();
     Q_EMIT changed();
 }

@@ -9,6 +9,7 @@
 #include <QTimer>
 
 #include "health/zxid_recorder.h"
+#include "ui/bridge/lab_dialer.h"
 #include "ui/bridge/live_ensemble.h"
 #include "ui/bridge/session.h"
 #include "ui/labs/models/load_generator.h"
@@ -59,6 +60,11 @@ class OpenLab : public QObject {
     QString name() const;
     bool isSaved() const { return options_.data == Options::Data::Kept; }
 
+    // Returns true if the lab runs in another process, and its data would survive the end of that process.
+    bool canBeHostedHere() const;
+    // Returns true if a running server of this lab listens at the address, as seen from this machine.
+    bool runsServerAt(const zk::client::Address& address) const;
+
     // Returns null until the lab has opened. After the lab closes, the object keeps the servers' last status.
     LiveEnsemble* ensemble() const { return ensemble_.get(); }
     bool isClosed() const { return closed_; }
@@ -81,7 +87,7 @@ class OpenLab : public QObject {
     // Returns true if a server has failed to start and its client port is in use.
     bool hasPortConflict() const { return !portProblems_.isEmpty(); }
 
-    // Returns the dialer for the lab's servers. The lab must be open.
+    // Returns a dialer whose sessions reach only the lab's running servers. The lab must have been opened.
     zk::ensemble::Dialer& dialer() const { return *dialer_; }
     std::shared_ptr<zk::ensemble::Dialer> sharedDialer() const { return dialer_; }
     // Returns the session of the lab's tab, or null if the tab is closed.
@@ -113,7 +119,10 @@ class OpenLab : public QObject {
     void sample();
     void onView();
     void onEvents(const std::vector<zk::trace::Event>& events);
+    void updatePorts();
+    void setGone(bool isGone);
     void updateSession();
+    void replaceSessionAfterReset();
     void findPortConflicts();
     void reportRefusal(const QString& sentence);
 
@@ -127,10 +136,11 @@ class OpenLab : public QObject {
     LoadGenerator load_{*this};
     QuorumStatus quorumStatus_;
     std::unique_ptr<LiveEnsemble> ensemble_;
-    std::shared_ptr<zk::ensemble::Dialer> dialer_;
+    std::shared_ptr<LabDialer> dialer_;
     QPointer<Session> session_;
     QStringList portProblems_; // The error messages of the servers whose client port is in use.
     bool starting_ = false, closed_ = false, wasReplaced_ = false;
+    bool isGone_ = false; // True if the lab was open, and its files can no longer be read.
     LiveEnsemble::Request request_; // It is performed instead of starting all servers once the lab is open.
     bool busy_ = false;             // True while the lab is opening or closing.
     std::function<void()> waiting_; // This function runs when `busy_` becomes false.

@@ -54,7 +54,7 @@ void addSampleZnodes(Session& session, QObject* receiver, std::function<void(con
                     Session::tr("No sample znodes were added, because /shop already exists.")));
         done({});
     });
-    session.use([answered](zk::client::Client& client) { client.multi(sampleZnodes(), answered); });
+    session.write([answered](zk::client::Client& client) { client.multi(sampleZnodes(), answered); });
 }
 
 } // namespace viv

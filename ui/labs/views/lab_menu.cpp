@@ -58,9 +58,12 @@ LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
             [this] { Q_EMIT clientSettingsRequested(); });
 
     QMenu* const more = addMenu(submenuTitle(MenuSection::LabMore));
+    refreshOnShow(*more);
     const CommandSet rare{*more, MenuSection::LabMore, CommandContext::Window, {}, isOpen};
     rare.add("lab.browse", tr("Browse znodes"), "connect", {}, [this] { Q_EMIT browseRequested(); });
-    rare.add("lab.samples", tr("Add sample znodes"), nullptr, {}, [this] { Q_EMIT samplesRequested(); });
+    rare.add("lab.samples", tr("Add sample znodes"), nullptr, {}, [this] { Q_EMIT samplesRequested(); },
+             [this] { return lab_ && lab_->session() != nullptr; })
+        ->require(Need::Write, [this] { return lab_ ? lab_->session() : nullptr; });
     rare.add("lab.copyConnectString", tr("Copy the connect string"), "copy", {},
              [this] { QGuiApplication::clipboard()->setText(lab_->connectString()); });
     rare.add(
@@ -94,7 +97,7 @@ void LabMenu::refresh() {
         command->refresh();
     faults_->menuAction()->setVisible(lab_ && lab_->faults().isAvailable());
     const bool attached = lab_ && lab_->runsElsewhere();
-    hostHere_->setVisible(attached);
+    hostHere_->setVisible(lab_ && lab_->canBeHostedHere());
     close_->setText(attached ? tr("Close lab (servers keep running)") : tr("Close this lab"));
 }
 

@@ -125,6 +125,17 @@ void LabRemovalDialog::showUnread(const QString& why) {
     perform_->setEnabled(true);
 }
 
+void LabRemovalDialog::showLosses(const QString& text) {
+    if (text.isEmpty()) return;
+
+    auto* losses = new QLabel(text, this);
+    losses->setObjectName(QStringLiteral("labLosses"));
+    losses->setTextFormat(Qt::PlainText);
+    makeProblemText(*losses);
+    static_cast<QVBoxLayout*>(layout())->insertWidget(layout()->indexOf(problem_), losses);
+    losses->show();
+}
+
 void LabRemovalDialog::refuse(const QString& sentence) {
     perform_->setEnabled(true);
     problem_->setText(sentence);

@@ -25,6 +25,8 @@ class LabRemovalDialog : public QDialog {
     void showContents(const zk::ensemble::LabContents& contents);
     // It cannot be read; it can go all the same.
     void showUnread(const QString& why);
+    // Adds what else the user loses, such as unsaved edits. The text may be empty.
+    void showLosses(const QString& text);
     void refuse(const QString& sentence);
 
   Q_SIGNALS:

@@ -203,16 +203,14 @@ void MemberChange::update() {
 
 // Fails if no change can be sent at the moment.
 zk::Result<void> MemberChange::checkAvailable() const {
-    if (health_.session().readOnly())
-        return translatedError(tr("This connection is read-only. Unlock it to change the members."));
-    if (isLab_) {
-        const OpenLab* lab = health_.lab();
-        if (lab != nullptr && lab->ensemble() != nullptr && !lab->isClosed()) return {};
-        return translatedError(tr("The lab has been closed."));
-    }
-    if (health_.session().connected()) return {};
-    return translatedError(tr("The console is not connected. The members can change only "
-                              "while the ensemble has a quorum."));
+    // A lab changes its members itself, so only the lock of its tab matters.
+    const std::optional<Obstacle> obstacle = health_.session().whyNot(Need::Write);
+    if (obstacle && (!isLab_ || health_.session().readOnly())) return translatedError(obstacle->text());
+    if (!isLab_) return {};
+
+    const OpenLab* lab = health_.lab();
+    if (lab != nullptr && lab->ensemble() != nullptr && !lab->isClosed()) return {};
+    return translatedError(tr("The lab has been closed."));
 }
 
 QString MemberChange::problem() const {

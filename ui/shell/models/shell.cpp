@@ -220,6 +220,8 @@ void Shell::begin(const zk::shell::Command& command) {
             tr("This command changes the ensemble membership of %1. Enter it again to confirm.").arg(name_));
     }
     if (zk::shell::isServerCommand(verb)) return askServers(command, again);
+    if (const auto obstacle = session_->whyNot(Need::Review); obstacle && zk::shell::writesZnodes(verb))
+        return Q_EMIT printed(Kind::Error, oneAfterTheOther({tr("Nothing was written."), obstacle->text()}));
     if (careful_ && !again &&
         zk::health::riskOfRequest(command.spec->name) == zk::health::CommandRisk::Expensive) {
         confirmed_ = line_;

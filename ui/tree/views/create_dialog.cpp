@@ -9,6 +9,7 @@
 #include "ui/common/models/name_display.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
+#include "ui/connections/views/obstacle_bar.h"
 #include "ui/labs/views/ttl_offer.h"
 #include "ui/tree/models/inherited_acl.h"
 #include "ui/value/models/acl_model.h"
@@ -88,11 +89,15 @@ CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* pa
     auto* column = makeDialogColumn(*this);
     column->addLayout(form);
     column->addWidget(problem_);
+    auto* obstacle = new ObstacleBar(this);
+    obstacle->setSession(&session);
+    column->addWidget(obstacle);
     column->addWidget(makeButtons());
+    connect(&session, &Session::availabilityChanged, this, &CreateDialog::enableButtons);
     connect(name_, &QLineEdit::textChanged, this, &CreateDialog::judge);
     connect(modes_, &QButtonGroup::idToggled, this, &CreateDialog::judge);
     connect(&session, &Session::unknownWritesChanged, this, [this] {
-        if (!submitted_ || session_->unknownWrites().empty()) return;
+        if (!submitted_ || !session_ || session_->unknownWrites().empty()) return;
         problem_->setText(unknownWritesText(*session_));
         problem_->show();
     });
@@ -248,9 +253,20 @@ void CreateDialog::judge() {
 
     ttl_->setEnabled(mode() == CreateMode::Ttl || mode() == CreateMode::TtlSequential);
     ttlOffer_->setNeeded(ttl_->isEnabled());
-    const bool whole = !submitted_ && fault.isEmpty() && (sequential || !name.isEmpty());
-    create_->setEnabled(whole);
-    keep_->setEnabled(whole && !below);
+    hasValidName_ = fault.isEmpty() && (sequential || !name.isEmpty());
+    enableButtons();
+}
+
+void CreateDialog::enableButtons() {
+    const bool isReady = hasValidName_ && !submitted_ && session_;
+    create_->setEnabled(isReady && !session_->whyNot(Need::Write));
+    keep_->setEnabled(isReady && !name_->text().contains(QLatin1Char('/')));
+}
+
+void CreateDialog::reject() {
+    write_.withdraw();
+    session_.clear(); // A response that arrives before the dialog is deleted must not start the write.
+    QDialog::reject();
 }
 
 void CreateDialog::refuse(const QString& sentence) {
@@ -261,7 +277,7 @@ void CreateDialog::refuse(const QString& sentence) {
 }
 
 void CreateDialog::create(const zk::client::CreateOp& op) {
-    createWithParents(
+    write_ = createWithParents(
         *session_, op, this, [this, path = op.path, size = op.data->size()](const auto& result) {
             if (!session_) return reject(); // its tab has been closed
             if (!result && ttl_->isEnabled() &&

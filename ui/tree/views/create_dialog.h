@@ -27,6 +27,9 @@ class CreateDialog : public QDialog {
   public:
     CreateDialog(Session& session, std::string parentPath, QWidget* parent = nullptr);
 
+    // Closes the dialog, and withdraws the writes that have not been sent yet.
+    void reject() override;
+
   Q_SIGNALS:
     // `isLeaf` is true if the znode has a value or is ephemeral, and thus is not meant to be a parent.
     void created(const std::string& path, bool isLeaf);
@@ -50,6 +53,7 @@ class CreateDialog : public QDialog {
     void submit(void (CreateDialog::*then)(const zk::client::CreateOp&));
     void confirmDiscard();
     void judge();
+    void enableButtons();
     void create(const zk::client::CreateOp& op);
     void keep(const zk::client::CreateOp& op);
     void refuse(const QString& sentence);
@@ -59,6 +63,8 @@ class CreateDialog : public QDialog {
     std::string aclParent_;                   // The path whose ACL was requested last.
     std::vector<zk::jute::Acl> inheritedAcl_; // Its ACL, or empty if that is not known.
     bool submitted_ = false;                  // True while the dialog waits for the server.
+    bool hasValidName_ = false;
+    WriteHandle write_;
     QLineEdit* name_;
     QButtonGroup* modes_;
     QSpinBox* ttl_;

@@ -54,8 +54,7 @@ class NodeTree : public QWidget {
     // A delete wants the znode's name typed.
     void setCareful(bool careful) { careful_ = careful; }
     bool isCareful() const { return careful_; }
-    bool mayWrite() const; // here and now
-    // Returns true if a change can be previewed. Unlike mayWrite(), it is also true on a locked connection.
+    // Returns true if there is a current row to change. Session::whyNot() decides whether that is possible now.
     bool mayReview() const;
     // Returns true if the znode may be deleted or moved: it is neither the root nor reserved for ZooKeeper.
     bool mayGo(const std::string& path) const;

@@ -24,10 +24,6 @@
 
 namespace viv {
 
-bool NodeTree::mayWrite() const {
-    return session_ && !session_->readOnly() && view_->currentIndex().isValid();
-}
-
 bool NodeTree::mayReview() const {
     return session_ && view_->currentIndex().isValid();
 }
@@ -326,6 +322,13 @@ void NodeTree::addCommands() {
         "znode.uploadAgain", tr("Upload the same folder again…"), nullptr, {}, [this] { uploadAgain(); },
         [this] { return mayReview() && KnownFolders::of(*session_).containing(currentPath()); });
 
+    const auto current = [this] { return session(); };
+    for (const char* id : {"znode.export", "znode.download"})
+        findCommand(*view_, id)->require(Need::Read, current);
+    for (const char* id : {"znode.paste", "znode.rename", "znode.duplicate", "znode.delete", "znode.import",
+                           "znode.upload", "znode.uploadAgain"})
+        findCommand(*view_, id)->require(Need::Review, current);
+
     set.section = MenuSection::ZnodeMore;
     set.add("marks.toggle", tr("Mark or unmark the znode"), "marked", "Space", [this] { toggleMark(); });
     set.section = MenuSection::None; // The menus have "Mark all children", which does the same.
@@ -343,7 +346,7 @@ void NodeTree::contextMenuEvent(QContextMenuEvent* event) {
         refreshOnShow(target);
     };
 
-    QMenu menu(this);
+    QMenu& menu = makeContextMenu(*this);
     fill(menu, {"znode.create", "znode.rename", "znode.duplicate", "znode.delete", ""});
     fill(menu, {"znode.cut", "znode.copy", "znode.paste", "znode.copyPath", ""});
     fill(menu, {"znode.searchSubtree", "znode.replace", "znode.compare", ""});
@@ -353,7 +356,7 @@ void NodeTree::contextMenuEvent(QContextMenuEvent* event) {
     fill(*menu.addMenu(submenuTitle(MenuSection::ZnodeMore)),
          {"window.refresh", "znode.bookmark", "znode.pin", "znode.authenticate", "", "marks.toggle",
           "marks.children", "marks.clear"});
-    menu.exec(event->globalPos());
+    menu.popup(event->globalPos());
 }
 
 } // namespace viv

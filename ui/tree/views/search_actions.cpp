@@ -32,7 +32,8 @@ SearchActions::SearchActions(Table& results, std::function<NodeTree&()> tree, QW
     set.section = MenuSection::ZnodeDelete;
     set.add(
         "search.delete", tr("Delete the selected results…"), "trash", standardKeys(Shortcut::Delete),
-        [this] { remove(); }, [=, this] { return hasSelection() && tree_().session() != nullptr; });
+        [this] { remove(); }, [=, this] { return hasSelection() && tree_().session() != nullptr; })
+        ->require(Need::Review, [this] { return tree_().session(); });
 
     auto* row = makeInnerRow(this, 0);
     for (QAction* command : results.actions()) {

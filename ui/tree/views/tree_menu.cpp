@@ -62,6 +62,7 @@ void addTreeCommands(QWidget& owner, AddressBar& address, const std::function<No
         };
         return set.add(id, text, icon, keys, run, condition);
     };
+    const auto session = [tree] { return tree().session(); };
     const auto writable = [tree] { return tree().mayReview(); };
     const auto selected = [tree] { return tree().view().currentIndex().isValid(); };
     set.section = MenuSection::ViewNavigation;
@@ -82,11 +83,11 @@ void addTreeCommands(QWidget& owner, AddressBar& address, const std::function<No
     set.section = MenuSection::ZnodeSubtree;
     add("znode.replace", QObject::tr("Replace in the subtree…"), nullptr, "", &NodeTree::replaceText, [tree] {
         return tree().mayReview() && !tree().currentPath().empty();
-    })->shortenInMenus(QObject::tr("Replace…"));
+    })->require(Need::Review, session)->shortenInMenus(QObject::tr("Replace…"));
     set.section = MenuSection::ZnodeCreate;
     add("znode.create", QObject::tr("Create a znode…"), "add", "Ctrl+N", &NodeTree::create, [tree] {
-        return tree().mayWrite() && !tree().currentPath().empty();
-    })->shortenInMenus(QObject::tr("Create…"));
+        return tree().mayReview() && !tree().currentPath().empty();
+    })->require(Need::Write, session)->shortenInMenus(QObject::tr("Create…"));
     set.section = MenuSection::ZnodePath;
     add("znode.copyPath", QObject::tr("Copy path"), "copy", "Ctrl+Shift+C", &NodeTree::copyPath, selected);
 
@@ -105,7 +106,8 @@ void addTreeCommands(QWidget& owner, AddressBar& address, const std::function<No
 
     set.section = MenuSection::None; // The tree's own Delete also applies to the marked znodes.
     add("marks.delete", QObject::tr("Delete the marked znodes…"), "trash", "Ctrl+Shift+Del",
-        &NodeTree::removeMarked, writable);
+        &NodeTree::removeMarked, writable)
+        ->require(Need::Review, session);
 }
 
 } // namespace viv

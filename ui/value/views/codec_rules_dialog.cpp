@@ -4,13 +4,14 @@
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
+#include "ui/common/views/file_dialog.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/value/models/view_choices.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>
-#include <QFileDialog>
+#include <QDir>
 #include <QFormLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -174,12 +175,10 @@ QPlainTextEdit* CodecRulesDialog::addPathList(QFormLayout& form, const QString& 
         makeIconButton(QStringLiteral("folder"),
                        ofDirectories ? tr("Add an import directory") : tr("Add .proto files"), field);
     connect(browse, &QToolButton::clicked, this, [this, edit, name, ofDirectories] {
-        const QStringList chosen =
-            ofDirectories ? QStringList(QFileDialog::getExistingDirectory(this, name))
-                          : QFileDialog::getOpenFileNames(this, name, {},
-                                                          tr("Protobuf schemas (*.proto);;All files (*)"));
-        for (const QString& path : chosen)
-            if (!path.isEmpty()) edit->appendPlainText(QDir::toNativeSeparators(path));
+        const FileRequest request =
+            ofDirectories ? FileRequest{FileRequest::Kind::Directory, name}
+                          : FileRequest{FileRequest::Kind::Files, name, tr("Protobuf schemas (*.proto);;All files (*)")};
+        chooseFiles(*this, request, [edit](const QString& path) { edit->appendPlainText(QDir::toNativeSeparators(path)); });
     });
 
     auto* line = makeInnerRow(field, 4);

@@ -37,7 +37,6 @@
 #include "ui/znode/views/node_page.h"
 
 #include <QApplication>
-#include <QKeyEvent>
 #include <QStatusBar>
 #include <QTabWidget>
 #include <QToolButton>
@@ -339,17 +338,7 @@ void BrowseWorkspace::showConnection() {
 void BrowseWorkspace::askToClose(Session* session) {
     if (session == nullptr) return;
     connections_->bringToFront(session);
-    const int unsaved = connections_->current().unsaved();
-    if (unsaved == 0) return Q_EMIT closeSessionRequested(session);
-    window_.notices()
-        .offer(
-            tr("This connection has %Ln unsaved changes (%1). Save or commit them, or close the connection "
-               "without saving.",
-               nullptr, unsaved)
-                .arg(pathsText(connections_->current().unsavedPaths())),
-            tr("Close without saving"), [this, session] { Q_EMIT closeSessionRequested(session); }, session)
-        ->until(connections_, &ConnectionTabs::unsavedChanged,
-                [this, session] { return connections_->unsaved(session) == 0; });
+    Q_EMIT closeSessionRequested(session);
 }
 
 void BrowseWorkspace::addPanel(QWidget* panel, const QString& name, const QString& title, PanelOf of) {
@@ -458,20 +447,6 @@ void BrowseWorkspace::undoChange() {
 
 // --- Commands and search entries ---
 
-// The shortcut of a disabled command arrives here as an ordinary key.
-void BrowseWorkspace::keyPressEvent(QKeyEvent* event) {
-    const QWidget* const focus = window()->focusWidget();
-    if (focus == nullptr || session() == nullptr || !session()->readOnly()) return event->ignore();
-
-    // The other commands that change znodes open a review, which offers to unlock the connection.
-    const CommandAction* const create = findCommand(*focus, "znode.create");
-    if (create == nullptr || !create->shortcuts().contains(QKeySequence(event->keyCombination())))
-        return event->ignore();
-
-    connections_->current().say(tr("This connection is read-only. To change znodes, click “read-only” in "
-                                   "the status bar and unlock it."));
-}
-
 void BrowseWorkspace::addConnectionCommands() {
     CommandSet{*this, MenuSection::LabOpen}.add("lab.start", tr("Start a lab"), "lab", "Ctrl+Shift+L",
                                                 [this] { Q_EMIT startLabRequested(); });
@@ -505,19 +480,22 @@ void BrowseWorkspace::addConnectionCommands() {
             [step] { step(-1); });
 
     set.section = MenuSection::EditChanges;
+    // Undoing a step of an unsaved edit needs no connection. For a saved change, Journal::whyNot() decides.
     set.add("changes.undo", tr("Undo the last change"), "undo", standardKeys(QKeySequence::Undo),
             [this] { connections_->current().undo(); });
 
     set.section = MenuSection::EditSave;
+    const auto current = [this] { return session(); };
     set.add("value.save", tr("Save the value"), "save", standardKeys(QKeySequence::Save), [this] {
         if (page().showsActiveEdit())
             page().save();
         else
             page().reviewAndSave();
-    });
+    })->require(Need::Write, current);
     set.enabled = [this] { return session() != nullptr && page().mayDo("review"); };
     set.add("value.review", tr("Review changes and save…"), nullptr, "Ctrl+Shift+S",
-            [this] { page().reviewAndSave(); });
+            [this] { page().reviewAndSave(); })
+        ->require(Need::Write, current);
     set.section = MenuSection::EditPending;
     set.add("value.collect", tr("Add the value to the pending changes"), nullptr, "Ctrl+Shift+P",
             [this] { page().collect(); });

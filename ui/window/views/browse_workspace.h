@@ -86,9 +86,6 @@ class BrowseWorkspace : public QStackedWidget, public Workspace {
     void healthRequested();
     void sessionRequested(zk::SessionId id);
 
-  protected:
-    void keyPressEvent(QKeyEvent* event) override;
-
   private:
     void fillToolBar();
     QWidget* makeServersColumn();

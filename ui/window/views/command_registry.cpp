@@ -46,12 +46,14 @@ static bool contextsOverlap(const CommandAction& one, const CommandAction& other
 
 // A shortcut in the menu bar works everywhere, so a command with a narrower context gets a copy without one.
 static void addMenuBarEntry(QMenu& menu, CommandAction& command) {
+    menu.setToolTipsVisible(true); // They explain why a command is disabled.
     if (command.context == CommandContext::Window) return menu.addAction(&command);
     QString text = command.text();
     if (const QString keys = command.shortcutHint(); !keys.isEmpty()) text += u'\t' + keys;
     QAction* entry = menu.addAction(command.icon(), text, &command, &QAction::trigger);
     entry->setMenuRole(QAction::NoRole);
     entry->setEnabled(command.isAvailable());
+    if (const auto obstacle = command.obstacle()) entry->setToolTip(obstacle->text());
     entry->setCheckable(command.isCheckable());
     entry->setChecked(command.isChecked());
 }
@@ -126,7 +128,7 @@ void CommandRegistry::update() {
 void CommandRegistry::refreshForShortcut() {
     update();
     for (CommandAction* command : std::as_const(commands_))
-        if (!command->shortcut().isEmpty()) command->refresh();
+        if (!command->shortcut().isEmpty()) command->refreshForShortcut();
 }
 
 QList<CommandAction*> CommandRegistry::commands() {

@@ -122,6 +122,7 @@ void MainWindow::showPalette() {
         if (const auto* button = qobject_cast<QAbstractButton*>(&command->owner());
             button != nullptr && command->isChecked())
             all.back().text = withoutItsKey(button->text());
+        if (const auto obstacle = command->obstacle()) all.back().detail = obstacle->reason;
         if (!command->isAvailable()) continue;
         all.back().detail = command->whatsThis().isEmpty() ? command->shortcutHint() : command->whatsThis();
         all.back().run = [action = QPointer(command)] {

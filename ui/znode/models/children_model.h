@@ -125,6 +125,7 @@ class ChildrenModel : public TableModel {
     std::unique_ptr<QObject> receiver_; // Receives the responses. It is null while the model is stopped.
 
     std::optional<zk::Zxid> listed_; // The parent's pzxid when it was listed.
+    zk::SessionId listedBy_ = 0; // Another session may see other data with the same zxids, as after a reset.
     int unlisted_ = 0;
     bool listsAll_ = false, isListing_ = false, listsAgain_ = false;
 

@@ -116,6 +116,7 @@ QWidget* AclPage::makeButtons() {
     connect(below_, &QPushButton::clicked, this, &AclPage::applyBelow);
     connect(discard_, &QPushButton::clicked, this, [this] {
         table_->setFocus(); // The button is about to be disabled.
+        write_.withdraw();
         model_->setAcl(read_.acl);
     });
     connect(apply_, &QPushButton::clicked, this, &AclPage::apply);
@@ -291,7 +292,7 @@ QString AclPage::lockOutWarning() const {
 }
 
 void AclPage::apply() {
-    if (!apply_->isEnabled()) return;
+    if (!apply_->isEnabled() || !session_->admits(Need::Write, tr("The ACL was not changed."))) return;
     const AclChange change = currentChange();
     if (lockOutWarning().isEmpty() && !session_->isProduction()) return write(change);
     confirmAclChange(*this, change, lockOutWarning(), [this, change] { write(change); });
@@ -300,7 +301,7 @@ void AclPage::apply() {
 void AclPage::write(const AclChange& change) {
     if (window()->focusWidget() == apply_) table_->setFocus();
     apply_->setEnabled(false);
-    setAclOf(*change.session, change.path, change.after, change.before.stat, this,
+    write_ = setAclOf(*change.session, change.path, change.after, change.before.stat, this,
              [this, change](const auto& result) {
                  if (!change.session) return; // Its tab has been closed.
                  if (!result) {

@@ -76,6 +76,7 @@ class AclPage : public QWidget {
     std::string path_;
     zk::client::AclAndStat read_;
     std::vector<zk::jute::ClientInfo> told_;
+    WriteHandle write_; // The latest write, which Discard withdraws.
     AclModel* model_;
     AclTable* table_;
     QString readProblem_;  // Why the ACL could not be read, or that another client has changed it.

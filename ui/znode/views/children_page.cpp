@@ -83,7 +83,8 @@ void ChildrenPage::attach(NodeTree& tree, QWidget& page) {
     };
     CommandSet{*table_, MenuSection::ZnodeDelete, CommandContext::Focus}.add(
         "children.delete", tr("Delete the selected children…"), "trash", standardKeys(Shortcut::Delete),
-        erase, [this] { return session_ && table_->selectionModel()->hasSelection(); });
+        erase, [this] { return session_ && table_->selectionModel()->hasSelection(); })
+        ->require(Need::Review, [&tree] { return tree.session(); });
 }
 
 void ChildrenPage::open(Session* session, const std::string& path) {

@@ -117,6 +117,7 @@ void NodePage::makeSaving() {
     connect(discard_, &QPushButton::clicked, this, [this] {
         if (!edit_) return;
         edit_->discardUndoably();
+        if (edit_->isWriting()) return; // The edit has reported that it could not be withdrawn.
         Q_EMIT done(tr("The edit was discarded. Undo restores it while this znode is open."));
     });
     lock_ = new LockButton(this);
@@ -174,7 +175,8 @@ QWidget* NodePage::makeDeletedBar() {
     recreate_->setToolTip(tr("Create the znode with the value in the editor and with its previous ACL"));
     connect(recreate_, &QPushButton::clicked, this, &NodePage::recreate);
     CommandSet{*this, MenuSection::None, CommandContext::Visible}.addButton(*recreate_, "value.recreate",
-                                                                            tr("Recreate the deleted znode"));
+                                                                            tr("Recreate the deleted znode"))
+        ->require(Need::Write, [this] { return session_.data(); });
     return deletedBar_;
 }
 
@@ -285,6 +287,7 @@ void NodePage::setSession(Session* session) {
         editor_->setLock(lock());
         refreshHead();
     });
+    connect(session, &Session::availabilityChanged, this, &NodePage::refreshHead);
 }
 
 void NodePage::showNothing(const QString& sentence, bool isProtected) {
@@ -421,9 +424,9 @@ QString NodePage::protectedSentence(const std::string& path) const {
 void NodePage::refreshHead() {
     if (shownPath_.empty()) return;
     const bool modified = edit_->modified();
-    const QString lockedBecause = lock();
+    const std::optional<Obstacle> obstacle = session_ ? session_->whyNot(Need::Write) : std::nullopt;
     const bool merging = edit_->isMerging();
-    const bool mayWrite = !edit_->isWriting() && !merging && lockedBecause.isEmpty();
+    const bool mayWrite = !edit_->isWriting() && !merging && !obstacle;
     const bool maySave = mayWrite && modified && !edit_->isDeleted();
     // A button that is disabled or hidden would pass the focus to the next button.
     const QWidget* focus = window()->focusWidget();
@@ -434,9 +437,7 @@ void NodePage::refreshHead() {
     save_->setVisible(!merging);
     stopMerging_->setVisible(merging);
     discard_->setVisible(modified);
-    save_->setToolTip(lockedBecause.isEmpty()
-                          ? tr("Save the value, unless another client has changed it (Ctrl+S)")
-                          : lockedBecause);
+    save_->setToolTip(obstacle ? obstacle->text() : tr("Save the value, unless another client has changed it (Ctrl+S)"));
     const zk::jute::Stat& stat = edit_->base().stat;
     recreate_->setEnabled(mayWrite);
     deletedBar_->setVisible(edit_->isDeleted());

@@ -11,13 +11,13 @@
 #include "ui/changes/views/undo_confirmation.h"
 #include "ui/changes/views/write_confirmation.h"
 #include "ui/common/models/settings.h"
+#include "ui/common/views/file_dialog.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/diff_dialog.h"
 #include "ui/znode/views/children_page.h"
 
 #include <QDir>
 #include <QFile>
-#include <QFileDialog>
 #include <QPushButton>
 #include <QRegularExpression>
 
@@ -29,9 +29,8 @@ void NodePage::saveToFile() {
     const auto choose = [this, path = path()](const zk::Buffer& bytes) {
         QString name = fromUtf8(path).section(QLatin1Char('/'), -1);
         name.replace(QRegularExpression(QStringLiteral("[\\x00-\\x1f<>:\"|?*\\\\%]")), QStringLiteral("_"));
-        const QString file = QFileDialog::getSaveFileName(
-            this, tr("Save the value of %1 to a file").arg(fromUtf8(path)), name);
-        if (!file.isEmpty()) writeFile(file, bytes.value_or(""));
+        chooseFiles(*this, {FileRequest::Kind::NewFile, tr("Save the value of %1 to a file").arg(fromUtf8(path)), {}, name},
+                    [this, bytes](const QString& file) { writeFile(file, bytes.value_or("")); });
     };
     if (!edit_->modified()) return choose(edit_->base().bytes);
     edit_->prepare(
@@ -46,9 +45,8 @@ void NodePage::writeFile(const QString& file, const std::string& bytes) {
 }
 
 void NodePage::takeFromFile() {
-    const QString file =
-        QFileDialog::getOpenFileName(this, tr("Load the value of %1 from a file").arg(fromUtf8(path())));
-    if (!file.isEmpty()) readFile(file);
+    chooseFiles(*this, {FileRequest::Kind::File, tr("Load the value of %1 from a file").arg(fromUtf8(path()))},
+                [this](const QString& file) { readFile(file); });
 }
 
 // Loads the file as an unsaved edit.
@@ -97,7 +95,7 @@ void NodePage::confirmAndWrite(ZnodeEdit& target, bool recreates) {
                 edit->write(ready);
         };
         // If the write is going to be refused, there is nothing to confirm.
-        if (!session_->isProduction() || session_->readOnly() || edit->isDeleted() != recreates)
+        if (!session_->isProduction() || session_->whyNot(Need::Write) || edit->isDeleted() != recreates)
             return write();
 
         decodeChange(*session_, edit->path(), recreates ? zk::Buffer("") : edit->base().bytes, ready->bytes,

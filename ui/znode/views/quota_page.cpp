@@ -204,7 +204,7 @@ void QuotaPage::show() {
 }
 
 void QuotaPage::apply() {
-    if (!apply_->isEnabled()) return;
+    if (!apply_->isEnabled() || !session_->admits(Need::Write, tr("The quota was not changed."))) return;
     // A limit beyond what the field can hold stays as it is, unless the field was changed.
     const auto limit = [](const QSpinBox* field, std::int64_t before) {
         return field->value() == shown(before) ? before : std::int64_t(field->value());
@@ -213,7 +213,7 @@ void QuotaPage::apply() {
     const QuotaLimits limits{limit(softCount_, now.count), limit(softBytes_, now.bytes),
                              limit(hardCount_, now.hardCount), limit(hardBytes_, now.hardBytes)};
     const auto write = [this, path = path_, known = quota_, limits] {
-        if (!session_) return;
+        if (!session_ || !session_->admits(Need::Write, tr("The quota was not changed."))) return;
         apply_->setEnabled(false);
         writeQuota(*session_, path, limits, known, this,
                    [this, path, before = known.limitsIfSet(), limits](const auto& result) {
@@ -227,7 +227,7 @@ void QuotaPage::apply() {
 }
 
 void QuotaPage::remove() {
-    if (!remove_->isEnabled()) return;
+    if (!remove_->isEnabled() || !session_->admits(Need::Write, tr("The quota was not changed."))) return;
     const auto write = [this, path = path_, known = quota_] {
         if (!session_) return;
         remove_->setEnabled(false);

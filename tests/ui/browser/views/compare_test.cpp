@@ -459,7 +459,7 @@ TEST_F(CompareWindow, NamesTheConnectionThatItWaitsFor) {
     console->ensemble()->act(zk::ensemble::Verb::Crash, 1);
     ASSERT_TRUE(wait([this] { return !console->session()->connected(); }));
     open();
-    EXPECT_TRUE(reviewShows("which is not connected"));
+    EXPECT_TRUE(reviewShows("in memory: The lab is stopped."));
 }
 
 TEST_F(CompareWindow, AnUnselectedZnodeDoesNotAffectSequenceCounters) {

@@ -10,6 +10,7 @@
 
 #include <gtest/gtest.h>
 
+#include <QDeadlineTimer>
 #include <QSignalSpy>
 #include <QTest>
 #include <QThread>
@@ -301,16 +302,25 @@ TEST_F(Edits, WhatIsTypedWhileSavingIsSavedByTheNextSave) {
     EXPECT_TRUE(versionMismatch.isEmpty());
 }
 
-TEST_F(Edits, DiscardedWhileBeingSavedShowWhatTheServerHas) {
+TEST_F(Edits, DiscardedAfterBeingSentShowWhatTheServerHas) {
     ZnodeEdit& edit = open("/a");
-    edit.type("two");
-    edit.save();
+    const QSignalSpy refused(&edit, &ZnodeEdit::refused);
+    // No events are processed, so the edit does not receive the response yet.
+    const auto send = [&](const std::string& text) {
+        edit.type(text);
+        edit.save();
+        for (const QDeadlineTimer deadline(kPatienceMs); bytesOf("/a") != text;)
+            ASSERT_FALSE(deadline.hasExpired());
+    };
+
+    send("two");
     edit.discard();
+    ASSERT_EQ(refused.size(), 1);
+    EXPECT_TRUE(refused[0][0].toString().contains(u"had already been sent"));
     EXPECT_EQ(*edit.shown(), "one");
     ASSERT_TRUE(wait([&] { return *edit.shown() == "two"; }));
     EXPECT_FALSE(edit.modified());
-    edit.type("three");
-    edit.save();
+    send("three");
     edit.discard();
     edit.type("more");
     ASSERT_TRUE(wait([&] { return edit.base().bytes == "three"; }));

@@ -68,7 +68,7 @@ TEST_F(PreviewResults, QuittingDuringTheSecondHalfOfAMoveAsks) {
     ASSERT_TRUE(reviewShows("Deleted 2 of 4 znodes. The connection was lost."));
 
     console->window().close();
-    ASSERT_TRUE(reviewShows("An operation is still changing znodes."));
+    ASSERT_TRUE(reviewShows("An operation is still changing znodes"));
     EXPECT_TRUE(console->window().isVisible());
     click("confirmAction");
     EXPECT_TRUE(wait([this] { return !console->window().isVisible(); }));

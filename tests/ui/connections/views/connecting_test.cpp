@@ -353,16 +353,12 @@ class Importing : public Connecting {
         ASSERT_TRUE(file.open(QIODevice::WriteOnly));
         file.write(text);
         file.close();
-        QTimer answer; // the dialog waits in a loop of its own
-        QObject::connect(&answer, &QTimer::timeout, &answer, [&] {
-            auto* files = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
-            if (files == nullptr) return;
-            answer.stop();
-            files->selectFile(file.fileName());
-            static_cast<QDialog*>(files)->accept();
-        });
-        answer.start(0);
         child<QToolButton>(dialog(), "fromZooCfg")->click();
+
+        auto* files = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+        ASSERT_NE(files, nullptr);
+        files->selectFile(file.fileName());
+        static_cast<QDialog*>(files)->accept();
     }
     QString note() { return child<QLabel>(dialog(), "note")->text(); }
 };

@@ -106,17 +106,12 @@ class FaultsWindow : public LabWindow {
         ADD_FAILURE() << "the menu has no " << text;
     }
     static void chooseFromContextMenu(QWidget& widget, const QPoint& where, const std::string& text) {
-        bool chosen = false;
-        QTimer::singleShot(0, &widget, [&] { // A table's menu runs its own event loop.
-            if (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) {
-                choose(*menu, text);
-                menu->close();
-            }
-            chosen = true;
-        });
         QContextMenuEvent event(QContextMenuEvent::Mouse, where, widget.mapToGlobal(where));
         QApplication::sendEvent(&widget, &event);
-        EXPECT_TRUE(wait([&] { return chosen; }));
+        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+        ASSERT_NE(menu, nullptr);
+        choose(*menu, text);
+        menu->close();
     }
     // Waits for the application's row in a table, and returns its cell in this column.
     QModelIndex appCell(const QAbstractItemView& table, int idColumn, int column) {

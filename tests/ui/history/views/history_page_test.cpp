@@ -260,15 +260,13 @@ TEST_F(HistoryPageTest, TheContextMenuOfARowFiltersByItsSession) {
     auto& table = child<TransactionTable>();
     auto& model = child<TransactionModel>();
     ASSERT_TRUE(wait([&] { return model.size() == 2 && model.operationAt(1) != nullptr; }));
-    QTimer::singleShot(0, &table, [&table] {
-        auto* const menu = table.findChild<QMenu*>();
-        for (QAction* action : menu->actions())
-            if (action->text() == QLatin1String("Filter by this session")) action->trigger();
-        menu->close();
-    });
     const QPoint point = table.visualRect(model.index(1, 0)).center();
     QContextMenuEvent event(QContextMenuEvent::Mouse, point, table.viewport()->mapToGlobal(point));
     QApplication::sendEvent(table.viewport(), &event);
+    auto* const menu = table.findChild<QMenu*>();
+    for (QAction* action : menu->actions())
+        if (action->text() == QLatin1String("Filter by this session")) action->trigger();
+    menu->close();
     EXPECT_EQ(child<QLineEdit>("transactionFilter").text().toStdString(),
               "wishlist session:" + zk::hex(kCulprit));
     EXPECT_TRUE(wait([&] { return model.size() == 1; }));

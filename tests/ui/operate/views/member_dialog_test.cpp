@@ -182,15 +182,12 @@ TEST_F(MemberWindow, ARoleChangesOnlyWhenUnlockedAndWithThePreviewedVersion) {
     console->connectTo(locked, {});
     ASSERT_TRUE(connected());
     MembersTable& table = selectMember(foreignServer(zk::trace::ServerState::Leading).sid);
-    QTimer::singleShot(0, &table, [] {
-        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        QAction* changeRole = menu->actions().at(2);
-        menu->close();
-        changeRole->trigger();
-    });
     const QPoint cell = table.visualRect(table.currentIndex()).center();
     QContextMenuEvent event(QContextMenuEvent::Mouse, cell, table.viewport()->mapToGlobal(cell));
     QApplication::sendEvent(table.viewport(), &event);
+    auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+    menu->actions().at(2)->trigger();
+    menu->close();
     auto* dialog = shown<MemberDialog>();
     EXPECT_TRUE(shows("quorumAfter", "2 of 2"));
     auto* choice = child<QComboBox>("memberChoice", dialog);

@@ -30,6 +30,7 @@ class ShellTest : public testing::Test {
         options.readOnly = readOnly;
         session = std::make_unique<Session>(dialer, options);
         shell.setSession(session.get(), QStringLiteral("lab"), careful);
+        EXPECT_TRUE(wait([this] { return session->connected(); }));
     }
     bool wait(const std::function<bool()>& condition) { return QTest::qWaitFor(condition, kPatienceMs); }
     // What it says to the line, of that kind.

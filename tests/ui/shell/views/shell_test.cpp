@@ -303,6 +303,8 @@ TEST_F(ShellWindow, WhatIsLeftWhileThereIsNoServerIsNotDoneLater) {
     console->ensemble()->act(Verb::Stop, 1);
     ASSERT_TRUE(wait([this] { return !console->session()->connected(); }));
     type("create /late");
+    EXPECT_TRUE(text().contains(QStringLiteral("Nothing was written. The lab is stopped.")));
+    type("ls /");
     auto* stop = child<QAbstractButton>("stopShell");
     EXPECT_TRUE(wait([&] { return stop->isVisible(); })) << "it takes long, and can be left";
     QTest::keyClick(&line(), Qt::Key_Escape);

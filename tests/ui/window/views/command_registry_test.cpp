@@ -233,14 +233,11 @@ TEST_F(Registry, MenusAreShortAndOmitTheCommandsOfOtherViews) {
 }
 
 TEST_F(Registry, TheTreeHasAShortContextMenu) {
-    QStringList entries;
-    QTimer::singleShot(0, &window(), [&entries] {
-        auto* const menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        entries = entriesOf(*menu);
-        menu->close();
-    });
     QContextMenuEvent event(QContextMenuEvent::Keyboard, {}, {});
     QApplication::sendEvent(&tree(), &event);
+    auto* const menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+    const QStringList entries = entriesOf(*menu);
+    menu->close();
 
     EXPECT_EQ(entries.join(u'|').toStdString(),
               "Create…|Rename or move…|Duplicate…|Delete…|Cut|Copy|Paste|Copy path|"

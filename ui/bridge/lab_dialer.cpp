@@ -1,0 +1,43 @@
+#include "ui/bridge/lab_dialer.h"
+
+#include "ensemble/restrictable_dialer.h"
+
+#include <mutex>
+#include <utility>
+
+namespace viv {
+
+struct LabDialer::Ports {
+    std::mutex mutex;
+    std::set<std::uint16_t> running;
+
+    bool contains(std::uint16_t port) {
+        const std::lock_guard lock(mutex);
+        return running.contains(port);
+    }
+};
+
+LabDialer::LabDialer(std::shared_ptr<zk::ensemble::Dialer> next)
+    : next_(std::move(next)), ports_(std::make_shared<Ports>()) {}
+
+void LabDialer::setPorts(std::set<std::uint16_t> ports) {
+    const std::lock_guard lock(ports_->mutex);
+    ports_->running = std::move(ports);
+}
+
+bool LabDialer::hasPort(std::uint16_t port) const {
+    return ports_->contains(port);
+}
+
+std::shared_ptr<zk::ensemble::Dialer::Connection>
+LabDialer::dial(zk::client::Options options, std::function<void(const zk::client::Status&)> onStatus) {
+    auto* const restrictable = dynamic_cast<zk::ensemble::RestrictableDialer*>(next_.get());
+    if (restrictable == nullptr) return next_->dial(std::move(options), std::move(onStatus));
+
+    const auto isRunning = [ports = ports_](const zk::client::Address& server) {
+        return ports->contains(server.port);
+    };
+    return restrictable->dialOnly(isRunning, std::move(options), std::move(onStatus));
+}
+
+} // namespace viv

@@ -1,0 +1,32 @@
+// LabDialer opens the sessions of one lab. They dial only the ports on which its servers are running, so they
+// never reach another server that has taken the port of a stopped one. It may be used on any thread.
+#pragma once
+
+#include "ensemble/ensemble.h"
+
+#include <cstdint>
+#include <memory>
+#include <set>
+
+namespace viv {
+
+class LabDialer : public zk::ensemble::Dialer {
+  public:
+    // If `next` is not a RestrictableDialer, it uses no real ports, and its sessions are not restricted.
+    explicit LabDialer(std::shared_ptr<zk::ensemble::Dialer> next);
+
+    // Sets the client ports of the running servers. At first there are none.
+    void setPorts(std::set<std::uint16_t> ports);
+    bool hasPort(std::uint16_t port) const;
+
+    std::shared_ptr<Connection> dial(zk::client::Options options,
+                                     std::function<void(const zk::client::Status&)> onStatus) override;
+
+  private:
+    struct Ports;
+
+    const std::shared_ptr<zk::ensemble::Dialer> next_;
+    const std::shared_ptr<Ports> ports_; // A closing session may outlive this dialer.
+};
+
+} // namespace viv
