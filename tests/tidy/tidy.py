@@ -42,6 +42,10 @@ NOT_IN_LIBCXX = re.compile(
     r"|\b(?:double|float)&?\s+(\w+)\b[^}]*?\bstd::from_chars\([^;]*?,\s*\3\s*[,)]")
 CLOCK = re.compile(r"\b(steady_clock|system_clock|high_resolution_clock|clock_gettime|gettimeofday|random_device)\b"
                    r"|(?<![\w.>:])(s?rand|time)\s*\(\s*(\)|NULL|nullptr|0\s*\))")
+# The calls that run a nested event loop, in which the calling widget can be deleted. Qt has no other way to start a drag.
+NESTED_LOOP = re.compile(r"(?<!\bdrag->)\bexec(?=\s*\()|\b(QEventLoop|processEvents)\b|\bQ\w+Dialog::get\w+"
+                         r"|\bQMessageBox::(about|aboutQt|critical|information|question|warning)\b")
+LOOP_PLACES = ("app/vivarium/main.cpp", "app/vivarium/export_command.cpp")
 # The folders of ui/, lowest layer first. A folder may include only its own headers and those of lower layers.
 UI_LAYERS = (("bridge",),
              ("common",),
@@ -146,7 +150,7 @@ class Tree:
         """Returns the places and modules that select no file. After a move, their rules would check nothing."""
         paths = [file.relative_to(self.root).as_posix() for folder in FOLDERS for file in (self.root / folder).rglob("*")]
         modules = set(map(module_of, paths))
-        starts = (*THREAD_PLACES, *ASIO_PLACES, *MACHINES, *(f"ui/{folder}/" for folder in UI_LAYER_OF))
+        starts = (*THREAD_PLACES, *ASIO_PLACES, *MACHINES, *LOOP_PLACES, *(f"ui/{folder}/" for folder in UI_LAYER_OF))
         places = [start for start in starts if not any(path.startswith(start) for path in paths)]
         return [f"tests/tidy/tidy.py:1: no file belongs to {name}" for name in places + sorted(set(self.below) - modules)]
 
@@ -166,6 +170,10 @@ class Tree:
             self.check_macos(path, text, code)
         if path.startswith("ui/") and path.split("/")[1] not in UI_LAYER_OF:
             self.say(path, 1, "the folder has no layer; add it to UI_LAYERS in tidy.py and to the diagram in ARCHITECTURE.md")
+        if path.startswith(("ui/", "app/vivarium/")) and not place(path, LOOP_PLACES):
+            for match in NESTED_LOOP.finditer(code):
+                self.say(path, code.count("\n", 0, match.start()) + 1,
+                         f"a widget must not run a nested event loop; use open(), popup() or chooseFiles(): {match.group(0)}")
         if place(path, MACHINES):
             for match in CLOCK.finditer(code):
                 self.say(path, code.count("\n", 0, match.start()) + 1,

@@ -54,6 +54,13 @@ class Planted(unittest.TestCase):
         self.assertFinds("ui/unlisted/views/a.h", HEAD, "the folder has no layer")
         self.assertClean("ui/tree/views/a.h", HEAD + '#include "ui/tree/models/b.h"\n#include "ui/common/views/b.h"\n')
 
+    def test_nested_event_loops(self):
+        for call in ("menu.exec(at)", "dialog->exec()", "QEventLoop loop", "qApp->processEvents()",
+                     "QFileDialog::getOpenFileName(this)", "QMessageBox::question(this, a, b)"):
+            self.assertFinds("ui/tree/views/a.cpp", f"{call};\n", "nested event loop")
+        self.assertClean("ui/tree/views/a.cpp", "menu.popup(at); drag->exec(Qt::CopyAction);\n")
+        self.assertClean("app/vivarium/main.cpp", "QApplication::exec();\n")
+
     def test_asio(self):
         self.assertFinds("core/protocol/tree/a.cpp", "#include <boost/asio/io_context.hpp>\n", "only in net")
         self.assertFinds("core/runtime/net/a.cpp", "#include <boost/asio.hpp>\n", "not the whole library")
