@@ -97,7 +97,7 @@ class OnKubernetes(unittest.TestCase):
 
     def test_a_disabled_admin_server_does_not_hide_its_member(self):
         self.addCleanup(self.ports["zk-1"].update, {8080: self.ports["zk-1"].pop(8080)})
-        text = " ".join(self.viv("health", "zk.shop", "--timeout=20").split())
+        text = " ".join(self.viv("health", "zk.shop", "--timeout=20", "--verbose").split())
         self.assertIn("Quorum: 3 of 3", text)
         self.assertIn("pod zk-1 refused the connection to port 8080", text)
 

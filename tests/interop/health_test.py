@@ -78,8 +78,16 @@ class OnApache(unittest.TestCase):
         self.assertEqual(ran.returncode, 0, ran.stdout + ran.stderr)
         self.assertRegex(ran.stdout, rf"(?m)^1 +{self.first} +(LEADING|FOLLOWING) +0x")
         self.assertIn(self.ensemble[3].address, file.read_text())
+        self.assertIn("Opening a session took", file.read_text())
         ran = health(self.first, "--report", str(file / "below a file"))
         self.assertEqual((ran.returncode, ran.stderr[:9]), (1, "--report:"))
+
+    def test_the_headline_and_the_table_are_followed_by_at_most_three_lines(self):
+        headline, _, notes = health(self.first, "--timeout", "30").stdout.split("\n\n")
+        self.assertRegex(headline, r"  Quorum: 3 of 3 voters are serving\. Opening a session took [\d.]+ m?s\.$")
+        self.assertLessEqual(len(notes.splitlines()), 3, notes)
+        self.assertIn("--verbose", notes)
+        self.assertIn("4lw.commands.whitelist", health(self.first, "--timeout", "30", "--verbose").stdout)
 
     def test_a_frozen_member_is_named(self):
         frozen = next(server for server in self.ensemble.servers[1:] if server.mode() == "follower")

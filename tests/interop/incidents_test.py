@@ -318,6 +318,16 @@ class Replicated(Incidents):
         self.leader = self.ensemble.wait_serving()
         self.followers = [server for server in self.ensemble.servers if server is not self.leader]
 
+    @contextlib.contextmanager
+    def slow_disks(self, servers, milliseconds):
+        for server in servers:
+            (server.folder / "slow").write_bytes(bytes(milliseconds))
+        try:
+            yield
+        finally:
+            for server in servers:
+                (server.folder / "slow").unlink()
+
     def test_heavy_load_raises_no_finding(self):
         watch = self.watch(interval=float(os.environ.get("HEALTHY_INTERVAL", 0.25)))
         watch.polls(3)
@@ -343,6 +353,8 @@ class Replicated(Incidents):
         print(f"heavy load: {sum(client.xid for client in clients)} requests, {len(watch.reports)} reports, lag < {longest_lag:.1f} s")
         if longest_lag >= 1.9:
             findings.pop("member-lagging", None)
+        if longest_lag >= 0.9:
+            findings.pop("slow-requests", None)
         self.assertEqual([each["message"] for each in findings.values()], [])
 
     @covers("member-hung", "write-flood")
@@ -376,11 +388,38 @@ class Replicated(Incidents):
     def test_a_slow_disk(self):
         slow, watch = self.followers[0], self.watch()
         with self.repeating(self.connect(self.leader), [set_data("/")], pause=0.05):
-            (slow.folder / "slow").touch()
-            self.addCleanup((slow.folder / "slow").unlink, missing_ok=True)
-            watch.appears("slow-disk", member=slow.address)
-            (slow.folder / "slow").unlink()
+            with self.slow_disks([slow], 300):
+                watch.appears("slow-disk", member=slow.address)
             watch.clears("slow-disk")
+
+    @covers("slow-requests")
+    def test_slow_writes_show_in_a_sync_although_the_session_began_on_the_leader(self):
+        watch = self.watch(self.leader, *[self.leader] * 30, *self.followers)
+        watch.until("a sync on a follower", lambda report: report["timing"] and report["timing"]["server"] != self.leader.address)
+        with self.repeating(self.connect(self.leader), [set_data("/")], pause=0.01), self.slow_disks(self.ensemble.servers, 2000):
+            watch.appears("slow-requests", "A sync took")
+        watch.clears("slow-requests")
+
+    def test_a_check_waits_for_its_slow_session_and_closes_it(self):
+        def sessions():
+            return set(re.findall(r"(?m)^\t(0x[0-9a-f]+)$", peers.word(self.leader.client_port, "dump")))
+        known = self.connect(self.leader)
+        before = sessions()
+        self.assertIn(hex(known.session), before)
+
+        with self.slow_disks(self.ensemble.servers, 4000):
+            status, findings = self.check_once(*self.ensemble.servers)
+        self.assertEqual(status, 4)
+        self.assertRegex(findings["slow-requests"]["evidence"], r"(Opening a session|A sync) took \d")
+        known.set("/", b"")
+        self.assertLessEqual(sessions(), before)
+
+    def test_a_frozen_leader_is_the_first_finding(self):
+        self.leader.freeze()
+        self.addCleanup(self.leader.thaw)
+        _, findings = self.check_once(*self.followers, self.leader, timeout=2)
+        self.assertIn(self.leader.address, next(iter(findings.values()))["message"])
+        self.assertNotIn("slow-disk", findings)
 
     @covers("member-down", "no-failure-tolerated", "no-quorum", "quorum-unknown")
     def test_the_followers_crash_one_after_the_other(self):
@@ -503,7 +542,7 @@ class Misconfigured(Incidents):
             stale.stop()
             stale.config.write_text(correct)
             stale.start()
-            watch.until("a tolerated failure", lambda report: report["quorum"]["tolerated"] == 1)
+            watch.until("a spare voter", lambda report: report["quorum"]["tolerated"] == 1)
 
 
 class Secured(Incidents):

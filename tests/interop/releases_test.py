@@ -187,7 +187,7 @@ class Releases(unittest.TestCase):
         printed, connections = self.shell(server, "create /b", "create -c /c", "whoami", "getEphemerals", "create /d", status=None)
         self.assertEqual((printed.count("Created"), printed.count("Unimplemented"), connections), (2, 3, 2), printed)
 
-        health = subprocess.run([peers.VIV, "health", "-server", server.address], capture_output=True, text=True).stdout
+        health = subprocess.run([peers.VIV, "health", "-server", server.address, "--verbose"], capture_output=True, text=True).stdout
         self.assertIn("3.5.1", health)
         self.assertNotIn("whitelist", health)
 

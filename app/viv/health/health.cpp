@@ -31,7 +31,7 @@ struct HealthArguments {
     double interval = 0, timeout = 4; // In seconds. The default interval depends on `watch`.
     int adminPort = 0;
     std::int64_t packetLimit = health::kDefaultPacketLimit;
-    bool json = false, watch = false, noSurvey = false;
+    bool json = false, watch = false, noSurvey = false, isVerbose = false;
     AuthArguments auth;
     TlsArguments tls;
 };
@@ -86,6 +86,7 @@ Result<health::MonitorOptions> monitorOptionsOf(const HealthArguments& arguments
     if (!identities) return identities.error();
     options.connection.identities = std::move(*identities);
 
+    options.isSingleCheck = !arguments.watch;
     if (!arguments.watch) options.interval = std::chrono::seconds(1);
     if (arguments.interval > 0) options.interval = duration(arguments.interval);
     options.timeout = duration(arguments.timeout);
@@ -105,7 +106,9 @@ Result<health::MonitorOptions> monitorOptionsOf(const HealthArguments& arguments
 // member.
 bool endsCheck(const health::Report& report, const health::MonitorOptions& options, Duration elapsed) {
     const Duration enough = options.timeout + 2 * options.interval + std::chrono::seconds(1);
-    const bool polled = report.rounds >= health::kRoundsOfACheck || (report.rounds > 0 && elapsed >= enough);
+    const bool isWaiting = report.awaitsSession || (report.timing && !report.timing->isComplete);
+    const bool polled =
+        (report.rounds >= health::kRoundsOfACheck && !isWaiting) || (report.rounds > 0 && elapsed >= enough);
     return (polled && (report.surveyed || !report.quorum.exists)) || elapsed >= enough + kSurveyWait;
 }
 
@@ -113,7 +116,6 @@ int checkStatus(const health::Report& report) {
     const auto isUnreachable = [](const health::Member& member) {
         return member.state == health::State::Down || member.state == health::State::NotResponding;
     };
-    const auto isWarning = [](const health::Finding& each) { return each.severity > health::Severity::Info; };
 
     if (std::ranges::all_of(report.members, isUnreachable)) {
         const auto denied = std::ranges::find_if(report.members, &health::Member::noAccess);
@@ -125,7 +127,9 @@ int checkStatus(const health::Report& report) {
         return kHealthUnreachable;
     }
 
-    return !report.quorum.exists || std::ranges::any_of(report.findings, isWarning) ? kHealthFindings : 0;
+    return !report.quorum.exists || std::ranges::any_of(report.findings, &health::Finding::isProblem)
+               ? kHealthFindings
+               : 0;
 }
 
 // Returns false, after printing the cause, if the file cannot be written.
@@ -177,7 +181,8 @@ int runHealth(const HealthArguments& arguments) {
 
         if (!arguments.watch && !endsCheck(*report, *options, std::chrono::steady_clock::now() - started))
             continue;
-        std::cout << (arguments.json ? healthJson(*report) : (printed ? "\n" : "") + healthText(*report))
+        std::cout << (arguments.json ? healthJson(*report)
+                                     : (printed ? "\n" : "") + healthText(*report, arguments.isVerbose))
                   << std::flush;
         if (!std::cout) return 1; // main() prints the error.
         // The first report is saved even with --watch, so that an unwritable file is noticed at once.
@@ -219,6 +224,8 @@ void addHealthCommand(CLI::App& program, Action& chosen) {
     addLabNameOption(command);
     command.add_flag("--watch", arguments->watch, "Print a report after every poll, until Ctrl+C is pressed");
     command.add_flag("--json", arguments->json, "Print each report as one line of JSON");
+    command.add_flag("--verbose", arguments->isVerbose,
+                     "Also print all information, and what was not checked");
     command.add_option("--report", arguments->reportFile, "Also save the last report in this HTML file")
         ->type_name("FILE");
 
@@ -257,7 +264,7 @@ void addHealthCommand(CLI::App& program, Action& chosen) {
     addTlsOptions(command, arguments->tls);
 
     command.footer(
-        "Exit status:\n  0    no problem was found, or --watch was stopped\n  1    the output or the report "
+        "Exit status:\n  0    there is no warning, or --watch was stopped\n  1    the output or the report "
         "cannot "
         "be written\n  2    invalid options\n  3    no server is reachable\n  4    there is a warning "
         "or a critical finding");

@@ -138,11 +138,19 @@ boost::json::object memberJson(const health::Member& member) {
     return object;
 }
 
-std::string omissionsText(const Verdict& verdict) {
-    std::string text;
-    for (const Verdict::Omission& omission : verdict.omissions())
-        text += healthParagraph("", omission.reason);
-    return text + healthParagraph("Remedy: ", verdict.remedy());
+std::string findingTitle(const health::Finding& finding) {
+    constexpr const char* kLabels[] = {"INFO", "WARNING", "CRITICAL"};
+    return fmt::format("{}: {} [{}]\n",
+                       Colours::ofStandardOutput().painted(kLabels[static_cast<int>(finding.severity)]),
+                       withoutControls(finding.title.english()), finding.id);
+}
+
+// Returns one line for the first information, and one for the first omission.
+std::string briefNotes(const health::Report& report, const std::vector<Verdict::Omission>& omissions) {
+    const auto information = std::ranges::find_if_not(report.findings, &health::Finding::isProblem);
+    std::string text = information == report.findings.end() ? "" : findingTitle(*information);
+    if (!omissions.empty()) text += withoutControls(omissions.front().reason.english()) + " ";
+    return text.empty() ? text : text + "Add --verbose for more.\n";
 }
 
 } // namespace
@@ -174,37 +182,35 @@ boost::json::object findingJson(const health::Finding& finding) {
     return object;
 }
 
-std::string healthText(const health::Report& report) {
+std::string healthText(const health::Report& report, bool isVerbose) {
     const auto seconds = static_cast<std::time_t>(report.time.ms / 1000);
-    std::string text = fmt::format("{:%Y-%m-%d %H:%M:%S}  {}\n\n", shell::localTime(seconds),
-                                   report.quorum.summary.english());
+    std::string text =
+        fmt::format("{:%Y-%m-%d %H:%M:%S}  {}\n\n", shell::localTime(seconds), report.headline().english());
     text += memberTable(report.members);
-
-    std::optional<double> writes; // Every member applies every write, so the rates are not added up.
-    for (const health::Member& member : report.members)
-        writes = std::max(writes, member.value(health::Metric::Writes));
-    if (writes) text += fmt::format("\nWrites per second: {:.0f}\n", *writes);
 
     for (const health::Member& member : report.members)
         if (member.state == health::State::Unknown && member.reachable && member.problem)
             text += "\nUnknown state:\n" + healthParagraph("", member.problem);
 
+    for (const health::Finding& finding : report.findings)
+        if (isVerbose || finding.isProblem())
+            text += "\n" + findingTitle(finding) + healthParagraph("", finding.evidence) +
+                    healthParagraph("Remedy: ", finding.remedy);
+
+    std::optional<double> writes; // Every member applies every write, so the rates are not added up.
+    for (const health::Member& member : report.members)
+        writes = std::max(writes, member.value(health::Metric::Writes));
+    std::string notes = writes ? fmt::format("Writes per second: {:.0f}\n", *writes) : "";
+
     const Verdict verdict = report.verdict();
-    const bool hasHeadline =
-        report.foundNoProblems() || (verdict.outcome() == Verdict::Outcome::CannotTell && verdict.headline());
-    if (hasHeadline) text += "\n" + verdict.headline().english() + "\n" + omissionsText(verdict);
+    if (!isVerbose) notes += briefNotes(report, verdict.omissions());
+    if (!notes.empty()) text += "\n" + notes;
+    if (!isVerbose || verdict.omissions().empty()) return text;
 
-    for (const health::Finding& finding : report.findings) {
-        constexpr const char* kLabels[] = {"INFO", "WARNING", "CRITICAL"};
-        text += fmt::format("\n{}: {} [{}]\n",
-                            Colours::ofStandardOutput().painted(kLabels[static_cast<int>(finding.severity)]),
-                            withoutControls(finding.title.english()), finding.id);
-        text += healthParagraph("", finding.evidence) + healthParagraph("Remedy: ", finding.remedy);
-    }
-
-    if (!hasHeadline && !verdict.omissions().empty())
-        text += "\nLimits of this check:\n" + omissionsText(verdict);
-    return text;
+    text += "\nLimits of this check:\n";
+    for (const Verdict::Omission& omission : verdict.omissions())
+        text += healthParagraph("", omission.reason);
+    return text + healthParagraph("Remedy: ", verdict.remedy());
 }
 
 std::string healthJson(const health::Report& report) {
@@ -220,12 +226,20 @@ std::string healthJson(const health::Report& report) {
 
     boost::json::object object;
     object["time"] = report.time.ms;
-    object["quorum"] = boost::json::object{{"exists", report.quorum.exists},
-                                           {"voters", report.quorum.voters},
-                                           {"serving", report.quorum.serving},
-                                           {"tolerated", report.quorum.tolerated},
-                                           {"tolerance_proven", report.quorum.isToleranceProven},
-                                           {"message", report.quorum.summary.english()}};
+    object["quorum"] = boost::json::object{
+        {"exists", report.quorum.exists},
+        {"voters", report.quorum.voters},
+        {"serving", report.quorum.serving},
+        {"tolerated", report.quorum.tolerated},
+        {"tolerance_proven", report.quorum.tolerated > 0 && report.quorum.areVotersExamined},
+        {"message", report.quorum.summary.english()}};
+    object["timing"] = nullptr;
+    if (const auto& timing = report.timing)
+        object["timing"] = boost::json::object{
+            {"request", timing->request == health::Timing::Request::Sync ? "sync" : "open-session"},
+            {"server", client::toString(timing->server)},
+            {"ms", metricJson(std::chrono::duration<double, std::milli>(timing->took).count())},
+            {"complete", timing->isComplete}};
     object["members"] = std::move(members);
     object["findings"] = std::move(findings);
     object["missing"] = std::move(missing);

@@ -12,9 +12,9 @@ std::string healthParagraph(const std::string& label, const Sentence& message);
 // Returns the fields that the findings of viv health and viv explain share.
 boost::json::object findingJson(const health::Finding& finding);
 
-// Returns a table of the members, followed by the findings and the missing information. Control characters in
-// text from servers are escaped.
-std::string healthText(const health::Report& report);
+// Returns the headline, a table of the members and the findings. Unless `isVerbose` is true, information and
+// omissions are shortened to a line each. Control characters in text from servers are escaped.
+std::string healthText(const health::Report& report, bool isVerbose);
 // Returns one line of JSON, including the line break.
 std::string healthJson(const health::Report& report);
 

@@ -43,6 +43,8 @@ class SessionClient : public Client {
     // Answers `connect` by replacing the servers with the members of a target (target.h). The session then
     // dials one of those. Precondition: there is at least one.
     virtual void redirect(Instant now, std::vector<Address> members) = 0;
+    // Drops the connection, or the attempt to make one, and dials this server next. The session is kept.
+    virtual void moveTo(Instant now, const Address& server) = 0;
     // Does that server take writes? One `sound` is answered by one of these at most.
     virtual void sounded(Instant now, const Address& server, bool takesWrites) = 0;
     // Reports the result of SessionReady::step, and Exchange::isComplete() after it.

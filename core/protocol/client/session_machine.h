@@ -45,6 +45,7 @@ class SessionMachine final : public SessionClient, public Schedulable {
     void disconnected(Instant now, const Sentence& why) override;
     void connectFailed(Instant now, const Sentence& why) override;
     void redirect(Instant now, std::vector<Address> members) override;
+    void moveTo(Instant now, const Address& server) override;
     void sounded(Instant now, const Address& server, bool takesWrites) override;
     void stepped(Instant now, const Result<std::optional<std::string>>& token, bool isComplete) override;
     void tick(Instant now) override;

@@ -53,4 +53,12 @@ bool SessionMachine::resumeRefused(const Sentence& why) {
                  server, why));
 }
 
+void SessionMachine::moveTo(Instant now, const Address& server) {
+    now_ = now;
+    if (phase_ == Phase::Idle || phase_ == Phase::Over || closing_) return;
+
+    hosts_.prefer(server);
+    (void)drop(Core::tr("the session is moving to %1", toString(server)));
+}
+
 } // namespace zk::client

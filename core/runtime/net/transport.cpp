@@ -43,7 +43,25 @@ void Transport::close(Duration patience, std::function<void()> done) {
     });
 }
 
+void Transport::moveTo(const client::Address& server) {
+    session_->moveTo(now(), server);
+    pump();
+}
+
+void Transport::awaitHandshake(Duration timeout, std::function<void()> done) {
+    afterHandshake_ = std::move(done);
+    closing_.at(now() + timeout, [this] { std::exchange(afterHandshake_, nullptr)(); });
+    pump();
+}
+
+void Transport::sendHandshake() {
+    handshake_ = Handshake{server_.value(), now(), {}};
+    session_->connected(now());
+    pump();
+}
+
 void Transport::received(std::string_view bytes) {
+    if (handshake_ && !handshake_->receivedAt) handshake_->receivedAt = now();
     session_->received(now(), bytes);
     pump();
 }
@@ -69,7 +87,10 @@ void Transport::pump() {
         dial_.reset();
         stepper_.reset();
         stream_.reset();
+        handshake_.reset();
     }
+    if (afterHandshake_ && (!handshake_ || session_->status().state != client::SessionState::Connecting))
+        closing_.at(now(), std::exchange(afterHandshake_, nullptr));
     if (ready.connect) {
         stream_.reset();
         sounding_.reset();
@@ -193,13 +214,11 @@ void Transport::dialled(const client::Address& address, std::unique_ptr<Stream> 
         return stream_->start(*this, out_); // secured() or lost() follows
     }
     stream_->start(*this, out_);
-    session_->connected(now());
-    pump();
+    sendHandshake();
 }
 
 void Transport::secured(const TlsPeer&) {
-    session_->connected(now());
-    pump();
+    sendHandshake();
 }
 
 } // namespace zk::net

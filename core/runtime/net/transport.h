@@ -29,8 +29,24 @@ class Transport : private StreamUser {
     // Closes the session; `done` comes once, when that has happened or `patience` is over. The transport may
     // be destroyed in it.
     void close(Duration patience, std::function<void()> done);
+    client::Status status() const { return session_->status(); }
+    // Continues the session on this server.
+    void moveTo(const client::Address& server);
+
+    // The first exchange on a connection, in which the server opens or resumes the session.
+    struct Handshake {
+        client::Address server;
+        Instant sentAt;
+        std::optional<Instant> receivedAt; // This is empty until the server responds.
+    };
+    // Returns the handshake of the current connection, or nothing if there is no connection.
+    const std::optional<Handshake>& handshake() const { return handshake_; }
+    // Calls `done` once, in a later turn of the loop, when no handshake or login is in progress or `timeout`
+    // has passed. A session that is closed earlier may remain on the server until it expires.
+    void awaitHandshake(Duration timeout, std::function<void()> done);
 
   private:
+    void sendHandshake();
     void received(std::string_view bytes) override;
     void secured(const TlsPeer& peer) override;
     void lost(const Sentence& why) override;
@@ -58,7 +74,8 @@ class Transport : private StreamUser {
     std::unique_ptr<SaslStepper> stepper_; // Runs the latest blocking step of the login.
     std::string out_;
     Timer wake_, dialLater_, closing_;
-    std::function<void()> closed_;
+    std::function<void()> closed_, afterHandshake_;
+    std::optional<Handshake> handshake_;
     std::optional<client::Address> server_;    // whom the last attempt is for
     std::map<std::string, std::size_t> dials_; // by server: each address of a name has its turn
     std::uint64_t attempt_ = 0;                // to connect: what was found for an older one is not used

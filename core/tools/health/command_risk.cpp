@@ -212,8 +212,9 @@ std::vector<RequestRow> sessionRequestRows() {
          {"sync"},
          {},
          None,
-         kSentOnRequest,
-         "Waits for the leader's pending proposals. It writes nothing."},
+         kSentAutomatically,
+         "Waits for the leader's pending proposals, except on an Apache leader. It writes nothing. "
+         "Monitoring sends one per poll, but none to ClickHouse Keeper."},
         {RequestRoute::Session,
          {"multiRead"},
          {"3.6.0 and later", {3, 6, 0}, kCurrentVersion},

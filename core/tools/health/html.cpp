@@ -104,11 +104,11 @@ class HtmlReportWriter {
 
     std::string write() {
         writeHead();
-        writeFindings();
+        if (!report_.findings.empty()) writeFindings();
         writeMembers();
         if (input_.history && !input_.history->members.empty()) writeCharts(*input_.history);
         if (!input_.events.empty()) writeEvents();
-        if (!report_.gaps.empty()) writeGaps();
+        writeGaps(report_.gapsAndOmissions());
         add("<footer>",
             text(Core::tr("Created by Vivarium %1. This report contains no znode values.",
                           std::string(VIV_VERSION))),
@@ -146,20 +146,12 @@ class HtmlReportWriter {
             "<meta http-equiv='Content-Security-Policy' content=\"default-src 'none'; style-src "
             "'unsafe-inline'\">\n");
         add("<title>", title, "</title>\n<style>", kReportStyle, "</style>\n</head>\n<body>\n");
-        add("<h1>", title, "</h1>\n<p class='quiet'>", localTime(report_.time), " ", timeZone());
-        if (report_.quorum.summary) add(" &middot; ", text(report_.quorum.summary));
-        add("</p>\n");
+        add("<h1>", title, "</h1>\n<p class='quiet'>", localTime(report_.time), " ", timeZone(), "</p>\n");
+        if (report_.quorum.summary) add("<p><b>", text(report_.headline()), "</b></p>\n");
     }
 
     void writeFindings() {
         add("<h2>", text(Core::tr("Findings")), "</h2>\n");
-
-        const bool polled =
-            std::ranges::any_of(report_.members, [](const Member& member) { return member.polled.ms != 0; });
-        if (const Verdict verdict = report_.verdict(); verdict.outcome() != Verdict::Outcome::Found)
-            add("<p>", text(polled ? verdict.summary() : Core::tr("No member has been polled yet.")),
-                "</p>\n");
-
         for (const Finding& finding : report_.findings) {
             add("<article class='", name(finding.severity), "'>\n<h3>", text(finding.title), "</h3>\n");
             add("<p class='quiet'><b>", text(htmlSeverityWord(finding.severity)), "</b> &middot; ",
@@ -277,9 +269,9 @@ class HtmlReportWriter {
         add("</table>\n");
     }
 
-    void writeGaps() {
-        add("<h2>", text(Core::tr("Missing information")), "</h2>\n");
-        for (const Gap& gap : report_.gaps) {
+    void writeGaps(const std::vector<Gap>& gaps) {
+        if (!gaps.empty()) add("<h2>", text(Core::tr("Missing information")), "</h2>\n");
+        for (const Gap& gap : gaps) {
             add("<article>\n<p>", text(gap.missing), "</p>\n<p class='quiet'>", text(gap.remedy), "</p>\n");
             if (!gap.setting.empty()) add("<p><code>", htmlEscaped(gap.setting), "</code></p>\n");
             add("</article>\n");

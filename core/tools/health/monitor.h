@@ -12,7 +12,7 @@ namespace zk::health {
 
 struct MonitorOptions {
     // The connection's servers, chroot, identities, SASL login, TLS and tunnel. The monitor opens its own
-    // read-only session with them, to read the membership and to survey the tree.
+    // read-only session with them, to read the membership, to time requests and to survey the tree.
     client::Options connection;
     std::vector<client::Address> addedMembers; // Further client ports to poll.
     // The complete membership, if the caller knows it. It is then not discovered.
@@ -27,6 +27,7 @@ struct MonitorOptions {
     std::int64_t packetLimit = kDefaultPacketLimit; // The ensemble's jute.maxbuffer, in bytes.
     bool survey = true;                             // If false, the tree is not surveyed (see survey.h).
     bool statusOnly = false;                        // If true, a poll sends only srvr.
+    bool isSingleCheck = false; // True if the caller stops after a few polls. See Tracker::addTiming().
 };
 
 // A command that the user sends to a server.

@@ -1,5 +1,6 @@
 #include "health/report.h"
 
+#include "base/time_format.h"
 #include "health/rules_wording.h"
 
 namespace zk::health {
@@ -16,9 +17,6 @@ void omitUnseenVoters(const Report& report, Verdict& verdict) {
     const auto listed = static_cast<std::size_t>(std::ranges::count_if(
         report.members, [](const Member& member) { return !member.observer && !member.shared; }));
     const std::size_t polled = listed - std::min(listed, quorum.duplicates);
-
-    const bool isAlreadyStated = polled >= kPlausibleVoters && verdict.hasOmission(kNoServerList);
-    if (!quorum.sizeKnown && isAlreadyStated) return;
 
     if (!quorum.sizeKnown)
         verdict.omit(
@@ -41,7 +39,7 @@ void omitUnknownStates(const Report& report, Verdict& verdict) {
     std::vector<std::string> names;
     for (const Member& member : report.members) {
         const auto isAboutMember = [&member](const Finding& finding) {
-            return finding.member == member.address && finding.severity > Severity::Info;
+            return finding.member == member.address && finding.isProblem();
         };
         if (!isServing(member.state) && std::ranges::none_of(report.findings, isAboutMember))
             names.push_back(rules::shortName(member));
@@ -54,6 +52,19 @@ void omitUnknownStates(const Report& report, Verdict& verdict) {
 
 } // namespace
 
+Sentence Timing::text() const {
+    const Sentence time = durationText(took);
+    if (request == Request::Sync)
+        return isComplete ? Core::tr("A sync took %1.", time)
+                          : Core::tr("A sync has not completed after %1.", time);
+    return isComplete ? Core::tr("Opening a session took %1.", time)
+                      : Core::tr("Opening a session has not completed after %1.", time);
+}
+
+Sentence Report::headline() const {
+    return rules::followedBy(Core::tr("%1.", quorum.summary), timing ? timing->text() : Sentence());
+}
+
 Verdict Report::verdict() const {
     Verdict made;
     for (const Gap& gap : gaps)
@@ -61,8 +72,7 @@ Verdict Report::verdict() const {
     for (const Verdict::Omission& omission : unchecked)
         made.omit(omission);
 
-    const auto problems =
-        std::ranges::count_if(findings, [](const Finding& each) { return each.severity > Severity::Info; });
+    const auto problems = std::ranges::count_if(findings, &Finding::isProblem);
     if (problems > 0) made.setFound(Core::tr("%1 {problem was|problems were} found.", problems));
 
     // Without a quorum, the findings already name the servers that do not serve.
@@ -77,17 +87,17 @@ Verdict Report::verdict() const {
                    {},
                    OmissionEffect::NarrowsScope});
 
-    const bool isInconclusive =
-        std::ranges::count(made.omissions(), OmissionEffect::Inconclusive, &Verdict::Omission::effect) > 0;
-    made.setExamined(Core::tr("No problems found."),
-                     isInconclusive ? Core::tr("The check is incomplete.")
-                                    : Core::tr("No problems found in the available data."));
+    made.setExamined(headline(), headline());
     return made;
 }
 
-bool Report::foundNoProblems() const {
-    return std::ranges::count(findings, "known-defects", &Finding::id) == std::ssize(findings) &&
-           verdict().outcome() == Verdict::Outcome::NoneFound;
+std::vector<Gap> Report::gapsAndOmissions() const {
+    std::vector<Gap> all = gaps;
+    const Verdict made = verdict();
+    for (const Verdict::Omission& omission : made.omissions())
+        if (std::ranges::count(gaps, std::optional(omission), &Gap::omission) == 0)
+            all.push_back({omission.reason, omission.remedy, {}, false, omission});
+    return all;
 }
 
 } // namespace zk::health

@@ -86,6 +86,9 @@ struct Finding {
     // True if the condition has ended, and the finding remains only so that it does not flap. The title and
     // the evidence are then worded accordingly.
     bool clearing = false;
+
+    // Returns true for a warning or a critical finding.
+    bool isProblem() const { return severity > Severity::Info; }
 };
 
 // An Event records a change in the ensemble. The archive stores kinds by number, so add new ones at the end.
@@ -116,8 +119,8 @@ inline Gap gapInChecks(std::string id, Sentence missing, Sentence remedy, bool a
 
 // The ID of the omission for servers whose metrics cannot be read.
 inline constexpr const char* kMembersNotMonitored = "members-not-monitored";
-// The ID of the omission for everything that ZooKeeper 3.4 does not report.
-inline constexpr const char* kNoServerList = "no-server-list";
+// The ID of the finding that describes the servers' software instead of their state.
+inline constexpr const char* kKnownDefects = "known-defects";
 // Rates need two polls, and some findings need two rates.
 inline constexpr std::size_t kRoundsOfACheck = 3;
 
@@ -125,13 +128,29 @@ struct Quorum {
     std::size_t voters = 0;    // The size of the ensemble, as far as it is known.
     std::size_t serving = 0;   // The voters that are known to be leading or following.
     bool exists = false;       // True if the ensemble is known to accept writes.
-    std::size_t tolerated = 0; // The number of serving voters beyond a majority. See `isToleranceProven`.
-    Sentence summary;          // An example is "Quorum: 3 of 3 voters, tolerates 1 failure".
+    std::size_t tolerated = 0; // The number of serving voters beyond a majority.
+    Sentence summary;          // An example is "Quorum: 3 of 3 voters are serving".
     bool sizeKnown = true;     // False if `voters` is only the number of known members.
-    // True if the voters that remain after `tolerated` failures were examined, and can elect a leader.
-    bool isToleranceProven = false;
+    // True if each serving voter reported its metrics and the same server list, and there is no warning.
+    bool areVotersExamined = false;
     // The number of listed voters that may be a second address of another one, and are therefore not counted.
     std::size_t duplicates = 0;
+};
+
+// How long a request of the monitor's own session took. Opening a session is a write. A sync writes nothing,
+// but waits for the writes in flight.
+struct Timing {
+    enum class Request { OpenSession, Sync };
+    // A request is slow if it takes this much longer than the round trip.
+    static constexpr std::chrono::seconds kSlow{1};
+
+    Request request = Request::OpenSession;
+    client::Address server;
+    Duration took{};
+    bool isComplete = true; // If it is false, `took` is the time for which the request has been waiting.
+
+    // Returns a sentence such as "Opening a session took 12 ms."
+    Sentence text() const;
 };
 
 struct Report {
@@ -139,9 +158,11 @@ struct Report {
     Duration interval{}; // The time between polls.
     // The number of polls that every member has completed, successfully or not. Rates need two.
     std::size_t rounds = 0;
-    bool surveyed = false; // True once the first survey of the tree has ended, or if there will be none.
+    bool surveyed = false;      // True once the first survey of the tree has ended, or if there will be none.
+    bool awaitsSession = false; // True until the monitor's first session has been opened or refused.
     std::vector<Member> members; // The members are sorted by id, then by address.
     Quorum quorum;
+    std::optional<Timing> timing;  // Empty if no recent request was timed.
     std::vector<Finding> findings; // The most severe finding is first.
     std::vector<Event> events;     // The events since the previous report, oldest first.
     std::vector<Gap> gaps;
@@ -149,11 +170,12 @@ struct Report {
     std::optional<std::uint16_t> adminPort;   // The AdminServer port in use, which a pod may have declared.
     SessionList sessions;                     // Never null in a report from a Tracker.
 
-    // Returns the verdict. Only a warning or a critical finding counts as a problem.
+    // Returns what was measured, such as "Quorum: 3 of 3 voters are serving. A sync took 1.2 ms."
+    Sentence headline() const;
+    // Returns the verdict. If there is no warning or critical finding, its statement is the headline.
     Verdict verdict() const;
-    // Returns true if the verdict is NoneFound, and there is no information to read either. Known defects do
-    // not count, because they describe the software and not its state.
-    bool foundNoProblems() const;
+    // Returns the gaps, followed by the verdict's other omissions in the same form.
+    std::vector<Gap> gapsAndOmissions() const;
 };
 
 } // namespace zk::health

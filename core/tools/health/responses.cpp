@@ -29,6 +29,7 @@ constexpr std::string_view kSampledMetrics[] = {"approximate_data_size",
                                                 "fsync_threshold_exceed_count",
                                                 "logdir_size",
                                                 "max_file_descriptor_count",
+                                                "max_latency",
                                                 "num_alive_connections",
                                                 "open_file_descriptor_count",
                                                 "outstanding_requests",
@@ -182,6 +183,7 @@ bool parseSrvrLines(std::string_view text, Sample& sample) {
         } else if (key == "Latency min/avg/max") {
             takeUntil(value, '/');
             sampleText("avg_latency", takeUntil(value, '/'), sample);
+            sampleText("max_latency", value, sample);
         } else {
             sampleText(key, value, sample);
         }

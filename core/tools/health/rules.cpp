@@ -44,8 +44,7 @@ const std::vector<Rule> kRules{
               "keep them. When the rest have a leader, start it so that it copies the leader's data.")},
     {"server-lists-differ", Severity::Warning, 0, Page::Commands, checkServerLists,
      "`conf` or a session (ZooKeeper 3.5 or later)",
-     "Two serving members have different servers, roles or quorum addresses in their `server.N` lines. The "
-     "ensemble is then not reported to tolerate a failure.",
+     "Two serving members have different servers, roles or quorum addresses in their `server.N` lines.",
      Core::tr("Correct the server.N lines so that all servers have the same list. Then restart the corrected "
               "servers one at a time, followers first, and wait for each to rejoin. Until then, do not stop "
               "the leader, and do not start a retired server.")},
@@ -78,11 +77,11 @@ const std::vector<Rule> kRules{
      "within five minutes.",
      Core::tr("Renew the certificates, also those of the quorum ports if they were issued together. Unless "
               "the servers reload their key stores, restart one at a time, and wait for it to rejoin.")},
-    {"slow-disk", Severity::Warning, 3, Page::Sessions, checkDisk, "`mntr`; `srvr` for stalled writes",
+    {"slow-disk", Severity::Warning, 3, Page::Sessions, checkDisk, "`mntr`",
      "In three consecutive polls with writes, fsync takes at least 100 ms and five times as long as on "
      "another server, or at least 250 ms; or a single fsync takes a second. It is critical if every fsync "
-     "takes 500 ms, if none completes during two polls with writes, or if nothing is committed while "
-     "requests wait and the monitor cannot open a session. A write that a server reports as unfinished also "
+     "takes 500 ms, or if none completes during two polls with writes. A write that a server reports as "
+     "unfinished also "
      "counts.",
      Core::tr("Look for other processes or volume limits that slow the disk down. To give the transaction "
               "log a disk of its own, stop the server, set dataLogDir, and move the log files into the "
@@ -94,15 +93,20 @@ const std::vector<Rule> kRules{
      "`mntr` that it is too far behind to accept clients.",
      Core::tr("Check the server's disk, CPU and garbage collection, and its network connection to the "
               "leader. Clients that must not read stale data should call sync first.")},
+    {"slow-requests", Severity::Warning, 3, Page::Logs, checkRequests, "A session, `srvr`",
+     "Opening a session or a `sync` takes a second longer than the fastest four-letter word, or a server's "
+     "mean latency is a second or more. It is critical if requests wait and nothing is committed for 3 s.",
+     Core::tr("Check any server that does not respond first, then the leader. Typical causes are a slow "
+              "disk, long garbage collections, an overloaded machine and a slow network. Run \"viv explain\" "
+              "on the servers' logs, which record slow disk writes.")},
     {"write-flood", Severity::Warning, 6, Page::Sessions, checkWrites, "`srvr`, `cons` for the client",
-     "There are at least 100 writes per second in three consecutive polls. One session sends most of them "
-     "and has "
-     "raised the rate tenfold, or they grow the tree and come from one session, from unknown clients, or "
-     "have added 5,000 znodes. "
-     "It is information if one session sends most of 10 or more writes per second, or if the visible "
-     "sessions do not explain 50 or more.",
-     Core::tr("Find the application behind the busiest session. If the load is not intended, throttle or "
-              "stop that application, and let it delete the znodes that it no longer needs.")},
+     "There are at least 100 writes per second in three consecutive polls. They have added 5,000 znodes, or "
+     "one session sends most of them and has raised the rate tenfold. It is information if they have added "
+     "fewer znodes, if one session sends most of 10 or more writes per second, or if the rate has risen "
+     "tenfold to 50 or more while some sessions are hidden.",
+     Core::tr("Identify the application by its session or by the znodes that it changes. If the load is not "
+              "intended, throttle or stop that application, and let it delete the znodes that it no longer "
+              "needs.")},
     {"read-flood", Severity::Info, 3, Page::Sessions, checkReads, "`srvr`, `cons`",
      "One session sends 80% of the visible requests. In two consecutive polls, it sends at least 200 per "
      "second, and at least four times as many as the ensemble commits writes.",
@@ -174,7 +178,7 @@ const std::vector<Rule> kRules{
     {"small-ensemble", Severity::Info, 0, Page::None, checkEnsembleSize, "`srvr`",
      "The server is standalone, or the ensemble has fewer than three voters.",
      Core::tr("This is fine for development. In production, use three or five voters on separate machines.")},
-    {"known-defects", Severity::Info, 0, Page::None, checkVersions, "`srvr`",
+    {kKnownDefects, Severity::Info, 0, Page::None, checkVersions, "`srvr`",
      "A server reports a version of Apache ZooKeeper with known defects that can lose or expose data. The "
      "finding names the defects and the date of its list.",
      Core::tr("Check whether your distribution has fixed these defects. Otherwise plan an upgrade to Apache "

@@ -65,6 +65,9 @@ inline std::string subjectOf(const MemberTrend& member) {
     return client::toString(member.member.address);
 }
 
+// Returns sentences that list the members that are not serving.
+Sentence describeFailures(const Situation& situation);
+
 // The functions of the rules. The table documents their conditions.
 
 // These are defined in rules_members.cpp.
@@ -88,6 +91,7 @@ void checkElections(const Situation& situation, Alarm& alarm);
 void checkDisk(const Situation& situation, Alarm& alarm);
 
 // These are defined in rules_load.cpp.
+void checkRequests(const Situation& situation, Alarm& alarm);
 void checkExpiries(const Situation& situation, Alarm& alarm);
 void checkWrites(const Situation& situation, Alarm& alarm);
 void checkReads(const Situation& situation, Alarm& alarm);

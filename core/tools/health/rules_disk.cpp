@@ -124,44 +124,6 @@ SlowDisk findVerySlowSync(const MemberTrend& trend) {
     return {};
 }
 
-// If the disks of a whole quorum are blocked, nothing is committed, and the ensemble looks idle. The
-// monitor's own request for a session is then the one write that is known to be waiting. This needs only
-// `srvr`.
-void checkStalledWrites(const Situation& situation, Alarm& alarm) {
-    constexpr auto kShortestWait = 3s;
-    const MemberTrend* reference = situation.reference();
-    if (!reference) return alarm.withdraw(kEnsemble);
-    if (!situation.waitsForSessionSince) return;
-
-    const Instant from = situation.now - std::max<Duration>(kShortestWait, 2 * situation.interval);
-    const auto holdsThroughout = [from](const MemberTrend& trend, auto condition) {
-        for (std::size_t age = 0; trend.serves() && age < trend.readings.size(); ++age) {
-            if (!condition(trend.before(age))) return false;
-            if (trend.before(age).at <= from) return true;
-        }
-        return false;
-    };
-    const auto hasLatestZxid = [reference](const Reading& reading) {
-        return reading.zxid && reading.zxid == reference->before(0).zxid;
-    };
-    const auto hasWaitingRequests = [&](const MemberTrend& trend) {
-        return holdsThroughout(trend, [](const Reading& reading) { return reading.outstanding > 0; });
-    };
-
-    const bool isStalled = *situation.waitsForSessionSince <= from &&
-                           holdsThroughout(*reference, hasLatestZxid) &&
-                           std::ranges::any_of(situation.members, hasWaitingRequests);
-    if (!isStalled) return;
-
-    Finding& finding = alarm.raise(
-        kEnsemble, Core::tr("Writes are stalled"),
-        Core::tr(
-            "Requests are waiting, but nothing has been committed for at least %1, and the monitor cannot "
-            "open a session. The usual cause is a blocked or very slow disk.",
-            durationText(situation.now - from)));
-    finding.severity = Severity::Critical;
-}
-
 void raiseStuckWrite(const Situation& situation, const MemberTrend& member, Alarm& alarm) {
     Finding& finding = alarm.raise(
         member, Core::tr("Server %1 is waiting for its own disk", shortName(member.member)),
@@ -175,8 +137,6 @@ void raiseStuckWrite(const Situation& situation, const MemberTrend& member, Alar
 } // namespace
 
 void checkDisk(const Situation& situation, Alarm& alarm) {
-    checkStalledWrites(situation, alarm);
-
     for (const MemberTrend& each : situation.members) {
         if (each.stuckWrite) {
             raiseStuckWrite(situation, each, alarm);

@@ -1,4 +1,4 @@
-// The rules about what clients do.
+// The rules about what clients do, and how long their requests take.
 #include "base/time_format.h"
 #include "health/rules.h"
 #include "health/rules_wording.h"
@@ -18,9 +18,6 @@ constexpr int kRecentPolls = 12;
 struct WriteSource {
     const ClientLoad* session = nullptr; // The session that sends most of them, if there is one.
     std::string host;                    // The address that does, if there is one.
-    bool unexplained = false;            // True if the visible sessions probably do not send most of them.
-    bool outOfSight = false;             // True if they send too few requests of any kind to do so.
-    bool partlyListed = false;           // True if the latest polls omit busy sessions that are still shown.
 };
 
 // `cons` counts a session's requests without distinguishing reads, and shows only its last operation. A
@@ -32,10 +29,9 @@ WriteSource findWriteSource(const Situation& situation, double writesPerSecond) 
 
     const ClientLoad* busiest = nullptr;
     std::map<std::string_view, double> steadyByHost;
-    double listed = 0, received = 0, queued = 0, ofWriters = 0;
+    double listed = 0, received = 0, ofWriters = 0;
     for (const MemberTrend& member : situation.members) {
         received += member.member.value(Metric::Requests).value_or(0);
-        if (!member.clients.empty()) queued += member.member.value(Metric::Outstanding).value_or(0);
         for (const ClientLoad& each : member.clients) {
             listed += each.perSecond.value_or(0);
             if (!each.perSecond || each.wroteAt < situation.ago(kRecentPolls)) continue;
@@ -46,30 +42,15 @@ WriteSource findWriteSource(const Situation& situation, double writesPerSecond) 
     }
 
     WriteSource source;
-    const bool hidden = situation.hidesClients();
     if (busiest && busiest->perSecond >= std::max(enough, kNearlyAll * ofWriters)) {
         const double others = std::max(listed, received) - busiest->perSecond.value();
-        if (busiest->writingPolls >= 3 || (!hidden && others <= writesPerSecond - enough))
+        if (busiest->writingPolls >= 3 || (!situation.hidesClients() && others <= writesPerSecond - enough))
             source.session = busiest;
     }
 
     for (const auto& [host, rate] : steadyByHost)
         if (rate >= std::max(enough, kMost * ofWriters)) source.host = host;
     if (source.session) source.host = source.session->host;
-
-    // Requests that arrive in a burst are counted long before they are committed. If all clients are listed,
-    // the writes must therefore show as requests of connections that closed between two polls.
-    source.outOfSight =
-        listed + queued < writesPerSecond / 2 && (hidden || received - listed >= writesPerSecond / 2);
-    source.unexplained = source.outOfSight || (hidden && source.host.empty() && ofWriters < enough);
-    if (!hidden) return source;
-
-    // Behind a load balancer, each poll lists the sessions of another server.
-    double known = 0;
-    const SessionList sessions = situation.sessions.list();
-    for (const SessionInfo& each : *sessions)
-        known += each.requestsPerSecond.value_or(0);
-    source.partlyListed = known - listed >= writesPerSecond / 2;
     return source;
 }
 
@@ -78,11 +59,7 @@ Sentence describeSource(const WriteSource& source) {
         return Core::tr("Session %1 sends %2 {request|requests} per second.", hex(source.session->session),
                         grouped(source.session->perSecond.value()));
     if (!source.host.empty()) return Core::tr("The busiest client is %1.", source.host);
-    if (source.partlyListed)
-        return Core::tr("The writer is unknown, because the latest poll did not list all sessions.");
-    if (source.outOfSight) return Core::tr("The writer is not among the visible sessions.");
-    if (source.unexplained) return Core::tr("The writer is probably not among the visible sessions.");
-    return Core::tr("No single session explains them.");
+    return Core::tr("The polls do not show who sends them.");
 }
 
 // The writes of the latest polls.
@@ -127,6 +104,43 @@ std::string fastestGrowingParent(const Situation& situation, const WriteLoad& lo
 
 } // namespace
 
+// This rule tests the symptom, so it also covers the causes that no other rule knows.
+void checkRequests(const Situation& situation, Alarm& alarm) {
+    const std::optional<Timing> timing = situation.currentTiming();
+    if (!situation.voting.quorum.exists || (situation.timing && !timing)) alarm.withdraw(kEnsemble);
+
+    Sentence evidence;
+    if (timing && situation.isSlow(*timing))
+        evidence = Core::tr("%1 It was sent to %2. The fastest four-letter word took %3.", timing->text(),
+                            client::toString(timing->server), durationText(situation.roundTrip));
+
+    const Member* slowest = nullptr;
+    std::chrono::duration<double, std::milli> latency{};
+    for (const MemberTrend& each : situation.members)
+        for (std::size_t age = 0; each.serves() && age < std::min(each.lastingPolls(), each.readings.size());
+             ++age)
+            if (const auto mean = each.before(age).latencyMs.value_or(0) * 1ms;
+                mean >= Timing::kSlow && mean > latency) {
+                slowest = &each.member;
+                latency = mean;
+            }
+    if (slowest)
+        evidence = followedBy(evidence, Core::tr("In a recent poll, the mean latency of server %1 was %2.",
+                                                 shortName(*slowest), latencyText(latency)));
+    if (!evidence) return;
+
+    Finding& finding = alarm.raise(kEnsemble, Core::tr("Requests are slow"), evidence);
+    if (!situation.areWritesStalled()) return;
+
+    // The followers of a frozen leader keep their role until syncLimit has passed.
+    const Sentence failures = describeFailures(situation);
+    const bool lacksLeader = situation.reference()->member.state == State::Following && failures;
+    finding.severity = Severity::Critical;
+    finding.title =
+        lacksLeader ? Core::tr("Writes are stalled, and no leader responds") : Core::tr("Writes are stalled");
+    finding.evidence = followedBy(Core::tr("Nothing is being committed. %1", evidence), failures);
+}
+
 void checkExpiries(const Situation& situation, Alarm& alarm) {
     double expired = 0, connections = 0;
     for (const MemberTrend& each : situation.members) {
@@ -159,9 +173,10 @@ void checkExpiries(const Situation& situation, Alarm& alarm) {
     if (hosts.size() == 1) finding.client = *hosts.begin();
 }
 
-// Heavy load is not a flood. It becomes one if a single session causes it, or if it fills the tree.
+// Heavy load is not a flood. It becomes one if a single session causes a surge, or if it adds more znodes
+// than a deployment usually does.
 void checkWrites(const Situation& situation, Alarm& alarm) {
-    constexpr double kLoopRate = 10, kUnexplainedRate = 50, kFloodRate = 100; // Writes per second.
+    constexpr double kLoopRate = 10, kSurgeRate = 50, kFloodRate = 100; // Writes per second.
     constexpr double kSurgeFactor = 10, kManyZnodes = 5000;
 
     const MemberTrend* reference = situation.reference();
@@ -178,12 +193,11 @@ void checkWrites(const Situation& situation, Alarm& alarm) {
 
     // A flood that lasts becomes the usual rate, so it keeps the severity that it had.
     const bool wasSerious = current && current->severity == Severity::Warning;
-    const bool harmful = writer ? fills || surges || wasSerious
-                                : fills && (source.unexplained || load->addedZnodes >= kManyZnodes);
-    const bool serious = lastingWriteLoad(*reference, kFloodRate / (wasSerious ? 2 : 1)) && harmful;
-    const bool unexplained =
-        source.unexplained && lastingWriteLoad(*reference, kUnexplainedRate / (current ? 2 : 1));
-    if (!serious && !writer && !unexplained) return;
+    const bool harmful = (fills && load->addedZnodes >= kManyZnodes) || (writer && (surges || wasSerious));
+    const bool isHeavy = lastingWriteLoad(*reference, kFloodRate / (wasSerious ? 2 : 1)).has_value();
+    const bool serious = isHeavy && harmful;
+    const bool isHiddenSurge = surges && situation.hidesClients() && load->perSecond >= kSurgeRate;
+    if (!writer && !(isHeavy && fills) && !isHiddenSurge) return;
 
     Sentence evidence =
         surges ? Core::tr("The ensemble commits %1 {write|writes} per second; the usual rate is %2.",
@@ -201,7 +215,7 @@ void checkWrites(const Situation& situation, Alarm& alarm) {
                 : Core::tr("The tree grows by %1 {znode|znodes} per second, fastest under %2.",
                            grouped(load->znodesPerSecond), path));
 
-    Sentence title = Core::tr("The source of most writes is unknown");
+    Sentence title = Core::tr("The tree is growing quickly");
     if (writer && serious)
         title = Core::tr("Client %1 floods the ensemble with writes", host);
     else if (writer)

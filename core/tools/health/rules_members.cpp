@@ -17,27 +17,6 @@ bool isReadOnly(const Member& member) {
     return member.state == State::Looking && member.zxid;
 }
 
-// Returns sentences that list the members that are not serving.
-Sentence describeFailures(const Situation& situation) {
-    const auto named = [&](State state) {
-        std::vector<std::string> names;
-        for (const MemberTrend& each : situation.members)
-            if (situation.describe(each).state == state) names.push_back(fullName(each.member));
-        return listText(names);
-    };
-    Sentence text;
-    if (const Sentence names = named(State::Down)) text = Core::tr("Cannot be reached: %1.", names);
-    if (const Sentence names = named(State::NotResponding))
-        text = followedBy(text, Core::tr("Not responding: %1.", names));
-    if (const Sentence names = named(State::Looking))
-        text = followedBy(text, Core::tr("Looking for a leader: %1.", names));
-    if (const Sentence names = named(State::Standalone))
-        text = followedBy(text, Core::tr("Standalone, with data of its own: %1.", names));
-    if (std::ranges::any_of(situation.members, isReadOnly, &MemberTrend::member))
-        text = followedBy(text, Core::tr("Servers in read-only mode still serve reads, which may be stale."));
-    return text;
-}
-
 void raiseTooFarBehind(const MemberTrend& member, Alarm& alarm) {
     const std::string name = shortName(member.member);
     const Sentence evidence =
@@ -60,7 +39,8 @@ Sentence accessRemedy(const Member& member) {
             "Renew the server's certificate, and restart the server unless it reloads its key store. "
             "Other clients that verify it cannot connect either. If the certificate is valid, "
             "correct this machine's clock.");
-    return Core::tr("Correct the connection's settings or permissions. The servers may be healthy.");
+    return Core::tr(
+        "Correct the connection's settings or permissions. The servers may still be serving other clients.");
 }
 
 // Certificates that are renewed automatically are often valid for only a day, so the notice is relative.
@@ -165,6 +145,26 @@ Sentence describeLine(const MemberTrend& trend, Sid id) {
 }
 
 } // namespace
+
+Sentence describeFailures(const Situation& situation) {
+    const auto named = [&](State state) {
+        std::vector<std::string> names;
+        for (const MemberTrend& each : situation.members)
+            if (situation.describe(each).state == state) names.push_back(fullName(each.member));
+        return listText(names);
+    };
+    Sentence text;
+    if (const Sentence names = named(State::Down)) text = Core::tr("Cannot be reached: %1.", names);
+    if (const Sentence names = named(State::NotResponding))
+        text = followedBy(text, Core::tr("Not responding: %1.", names));
+    if (const Sentence names = named(State::Looking))
+        text = followedBy(text, Core::tr("Looking for a leader: %1.", names));
+    if (const Sentence names = named(State::Standalone))
+        text = followedBy(text, Core::tr("Standalone, with data of its own: %1.", names));
+    if (std::ranges::any_of(situation.members, isReadOnly, &MemberTrend::member))
+        text = followedBy(text, Core::tr("Servers in read-only mode still serve reads, which may be stale."));
+    return text;
+}
 
 void checkQuorum(const Situation& situation, Alarm& alarm) {
     const Voting& voting = situation.voting;
@@ -436,16 +436,6 @@ void checkTolerance(const Situation& situation, Alarm& alarm) {
     if (!voting.settled || quorum.voters < 3 || quorum.serving > voting.majority()) return;
 
     // ZooKeeper 3.4 does not report its size, so `voters` is then the number of monitored servers.
-    if (!voting.sizeKnown) {
-        if (voting.failed + voting.majority() >= quorum.voters)
-            alarm.raise(kEnsemble, Core::tr("One more failure may stop the ensemble"),
-                        followedBy(Core::tr("Only %1 of the %2 monitored voters are known to be serving. The "
-                                            "servers do not report whether there are more voters.",
-                                            quorum.serving, quorum.voters),
-                                   describeFailures(situation)));
-        return;
-    }
-
     if (voting.exact)
         alarm.raise(
             kEnsemble, Core::tr("One more failure will stop the ensemble"),
@@ -453,12 +443,10 @@ void checkTolerance(const Situation& situation, Alarm& alarm) {
                                 quorum.serving, quorum.voters),
                        describeFailures(situation)));
     else if (voting.failed + voting.majority() >= quorum.voters)
-        alarm.raise(
-            kEnsemble, Core::tr("One more failure may stop the ensemble"),
-            followedBy(
-                Core::tr("Only %1 of %2 voters are known to be serving, which is the minimum for a quorum.",
-                         quorum.serving, quorum.voters),
-                describeFailures(situation)));
+        alarm.raise(kEnsemble, Core::tr("One more failure may stop the ensemble"),
+                    followedBy(Core::tr("Of the %2 known voters, only %1 are confirmed to be serving.",
+                                        quorum.serving, quorum.voters),
+                               describeFailures(situation)));
     else
         alarm.withdraw(kEnsemble);
 }

@@ -69,8 +69,9 @@ struct ServerCertificate {
 };
 
 struct Sample {
-    Instant at;    // The first response arrived, or the poll failed, at this time.
-    WallTime time; // This is `at` by this machine's wall clock.
+    Instant at;                        // The first response arrived, or the poll failed, at this time.
+    WallTime time;                     // This is `at` by this machine's wall clock.
+    std::optional<Duration> roundTrip; // The fastest command so far took this long, including its connection.
     State state = State::Unknown;
     // The cause, if the state is Unknown, Down or NotResponding. It starts in lower case and has no full
     // stop.

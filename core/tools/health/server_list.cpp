@@ -87,15 +87,6 @@ bool ServerList::listsOwnerElsewhereThan(const ServerList& other) const {
                              false);
 }
 
-// A server that listens on a wildcard does not reveal its address, so only the polled host can confirm it.
-bool ServerList::isOwnerReachableBy(const ServerList& other, const std::string& polledHost) const {
-    if (!owner_ || !servers_.contains(*owner_) || !other.servers_.contains(*owner_)) return false;
-    if (!parsePeerEntry(servers_.at(*owner_)).hasWildcard) return !listsOwnerElsewhereThan(other);
-
-    return haveSameHosts(parsePeerEntry(other.servers_.at(*owner_)),
-                         parsePeerEntry(hostAndPort(polledHost, 1)));
-}
-
 std::vector<Sid> ServerList::differences(const ServerList& other) const {
     const bool reconfigured = version_ != other.version_ && !isStatic() && !other.isStatic();
     if (empty() || other.empty() || reconfigured || servers_ == other.servers_) return {};

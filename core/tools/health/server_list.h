@@ -34,8 +34,6 @@ class ServerList {
     // Returns true if the other list has a different address for this list's owner, and neither is a
     // wildcard. That is correct only if the address is forwarded.
     bool listsOwnerElsewhereThan(const ServerList& other) const;
-    // Returns true if the other list is known to lead to this list's owner, which is polled at this host.
-    bool isOwnerReachableBy(const ServerList& other, const std::string& polledHost) const;
 
   private:
     std::map<Sid, std::string> servers_;

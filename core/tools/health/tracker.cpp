@@ -2,7 +2,6 @@
 
 #include "health/rules.h"
 #include "health/rules_wording.h"
-#include "health/tolerance.h"
 
 #include <algorithm>
 #include <set>
@@ -108,6 +107,7 @@ class Tracker::Impl {
 
         situation.now = std::max(situation.now, sample.at);
         situation.time = sample.time;
+        situation.roundTrip = std::min(situation.roundTrip, sample.roundTrip.value_or(Duration::max()));
         if (situation.votersSettleAt == kNever) situation.votersSettleAt = sample.at + situation.interval / 2;
         noteEndedSessions(
             situation.sessions.addSample(trend.member.address, sample, situation.hidesClients()));
@@ -189,7 +189,8 @@ class Tracker::Impl {
             return std::pair(a.severity, !a.clearing) > std::pair(b.severity, !b.clearing);
         });
 
-        made.quorum = rules::describeQuorum(situation, made.findings);
+        made.quorum = situation.describeQuorum(made.findings);
+        made.timing = situation.currentTiming();
         made.events = std::exchange(events_, {});
         made.gaps = situation.gaps();
         made.sessions = situation.sessions.list();
@@ -336,9 +337,20 @@ void Tracker::setLoginProblem(Sentence problem) {
     impl_->applyRules();
 }
 
-void Tracker::setWaitsForSession(bool waits) {
-    std::optional<Instant>& since = impl_->situation.waitsForSessionSince;
-    since = waits ? std::optional(since.value_or(impl_->situation.now)) : std::nullopt;
+void Tracker::addTiming(const Timing& timing, bool isSingleCheck) {
+    rules::Situation& situation = impl_->situation;
+    const std::optional<Timing> current = situation.currentTiming();
+    const bool isWorse = situation.isSlow(timing) && (!current || timing.took > current->took);
+
+    const bool isFinal = isSingleCheck && current && current->isComplete;
+    if (isWorse || (timing.isComplete && !isFinal))
+        situation.timing = timing;
+    else if (!current)
+        return;
+
+    const bool expires = !isSingleCheck || !situation.timing.value().isComplete;
+    situation.timingExpiresAt = expires ? situation.now + 3 * situation.interval : kNever;
+    impl_->applyRules();
 }
 
 Report Tracker::report(Instant now, WallTime time) {

@@ -31,8 +31,10 @@ class Tracker {
     void setMonitorSession(SessionId id);
     // Records why the servers rejected the monitor's credentials. Pass an empty message if they did not.
     void setLoginProblem(Sentence problem);
-    // Records whether the monitor is trying to open or resume its session, and has not been refused.
-    void setWaitsForSession(bool waits);
+    // Records the time of a request, which is reported for up to three polls. A request that is still waiting
+    // counts only if it is slow. A single check keeps its first timing, unless a later one is slow and
+    // longer.
+    void addTiming(const Timing& timing, bool isSingleCheck);
     // Returns the report. The rules are applied whenever data arrives, so the findings do not depend on how
     // often this is called. Each event is returned once.
     Report report(Instant now, WallTime time);

@@ -4,7 +4,6 @@
 #include "health/tracker_situation.h"
 
 #include <algorithm>
-#include <span>
 
 namespace zk::health::rules {
 
@@ -47,7 +46,6 @@ Sentence whitelistRemedy(const Situation& situation) {
 }
 
 void addUnsupportedCommands(const Situation& situation, std::vector<Gap>& gaps) {
-    const std::size_t first = gaps.size();
     if (const auto who = serversThat(situation, lacksDirs))
         gaps.push_back(gapInChecks("no-directory-sizes", Core::tr("Directory sizes are missing for %1.", who),
                                    Core::tr("Directory sizes require ZooKeeper 3.5.1 or later.")));
@@ -65,18 +63,10 @@ void addUnsupportedCommands(const Situation& situation, std::vector<Gap>& gaps) 
 
     const Sentence who = serversThat(situation, isRelease34);
     if (!who || situation.voting.standalone) return;
-    gaps.push_back(
-        {Core::tr("The server list was not checked for %1, because ZooKeeper 3.4 does not report it.", who),
-         Core::tr("Before you restart a server, compare the server.N lines in all zoo.cfg files."),
-         {}});
-
-    // No setting closes these gaps, so the verdict states them in one short sentence.
-    for (Gap& gap : std::span(gaps).subspan(first))
-        gap.omission = {
-            kNoServerList,
-            Core::tr("ZooKeeper 3.4 does not report its server list, digests or directory sizes."),
-            {},
-            Verdict::Omission::Effect::NarrowsScope};
+    gaps.push_back(gapInChecks(
+        "no-server-list",
+        Core::tr("The server list was not checked for %1, because ZooKeeper 3.4 does not report it.", who),
+        Core::tr("Before you restart a server, compare the server.N lines in all zoo.cfg files.")));
 }
 
 // A list is read with conf or through a session, and the servers may refuse both.
@@ -96,7 +86,7 @@ void addUnreadServerLists(const Situation& situation, std::vector<Gap>& gaps) {
             Core::tr(
                 "The server list of %1 could not be read. If the lists differ, the next election may fail.",
                 who),
-            Core::tr("Connect with credentials that the servers accept, or allow the command conf.")));
+            Core::tr("Allow the command conf. Without it, reading a list needs a session on that server.")));
 
     if (const Sentence leader =
             serversThat(situation, [&](const auto& each) { return situation.hasDoubtfulServerList(each); }))
@@ -110,12 +100,7 @@ void addUnreadServerLists(const Situation& situation, std::vector<Gap>& gaps) {
 
 // A server that was replaced has its new address only in its own list, until the others are restarted.
 void addMovedServers(const Situation& situation, std::vector<Gap>& gaps) {
-    const Sentence who = serversThat(situation, [&](const MemberTrend& each) {
-        return std::ranges::any_of(situation.members, [&each](const MemberTrend& other) {
-            return !each.listMayBeOutdated && !other.listMayBeOutdated &&
-                   each.serverList.listsOwnerElsewhereThan(other.serverList);
-        });
-    });
+    const Sentence who = serversThat(situation, [&](const auto& each) { return situation.hasMoved(each); });
     if (who && !situation.voting.listsDiffer)
         gaps.push_back(gapInChecks(
             "own-address-differs",

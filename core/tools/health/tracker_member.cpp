@@ -121,7 +121,6 @@ Reading MemberTrend::read(const Sample& sample) {
     reading.zxid = sample.zxid;
     reading.znodes = sample.metric("znode_count");
     reading.watches = sample.metric("watch_count");
-    reading.outstanding = sample.metric("outstanding_requests");
     const auto decreased = [&](std::string_view key) {
         return sample.metric(key) && metrics.contains(key) && !increase(sample, key);
     };
@@ -199,6 +198,7 @@ std::optional<double> MemberTrend::currentLatency(const Sample& sample) const {
     const bool integers = *mean == std::floor(*mean) && *earlierMean == std::floor(*earlierMean);
     const double error = (integers ? 1 : 0.0001) * (weight + 1);
     if (estimate < -error || error > std::max(0.5, estimate / 4)) return std::nullopt;
+    if (estimate > sample.metric("max_latency").value_or(estimate) + 1) return std::nullopt;
     return std::max(estimate, 0.0);
 }
 

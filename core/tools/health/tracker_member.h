@@ -14,7 +14,7 @@ struct Reading {
     Instant at;
     bool continues = false; // True unless the server stopped serving or restarted since the previous reading.
     std::optional<Zxid> zxid;
-    std::optional<double> znodes, watches, outstanding;
+    std::optional<double> znodes, watches;
     double unlogged = 0; // An Apache member is known to have this many transactions waiting for its log.
     // These describe the time since the previous reading.
     std::optional<double> latencyMs, syncs, fsyncMs, writesPerSecond, requestsPerSecond;

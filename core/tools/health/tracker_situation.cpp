@@ -270,6 +270,36 @@ bool Situation::hasDoubtfulServerList(const MemberTrend& member) const {
            std::ranges::any_of(members, std::bind_front(haveDifferentLists, std::cref(member)));
 }
 
+bool Situation::hasMoved(const MemberTrend& member) const {
+    return std::ranges::any_of(members, [&member](const MemberTrend& other) {
+        return !member.listMayBeOutdated && !other.listMayBeOutdated &&
+               member.serverList.listsOwnerElsewhereThan(other.serverList);
+    });
+}
+
+std::optional<Timing> Situation::currentTiming() const {
+    if (!timing || now > timingExpiresAt || !voting.quorum.exists) return std::nullopt;
+    const auto server =
+        std::ranges::find(members, timing->server, [](const auto& each) { return each.member.address; });
+    return server != members.end() && server->fails() ? std::nullopt : timing;
+}
+
+// An ensemble that commits nothing looks idle, so only a request that is known to be waiting reveals a stall.
+bool Situation::areWritesStalled() const {
+    static constexpr std::chrono::seconds kShortestWait{3};
+    const std::optional<Timing> request = currentTiming();
+    if (!request || request->isComplete || request->took < kShortestWait) return false;
+
+    const auto hadSameZxid = [this](const Reading& each) {
+        return each.at <= now - kShortestWait && each.zxid && each.zxid == reference()->member.zxid;
+    };
+    const auto hasWaitingRequests = [this](const MemberTrend& each) {
+        return each.polledAt > now - kShortestWait && each.member.value(Metric::Outstanding) > 0;
+    };
+    return std::ranges::any_of(reference()->readings, hadSameZxid) &&
+           std::ranges::any_of(members, hasWaitingRequests);
+}
+
 bool Situation::hidesClients() const {
     if (voting.exact ? voting.seen < voting.quorum.serving : voting.sizeKnown || voting.failed > 0)
         return true;

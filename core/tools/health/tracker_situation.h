@@ -17,7 +17,7 @@ struct Voting {
         Certain,        // So many voters report that they are not serving that no majority remains.
     };
 
-    Quorum quorum; // describeQuorum() adds the tolerance and the summary.
+    Quorum quorum; // describeQuorum() completes it.
     Loss loss = Loss::None;
     bool allPolled = false;   // True once every member has been polled.
     bool sizeKnown = false;   // False if `voters` is only the number of known members.
@@ -93,12 +93,21 @@ struct Situation {
     std::vector<const MemberTrend*> withOtherServerList(const MemberTrend& member) const;
     // Returns true if the member's list differs from another one, but may only be outdated.
     bool hasDoubtfulServerList(const MemberTrend& member) const;
+    // Returns true if another member lists this one at an address that differs from its own server.N line.
+    bool hasMoved(const MemberTrend& member) const;
+    // Returns the timing, unless it has expired, there is no quorum, or its server has failed since.
+    std::optional<Timing> currentTiming() const;
+    bool isSlow(const Timing& request) const { return request.took - Timing::kSlow >= roundTrip; }
+    // Returns true if requests are waiting, including the monitor's own, and nothing is being committed.
+    bool areWritesStalled() const;
     // Returns true if there may be clients that no member lists.
     bool hidesClients() const;
     // Returns the member as it is reported, which includes what the other members reveal about it.
     Member describe(const MemberTrend& member) const;
     // Updates `voting` and MemberTrend::isAlias from the members' latest samples.
     void countVotes();
+    // Returns the quorum with its summary. `findings` are the current ones.
+    Quorum describeQuorum(const std::vector<Finding>& findings) const;
     // Returns the information that the servers do not provide.
     std::vector<Gap> gaps() const;
 
@@ -112,9 +121,11 @@ struct Situation {
     Instant votersSettleAt;
     Voting voting;
     Sentence loginProblem; // Explains why the servers rejected the monitor's credentials, if they did.
-    std::optional<Instant> waitsForSessionSince; // The monitor has been trying to connect since this time.
-    std::deque<Instant> elections;               // Holds the times of the latest elections, oldest first.
-    Series writes, watches;                      // Transactions per second, and the watches on all members.
+    std::optional<Timing> timing;
+    Instant timingExpiresAt;
+    Duration roundTrip = Duration::max(); // The shortest Sample::roundTrip of any member.
+    std::deque<Instant> elections;        // Holds the times of the latest elections, oldest first.
+    Series writes, watches;               // Transactions per second, and the watches on all members.
     Trend znodeCount, dataBytes, zxidCounter;
     std::map<std::string, ZnodeTrend> znodes; // The key is the path.
     mutable SessionTracker sessions;          // This is mutable because listing the sessions updates a cache.

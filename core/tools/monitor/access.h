@@ -40,7 +40,8 @@ class Access {
     // null for a plain connection. Fails if the key or trust store cannot be read.
     Result<std::shared_ptr<const net::TlsContext>> tls(const health::AdminTransport* admin);
 
-    Duration timeout{}; // A request fails if the server sends nothing for this long.
+    Duration timeout{};       // A request fails if the server sends nothing for this long.
+    Duration handshakeWait{}; // Closing a session that is still being opened waits this long for the server.
     health::AdminTransport adminTransport;
     std::vector<health::MemberInfo> identities; // The members, with their IDs if those are known.
     // Returns the proxy settings. It is called for each connection, so that a change takes effect.

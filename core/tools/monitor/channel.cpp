@@ -3,6 +3,7 @@
 #include "base/error_message.h"
 #include "health/command_risk.h"
 #include "health/responses.h"
+#include "net/clock.h"
 #include "net/http_head.h"
 
 #include <algorithm>
@@ -105,12 +106,14 @@ void Channel::get(std::uint16_t port, const std::string& command, Done done) {
 
 void Channel::exchange(const client::Address& server, const health::AdminTransport* admin,
                        std::string request, Done done) {
-    exchange_ = std::make_unique<Exchange>(*access_, server, admin, ip_, std::move(request),
-                                           [this, done = std::move(done)](Response response) {
-                                               exchange_.reset();
-                                               if (!response.ip.empty()) ip_ = response.ip;
-                                               done(std::move(response));
-                                           });
+    const auto ended = [this, sentAt = net::now(), done = std::move(done)](Response response) {
+        exchange_.reset();
+        if (!response.ip.empty()) ip_ = response.ip;
+        if (!response.problem)
+            roundTrip_ = std::min(net::now() - sentAt, roundTrip_.value_or(Duration::max()));
+        done(std::move(response));
+    };
+    exchange_ = std::make_unique<Exchange>(*access_, server, admin, ip_, std::move(request), ended);
 }
 
 } // namespace zk::monitor

@@ -31,6 +31,8 @@ class Channel {
     // call, the name is resolved again.
     void forgetIp() { ip_.clear(); }
     const std::string& ip() const { return ip_; }
+    // Returns the time of the fastest command that has received a response, including its connection.
+    std::optional<Duration> roundTrip() const { return roundTrip_; }
 
   private:
     health::AdminTransport transport() const;
@@ -43,6 +45,7 @@ class Channel {
     const client::Address member_;
     const health::AdminTransport transport_;
     std::string ip_;
+    std::optional<Duration> roundTrip_;
     bool ownsAdminServer_ = false; // True once the AdminServer is known to be this member's.
     std::unique_ptr<Exchange> exchange_;
 };

@@ -12,6 +12,9 @@ namespace {
 constexpr std::uint64_t kSurveyPeriod = 6, kListingPeriod = 6, kProbePeriod = 12; // In ticks.
 // A report and the discovery wait this long for silent members.
 constexpr Duration kStragglerWait = std::chrono::seconds(1);
+// A client waits for each server for its share of the session timeout. That share must cover a slow write, or
+// the client would abandon the session. Without polls, nothing else notices a silent server, so it is short.
+constexpr std::chrono::seconds kLongSessionTimeout{40}, kShortSessionTimeout{10};
 
 Sentence notAMember(const client::Address& address, const health::Membership& membership) {
     std::string known;
@@ -45,6 +48,7 @@ void EnsembleMonitor::configure(health::MonitorOptions options) {
         session_.reset();
         access_ = std::make_shared<Access>(loop_, options_.connection, tunnels_);
         roster_ = {};
+        reported_.clear();
         configurationKnown_ = discovered_ = podsListed_ = false;
         beginDiscovery();
     }
@@ -58,11 +62,12 @@ void EnsembleMonitor::configure(health::MonitorOptions options) {
     // The same options may work now, for example after kinit.
     if (session_ && session_->hasFailedAuthentication()) session_.reset();
     access_->timeout = options_.timeout;
+    access_->handshakeWait = std::chrono::seconds(options_.isSingleCheck ? 10 : 2);
     access_->adminTransport = options_.adminTransport;
     updateRoster();
     if (!session_ || !options_.survey || !isPolling()) takeSurvey({});
 
-    ticks_ = 0;
+    ticks_ = nextMoveTick_ = 0;
     nextTick_ = net::now();
     tick();
     if (options_.membership || !session_) endDiscovery();
@@ -191,8 +196,14 @@ void EnsembleMonitor::updateSession() {
     events.surveyed = [this](std::vector<health::ZnodeSize> znodes) {
         if (options_.survey) takeSurvey(std::move(znodes));
     };
+    events.timed = [this](const health::Timing& timing) {
+        tracker_->addTiming(timing, options_.isSingleCheck);
+        if (timing.took >= health::Timing::kSlow) reportBy(net::now());
+    };
 
-    session_ = std::make_unique<OwnSession>(*access_, closing_, std::move(events));
+    // For a target, the share also has to cover the start of kubectl.
+    const auto timeout = isPolling() || access_->isTarget() ? kLongSessionTimeout : kShortSessionTimeout;
+    session_ = std::make_unique<OwnSession>(*access_, closing_, timeout, std::move(events));
 }
 
 // All members are polled at the same moment, so that their zxids can be compared.
@@ -207,6 +218,7 @@ void EnsembleMonitor::tick() {
     if (followsPods() && (ticks_ % kListingPeriod == kListingPeriod - 1 || hasFailedPod())) listPods();
     for (auto& [name, target] : targets_)
         if (target.isMember || ticks_ % kProbePeriod == 0) poll(target);
+    if (session_) exerciseSession();
     if (ticks_ % kSurveyPeriod == 0) survey();
     ++ticks_;
 
@@ -216,6 +228,32 @@ void EnsembleMonitor::tick() {
     nextTick_ += options_.interval;
     if (nextTick_ <= now) nextTick_ = now + options_.interval; // The process was suspended.
     tick_.at(nextTick_, [this] { tick(); });
+}
+
+// Times a sync, or moves the session to a follower on which a sync is meaningful. An Apache leader responds
+// to one without waiting for any write, and Keeper would append it to its log.
+void EnsembleMonitor::exerciseSession() {
+    using health::Member, health::Product, health::State;
+    const auto current = std::ranges::find(reported_, session_->server(), &Member::address);
+    const bool isListed = current != reported_.end();
+
+    // A Kerberos principal may exist only for the names that the user has given.
+    const auto follower = std::ranges::find_if(reported_, [this](const Member& each) {
+        return each.state == State::Following && !each.shared &&
+               (!options_.connection.sasl ||
+                std::ranges::count(options_.connection.connect.servers, each.address) != 0);
+    });
+    const bool isSilent = isListed && current->state == State::NotResponding;
+    const bool mayBeOnLeader =
+        (!isListed || current->state == State::Leading) && session_->isIdle() && !options_.isSingleCheck;
+    const bool canMove = follower != reported_.end() && ticks_ >= nextMoveTick_;
+    if (canMove && (isSilent || (mayBeOnLeader && follower->product == Product::Apache))) {
+        nextMoveTick_ = ticks_ + kProbePeriod;
+        return session_->moveTo(follower->address);
+    }
+
+    const bool isKeeper = std::ranges::count(reported_, Product::Keeper, &Member::product) != 0;
+    if (!reported_.empty() && !isKeeper && !options_.statusOnly) session_->sync();
 }
 
 void EnsembleMonitor::poll(Target& target) {
@@ -340,17 +378,17 @@ void EnsembleMonitor::publish() {
     roundOpen_ = false;
     if (session_ && session_->id() != 0) tracker_->setMonitorSession(session_->id());
     tracker_->setLoginProblem(loginProblem());
-    tracker_->setWaitsForSession(waitsForSession());
+    if (const auto waiting = session_ ? session_->waitingRequest() : std::nullopt)
+        tracker_->addTiming(*waiting, options_.isSingleCheck);
+
     health::Report report = tracker_->report(net::now(), net::wallNow());
+    reported_ = report.members;
+    report.awaitsSession = session_ && session_->id() == 0 && !session_->problem();
     report.adminPort = options_.adminPort;
     if (followsPods()) describePods(report);
     if (isPolling() && discovered_) addGaps(report);
     if (isPolling() && options_.survey) describeSurvey(report);
     onReport_(std::make_shared<const health::Report>(std::move(report)));
-}
-
-bool EnsembleMonitor::waitsForSession() const {
-    return session_ && !session_->isConnected() && !session_->hasFailedAuthentication();
 }
 
 void EnsembleMonitor::describeSurvey(health::Report& report) const {
@@ -406,7 +444,7 @@ void EnsembleMonitor::addGaps(health::Report& report) const {
                             Core::tr("The monitor has no session, so it cannot check the sizes of znodes: %1",
                                      session_->problem()),
                             Core::tr("Check the connect string and the credentials."), false,
-                            waitsForSession() ? Inconclusive : NarrowsScope));
+                            session_->hasFailedAuthentication() ? NarrowsScope : Inconclusive));
 }
 
 void EnsembleMonitor::send(health::Command command, const std::optional<client::Address>& member,

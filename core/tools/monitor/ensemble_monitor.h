@@ -48,6 +48,7 @@ class EnsembleMonitor {
     void updateTargets();
     void updateSession();
     void tick();
+    void exerciseSession();
     void poll(Target& target);
     void polled(const client::Address& address, bool full, health::Sample sample, const std::string& ip);
     void readServerLists();
@@ -61,7 +62,6 @@ class EnsembleMonitor {
     void endDiscovery();
     void reportBy(Instant when);
     void publish();
-    bool waitsForSession() const;
     void describeSurvey(health::Report& report) const;
     void addGaps(health::Report& report) const;
 
@@ -76,6 +76,7 @@ class EnsembleMonitor {
     std::unique_ptr<health::Tracker> tracker_;
     std::map<std::string, Target> targets_; // The key is the address.
     std::unique_ptr<OwnSession> session_;
+    std::vector<health::Member> reported_; // The members in the latest report.
     std::vector<std::string> included_;
 
     std::map<std::uint64_t, std::unique_ptr<Broadcast>> broadcasts_;
@@ -89,7 +90,7 @@ class EnsembleMonitor {
     bool podsListed_ = false; // True once the first listing of a target has succeeded or failed.
     Sentence podsProblem_;    // Explains why the latest listing failed.
     bool roundOpen_ = false;  // True from a tick until the next report.
-    std::uint64_t ticks_ = 0;
+    std::uint64_t ticks_ = 0, nextMoveTick_ = 0;
     Instant nextTick_{}, reportAt_ = kNever, firstReportAt_{}, discoveryEndsAt_{};
     net::Timer tick_, report_, discovery_, listing_;
 };

@@ -8,29 +8,23 @@ namespace zk::monitor {
 
 namespace {
 
-// A client waits for a silent server for its share of this time, so a long timeout would delay the discovery.
-constexpr std::chrono::seconds kOwnSessionTimeout{10};
-// That share also has to cover the start of kubectl, which can take several seconds.
-constexpr std::chrono::seconds kTargetSessionTimeout{40};
+using enum health::Timing::Request;
+
 constexpr Duration kCloseTimeout = std::chrono::seconds(1);
 constexpr Duration kFirstReopenDelay = std::chrono::milliseconds(250),
                    kLongestReopenDelay = std::chrono::minutes(1);
 
 } // namespace
 
-void ClosingSessions::close(std::unique_ptr<net::Transport> transport) {
-    if (!transport) return;
-    bool connected = false;
-    transport->use([&](client::Client& client) {
-        connected = client.status().state == client::SessionState::Connected;
-    });
-    if (!connected) return;
+void ClosingSessions::close(std::unique_ptr<net::Transport> transport, Duration handshakeWait) {
+    if (!transport || !transport->handshake()) return;
 
     const auto entry = transports_.insert(transports_.end(), std::move(transport));
-    (*entry)->close(kCloseTimeout, [this, entry] {
+    const auto closed = [this, entry] {
         transports_.erase(entry);
         if (transports_.empty() && emptied_) std::exchange(emptied_, nullptr)();
-    });
+    };
+    (*entry)->awaitHandshake(handshakeWait, [entry, closed] { (*entry)->close(kCloseTimeout, closed); });
 }
 
 void ClosingSessions::whenEmpty(std::function<void()> done) {
@@ -49,9 +43,9 @@ auto OwnSession::deferred(Work work) {
     };
 }
 
-OwnSession::OwnSession(Access& access, ClosingSessions& closing, Events events)
-    : access_(access), closing_(closing), events_(std::move(events)), reopenDelay_(kFirstReopenDelay),
-      reopen_(access.loop()) {
+OwnSession::OwnSession(Access& access, ClosingSessions& closing, std::chrono::seconds timeout, Events events)
+    : access_(access), closing_(closing), timeout_(timeout), events_(std::move(events)),
+      reopenDelay_(kFirstReopenDelay), reopen_(access.loop()) {
     open();
 }
 
@@ -62,7 +56,7 @@ OwnSession::~OwnSession() {
 void OwnSession::open() {
     client::Options options = access_.connection();
     survey_ = std::make_unique<health::Survey>(std::exchange(options.connect.chroot, {}));
-    options.sessionTimeout = access_.isTarget() ? kTargetSessionTimeout : kOwnSessionTimeout;
+    options.sessionTimeout = timeout_;
     // Read-only servers are not accepted. Apache keeps counting each connection whose session it then
     // refuses, so the retries would exhaust maxClientCnxns.
     options.readOnly = true;
@@ -81,13 +75,18 @@ void OwnSession::close() {
     watching_ = false;
     surveyState_ = SurveyState::Idle;
     server_.reset();
-    closing_.close(std::move(transport_));
+    syncSentAt_.reset();
+    closing_.close(std::move(transport_), access_.handshakeWait);
 }
 
 void OwnSession::statusChanged(const client::Status& status) {
     server_ = status.server;
     if (server_) {
-        if (std::exchange(id_, status.session) != status.session) creator_ = *server_;
+        if (std::exchange(id_, status.session) == status.session) return readConfiguration();
+
+        creator_ = *server_;
+        if (const auto& handshake = transport_->handshake(); handshake && handshake->receivedAt)
+            events_.timed({OpenSession, handshake->server, *handshake->receivedAt - handshake->sentAt});
         return readConfiguration();
     }
 
@@ -151,6 +150,25 @@ void OwnSession::configurationRead(const Result<client::Data>& data, bool fromKe
     const client::Address source = *server_;
     const auto notify = events_.connected;
     notify(health::configuredServers(health::parseSettings(text)), source, creator);
+}
+
+void OwnSession::sync() {
+    if (!isIdle()) return;
+    syncSentAt_ = net::now();
+    const auto ended = deferred([this, server = server_.value()](const Result<void>& result) {
+        const Duration took = net::now() - std::exchange(syncSentAt_, std::nullopt).value();
+        if (result) events_.timed({Sync, server, took});
+    });
+    transport_->use([&](client::Client& client) { client.sync("/", ended); });
+}
+
+std::optional<health::Timing> OwnSession::waitingRequest() const {
+    if (server_ && syncSentAt_) return health::Timing{Sync, *server_, net::now() - *syncSentAt_, false};
+    if (!transport_ || status().session != 0) return std::nullopt;
+
+    const auto& handshake = transport_->handshake();
+    if (!handshake || handshake->receivedAt) return std::nullopt;
+    return health::Timing{OpenSession, handshake->server, net::now() - handshake->sentAt, false};
 }
 
 void OwnSession::survey(const std::vector<std::string>& paths) {

@@ -1,7 +1,8 @@
-// OwnSession is the monitor's read-only session. It reads and watches the ensemble's configuration, surveys
-// the tree, and opens a new session after an expiry. Use it on the loop's thread.
+// OwnSession is the monitor's read-only session. It reads and watches the ensemble's configuration, times
+// requests, surveys the tree, and opens a new session after an expiry. Use it on the loop's thread.
 #pragma once
 
+#include "health/report.h"
 #include "health/roster.h"
 #include "health/survey.h"
 #include "monitor/access.h"
@@ -11,11 +12,12 @@
 
 namespace zk::monitor {
 
-// Keeps sessions alive while they are being closed, which takes at most a second.
+// Keeps sessions alive while they are being closed.
 class ClosingSessions {
   public:
-    // Closes the session. A transport that is null or not connected is simply discarded.
-    void close(std::unique_ptr<net::Transport> transport);
+    // Closes the session, which takes at most a second. If the server is still opening it, this first waits
+    // up to `handshakeWait` for that. A transport that is null or has no connection is simply discarded.
+    void close(std::unique_ptr<net::Transport> transport, Duration handshakeWait);
     // Calls `done` as soon as no session is left.
     void whenEmpty(std::function<void()> done);
 
@@ -36,18 +38,29 @@ class OwnSession {
         // Called when no server has accepted the session, or when it has ended.
         std::function<void()> unavailable;
         std::function<void(std::vector<health::ZnodeSize>)> surveyed;
+        // Called when a new session has been opened, and when a sync has completed. It must not destroy the
+        // session.
+        std::function<void(const health::Timing&)> timed;
     };
 
     // `access` and `closing` must outlive the session. The connect string must have at least one server.
-    OwnSession(Access& access, ClosingSessions& closing, Events events);
+    OwnSession(Access& access, ClosingSessions& closing, std::chrono::seconds timeout, Events events);
     ~OwnSession();
 
     // Starts a survey that includes these znodes, unless the session is disconnected or a survey is in
     // progress.
     void survey(const std::vector<std::string>& paths);
+    // Times a sync, if the session is idle. Otherwise the time would include that of its other requests.
+    void sync();
+    // Returns the opening or the sync that is waiting for its response, if there is one.
+    std::optional<health::Timing> waitingRequest() const;
+    // Returns the server that the session is connected or connecting to, if it has not ended.
+    std::optional<client::Address> server() const { return server_ ? server_ : status().trying; }
+    // Continues the session on another server, which needs no write. Precondition: server() is not empty.
+    void moveTo(const client::Address& server) { transport_->moveTo(server); }
+    bool isIdle() const { return server_ && surveyState_ == SurveyState::Idle && !syncSentAt_; }
     // Returns what the latest survey has left out.
     const health::SurveyCoverage& surveyCoverage() const { return coverage_; }
-    bool isConnected() const { return server_.has_value(); }
     SessionId id() const { return id_; } // Returns 0 until a server has accepted the session.
     // Returns why the servers refuse the session, or an empty message. A lost connection does not count.
     const Sentence& problem() const { return problem_; }
@@ -63,6 +76,7 @@ class OwnSession {
 
     template <class Work>
     auto deferred(Work work);
+    client::Status status() const { return transport_ ? transport_->status() : client::Status(); }
     void open();
     void close();
     void statusChanged(const client::Status& status);
@@ -71,6 +85,7 @@ class OwnSession {
 
     Access& access_;
     ClosingSessions& closing_;
+    const std::chrono::seconds timeout_;
     const Events events_;
     std::unique_ptr<net::Transport> transport_;
     std::unique_ptr<health::Survey> survey_;
@@ -81,6 +96,7 @@ class OwnSession {
     SurveyState surveyState_ = SurveyState::Idle;
     bool watching_ = false, hasWorked_ = false;
     bool authFailed_ = false;
+    std::optional<Instant> syncSentAt_;
     Sentence problem_;
     Duration reopenDelay_;
     net::Timer reopen_;

@@ -238,6 +238,7 @@ void Poller::finish() {
     }
 
     completeSample();
+    sample_.roundTrip = channel_.roundTrip();
     const std::string ip = channel_.ip();
     std::exchange(done_, nullptr)(std::move(sample_), ip);
 }

@@ -70,7 +70,7 @@ void ServerListReader::received(const Result<client::Data>& data, const client::
 
 void ServerListReader::close() {
     alive_.reset();
-    closing_.close(std::move(transport_));
+    closing_.close(std::move(transport_), access_->handshakeWait);
 }
 
 } // namespace zk::monitor

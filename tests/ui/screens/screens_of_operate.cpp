@@ -46,6 +46,9 @@ class InventedEnsemble {
             if (const std::int64_t children = 41'700 + poll_ / 6; troubled_)
                 large.push_back({tour_.word("/jobs/queue"), 0, children, children * 21, children});
             tracker_.addSurvey(large, now());
+            tracker_.addTiming(
+                {zk::health::Timing::Request::Sync, members_[0].address, std::chrono::milliseconds(2)},
+                false);
             monitor.publish(tracker_.report(now(), time()));
             if (poll_ % 10 == 9) HealthArchive::waitForWrites(); // The archive's queue is bounded.
         }

@@ -104,9 +104,8 @@ inline zk::health::Report healthyThreeMembers() {
     report.rounds = kRoundsOfACheck;
     report.surveyed = true;
     report.sessions = std::make_shared<const std::vector<SessionInfo>>();
-    report.quorum = {
-        3, 3, true, 1,
-        zk::Sentence::data("Quorum: 3 of 3 voters, tolerates 1 failure if the other disks work")};
+    report.quorum = {3, 3, true, 1, zk::Sentence::data("Quorum: 3 of 3 voters are serving")};
+    report.timing = Timing{Timing::Request::Sync, {"zk1.example.org", 2181}, std::chrono::milliseconds(12)};
 
     for (int id = 1; id <= 3; ++id) {
         Member& member = report.members.emplace_back();

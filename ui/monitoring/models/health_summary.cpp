@@ -47,15 +47,13 @@ HealthSummary summarizeHealth(const zk::health::Report& report) {
     };
     const std::size_t serving = countMembers(zk::health::isServing);
     const std::size_t unknown = countMembers([](auto state) { return state == zk::health::State::Unknown; });
+    const bool hasJustFailed = serving + unknown < report.members.size();
 
     if (summary.problems > 0) {
         summary.text = HealthSummaryText::tr("%Ln problems", nullptr, summary.problems);
-    } else if (serving + unknown < report.members.size()) { // A member has failed, but only just now.
-        summary.level = HealthLevel::Warning;
+    } else if (hasJustFailed || report.verdict().outcome() == zk::Verdict::Outcome::NoneFound) {
+        summary.level = hasJustFailed ? HealthLevel::Warning : HealthLevel::Healthy;
         summary.text = HealthSummaryText::tr("%1 of %2").arg(serving).arg(report.members.size());
-    } else if (report.verdict().outcome() == zk::Verdict::Outcome::NoneFound) {
-        summary.level = HealthLevel::Healthy;
-        summary.text = HealthSummaryText::tr("healthy");
     } else {
         summary.text =
             report.rounds == 0 ? HealthSummaryText::tr("checking…") : HealthSummaryText::tr("unknown");

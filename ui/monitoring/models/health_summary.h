@@ -19,7 +19,7 @@ struct HealthSummary {
     HealthLevel level = HealthLevel::Unknown;
     int problems = 0;   // Counts the findings that are warnings or worse.
     int responding = 0; // Counts the members that responded to their latest poll.
-    QString text;       // A few words, such as "2 problems" or "healthy".
+    QString text;       // A few words, such as "2 problems", or "3 of 3" for the members that are serving.
 };
 HealthSummary summarizeHealth(const zk::health::Report& report);
 // Returns a line such as "2 of 3 servers respond".

@@ -34,12 +34,12 @@ QString findingButtonText(const zk::health::Finding& finding) {
     return {};
 }
 
-// The page lists the gaps and their remedies in its footer, so they are not repeated here.
+// The page's footer leads to the omissions, so only those that leave the result open are repeated here.
 QString scopeText(const zk::health::Report& report) {
     QStringList sentences{FindingCards::tr("Last checked at %1.").arg(momentText(report.time))};
     const zk::Verdict verdict = report.verdict();
     for (const zk::Verdict::Omission& omission : verdict.omissions())
-        if (std::ranges::count(report.gaps, std::optional(omission), &zk::health::Gap::omission) == 0)
+        if (omission.effect == zk::Verdict::Omission::Effect::Inconclusive)
             sentences += fromCore(omission.reason);
     return oneAfterTheOther(sentences);
 }
@@ -218,13 +218,10 @@ FindingCard* FindingCards::takeCard(std::vector<FindingCard*>& former, const zk:
 void FindingCards::setReport(const zk::health::Report& report, bool loginFailed) {
     std::vector<FindingCard*> former = std::exchange(cards_, {});
     for (const zk::health::Finding& finding : report.findings)
-        cards_.emplace_back(takeCard(former, finding))->setFinding(finding);
+        if (finding.id != zk::health::kKnownDefects)
+            cards_.emplace_back(takeCard(former, finding))->setFinding(finding);
     qDeleteAll(former);
 
-    // Known defects are permanent and come last. During an incident, the charts need their space.
-    const bool foldsDefects = summarizeHealth(report).problems > 0 && !cards_.empty() &&
-                              report.findings.back().id == "known-defects";
-    unfolded_ = std::min(kShownAtFirst, int(cards_.size()) - (foldsDefects ? 1 : 0));
     showStatus(report, loginFailed);
     arrangeCards();
 }
@@ -267,25 +264,21 @@ void FindingCards::showStatus(const zk::health::Report& report, bool loginFailed
         status_->setStatus(
             HealthLevel::Unknown, tr("The checks are incomplete because the login failed"),
             tr("Without a session, the console cannot check the znodes or the configuration."));
-    else if (summary.level == HealthLevel::Healthy)
-        status_->setStatus(summary.level, fromCore(report.verdict().headline()), scopeText(report));
     else if (summary.level == HealthLevel::Warning)
         status_->setStatus(summary.level, tr("Not all servers are serving clients"),
                            tr("If this lasts, the cause and the remedy appear here."));
     else if (report.rounds == 0)
         status_->setStatus(summary.level, tr("Checking the servers…"),
                            tr("Problems appear here with their causes and remedies."));
-    else if (std::ranges::all_of(report.members, zk::health::isServing, &zk::health::Member::state))
-        status_->setVerdict(report.verdict(), HealthLevel::Warning, {});
     else
-        status_->setStatus(summary.level, tr("The state of some servers is unknown"),
-                           tr("The tooltip of each server shows the cause."));
+        status_->setStatus(summary.level == HealthLevel::Healthy ? HealthLevel::Info : summary.level,
+                           fromCore(report.headline()), scopeText(report));
 }
 
 void FindingCards::fold() {
-    const int further = int(cards_.size()) - unfolded_;
+    const int further = int(cards_.size()) - kShownAtFirst;
     for (int index = 0; index < int(cards_.size()); ++index)
-        cards_[std::size_t(index)]->setVisible(index < unfolded_ || more_->isChecked());
+        cards_[std::size_t(index)]->setVisible(index < kShownAtFirst || more_->isChecked());
     more_->setVisible(further > 0);
     more_->setText(more_->isChecked() ? tr("Show fewer findings")
                                       : tr("Show %Ln more findings", nullptr, std::max(further, 0)));

@@ -1,5 +1,5 @@
 // FindingCards shows the findings of a health report as cards: what is wrong, the evidence and what to do. If
-// there are none, one card reports that.
+// there is no warning, one card shows what was measured.
 #pragma once
 
 #include <QFrame>
@@ -57,8 +57,8 @@ class FindingCards : public QWidget {
 
     explicit FindingCards(QWidget* parent = nullptr);
 
-    // Shows the findings. A finding that persists keeps its card, including its focus and expanded remedy. If
-    // the login has failed, the znodes cannot be checked, so the ensemble is never shown as healthy.
+    // Shows the findings, except for the known defects. A finding that persists keeps its card, including its
+    // focus and expanded remedy. If the login has failed, that is shown instead of the headline.
     void setReport(const zk::health::Report& report, bool loginFailed);
     // Shows the diagnoses of server logs. The verdict precedes them only if no problem is current.
     void setExplanation(const zk::explain::Explanation& explanation);
@@ -75,7 +75,6 @@ class FindingCards : public QWidget {
     QVBoxLayout* column_;
     FindingCard* status_;
     QPushButton* more_;
-    int unfolded_ = kShownAtFirst; // This many cards are always visible.
     std::vector<FindingCard*> cards_;
 };
 

@@ -17,7 +17,7 @@ namespace viv {
 
 GapsDialog::GapsDialog(const std::vector<zk::health::Gap>& gaps, QWidget* parent) : QDialog(parent) {
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Missing information"));
+    setWindowTitle(tr("Details"));
     setMinimumWidth(620);
     QVBoxLayout* column = makeDialogColumn(*this);
     column->setSpacing(6);
@@ -36,7 +36,7 @@ GapsDialog::GapsDialog(const std::vector<zk::health::Gap>& gaps, QWidget* parent
         // Consecutive gaps with the same remedy share it.
         const auto next = std::next(gap);
         if (next != gaps.end() && next->remedy == gap->remedy && next->setting == gap->setting) continue;
-        addText(gap->remedy);
+        if (gap->remedy) addText(gap->remedy);
         if (!gap->setting.empty()) column->addWidget(makeSetting(fromUtf8(gap->setting)));
         column->addSpacing(10);
     }

@@ -1,4 +1,5 @@
-// GapsDialog lists the information that the servers do not provide, and how to enable each item.
+// GapsDialog lists the details of a health report: what was not checked, the known defects, and their
+// remedies.
 #pragma once
 
 #include <QDialog>

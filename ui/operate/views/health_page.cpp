@@ -28,6 +28,18 @@ static QLabel* makeHealthCaption(const QString& text, QWidget* parent) {
     return label;
 }
 
+// Returns what was not checked, and then the known defects in the same form.
+static std::vector<zk::health::Gap> detailsOf(const zk::health::Report& report) {
+    std::vector<zk::health::Gap> details = report.gapsAndOmissions();
+    for (const zk::health::Finding& each : report.findings)
+        if (each.id == zk::health::kKnownDefects)
+            details.push_back({zk::Core::tr("%1.", each.title),
+                               zk::Core::tr("%1 %2", each.evidence, each.remedy),
+                               {},
+                               false});
+    return details;
+}
+
 HealthPage::HealthPage(EnsembleHealth& health, QWidget* parent) : QWidget(parent), health_(health) {
     auto* scroll = new QScrollArea(this);
     makeSeamless(*scroll);
@@ -128,11 +140,11 @@ QWidget* HealthPage::makeFooter() {
     gaps_->setObjectName(QStringLiteral("gaps"));
     makeQuiet(*gaps_);
 
-    auto* explain = new QPushButton(tr("How to allow it"), footer_);
+    auto* explain = new QPushButton(tr("Details"), footer_);
     explain->setObjectName(QStringLiteral("explainGaps"));
     makeLink(*explain);
     connect(explain, &QPushButton::clicked, this, [this] {
-        auto* dialog = new GapsDialog(health_.report()->gaps, this);
+        auto* dialog = new GapsDialog(detailsOf(*health_.report()), this);
         connect(dialog, &GapsDialog::settingsRequested, this, &HealthPage::settingsRequested);
         dialog->open();
     });
@@ -182,13 +194,13 @@ void HealthPage::refresh() {
     changeRole_->setVisible(health_.lab() == nullptr);
     sources_->setText(sourcesText());
 
-    footer_->setVisible(!report.gaps.empty() && !loginFailed); // The banner has the remedy.
-    QStringList missing;
-    for (const zk::health::Gap& gap : report.gaps)
-        missing += fromCore(gap.omission ? gap.omission->reason : gap.missing);
-    missing.removeDuplicates();
-    if (missing.size() > 1) missing = {missing.front(), tr("Other information is also missing.")};
-    gaps_->setText(oneAfterTheOther(missing));
+    QStringList notes;
+    for (const zk::health::Gap& gap : detailsOf(report))
+        notes += fromCore(gap.omission ? gap.omission->reason : gap.missing);
+    notes.removeDuplicates();
+    if (notes.size() > 2) notes = {notes.front(), notes.back()};
+    gaps_->setText(oneAfterTheOther(notes));
+    footer_->setVisible(!notes.isEmpty() && !loginFailed); // The banner has the remedy.
 
     // The archive has already received the events of this report.
     const std::int64_t now = report.time.ms != 0 ? report.time.ms : QDateTime::currentMSecsSinceEpoch();

@@ -254,13 +254,23 @@ void SessionsPage::refreshSummary() {
     const zk::health::Report& report = *health_.report();
     const bool isLoading = ownership_->listing(SessionOwnership::Ephemerals).loading ||
                            ownership_->listing(SessionOwnership::Watches).loading;
-    summary_->setText(isLoading ? tr("Loading\u2026") : tr("%Ln sessions", nullptr, model_->rowCount()));
+    const bool isPartial = std::ranges::any_of(report.gaps, &zk::health::Gap::affectsSessions);
+    const int count = model_->rowCount();
+    if (isLoading)
+        summary_->setText(tr("Loading\u2026"));
+    else if (count == 0 && (isPartial || !report.quorum.exists))
+        summary_->setText(tr("Number of sessions unknown"));
+    else
+        summary_->setText(isPartial ? tr("%Ln visible sessions", nullptr, count)
+                                    : tr("%Ln sessions", nullptr, count));
     copy_->setEnabled(model_->rowCount() > 0);
 
     if (!filter_->text().isEmpty())
         table_->setEmptyText(tr("No session matches the filter."));
     else if (report.rounds == 0)
         table_->setEmptyText(tr("Waiting for the members to respond\u2026"));
+    else if (isPartial)
+        table_->setEmptyText(tr("No session is visible, because some members do not list theirs."));
     else
         table_->setEmptyText(tr("No member reports a session."));
 }

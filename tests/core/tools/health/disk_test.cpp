@@ -19,8 +19,7 @@ struct SyncingServer {
     double syncSeconds = 0.002;
     double phase = 0; // The first poll comes this far into a sync, from 0 to 1.
     int writesPerSecond = 5;
-    double outstanding = 0;
-    bool syncs = true, allowsMntr = true, monitorHasSession = true;
+    bool syncs = true;
     std::optional<double> writeAgeMs = {}; // Only Vivarium reports it.
 
     // Returns the severity of the finding slow-disk after that many polls, or nothing.
@@ -28,10 +27,8 @@ struct SyncingServer {
         const client::Address address{"zk1", 2181};
         Tracker tracker(std::chrono::seconds(1), kDefaultPacketLimit);
         tracker.setMembership({{{address, 1}}, 3});
-        for (int second = 0; second < polls; ++second) {
+        for (int second = 0; second < polls; ++second)
             tracker.addSample(address, sampleAt(second));
-            tracker.setWaitsForSession(!monitorHasSession);
-        }
 
         for (const Finding& finding : tracker.report({}, {}).findings)
             if (finding.id == "slow-disk") return finding.severity;
@@ -44,8 +41,6 @@ struct SyncingServer {
         sample.time = {(100 + second) * 1000};
         sample.state = state;
         sample.zxid = Zxid(1, static_cast<std::uint32_t>(1000 + second * writesPerSecond));
-        sample.metrics["outstanding_requests"] = outstanding;
-        if (!allowsMntr) return sample;
 
         const double completed = writesPerSecond > 0 ? std::floor(phase + second / syncSeconds) : 0;
         sample.metrics["watch_count"] = 0;
@@ -104,7 +99,7 @@ TEST(SlowDisk, AHungLogOfAQuietApacheVoterIsFoundByASingleCheck) {
             ++server.metrics["cnt_fsynctime"];
         }
 
-        EXPECT_EQ(model.poll(3 - pollsBeforeWrite).quorum.isToleranceProven, !isHung);
+        EXPECT_EQ(model.poll(3 - pollsBeforeWrite).quorum.areVotersExamined, !isHung);
         EXPECT_EQ(model.finding("slow-disk") != nullptr, isHung);
     }
 }
@@ -168,18 +163,6 @@ TEST(SlowDisk, ATransactionThatAFormerLeaderLeftInItsQueueIsNotWaiting) {
 
     model.poll(100);
     EXPECT_TRUE(model.eventTexts(Event::Kind::FindingRaised).empty());
-}
-
-TEST(SlowDisk, StalledWritesShowWithSrvrAlone) {
-    SyncingServer server{
-        .state = State::Standalone, .writesPerSecond = 0, .outstanding = 4, .allowsMntr = false};
-    EXPECT_FALSE(server.severityAfter(10)) << "the waiting requests may be reads";
-
-    server.monitorHasSession = false;
-    EXPECT_EQ(server.severityAfter(5), Severity::Critical);
-
-    server.outstanding = 0;
-    EXPECT_FALSE(server.severityAfter(10)) << "the monitor's request has not reached the server";
 }
 
 TEST(StuckDisk, ItsVoterDoesNotCountTowardsTheTolerance) {

@@ -194,13 +194,15 @@ TEST(HistoryHtml, UsesTheLanguageAndTimeZoneAndOmitsEmptySections) {
     HtmlReportInput input;
     input.title = "shop";
     input.report = reportAt(100'000);
+    input.report.quorum.summary = Sentence::data("Quorum");
+    input.report.timing = Timing{Timing::Request::Sync, {}, std::chrono::milliseconds(12)};
     input.translate = [](std::string_view text) { return "[" + std::string(text) + "]"; };
     input.utcOffset = -std::chrono::minutes(210);
     const std::string html = htmlReport(input);
     for (const char* wanted : {"<h1>[Health report: shop]</h1>", "2025-03-02 00:16:40 UTC-03:30",
-                               "[No problems found.]", "1\u00b71,000,000", "LEADING"})
+                               "[A sync took [12 ms].]", "1\u00b71,000,000", "LEADING"})
         EXPECT_NE(html.find(wanted), std::string::npos) << wanted;
-    for (const char* absent : {"[History]", "[Events]", "<svg"})
+    for (const char* absent : {"[Findings]", "[History]", "[Events]", "<svg"})
         EXPECT_EQ(html.find(absent), std::string::npos) << absent;
 }
 

@@ -103,6 +103,13 @@ class ModelledEnsemble {
         return found == report.findings.end() ? nullptr : &*found;
     }
 
+    // Returns true if the latest report has no finding but the known defects, and lacks nothing essential.
+    bool isQuiet() const {
+        return std::ranges::count(report.findings, std::string(kKnownDefects), &Finding::id) ==
+                   std::ssize(report.findings) &&
+               report.verdict().outcome() == Verdict::Outcome::NoneFound;
+    }
+
     std::vector<std::string> eventTexts(Event::Kind kind) const {
         std::vector<std::string> texts;
         for (const Event& event : events)
@@ -125,6 +132,8 @@ class ModelledEnsemble {
     Zxid zxid{7, 1000};
     std::int64_t writesPerSecond = 0;
     double znodes = 5000, znodesPerSecond = 0;
+    double outstanding = 0; // Each server reports this many waiting requests.
+    Duration roundTrip = std::chrono::milliseconds(1);
     std::vector<ZnodeSize> surveyed;
     std::function<void()> eachRound;
 
@@ -180,6 +189,8 @@ class ModelledEnsemble {
         }
 
         sample.certificate = certificate;
+        sample.roundTrip = roundTrip;
+        sample.metrics["outstanding_requests"] = outstanding;
         sample.metrics["znode_count"] = znodes + server.extraZnodes;
         return sample;
     }

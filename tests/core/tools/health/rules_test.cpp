@@ -94,10 +94,10 @@ const ModelledIncident kModelledIncidents[] = {
      "Server 1 (zk1:2181) is not part of the quorum."},
     {"no-failure-tolerated", Severity::Warning, 1,
      [](Model& m) { m.srvrOnly = true, m.servers[1].state = State::NotResponding; }, restoreServers,
-     "may stop the ensemble. Only 2 of 3 voters are known to be serving, which is the minimum for a quorum. Not responding: 2 (zk2:2181)."},
+     "may stop the ensemble. Of the 3 known voters, only 2 are confirmed to be serving. Not responding: 2 (zk2:2181)."},
     {"no-failure-tolerated", Severity::Warning, 3,
      [](Model& m) { m.srvrOnly = true, m.monitor({0, 1, 2}, {}), m.servers[1].state = State::Down; }, restoreServers,
-     "may stop the ensemble. Only 2 of the 3 monitored voters are known to be serving."},
+     "may stop the ensemble. Of the 3 known voters, only 2 are confirmed to be serving."},
     {"read-flood", Severity::Info, 3,
      [](Model& m) { m.writesPerSecond = 16, m.connect(0, "10.0.0.9", "GETD", 703), m.connect(1, "10.0.0.1", "SETD", 20); },
      restoreServers, "Client 10.0.0.9 sends many reads. Session 0x1 sends 703 of the 723 requests per second"},
@@ -151,13 +151,17 @@ const ModelledIncident kModelledIncidents[] = {
      restoreServers, "Client 10.0.0.9 sends most of the writes."},
     {"write-flood", Severity::Info, 3,
      [](Model& m) { m.monitor({1, 2}, 3), m.writesPerSecond = 200, m.connect(1, "10.0.0.1", "GETD", 200); }, restoreServers,
-     "The writer is probably not among the visible sessions."},
-    {"write-flood", Severity::Info, 3,
+     "The polls do not show who sends them."},
+    {"slow-requests", Severity::Warning, 1,
+     [](Model& m) { m.eachRound = [&m] { m.tracker.addTiming({Timing::Request::Sync, Model::address(0), std::chrono::milliseconds(4900)}, false); }; },
+     [](Model& m) { m.eachRound = [&m] { m.tracker.addTiming({Timing::Request::Sync, Model::address(0), std::chrono::milliseconds(2)}, false); }; },
+     "Requests are slow. A sync took 4.9 s. It was sent to zk1:2181. The fastest four-letter word took 1.0 ms."},
+    {"slow-requests", Severity::Warning, 2,
      [](Model& m) {
-         m.writesPerSecond = 200, m.connect(1, "10.0.0.1", "SETD", 1);
-         m.eachRound = [&m] { m.servers[1].metrics["packets_received"] += 1000; };
+         m.servers[2].metrics.insert({{"cnt_readlatency", 0}, {"sum_readlatency", 0}});
+         m.eachRound = [&m] { m.servers[2].metrics["cnt_updatelatency"] += 1, m.servers[2].metrics["sum_updatelatency"] += 2296; };
      },
-     restoreServers, "The writer is not among the visible sessions."},
+     restoreServers, "In a recent poll, the mean latency of server 3 was 2296 ms."},
     {"watch-flood", Severity::Warning, 2,
      [](Model& m) { m.connect(1, "10.0.0.9", "EXIS", 10'000), m.poll(), m.servers[1].metrics["watch_count"] = 50'000; },
      restoreServers,
@@ -338,7 +342,7 @@ TEST(WithheldEvidence, AHealthyEnsembleIsCleanAndNeverBecomesAProblem) {
         std::mt19937 random(seed);
         Model complete, partial;
         complete.writesPerSecond = partial.writesPerSecond = static_cast<std::int64_t>(random() % 10);
-        EXPECT_EQ(complete.poll(3).verdict().summary(), "No problems found.");
+        EXPECT_EQ(complete.poll(3).verdict().summary(), "Quorum: 3 of 3 voters are serving.");
 
         withholdEvidence(partial, random);
         const Verdict verdict = partial.poll(3).verdict();
@@ -370,18 +374,17 @@ TEST(WithheldEvidence, TheDefaultWhitelistIsOneShortOmission) {
     const Verdict verdict = model.poll(3).verdict();
 
     EXPECT_EQ(verdict.outcome(), Verdict::Outcome::NoneFound);
-    EXPECT_EQ(verdict.summary(),
-              "No problems found in the available data. Missing information: disks, digests, "
-              "watches, sessions, limits.");
+    EXPECT_EQ(verdict.summary(), "Quorum: 3 of 3 voters are serving. Missing information: disks, digests, "
+                                 "watches, sessions, limits.");
     EXPECT_EQ(verdict.remedy(),
               "Specify the AdminServer port, or add mntr,cons,conf,dirs to 4lw.commands.whitelist.");
 }
 
 TEST(Rules, AFloodThatIsAlreadyRunningShowsInThreePolls) {
     Model model;
-    model.writesPerSecond = 300;
-    model.znodesPerSecond = 300;
-    model.connect(0, "10.0.0.9", "CREA", 300);
+    model.writesPerSecond = 600;
+    model.znodesPerSecond = 600;
+    model.connect(0, "10.0.0.9", "CREA", 600);
     model.servers[1].state = State::NotResponding;
     model.poll(3);
     ASSERT_TRUE(model.finding("write-flood"));
@@ -391,7 +394,7 @@ TEST(Rules, AFloodThatIsAlreadyRunningShowsInThreePolls) {
     EXPECT_EQ(model.finding("member-hung")->member, Model::address(1));
 
     model.surveyed = {{"/queue", 0, 0, 88, 0}};
-    model.eachRound = [&] { model.surveyed[0].children += 1500; };
+    model.eachRound = [&] { model.surveyed[0].children += 3000; };
     model.poll(12);
     EXPECT_EQ(model.finding("write-flood")->path, "/queue");
 }
@@ -420,14 +423,20 @@ TEST(Rules, AReaderIsNotBlamedForTheWritesOfShortSessions) {
     EXPECT_EQ(model.eventTexts(Event::Kind::FindingRaised), std::vector<std::string>());
 }
 
-TEST(Rules, AFloodOfCreationsShowsInThreePollsWithOnlySrvr) {
-    Model model;
-    model.srvrOnly = true;
-    model.writesPerSecond = 290;
-    model.znodesPerSecond = 290;
-    model.poll(3);
-    ASSERT_TRUE(model.finding("write-flood"));
-    EXPECT_EQ(model.finding("write-flood")->severity, Severity::Warning);
+TEST(Rules, SteadyLoadIsAWarningOnlyOnceItHasAdded5000Znodes) {
+    for (const unsigned seed : test::SeedRange(60)) {
+        std::mt19937 random(seed);
+        Model model;
+        model.srvrOnly = true;
+        model.writesPerSecond = static_cast<std::int64_t>(100 + random() % 800);
+        model.znodesPerSecond = random() % 2 == 0 ? static_cast<double>(model.writesPerSecond) : 0;
+
+        const double before = model.poll().members[0].value(Metric::Znodes).value();
+        model.poll(2);
+        const Finding* finding = model.finding("write-flood");
+        EXPECT_EQ(finding != nullptr, model.znodesPerSecond > 0);
+        EXPECT_EQ(finding != nullptr && finding->isProblem(), model.znodes - before >= 5000);
+    }
 }
 
 TEST(Rules, AClearingFindingDoesNotContradictTheMembers) {
@@ -525,7 +534,7 @@ TEST(Rules, TwoAddressesAreTwoLeadersOnlyIfTheirZxidsDiffer) {
     model.writesPerSecond = 5;
     model.poll(5);
     EXPECT_FALSE(model.finding("two-leaders"));
-    EXPECT_EQ(model.report.quorum.summary, "Quorum: at least 2 of 3 voters");
+    EXPECT_EQ(model.report.quorum.summary, "Quorum: at least 2 of 3 voters are serving");
     model.writesPerSecond = 0;
     model.servers[0].behind = 1;
     model.poll(2);
@@ -699,22 +708,23 @@ TEST(Rules, AStandaloneMemberDoesNotDescribeTheEnsemble) {
     for (const std::size_t index : {0, 1}) {
         Model model;
         model.servers[index].state = State::Standalone;
-        EXPECT_EQ(model.poll(3).quorum.summary, "Quorum: at least 2 of 3 voters");
+        EXPECT_EQ(model.poll(3).quorum.summary, "Quorum: at least 2 of 3 voters are serving");
         EXPECT_TRUE(model.finding("two-leaders"));
         EXPECT_FALSE(model.finding("small-ensemble"));
     }
 }
 
-TEST(WithheldEvidence, Release34IsOneShortOmission) {
+TEST(WithheldEvidence, Release34OmitsItsServerListAndDigests) {
     Model model;
     model.monitor({0, 1, 2}, {});
     for (Model::Server& each : model.servers) {
         each.version = "3.4.13";
         each.metrics.erase("digest_mismatches_count");
     }
-    EXPECT_EQ(model.poll(3).verdict().summary(),
-              "No problems found in the available data. ZooKeeper 3.4 does not report its server list, "
-              "digests or directory sizes.");
+
+    const Verdict verdict = model.poll(3).verdict();
+    EXPECT_EQ(verdict.outcome(), Verdict::Outcome::NoneFound);
+    EXPECT_TRUE(verdict.hasOmission("no-server-list") && verdict.hasOmission("no-digests"));
 }
 
 TEST(Rules, ARestartIsNotAdvisedWhileTheLeaderCountsAMemberThatDoesNotRespond) {
@@ -758,7 +768,8 @@ TEST(Rules, ADefectIsKnownFromItsFirstReleaseToTheFixOfEachSeries) {
         Model model;
         model.product = product;
         model.servers[0].version = version;
-        EXPECT_TRUE(model.poll(2).foundNoProblems());
+        model.poll(2);
+        EXPECT_TRUE(model.isQuiet());
         const Finding* finding = model.finding("known-defects");
         return finding != nullptr && finding->evidence.english().find(defect) != std::string::npos;
     };

@@ -1,4 +1,4 @@
-// Checks that a failure counts as tolerated only if the members' server lists mean the same.
+// Checks that the members' server lists count as different only if their meanings differ.
 #include "modelled_ensemble.h"
 #include "tests/seeds.h"
 
@@ -28,7 +28,8 @@ TEST(ServerLists, OnlyARealDifferenceEndsTheTolerance) {
         std::mt19937 random(seed);
         ModelledEnsemble model;
         respellServerLists(model, random);
-        EXPECT_TRUE(model.poll().foundNoProblems());
+        model.poll();
+        EXPECT_TRUE(model.isQuiet());
         EXPECT_EQ(model.report.quorum.tolerated, 1U);
 
         const std::size_t owner = random() % 3;
@@ -88,7 +89,8 @@ TEST(ServerLists, AListFromBeforeAReconfigurationOrACutResponseIsNotCompared) {
     model.servers[0].serverList["server.4"] = "removed:1:2:participant";
     model.servers[1].serverList["version"] = "100000007";
     model.servers[2].serverList = {{"server.1", "zk"}};
-    EXPECT_TRUE(model.poll().foundNoProblems());
+    model.poll();
+    EXPECT_TRUE(model.isQuiet());
 }
 
 } // namespace

@@ -67,7 +67,9 @@ class MonitoredScenario {
         watch(8);
 
         ++counts_["scenarios"];
-        if (fault_ != InjectedFault::None) expectFaultReported();
+        // A steady rate of updates is ordinary load, unless the monitor saw it begin or can see its session.
+        const bool isOrdinaryLoad = fault_ == InjectedFault::WriteLoop && startsLate && !seesWriter();
+        if (fault_ != InjectedFault::None && !isOrdinaryLoad) expectFaultReported();
         if (fault_ != InjectedFault::None || !monitor_.hidden.empty() || !leaderServes_) return;
         for (const Finding& finding : report_.findings)
             ADD_FAILURE() << "false alarm: " << finding.title;
@@ -216,7 +218,8 @@ class MonitoredScenario {
                            return hasQuorum(state) && state.inQuorum.size() >= quorum.serving;
                        }),
                        summary);
-        if (summary.find("tolerates") != std::string::npos)
+        if (summary.ends_with("serving") && summary.find("at least") == std::string::npos &&
+            quorum.tolerated == 0)
             expectTrue(held([&](const auto& state) { return state.inQuorum.size() == quorum.serving; }),
                        summary);
         if (summary == "No quorum")
@@ -285,15 +288,17 @@ class MonitoredScenario {
         });
     }
 
+    bool seesWriter() const {
+        return std::ranges::any_of(*report_.sessions, [this](const SessionInfo& each) {
+            return each.id == writer_->status().session && each.requestsPerSecond;
+        });
+    }
+
     bool isTrueOfWrites(const std::string& text) const {
         if (!writer_) return false;
         const SessionId writer = writer_->status().session;
-        if (text.find("Session 0x") != std::string::npos)
-            return text.find("Session " + hex(writer) + " ") != std::string::npos;
-        return text.find("The writer is not among") == std::string::npos ||
-               std::ranges::none_of(*report_.sessions, [&](const SessionInfo& each) {
-                   return each.id == writer && each.requestsPerSecond;
-               });
+        return text.find("Session 0x") == std::string::npos ||
+               text.find("Session " + hex(writer) + " ") != std::string::npos;
     }
 
     // A fault that no allowed command of a reachable server reveals cannot be reported. The report must then

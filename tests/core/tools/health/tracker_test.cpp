@@ -60,6 +60,10 @@ TEST(Tracker, LatencyIsEstimatedFromTheLifetimeAverageIfThatIsPreciseEnough) {
     EXPECT_EQ(estimate(1e10, 0.5, 1e10 + 1000, 0.5001), std::nullopt) << "a long uptime";
     EXPECT_EQ(estimate(100, 0.5, 103, 0.5), std::nullopt) << "only the polls themselves";
     EXPECT_EQ(estimate(1e6, 0.5, 1000, 3.5), std::nullopt) << "srst";
+    EXPECT_EQ(metricAfter(Metric::Latency, {{"packets_sent", 1e5}, {"avg_latency", 0.5}},
+                          {{"packets_sent", 1e5 + 20}, {"avg_latency", 3.5}, {"max_latency", 12}}),
+              std::nullopt)
+        << "most packets were four-letter words";
 }
 
 TEST(Tracker, ARestartLeavesRatesEmptyEvenIfTheCountersAreHigher) {
@@ -92,17 +96,16 @@ TEST(Tracker, LagIsNotAnArtefactOfPollingOrOfEpochs) {
 TEST(Tracker, TheQuorumSummaryClaimsOnlyWhatIsKnown) {
     ModelledEnsemble model;
     EXPECT_EQ(model.tracker.report({}, {}).quorum.summary, "Quorum: unknown");
-    EXPECT_EQ(model.poll().quorum.summary,
-              "Quorum: 3 of 3 voters, tolerates 1 failure if the other disks work");
+    EXPECT_EQ(model.poll().quorum.summary, "Quorum: 3 of 3 voters are serving");
 
     model.unseenFollowers = 2;
     model.monitor({1, 2}, 5);
-    EXPECT_EQ(model.poll().quorum.summary, "Quorum: at least 5 of 5 voters")
+    EXPECT_EQ(model.poll().quorum.summary, "Quorum: at least 5 of 5 voters are serving")
         << "the voters have just changed";
-    EXPECT_EQ(model.poll().quorum.summary, "Quorum: 5 of 5 voters") << "three voters are not examined";
+    EXPECT_EQ(model.poll().quorum.summary, "Quorum: 5 of 5 voters are serving");
 
     model.monitor({1}, 5);
-    EXPECT_EQ(model.poll().quorum.summary, "Quorum: at least 3 of 5 voters");
+    EXPECT_EQ(model.poll().quorum.summary, "Quorum: at least 3 of 5 voters are serving");
     model.monitor({1}, std::nullopt);
     EXPECT_EQ(model.poll().quorum.summary, "Quorum: yes, the number of voters is unknown");
 
@@ -123,8 +126,9 @@ TEST(Tracker, ALeaderThatServesNoClientsIsRecognisedByItsFollowers) {
     ModelledEnsemble model;
     model.servers[2].state = State::Looking;
     EXPECT_EQ(model.poll().members[2].state, State::Leading);
-    EXPECT_EQ(model.report.quorum.summary, "Quorum: 3 of 3 voters");
-    EXPECT_TRUE(model.poll(3).foundNoProblems());
+    EXPECT_EQ(model.report.quorum.summary, "Quorum: 3 of 3 voters are serving");
+    model.poll(3);
+    EXPECT_TRUE(model.isQuiet());
     model.servers[0].state = State::Down;
     EXPECT_EQ(model.poll(2).members[2].state, State::Leading);
     model.servers[0].state = State::Looking;

@@ -159,6 +159,20 @@ TEST_F(MonitorTest, DiscoversAnEnsembleAndFollowsItsMembers) {
     ASSERT_TRUE(reports([&] { return has(2, State::Down) && has(1, State::Looking); }));
 }
 
+TEST_F(MonitorTest, TimesASyncInEachPollWithoutAddingWrites) {
+    host::Server server(host::standalone(directory));
+    ASSERT_EQ(server.start(), "");
+    start({{"127.0.0.1", server.port()}});
+    const auto hasSynced = [&] {
+        return report.timing && report.timing->request == health::Timing::Request::Sync;
+    };
+    ASSERT_TRUE(reports(hasSynced));
+
+    const std::size_t first = report.rounds;
+    ASSERT_TRUE(reports([&] { return report.rounds > first + 10 && hasSynced(); }));
+    EXPECT_EQ(report.members.at(0).zxid, Zxid(1)) << "the only write has opened the session";
+}
+
 TEST(MonitorAccess, AnotherSaslLoginNeedsAnotherSession) {
     net::Loop loop;
     client::Options options;

@@ -231,7 +231,7 @@ TEST_F(SaslWindow, OperateShowsARejectedLoginAndItsRemedy) {
     EXPECT_EQ(console->sessions().all().size(), 1U);
 
     showOperatePage(OperatePage::Health);
-    EXPECT_TRUE(wait([this] { return textOf("findingTitle").starts_with("No problems found"); }));
+    EXPECT_TRUE(wait([this] { return textOf("findingTitle").starts_with("Standalone server. "); }));
     EXPECT_EQ(textOf("linkState"), "");
 }
 

@@ -153,15 +153,15 @@ TEST_F(OperateWindow, TheSidebarOpensAndSwitchesConnectionsWithoutLeaving) {
     QTest::keyClick(&list(), Qt::Key_Return);
     ASSERT_TRUE(wait([this] { return monitors.started.size() == 2; }));
     monitors.publish(healthyThreeMembers());
-    EXPECT_EQ(listed(), "CONNECTIONS|payments: 2 problems|staging: healthy");
-    EXPECT_EQ(texts("findingTitle"), "No problems found.");
+    EXPECT_EQ(listed(), "CONNECTIONS|payments: 2 problems|staging: 3 of 3");
+    EXPECT_EQ(texts("findingTitle"), "Quorum: 3 of 3 voters are serving. A sync took 12 ms.");
     EXPECT_EQ(texts("badge"), "");
 
     QTest::keyClick(&list(), Qt::Key_Up);
     EXPECT_EQ(console->session()->name(), QStringLiteral("payments"));
 
     window().closeConnection();
-    EXPECT_EQ(listed(), "CONNECTIONS|payments: not connected|staging: healthy");
+    EXPECT_EQ(listed(), "CONNECTIONS|payments: not connected|staging: 3 of 3");
     EXPECT_EQ(texts("ensembleName"), "staging");
     EXPECT_TRUE(window().isInOperate());
 }
@@ -254,16 +254,20 @@ TEST_F(OperateWindow, FetchedLogsAreExplainedEvenIfOneIsMissing) {
     EXPECT_TRUE(page.analysis().names().contains(QStringLiteral("pasted text 1")));
 }
 
-TEST_F(OperateWindow, KnownDefectsAreFoldedDuringAnIncident) {
+TEST_F(OperateWindow, KnownDefectsAreInTheDetails) {
     connectTo();
     zk::health::Report report = frozenFollower();
     report.findings.emplace_back(finding("known-defects")).severity = zk::health::Severity::Info;
+    report.findings.back().evidence = zk::Sentence::data("CVE-1.");
     monitors.publish(report);
     window().showOperate(OperatePage::Health);
 
     EXPECT_EQ(texts("findingTitle"), "Server 2 hangs|No failure is tolerated");
-    press("moreFindings");
-    EXPECT_TRUE(texts("findingTitle").ends_with("known-defects"));
+    EXPECT_EQ(texts("gaps"), "known-defects.");
+
+    press("explainGaps");
+    const QList<QLabel*> labels = window().findChild<GapsDialog*>()->findChildren<QLabel*>();
+    EXPECT_EQ(labels.back()->text(), QStringLiteral("CVE-1. Restart it."));
 }
 
 TEST_F(OperateWindow, TheAdminServerPortCanBeTypedOrAcceptedWithOneClick) {

@@ -165,6 +165,17 @@ TEST_F(SessionsPageTest, MarksTheConsolesOwnSessionsAndDoesNoWorkWhileHidden) {
     EXPECT_EQ(column(SessionTable::Status), (Cells{"Connected", "This console", "This console"}));
 }
 
+TEST_F(SessionsPageTest, DoesNotCountSessionsThatTheServersDoNotList) {
+    EXPECT_EQ(label("sessionCount"), "3 sessions");
+    report.gaps.push_back({zk::Sentence::data("Server 1 does not allow cons."), {}, {}, true});
+    publish();
+    EXPECT_EQ(label("sessionCount"), "3 visible sessions");
+
+    sessions.clear();
+    publish();
+    EXPECT_EQ(label("sessionCount"), "Number of sessions unknown");
+}
+
 TEST_F(SessionsPageTest, ExplainsAMissingAddressAndOffersTheSearch) {
     report.gaps.push_back({zk::Sentence::data("Server 1 does not allow cons."),
                            zk::Sentence::data("Allow it."), "4lw.commands.whitelist=srvr,cons", true});

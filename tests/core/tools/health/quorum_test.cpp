@@ -1,4 +1,4 @@
-// Checks that an ensemble is reported to tolerate a failure only if it does, whatever evidence is withheld.
+// Checks that the quorum counts only the voters that are serving, whatever evidence is withheld.
 #include "modelled_ensemble.h"
 #include "tests/seeds.h"
 
@@ -8,11 +8,9 @@
 namespace zk::health {
 namespace {
 
-bool claimsTolerance(const Report& report) {
-    const bool inText =
-        report.quorum.summary.english().ends_with("tolerates 1 failure if the other disks work");
-    EXPECT_EQ(inText, report.quorum.isToleranceProven);
-    return inText;
+// Returns the value of the JSON field tolerance_proven.
+bool hasExaminedSpareVoter(const Report& report) {
+    return report.quorum.tolerated > 0 && report.quorum.areVotersExamined;
 }
 
 // Hides commands and sessions, and lets tunnels lead to the same server.
@@ -24,7 +22,7 @@ void hideCommandsAndIdentities(ModelledEnsemble& model, std::mt19937& random) {
     if (random() % 2 == 0) model.monitorThroughTunnels({random() % 3, random() % 3, random() % 3}, 3);
 }
 
-TEST(WithheldEvidence, AnEnsembleWithAFaultNeverToleratesAFailure) {
+TEST(WithheldEvidence, AnEnsembleWithAFaultHasNoExaminedSpareVoter) {
     for (const unsigned seed : test::SeedRange(400)) {
         std::mt19937 random(seed);
         ModelledEnsemble model;
@@ -42,29 +40,29 @@ TEST(WithheldEvidence, AnEnsembleWithAFaultNeverToleratesAFailure) {
 
         // Different data is found only after two polls.
         const Report& report = model.poll(3);
-        EXPECT_FALSE(claimsTolerance(report));
+        EXPECT_FALSE(hasExaminedSpareVoter(report));
         EXPECT_FALSE(report.verdict().isClean());
         EXPECT_LE(report.quorum.serving, follower.state == State::Following ? 3U : 2U)
             << report.quorum.summary;
     }
 }
 
-TEST(Tolerance, AHealthyEnsembleIsProvenAlsoThroughTunnels) {
+TEST(Voters, TheVotersAreExaminedAlsoThroughTunnels) {
     ModelledEnsemble model;
-    EXPECT_TRUE(claimsTolerance(model.poll(3)));
+    EXPECT_TRUE(hasExaminedSpareVoter(model.poll(3)));
 
     model.monitorThroughTunnels({2, 0, 1}, 3);
-    EXPECT_TRUE(claimsTolerance(model.poll(3)));
+    EXPECT_TRUE(hasExaminedSpareVoter(model.poll(3)));
 }
 
-TEST(Tolerance, VotingGroupsPreventTheProof) {
+TEST(Voters, VotingGroupsAreNotExamined) {
     ModelledEnsemble model;
     for (ModelledEnsemble::Server& server : model.servers)
         server.serverList.insert({{"group.1", "1:2:3"}, {"weight.3", "0"}});
-    EXPECT_EQ(model.poll(3).quorum.summary, "Quorum: 3 of 3 voters");
+    EXPECT_FALSE(hasExaminedSpareVoter(model.poll(3)));
 }
 
-TEST(Tolerance, AFollowerWithoutAVoteDoesNotReplaceADeadVoter) {
+TEST(Voters, AFollowerWithoutAVoteDoesNotReplaceADeadVoter) {
     for (const bool isPolled : {false, true}) {
         ModelledEnsemble model;
         model.servers[0].state = State::Down;
@@ -72,13 +70,13 @@ TEST(Tolerance, AFollowerWithoutAVoteDoesNotReplaceADeadVoter) {
         model.servers[2].metrics["synced_non_voting_followers"] = 1;
         if (isPolled) model.monitor({0, 1, 2, 3}, 3);
 
-        EXPECT_EQ(model.poll(3).quorum.summary, "Quorum: 2 of 3 voters, tolerates no failure");
+        EXPECT_EQ(model.poll(3).quorum.summary, "Quorum: 2 of 3 voters are serving");
         ASSERT_NE(model.finding("member-down"), nullptr);
         EXPECT_NE(model.finding("member-down")->severity, Severity::Info);
     }
 }
 
-TEST(Tolerance, TheLeadersCountSaysNothingAboutAnAddressThatMayBeAnObserver) {
+TEST(Voters, TheLeadersCountSaysNothingAboutAnAddressThatMayBeAnObserver) {
     for (const State state : {State::Down, State::NotResponding}) {
         ModelledEnsemble model;
         model.servers.emplace_back().state = state;
@@ -92,17 +90,7 @@ TEST(Tolerance, TheLeadersCountSaysNothingAboutAnAddressThatMayBeAnObserver) {
     }
 }
 
-TEST(Tolerance, AWildcardIsProvenOnlyAtTheAddressThatTheOthersUse) {
-    ModelledEnsemble model;
-    model.servers[0].serverList["server.1"] = "0.0.0.0:2888:3888:participant";
-    EXPECT_TRUE(claimsTolerance(model.poll(3)));
-
-    for (const std::size_t other : {1, 2})
-        model.servers[other].serverList["server.1"] = "replaced:2888:3888:participant";
-    EXPECT_FALSE(claimsTolerance(model.poll(3)));
-}
-
-TEST(Tolerance, AStandaloneReplacementIsCriticalWithoutAVisibleLeader) {
+TEST(Voters, AStandaloneReplacementIsCriticalWithoutAVisibleLeader) {
     for (const State other : {State::Following, State::Looking}) {
         ModelledEnsemble model;
         model.servers[0].state = State::Standalone;
@@ -115,22 +103,22 @@ TEST(Tolerance, AStandaloneReplacementIsCriticalWithoutAVisibleLeader) {
     }
 }
 
-TEST(Tolerance, TwoTunnelsToOneFollowerLeaveTheOtherUnknown) {
+TEST(Voters, TwoTunnelsToOneFollowerLeaveTheOtherUnknown) {
     ModelledEnsemble model;
     model.srvrOnly = true;
     model.servers[1].state = State::Down;
     model.monitorThroughTunnels({0, 0, 2}, 3);
 
-    EXPECT_EQ(model.poll(3).quorum.summary, "Quorum: at least 2 of 3 voters");
+    EXPECT_EQ(model.poll(3).quorum.summary, "Quorum: at least 2 of 3 voters are serving");
     EXPECT_EQ(model.report.verdict().outcome(), Verdict::Outcome::CannotTell);
 }
 
-TEST(Tolerance, ALeadersOutdatedZnodeIsNeitherAFindingNorProof) {
+TEST(Voters, ALeadersOutdatedZnodeIsAnOmissionAndNotAFinding) {
     ModelledEnsemble model;
     model.srvrOnly = true;
     model.servers[2].serverList["server.1"] = "replaced:2888:3888:participant";
 
-    EXPECT_EQ(model.poll(3).quorum.summary, "Quorum: 3 of 3 voters");
+    EXPECT_FALSE(hasExaminedSpareVoter(model.poll(3)));
     EXPECT_TRUE(model.report.findings.empty());
     EXPECT_TRUE(model.report.verdict().hasOmission("unread-server-list"));
 }

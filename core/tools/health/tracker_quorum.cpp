@@ -1,0 +1,61 @@
+// Words the state of the quorum. No poll of the client ports can prove that the next election will succeed,
+// so nothing here states that a failure is tolerated.
+#include "health/tracker_situation.h"
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+namespace zk::health::rules {
+
+namespace {
+
+bool isExaminedVoter(const Situation& situation, const MemberTrend& trend) {
+    const bool isVoter = trend.member.state == State::Leading || trend.member.state == State::Following;
+    const bool hasSameList = !trend.serverList.empty() && !trend.serverList.hasGroups() &&
+                             !situation.hasDoubtfulServerList(trend) && !situation.hasMoved(trend);
+
+    // Keeper replicates its server list, so its members cannot have different ones.
+    return isVoter && !trend.isAlias && trend.serverId() && trend.pollsWithoutMetrics == 0 &&
+           (hasSameList || trend.member.product == Product::Keeper);
+}
+
+Sentence quorumSummary(const Voting& voting) {
+    const Quorum& quorum = voting.quorum;
+    if (voting.loss == Voting::Loss::Certain) return Core::tr("No quorum");
+    if (voting.loss == Voting::Loss::AmongReachable) return Core::tr("No quorum among the reachable servers");
+    if (!quorum.exists) return Core::tr("Quorum: unknown");
+
+    if (voting.standalone) return Core::tr("Standalone server");
+    if (voting.listsDiffer) return Core::tr("Quorum: yes, but the server lists differ");
+    if (!voting.sizeKnown) return Core::tr("Quorum: yes, the number of voters is unknown");
+    if (!voting.exact)
+        return Core::tr("Quorum: at least %1 of %2 {voter is|voters are} serving", quorum.serving,
+                        quorum.voters);
+    return Core::tr("Quorum: %1 of %2 {voter is|voters are} serving", quorum.serving, quorum.voters);
+}
+
+} // namespace
+
+Quorum Situation::describeQuorum(const std::vector<Finding>& findings) const {
+    Quorum quorum = voting.quorum;
+
+    // The voters may still hold their roles while they commit nothing.
+    if (quorum.exists && (voting.isBlockedByDisks() || areWritesStalled())) {
+        quorum.exists = false;
+        quorum.summary = voting.standalone ? Core::tr("Standalone server, but writes are stalled")
+                                           : Core::tr("No working quorum: writes are stalled");
+        return quorum;
+    }
+
+    quorum.summary = quorumSummary(voting);
+    const std::size_t needed = voting.majority() + voting.stuck;
+    quorum.tolerated = voting.listsDiffer ? 0 : quorum.serving - std::min(quorum.serving, needed);
+
+    const auto examined = std::ranges::count_if(members, std::bind_front(isExaminedVoter, std::cref(*this)));
+    quorum.areVotersExamined = quorum.exists && voting.exact && std::cmp_equal(examined, quorum.serving) &&
+                               std::ranges::none_of(findings, &Finding::isProblem);
+    return quorum;
+}
+
+} // namespace zk::health::rules
