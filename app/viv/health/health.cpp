@@ -106,10 +106,11 @@ Result<health::MonitorOptions> monitorOptionsOf(const HealthArguments& arguments
 // member.
 bool endsCheck(const health::Report& report, const health::MonitorOptions& options, Duration elapsed) {
     const Duration enough = options.timeout + 2 * options.interval + std::chrono::seconds(1);
-    const bool isWaiting = report.awaitsSession || (report.timing && !report.timing->isComplete);
+    const bool isWaiting = report.timing && !report.timing->isComplete;
     const bool polled =
         (report.rounds >= health::kRoundsOfACheck && !isWaiting) || (report.rounds > 0 && elapsed >= enough);
-    return (polled && (report.surveyed || !report.quorum.exists)) || elapsed >= enough + kSurveyWait;
+    const bool hasRead = report.surveyed && !report.awaitsSession;
+    return (polled && (hasRead || !report.quorum.exists)) || elapsed >= enough + kSurveyWait;
 }
 
 int checkStatus(const health::Report& report) {

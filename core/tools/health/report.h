@@ -158,8 +158,9 @@ struct Report {
     Duration interval{}; // The time between polls.
     // The number of polls that every member has completed, successfully or not. Rates need two.
     std::size_t rounds = 0;
-    bool surveyed = false;      // True once the first survey of the tree has ended, or if there will be none.
-    bool awaitsSession = false; // True until the monitor's first session has been opened or refused.
+    bool surveyed = false; // True once the first survey of the tree has ended, or if there will be none.
+    bool awaitsSession =
+        false; // True while the first session is being opened, or a server list is being read.
     std::vector<Member> members; // The members are sorted by id, then by address.
     Quorum quorum;
     std::optional<Timing> timing;  // Empty if no recent request was timed.

@@ -383,7 +383,11 @@ void EnsembleMonitor::publish() {
 
     health::Report report = tracker_->report(net::now(), net::wallNow());
     reported_ = report.members;
-    report.awaitsSession = session_ && session_->id() == 0 && !session_->problem();
+    const auto isReading = [](const auto& each) {
+        return each.second.isMember && each.second.serverList->isReading();
+    };
+    report.awaitsSession =
+        (session_ && session_->id() == 0 && !session_->problem()) || std::ranges::any_of(targets_, isReading);
     report.adminPort = options_.adminPort;
     if (followsPods()) describePods(report);
     if (isPolling() && discovered_) addGaps(report);

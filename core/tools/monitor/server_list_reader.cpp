@@ -16,6 +16,7 @@ ServerListReader::~ServerListReader() {
 
 void ServerListReader::complete(health::Sample& sample) {
     ++polls_;
+    isReading_ = transport_ != nullptr;
     const std::optional<double> before = std::exchange(packets_, sample.metric("packets_received"));
     const bool inEnsemble = health::isServing(sample.state) && sample.state != health::State::Standalone;
     if (!inEnsemble || packets_ < before) {
@@ -35,6 +36,7 @@ void ServerListReader::readIfNeeded() {
     constexpr std::chrono::seconds kTimeout{10};
     if (!needed_ || !lines_.empty() || transport_ || polls_ < duePoll_) return;
     duePoll_ = polls_ + kRefusalPeriod;
+    isReading_ = true;
 
     client::Options options = access_->connection();
     options.connect = {{member_}, {}};

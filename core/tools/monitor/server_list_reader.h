@@ -19,6 +19,8 @@ class ServerListReader {
     // Starts reading if the latest poll lacked the list. A failed read is repeated after kRefusalPeriod
     // polls.
     void readIfNeeded();
+    // Returns true from the start of a read until the first poll after its end.
+    bool isReading() const { return isReading_; }
     // Returns why the member has rejected the SASL password, or an empty message.
     const Sentence& loginProblem() const { return loginProblem_; }
 
@@ -32,7 +34,7 @@ class ServerListReader {
     health::ServerSettings lines_;
     Sentence loginProblem_;
     std::optional<double> packets_; // The member's count of received packets, which a restart resets.
-    bool needed_ = false;
+    bool needed_ = false, isReading_ = false;
     std::uint64_t polls_ = 0, duePoll_ = 0;
     std::unique_ptr<net::Transport> transport_;
     net::Timer end_;

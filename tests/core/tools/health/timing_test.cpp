@@ -28,6 +28,16 @@ TEST(Timings, TheHeadlineStatesTheLatestOneUntilItExpires) {
     EXPECT_EQ(model.poll(3).headline(), "Quorum: 3 of 3 voters are serving.");
 }
 
+TEST(Timings, ASyncOnAnApacheLeaderIsInconclusive) {
+    for (const std::size_t server : {0, 2}) {
+        ModelledEnsemble model;
+        model.poll(3);
+        model.tracker.addTiming({TimedRequest::Sync, ModelledEnsemble::address(server), milliseconds(2)},
+                                false);
+        EXPECT_EQ(model.poll().verdict().hasOmission("sync-on-leader"), server == 2);
+    }
+}
+
 TEST(Timings, ASingleCheckWarnsIfAnyRequestTookASecondLongerThanTheRoundTrip) {
     for (const unsigned seed : test::SeedRange(200)) {
         std::mt19937 random(seed);
