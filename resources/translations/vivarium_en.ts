@@ -963,6 +963,13 @@
             <numerusform>One member has %Ln watches.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln visible sessions</source>
+        <translation>
+            <numerusform>%Ln visible session</numerusform>
+            <numerusform>%Ln visible sessions</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::Shell</name>

@@ -1121,7 +1121,7 @@
     </message>
     <message>
         <source>%1.</source>
-        <translation>%1.</translation>
+        <translation>%1。</translation>
     </message>
     <message>
         <source>unknown key &quot;%1&quot;. The keys are case-sensitive: %2.</source>
@@ -4696,10 +4696,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>Findings</source>
         <translation>诊断结果</translation>
-    </message>
-    <message>
-        <source>No member has been polled yet.</source>
-        <translation>尚未轮询任何成员。</translation>
     </message>
     <message>
         <source>Since %1</source>
@@ -8450,26 +8446,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>如果该情况不再出现，此诊断结果将会消失。</translation>
     </message>
     <message>
-        <source>The writer is unknown, because the latest poll did not list all sessions.</source>
-        <translation>最近一次轮询没有列出全部会话，因此无法确定写入者。</translation>
-    </message>
-    <message>
-        <source>The writer is not among the visible sessions.</source>
-        <translation>写入方不在可见的会话中。</translation>
-    </message>
-    <message>
-        <source>The writer is probably not among the visible sessions.</source>
-        <translation>写入方很可能不在可见的会话中。</translation>
-    </message>
-    <message>
-        <source>No single session explains them.</source>
-        <translation>这些写入无法归因于单个会话。</translation>
-    </message>
-    <message>
-        <source>The source of most writes is unknown</source>
-        <translation>大部分写入的来源未知</translation>
-    </message>
-    <message>
         <source>Cannot be reached: %1.</source>
         <translation>无法访问：%1。</translation>
     </message>
@@ -8520,10 +8496,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>One more failure may stop the ensemble</source>
         <translation>再发生一次故障，集群就可能停止服务</translation>
-    </message>
-    <message>
-        <source>Only %1 of %2 voters are known to be serving, which is the minimum for a quorum.</source>
-        <translation>%2 个投票成员中只能确认 %1 个在提供服务，这是法定人数的下限。</translation>
     </message>
     <message>
         <source>Some sessions are missing for %1, because cons lists only the clients of one port, plain or TLS.</source>
@@ -9054,10 +9026,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>此连接无法访问服务器</translation>
     </message>
     <message>
-        <source>Correct the connection&apos;s settings or permissions. The servers may be healthy.</source>
-        <translation>请更正连接的设置或权限。服务器本身可能是正常的。</translation>
-    </message>
-    <message>
         <source>inaccessible</source>
         <translation>访问受阻</translation>
     </message>
@@ -9156,14 +9124,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>%1 {session|sessions} ended (%2)</source>
         <translation>%1 个会话已结束（%2）</translation>
-    </message>
-    <message>
-        <source>Quorum: at least %1 of %2 {voter|voters}</source>
-        <translation>法定人数：%2 个投票成员中至少 %1 个在线</translation>
-    </message>
-    <message>
-        <source>Quorum: %1 of %2 {voter|voters}, tolerates no failure</source>
-        <translation>法定人数：%2 个投票成员中 %1 个在线，无法容忍故障</translation>
     </message>
     <message>
         <source>%1 more {connection|connections} between servers failed in the last minute</source>
@@ -9640,10 +9600,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Look for other processes or volume limits that slow the disk down. To give the transaction log a disk of its own, stop the server, set dataLogDir, and move the log files into the version-2 directory there. Restarting a slow leader lets another server take over, but disconnects all clients. Stop a server only while all other voters are serving.</source>
         <translation>请排查拖慢磁盘的其他进程或存储卷限额。要把事务日志放在独立的磁盘上，请停止服务器，设置 dataLogDir，并把日志文件移到其中的 version-2 目录。重启缓慢的 Leader 可以让另一台服务器接替，但会断开所有客户端。只有其他投票成员都在提供服务时，才可以停止一台服务器。</translation>
-    </message>
-    <message>
-        <source>Find the application behind the busiest session. If the load is not intended, throttle or stop that application, and let it delete the znodes that it no longer needs.</source>
-        <translation>请找出最繁忙的会话所属的应用。如果这些负载不在预期之内，请限制其速率或停止它，并让它删除不再需要的节点。</translation>
     </message>
     <message>
         <source>If the sessions belong to one host, look for pauses or network faults there. If they belong to many, check the servers&apos; disks and garbage collection. A longer session timeout, which maxSessionTimeout limits, also helps, but a failed client then keeps its locks for longer.</source>
@@ -10986,10 +10942,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>如果无法访问的投票成员已停止，请使用原有数据启动它们。</translation>
     </message>
     <message>
-        <source>Only %1 of the %2 monitored voters are known to be serving. The servers do not report whether there are more voters.</source>
-        <translation>受监控的 %2 个投票成员中，已知只有 %1 个在提供服务。服务器未报告是否还有其他投票成员。</translation>
-    </message>
-    <message>
         <source>Specify the AdminServer port, which is 8080 by default and needs no restart. If the AdminServer is disabled, allow the commands instead.</source>
         <translation>请指定 AdminServer 端口，默认为 8080，无需重启。如果 AdminServer 已禁用，请改为允许这些命令。</translation>
     </message>
@@ -11762,16 +11714,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>磁盘、滞后和负载从第三次轮询起才会检查。</translation>
     </message>
     <message>
-        <source>No problems found.</source>
-        <translation>未发现问题。</translation>
-    </message>
-    <message>
         <source>The check is incomplete.</source>
         <translation>检查不完整。</translation>
-    </message>
-    <message>
-        <source>No problems found in the available data.</source>
-        <translation>在可获取的数据中未发现问题。</translation>
     </message>
     <message>
         <source>Renew the certificates, also those of the quorum ports if they were issued together. Unless the servers reload their key stores, restart one at a time, and wait for it to rejoin.</source>
@@ -11792,10 +11736,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Writes are stalled</source>
         <translation>写入已停滞</translation>
-    </message>
-    <message>
-        <source>Requests are waiting, but nothing has been committed for at least %1, and the monitor cannot open a session. The usual cause is a blocked or very slow disk.</source>
-        <translation>有请求在等待，但至少已有 %1 没有任何提交，监控也无法建立会话。常见原因是磁盘阻塞或极慢。</translation>
     </message>
     <message>
         <source>Renew the server&apos;s certificate, and restart the server unless it reloads its key store. Other clients that verify it cannot connect either. If the certificate is valid, correct this machine&apos;s clock.</source>
@@ -12242,10 +12182,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>它处于只读模式，因此它的客户端会读到旧数据，且无法写入。</translation>
     </message>
     <message>
-        <source>ZooKeeper 3.4 does not report its server list, digests or directory sizes.</source>
-        <translation>ZooKeeper 3.4 不报告服务器列表、摘要和目录大小。</translation>
-    </message>
-    <message>
         <source>The number of znodes on %1 differs from the leader&apos;s, but writes prevent an exact comparison.</source>
         <translation>%1 的节点数与 Leader 不同，但持续的写入使两者无法精确比较。</translation>
     </message>
@@ -12334,14 +12270,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>无法读取%1 的服务器列表。如果各列表不一致，下一次选举可能失败。</translation>
     </message>
     <message>
-        <source>Connect with credentials that the servers accept, or allow the command conf.</source>
-        <translation>请使用服务器接受的凭据连接，或允许 conf 命令。</translation>
-    </message>
-    <message>
-        <source>Quorum: %1 of %2 {voter|voters}</source>
-        <translation>法定人数：%2 个投票成员中 %1 个在线</translation>
-    </message>
-    <message>
         <source>The server list of the leader, %1, is unknown. Its /zookeeper/config differs from that of a follower, but may only be outdated.</source>
         <translation>Leader（%1）的服务器列表未知。它的 /zookeeper/config 与某台 Follower 的不同，但可能只是已过时。</translation>
     </message>
@@ -12426,10 +12354,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 等待服务器 %2 超时</translation>
     </message>
     <message>
-        <source>Quorum: %1 of %2 {voter|voters}, tolerates %3 {failure|failures} if the other disks work</source>
-        <translation>法定人数：%2 个投票成员中 %1 个在线，其余磁盘正常时可容忍 %3 个故障</translation>
-    </message>
-    <message>
         <source>%1 {transaction is|transactions are} waiting for its log, and no fsync has completed for at least %2.</source>
         <translation>有 %1 个事务正在等待写入它的日志，且至少 %2 内没有任何 fsync 完成。</translation>
     </message>
@@ -12496,6 +12420,86 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>the change was cancelled before it was sent.</source>
         <translation>更改在发送之前已被取消。</translation>
+    </message>
+    <message>
+        <source>the session is moving to %1</source>
+        <translation>会话正在移到 %1</translation>
+    </message>
+    <message>
+        <source>A sync took %1.</source>
+        <translation>sync 耗时 %1。</translation>
+    </message>
+    <message>
+        <source>A sync has not completed after %1.</source>
+        <translation>sync 在 %1 后仍未完成。</translation>
+    </message>
+    <message>
+        <source>Opening a session took %1.</source>
+        <translation>建立会话耗时 %1。</translation>
+    </message>
+    <message>
+        <source>Opening a session has not completed after %1.</source>
+        <translation>建立会话在 %1 后仍未完成。</translation>
+    </message>
+    <message>
+        <source>The sync was sent to the leader, where it does not wait for writes.</source>
+        <translation>sync 发往了 Leader，而它在 Leader 上不会等待写入。</translation>
+    </message>
+    <message>
+        <source>Check any server that does not respond first, then the leader. Typical causes are a slow disk, long garbage collections, an overloaded machine and a slow network. Run &quot;viv explain&quot; on the servers&apos; logs, which record slow disk writes.</source>
+        <translation>请先检查没有响应的服务器，再检查 Leader。常见原因有磁盘缓慢、长时间的垃圾回收、机器过载和网络缓慢。服务器日志会记录缓慢的磁盘写入，请对日志运行“viv explain”。</translation>
+    </message>
+    <message>
+        <source>Identify the application by its session or by the znodes that it changes. If the load is not intended, throttle or stop that application, and let it delete the znodes that it no longer needs.</source>
+        <translation>请根据会话或被修改的节点确定是哪个应用。如果这些负载不在预期之内，请限制其速率或停止它，并让它删除不再需要的节点。</translation>
+    </message>
+    <message>
+        <source>The polls do not show who sends them.</source>
+        <translation>轮询无法得知这些写入来自何处。</translation>
+    </message>
+    <message>
+        <source>%1 It was sent to %2. The fastest four-letter word took %3.</source>
+        <translation>%1该请求发往 %2。最快的四字命令耗时 %3。</translation>
+    </message>
+    <message>
+        <source>In a recent poll, the mean latency of server %1 was %2.</source>
+        <translation>在最近的一次轮询中，服务器 %1 的平均延迟为 %2。</translation>
+    </message>
+    <message>
+        <source>Requests are slow</source>
+        <translation>请求缓慢</translation>
+    </message>
+    <message>
+        <source>Writes are stalled, and no leader responds</source>
+        <translation>写入停滞，且没有 Leader 响应</translation>
+    </message>
+    <message>
+        <source>Nothing is being committed. %1</source>
+        <translation>没有任何事务被提交。%1</translation>
+    </message>
+    <message>
+        <source>The tree is growing quickly</source>
+        <translation>节点树正在快速增长</translation>
+    </message>
+    <message>
+        <source>Correct the connection&apos;s settings or permissions. The servers may still be serving other clients.</source>
+        <translation>请更正连接的设置或权限。服务器可能仍在为其他客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>Of the %2 known voters, only %1 are confirmed to be serving.</source>
+        <translation>已知的 %2 个投票成员中，只能确认 %1 个在提供服务。</translation>
+    </message>
+    <message>
+        <source>Allow the command conf. Without it, reading a list needs a session on that server.</source>
+        <translation>请允许 conf 命令。否则，读取列表需要在该服务器上建立会话。</translation>
+    </message>
+    <message>
+        <source>Quorum: at least %1 of %2 {voter is|voters are} serving</source>
+        <translation>法定人数：%2 个投票成员中至少 %1 个在提供服务</translation>
+    </message>
+    <message>
+        <source>Quorum: %1 of %2 {voter is|voters are} serving</source>
+        <translation>法定人数：%2 个投票成员中 %1 个在提供服务</translation>
     </message>
 </context>
 <context>
@@ -12733,10 +12737,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>healthy</source>
-        <translation>健康</translation>
     </message>
     <message>
         <source>checking…</source>
@@ -19870,10 +19870,6 @@ This lab runs in another process.</source>
         <translation>问题及其原因和处理方法会显示在这里。</translation>
     </message>
     <message>
-        <source>The state of some servers is unknown</source>
-        <translation>部分服务器的状态未知</translation>
-    </message>
-    <message>
         <source>Show fewer findings</source>
         <translation>收起诊断结果</translation>
     </message>
@@ -19891,17 +19887,9 @@ This lab runs in another process.</source>
         <source>Without a session, the console cannot check the znodes or the configuration.</source>
         <translation>没有会话，控制台无法检查节点和配置。</translation>
     </message>
-    <message>
-        <source>The tooltip of each server shows the cause.</source>
-        <translation>各服务器的工具提示会显示原因。</translation>
-    </message>
 </context>
 <context>
     <name>viv::GapsDialog</name>
-    <message>
-        <source>Missing information</source>
-        <translation>缺少的信息</translation>
-    </message>
     <message>
         <source>Monitoring settings…</source>
         <translation>监控设置…</translation>
@@ -19917,6 +19905,10 @@ This lab runs in another process.</source>
     <message>
         <source>Copy</source>
         <translation>复制</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
     </message>
 </context>
 <context>
@@ -19968,10 +19960,6 @@ This lab runs in another process.</source>
         <translation>事件</translation>
     </message>
     <message>
-        <source>How to allow it</source>
-        <translation>如何启用</translation>
-    </message>
-    <message>
         <source>Polled every %1 s</source>
         <translation>每 %1 秒轮询一次</translation>
     </message>
@@ -19980,12 +19968,12 @@ This lab runs in another process.</source>
         <translation>来自 %1，每 %2 秒一次</translation>
     </message>
     <message>
-        <source>Other information is also missing.</source>
-        <translation>此外还缺少其他信息。</translation>
-    </message>
-    <message>
         <source>Operate</source>
         <translation>运维</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
     </message>
 </context>
 <context>
@@ -26816,6 +26804,20 @@ Double-click for details</source>
     <message>
         <source>Use the AdminServer on port %1</source>
         <translation>使用端口 %1 上的 AdminServer</translation>
+    </message>
+    <message>
+        <source>Number of sessions unknown</source>
+        <translation>会话数未知</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln visible sessions</source>
+        <translation>
+            <numerusform>%Ln 个可见会话</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No session is visible, because some members do not list theirs.</source>
+        <translation>部分成员不列出其会话，因此没有可见的会话。</translation>
     </message>
 </context>
 <context>

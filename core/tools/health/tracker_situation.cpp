@@ -290,8 +290,8 @@ bool Situation::areWritesStalled() const {
     const std::optional<Timing> request = currentTiming();
     if (!request || request->isComplete || request->took < kShortestWait) return false;
 
-    const auto hadSameZxid = [this](const Reading& each) {
-        return each.at <= now - kShortestWait && each.zxid && each.zxid == reference()->member.zxid;
+    const auto hadSameZxid = [&latest = reference()->before(0)](const Reading& each) {
+        return each.at <= latest.at - kShortestWait && each.zxid && each.zxid == latest.zxid;
     };
     const auto hasWaitingRequests = [this](const MemberTrend& each) {
         return each.polledAt > now - kShortestWait && each.member.value(Metric::Outstanding) > 0;
