@@ -132,13 +132,15 @@ void checkRequests(const Situation& situation, Alarm& alarm) {
     Finding& finding = alarm.raise(kEnsemble, Core::tr("Requests are slow"), evidence);
     if (!situation.areWritesStalled()) return;
 
+    finding.severity = Severity::Critical;
+    finding.title = Core::tr("Writes are stalled");
+    finding.evidence = Core::tr("Nothing is being committed. %1", evidence);
+
     // The followers of a frozen leader keep their role until syncLimit has passed.
     const Sentence failures = describeFailures(situation);
-    const bool lacksLeader = situation.reference()->member.state == State::Following && failures;
-    finding.severity = Severity::Critical;
-    finding.title =
-        lacksLeader ? Core::tr("Writes are stalled, and no leader responds") : Core::tr("Writes are stalled");
-    finding.evidence = followedBy(Core::tr("Nothing is being committed. %1", evidence), failures);
+    if (situation.reference()->member.state != State::Following || !failures) return;
+    finding.title = Core::tr("Writes are stalled, and no leader responds");
+    finding.evidence = followedBy(failures, finding.evidence);
 }
 
 void checkExpiries(const Situation& situation, Alarm& alarm) {

@@ -348,8 +348,11 @@ void Tracker::addTiming(const Timing& timing, bool isSingleCheck) {
     else if (!current)
         return;
 
-    const bool expires = !isSingleCheck || !situation.timing.value().isComplete;
-    situation.timingExpiresAt = expires ? situation.now + 3 * situation.interval : kNever;
+    // No sync is sent during a survey, which takes many polls on a slow ensemble.
+    const Timing& kept = situation.timing.value();
+    const int polls = kept.isComplete && situation.isSlow(kept) ? 12 : 3;
+    situation.timingExpiresAt =
+        isSingleCheck && kept.isComplete ? kNever : situation.now + polls * situation.interval;
     impl_->applyRules();
 }
 

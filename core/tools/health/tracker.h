@@ -31,7 +31,7 @@ class Tracker {
     void setMonitorSession(SessionId id);
     // Records why the servers rejected the monitor's credentials. Pass an empty message if they did not.
     void setLoginProblem(Sentence problem);
-    // Records the time of a request, which is reported for up to three polls. A request that is still waiting
+    // Records the time of a request, which expires after a few polls. A request that is still waiting
     // counts only if it is slow. A single check keeps its first timing, unless a later one is slow and
     // longer.
     void addTiming(const Timing& timing, bool isSingleCheck);

@@ -93,7 +93,7 @@ TEST(Timings, AFrozenLeaderIsNamedInsteadOfADisk) {
 
     const Finding& first = model.poll(3).findings.at(0);
     EXPECT_EQ(first.title, "Writes are stalled, and no leader responds");
-    EXPECT_TRUE(first.evidence.english().ends_with("Not responding: 3 (zk3:2181).")) << first.evidence;
+    EXPECT_TRUE(first.evidence.english().starts_with("Not responding: 3 (zk3:2181).")) << first.evidence;
     EXPECT_EQ(model.finding("slow-disk"), nullptr);
 }
 
