@@ -164,13 +164,19 @@ class Search(RunCase):
         lines = self.script(f"exec 2>&-; {script}", "--faults", "lose-reply", status=1).stdout.splitlines()
         self.assertEqual(lines[:2], ["1 run   wrong count     lost response to create /c",
                                      "2 runs  ConnectionLoss  2 requests (--verbose lists them)"])
+        self.assertNotIn("--expect", "".join(lines))
         saved = pathlib.Path(next(line for line in lines if "Whole output" in line).split(": ")[1]).read_text()
         self.assertIn("first line\n1\n", saved)
         self.assertIn("create /a", saved)
 
         options = "--faults", "lose-reply", "--expect", "ConnectionLoss"
         self.assertIn("failed: 1, not reached: 0, not run: 0, accepted: 2", self.script(script, *options, status=1).stdout)
-        self.script(script, *options, "--exclude-path", "/c")
+        self.assertIn("accepted by wording, not verified", self.script(script, *options, "--exclude-path", "/c").stdout)
+
+    def test_each_different_failure_has_a_row_and_its_output(self):
+        script = "for name in a b; do viv shell create -s /$name || { echo AssertionError: differs; echo '  in' $name; exit 1; }; done"
+        report = self.script(script, "--faults", "lose-reply", status=1).stdout
+        self.assertEqual((report.count("1 run   AssertionError"), report.count("|   in ")), (2, 2), report)
 
     def test_a_hanging_command_cleans_up_and_is_never_accepted(self):
         script = "trap 'echo cleaned up; exit 1' INT; viv shell create -s /a || while :; do :; done"

@@ -34,12 +34,17 @@ def pytest(page, folder, _build):
 
 
 def junit(page, folder, _build):
-    [example] = blocks(page, "java")
-    (folder / "FaultsTest.java").write_text(example, encoding="utf-8")
+    [example] = [block for block in blocks(page, "java") if "class FaultsTest" in block]
+    return [*IN_A_LAB, *junit_command(folder, example)], r"\b2 tests successful"
+
+
+def junit_command(folder, source):
+    """Compiles the class FaultsTest, and returns the command that runs it."""
+    (folder / "FaultsTest.java").write_text(source, encoding="utf-8")
     jars = ":".join(f"/usr/share/java/{name}.jar" for name in JARS)
     run(*ECJ, "-11", "-proc:none", "-nowarn", "-cp", jars, "-d", folder, folder / "FaultsTest.java")
-    return [*IN_A_LAB, *JAVA, f"-Djava.io.tmpdir={folder}", "-cp", f"{jars}:{folder}",
-            "org.junit.platform.console.ConsoleLauncher", "--select-class", "FaultsTest"], r"\b2 tests successful"
+    return [*JAVA, f"-Djava.io.tmpdir={folder}", "-cp", f"{jars}:{folder}",
+            "org.junit.platform.console.ConsoleLauncher", "--select-class", "FaultsTest"]
 
 
 def googletest(page, folder, build):

@@ -193,11 +193,11 @@ void addSearchOptions(CLI::App& command, EnsembleArguments& arguments) {
         ->check(injectionProblem)
         ->excludes(faults);
     add("--expect", search.expected, "REGEX",
-        "Accept a failed run if every error in its output matches, including their causes, such as "
-        "ConnectionLoss|SessionExpired. Errors are recognised by their wording: exceptions, assertions, "
-        "ZooKeeper's errors, and unindented lines with a word such as \"failed\". Lines that a passing run "
-        "prints as often are ignored. A failure in other words can be accepted wrongly, so make each check "
-        "print \"FAILED\". A hang is never accepted. This option can be repeated")
+        "Accept a failed run if every error in its output matches, and it reports no more failures than "
+        "that. "
+        "This trusts the wording, and can hide a bug, so prefer a test that catches the acceptable errors. A "
+        "hang "
+        "is never accepted. This option can be repeated")
         ->check(expectationProblem);
     add("--path", search.paths, "PATH", "Inject faults only in this subtree. This option can be repeated")
         ->check(subtreeProblem);

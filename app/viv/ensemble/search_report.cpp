@@ -178,24 +178,28 @@ std::string endingsTable(const std::vector<EndingGroup>& endings, bool isVerbose
     std::string text;
     for (std::size_t row = 0; row < endings.size(); ++row) {
         const search::Outcome& example = *endings[row].front().front();
-        text += fmt::format("{:>{}} {:<4}  {}{}  {}{}\n", runs[row], digits, runs[row] == 1 ? "run" : "runs",
-                            headlines[row], std::string(width - displayWidth(headlines[row]), ' '),
-                            faultsCell(endings[row], isVerbose),
-                            example.recurrences < example.repetitions ? "; does not always recur" : "");
+        text += fmt::format(
+            "{:>{}} {:<4}  {}{}  {}{}{}\n", runs[row], digits, runs[row] == 1 ? "run" : "runs",
+            headlines[row], std::string(width - displayWidth(headlines[row]), ' '),
+            faultsCell(endings[row], isVerbose),
+            example.recurrences < example.repetitions ? "; does not always recur" : "",
+            example.verdict == search::Verdict::Accepted ? "; accepted by wording, not verified" : "");
     }
     return text + "\n";
 }
 
-// By default, each ending has one example, and only the most important one has its history and output.
+// By default, each ending has one example with its history and output, unless it is a further connection
+// error.
 std::string failuresText(const search::Report& report, const RepeatCommand& repeat, bool isVerbose) {
     const std::vector<EndingGroup> endings = report.endings(search::Verdict::Failed);
     std::string text = report.baseline ? endingsTable(endings, isVerbose) : "";
     for (const EndingGroup& ending : endings)
         for (const FailureGroup& group : std::span(ending).first(isVerbose ? ending.size() : 1)) {
             const search::Run& run = group.front()->run;
-            const std::string details = isVerbose || &ending == &endings.front()
-                                            ? runDetails(run, report)
-                                            : prefixedLines(evidenceText({}, run.keptDirectory), "  ");
+            const bool isBrief = !isVerbose && &ending != &endings.front() &&
+                                 group.front()->ending.kind == search::Ending::Kind::ConnectionError;
+            const std::string details =
+                isBrief ? prefixedLines(evidenceText({}, run.keptDirectory), "  ") : runDetails(run, report);
             text += fmt::format("Failed in {}: {}\n{}\n", runCount(group.size()), faultSentence(group),
                                 failureText(*group.front(), details, report, repeat));
         }
@@ -278,12 +282,12 @@ std::string searchTotals(const search::Report& report) {
                                    accepted > 0 ? fmt::format(", accepted: {}", accepted) : "");
     text += coverageWarnings(report);
 
-    const auto isConnectionError = [](const search::Outcome& each) {
-        return each.verdict == Failed && each.ending.kind == search::Ending::Kind::ConnectionError;
-    };
-    if (std::ranges::any_of(report.outcomes, isConnectionError))
-        text +=
-            "A library may rightly report a connection error to its caller. To accept that, use --expect.\n";
+    if (report.baseline && report.count(Failed) > 0)
+        text += "A run passes only if the command exits with 0. If your code may rightly report a connection "
+                "error,\n"
+                "let the test tolerate it: with pytest.mark.xfail(raises=ConnectionLoss), or with a catch in "
+                "JUnit or Jest.\n"
+                "The manual has the recipes, under \"Testing an application\".\n";
     return text;
 }
 

@@ -44,8 +44,7 @@ constexpr CommandTopic kCommandTopics[] = {
     {"viv completion", kOtherTopic, "viv completion bash"},
     {"viv ensemble up", kLabTopic, "viv ensemble up --lab billing --servers 5 --detach"},
     {"viv ensemble run", kLabTopic,
-     "viv ensemble run -- ./test.sh\nviv ensemble run --faults each --expect ConnectionLoss --junit "
-     "faults.xml -- ./test.sh"},
+     "viv ensemble run -- ./test.sh\nviv ensemble run --faults each --junit faults.xml -- ./test.sh"},
     {"viv ensemble status", kLabTopic, "viv ensemble status --lab shop"},
     {"viv ensemble list", kLabTopic, "viv ensemble list --all"},
     {"viv ensemble logs", kLabTopic, "viv ensemble logs --tail 20 --lab shop"},

@@ -2,6 +2,7 @@
 
 #include "base/bytes.h"
 #include "base/characters.h"
+#include "base/join.h"
 #include "base/parse.h"
 #include "matching/replacer.h"
 
@@ -59,12 +60,18 @@ constexpr const char* kRoutineLine =
     R"re(|ZOO_[A-Z]+@|\bClientCnxn\b|\b(?:Recv|Send) loop terminated: |\bFailed to connect to )re"
     R"re(|\bConnection dropped: |\bFailed connecting to Zookeeper|^SLF4J: |^# +`.*' failed)re";
 
+// The number of failed tests in a runner's summary. A line can have one for failures and one for errors.
+constexpr const char* kFailureCount =
+    R"re((?i)(?:^|\s)(\d{1,3}) (?:of \d+ )?(?:tests? )?(?:failed|failing|failures?|errors?)\b)re"
+    R"re(|(?:\b(?:failures|errors)(?:=|: )|^\S+ fail )(\d{1,3})\b)re";
+
 // The names of the two errors in the clients for Java, Python, C, Go and Node, and in viv shell.
 constexpr const char* kConnectionError =
     "(?i)connection[ _]?(?:loss|closed|was lost)|session[ _]?(?:has )?(?:been )?expired";
 
-constexpr const char* kVaryingPart =
-    R"re(0x[0-9a-fA-F]+|\b[0-9a-f]{8}-[0-9a-f-]{27}|[0-9a-f]{12,}|\d+(?:[:.,]\d+)+|\d{4,}|\d+ ?m?s\b)re";
+// A position such as test.js:3:8 does not vary, and distinguishes two assertions.
+constexpr const char* kVaryingPart = R"re(0x[0-9a-fA-F]+|\b[0-9a-f]{8}-[0-9a-f-]{27}|[0-9a-f]{12,})re"
+                                     R"re(|(?<![a-z]:)(?<!\d)\d+(?:[:.,]\d+)+|\d{4,}|\d+ ?m?s\b)re";
 
 matching::Matcher compiled(const char* expression) {
     return matching::Matcher::compile({expression, true}).value();
@@ -91,6 +98,18 @@ bool isAlarming(const OutputLine& line) {
     static const matching::Matcher kRoutine = compiled(kRoutineLine);
     return containsMatch(line.text, line.isIndented ? kIndented : kWord) &&
            !containsMatch(line.text, kRoutine) && !isFooter(line);
+}
+
+std::size_t countedFailures(const OutputLine& line) {
+    static const matching::Matcher kMatcher = compiled(kFailureCount);
+    std::size_t count = 0;
+    (void)kMatcher.forEachMatch(line.text, [&](std::span<const matching::Range> groups) {
+        for (const matching::Range& number : groups.subspan(1))
+            count += parseInteger<std::size_t>(line.text.substr(number.begin, number.end - number.begin))
+                         .value_or(0);
+        return true;
+    });
+    return count;
 }
 
 // Returns the lines that passing runs do not explain. An error that those have survived may still have ended
@@ -196,20 +215,18 @@ std::vector<OutputLine> errorsAmong(const std::vector<OutputLine>& lines) {
 
 } // namespace
 
-Ending::Acceptance Ending::match(const std::vector<matching::Matcher>& patterns) const {
+bool Ending::accept(const std::vector<matching::Matcher>& patterns) {
     const auto isExpected = [&patterns](const std::string& line) {
         return std::ranges::any_of(patterns, std::bind_front(containsMatch, line));
     };
-    if (errors.empty() || !std::ranges::all_of(errors, isExpected)) return {};
+    if (errors.empty() || !std::ranges::all_of(errors, isExpected)) return false;
 
     const auto other = std::ranges::find_if_not(possibleErrors, isExpected);
-    return other == possibleErrors.end() ? Acceptance{.isAccepted = true} : Acceptance{.obstacle = *other};
-}
+    if (other == possibleErrors.end() && unmatchedFailures == 0) return true;
 
-void Ending::leadWith(const std::string& line) {
     kind = Kind::Other;
-    headline = line;
-    key += '\n' + keyOfLine(line);
+    headline = other != possibleErrors.end() ? *other : "more tests failed than --expect matched";
+    return false;
 }
 
 std::string reportable(std::string_view text) {
@@ -251,34 +268,39 @@ std::vector<OutputLine> notableLines(std::string_view output) {
         if (!isLate && !line.namesError && !isAlarming(line)) continue;
 
         line.key = keyOfLine(line.text);
-        if (isLate || (errors.size() < kMostErrorLines && errors.insert(line.key).second))
-            notable.push_back(std::move(line));
+        const bool isNew = errors.size() < kMostErrorLines && errors.insert(line.key).second;
+        if (isLate || isNew || notable.size() < kMostErrorLines) notable.push_back(std::move(line));
     }
     return notable;
 }
 
 Ending endingOf(std::optional<int> status, const std::vector<OutputLine>& lines, const LineCounts& harmless) {
-    if (!status) return {Ending::Kind::Hang, "the command did not end"};
-    Ending ending{.headline = statusText(*status), .key = std::to_string(*status)};
-
     const std::vector<OutputLine> evidence = evidenceAmong(lines, harmless);
-
-    // If no line names an error, any of them may be the one that matters.
-    const std::vector<OutputLine> errors = errorsAmong(evidence);
     std::set<std::string> keys;
-    for (const OutputLine& line : std::ranges::any_of(errors, &OutputLine::namesError) ? errors : evidence)
+    std::size_t counted = 0;
+    for (const OutputLine& line : evidence) {
         keys.insert(line.key);
-    for (const std::string& key : keys)
-        ending.key += '\n' + key;
+        counted = std::max(counted, countedFailures(line));
+    }
+
+    if (!status)
+        return {
+            .kind = Ending::Kind::Hang, .headline = "the command did not end", .key = joinWith(keys, "\n")};
+    Ending ending{.headline = statusText(*status),
+                  .key = std::to_string(*status) + "\n" + joinWith(keys, "\n")};
+
+    const std::vector<OutputLine> errors = errorsAmong(evidence);
     if (errors.empty() || *status >= kFirstAbnormalStatus) return ending;
 
+    ending.unmatchedFailures = counted - std::min(counted, errors.size());
     for (const OutputLine& line : errors)
         if (keys.erase(line.key) > 0) ending.errors.push_back(line.text);
     for (const OutputLine& line : evidence)
         if (!line.namesError && isAlarming(line)) ending.possibleErrors.push_back(line.text);
 
     const auto other = std::ranges::find_if_not(ending.errors, isConnectionError);
-    ending.kind = other == ending.errors.end() ? Ending::Kind::ConnectionError : Ending::Kind::Other;
+    if (other == ending.errors.end() && ending.unmatchedFailures == 0)
+        ending.kind = Ending::Kind::ConnectionError;
     ending.headline = other == ending.errors.end() ? ending.errors.back() : *other;
     return ending;
 }

@@ -1,8 +1,8 @@
 // An Ending describes how a failed run ended, so that runs which ended alike can be reported together.
 //
 // The command can be any test runner, so its output is the only evidence. A line that a passing run has
-// printed as often is not evidence. If the evidence is unclear, two runs count as different: a report may
-// then show one problem twice, but does not hide one behind another. The functions may be called on any
+// printed as often is not evidence. Two runs count as different if any of their last lines differ: a report
+// may then show one problem twice, but does not hide one behind another. The functions may be called on any
 // thread.
 #pragma once
 
@@ -40,16 +40,12 @@ struct Ending {
     std::string key = {};                 // It is equal for runs that ended alike.
     // Holds the other lines that contain a word such as "failed" or "error".
     std::vector<std::string> possibleErrors = {};
+    std::size_t unmatchedFailures =
+        0; // The runner has counted this many more failures than there are errors.
 
-    struct Acceptance {
-        bool isAccepted = false;
-        std::string obstacle = {}; // If only a possible error prevents the acceptance, this is its line.
-    };
-
-    // Accepts the ending if it has errors, and each error and possible error matches one of the patterns.
-    Acceptance match(const std::vector<matching::Matcher>& patterns) const;
-    // Makes a possible error the headline, and separates this ending from those without it.
-    void leadWith(const std::string& line);
+    // Returns true if the ending has errors, and the patterns match every failure that the output reports. If
+    // they match only the known errors, the headline becomes the reason for the rejection.
+    bool accept(const std::vector<matching::Matcher>& patterns);
 };
 
 // Returns a client's text without colour codes, and without anything that is invalid in JSON or XML.

@@ -50,12 +50,8 @@ void judgeFailure(Outcome& outcome, const Search& search, const LineCounts& harm
     if (!outcome.run.hasFailed() || outcome.verdict == Verdict::NotRun) return;
 
     outcome.ending = endingOf(outcome.run.status, outcome.run.lines, harmless);
-    outcome.verdict = Verdict::Failed;
-    if (!hasReachedFault(outcome.run)) return;
-
-    const auto [isAccepted, obstacle] = outcome.ending.match(search.expected);
-    if (isAccepted) outcome.verdict = Verdict::Accepted;
-    if (!obstacle.empty()) outcome.ending.leadWith(obstacle);
+    const bool isAccepted = hasReachedFault(outcome.run) && outcome.ending.accept(search.expected);
+    outcome.verdict = isAccepted ? Verdict::Accepted : Verdict::Failed;
 }
 
 std::vector<std::string> unmatchedPaths(const Selection& selection, const History& run) {
@@ -68,15 +64,16 @@ std::vector<std::string> unmatchedPaths(const Selection& selection, const Histor
     return unmatched;
 }
 
-// A connection error that reached the caller is rarely a bug, so one of its groups is enough.
+// A connection error that reached the caller is rarely a bug, so only the first one is repeated.
 std::vector<FailureGroup> groupsToRepeat(const Report& report) {
     std::vector<FailureGroup> groups;
     for (const EndingGroup& ending : report.endings(Verdict::Failed)) {
         const Outcome& example = *ending.front().front();
-        if (!hasReachedFault(example.run)) continue;
+        if (!hasReachedFault(example.run)) break;
 
-        const bool needsAll = example.ending.kind != Ending::Kind::ConnectionError;
-        groups.insert(groups.end(), ending.begin(), needsAll ? ending.end() : ending.begin() + 1);
+        groups.push_back(ending.front());
+        if (example.ending.kind == Ending::Kind::ConnectionError) break;
+        groups.insert(groups.end(), ending.begin() + 1, ending.end());
     }
     return groups;
 }

@@ -12,7 +12,7 @@ inline constexpr int kAttemptsToReach = 3;
 // A failure is repeated this many times, to distinguish it from that of an unreliable command.
 inline constexpr int kRepetitions = 2;
 
-// Accepted is a failure whose errors the user expects.
+// Only the exit status 0 is Passed. Accepted is a failure whose output has the wording that the user expects.
 enum class Verdict { NotRun, Passed, Failed, NotReached, Accepted };
 
 struct Outcome {
@@ -57,7 +57,7 @@ struct Search {
     Selection selection;
     std::size_t maxRuns = SIZE_MAX; // Counts the faults, but not the runs that record or repeat.
     int jobs = 1;
-    std::vector<matching::Matcher> expected; // See Ending::isExpected().
+    std::vector<matching::Matcher> expected; // See Ending::accept().
     std::optional<Duration> timeout;         // By default, it is derived from the runs without faults.
 
     // Runs a trial on a fresh lab. This function and the next are called on up to `jobs` threads at a time.

@@ -35,39 +35,38 @@ TEST(Ending, TheHeadlineIsTheErrorAndNotTheRunnersFooter) {
     }
 }
 
-TEST(Ending, AConnectionErrorIsTheSameAtEveryRequest) {
+TEST(Ending, AConnectionErrorIsTheSameAtEveryZnode) {
     const std::string error =
         "org.apache.zookeeper.KeeperException$ConnectionLossException: ConnectionLoss for ";
     const Ending first = endingOfOutput(error + "/a\n\tat A.a(A.java:1)\n");
     EXPECT_EQ(first.kind, Ending::Kind::ConnectionError);
-    EXPECT_EQ(first.key, endingOfOutput(error + "/b/c\n\tat B.b(B.java:2)\n").key);
+    EXPECT_EQ(first.key, endingOfOutput(error + "/b/c\n\tat A.a(A.java:1)\n").key);
 }
 
 TEST(Ending, AnotherErrorOrACrashIsNotExpected) {
     const std::vector expected{matching::Matcher::compile({"ConnectionLoss", true}).value()};
     const std::string loss = "kazoo.exceptions.ConnectionLoss\n";
-    EXPECT_TRUE(endingOfOutput(loss).match(expected).isAccepted);
+    EXPECT_TRUE(endingOfOutput(loss).accept(expected));
 
     for (const int status : {124, 139})
-        EXPECT_FALSE(endingOfOutput(loss, status).match(expected).isAccepted);
+        EXPECT_FALSE(endingOfOutput(loss, status).accept(expected));
     for (const char* const other : {"E   StopIteration\nt.py:4: StopIteration\n",
                                     "Traceback (most recent call last):\n  File t.py\nGaveUp: no\n",
                                     "  | Traceback (most recent call last):\n  |   File t.py\n  | GaveUp\n",
                                     "FAILED t.py::a - Failed: wrong\n"})
-        EXPECT_FALSE(endingOfOutput(other + loss + "FAILED (errors=1)\n").match(expected).isAccepted)
-            << other;
-    EXPECT_FALSE(endingOf(std::nullopt, notableLines(loss), {}).match(expected).isAccepted);
+        EXPECT_FALSE(endingOfOutput(other + loss + "FAILED (errors=1)\n").accept(expected)) << other;
+    EXPECT_FALSE(endingOf(std::nullopt, notableLines(loss), {}).accept(expected));
     std::string manyLines;
     for (int line = 0; line < 1000; ++line)
         manyLines += "working\n";
-    EXPECT_FALSE(endingOfOutput("ValueError: early\n" + manyLines + loss).match(expected).isAccepted);
+    EXPECT_FALSE(endingOfOutput("ValueError: early\n" + manyLines + loss).accept(expected));
 }
 
 TEST(Ending, AnErrorOfAnUnknownFormIsShownAndNotAccepted) {
     const std::vector expected{matching::Matcher::compile({"connection loss", true}).value()};
     const std::string loss = "cannot delete /a: connection loss\n";
     const std::string footer = "make: *** [Makefile:2: check] Error 1\n";
-    EXPECT_TRUE(endingOfOutput(loss + footer, 2).match(expected).isAccepted);
+    EXPECT_TRUE(endingOfOutput(loss + footer, 2).accept(expected));
 
     for (const std::string other :
          {"make: *** [Makefile:2: check] Segmentation fault", "make: *** [Makefile:2: check] Error 124",
@@ -75,10 +74,9 @@ TEST(Ending, AnErrorOfAnUnknownFormIsShownAndNotAccepted) {
           "[ERROR] the count is 8", ".Exception in thread \"a\" java.lang.IllegalStateException",
           "Suppressed: a.AssertionFailedError: 8"}) {
         for (const std::string& output : {other + "\n" + loss, loss + other + "\n"}) {
-            const Ending ending = endingOfOutput(output + footer, 2);
-            const auto [isAccepted, obstacle] = ending.match(expected);
-            EXPECT_FALSE(isAccepted) << output;
-            EXPECT_EQ(obstacle.empty() ? ending.headline : obstacle, other);
+            Ending ending = endingOfOutput(output + footer, 2);
+            EXPECT_FALSE(ending.accept(expected)) << output;
+            EXPECT_EQ(ending.headline, other);
         }
     }
 }
@@ -94,24 +92,23 @@ TEST(Ending, TheSummariesOfMavenAndMakeDoNotPreventAnAcceptance) {
         "[ERROR] Failed to execute goal surefire:test\n[ERROR] \n[ERROR] Please refer to reports\n"
         "[ERROR] -> [Help 1]\n[ERROR] Re-run Maven using the -X switch\n[ERROR] [Help 1] "
         "MojoFailureException\n";
-    EXPECT_TRUE(endingOfOutput(maven).match(expected).isAccepted);
+    EXPECT_TRUE(endingOfOutput(maven).accept(expected));
 
     const std::string make = "1 of 1 tests failed\nmake: Target 'check' not remade because of errors.\n";
-    EXPECT_TRUE(endingOfOutput(loss + make, 2).match(expected).isAccepted);
+    EXPECT_TRUE(endingOfOutput(loss + make, 2).accept(expected));
 }
 
 TEST(Ending, AScriptsLastWordsDoNotHideTheErrorBeforeThem) {
     const std::vector expected{
         matching::Matcher::compile({"ConnectionLoss|Deployment failed", true}).value()};
     const std::string loss = "KeeperErrorCode = ConnectionLoss for /a\n";
-    EXPECT_TRUE(endingOfOutput(loss + "Deployment failed\n").match(expected).isAccepted);
+    EXPECT_TRUE(endingOfOutput(loss + "Deployment failed\n").accept(expected));
 
     for (const char* const error :
          {"Node already exists: /a", "Node does not exist: /a", "Node not empty: /a",
           "version No is not valid : /a", "Insufficient permission : /a", "  FAILED: one release",
           "# Node already exists: /a", "  check failed: twice"})
-        EXPECT_FALSE(endingOfOutput(loss + error + "\nDeployment failed\n").match(expected).isAccepted)
-            << error;
+        EXPECT_FALSE(endingOfOutput(loss + error + "\nDeployment failed\n").accept(expected)) << error;
 }
 
 TEST(Ending, AnErrorThatPassingRunsSurviveCountsIfItIsLastOrMoreFrequent) {
@@ -123,11 +120,54 @@ TEST(Ending, AnErrorThatPassingRunsSurviveCountsIfItIsLastOrMoreFrequent) {
         harmless[line.key] = 1;
 
     const auto isAccepted = [&](const std::string& output) {
-        return endingOf(1, notableLines(output), harmless).match(expected).isAccepted;
+        return endingOf(1, notableLines(output), harmless).accept(expected);
     };
     EXPECT_TRUE(isAccepted(missing + loss));
     EXPECT_FALSE(isAccepted(loss + missing));
     EXPECT_FALSE(isAccepted(missing + loss + missing + loss));
+}
+
+TEST(Ending, ARunIsNotAcceptedIfItCountsMoreFailuresThanWereMatched) {
+    const std::vector expected{matching::Matcher::compile({"ConnectionLoss", true}).value()};
+    const std::string summaries[] = {"=== @ failed, 7 passed in 0.31s ===",
+                                     "=== @ errors in 0.31s ===",
+                                     "FAILED (failures=@)",
+                                     "Tests run: 9,  Failures: 0, Errors: @",
+                                     "# fail @",
+                                     "[         @ tests failed          ]",
+                                     " @ FAILED TESTS",
+                                     "@ of 9 tests failed",
+                                     "  @ failing"};
+    for (const unsigned seed : test::SeedRange(200)) {
+        std::mt19937 random(seed);
+        const std::size_t shown = 1 + random() % 3, hidden = random() % 2 * (1 + random() % 9);
+        std::string output;
+        for (std::size_t failure = 0; failure < shown; ++failure)
+            output += "FAILED t.py::a - kazoo.exceptions.ConnectionLoss\n";
+        for (auto frames = random() % 2 * 300; frames > 0; --frames)
+            output += "  at a.js\n";
+
+        std::string summary = summaries[random() % std::size(summaries)];
+        output += summary.replace(summary.find('@'), 1, std::to_string(shown + hidden)) + "\n";
+        EXPECT_EQ(endingOfOutput(output).accept(expected), hidden == 0) << output;
+    }
+}
+
+TEST(Ending, RunsShareAKeyExactlyIfOnlyTheirTimesDiffer) {
+    for (const unsigned seed : test::SeedRange(100)) {
+        std::mt19937 random(seed);
+        const std::optional<int> status = seed % 4 == 0 ? std::nullopt : std::optional(1);
+        const auto keyOf = [&](std::size_t failure) {
+            const std::string output =
+                "AssertionError: Expected values to be strictly equal:\n" + std::to_string(2 + failure % 2) +
+                " !== 1\n    at test.js:" + std::to_string(11 + failure / 2 * 10) + ":8\n" +
+                "Ended at 12:00:" + std::to_string(random() % 60) + "\nNode.js v20\n";
+            return endingOf(status, notableLines(output), {}).key;
+        };
+
+        const std::size_t one = random() % 4, other = random() % 4;
+        EXPECT_EQ(keyOf(one) == keyOf(other), one == other) << one << " " << other;
+    }
 }
 
 // The reports of test runners, shortened. Each has an error in the place of @.
@@ -188,9 +228,8 @@ TEST(Ending, ARunIsAcceptedExactlyIfAllItsErrorsAreExpected) {
             hasBug = hasBug || isBug;
         }
 
-        const Ending ending = endingOfOutput(output);
-        EXPECT_EQ(ending.match({matching::Matcher::compile({pattern, true}).value()}).isAccepted, !hasBug)
-            << output;
+        Ending ending = endingOfOutput(output);
+        EXPECT_EQ(ending.accept({matching::Matcher::compile({pattern, true}).value()}), !hasBug) << output;
         EXPECT_EQ(ending.kind == Ending::Kind::ConnectionError, !hasBug) << output;
     }
 }
