@@ -38,6 +38,8 @@ void serverLog(std::string_view bytes) {
     };
     for (const explain::ServerSummary& server : explained->servers)
         requirePrintable(server.text.english());
+    for (const explain::Event& event : explained->events)
+        requirePrintable(event.text.english());
     for (const explain::Finding& finding : explained->findings) {
         requirePrintable(finding.title.english() + finding.evidence.english() + finding.remedy.english());
         for (const explain::SourceLine& line : finding.lines)

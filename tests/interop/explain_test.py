@@ -36,11 +36,11 @@ TRUTH = {
     "own-name-loopback": ("listens-on-loopback", True, STUCK),
     "duplicate-myid": ("duplicate-id", True, STUCK),
     "server-lists-differ": ("server-lists-differ", True, STUCK | {"no-followers", "leader-lost"}),
-    "disk-full": ("disk-full", True, {"fatal-error", "data-unreadable"}),
+    "disk-full": ("disk-full", True, {"fatal-error", "data-unreadable", "repeated-starts"}),
 }
 EXCERPT_TRUTH = {
-    "killed-while-synchronising": ("sync-interrupted", True, {"no-leader"}),
-    "rollback-fails": ("rollback-failed", True, {"fatal-error", "log-rolled-back", "sync-interrupted", "no-leader"}),
+    "killed-while-synchronising": ("sync-interrupted", True, {"no-leader", "repeated-starts"}),
+    "rollback-fails": ("rollback-failed", True, {"fatal-error", "log-rolled-back", "sync-interrupted", "no-leader", "repeated-starts"}),
     "digest-mismatch": ("digest-mismatch", True, set()),
     "two-volumes-lost": ("epoch-reused", True, {"digest-mismatch", "log-rolled-back", "two-leaders"}),
     "restarted-twice": (None, False, set()),
@@ -149,6 +149,14 @@ class Recorded(IncidentChecks):
             with self.subTest(release=release, incident=incident):
                 self.assertNotIn("adjusted", str(self.assert_names_cause(incident, text)["missing"]))
 
+    def test_the_events_have_each_start_and_no_other(self):
+        for release, incident, text in recorded(RECORDED + EXCERPTS):
+            with self.subTest(release=release, incident=incident):
+                starts = re.findall(TIME + r".*(?:Reading configuration from|Starting the server, myid)", text)
+                times = [datetime.datetime.fromisoformat(each).replace(tzinfo=datetime.timezone.utc) for each in starts]
+                self.assertEqual([each["time"] for each in explain(text)["events"] if each["id"] == "started"],
+                                 sorted(round(each.timestamp() * 1000) for each in times))
+
     def test_clocks_and_time_zones_may_differ(self):
         def shifted(match):
             offset = datetime.timedelta(seconds={"1": 0, "2": -8 * 3600, "3": 95}[match[1]])
@@ -237,9 +245,9 @@ def splices_elections(lines, first, last):
 
 
 class WithheldEvidence(IncidentChecks):
-    """A result may stay right or become inconclusive if evidence is missing, but never clean or false."""
+    """A result never becomes false if evidence is missing."""
 
-    def test_complete_logs_give_a_plain_verdict(self):
+    def test_complete_logs_give_a_plain_assessment(self):
         for release, incident, text in recorded(RECORDED + EXCERPTS):
             with self.subTest(release=release, incident=incident):
                 result = explain(text)
@@ -248,7 +256,8 @@ class WithheldEvidence(IncidentChecks):
                 if incident in HEALTHY:
                     self.assertEqual((assessment["outcome"], assessment["omissions"]), ("none-found", []))
                 elif incident == "leader-killed":  # Apache's logs cannot distinguish that from a restart in progress.
-                    self.assertEqual([each["id"] for each in assessment["omissions"]], ["outdated-log"])
+                    self.assertEqual({each["id"] for each in assessment["omissions"]}, {"outdated-log"})
+                    self.assertEqual({each["peer"] for each in result["events"] if each["id"] == "lost-peer"}, {3})
                 else:
                     self.assertEqual(assessment["outcome"], "found")
                     self.assertEqual(result["findings"][0]["id"], (TRUTH | EXCERPT_TRUTH)[incident][0])
@@ -259,7 +268,7 @@ class WithheldEvidence(IncidentChecks):
                 with self.subTest(release=release, incident=incident):
                     self.assertEqual({each["diagnosis"] for each in explain(text)["findings"] if each["severity"] != "info"}, {0})
 
-    def test_a_missing_part_never_gives_a_clean_or_false_result(self):
+    def test_a_missing_part_never_gives_a_false_result(self):
         for release, incident, text in recorded(RECORDED + EXCERPTS):
             for seed in seed_range(15):
                 logs, (sid, first, last) = without_a_part(by_server(text), random.Random(f"{release} {incident} {seed}"))
@@ -268,10 +277,8 @@ class WithheldEvidence(IncidentChecks):
                     if result is None:
                         continue
 
-                    # The other logs of this recording have no trace of the failure, so its own must reach that moment.
-                    ends_before_failure = (release, incident) == ("3.4.13", "disk-full") and "No space" not in "".join(logs[1])
-                    if not logs[sid] or not (incident in HEALTHY or ends_before_failure):
-                        self.assertNotEqual(result["assessment"]["outcome"], "none-found")
+                    if not logs[sid] and incident in HEALTHY:
+                        self.assertIn("missing-log", [each["id"] for each in result["assessment"]["omissions"]])
                     self.assertNotIn("adjusted", str(result["missing"]))
                     recovered = [each["server"] for each in result["outages"] if each["ended"] and each["server"]]
                     self.assertNotIn(NEVER_SERVED.get(incident), recovered)
@@ -345,7 +352,7 @@ class Inputs(unittest.TestCase):
         for length in random.Random(1).sample(range(len(data) // 2, len(data)), 10):
             ran = run("-", data=data[:length])
             self.assertEqual(ran.returncode, 1)
-            self.assertIn(b"inconclusive. The log standard input was not read completely", ran.stdout)
+            self.assertIn(b"The log standard input was not read completely", ran.stdout)
 
     def test_an_archive_must_be_unpacked(self):
         (self.folder / "zk.log").write_text(self.text)
@@ -391,7 +398,9 @@ class Inputs(unittest.TestCase):
             ran = run("-", data=data)
             self.assertEqual((ran.returncode, ran.stdout), (1, b""))
             self.assertIn(b"No messages of a ZooKeeper server", ran.stderr)
-        self.assertIn(b"ZooKeeper client", run("-", data=b"INFO Opening socket connection to server zk1").stderr)
+        client = run("-", data=b"INFO Opening socket connection to server zk1")
+        self.assertEqual(client.returncode, 1)
+        self.assertIn(b"No log of a server was found", client.stdout)
         self.assertIn(b"Cannot read", run(self.folder / "absent").stderr)
 
 

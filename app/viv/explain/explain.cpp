@@ -21,7 +21,7 @@ namespace zk::viv {
 namespace {
 
 constexpr int kExplainUnread = 1, kExplainUsage = 2, kExplainFindings = 4;
-constexpr std::size_t kPrintedHistory = 10; // The text shows this many of the latest leaders and outages.
+constexpr std::size_t kPrintedLeaders = 10, kPrintedEvents = 50; // The text shows only the latest ones.
 
 struct ExplainArguments {
     std::vector<std::string> paths;
@@ -63,34 +63,56 @@ std::string diagnosisText(const explain::Diagnosis& diagnosis, bool namesSources
 }
 
 template <class Item, class Text>
-std::string latestItemsText(const std::string& heading, const std::vector<Item>& items, const Text& textOf) {
+std::string latestItemsText(const std::string& heading, const std::vector<Item>& items, const Text& textOf,
+                            std::size_t limit) {
     if (items.empty()) return {};
-    const std::size_t omitted = items.size() - std::min(items.size(), kPrintedHistory);
+    const std::size_t omitted = items.size() - std::min(items.size(), limit);
     std::string text = "\n" + heading + ":\n";
     if (omitted > 0) text += fmt::format("  ({} more before these; --json lists all)\n", omitted);
     for (std::size_t index = omitted; index < items.size(); ++index)
-        text += "  " + std::invoke(textOf, items[index]).english() + "\n";
+        text += "  " + textOf(items[index]).english() + "\n";
     return text;
 }
 
 std::string explanationText(const explain::Explanation& explanation, bool namesSources) {
-    std::string current, past;
+    std::string text;
     for (const explain::Diagnosis& diagnosis : explanation.diagnoses)
-        (diagnosis.cause.clearing ? past : current) += diagnosisText(diagnosis, namesSources);
+        text += diagnosisText(diagnosis, namesSources);
 
-    const Sentence verdict = explain::verdictText(explanation.verdict);
-    std::string text = current + (verdict ? verdict.english() + "\n\n" : "") + past;
-    if (explanation.servers.empty()) text.pop_back();
+    text += explanation.summary.english() + "\n";
     for (const explain::ServerSummary& server : explanation.servers)
         text += server.text.english() + "\n";
+    if (!explanation.omissions.empty())
+        text += explain::omissionsText(explanation.omissions).english() + "\n";
 
-    text += latestItemsText("Leaders", explanation.leaders, explain::leaderText);
-    text += latestItemsText("Outages (times in which a server was starting, was stopped or had no quorum)",
-                            explanation.outages, &explain::Outage::text);
-    if (!explanation.notes.empty()) text += "\n";
-    for (const Sentence& note : explanation.notes)
-        text += note.english() + "\n";
-    return text;
+    text += latestItemsText("Events", explanation.events, explain::eventText, kPrintedEvents);
+    text += latestItemsText("Leaders", explanation.leaders, explain::leaderText, kPrintedLeaders);
+
+    std::string notes;
+    for (const auto* const sentences : {&explanation.harmless, &explanation.notes})
+        for (const Sentence& note : *sentences)
+            notes += note.english() + "\n";
+    return notes.empty() ? text : text + "\n" + notes;
+}
+
+// Scripts may rely on the outcome "none-found", so anything that the logs leave open prevents it.
+Verdict assessmentOf(const explain::Explanation& explanation) {
+    Verdict verdict;
+    verdict.setExamined(explanation.summary, explanation.summary);
+    for (const explain::Omission& omission : explanation.omissions)
+        verdict.omit({omission.id, omission.reason, omission.remedy});
+    if (explanation.hasProblem()) {
+        verdict.setFound(Core::tr("%1.", explanation.diagnoses.front().cause.title));
+        return verdict;
+    }
+
+    for (const explain::ServerSummary& server : explanation.servers)
+        if (server.isLost || !server.isServing)
+            verdict.omit({server.isLost ? "outdated-log" : "not-serving", server.text});
+    for (const explain::Finding& finding : explanation.findings)
+        if (!finding.clearing && finding.id == explain::kUnknownError)
+            verdict.omit({"unknown-error", Core::tr("%1.", finding.title)});
+    return verdict;
 }
 
 boost::json::value serverIdJson(std::optional<Sid> id) {
@@ -120,7 +142,7 @@ boost::json::object logFindingJson(const explain::Finding& finding) {
 
 std::string explanationJson(const explain::Explanation& explanation) {
     using boost::json::object, boost::json::value;
-    boost::json::array servers, findings, leaders, outages, missing;
+    boost::json::array servers, findings, events, leaders, outages, harmless, missing;
     for (const explain::ServerSummary& server : explanation.servers)
         servers.push_back(object{{"id", serverIdJson(server.id)},
                                  {"source", server.source},
@@ -130,6 +152,12 @@ std::string explanationJson(const explain::Explanation& explanation) {
                                  {"message", server.text.english()}});
     for (const explain::Finding& finding : explanation.findings)
         findings.push_back(logFindingJson(finding));
+    for (const explain::Event& event : explanation.events)
+        events.push_back(object{{"id", event.id},
+                                {"time", logTimeJson(event.time)},
+                                {"server", serverIdJson(event.server)},
+                                {"peer", serverIdJson(event.peer)},
+                                {"message", event.text.english()}});
     for (const explain::Leader& leader : explanation.leaders)
         leaders.push_back(object{{"server", leader.server}, {"epoch", leader.epoch}});
     for (const explain::Outage& outage : explanation.outages)
@@ -137,7 +165,9 @@ std::string explanationJson(const explain::Explanation& explanation) {
                                  {"from", logTimeJson(outage.from)},
                                  {"to", logTimeJson(outage.to)},
                                  {"ended", outage.end == explain::Outage::End::Recovery}});
-    const Verdict& verdict = explanation.verdict;
+    for (const Sentence& note : explanation.harmless)
+        harmless.push_back(object{{"message", note.english()}});
+    const Verdict verdict = assessmentOf(explanation);
     for (const Verdict::Omission& omission : verdict.omissions())
         missing.push_back(object{{"message", omission.reason.english()}});
     for (const Sentence& note : explanation.notes)
@@ -145,11 +175,12 @@ std::string explanationJson(const explain::Explanation& explanation) {
 
     object all;
     all["servers"] = std::move(servers);
-    all["verdict"] =
-        verdict.outcome() == Verdict::Outcome::Found ? value() : value(verdict.summary().english());
+    all["verdict"] = explanation.hasProblem() ? value() : value(verdict.summary().english());
     all["findings"] = std::move(findings);
+    all["events"] = std::move(events);
     all["leaders"] = std::move(leaders);
     all["outages"] = std::move(outages);
+    all["harmless"] = std::move(harmless);
     all["missing"] = std::move(missing);
     addAssessment(all, verdict);
     return boost::json::serialize(all) + "\n";
@@ -178,9 +209,10 @@ int runExplain(ExplainArguments arguments) {
     std::cout << (arguments.json ? explanationJson(*explanation)
                                  : explanationText(*explanation, inputs.size() > 1));
 
-    const Verdict& verdict = explanation->verdict;
-    if (verdict.outcome() == Verdict::Outcome::Found) return kExplainFindings;
-    return verdict.hasOmission(explain::kUnreadLog) || explanation->servers.empty() ? kExplainUnread : 0;
+    if (explanation->hasProblem()) return kExplainFindings;
+    const bool isUnread =
+        std::ranges::count(explanation->omissions, explain::kUnreadLog, &explain::Omission::id) > 0;
+    return isUnread || explanation->servers.empty() ? kExplainUnread : 0;
 }
 
 } // namespace
@@ -192,9 +224,10 @@ void addExplainCommand(CLI::App& program, Action& chosen) {
         "LOG", arguments->paths,
         "Text logs of Apache ZooKeeper or Vivarium: files, gzip files, folders, or - for standard input");
     command.add_flag("--json", arguments->json, "Print the result as one line of JSON");
-    command.footer("Exit status:\n  0    the logs show no lasting problem\n  1    a log cannot be read, or "
-                   "none has messages of a ZooKeeper server\n  2    invalid options\n  4    there is a "
-                   "warning or a critical finding");
+    command.footer(
+        "Exit status:\n  0    there is no warning and no critical finding\n  1    a log cannot be read, or "
+        "none has messages of a ZooKeeper server\n  2    invalid options\n  4    there is a "
+        "warning or a critical finding");
     command.callback([arguments, &chosen] { chosen = [arguments] { return runExplain(*arguments); }; });
 }
 

@@ -36,8 +36,7 @@ Cause unresolvedName(const Server& server, const std::string& host, std::optiona
     Sentence name = host.empty() ? Core::tr("the name of a server") : toSentence(host);
     if (peer && !host.empty()) name = Core::tr("%1, the name of server %2", host, *peer);
 
-    cause.title = Core::tr("%1 cannot resolve %2", server.subject, name);
-    cause.pastTitle = Core::tr("%1 could not resolve %2", server.subject, name);
+    cause.title = Core::tr("%1 could not resolve %2", server.subject, name);
     cause.remedy = Core::tr(
         "Check the server.%1 line in zoo.cfg, and run \"getent hosts %2\" on %3. A container's name resolves "
         "only while it is running. On Kubernetes, the headless Service needs publishNotReadyAddresses: true.",
@@ -87,12 +86,10 @@ Cause dialProblem(const Server& server, const Entry& entry, std::optional<Sid> p
     if (entry.kind == Kind::ElectionDialFailed) {
         cause.id = isRefused ? "election-port-refused" : "election-port-unreachable";
         cause.ending = Ending::PeerHeard;
-        cause.title = Core::tr("%1 cannot connect to the election port of %2", server.subject, other);
-        cause.pastTitle = Core::tr("%1 could not connect to the election port of %2", server.subject, other);
+        cause.title = Core::tr("%1 could not connect to the election port of %2", server.subject, other);
     } else {
         cause.id = isRefused ? "quorum-port-refused" : "quorum-port-unreachable";
-        cause.title = Core::tr("%1 cannot connect to the quorum port of %2", server.subject, other);
-        cause.pastTitle = Core::tr("%1 could not connect to the quorum port of %2", server.subject, other);
+        cause.title = Core::tr("%1 could not connect to the quorum port of %2", server.subject, other);
     }
 
     const std::string target = at.port.empty() ? "HOST PORT" : at.host() + " " + at.port;
@@ -399,10 +396,7 @@ std::optional<Cause> configurationProblem(const Server& server, const Entry& ent
                 "Check whether dataDir or dataLogDir has changed. Back up both. Then move the log.* files "
                 "to version-2 in dataLogDir, and the snapshot.* files to version-2 in dataDir."));
     case Kind::Exited: return exitProblem(server, entry);
-    case Kind::OtherError:
-        return consequence("other-error", Weight::Notice,
-                           Core::tr("%1 logged an error that Vivarium cannot explain", who),
-                           Core::tr("Read the whole message in the log."));
+    case Kind::OtherError: return unknownError(server);
     default: return std::nullopt;
     }
 }
@@ -415,12 +409,9 @@ std::optional<Cause> synchronisationProblem(const Server& server, const Entry& e
     switch (entry.kind) {
     case Kind::Starting:
         if (entry.stage != Stage::Synchronising) return std::nullopt;
-        return ownProblem(
-            "sync-interrupted", Weight::Fault, Ending::Joined,
-            Core::tr("%1 was restarted while it was receiving the leader's data", who),
-            Core::tr("Find out what stops the process, for example with \"kubectl describe pod\" or "
-                     "\"dmesg\". If it is "
-                     "a liveness probe, allow more time for the start. If it is a memory limit, raise it."));
+        return ownProblem("sync-interrupted", Weight::Fault, Ending::Joined,
+                          Core::tr("%1 was restarted while it was receiving the leader's data", who),
+                          repeatedStarts(server).remedy);
     case Kind::Synchronising:
         if (entry.stage != Stage::Truncating) return std::nullopt;
         return consequence(
@@ -565,6 +556,25 @@ std::optional<Cause> machineProblem(const Server& server, const Entry& entry) {
 }
 
 } // namespace
+
+Cause unknownError(const Server& writer) {
+    return {kUnknownError,
+            Weight::Notice,
+            writer.isClient ? Ending::Connected : Ending::Joined,
+            Rank::Consequence,
+            Core::tr("%1 logged an error that Vivarium cannot explain", writer.subject),
+            Core::tr("Read the whole message in the log.")};
+}
+
+Cause repeatedStarts(const Server& server) {
+    Cause cause = consequence(
+        "repeated-starts", Weight::Fault, Core::tr("%1 restarted repeatedly", server.subject),
+        Core::tr(
+            "Find out what stops the process, for example with \"kubectl describe pod\" or \"dmesg\". If "
+            "it is a liveness probe, allow more time for the start. If it is a memory limit, raise it."));
+    cause.ending = Ending::Quiet;
+    return cause;
+}
 
 std::optional<Cause> causeOf(const Server& server, const Entry& entry, std::optional<Sid> peer) {
     if (server.isClient || isLoggedByClient(entry.kind)) return problemInClient(server, entry);

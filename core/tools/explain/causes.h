@@ -39,11 +39,14 @@ struct Cause {
     Rank rank;
     Sentence title, remedy;
     Sentence evidence = {};
-    Sentence pastTitle = {}; // Empty if the title also suits a problem that has ended.
 };
 
 // Returns the problem that the entry shows, if any. `peer` is the other server involved, if it is known.
 std::optional<Cause> causeOf(const Server& server, const Entry& entry, std::optional<Sid> peer);
+
+// Returns the problem for an error that is only quoted, and the problem of a server that keeps restarting.
+Cause unknownError(const Server& writer);
+Cause repeatedStarts(const Server& server);
 
 // These are parts of causeOf(). They return what a server logs about clients, and what a client logs.
 std::optional<Cause> clientProblem(const Server& server, const Entry& entry);

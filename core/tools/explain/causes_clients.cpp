@@ -52,6 +52,7 @@ Cause limitProblem(const Sentence& who, const Entry& entry) {
 
 std::optional<Cause> connectProblem(const Server& client, const Entry& entry) {
     if (isTls(entry.failure)) return clientTlsProblem(client, entry.failure);
+    if (!entry.wording.empty()) return unknownError(client);
     if (entry.failure < Failure::Timeout) return std::nullopt;
 
     const Endpoint at(entry.address);
@@ -114,6 +115,7 @@ std::optional<Cause> problemInClient(const Server& client, const Entry& entry) {
     const Sentence findSilence = Core::tr("Look for a long garbage collection in the client at this time. If "
                                           "it had none, check the network, and add the servers' logs.");
     switch (entry.kind) {
+    case Kind::OtherError: return unknownError(client);
     case Kind::ConnectFailed: return connectProblem(client, entry);
     case Kind::Paused: {
         Cause cause = clientFault(

@@ -28,7 +28,7 @@ bool hasSameCause(const RankedFinding& one, const RankedFinding& other) {
     const Finding &first = one.finding, &second = other.finding;
     const bool hasSameWording =
         first.title.text() == second.title.text() || first.remedy.text() == second.remedy.text();
-    return first.id == second.id && first.clearing == second.clearing &&
+    return first.id == second.id && first.clearing == second.clearing && one.wording == other.wording &&
            (hasSameWording || first.id == "tls-failed");
 }
 
@@ -59,6 +59,8 @@ bool reaches(const RankedFinding& cause, const RankedFinding& symptom) {
 
 bool canExplain(const RankedFinding& cause, const RankedFinding& symptom) {
     const Finding &first = cause.finding, &second = symptom.finding;
+    if (second.id == kUnknownError) return false; // A related finding is shown without its lines.
+
     const bool isAtSameTime = std::abs(first.since.ms - second.since.ms) <= kLongRestart.count();
     if (isLossOfHistory(cause) && (second.id == "digest-mismatch" || second.id == "log-rolled-back"))
         return isAtSameTime;

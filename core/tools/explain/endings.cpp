@@ -49,9 +49,7 @@ bool outlastsRestart(const Sequel& at) {
 
 // "Cannot open channel to 2", and then a vote from server 2 or "Follower sid: 2".
 bool hearsFromPeer(const Sequel& at) {
-    const bool isFromPeer =
-        at.entry().kind == Kind::VoteReceived || at.entry().kind == Kind::LearnerConnected;
-    return at.endsBy(Ending::PeerHeard) && isFromPeer && at.entry().peer == at.problem.peer;
+    return at.endsBy(Ending::PeerHeard) && isFromPeer(at.entry()) && at.entry().peer == at.problem.peer;
 }
 
 // "Read timed out" in a LearnerHandler, and then "Follower sid: 2". If the timeout repeats, the follower

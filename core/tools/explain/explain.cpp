@@ -9,6 +9,8 @@
 
 namespace zk::explain {
 
+using health::rules::followedBy;
+
 namespace {
 
 Sentence periodText(LogTime from, LogTime to) {
@@ -19,36 +21,70 @@ Sentence periodText(LogTime from, LogTime to) {
     return Core::tr("%1 to %2", timeText(from), isOneDay ? utcText({to.count()}, "%H:%M:%S") : timeText(to));
 }
 
-Sentence finalStatusText(const Status& status) {
-    using enum trace::ServerState;
-    if (status.state == Crashed) return Core::tr("Its log ends with a fatal error.");
-    if (status.state == Stopped) return Core::tr("Its log ends with a shutdown.");
-    if (status.state == Standalone) return Core::tr("It is standalone at the end of this log.");
-    if (status.state == Looking) return Core::tr("It has no leader at the end of this log.");
-    if (status.state && status.hasJoined != true)
-        return Core::tr("It is %1 at the end of this log, which does not show that it serves clients.",
-                        trace::name(*status.state));
+ServerSummary summaryOf(const Server& server, const std::vector<Server>& all) {
+    const Status& status = server.status();
+    Sentence text = server.from()
+                        ? Core::tr("%1, %2.", server.subject, periodText(*server.from(), server.to().value()))
+                        : Core::tr("%1, without timestamps.", server.subject);
+    if (status.state)
+        text = followedBy(text, Core::tr("Its last logged state is %1.", trace::name(*status.state)));
 
-    if (status.state == Leading) return Core::tr("It is the leader at the end of this log.");
-    if (status.state && status.leader)
-        return Core::tr("Its leader is server %1 at the end of this log.", *status.leader);
-    if (status.state) return Core::tr("It has a leader at the end of this log.");
-    if (status.hasJoined == true) return Core::tr("It serves clients at the end of this log.");
-    if (status.hasJoined == false) return Core::tr("This log does not show it serving clients at the end.");
-    return Core::tr("This log does not show whether it has a leader.");
+    const std::set<LogTime> lostAt = timesOfLosing(server, all);
+    const auto loss = lostAt.lower_bound(server.to().value_or(LogTime::max()));
+    if (loss != lostAt.end())
+        text = followedBy(text, Core::tr("Another server lost it at %1.", timeText(*loss)));
+
+    return {server.id,     server.source, status.state, status.hasJoined == true, loss != lostAt.end(),
+            server.from(), server.to(),   text};
 }
 
-ServerSummary summaryOf(const Server& server, const std::vector<Leader>& leaders) {
-    const std::optional<Sid> successor = successorOf(server, leaders);
-    const Sentence status =
-        successor ? Core::tr("Its log ends while it leads, but server %1 led a later epoch.", *successor)
-                  : finalStatusText(server.status());
+Sentence summaryOf(const std::vector<Server>& servers, const std::vector<Server>& clients,
+                   const std::vector<Finding>& findings) {
+    std::optional<LogTime> end;
+    for (const auto* const writers : {&servers, &clients})
+        for (const Server& writer : *writers)
+            end = std::max(end, writer.to());
 
-    const Sentence heading =
-        server.from() ? Core::tr("%1, %2.", server.subject, periodText(*server.from(), server.to().value()))
-                      : Core::tr("%1, without timestamps.", server.subject);
-    return {server.id,     server.source, server.status().state,
-            server.from(), server.to(),   health::rules::followedBy(heading, status)};
+    if (std::ranges::count(findings, kUnknownError, &Finding::id) < std::ssize(findings))
+        return end ? Core::tr("These logs end at %1.", timeText(*end))
+                   : Core::tr("These logs have no timestamps.");
+    return end ? Core::tr("No known error in these logs, which end at %1.", timeText(*end))
+               : Core::tr("No known error in these logs, which have no timestamps.");
+}
+
+// Returns the servers that the logs mention as members, but whose own logs are missing.
+std::set<Sid> missingServers(const std::vector<Server>& servers) {
+    std::set<Sid> missing;
+    for (const Server& server : servers) {
+        for (const Entry& entry : server.entries) {
+            // A connection that never identified itself is closed as that of learner 0.
+            const bool namesMember = entry.kind != Kind::UnknownPeer && entry.kind != Kind::LearnerClosed;
+            if (entry.peer >= 0 && namesMember) missing.insert(entry.peer.value());
+            if (entry.kind == Kind::VoteReceived && entry.vote.leader >= 0) missing.insert(entry.vote.leader);
+        }
+    }
+
+    for (const Server& server : servers)
+        if (server.id) missing.erase(*server.id);
+    return missing;
+}
+
+// Once a cause has been found, the user does not need more logs.
+void addMissingLogs(const std::vector<Server>& servers, Explanation& result) {
+    Sentence remedy =
+        result.hasProblem() ? Sentence() : Core::tr("Add the logs of all servers, from their last start.");
+    const auto add = [&](const char* id, Sentence reason) {
+        result.omissions.push_back({id, std::move(reason), std::exchange(remedy, {})});
+    };
+
+    if (const std::set<Sid> missing = missingServers(servers); !missing.empty())
+        add("missing-log", Core::tr("No log was identified for these servers: %1.", idListText(missing)));
+    else if (servers.empty())
+        add("missing-log", Core::tr("No log of a server was found."));
+
+    const auto isFiltered = [](const Server& each) { return each.omitsStates && !each.status().isDown(); };
+    if (std::ranges::any_of(servers, isFiltered))
+        add("no-states", Core::tr("Not every log has states or votes, which are logged at the level INFO."));
 }
 
 // Epochs give the order without any clock, unless they have started again because the data was reset.
@@ -80,30 +116,16 @@ std::vector<Leader> leadersOf(const std::vector<Server>& servers) {
 }
 
 std::vector<Outage> outagesOf(const std::vector<Server>& servers) {
-    constexpr LogTime kShortestOutage =
-        std::chrono::milliseconds(100); // Clients do not notice a shorter one.
     std::vector<Outage> outages;
-    for (const Server& server : servers) {
-        for (Outage outage : server.outages) {
-            if (outage.from == outage.to || server.status().state == trace::ServerState::Standalone) continue;
-            if (outage.end == Outage::End::Recovery &&
-                outage.to.value() - outage.from.value() < kShortestOutage)
-                continue;
+    for (const Server& server : servers)
+        if (server.status().state != trace::ServerState::Standalone)
+            std::ranges::copy(server.outages, std::back_inserter(outages));
 
-            const Sentence length = durationText(outage.to.value() - outage.from.value());
-            if (outage.end == Outage::End::Recovery)
-                outage.text = Core::tr("%1: %2 (%3)", server.subject,
-                                       periodText(outage.from.value(), outage.to.value()), length);
-            else if (outage.end == Outage::End::Gap)
-                outage.text = Core::tr("%1: from %2 to a gap in its log (at least %3)", server.subject,
-                                       timeText(outage.from.value()), length);
-            else
-                outage.text = Core::tr("%1: from %2 to the end of its log (at least %3)", server.subject,
-                                       timeText(outage.from.value()), length);
-            outages.push_back(std::move(outage));
-        }
-    }
-
+    std::erase_if(outages, [](const Outage& each) {
+        constexpr LogTime kUnnoticed = std::chrono::milliseconds(100);
+        return each.from == each.to ||
+               (each.end == Outage::End::Recovery && each.to.value() - each.from.value() < kUnnoticed);
+    });
     std::ranges::stable_sort(outages, {}, &Outage::from);
     return outages;
 }
@@ -125,16 +147,27 @@ Result<Explanation> explainLogs(const std::vector<Input>& inputs, const inspect:
         followStates(server, servers);
 
     diagnose(servers, clients, result);
-    if (servers.empty() && result.findings.empty()) return noServerLog({clients.front().source}, true);
-
-    result.leaders = leadersOf(servers);
     for (const Server& server : servers)
-        result.servers.push_back(summaryOf(server, result.leaders));
-    assess(servers, result);
+        result.servers.push_back(summaryOf(server, servers));
+    result.summary = summaryOf(servers, clients, result.findings);
+    addMissingLogs(servers, result);
+    result.events = loggedEvents(servers);
+    result.leaders = leadersOf(servers);
     result.outages = outagesOf(servers);
     result.states = stateHistory(servers);
     result.elections = loggedElections(servers);
     return result;
+}
+
+Sentence omissionsText(const std::vector<Omission>& omissions) {
+    Sentence text;
+    for (const Omission& omission : omissions)
+        text = followedBy(text, followedBy(omission.reason, omission.remedy));
+    return text;
+}
+
+Sentence eventText(const Event& event) {
+    return event.time ? Core::tr("%1  %2", timeText(*event.time), event.text) : event.text;
 }
 
 std::string timeText(LogTime time) {

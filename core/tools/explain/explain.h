@@ -4,7 +4,6 @@
 // UTF-8 without control characters. The functions block, use no network, and may be called on any thread.
 #pragma once
 
-#include "base/verdict.h"
 #include "ensemble/ensemble.h"
 #include "explain/layout.h"
 #include "health/history.h"
@@ -48,20 +47,36 @@ struct Leader {
     std::optional<LogTime> since = {}; // Empty unless the leader's own log shows the time.
 };
 
-// A period in which one server was not part of a quorum.
+// A period in which a server's own log shows that it was not part of a quorum. The server may have been down
+// or unreachable long before `from`, so the period's length is not that of the downtime.
 struct Outage {
     enum class End { Recovery, Gap, EndOfLog };
 
     std::optional<Sid> server = {};
     std::optional<LogTime> from = {}, to = {}; // Both are empty if the log has no timestamps.
     End end = End::EndOfLog;                   // What the log has at the time `to`.
-    Sentence text = {};
+};
+
+// A start, a stop, a lost connection or a change of role, at the time of the line that shows it.
+struct Event {
+    std::string_view id; // resources/help/json.md lists the IDs.
+    std::optional<LogTime> time;
+    std::optional<Sid> server, peer; // The server that logged the event, and the server that it lost.
+    Sentence text;
+};
+
+// A part of the logs that is missing or was not read.
+struct Omission {
+    std::string id; // resources/help/json.md lists the IDs.
+    Sentence reason, remedy = {};
 };
 
 struct ServerSummary {
     std::optional<Sid> id;
     std::string source;
     std::optional<trace::ServerState> state; // The state at the end of the log.
+    bool isServing = false;                  // True if the log shows that it serves at that point.
+    bool isLost = false;                     // True if another server lost it after that point.
     std::optional<LogTime> from, to;
     Sentence text;
 };
@@ -79,18 +94,23 @@ struct Explanation {
     std::vector<ServerSummary> servers;
     std::vector<Diagnosis> diagnoses; // Current problems are first, in the order of their severity.
     std::vector<Finding> findings;    // Has each server's own findings, in the order of the diagnoses.
-    Verdict verdict;                  // Its outcome is Found if there is a warning or a critical finding.
-    std::vector<Leader> leaders;      // The earliest leader is first.
+    Sentence summary; // States when the logs end, and that they have no known error if that is so.
+    std::vector<Omission> omissions;
+    std::vector<Event> events;   // The earliest event is first.
+    std::vector<Leader> leaders; // The earliest leader is first.
     std::vector<Outage> outages;
+    std::vector<Sentence> harmless;  // Each explains a message in the logs that only looks like an error.
     std::vector<Sentence> notes;     // These state which files were skipped, and which times were adjusted.
     health::MetricHistory states;    // Has the phases of each server whose log has timestamps.
     std::vector<Election> elections; // The latest elections whose votes were logged, oldest first.
 
-    // Returns true if the first diagnosis is of a problem that has not ended. It then precedes the verdict.
-    bool hasCurrentDiagnosis() const { return !diagnoses.empty() && !diagnoses.front().cause.clearing; }
+    // Returns true if there is a warning or a critical finding.
+    bool hasProblem() const { return !findings.empty() && findings[0].severity > health::Severity::Info; }
 };
 
-// The ID of the verdict's omission for an input that was not read to its end.
+// The ID of the findings that only quote an error, because its cause is unknown.
+inline constexpr std::string_view kUnknownError = "other-error";
+// The ID of the omission for an input that was not read to its end.
 inline constexpr std::string_view kUnreadLog = "unread-log";
 
 // A log, which may be compressed with gzip.
@@ -113,15 +133,14 @@ Input textInput(std::string name, std::string text);
 Result<std::vector<Input>> inputsAt(const std::string& path);
 
 // Fails if an input cannot be read or is an archive, with inspect::cancelled(), or with Errc::Malformed if no
-// input contains messages of a ZooKeeper server or a problem of a client.
+// input contains messages of a ZooKeeper server or client.
 Result<Explanation> explainLogs(const std::vector<Input>& inputs, const inspect::OnProgress& progress = {});
 
-// Returns the reasons for the verdict's omissions, followed by their remedies. The result may be empty.
-Sentence omissionsText(const Verdict& verdict);
+// Returns the reasons for the omissions, each followed by its remedy. The result may be empty.
+Sentence omissionsText(const std::vector<Omission>& omissions);
 
-// Returns the headline and omissionsText(). The headline of a problem is left out, because its diagnosis is
-// shown instead.
-Sentence verdictText(const Verdict& verdict);
+// Returns the event's sentence after its time, if it has one.
+Sentence eventText(const Event& event);
 
 // Returns a time such as "2026-03-01 10:02:11", without the date if the log has none.
 std::string timeText(LogTime time);

@@ -35,6 +35,7 @@ class Examination {
         checkReusedEpoch();
         checkRollback();
         checkLeaderless();
+        checkRestarts();
         return std::move(found_);
     }
 
@@ -87,10 +88,9 @@ class Examination {
     bool isNoise(const Problem& problem, const Finding& finding) const {
         const Kind kind = entries_[problem.example].kind;
         const std::size_t last = problem.entries.back();
-        const bool rejoined = !server_.joinings.empty() && server_.joinings.back() > last;
-        if (kind == Kind::OtherError) return finding.clearing && rejoined;
         if (kind == Kind::Listening) return finding.clearing;
-        if (kind == Kind::ConnectFailed) return finding.clearing && spanOf(server_, problem) < kLongRestart;
+        if (kind == Kind::ConnectFailed && entries_[last].failure != Failure::Unknown)
+            return finding.clearing && spanOf(server_, problem) < kLongRestart;
         if (problem.cause.weight != Weight::Transient) return false;
         if (finding.clearing && !isWorthRecalling(server_, problem)) return true;
 
@@ -103,20 +103,11 @@ class Examination {
                (serves || (finding.severity == Severity::Info && finding.count < 2));
     }
 
-    // The time between retries doubles, up to a minute.
-    bool lastsUntilEnd(const Problem& problem) const {
-        return server_.timeAfter(problem.entries.back()) <=
-               std::clamp(spanOf(server_, problem), kLongElection, kLongRestart);
-    }
-
     Sentence extentOf(const Problem& problem, const Finding& finding) const {
         const auto last = entries_[problem.entries.back()].time;
         const std::string count = health::rules::grouped(static_cast<double>(finding.count));
         if (finding.count == 1) return last ? Core::tr("at %1", timeText(*last)) : Core::tr("once");
-        if (!last) return Core::tr("%1 times", count);
-        if (!finding.clearing && isStuck_ && lastsUntilEnd(problem) && problem.cause.rank == Rank::Peer)
-            return Core::tr("%1 times, until the end", count);
-        return Core::tr("%1 times, last at %2", count, timeText(*last));
+        return last ? Core::tr("%1 times, last at %2", count, timeText(*last)) : Core::tr("%1 times", count);
     }
 
     void judge(const Problem& problem) {
@@ -130,7 +121,6 @@ class Examination {
         if (!finding.clearing) finding.severity = severityOf(problem, finding.count);
         if (isNoise(problem, finding)) return;
 
-        if (cause.pastTitle && (finding.clearing || !lastsUntilEnd(problem))) finding.title = cause.pastTitle;
         finding.lines = quotedLines(problem.example);
         finding.peer = problem.peer;
         finding.extent = extentOf(problem, finding);
@@ -140,7 +130,8 @@ class Examination {
             finding.client = example.address;
 
         if (!finding.clearing && example.kind == Kind::ElectionDialFailed) checkServerList(problem);
-        found_.push_back({std::move(finding), &server_, cause.rank, cause.weight, example.ms});
+        found_.push_back(
+            {std::move(finding), &server_, cause.rank, cause.weight, example.ms, example.wording});
     }
 
     // The reason for an exit is often in an unknown error just before it. A restart is quoted with the
@@ -151,7 +142,7 @@ class Examination {
         if (entry.kind == Kind::Exited) {
             for (const Entry* const other : entriesNear(server_, index))
                 if (other->kind == Kind::OtherError && other < &entry) lines = other->lines;
-        } else if (entry.kind == Kind::Starting) {
+        } else if (entry.kind == Kind::Starting && entry.stage == Stage::Synchronising) {
             for (const Entry& other : std::span(entries_).first(index))
                 if (other.kind == Kind::Synchronising) lines = other.lines;
         }
@@ -173,11 +164,12 @@ class Examination {
                                    "log ends too soon to show whether it lasted."));
     }
 
-    // Returns what the log of a lost leader adds.
+    // Returns what the log of a silent leader adds.
     Sentence leadersSide(const Problem& problem) const {
         const Server* const leader = findServer(all_, problem.peer);
         const Entry& loss = entries_[problem.entries.back()];
-        if (leader == nullptr || leader->clock != server_.clock || !loss.time || loss.stage != Stage::Unknown)
+        if (problem.cause.id != "leader-silent" || leader == nullptr || leader->clock != server_.clock ||
+            !loss.time)
             return {};
 
         const auto next = std::ranges::find_if(leader->entries, [&](const Entry& each) {
@@ -186,19 +178,8 @@ class Examination {
                    each.kind != Kind::Established && each.kind != Kind::Serving &&
                    each.state != trace::ServerState::Leading;
         });
-        if (next == leader->entries.end())
-            return leader->to() > *loss.time + 1s
-                       ? Sentence()
-                       : Core::tr("The log of %1 ends without a reason, so it may have been stopped or "
-                                  "killed, or the log is incomplete.",
-                                  leader->name);
-        if (next->kind == Kind::Starting)
-            return Core::tr("%1 started again at %2.", leader->subject, timeText(next->time.value()));
-        if (next->state == trace::ServerState::Stopped)
-            return Core::tr("%1 was stopped at %2.", leader->subject, timeText(next->time.value()));
-
         const bool noticedLate =
-            loss.failure == Failure::Silent && next->kind == Kind::QuorumLost && next->time > *loss.time + 1s;
+            next != leader->entries.end() && next->kind == Kind::QuorumLost && next->time > *loss.time + 1s;
         return noticedLate ? Core::tr("%1 logged no timeout of its own and stepped down only later, so it "
                                       "was probably paused.",
                                       leader->subject)
@@ -394,6 +375,31 @@ class Examination {
                                : Core::tr("It received votes from these servers: %1.", joinWith(heard, ", "));
         finding.remedy = Core::tr("Add the logs of all servers, from their last start. Check that a majority "
                                   "is running, and that all have the same server.N lines.");
+    }
+
+    // Reports the latest series of restarts, whatever stage each process has reached.
+    void checkRestarts() {
+        constexpr std::size_t kManyRestarts = 3;
+        constexpr LogTime kLongestRun = 10min; // Kubernetes waits for up to 5 minutes between restarts.
+        std::vector<std::size_t> series, latest;
+        for (const std::size_t start : server_.starts) {
+            const bool isFirstRun = start == server_.starts.front() && !server_.statuses[start].hasJoined;
+            if (isFirstRun) continue;
+            if (!series.empty() && server_.timeAfter(series.back()) - server_.timeAfter(start) > kLongestRun)
+                series.clear();
+
+            series.push_back(start);
+            if (series.size() == kManyRestarts) latest = series;
+            if (series.size() > kManyRestarts) latest.push_back(start);
+        }
+        if (latest.empty()) return;
+
+        Cause cause = repeatedStarts(server_);
+        if (!server_.to()) cause.weight = Weight::Change; // The starts may be months apart.
+        if (std::ranges::none_of(latest,
+                                 [this](std::size_t each) { return server_.statuses[each].isDown(); }))
+            cause.evidence = Core::tr("Its log shows no exit, so the process was stopped or killed.");
+        judge({std::move(cause), {}, latest, latest.back()});
     }
 
     const Server& server_;

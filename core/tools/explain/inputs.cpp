@@ -94,21 +94,14 @@ bool isClosedFolder(const std::filesystem::directory_entry& entry) {
     return static_cast<bool>(failure);
 }
 
-} // namespace
-
-Error noServerLog(const std::vector<std::string>& names, bool isClientLog) {
-    const Sentence list = health::rules::listText(names);
-    if (isClientLog)
-        return {
-            Errc::Malformed,
-            Core::tr("Only messages of a ZooKeeper client were found in %1, and none of them states a known "
-                     "cause. Use the logs of the ZooKeeper servers.",
-                     list)};
+Error noServerLog(const std::vector<std::string>& names) {
     return {Errc::Malformed, Core::tr("No messages of a ZooKeeper server were found in %1. Use the server's "
                                       "text log, such as zookeeper.log, zookeeper.out or the output of its "
                                       "container. For transaction logs, use \"viv inspect\".",
-                                      list)};
+                                      health::rules::listText(names))};
 }
+
+} // namespace
 
 Input textInput(std::string name, std::string text) {
     const auto shared = std::make_shared<const std::string>(std::move(text));
@@ -143,7 +136,7 @@ Result<std::vector<Input>> inputsAt(const std::string& path) {
     if (failure)
         return Error{failure, Core::tr("Cannot read %1: %2. Check the path and the file's permissions.", path,
                                        failure)};
-    if (inputs.empty()) return noServerLog({path}, false);
+    if (inputs.empty()) return noServerLog({path});
 
     std::ranges::sort(inputs, {}, &Input::name);
     return inputs;
@@ -189,15 +182,15 @@ Result<std::vector<Stream>> readInputs(const std::vector<Input>& inputs, const i
             unreadable = read.error();
             std::string reason = health::singleLineUtf8(read.error().message());
             if (reason.ends_with('.')) reason.pop_back();
-            result.verdict.omit(
+            result.omissions.push_back(
                 {std::string(kUnreadLog), Core::tr("The log %1 was not read completely: %2.", name, reason)});
         } else if (content == LogReader::Content::Other) {
             skipped.push_back(name);
         }
     }
 
-    std::vector<Stream> streams = reader.takeStreams(result.verdict);
-    if (streams.empty()) return unreadable.value_or(noServerLog(skipped, false));
+    std::vector<Stream> streams = reader.takeStreams(result);
+    if (streams.empty()) return unreadable.value_or(noServerLog(skipped));
     if (!skipped.empty())
         result.notes.push_back(Core::tr("No messages of a ZooKeeper server were found in %1.",
                                         health::rules::listText(skipped)));

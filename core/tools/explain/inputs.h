@@ -9,7 +9,4 @@ namespace zk::explain {
 Result<std::vector<Stream>> readInputs(const std::vector<Input>& inputs, const inspect::OnProgress& progress,
                                        Explanation& result);
 
-// Returns the error for inputs that have neither a server's messages nor a problem of a client.
-Error noServerLog(const std::vector<std::string>& names, bool isClientLog);
-
 } // namespace zk::explain

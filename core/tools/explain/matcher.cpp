@@ -238,7 +238,7 @@ void findMessages(std::string_view text, std::vector<Match>& matches) {
 
             at = cursor.position();
             window = 0;
-            matches.push_back({std::move(message), begin, at, pattern->isGeneric});
+            matches.push_back({std::move(message), begin, at, pattern});
             break;
         }
     }

@@ -30,6 +30,10 @@ Message exitMessage(Stage stage = Stage::Unknown) {
     return {.kind = Kind::Exited, .stage = stage, .state = ServerState::Crashed};
 }
 
+Pattern harmless(std::string_view text, const Sentence& reason, Kind kind = Kind::Routine) {
+    return {text, {kind}, !kGeneric, Core::tr("\"%1\" is harmless. %2", text, reason)};
+}
+
 const Pattern kPatterns[] = {
     // The writer of the log.
     {"myid:{self}]", {Kind::Marker}},
@@ -52,13 +56,30 @@ const Pattern kPatterns[] = {
     {"NettyServerCnxn", {Kind::Marker}},
     {"Server environment:", {Kind::Marker}},
     {"Accepted socket connection from", {Kind::Marker}},
+    {"Using checkIntervalMs=", {Kind::Marker}},
+    {"shutdown Follower", {Kind::Marker}},
+    {"shutdown Observer", {Kind::Marker}},
     {"is listening for clients on port", {Kind::Marker}},
     {"Opening socket connection to server", {Kind::Client}},
     {"ClientCnxn", {Kind::Client}},
+    {"org.apache.zookeeper.ZooKeeper.", {Kind::Client}},
+    {"NoClassDefFoundError: org/apache/zookeeper/", {Kind::Client}},
+
+    // Common messages that only look like errors.
+    harmless("Connection request from old client", Core::tr("That client only lacks the read-only mode.")),
+    harmless("Unable to read additional data from client", Core::tr("A client or a probe has disconnected.")),
+    harmless("Got user-level KeeperException", Core::tr("A client received a result such as NodeExists.")),
+    harmless("Unhandled scenario for peer sid", Core::tr("The leader sends that server a snapshot.")),
+    harmless("Failed to send last message", Core::tr("An election connection had just been closed.")),
+    harmless("maxCnxns is not configured", Core::tr("The total number of connections is not limited.")),
+    harmless("Will not attempt to authenticate using SASL", Core::tr("It matters only if you use SASL."),
+             Kind::Client),
 
     // Apache's states and votes.
     {"Reading configuration from:", {Kind::Starting}, kGeneric},
-    {"running in standalone mode", meaning(Kind::State, ServerState::Standalone), kGeneric},
+    {"running in standalone mode",
+     {.kind = Kind::State, .stage = Stage::Configuring, .state = ServerState::Standalone},
+     kGeneric},
     {"Starting server{alone}", meaning(Kind::State, ServerState::Standalone), kGeneric},
     {"LOOKING{alone}", meaning(Kind::State, ServerState::Looking), kGeneric},
     {"FOLLOWING{alone}", meaning(Kind::State, ServerState::Following), kGeneric},
@@ -89,7 +110,6 @@ const Pattern kPatterns[] = {
     {"Getting a snapshot from leader", meaning(Kind::Synchronising, Stage::ReceivingSnapshot)},
     {"Truncating log to get in sync with the leader {zxid}", meaning(Kind::Synchronising, Stage::Truncating)},
     {"Snapshotting: {zxid}", {Kind::SnapshotWritten}},
-    {"Using checkIntervalMs=", {Kind::DataLoaded}},
     {"Set the current epoch to {epoch}", {Kind::EpochAdopted}},
     {"Learner received UPTODATE", {Kind::Serving}},
     {"Have quorum of supporters{*}last processed zxid: {zxid}",
@@ -98,9 +118,6 @@ const Pattern kPatterns[] = {
     {"Synchronizing with {*}sid: {peer} maxCommittedLog={zxid} min{*}peerLastZxid={learnerZxid}",
      {Kind::LearnerCompared}},
     {"Received NEWLEADER-ACK message from {peer}", {Kind::LearnerSynchronised}},
-    {"shutdown Follower", {Kind::RoleEnded}},
-    {"shutdown Observer", {Kind::RoleEnded}},
-    {"Shutdown called", {Kind::RoleEnded}, kGeneric},
     {"Established session 0x", {Kind::SessionOpened}},
     {"Got zxid {zxid} expected", {Kind::ProposalReceived}},
     {"changes proposed in reconfig", {Kind::Reconfigured}},
@@ -216,6 +233,8 @@ const Pattern kPatterns[] = {
     {"setFile(null,{*}Read-only file system", {Kind::Routine}, kGeneric},
     {"Unable to create data directory", {Kind::DataInaccessible}, kGeneric},
     {"Unable to create snap directory", {Kind::DataInaccessible}, kGeneric},
+    {"Cannot write to data directory", {Kind::DataInaccessible}},
+    {"Cannot write to snap directory", {Kind::DataInaccessible}},
     {"IOException: Input/output error", {Kind::DataInaccessible}, kGeneric},
     {"(Permission denied)", {Kind::DataInaccessible}, kGeneric},
     {"Read-only file system", {Kind::DataInaccessible}, kGeneric},
@@ -367,6 +386,7 @@ const Pattern kPatterns[] = {
     {"EOFException", meaning(Kind::Detail, Failure::Closed)},
     {"Connection reset", meaning(Kind::Detail, Failure::Closed)},
     {"reset the connection", meaning(Kind::Detail, Failure::Closed)},
+    {"likely server has closed socket", meaning(Kind::Detail, Failure::Closed)},
     {"Broken pipe", meaning(Kind::Detail, Failure::Closed)},
     {"closed the connection", meaning(Kind::Detail, Failure::Closed)},
     {"SSLHandshakeException", meaning(Kind::Detail, Failure::Tls)},

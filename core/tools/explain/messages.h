@@ -2,6 +2,7 @@
 // describes them, independently of the log's layout. The functions may be called on any thread.
 #pragma once
 
+#include "base/sentence.h"
 #include "trace/trace.h"
 
 #include <optional>
@@ -44,8 +45,6 @@ enum class Kind {
     LearnerClosed,
     PhaseChanged,
     SnapshotWritten,
-    DataLoaded,
-    RoleEnded,
     SessionOpened,
     ProposalReceived,
     Reconfigured,
@@ -157,6 +156,7 @@ constexpr bool isTls(Failure failure) {
 // What a server was doing.
 enum class Stage {
     Unknown,
+    Configuring, // A standalone Apache server is about to read its configuration a second time.
     Connecting,
     Registering,
     Synchronising,
@@ -179,7 +179,21 @@ struct Message {
     Zxid learnerZxid = {};    // The last zxid of a learner before it synchronises.
     std::int64_t ms = 0;      // A duration, the length of a rejected packet, or a limit.
     std::string address = {}; // "host", "host:port" or Java's "host/IP:port".
+    std::string wording = {}; // The words that distinguish an unknown error from others.
 };
+
+// Returns true if the message proves that the server `peer` was running.
+inline bool isFromPeer(const Message& message) {
+    return message.kind == Kind::VoteReceived || message.kind == Kind::LearnerConnected;
+}
+
+// Returns true if the message reports the end of a connection to another server.
+inline bool isLossOfPeer(const Message& message) {
+    if (message.kind == Kind::LearnerClosed) return message.peer != 0; // Learner 0 never identified itself.
+    if (message.kind == Kind::LeaderLost) return message.stage != Stage::Connecting;
+    return message.kind == Kind::ChannelBroken ||
+           (message.kind == Kind::LearnerLost && message.failure == Failure::Silent);
+}
 
 // A row of the table. A pattern starts with at least five characters other than spaces. Spaces and line
 // breaks are ignored, so that wrapped lines match. These placeholders capture values:
@@ -195,7 +209,8 @@ struct Message {
 struct Pattern {
     std::string_view text;
     Message meaning;
-    bool isGeneric = false; // True if other programs log this text too.
+    bool isGeneric = false;    // True if other programs log this text too.
+    Sentence whyHarmless = {}; // Set if the message only looks like an error.
 };
 
 // Returns the table. If several patterns match at one position, the first one applies.
@@ -203,8 +218,8 @@ std::span<const Pattern> patterns();
 
 struct Match {
     Message message;
-    std::size_t begin = 0, end = 0; // These are byte offsets.
-    bool isGeneric = false;
+    std::size_t begin = 0, end = 0;   // These are byte offsets.
+    const Pattern* pattern = nullptr; // findMessages() always sets it.
 };
 
 // Replaces `matches` with the messages in the text, in order. Takes time proportional to the text's length.

@@ -106,7 +106,7 @@ class ProblemCollector {
             const bool isSameMeasurement =
                 entry.ms > 0 && known.kind == entry.kind && known.address == entry.address;
             return each.cause.id == cause.id && each.cause.weight == cause.weight &&
-                   (isSameMeasurement || each.cause.title == cause.title);
+                   known.wording == entry.wording && (isSameMeasurement || each.cause.title == cause.title);
         };
         auto same = std::ranges::find_if(problems_, isSame);
         if (same == problems_.end()) {
@@ -134,10 +134,11 @@ class ProblemCollector {
         same->entries.push_back(index);
     }
 
-    // The problems of many clients must not displace one of the server.
+    // The problems of many clients must not displace one of the server, nor unknown errors a known one.
     void dropLeastImportant() {
         problems_.erase(std::ranges::min_element(problems_, {}, [](const Problem& each) {
-            return std::pair(each.cause.weight < Weight::ClientFault, each.entries.back());
+            return std::tuple(each.cause.weight < Weight::ClientFault, each.cause.id != kUnknownError,
+                              each.entries.back());
         }));
     }
 

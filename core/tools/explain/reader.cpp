@@ -19,7 +19,17 @@ constexpr std::size_t kExceptionDistance = 2;
 bool repeats(const Message& one, const Message& other) {
     return one.kind == other.kind && one.peer == other.peer && one.failure == other.failure &&
            one.state == other.state && one.peerState == other.peerState && one.vote == other.vote &&
-           one.learnerZxid == other.learnerZxid && one.address == other.address;
+           one.learnerZxid == other.learnerZxid && one.address == other.address &&
+           one.wording == other.wording;
+}
+
+// Returns the words of the lines, without the numbers, IDs and paths that vary between repetitions.
+std::string wordingOf(const std::vector<SourceLine>& lines) {
+    std::string wording;
+    for (const SourceLine& line : lines)
+        for (const std::string_view word : splitAt(line.text, ' '))
+            if (word.find_first_of("0123456789/") == std::string_view::npos) wording += word;
+    return wording;
 }
 
 // Corrects the kind of a message whose meaning depends on its values.
@@ -86,8 +96,8 @@ void attributeNettyFailures(std::vector<Match>& matches, bool isFromClient) {
             match.message.kind = Kind::ConnectFailed;
 }
 
-// Removes the entries of a client from the stream, and returns them. A program's other errors are not about
-// ZooKeeper, so they only show that it was running.
+// Removes the entries of a client from the stream, and returns them. The remedies for a server's errors do
+// not apply to another program, so those errors count as unknown there.
 std::vector<Entry> takeClientEntries(std::vector<Entry>& entries, bool isServer) {
     const auto isFromClient = [](const Entry& each) { return isLoggedByClient(each.kind); };
     if (isServer) {
@@ -97,9 +107,16 @@ std::vector<Entry> takeClientEntries(std::vector<Entry>& entries, bool isServer)
         return taken;
     }
 
-    for (Entry& entry : entries)
-        if (!isFromClient(entry) && entry.kind != Kind::Paused)
-            static_cast<Message&>(entry) = {Kind::Routine};
+    for (Entry& entry : entries) {
+        if (entry.kind == Kind::NameUnresolved) {
+            entry.kind = Kind::ConnectFailed;
+            entry.failure = Failure::Unresolved;
+        } else if (!isFromClient(entry) && entry.kind != Kind::Paused) {
+            const bool isError = entry.kind > Kind::NotServing || entry.kind == Kind::Exited;
+            static_cast<Message&>(entry) = {.kind = isError ? Kind::OtherError : Kind::Routine,
+                                            .wording = wordingOf(entry.lines)};
+        }
+    }
     return std::exchange(entries, {});
 }
 
@@ -108,6 +125,21 @@ std::vector<Entry> takeClientEntries(std::vector<Entry>& entries, bool isServer)
 std::size_t LogReader::Record::rowAt(std::size_t offset) const {
     return static_cast<std::size_t>(std::ranges::upper_bound(rows, offset, {}, &Row::offset) - rows.begin()) -
            1;
+}
+
+// Servers log many exceptions as warnings, mostly about their clients' connections.
+std::optional<std::size_t> LogReader::Record::findError(bool isFromClient) const {
+    const auto exception = std::ranges::find(rows, Line::Type::Exception, &Row::type);
+    if (level == Line::Level::None)
+        return exception != rows.end() ? std::optional(exception->offset) : std::nullopt;
+
+    const std::string_view header = std::string_view(text).substr(0, text.find('\n'));
+    const bool hasFailed = level == Line::Level::Normal && rows.size() > 1 &&
+                           (isFromClient ? exception != rows.end() : isMainLoopFailure(header));
+    if (level != Line::Level::Error && !hasFailed) return std::nullopt;
+
+    const std::size_t thread = header.find("] - ", afterLevel);
+    return thread != std::string_view::npos ? thread + 4 : afterLevel;
 }
 
 void LogReader::begin(std::string source) {
@@ -160,7 +192,7 @@ LogReader::Content LogReader::end() {
     return isReversed ? Content::NewestFirst : content;
 }
 
-std::vector<Stream> LogReader::takeStreams(Verdict& verdict) {
+std::vector<Stream> LogReader::takeStreams(Explanation& result) {
     std::vector<Stream> taken;
     for (OpenStream& stream : streams_) {
         constexpr std::uint64_t kManySections = 10;
@@ -179,7 +211,9 @@ std::vector<Stream> LogReader::takeStreams(Verdict& verdict) {
 
     streams_.clear();
     for (auto& [source, omission] : std::exchange(omissions_, {}))
-        verdict.omit(std::move(omission));
+        result.omissions.push_back(std::move(omission));
+    for (const Pattern* const pattern : std::exchange(harmless_, {}))
+        result.harmless.push_back(pattern->whyHarmless);
     return taken;
 }
 
@@ -266,9 +300,10 @@ bool LogReader::identifyWriter(OpenStream& stream) {
     bool isFromClient = false;
     for (const Match& match : matches_) {
         const Message& message = match.message;
+        if (match.pattern->whyHarmless) harmless_.insert(match.pattern);
         if (message.kind == Kind::Client || isLoggedByClient(message.kind))
             isFromClient = stream.isClient = true;
-        else if (message.kind != Kind::Detail && !match.isGeneric)
+        else if (message.kind != Kind::Detail && !match.pattern->isGeneric)
             stream.isServer = true;
 
         const bool dialsItself = message.kind == Kind::ElectionDialFailed && message.peer == stream.self;
@@ -321,14 +356,17 @@ void LogReader::flush(OpenStream& stream) {
 
     if (record.level == Line::Level::Debug) matches_.clear();
     if (matches_.empty()) {
-        const bool hasFailed =
-            record.level == Line::Level::Normal && record.rows.size() > 1 &&
-            isMainLoopFailure(std::string_view(record.text).substr(0, record.rows[1].offset));
-        const Kind kind = record.level == Line::Level::Error || hasFailed ? Kind::OtherError : Kind::Routine;
-        const std::size_t thread =
-            kind == Kind::OtherError ? record.text.find("] - ", record.afterLevel) : std::string::npos;
-        const std::size_t begin = thread < record.text.find('\n') ? thread + 4 : record.afterLevel;
-        matches_.push_back({{kind}, begin, begin});
+        const auto error = record.findError(isFromClient);
+        matches_.push_back(
+            {{error ? Kind::OtherError : Kind::Routine}, error.value_or(0), error.value_or(0)});
+    }
+
+    // A client logs every failure of its connection with the same words, so only the exception has the cause.
+    for (Match& match : matches_) {
+        const bool isUnexplained = match.message.kind == Kind::ConnectFailed && matches_.size() == 1 &&
+                                   match.message.failure <= Failure::Closed;
+        if (isUnexplained || match.message.kind == Kind::OtherError)
+            match.message.wording = wordingOf(quote(record, match));
     }
 
     // Vivarium logs the reason for a new state after it, and may have logged that reason just before.
@@ -354,7 +392,14 @@ void LogReader::flush(OpenStream& stream) {
 void LogReader::store(OpenStream& stream, const Match& match) {
     const Message& message = match.message;
     if (message.self) stream.self = message.self;
-    if (changesState(message.kind) || stream.recent.size() == kRecentEntries) stream.recent.clear();
+
+    // The loss of a server that has returned is a new event, and not a repetition.
+    const auto showsReturn = [&](std::size_t index) {
+        return isFromPeer(stream.entries[index]) && stream.entries[index].peer == message.peer;
+    };
+    if (changesState(message.kind) || stream.recent.size() == kRecentEntries ||
+        (isLossOfPeer(message) && std::ranges::any_of(stream.recent, showsReturn)))
+        stream.recent.clear();
 
     int earlier = 0;
     Entry* latest = nullptr;

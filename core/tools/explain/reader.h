@@ -48,8 +48,9 @@ class LogReader {
     void add(std::string_view text);
     Content end();
 
-    // Returns the streams, with their entries in order, and records what was ignored because of the limits.
-    std::vector<Stream> takeStreams(Verdict& verdict);
+    // Returns the streams, with their entries in order. Records in `result` the harmless messages, and what
+    // was ignored because of the limits.
+    std::vector<Stream> takeStreams(Explanation& result);
 
   private:
     // A message with its continuation lines and its stack trace. Without headers, it has many messages.
@@ -61,6 +62,8 @@ class LogReader {
         };
 
         std::size_t rowAt(std::size_t offset) const;
+        // Returns the offset of the error that the record reports, if any.
+        std::optional<std::size_t> findError(bool isFromClient) const;
 
         std::string text;
         std::vector<Row> rows;
@@ -100,7 +103,8 @@ class LogReader {
     std::vector<Match> matches_;
     std::uint64_t line_ = 0, order_ = 0;
     std::size_t entries_ = 0;
-    std::map<std::string, Verdict::Omission> omissions_; // The key is the source.
+    std::map<std::string, Omission> omissions_; // The key is the source.
+    std::set<const Pattern*> harmless_;
 };
 
 } // namespace zk::explain

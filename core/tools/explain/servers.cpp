@@ -220,8 +220,9 @@ std::vector<Server> groupByServer(std::vector<Stream>& streams, Explanation& res
             continue;
         }
         if (servers.size() == kMostServers) {
-            result.verdict.omit({"log-limit", Core::tr("Only the first %1 logs were analysed.", kMostServers),
-                                 Core::tr("Use the logs of one ensemble.")});
+            result.omissions.push_back({"log-limit",
+                                        Core::tr("Only the first %1 logs were analysed.", kMostServers),
+                                        Core::tr("Use the logs of one ensemble.")});
             break;
         }
 
@@ -269,16 +270,6 @@ std::vector<Server> clientsIn(std::vector<Stream>& streams) {
             streams.size() == 1 ? Core::tr("This client") : Core::tr("The client in %1", client.origin());
     }
     return clients;
-}
-
-std::optional<Sid> successorOf(const Server& server, const std::vector<Leader>& leaders) {
-    const bool leads =
-        server.status().state == trace::ServerState::Leading && server.status().hasJoined == true;
-    if (!leads || server.leaders.empty()) return std::nullopt;
-
-    const Leader& last = leaders.back();
-    return last.server != server.id && last.epoch > server.leaders.back().epoch ? std::optional(last.server)
-                                                                                : std::nullopt;
 }
 
 Sentence idListText(const std::set<Sid>& ids) {

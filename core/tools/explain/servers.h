@@ -21,6 +21,10 @@ struct Status {
     std::optional<trace::ServerState> state = {};
     std::optional<bool> hasJoined = {}; // True if the server is part of a quorum, or is standalone.
     std::optional<Sid> leader = {};
+
+    bool isDown() const {
+        return state == trace::ServerState::Stopped || state == trace::ServerState::Crashed;
+    }
 };
 
 // Everything that one server or client has logged. Either all entries have a time, or none has.
@@ -38,7 +42,8 @@ struct Server {
     std::vector<Status> statuses = {}; // Status n applies before entry n. The last one applies at the end.
     std::vector<Leader> leaders = {};
     std::vector<Outage> outages = {};
-    std::vector<std::size_t> joinings = {}; // The indices of the entries at which the server joined a quorum.
+    // The indices of the entries at which the server started, joined a quorum, and lost another server.
+    std::vector<std::size_t> starts = {}, joinings = {}, losses = {};
     // The zxids that it had while serving, which are committed: those of its snapshots and synchronisations.
     std::map<LogTime, Zxid> committed = {};
     // True if the server has lacked a leader for longer than a healthy election takes, and no later entry
@@ -90,15 +95,13 @@ void followStates(Server& server, const std::vector<Server>& all);
 // Sets the findings and the diagnoses of the result.
 void diagnose(const std::vector<Server>& servers, const std::vector<Server>& clients, Explanation& result);
 
-// Completes the verdict of a result that has its findings and leaders.
-void assess(const std::vector<Server>& servers, Explanation& result);
-
-// These return Explanation::states and Explanation::elections.
+// These return Explanation::events, Explanation::states and Explanation::elections.
+std::vector<Event> loggedEvents(const std::vector<Server>& servers);
 health::MetricHistory stateHistory(const std::vector<Server>& servers);
 std::vector<Election> loggedElections(const std::vector<Server>& servers);
 
-// Returns the leader of a later epoch if the server's log ends while it leads.
-std::optional<Sid> successorOf(const Server& server, const std::vector<Leader>& leaders);
+// Returns the times at which the other servers lost this one.
+std::set<LogTime> timesOfLosing(const Server& lost, const std::vector<Server>& all);
 
 // Returns a text such as "1, 2 and 3". There must be at least one ID.
 Sentence idListText(const std::set<Sid>& ids);

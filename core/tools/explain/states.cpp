@@ -58,6 +58,7 @@ class StateTracker {
 
             takeState(entry);
             take(entry, index);
+            takeConnection(entry, index);
             updateOutage(entry);
             if (server_.statuses.back().hasJoined != true && status_.hasJoined == true) takeJoining(index);
         }
@@ -80,9 +81,9 @@ class StateTracker {
     // Returns true if a server without a leader would have logged more before this entry, so lines are
     // missing.
     bool omitsRecovery(const Entry& entry) const {
-        const bool isDown = status_.state == ServerState::Crashed || status_.state == ServerState::Stopped;
         const bool endsSynchronisation = status_.state != ServerState::Looking && entry.kind == Kind::Serving;
-        if (status_.hasJoined != false || isDown || endsSynchronisation || !lastElection_) return false;
+        if (status_.hasJoined != false || status_.isDown() || endsSynchronisation || !lastElection_)
+            return false;
         return entry.time >
                *lastElection_ + (entry.kind == Kind::SessionOpened ? 2 * kStartupTime : kQuietTime);
     }
@@ -144,7 +145,7 @@ class StateTracker {
 
     void take(Entry& entry, std::size_t index) {
         switch (entry.kind) {
-        case Kind::Starting: takeStart(entry); break;
+        case Kind::Starting: takeStart(entry, index); break;
         case Kind::State:
             if (!status_.hasJoined) status_.hasJoined = false;
             if (entry.state == ServerState::Looking) ownZxid_ = entry.vote.zxid;
@@ -193,15 +194,44 @@ class StateTracker {
     }
 
     // Marks a start that has interrupted a synchronisation with that stage.
-    void takeStart(Entry& entry) {
-        if (status_.state == ServerState::Standalone && status_.hasJoined == true && isNear(entry)) return;
+    void takeStart(Entry& entry, std::size_t index) {
+        const auto earlier = std::span(server_.entries).first(index);
+        const auto last = std::find_if(earlier.rbegin(), earlier.rend(),
+                                       [](const Entry& each) { return each.kind != Kind::Routine; });
+        if (last != earlier.rend() && last->stage == Stage::Configuring) return;
+
+        server_.starts.push_back(index);
         if (isSynchronising_ && status_.hasJoined == false) entry.stage = Stage::Synchronising;
 
-        mayStillRun_ = status_.state != ServerState::Stopped && status_.state != ServerState::Crashed &&
-                       (mayStillRun_ || status_.hasJoined.has_value());
+        mayStillRun_ = !status_.isDown() && (mayStillRun_ || status_.hasJoined.has_value());
         status_ = {.hasJoined = false};
         changedAt_ = entry.time;
         isSynchronising_ = logsPhases_ = false;
+    }
+
+    // Two servers that dial each other in an election close one of the connections, and continue to vote.
+    bool isReplaced(const Entry& loss, std::size_t index) const {
+        constexpr std::size_t kLookahead = 20;
+        const auto later = server_.after(index);
+        return loss.kind == Kind::ChannelBroken && status_.hasJoined != true &&
+               std::ranges::any_of(later.first(std::min(later.size(), kLookahead)),
+                                   [&loss](const Entry& each) {
+                                       return isFromPeer(each) && each.peer == loss.peer &&
+                                              each.time <= loss.time.value_or(LogTime()) + kClockError;
+                                   });
+    }
+
+    // Two servers have several connections, whose ends are one loss if they are logged together.
+    void takeConnection(const Entry& entry, std::size_t index) {
+        const std::optional<Sid> peer = server_.peerAt(index);
+        if (isFromPeer(entry)) lostPeers_.erase(peer);
+        if (!isLossOfPeer(entry) || isReplaced(entry, index)) return;
+
+        const auto [last, isFirst] = lostPeers_.try_emplace(peer, index);
+        if (isFirst || server_.timeAfter(last->second) - server_.timeAfter(index) > kClockError) {
+            server_.losses.push_back(index);
+            last->second = index;
+        }
     }
 
     // Only this leader creates the transactions of its epoch. A learner that has more of them when it first
@@ -227,7 +257,7 @@ class StateTracker {
         } else if (entry.kind == Kind::ProposalReceived) {
             if (server_.omitsStates) status_ = {.hasJoined = true};
         } else if (status_.state != ServerState::Looking && !isNear(entry)) {
-            if (status_.state == ServerState::Crashed || status_.state == ServerState::Stopped) forget();
+            if (status_.isDown()) forget();
             status_.hasJoined = true;
         }
     }
@@ -349,6 +379,8 @@ class StateTracker {
     Status status_;
     std::optional<LogTime> changedAt_;
     std::map<Sid, const Entry*> votes_; // The latest vote of each other server in this election.
+    std::map<std::optional<Sid>, std::size_t>
+        lostPeers_; // The latest loss of each server that is still away.
     std::optional<trace::Vote> ownVote_;
     std::optional<Sid> decision_, lastLeader_;
     std::int64_t epoch_ = 0, assumedFrom_ = 0; // These epochs are 0 if they are unknown.
@@ -404,9 +436,8 @@ class JoinWait {
         if (isLooking && wasJoining && !entry.followsGap) ++failedElections_;
         if (entry.kind == Kind::NoVotes && LogTime(entry.ms) > kLongElection) time_ += kLongElection;
 
-        const bool isDown = after.state == ServerState::Stopped || after.state == ServerState::Crashed;
         const bool beginsToWait = isLooking || entry.kind == Kind::NotServing;
-        isWaiting_ = (isWaiting_ || beginsToWait) && after.hasJoined == false && !isDown;
+        isWaiting_ = (isWaiting_ || beginsToWait) && after.hasJoined == false && !after.isDown();
     }
 
     // A new process may log other lines before the one that shows its start.

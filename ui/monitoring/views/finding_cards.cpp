@@ -229,14 +229,11 @@ void FindingCards::setReport(const zk::health::Report& report, bool loginFailed)
 void FindingCards::setExplanation(const zk::explain::Explanation& explanation) {
     qDeleteAll(std::exchange(cards_, {}));
     for (const zk::explain::Diagnosis& diagnosis : explanation.diagnoses) {
-        const bool isMainProblem = cards_.empty() && explanation.hasCurrentDiagnosis();
+        const bool isMainProblem = cards_.empty() && !diagnosis.cause.clearing;
         cards_.emplace_back(new FindingCard(this))->setDiagnosis(diagnosis, isMainProblem);
     }
 
-    const zk::Verdict& verdict = explanation.verdict;
-    status_->setStatus(verdict.isClean() ? HealthLevel::Healthy : HealthLevel::Unknown,
-                       fromCore(verdict.headline()), fromCore(zk::explain::omissionsText(verdict)));
-    status_->setVisible(!explanation.hasCurrentDiagnosis());
+    status_->hide();
     arrangeCards();
 }
 

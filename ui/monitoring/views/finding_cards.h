@@ -60,7 +60,7 @@ class FindingCards : public QWidget {
     // Shows the findings, except for the known defects. A finding that persists keeps its card, including its
     // focus and expanded remedy. If the login has failed, that is shown instead of the headline.
     void setReport(const zk::health::Report& report, bool loginFailed);
-    // Shows the diagnoses of server logs. The verdict precedes them only if no problem is current.
+    // Shows the diagnoses of server logs.
     void setExplanation(const zk::explain::Explanation& explanation);
 
   Q_SIGNALS:

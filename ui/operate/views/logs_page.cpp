@@ -33,15 +33,15 @@ QLabel* makeLogText(const char* name, QWidget* parent) {
 }
 
 // Returns one line for each of the last items.
-template <class Item, class Text = std::identity>
-QString latestLogItems(const std::vector<Item>& items, const Text& textOf = {}) {
-    constexpr std::size_t kShown = 20;
+template <class Item, class Text>
+QString latestLogItems(const std::vector<Item>& items, const Text& textOf) {
+    constexpr std::size_t kShown = 200;
     const std::size_t omitted = items.size() - std::min(items.size(), kShown);
     QStringList lines;
     if (items.empty()) lines += LogsPage::tr("The logs show none.");
     if (omitted > 0) lines += LogsPage::tr("Earlier entries not shown: %L1").arg(omitted);
     for (std::size_t index = omitted; index < items.size(); ++index)
-        lines += fromCore(std::invoke(textOf, items[index]));
+        lines += fromCore(textOf(items[index]));
     return lines.join(u'\n');
 }
 
@@ -114,31 +114,32 @@ QWidget* LogsPage::makeResult() {
     result_ = new QWidget(this);
     servers_ = makeLogText("logServers", result_);
     findings_ = new FindingCards(result_);
-    verdict_ = makeLogText("logVerdict", result_);
+    summary_ = makeLogText("logSummary", result_);
+    summary_->setFont(inBold(font()));
     notes_ = makeLogText("logNotes", result_);
     makeQuiet(*notes_);
     states_ = new HistoryPlot(result_);
     states_->setAccessibleName(tr("States of the servers over time"));
     states_->setFocusPolicy(Qt::NoFocus);
     leaders_ = makeLogText("logLeaders", result_);
-    outages_ = makeLogText("logOutages", result_);
+    events_ = makeLogText("logEvents", result_);
 
     auto* lists = new QGridLayout;
     lists->setVerticalSpacing(4);
     int place = 0;
-    for (const auto& [title, list] :
-         {std::pair(tr("LEADERS"), leaders_), {tr("STARTS AND OUTAGES"), outages_}}) {
+    for (const auto& [title, list] : {std::pair(tr("EVENTS"), events_), {tr("LEADERS"), leaders_}}) {
         auto* caption = new QLabel(title, result_);
         makeCaption(*caption);
         lists->addWidget(caption, 0, place);
         lists->addWidget(list, 1, place);
-        lists->setColumnStretch(place++, 1);
+        lists->setColumnStretch(place++, list == events_ ? 2 : 1);
     }
 
     auto* column = makeInnerColumn(result_, 10);
-    for (QWidget* part : std::initializer_list<QWidget*>{findings_, verdict_, servers_, notes_, states_})
+    for (QWidget* part : std::initializer_list<QWidget*>{findings_, summary_, servers_, states_})
         column->addWidget(part);
     column->addLayout(lists);
+    column->addWidget(notes_);
     return result_;
 }
 
@@ -213,14 +214,25 @@ void LogsPage::refresh() {
     replay_->setVisible(explanation != nullptr && !explanation->elections.empty());
     if (explanation == nullptr) return;
 
-    servers_->setText(latestLogItems(explanation->servers, &zk::explain::ServerSummary::text));
     findings_->setExplanation(*explanation);
-    verdict_->setText(fromCore(zk::explain::verdictText(explanation->verdict)));
-    verdict_->setVisible(explanation->hasCurrentDiagnosis() && !verdict_->text().isEmpty());
-    notes_->setText(latestLogItems(explanation->notes));
-    notes_->setVisible(!explanation->notes.empty());
+    findings_->setVisible(!explanation->diagnoses.empty());
+    summary_->setText(fromCore(explanation->summary));
+
+    QStringList servers, notes;
+    for (const zk::explain::ServerSummary& server : explanation->servers)
+        servers += fromCore(server.text);
+    if (!explanation->omissions.empty())
+        servers += fromCore(zk::explain::omissionsText(explanation->omissions));
+    servers_->setText(servers.join(u'\n'));
+
+    for (const auto* const sentences : {&explanation->harmless, &explanation->notes})
+        for (const zk::Sentence& note : *sentences)
+            notes += fromCore(note);
+    notes_->setText(notes.join(u'\n'));
+    notes_->setVisible(!notes.isEmpty());
+
+    events_->setText(latestLogItems(explanation->events, zk::explain::eventText));
     leaders_->setText(latestLogItems(explanation->leaders, zk::explain::leaderText));
-    outages_->setText(latestLogItems(explanation->outages, &zk::explain::Outage::text));
     showStates(explanation->states);
 }
 

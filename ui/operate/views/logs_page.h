@@ -47,8 +47,8 @@ class LogsPage : public QFrame {
     std::shared_ptr<const zk::ensemble::DeploymentFinder> finder_;
     std::optional<zk::client::Target> target_;
     QPushButton *fetch_ = nullptr, *replay_ = nullptr, *clear_ = nullptr;
-    QLabel *names_ = nullptr, *hint_ = nullptr, *verdict_ = nullptr, *servers_ = nullptr, *notes_ = nullptr,
-           *leaders_ = nullptr, *outages_ = nullptr;
+    QLabel *names_ = nullptr, *hint_ = nullptr, *summary_ = nullptr, *servers_ = nullptr, *notes_ = nullptr,
+           *leaders_ = nullptr, *events_ = nullptr;
     DirectoryProgress* progress_ = nullptr;
     QWidget* result_ = nullptr;
     FindingCards* findings_ = nullptr;

@@ -1,1 +1,2 @@
-zk_test(explain SOURCES diagnoses_test.cpp findings_test.cpp messages_test.cpp verdict_test.cpp DEPENDS explain)
+zk_test(explain SOURCES diagnoses_test.cpp events_test.cpp findings_test.cpp messages_test.cpp recovery_test.cpp
+  DEPENDS explain)

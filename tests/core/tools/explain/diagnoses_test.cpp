@@ -47,7 +47,7 @@ TEST(LogDiagnoses, IndependentProblemsStaySeparate) {
         logged(20, kRefused) + logged(20, "Too many connections from /10.0.0.9 - max is 60");
     EXPECT_EQ(diagnosesIn(log),
               "Server 1 waited up to 4 s for its disk\n"
-              "Server 1 cannot connect to the election port of server 2\n"
+              "Server 1 could not connect to the election port of server 2\n"
               "Server 1 refused connections from 10.0.0.9, which had reached maxClientCnxns");
 }
 
@@ -56,7 +56,7 @@ TEST(LogDiagnoses, ADiskWriteIsReportedBeforeItCompletes) {
         logged(0, "serving clients in epoch 1") +
         logged(10, "a write to this server's disk has been in progress for 2000 ms; check the disk");
     EXPECT_EQ(diagnosesIn(stuck), "Server 1 had a disk write that was still in progress after 2 s");
-    EXPECT_EQ(explained(stuck).verdict.outcome(), Verdict::Outcome::Found);
+    EXPECT_TRUE(explained(stuck).hasProblem());
 
     const std::string completed = "fsync of log.1 took 30000 ms (over fsync.warningthresholdms)";
     EXPECT_EQ(diagnosesIn(stuck + logged(38, completed)), "Server 1 waited up to 30 s for its disk");
@@ -74,9 +74,9 @@ TEST(LogDiagnoses, AServerIsBehindUntilItHasCaughtUp) {
 
 TEST(LogDiagnoses, AnObserversVoteNamesNoServer) {
     const std::string text =
-        verdictText(explained(logged(0, "vote from server 4 (LOOKING): no candidate, round 1")).verdict)
+        omissionsText(explained(logged(0, "vote from server 4 (LOOKING): no candidate, round 1")).omissions)
             .english();
-    EXPECT_NE(text.find("that of server 4."), std::string::npos) << text;
+    EXPECT_NE(text.find("these servers: 4."), std::string::npos) << text;
 }
 
 TEST(LogDiagnoses, AConnectionThatAStopHasClosedIsNotReported) {
@@ -171,15 +171,15 @@ TEST(LogDiagnoses, AShortPauseOfAClientIsOnlyInformation) {
               "info client-paused");
 }
 
-TEST(LogDiagnoses, AClientsOtherErrorsAndItsNormalStartAreIgnored) {
+TEST(LogDiagnoses, AClientsNormalStartIsIgnoredAndItsOtherErrorsGetNoRemedyOfAServer) {
     const std::string client =
         loggedByClient(0, "Socket error occurred: zk1/10.0.0.1:2181: Connection refused") +
-        loggedByClient(2, "Session establishment complete on server zk1/10.0.0.1:2181") +
-        "ERROR java.lang.OutOfMemoryError\nERROR Exiting JVM with code 1\n"
-        "ERROR io.netty.handler.codec.DecoderException: javax.net.ssl.SSLHandshakeException\n";
-    EXPECT_FALSE(explainLogs({textInput("client", client)}));
+        loggedByClient(2, "Session establishment complete on server zk1/10.0.0.1:2181");
+    EXPECT_EQ(findingsIn(client), "");
     EXPECT_TRUE(explainLogs({textInput("client", client), textInput("server", logged(0, kJoined))})
                     ->findings.empty());
+    EXPECT_EQ(findingsIn(client + "ERROR java.lang.OutOfMemoryError\nERROR Exiting JVM with code 1\n"),
+              "info other-error, info other-error");
 }
 
 } // namespace

@@ -65,6 +65,7 @@ const std::pair<std::string, std::string> kLoggedCauses[] = {
     {"record-too-large",
      "Exception when following the leader\njava.io.IOException: Unreasonable length = 2000000"},
     {"file-inaccessible", "Unable to access datadir, exiting abnormally"},
+    {"file-inaccessible", "java.io.IOException: Cannot write to data directory /data/version-2"},
     {"out-of-resources", "Severe unrecoverable error\njava.lang.OutOfMemoryError: Java heap space"},
     {"slow-disk", "fsync-ing the write ahead log in SyncThread:1 took 4200ms which will adversely effect"},
     {"member-lagging", "this server is more than syncLimit behind the leader, so it accepts no clients"},
@@ -159,7 +160,7 @@ TEST(LogFindings, OnlyARecoveryEndsALastingOutage) {
         std::string log = logged(0, kJoined) + logged(5, "LOOKING") + logged(5, kRefused) +
                           logged(20, kRefused) + logged(40, kRefused);
         std::int64_t now = 40;
-        std::uint64_t refusals = 3;
+        std::uint64_t refusals = 3, restarts = 0;
         const auto countedRefusals = [&log] {
             std::uint64_t count = 0;
             for (const Finding& finding : explained(log).findings)
@@ -172,11 +173,12 @@ TEST(LogFindings, OnlyARecoveryEndsALastingOutage) {
             const std::string messages[] = {kRefused, "LOOKING", "Reading configuration from: zoo.cfg",
                                             "STOPPED at zxid 0x1, epoch 1", "Snapshotting"};
             const std::string& message = messages[random() % std::size(messages)];
+            if (message == kStarted && ++restarts > 2) continue; // More would be a finding of their own.
             log += logged(now, message);
             if (message == kRefused) ++refusals;
 
             const Explanation result = explained(log);
-            ASSERT_EQ(result.verdict.outcome(), Verdict::Outcome::Found) << log;
+            ASSERT_TRUE(result.hasProblem()) << log;
             ASSERT_FALSE(result.outages.empty()) << log;
             ASSERT_EQ(countedRefusals(), refusals) << log;
         }
@@ -248,7 +250,7 @@ TEST(LogFindings, AnOutageDoesNotOutlastItsEvidence) {
     for (const std::string& loss : {kSilence, refusal, std::string("LOOKING")}) {
         const Explanation result =
             explained(logged(0, loss) + logged(0, kRefused) + logged(9000, "Unable to read additional data"));
-        EXPECT_EQ(result.verdict.outcome(), Verdict::Outcome::CannotTell) << loss;
+        EXPECT_FALSE(result.hasProblem()) << loss;
         EXPECT_TRUE(result.outages.empty()) << loss;
     }
     EXPECT_EQ(findingsIn(logged(0, refusal) + logged(9000, refusal)), "");
@@ -303,7 +305,7 @@ TEST(LogLimits, RepetitionsAreCountedAndEndlessEventsLoseTheirMiddle) {
 
     const Explanation cut = explained(changing + logged(1, "No space left on device"));
     EXPECT_EQ(joinWith(cut.findings, " ", &Finding::id), "disk-full unknown-server");
-    EXPECT_TRUE(cut.verdict.omissions().at(0).reason.english().starts_with("log has too many events"));
+    EXPECT_TRUE(cut.omissions.at(0).reason.english().starts_with("log has too many events"));
 }
 
 TEST(LogLimits, FurtherPrefixesAndServersAreReported) {
@@ -313,9 +315,9 @@ TEST(LogLimits, FurtherPrefixesAndServersAreReported) {
 
     const Explanation cut = explained(log);
     EXPECT_EQ(cut.servers.size(), kMostServers);
-    EXPECT_TRUE(cut.verdict.omissions().at(0).reason.english().starts_with(
-        "log has more than 1000 different prefixes"));
-    EXPECT_TRUE(cut.verdict.omissions().at(1).reason.english().starts_with("Only the first 100"));
+    EXPECT_TRUE(
+        cut.omissions.at(0).reason.english().starts_with("log has more than 1000 different prefixes"));
+    EXPECT_TRUE(cut.omissions.at(1).reason.english().starts_with("Only the first 100"));
 }
 
 TEST(LogReplay, ApachesVotesAreSentOnlyIfTheirReceiptWasLogged) {

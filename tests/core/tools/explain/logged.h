@@ -14,10 +14,12 @@ inline const std::string kSilence =
 inline const std::string kJoined = "Peer state changed: following - broadcast";
 inline const std::string kStarted = "Reading configuration from: zoo.cfg";
 
+inline constexpr std::int64_t kLogStartMs = 1'772'359'200'000;
+
 // Returns a line that a server logged this many seconds into its log.
 inline std::string logged(std::int64_t second, const std::string& message, Sid server = 1,
                           const std::string& level = "WARN") {
-    return utcText({1'772'359'200'000 + second * 1000}, "%Y-%m-%d %H:%M:%S,%L") +
+    return utcText({kLogStartMs + second * 1000}, "%Y-%m-%d %H:%M:%S,%L") +
            " [myid:" + std::to_string(server) + "] - " + level + "  [main:Class@1] - " + message + "\n";
 }
 

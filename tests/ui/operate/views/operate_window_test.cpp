@@ -188,7 +188,7 @@ TEST_F(OperateWindow, AFindingLeadsToTheLogsAndAPastedLogShowsItsLines) {
 
     QGuiApplication::clipboard()->setText(QLatin1String(kUnresolvedPeerLog));
     QTest::keySequence(page.focusWidget(), QKeySequence::Paste);
-    ASSERT_TRUE(wait([this] { return texts("findingTitle").starts_with("Server 1 cannot resolve zk3"); }));
+    ASSERT_TRUE(wait([this] { return texts("findingTitle").starts_with("Server 1 could not resolve zk3"); }));
     EXPECT_TRUE(texts("remedy").starts_with("Check the server.3 line"));
     press("showPage");
     EXPECT_TRUE(texts("sourceLines").ends_with(":2: java.net.UnknownHostException: <b>zk3</b>"));
@@ -209,6 +209,8 @@ TEST_F(OperateWindow, DroppedLogsShowTheStatesAndCanBeReplayed) {
     QApplication::sendEvent(&window(), &enter);
     QApplication::sendEvent(&window(), &drop);
     ASSERT_TRUE(wait([this] { return texts("logLeaders").starts_with("Epoch 1: server 3"); }));
+    EXPECT_TRUE(texts("logSummary").starts_with("These logs end at "));
+    EXPECT_NE(texts("logEvents").find("Server 1 lost its connection to server 3."), std::string::npos);
 
     LogsPage& page = window().operate()->logs();
     EXPECT_GE(page.findChild<HistoryPlot*>()->marks().lanes.size(), 6U);
@@ -249,8 +251,8 @@ TEST_F(OperateWindow, FetchedLogsAreExplainedEvenIfOneIsMissing) {
     page.analysis().addText(QStringLiteral("[myid:2] - INFO LOOKING"));
     press("fetchLogs");
 
-    ASSERT_TRUE(wait([this] { return texts("findingTitle").starts_with("Server 1 cannot resolve zk3"); }));
-    EXPECT_NE(texts("logVerdict").find("zk-1 is waiting to start"), std::string::npos);
+    ASSERT_TRUE(wait([this] { return texts("findingTitle").starts_with("Server 1 could not resolve zk3"); }));
+    EXPECT_NE(texts("logServers").find("zk-1 is waiting to start"), std::string::npos);
     EXPECT_TRUE(page.analysis().names().contains(QStringLiteral("pasted text 1")));
 }
 

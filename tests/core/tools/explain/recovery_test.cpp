@@ -1,4 +1,4 @@
-// The evidence that a clean verdict needs. tests/interop/explain_test.py withholds parts of real logs.
+// The evidence that ends a problem. tests/interop/explain_test.py withholds parts of real logs.
 #include "tests/core/tools/explain/logged.h"
 
 #include "tests/seeds.h"
@@ -10,72 +10,31 @@
 namespace zk::explain {
 namespace {
 
-// Returns the outcome and the IDs of the omissions, such as "cannot-tell missing-log".
-std::string assessed(const std::string& text) {
-    const Verdict verdict = explained(text).verdict;
-    std::string all(name(verdict.outcome()));
-    for (const Verdict::Omission& omission : verdict.omissions())
-        all += " " + omission.id;
-    return all;
-}
-
 // Servers 2 and 3 serve, and server 1 is left to the test.
 const std::string kOthersServe =
     logged(0, "Peer state changed: leading - broadcast", 2) + logged(0, kJoined, 3);
 
-TEST(LogVerdict, EachServerMustBeShownToServe) {
-    EXPECT_EQ(assessed(kOthersServe + logged(0, kJoined)), "none-found");
-    EXPECT_EQ(assessed(kOthersServe + logged(0, "Established session 0x1")), "none-found");
-    EXPECT_EQ(assessed(kOthersServe), "cannot-tell missing-log");
-    EXPECT_EQ(assessed(kOthersServe + logged(0, "FOLLOWING")), "cannot-tell not-serving");
-    EXPECT_EQ(assessed(kOthersServe + logged(0, "Got zxid 0x100000001 expected 0x1")),
-              "cannot-tell no-states");
+bool isFirstServing(const std::string& text) {
+    return explained(text).servers.at(0).isServing;
 }
 
-TEST(LogVerdict, TheLogsOfFollowersDoNotShowThatTheEnsembleIsWell) {
-    EXPECT_EQ(assessed(logged(0, kJoined) + logged(0, kJoined, 2) + logged(0, kJoined, 3)),
-              "cannot-tell missing-log");
-}
-
-TEST(LogVerdict, ASynchronisationIsCompleteOnlyWithEvidence) {
+TEST(LogRecovery, ASynchronisationIsCompleteOnlyWithEvidence) {
     const std::string start = kOthersServe + logged(0, "FOLLOWING");
     const std::string snapshot = start + logged(1, "Getting a snapshot from leader 0x1");
     const std::string diff = start + logged(1, "Getting a diff from the leader 0x1");
     const std::string later = logged(400, "Processing srvr command");
 
-    EXPECT_EQ(assessed(snapshot + later), "cannot-tell not-serving");
-    EXPECT_EQ(assessed(diff), "cannot-tell not-serving");
-    EXPECT_EQ(assessed(diff + logged(1, "Peer state changed: following - synchronization - diff") + later),
-              "cannot-tell not-serving");
+    EXPECT_FALSE(isFirstServing(snapshot + later));
+    EXPECT_FALSE(isFirstServing(diff));
+    EXPECT_FALSE(
+        isFirstServing(diff + logged(1, "Peer state changed: following - synchronization - diff") + later));
 
     // ZooKeeper 3.4 would have logged a failure by now.
-    EXPECT_EQ(assessed(diff + later), "none-found");
-    EXPECT_EQ(assessed(snapshot + logged(2, "Snapshotting: 0x1 to snapshot.1") + later), "none-found");
+    EXPECT_TRUE(isFirstServing(diff + later));
+    EXPECT_TRUE(isFirstServing(snapshot + logged(2, "Snapshotting: 0x1 to snapshot.1") + later));
 }
 
-TEST(LogVerdict, AStandaloneServerMustHaveLoadedItsData) {
-    const std::string start =
-        logged(0, "Either no config or no quorum defined in config, running in standalone mode");
-    EXPECT_EQ(assessed(start), "cannot-tell not-serving");
-    EXPECT_EQ(assessed(start + logged(5, "Using checkIntervalMs=60000 maxPerMinute=10000")), "none-found");
-
-    // This is the only sign of the mode if ZooKeeperServerMain was started directly.
-    EXPECT_EQ(
-        assessed(logged(0, kStarted) + logged(1, "Starting server") + logged(5, "Using checkIntervalMs=1")),
-        "none-found");
-}
-
-TEST(LogVerdict, AnotherLogCanShowThatALogEndsTooEarly) {
-    const std::string all = kOthersServe + logged(0, kJoined);
-    const std::string loss = logged(60, "Connection broken for id 3, my id = 1");
-    EXPECT_EQ(assessed(kOthersServe + logged(90'000, kJoined)), "cannot-tell outdated-log outdated-log");
-    EXPECT_EQ(assessed(all + loss), "cannot-tell outdated-log");
-    EXPECT_EQ(assessed(all + loss + logged(61, "Follower sid: 3 : info")), "none-found");
-    EXPECT_EQ(assessed(all + logged(60, "Unexpected exception in LearnerHandler:\njava.io.EOFException")),
-              "cannot-tell outdated-log");
-}
-
-TEST(LogVerdict, OnlyTheFollowerThatTimedOutCanEndTheProblem) {
+TEST(LogRecovery, OnlyTheFollowerThatTimedOutCanEndTheProblem) {
     const std::string loss =
         kOthersServe + logged(0, kJoined) +
         logged(60, "Unexpected exception in LearnerHandler:\njava.net.SocketTimeoutException: Read timed out",
@@ -84,12 +43,12 @@ TEST(LogVerdict, OnlyTheFollowerThatTimedOutCanEndTheProblem) {
     for (const Sid joiner : {1, 3}) {
         const std::string join = logged(70, "Follower sid: " + std::to_string(joiner) + " : info", 2) +
                                  logged(70, kJoined, joiner);
-        EXPECT_EQ(assessed(loss + join), joiner == 1 ? "none-found" : "found");
+        EXPECT_EQ(explained(loss + join).hasProblem(), joiner != 1);
     }
 }
 
 // The log of a follower whose volume hangs simply ends, so only its leader can show the loss.
-TEST(LogVerdict, AFollowerThatVivariumsLeaderHasDroppedIsNotServingUntilItReturns) {
+TEST(LogRecovery, AFollowerThatVivariumsLeaderHasDroppedIsReportedUntilItReturns) {
     const char* const reasons[] = {"the follower did not acknowledge proposal 0x1 within syncLimit",
                                    "timed out waiting for a packet from the peer", "end of file",
                                    "a reason that a later version adds"};
@@ -106,40 +65,33 @@ TEST(LogVerdict, AFollowerThatVivariumsLeaderHasDroppedIsNotServingUntilItReturn
                 dropped.erase(follower);
                 log += logged(second, link + " is up", 2) + logged(second + 1, kJoined, follower);
             }
-            EXPECT_EQ(assessed(log) == "none-found", dropped.empty()) << log;
+
+            std::set<Sid> reported;
+            for (const ServerSummary& server : explained(log).servers)
+                if (server.isLost) reported.insert(server.id.value());
+            EXPECT_EQ(reported, dropped) << log;
         }
     }
 }
 
-TEST(LogVerdict, TheLeadersLogMustReachTheLastJoining) {
-    const std::string joining = logged(0, "LOOKING") +
-                                logged(60, "election decided: leader 2, zxid 0x0, epoch 1, round 1") +
-                                logged(60, "FOLLOWING") + logged(60, kJoined);
-    EXPECT_EQ(assessed(kOthersServe + joining), "cannot-tell outdated-log");
-    EXPECT_EQ(assessed(kOthersServe + joining + logged(60, "Follower sid: 1 : info", 2)), "none-found");
-}
-
-TEST(LogVerdict, ARecentUnknownErrorPreventsACleanVerdict) {
+TEST(LogRecovery, AnUnknownErrorBecomesPast) {
     const std::string log = kOthersServe + logged(0, kJoined) + logged(5, "Something broke", 1, "ERROR");
-    EXPECT_EQ(assessed(log), "cannot-tell unknown-error");
+    EXPECT_EQ(findingsIn(log), "info other-error");
     EXPECT_EQ(findingsIn(log + logged(900, "Established session 0x1")), "past other-error");
 }
 
-TEST(LogVerdict, AServerThatHasStoppedIsNotServing) {
+TEST(LogRecovery, OnlyAnAbnormalExitIsAProblem) {
     const std::string all = kOthersServe + "zk1 | " + logged(0, kJoined);
-    for (const std::string message : {"Exiting JVM with code 0", "shutdown Follower", "Shutdown called"})
-        EXPECT_EQ(assessed(all + "zk1 | " + logged(5, message)), "cannot-tell not-serving") << message;
-
-    EXPECT_EQ(assessed(all + "zk1 exited with code 143\n"), "cannot-tell not-serving");
-    EXPECT_EQ(assessed(all + "zk1 exited with code 137\n"), "found");
-    EXPECT_EQ(assessed(all + "kafka exited with code 137\n"), "none-found");
-    EXPECT_EQ(assessed(all + "# A fatal error has been detected by the Java Runtime Environment:\n"),
-              "found");
-    EXPECT_EQ(assessed(all + "Exception in thread \"WorkerSender\" java.lang.Error\n"),
-              "cannot-tell unknown-error");
+    EXPECT_FALSE(isFirstServing(all + "zk1 exited with code 143\n"));
+    EXPECT_EQ(findingsIn(all + "zk1 exited with code 143\n"), "");
+    EXPECT_EQ(findingsIn(all + "zk1 exited with code 137\n"), "critical fatal-error");
+    EXPECT_EQ(findingsIn(all + "kafka exited with code 137\n"), "");
+    EXPECT_EQ(findingsIn(all + "# A fatal error has been detected by the Java Runtime Environment:\n"),
+              "critical fatal-error");
+    EXPECT_EQ(findingsIn(all + "Exception in thread \"WorkerSender\" java.lang.Error\n"), "info other-error");
 }
 
-TEST(LogVerdict, AnExitIsQuotedWithTheErrorBeforeIt) {
+TEST(LogRecovery, AnExitIsQuotedWithTheErrorBeforeIt) {
     const std::string log = logged(0, kJoined) + logged(5, "Something broke", 1, "ERROR");
     const Explanation result = explained(log + logged(5, "Exiting JVM with code 1", 1, "ERROR"));
     ASSERT_EQ(result.findings.size(), 1U);
@@ -148,7 +100,7 @@ TEST(LogVerdict, AnExitIsQuotedWithTheErrorBeforeIt) {
     EXPECT_EQ(findingsIn(logged(0, kJoined) + logged(5, "Exiting JVM with code 0")), "");
 }
 
-TEST(LogVerdict, ARestartDoesNotEndADigestMismatch) {
+TEST(LogRecovery, ARestartDoesNotEndADigestMismatch) {
     const std::string log = logged(0, "First digest mismatch on txn: 1") + logged(60, kStarted);
     const std::string joined = logged(62, kJoined) + logged(90'000, "Established session 0x1");
     EXPECT_EQ(findingsIn(log + logged(61, "Getting a diff from the leader") + joined),
@@ -167,17 +119,17 @@ std::string mismatchesUntil(int end, bool isRepaired, Sid server = 1) {
     return isRepaired ? log + logged(end, count, server) : log;
 }
 
-TEST(LogVerdict, ADigestMismatchEndsWhenATransactionMatches) {
+TEST(LogRecovery, ADigestMismatchEndsWhenATransactionMatches) {
     for (const unsigned seed : zk::test::SeedRange(40)) {
         std::mt19937 random(seed);
         const int end = static_cast<int>(20 + random() % 4 * 900 + random() % 800);
         const bool isRepaired = random() % 2 == 0;
         const std::string log = kOthersServe + logged(0, kJoined) + mismatchesUntil(end, isRepaired);
-        EXPECT_EQ(assessed(log), isRepaired ? "none-found" : "found") << log;
+        EXPECT_EQ(explained(log).hasProblem(), !isRepaired) << log;
     }
 }
 
-TEST(LogVerdict, ALeaderThatMatchesItselfProvesNothing) {
+TEST(LogRecovery, ALeaderThatMatchesItselfProvesNothing) {
     const std::string leader =
         logged(0, "Peer state changed: leading - broadcast") + mismatchesUntil(60, true);
     const std::string follower = logged(0, kJoined, 2);
@@ -187,7 +139,7 @@ TEST(LogVerdict, ALeaderThatMatchesItselfProvesNothing) {
               "critical digest-mismatch, critical digest-mismatch");
 }
 
-TEST(LogVerdict, ACorrectedIdIsPast) {
+TEST(LogRecovery, ACorrectedIdIsPast) {
     const std::string failures[] = {
         "Exception while listening\njava.net.BindException: Cannot assign requested address",
         "Connection broken for id 3, my id = 3", "LOOKING"};
@@ -195,23 +147,23 @@ TEST(LogVerdict, ACorrectedIdIsPast) {
         std::mt19937 random(seed);
         std::string log = random() % 2 == 0 ? logged(0, kStarted) + logged(1, kJoined) : "";
         int second = 10;
-        for (auto starts = 1 + random() % 3; starts > 0; --starts, second += 10)
+        for (auto starts = 1 + random() % 3; starts > 0; --starts, second += 1000)
             log += logged(second, kStarted, 3) + logged(second + 1, failures[random() % 3], 3);
 
         const bool isCorrected = random() % 2 == 0;
         if (isCorrected) log += logged(second, kStarted) + logged(second + 1, kJoined);
         const auto other = [](const std::string& state, Sid id) {
             return textInput("zk" + std::to_string(id),
-                             logged(0, state, id) + logged(90, "Processing srvr", id));
+                             logged(0, state, id) + logged(9000, "Processing srvr", id));
         };
         const Explanation result = explainLogs({textInput("zk1", log), other(kJoined, 3),
                                                 other("Peer state changed: leading - broadcast", 2)})
                                        .value();
-        EXPECT_EQ(name(result.verdict.outcome()), isCorrected ? "none-found" : "found") << log;
+        EXPECT_EQ(result.hasProblem(), !isCorrected) << log;
     }
 }
 
-TEST(LogVerdict, AnotherServersStartDoesNotEndAProblem) {
+TEST(LogRecovery, AnotherServersStartDoesNotEndAProblem) {
     const std::string next = logged(20, kStarted, 2) + logged(21, kJoined, 2);
     const std::string notLocal = "Couldn't bind to\njava.net.BindException: Cannot assign requested address";
     EXPECT_EQ(findingsIn(logged(0, kStarted) + logged(1, "No space left on device") + next),
@@ -220,7 +172,7 @@ TEST(LogVerdict, AnotherServersStartDoesNotEndAProblem) {
               "critical address-not-local");
 }
 
-TEST(LogVerdict, AStartBeforeACommittedZxidShowsLostData) {
+TEST(LogRecovery, AStartBeforeACommittedZxidShowsLostData) {
     for (const unsigned seed : zk::test::SeedRange(40)) {
         std::mt19937 random(seed);
         const bool isStandalone = random() % 3 == 0;
@@ -244,7 +196,7 @@ TEST(LogVerdict, AStartBeforeACommittedZxidShowsLostData) {
     }
 }
 
-TEST(LogVerdict, AnEpochThatStartsAgainShowsLostData) {
+TEST(LogRecovery, AnEpochThatStartsAgainShowsLostData) {
     const auto term = [](int second, const std::string& zxid) {
         return logged(second, kStarted) + logged(second, "LEADING") +
                logged(
