@@ -10298,10 +10298,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1（服务器 %2 的主机名）</translation>
     </message>
     <message>
-        <source>%1 cannot resolve %2</source>
-        <translation>%1 无法解析 %2</translation>
-    </message>
-    <message>
         <source>%1 could not resolve %2</source>
         <translation>%1 曾无法解析 %2</translation>
     </message>
@@ -10338,16 +10334,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>当选的 Leader</translation>
     </message>
     <message>
-        <source>%1 cannot connect to the election port of %2</source>
-        <translation>%1 无法连接%2 的选举端口</translation>
-    </message>
-    <message>
         <source>%1 could not connect to the election port of %2</source>
         <translation>%1 曾无法连接%2 的选举端口</translation>
-    </message>
-    <message>
-        <source>%1 cannot connect to the quorum port of %2</source>
-        <translation>%1 无法连接%2 的同步端口</translation>
     </message>
     <message>
         <source>%1 could not connect to the quorum port of %2</source>
@@ -10714,64 +10702,12 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 至 %2</translation>
     </message>
     <message>
-        <source>Its log ends with a fatal error.</source>
-        <translation>其日志以致命错误结束。</translation>
-    </message>
-    <message>
-        <source>It is standalone at the end of this log.</source>
-        <translation>日志结束时，它以单机模式运行。</translation>
-    </message>
-    <message>
-        <source>It has no leader at the end of this log.</source>
-        <translation>日志结束时，它没有 Leader。</translation>
-    </message>
-    <message>
-        <source>It is %1 at the end of this log, which does not show that it serves clients.</source>
-        <translation>日志结束时，它处于 %1 状态，但日志未表明它在为客户端提供服务。</translation>
-    </message>
-    <message>
-        <source>It is the leader at the end of this log.</source>
-        <translation>日志结束时，它是 Leader。</translation>
-    </message>
-    <message>
-        <source>Its leader is server %1 at the end of this log.</source>
-        <translation>日志结束时，它的 Leader 是服务器 %1。</translation>
-    </message>
-    <message>
-        <source>It has a leader at the end of this log.</source>
-        <translation>日志结束时，它有 Leader。</translation>
-    </message>
-    <message>
-        <source>It serves clients at the end of this log.</source>
-        <translation>日志结束时，它在为客户端提供服务。</translation>
-    </message>
-    <message>
-        <source>This log does not show it serving clients at the end.</source>
-        <translation>日志未表明它最后在为客户端提供服务。</translation>
-    </message>
-    <message>
-        <source>This log does not show whether it has a leader.</source>
-        <translation>日志未表明它是否有 Leader。</translation>
-    </message>
-    <message>
-        <source>Its log ends while it leads, but server %1 led a later epoch.</source>
-        <translation>其日志结束时它仍是 Leader，但之后的纪元由服务器 %1 担任 Leader。</translation>
-    </message>
-    <message>
         <source>%1, %2.</source>
         <translation>%1，%2。</translation>
     </message>
     <message>
         <source>%1, without timestamps.</source>
         <translation>%1，没有时间戳。</translation>
-    </message>
-    <message>
-        <source>%1: %2 (%3)</source>
-        <translation>%1：%2（%3）</translation>
-    </message>
-    <message>
-        <source>%1: from %2 to the end of its log (at least %3)</source>
-        <translation>%1：从 %2 到其日志结束（至少 %3）</translation>
     </message>
     <message>
         <source>Epoch %1: server %2, from %3</source>
@@ -10794,28 +10730,12 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 次</translation>
     </message>
     <message>
-        <source>%1 times, until the end</source>
-        <translation>%1 次，持续到日志结束</translation>
-    </message>
-    <message>
         <source>%1 times, last at %2</source>
         <translation>%1 次，最后一次在 %2</translation>
     </message>
     <message>
         <source>This is normal while servers start or restart. The log ends too soon to show whether it lasted.</source>
         <translation>这在服务器启动或重启期间是正常的。日志结束得太早，无法判断是否持续。</translation>
-    </message>
-    <message>
-        <source>The log of %1 ends without a reason, so it may have been stopped or killed, or the log is incomplete.</source>
-        <translation>%1 的日志没有给出原因就结束了，它可能被停止或终止，也可能日志不完整。</translation>
-    </message>
-    <message>
-        <source>%1 started again at %2.</source>
-        <translation>%1 于 %2 再次启动。</translation>
-    </message>
-    <message>
-        <source>%1 was stopped at %2.</source>
-        <translation>%1 于 %2 被停止。</translation>
     </message>
     <message>
         <source>%1 logged no timeout of its own and stepped down only later, so it was probably paused.</source>
@@ -10964,10 +10884,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 had no leader before a gap in its log, and no later line shows that it recovered</source>
         <translation>%1 在日志中断之前没有 Leader，之后的日志也未表明它已恢复</translation>
-    </message>
-    <message>
-        <source>%1: from %2 to a gap in its log (at least %3)</source>
-        <translation>%1：从 %2 到日志中断处（至少 %3）</translation>
     </message>
     <message>
         <source>%1 is an archive. Unpack it, and use the folder that has the logs.</source>
@@ -11546,10 +11462,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 使用 %2 压缩，不支持该格式。请先用“%2 -d”解压。</translation>
     </message>
     <message>
-        <source>Only messages of a ZooKeeper client were found in %1, and none of them states a known cause. Use the logs of the ZooKeeper servers.</source>
-        <translation>在 %1 中只找到了 ZooKeeper 客户端的消息，且其中没有已知的原因。请使用 ZooKeeper 服务器的日志。</translation>
-    </message>
-    <message>
         <source>%1 has the newest line first. Export it with the oldest line first, or reverse it with &quot;tac&quot;.</source>
         <translation>%1 以最新的一行开头。请按从旧到新的顺序导出，或用“tac”反转它。</translation>
     </message>
@@ -11598,72 +11510,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>请添加所有服务器自上次启动以来的日志。</translation>
     </message>
     <message>
-        <source>No log was identified as that of server %1.</source>
-        <translation>没有识别出服务器 %1 的日志。</translation>
-    </message>
-    <message>
-        <source>No logs were identified as those of servers %1.</source>
-        <translation>没有识别出服务器 %1 的日志。</translation>
-    </message>
-    <message>
         <source>No log of a server was found.</source>
         <translation>没有找到服务器的日志。</translation>
-    </message>
-    <message>
-        <source>The logs do not show whether there are other servers.</source>
-        <translation>日志未表明是否还有其他服务器。</translation>
-    </message>
-    <message>
-        <source>Several logs have no states or votes, which are logged at the level INFO.</source>
-        <translation>多份日志中没有状态或选票，它们是以 INFO 级别记录的。</translation>
-    </message>
-    <message>
-        <source>The log of %1 has no states or votes, which are logged at the level INFO.</source>
-        <translation>%1 的日志中没有状态或选票，它们是以 INFO 级别记录的。</translation>
-    </message>
-    <message>
-        <source>Add later lines, or check the present state with &quot;viv health&quot;.</source>
-        <translation>请添加之后的日志，或用“viv health”检查当前状态。</translation>
-    </message>
-    <message>
-        <source>The log of %1 does not show that it is serving at the end.</source>
-        <translation>%1 的日志未表明它在日志结束时正在提供服务。</translation>
-    </message>
-    <message>
-        <source>Another log shows that %1 was unreachable or had no leader, and none shows that it recovered.</source>
-        <translation>另一份日志表明 %1 曾无法访问或没有 Leader，而没有日志表明它已恢复。</translation>
-    </message>
-    <message>
-        <source>The log of %1 ends before that of %2 begins.</source>
-        <translation>%1 的日志在 %2 的日志开始之前就已结束。</translation>
-    </message>
-    <message>
-        <source>The log of %1 ends before %2 joins it.</source>
-        <translation>%1 的日志在 %2 加入它之前就已结束。</translation>
-    </message>
-    <message>
-        <source>%1 is serving at the end of its log.</source>
-        <translation>%1 在日志结束时正在提供服务。</translation>
-    </message>
-    <message>
-        <source>Servers %1 are serving at the end of their logs.</source>
-        <translation>服务器 %1 在各自的日志结束时正在提供服务。</translation>
-    </message>
-    <message>
-        <source>All %1 logs show a server that is serving at the end.</source>
-        <translation>全部 %1 份日志都表明其服务器在日志结束时正在提供服务。</translation>
-    </message>
-    <message>
-        <source>A recent error in the logs is unknown to Vivarium.</source>
-        <translation>日志中最近有一个 Vivarium 无法识别的错误。</translation>
-    </message>
-    <message>
-        <source>The result is inconclusive.</source>
-        <translation>无法得出结论。</translation>
-    </message>
-    <message>
-        <source>No current problem was found.</source>
-        <translation>未发现当前存在的问题。</translation>
     </message>
     <message>
         <source>Delete the children that are no longer needed, or spread them over several parents. Otherwise raise the JVM option -Djute.maxbuffer on every server and client. Clients that list too many children lose their connection.</source>
@@ -11688,10 +11536,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>the value has %1 {byte|bytes}, which is too large for ZooKeeper&apos;s default request limit of 1 MB. Use a smaller value, or raise the JVM option -Djute.maxbuffer on every server.</source>
         <translation>该值有 %1 字节，超出了 ZooKeeper 默认的 1 MB 请求上限。请使用较小的值，或在每台服务器上调高 JVM 选项 -Djute.maxbuffer。</translation>
-    </message>
-    <message>
-        <source>%1 lost a connection on its quorum port, and no later line shows that all followers are still connected.</source>
-        <translation>%1 的同步端口上有连接断开，之后的日志未表明所有 Follower 仍保持连接。</translation>
     </message>
     <message>
         <source>The number of voters is unknown, so only the listed servers were checked.</source>
@@ -12060,14 +11904,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Check the leader&apos;s CPU and garbage collection, and take a thread dump. If it does not catch up and all other voters are serving, restart it so that another server takes over.</source>
         <translation>请检查 Leader 的 CPU 和垃圾回收，并保存线程转储。如果它没有追上，且其他投票成员都在提供服务，请重启它，让另一台服务器接任。</translation>
-    </message>
-    <message>
-        <source>Its log ends with a shutdown.</source>
-        <translation>其日志以服务器关闭结束。</translation>
-    </message>
-    <message>
-        <source>No log was identified as that of the leader.</source>
-        <translation>没有识别出 Leader 的日志。</translation>
     </message>
     <message>
         <source>dropped %1 log {line|lines}, because the log could not be written fast enough</source>
@@ -12500,6 +12336,130 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Quorum: %1 of %2 {voter is|voters are} serving</source>
         <translation>法定人数：%2 个投票成员中 %1 个在提供服务</translation>
+    </message>
+    <message>
+        <source>%1 restarted repeatedly</source>
+        <translation>%1 反复重启</translation>
+    </message>
+    <message>
+        <source>%1 was serving clients.</source>
+        <translation>%1 正在为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>%1 began to serve as the leader.</source>
+        <translation>%1 开始以 Leader 身份提供服务。</translation>
+    </message>
+    <message>
+        <source>%1 joined the leader, server %2.</source>
+        <translation>%1 已加入 Leader（服务器 %2）。</translation>
+    </message>
+    <message>
+        <source>%1 joined a quorum.</source>
+        <translation>%1 已加入法定人数。</translation>
+    </message>
+    <message>
+        <source>a follower</source>
+        <translation>一个 Follower</translation>
+    </message>
+    <message>
+        <source>%1 timed out waiting for %2.</source>
+        <translation>%1 等待%2 超时。</translation>
+    </message>
+    <message>
+        <source>%1 lost its connection to %2.</source>
+        <translation>%1 与%2 的连接已断开。</translation>
+    </message>
+    <message>
+        <source>The log of %1 is silent until its next start, at %2.</source>
+        <translation>%1 的日志直到 %2 再次启动前都没有内容。</translation>
+    </message>
+    <message>
+        <source>%1 started.</source>
+        <translation>%1 已启动。</translation>
+    </message>
+    <message>
+        <source>%1 logged a fatal error.</source>
+        <translation>%1 记录了致命错误。</translation>
+    </message>
+    <message>
+        <source>%1 stopped.</source>
+        <translation>%1 已停止。</translation>
+    </message>
+    <message>
+        <source>%1 left its quorum and began an election.</source>
+        <translation>%1 退出法定人数并开始选举。</translation>
+    </message>
+    <message>
+        <source>Its last logged state is %1.</source>
+        <translation>日志中最后的状态是 %1。</translation>
+    </message>
+    <message>
+        <source>Another server lost it at %1.</source>
+        <translation>另一台服务器在 %1 与它失去连接。</translation>
+    </message>
+    <message>
+        <source>These logs end at %1.</source>
+        <translation>这些日志结束于 %1。</translation>
+    </message>
+    <message>
+        <source>These logs have no timestamps.</source>
+        <translation>这些日志没有时间戳。</translation>
+    </message>
+    <message>
+        <source>No known error in these logs, which end at %1.</source>
+        <translation>这些日志中没有已知的错误。日志结束于 %1。</translation>
+    </message>
+    <message>
+        <source>No known error in these logs, which have no timestamps.</source>
+        <translation>这些日志中没有已知的错误。日志没有时间戳。</translation>
+    </message>
+    <message>
+        <source>No log was identified for these servers: %1.</source>
+        <translation>没有找到以下服务器的日志：%1。</translation>
+    </message>
+    <message>
+        <source>Not every log has states or votes, which are logged at the level INFO.</source>
+        <translation>有的日志中没有状态和选票，它们以 INFO 级别记录。</translation>
+    </message>
+    <message>
+        <source>%1  %2</source>
+        <translation>%1  %2</translation>
+    </message>
+    <message>
+        <source>Its log shows no exit, so the process was stopped or killed.</source>
+        <translation>日志中没有退出记录，说明进程是被停止或被强制终止的。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is harmless. %2</source>
+        <translation>“%1”是无害的。%2</translation>
+    </message>
+    <message>
+        <source>That client only lacks the read-only mode.</source>
+        <translation>该客户端只是不支持只读模式。</translation>
+    </message>
+    <message>
+        <source>A client or a probe has disconnected.</source>
+        <translation>某个客户端或探针断开了连接。</translation>
+    </message>
+    <message>
+        <source>A client received a result such as NodeExists.</source>
+        <translation>某个客户端收到了 NodeExists 之类的结果。</translation>
+    </message>
+    <message>
+        <source>The leader sends that server a snapshot.</source>
+        <translation>Leader 会向该服务器发送快照。</translation>
+    </message>
+    <message>
+        <source>An election connection had just been closed.</source>
+        <translation>某个选举连接刚刚被关闭。</translation>
+    </message>
+    <message>
+        <source>The total number of connections is not limited.</source>
+        <translation>连接总数不受限制。</translation>
+    </message>
+    <message>
+        <source>It matters only if you use SASL.</source>
+        <translation>只有使用 SASL 时才需要关注。</translation>
     </message>
 </context>
 <context>
@@ -21963,16 +21923,16 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>历任 Leader</translation>
     </message>
     <message>
-        <source>STARTS AND OUTAGES</source>
-        <translation>启动和中断</translation>
-    </message>
-    <message>
         <source>These logs were added earlier. If they belong to another ensemble, click Close logs first.</source>
         <translation>这些日志是之前添加的。如果它们属于另一个集群，请先单击“关闭日志”。</translation>
     </message>
     <message>
         <source>To find the cause of a problem, drop, open or paste the text logs of one or more servers or clients. An excerpt is often enough. The logs stay on this computer.</source>
         <translation>要查找问题的原因，请拖放、打开或粘贴一台或多台服务器或客户端的文本日志。通常一个片段就足够。日志不会离开本机。</translation>
+    </message>
+    <message>
+        <source>EVENTS</source>
+        <translation>事件</translation>
     </message>
 </context>
 <context>
