@@ -4034,12 +4034,32 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>%1 不存在，且 datadir.autocreate 为 false；请创建该目录，或删除该设置</translation>
     </message>
     <message>
-        <source>%1; the record was never acknowledged and has been discarded</source>
-        <translation>%1；该记录从未被确认，已丢弃</translation>
+        <source>deleted the transaction log %1, which contained no records</source>
+        <translation>已删除不含任何记录的事务日志 %1</translation>
     </message>
     <message>
-        <source>deleted the empty transaction log %1, which was left by a crash</source>
-        <translation>已删除崩溃遗留的空事务日志 %1</translation>
+        <source>%1 ended with an incomplete record at offset %2, which is normal after a crash; moved %3 {byte|bytes} without a valid record to %4</source>
+        <translation>%1 在偏移量 %2 处以不完整的记录结尾，这在崩溃后是正常的；已将不含有效记录的 %3 字节移到 %4</translation>
+    </message>
+    <message>
+        <source>%1 had a gap at offset %2; moved the %3 valid {record|records} after it, from zxid %4 to zxid %5, to %6. A power failure leaves such a gap in a write that was not acknowledged yet. If there was no power failure, the disk may have lost acknowledged writes</source>
+        <translation>%1 在偏移量 %2 处有空缺；已将其后的 %3 条有效记录（zxid %4 到 zxid %5）移到 %6。断电会在尚未确认的写入中留下这样的空缺。如果没有发生断电，磁盘可能丢失了已确认的写入</translation>
+    </message>
+    <message>
+        <source>the transaction logs in %1 end before zxid %2, which the server had written to disk; %3</source>
+        <translation>%1 中的事务日志在 zxid %2 之前就已结束，但服务器曾将该事务写入磁盘；%3</translation>
+    </message>
+    <message>
+        <source>the valid records end before zxid %1, which the server had written to disk</source>
+        <translation>有效记录在 zxid %1 之前就已结束，但服务器曾将该事务写入磁盘</translation>
+    </message>
+    <message>
+        <source>moved %1 {transaction|transactions} that the leader does not have, from zxid %2 to zxid %3, out of %4 to %5</source>
+        <translation>已将 Leader 没有的 %1 个事务（zxid %2 到 zxid %3）从 %4 移到 %5</translation>
+    </message>
+    <message>
+        <source>run viv inspect check on the data directory to see what is lost and how to recover</source>
+        <translation>请对数据目录运行 viv inspect check，查看丢失了什么以及如何恢复</translation>
     </message>
     <message>
         <source>%1; trying an older snapshot</source>
@@ -7002,8 +7022,20 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>正在检查 %1</translation>
     </message>
     <message>
-        <source>This is normal if the server is running or was killed. Servers ignore the record, which was never acknowledged.</source>
-        <translation>如果服务器正在运行或曾被强制终止，这是正常现象。该记录从未被确认，服务器会忽略它。</translation>
+        <source>The files end at zxid %1, but the server had written the transactions up to zxid %2 to disk.</source>
+        <translation>文件在 zxid %1 处结束，但服务器曾将直到 zxid %2 的事务写入磁盘。</translation>
+    </message>
+    <message>
+        <source>If you have restored older files on purpose, or copied them from a running server, delete %1.</source>
+        <translation>如果您是有意恢复了较早的文件，或者文件是从运行中的服务器复制的，请删除 %1。</translation>
+    </message>
+    <message>
+        <source>The transactions after %1, at least up to %2, are missing or cannot be read.</source>
+        <translation>%1 之后、至少到 %2 为止的事务缺失或无法读取。</translation>
+    </message>
+    <message>
+        <source>This is normal if the server is running or was killed. Servers ignore the record.</source>
+        <translation>如果服务器正在运行或曾被强制终止，这是正常现象。服务器会忽略该记录。</translation>
     </message>
     <message>
         <source>The transactions between zxid %1 and zxid %2 are missing.</source>

@@ -1,6 +1,7 @@
 #include "storage/store.h"
 
 #include "storage/epochs.h"
+#include "storage/log_repair.h"
 #include "storage/snapshot_file.h"
 #include "storage/store_files.h"
 
@@ -13,6 +14,11 @@ namespace {
 
 // How many snapshots are tried, newest first.
 constexpr std::size_t kSnapshotsTried = 100;
+
+Sentence describeGap(Zxid last, Zxid next) {
+    return Core::tr("the transactions between zxid %1 and zxid %2 are missing; %3", hex(last), hex(next),
+                    damageRemedy());
+}
 
 // Keeps the first error that it is given. The log's thread and the snapshot's thread share it.
 class FirstError {
@@ -35,6 +41,7 @@ class DiskStore : public Store {
     DiskStore(Disk& disk, StoreOptions options)
         : disk_(disk), options_(std::move(options)), files_(disk, options_),
           log_(disk, files_.logDir(), options_.preallocateBytes, options_.forceSync) {}
+    ~DiskStore() override;
 
     Result<void> prepare();
 
@@ -55,14 +62,14 @@ class DiskStore : public Store {
     }
 
     Result<void> append(Zxid zxid, std::string_view txn) override;
-    Result<void> sync() override { return broken_ ? Result<void>(*broken_) : fatal(log_.sync()); }
+    Result<void> sync() override { return broken_ ? Result<void>(*broken_) : fatal(syncLog()); }
     void rollLog() override { log_.roll(); }
     Result<void> truncate(Zxid last) override;
     Result<void> setCurrentEpoch(std::int64_t epoch) override {
-        return setEpoch(files_.currentEpochPath(), epoch);
+        return setEpoch(files_.currentEpochPath(), &SyncMark::currentEpoch, epoch);
     }
     Result<void> setAcceptedEpoch(std::int64_t epoch) override {
-        return setEpoch(files_.acceptedEpochPath(), epoch);
+        return setEpoch(files_.acceptedEpochPath(), &SyncMark::acceptedEpoch, epoch);
     }
 
     Result<void> beginSnapshot(Zxid zxid) override;
@@ -79,18 +86,19 @@ class DiskStore : public Store {
     Disk& disk() override { return disk_; }
 
   private:
-    Result<void> setEpoch(const std::string& path, std::int64_t epoch) {
-        return broken_ ? Result<void>(*broken_) : fatal(writeEpoch(disk_, path, epoch));
-    }
+    Result<void> setEpoch(const std::string& path, std::int64_t SyncMark::* field, std::int64_t epoch);
+    Result<void> syncLog();
+    // Makes sure that the mark does not vouch for anything after `last`, even after a power failure.
+    Result<void> lowerMark(Zxid last);
 
     Result<std::optional<StoredSnapshot>>
     newestWhole(const std::function<Result<StoredSnapshot>(const NamedFile&)>& read);
-    // Removes a last log that holds nothing, cuts a torn tail, and learns the last record.
-    Result<void> mendLastLog();
-    Result<void> cutLog(const std::string& path, std::uint64_t end);
+    // Repairs the end of the logs, and learns the last record.
+    Result<void> findLastRecord();
     // Where the record `last`, or what stands before it, ends in a log; 0: the log holds nothing up to it.
     struct Cut {
         std::uint64_t end = 0;
+        Zxid last; // The last record that remains.
         bool found = false;
         bool more = false; // records follow
     };
@@ -112,6 +120,9 @@ class DiskStore : public Store {
     StoreOptions options_;
     StoreFiles files_;
     LogWriter log_;
+    std::unique_ptr<SyncMarkFile> mark_; // It is null until prepare() has read the mark.
+    Zxid written_, durable_;             // The last record that was written, and that is known to be durable.
+    TimeSpan pendingTimes_;              // The times of the records after `written_`.
     std::unique_ptr<SnapshotWriter> snapshot_;
     std::optional<Zxid> lastRecord_;    // in the logs, what is not yet synced included
     std::optional<Zxid> wholeSnapshot_; // the newest one known to be whole
@@ -128,40 +139,69 @@ Result<void> DiskStore::prepare() {
         return Error{Errc::Missing, Core::tr("this build does not support Snappy compression; set "
                                              "snapshot.compression.method to gz, or remove the setting")};
     if (auto done = files_.open(options_.createDirectories); !done) return done;
-    if (auto done = mendLastLog(); !done) return done;
-    return files_.syncExisting();
+
+    const auto mark = readSyncMark(disk_, files_.snapDir(), files_.logDir());
+    if (!mark) return mark.error();
+    mark_ = std::make_unique<SyncMarkFile>(disk_, files_.logDir(), *mark);
+    if (auto done = findLastRecord(); !done) return done;
+    if (auto done = files_.syncExisting(); !done) return done;
+
+    durable_ = written_;
+    return mark->zxid > durable_ ? lowerMark(durable_) : Result<void>();
 }
 
-Result<void> DiskStore::mendLastLog() {
-    lastRecord_.reset();
-    auto logs = files_.logs();
-    if (!logs) return logs.error();
-    for (; !logs->empty(); logs->pop_back()) {
-        const std::string& path = logs->back().path;
-        const auto scan = scanLog(
-            disk_, path, [](Zxid, std::string_view, std::uint64_t) { return Result<void>(); },
-            LastWrite::Interrupted);
-        if (!scan) return scan.error();
-        if (scan->last) {
-            lastRecord_ = scan->last;
-            if (!scan->torn) return {};
-            warnings_.push_back(
-                Core::tr("%1; the record was never acknowledged and has been discarded", *scan->torn));
-            return cutLog(path, scan->end);
-        }
-        warnings_.push_back(
-            Core::tr("deleted the empty transaction log %1, which was left by a crash", path));
-        if (auto done = disk_.remove(path); !done) return done;
-        if (auto done = disk_.syncDirectory(files_.logDir()); !done) return done;
-    }
+// Makes the mark exact and durable. If that fails, the previous mark remains true.
+DiskStore::~DiskStore() {
+    if (broken_ || !mark_ || !mark_->isOpen()) return;
+    if (durable_ != written_ && !log_.flush()) return;
+
+    SyncMark mark = mark_->mark();
+    mark.zxid = written_;
+    (void)mark_->writeDurably(mark);
+}
+
+Result<void> DiskStore::findLastRecord() {
+    const auto last = repairLogs(disk_, files_, mark_->mark(), warnings_);
+    if (!last) return last.error();
+
+    lastRecord_ = *last;
+    written_ = lastRecord_.value_or(Zxid());
+    durable_ = std::min(durable_, written_);
+    log_.continueAfter(written_);
     return {};
 }
 
-Result<void> DiskStore::cutLog(const std::string& path, std::uint64_t end) {
-    const auto file = disk_.open(path);
-    if (!file) return file.error();
-    if (auto done = (*file)->truncate(end); !done) return done;
-    return (*file)->sync();
+Result<void> DiskStore::syncLog() {
+    const Zxid last = lastRecord_.value_or(Zxid());
+    if (last == written_) return {};
+    if (auto done = mark_->open(); !done) return done;
+    if (auto done = log_.sync(); !done) return done;
+
+    written_ = last;
+    if (options_.forceSync) durable_ = last;
+    pendingTimes_ = {};
+
+    SyncMark mark = mark_->mark();
+    mark.zxid = durable_;
+    mark.precedesLongWrite = false;
+    return mark == mark_->mark() ? Result<void>() : mark_->write(mark);
+}
+
+Result<void> DiskStore::setEpoch(const std::string& path, std::int64_t SyncMark::* field,
+                                 std::int64_t epoch) {
+    if (broken_) return *broken_;
+    if (auto done = fatal(writeEpoch(disk_, path, epoch)); !done) return done;
+
+    SyncMark mark = mark_->mark();
+    mark.zxid = durable_;
+    mark.*field = epoch;
+    return fatal(mark_->write(mark));
+}
+
+Result<void> DiskStore::lowerMark(Zxid last) {
+    SyncMark mark = mark_->mark();
+    mark.zxid = std::min(durable_, last);
+    return mark_->writeDurably(mark);
 }
 
 Result<std::optional<StoredSnapshot>>
@@ -215,6 +255,11 @@ Result<void> DiskStore::replay(Zxid after, const std::function<Result<void>(Zxid
     bool begun = false;
     for (; index < logs->size(); ++index) {
         const std::string& path = (*logs)[index].path;
+        const auto hasGap = headerShowsGap(disk_, (*logs)[index], last);
+        if (!hasGap) return hasGap.error();
+        if (*hasGap)
+            return Error{Errc::Corrupt, Core::tr("%1: %2", path, describeGap(last, (*logs)[index].zxid))};
+
         const auto scan = replayLog(path, last, begun, take);
         if (!scan) return scan.error();
         if (!scan->torn) continue;
@@ -242,8 +287,7 @@ Result<LogScan> DiskStore::replayLog(const std::string& path, Zxid& last, bool& 
             return one > last && one < zxid && one.counter() != 0;
         });
         if (skips || !follows(last, zxid)) {
-            const Sentence gap = Core::tr("the transactions between zxid %1 and zxid %2 are missing; %3",
-                                          hex(last), hex(zxid), remedy());
+            const Sentence gap = describeGap(last, zxid);
             if (!begun) return Error{Errc::Missing, Core::tr("%1: %2", path, gap)};
             return Error{Errc::Corrupt, Core::tr("%1 at offset %2: %3", path, end - txn.size() - 13, gap)};
         }
@@ -284,6 +328,16 @@ Result<void> DiskStore::append(Zxid zxid, std::string_view txn) {
             Errc::Corrupt,
             Core::tr("cannot log transaction %1: it is not newer than the last logged transaction, %2",
                      hex(zxid), hex(*lastRecord_))};
+
+    // Recovery would otherwise take a gap in this write for damage to older records.
+    const bool wasLong = pendingTimes_.exceedsOneWrite();
+    if (txn.size() >= kTxnHeader) pendingTimes_.add(txn);
+    if (pendingTimes_.exceedsOneWrite() && !wasLong) {
+        SyncMark mark = mark_->mark();
+        mark.precedesLongWrite = true;
+        if (auto done = fatal(mark_->writeDurably(mark)); !done) return done;
+    }
+
     lastRecord_ = zxid;
     return fatal(log_.append(zxid, txn));
 }
@@ -295,6 +349,7 @@ Result<DiskStore::Cut> DiskStore::cutAfter(const std::string& path, Zxid last) {
             if (zxid > last) cut.more = true;
             if (cut.more) return {};
             cut.end = end;
+            cut.last = zxid;
             cut.found = zxid == last;
             return {};
         });
@@ -330,17 +385,19 @@ Result<void> DiskStore::truncate(Zxid last) {
                 hex(last), files_.logDir(), remedy())};
     log_.close();
     snapshotsRead_ = false;
+    if (auto done = fatal(lowerMark(cut.last)); !done) return done;
     // A crash between any two steps must leave a prefix of the current history. The logs are shortened from
     // their end. The newest snapshot is deleted last, because it may be a leader's snapshot that hides
     // discarded transactions in older files, or bridges a gap in the logs.
     for (const NamedFile& file : newerLogs)
-        if (auto done = fatal(files_.remove({file}, files_.logDir())); !done) return done;
+        if (auto done = fatal(discardRecords(disk_, file.path, kLogHeader, warnings_)); !done) return done;
     if (cut.more)
-        if (auto done = fatal(cutLog(logs->back().path, cut.end)); !done) return done;
+        if (auto done = fatal(discardRecords(disk_, logs->back().path, cut.end, warnings_)); !done)
+            return done;
     std::ranges::reverse(newerSnapshots);
     for (const NamedFile& file : newerSnapshots)
         if (auto done = fatal(files_.remove({file}, files_.snapDir())); !done) return done;
-    return fatal(mendLastLog());
+    return fatal(findLastRecord());
 }
 
 Result<void> DiskStore::beginSnapshot(Zxid zxid) {

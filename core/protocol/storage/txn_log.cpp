@@ -7,33 +7,24 @@
 
 #include <algorithm>
 #include <charconv>
+#include <iterator>
 
 namespace zk::storage {
 
 namespace {
 
 constexpr std::int32_t kLogVersion = 2;
-constexpr std::size_t kHeaderUsed = 8; // magic and version; nobody reads the database id
+constexpr std::size_t kHeaderUsed = 8; // The magic number and the version.
 constexpr std::uint64_t kReserveAhead = 4096;
 constexpr std::size_t kSkipWindow = 4096; // The bytes that are read to get the header of a skipped record.
-constexpr std::uint64_t kSector = 512; // bytes that every drive writes all or none of
 constexpr std::size_t kKeptBatchBytes = 1
                                         << 20; // A larger write buffer is freed when the writes become small.
-// One write holds what came while the one before it was synced. No disk takes so long, in milliseconds.
-constexpr std::int64_t kLongestWriteMs = 60 * 1000;
-
-std::string fileHeader() {
-    std::string header(kLogHeader, '\0');
-    storeBigEndian(header.data(), kLogMagic);
-    storeBigEndian(header.data() + 4, kLogVersion);
-    return header;
-}
 
 // Reads one log for a server, and decides whether it ends cleanly, is torn or is corrupt.
 class LogReader {
   public:
-    LogReader(File& file, std::string path, std::uint64_t size, LastWrite lastWrite)
-        : log_(file, std::move(path), size), lastWrite_(lastWrite) {}
+    LogReader(File& file, std::string path, std::uint64_t size, const SyncMark* newest)
+        : log_(file, std::move(path), size), newest_(newest) {}
 
     Result<LogScan> scan(const TakeRecord& take);
     // Whole records from `offset` on, which it moves along; false where the log ends well behind them.
@@ -42,19 +33,14 @@ class LogReader {
   private:
     // Says what stands after the last whole record: nothing, a torn tail, or damage.
     Result<LogScan> finish(LogScan scan);
-    // Did a sector of the last write, from `from` up to `to`, never reach the disk?
-    Result<bool> lacksSector(std::uint64_t from, std::uint64_t to);
-    // The same for the sector in which a record begins, where that holds but a part of its checksum.
-    Result<bool> lacksBeginning(std::uint64_t from, std::string_view txn);
-    // May the records from `offset` on, up to the next that is not whole, have come in one write?
-    Result<bool> isOneWrite(std::uint64_t offset);
+    // Returns true if the tail can be one interrupted write.
+    bool canBeInterrupted(const LogScan& scan) const;
     LogScan torn(LogScan scan) const {
         scan.torn = Core::tr("%1 ends with an incomplete record at offset %2", log_.path(), scan.end);
         return scan;
     }
     Error corrupt(std::uint64_t offset, const Sentence& what) const {
-        return {Errc::Corrupt,
-                Core::tr("%1 is corrupt at offset %2: %3; %4", log_.path(), offset, what, remedy())};
+        return corruptLogError(log_.path(), offset, what);
     }
 
     Error badChecksum(std::uint64_t offset) const {
@@ -62,14 +48,14 @@ class LogReader {
     }
 
     LogFile log_;
-    LastWrite lastWrite_;
+    const SyncMark* newest_;
 };
 
 Result<LogScan> LogReader::scan(const TakeRecord& take) {
     LogScan scan;
     const auto header = log_.view(0, kLogHeader);
     if (!header) return header.error();
-    const std::string usual = fileHeader();
+    const std::string usual = logHeader();
     if (!header->starts_with(std::string_view(usual).substr(0, kHeaderUsed))) {
         // What a torn write leaves is a beginning of the header, and zeros.
         const std::string_view written = header->substr(0, header->find_last_not_of('\0') + 1);
@@ -81,16 +67,8 @@ Result<LogScan> LogReader::scan(const TakeRecord& take) {
     for (;;) {
         const auto record = log_.recordAt(scan.end);
         if (!record) return record.error();
-        if (record->state == LogRecord::State::Torn) return finish(scan);
+        if (record->state != LogRecord::State::Whole) return finish(scan);
         const std::uint64_t end = scan.end + kRecordHeader + record->txn.size() + 1;
-        if (record->state == LogRecord::State::BadChecksum) {
-            const auto begins = lacksBeginning(scan.end, record->txn);
-            if (!begins) return begins.error();
-            const auto lacking = *begins ? isOneWrite(end) : lacksSector(scan.end, end);
-            if (!lacking) return lacking.error();
-            if (*lacking) return torn(scan);
-            return badChecksum(scan.end);
-        }
         if (auto done = take(record->zxid, record->txn, end); !done) return done.error();
         scan.end = end;
         scan.last = record->zxid;
@@ -106,7 +84,7 @@ Result<bool> LogReader::readOn(std::uint64_t& offset, std::size_t bytes, const T
             const auto rest = log_.view(offset, kRecordHeader);
             if (!rest) return rest.error();
             if (allZero(*rest)) return false;
-            return Error{Errc::Corrupt, *torn({offset, {}, {}}).torn};
+            return Error{Errc::Corrupt, *torn({offset, {}, {}, {}}).torn};
         }
         if (record->state == LogRecord::State::BadChecksum) return badChecksum(offset);
         const std::uint64_t end = offset + kRecordHeader + record->txn.size() + 1;
@@ -120,56 +98,27 @@ Result<LogScan> LogReader::finish(LogScan scan) {
     const auto clean = log_.isZero(scan.end, log_.size());
     if (!clean) return clean.error();
     if (*clean) return scan;
-    const auto next = log_.findRecord(scan.end + 1, log_.size(), [&scan](std::string_view headers) {
-        const Zxid zxid(loadBigEndian<std::int64_t>(headers.data() + kRecordHeader + kZxidInTxn));
-        return zxid > scan.last.value_or(Zxid(-1));
-    });
-    if (!next) return next.error();
-    if (!*next) return torn(scan);
-    const auto lacking = lacksSector(scan.end, **next);
-    if (!lacking) return lacking.error();
-    if (*lacking) return torn(scan);
-    return corrupt(scan.end,
-                   Core::tr("the record is invalid, but a valid record follows at offset %1", **next));
+
+    const auto tail = examineTail(log_, scan.end, scan.last.value_or(Zxid(-1)));
+    if (!tail) return tail.error();
+    scan.tail = *tail;
+    if (canBeInterrupted(scan)) return torn(scan);
+
+    const auto record = log_.recordAt(scan.end);
+    if (!record) return record.error();
+    if (record->state == LogRecord::State::BadChecksum) return badChecksum(scan.end);
+    if (tail->records == 0) return torn(scan);
+    return corrupt(scan.end, Core::tr("the record is invalid, but a valid record follows at offset %1",
+                                      tail->firstOffset));
 }
 
-// What is left of the checksum then still is that of the transaction.
-Result<bool> LogReader::lacksBeginning(std::uint64_t from, std::string_view txn) {
-    const std::uint64_t missing = kSector - from % kSector; // bytes
-    if (lastWrite_ == LastWrite::Done || missing >= kChecksum) return false;
-    const std::uint64_t left = adler32(txn) & (UINT64_MAX >> (8 * missing));
-    const auto found = log_.view(from, kChecksum);
-    if (!found) return found.error();
-    return loadBigEndian<std::uint64_t>(found->data()) == left;
-}
+bool LogReader::canBeInterrupted(const LogScan& scan) const {
+    if (newest_ == nullptr || !scan.tail.fitsPowerFailure) return false;
 
-// What is reserved for records is zeros until it is written. No record begins with so many of them as its
-// checksum is long; so a sector of which less belongs to the record tells nothing here.
-Result<bool> LogReader::lacksSector(std::uint64_t from, std::uint64_t to) {
-    if (lastWrite_ == LastWrite::Done) return false;
-    for (std::uint64_t at = from; at < to;) {
-        const std::uint64_t end = (at / kSector + 1) * kSector;
-        const auto bytes = log_.view(at, static_cast<std::size_t>(end - at));
-        if (!bytes) return bytes.error();
-        if (bytes->size() >= kChecksum && allZero(*bytes)) return isOneWrite(to);
-        at = end;
-    }
-    return false;
-}
-
-// A znode may hold a sector of zeros, too: what was written long after it tells damage to such a record from
-// a hole.
-Result<bool> LogReader::isOneWrite(std::uint64_t offset) {
-    std::optional<std::int64_t> first; // the time of a transaction, in milliseconds
-    for (;;) {
-        const auto record = log_.recordAt(offset);
-        if (!record) return record.error();
-        if (record->state != LogRecord::State::Whole) return true;
-        const auto time = loadBigEndian<std::int64_t>(record->txn.data() + kTimeInTxn);
-        if (time - first.value_or(time) > kLongestWriteMs) return false;
-        if (!first) first = time;
-        offset += kRecordHeader + record->txn.size() + 1;
-    }
+    // Without a mark, another program wrote the log. Apache ZooKeeper does not start without the header
+    // either.
+    if (scan.end == 0 && !newest_->exists) return false;
+    return newest_->precedesLongWrite || !scan.tail.times.exceedsOneWrite();
 }
 
 // Moves `offset` past the records that are older than `first`. Only their headers are read, so that a search
@@ -225,12 +174,43 @@ bool follows(Zxid last, Zxid next) {
     return next == last.next() || (next.epoch() > last.epoch() && next.counter() == 1);
 }
 
-Result<LogScan> scanLog(Disk& disk, const std::string& path, const TakeRecord& take, LastWrite lastWrite) {
+std::string logHeader(Zxid preceding) {
+    std::string header(kLogHeader, '\0');
+    storeBigEndian(header.data(), kLogMagic);
+    storeBigEndian(header.data() + 4, kLogVersion);
+    storeBigEndian(header.data() + kHeaderUsed, preceding.value);
+    return header;
+}
+
+bool headerShowsGap(std::string_view header, Zxid last, Zxid first) {
+    if (header.size() < kLogHeader) return false;
+    const Zxid preceding(loadBigEndian<std::int64_t>(header.data() + kHeaderUsed));
+    return preceding.counter() != 0 && last < preceding && preceding < first;
+}
+
+Result<bool> headerShowsGap(Disk& disk, const NamedFile& log, Zxid last) {
+    const auto file = disk.openToRead(log.path);
+    if (!file) return file.error();
+    const auto header = (*file)->read(0, kLogHeader);
+    if (!header) return header.error();
+    return headerShowsGap(*header, last, log.zxid);
+}
+
+Sentence damageRemedy() {
+    return Core::tr("run viv inspect check on the data directory to see what is lost and how to recover");
+}
+
+Error corruptLogError(const std::string& path, std::uint64_t offset, const Sentence& what) {
+    return {Errc::Corrupt,
+            Core::tr("%1 is corrupt at offset %2: %3; %4", path, offset, what, damageRemedy())};
+}
+
+Result<LogScan> scanLog(Disk& disk, const std::string& path, const TakeRecord& take, const SyncMark* newest) {
     const auto file = disk.openToRead(path);
     if (!file) return file.error();
     const auto size = (*file)->size();
     if (!size) return size.error();
-    return LogReader(**file, path, *size, lastWrite).scan(take);
+    return LogReader(**file, path, *size, newest).scan(take);
 }
 
 Result<bool> readOn(Disk& disk, const std::string& directory, LogPlace& place, std::size_t bytes,
@@ -245,13 +225,16 @@ Result<bool> readOn(Disk& disk, const std::string& directory, LogPlace& place, s
     // Where it went on may have been removed meanwhile, with others behind it.
     if (log->zxid != place.log) place = {place.after, log->zxid};
 
+    const auto missing = [&place] {
+        return Error{Errc::Missing,
+                     Core::tr("the transactions after zxid %1 are missing from the logs", hex(place.after))};
+    };
     const auto add = [&](Zxid zxid, std::string_view txn, std::uint64_t) -> Result<void> {
         if (zxid < place.after) return {};
         const bool isIt = zxid == place.after;
         // In an epoch the next number vouches for the one before it.
         if (!isIt && zxid != place.after.next() && !(place.isKnown && follows(place.after, zxid)))
-            return Error{Errc::Missing, Core::tr("the transactions after zxid %1 are missing from the logs",
-                                                 hex(place.after))};
+            return missing();
         place.isKnown = true;
         place.after = zxid;
         if (!isIt) take(zxid, txn);
@@ -267,9 +250,18 @@ Result<bool> readOn(Disk& disk, const std::string& directory, LogPlace& place, s
         if (!arrived) return arrived.error();
         if (!*arrived) return true;
     }
-    const auto more = LogReader(**file, log->path, *size, LastWrite::Done).readOn(place.offset, bytes, add);
+    const auto more = LogReader(**file, log->path, *size, nullptr).readOn(place.offset, bytes, add);
     if (!more || *more) return more;
     if (++log == logs->end()) return false;
+
+    // If the next log begins an epoch, its first zxid does not reveal that zeros have replaced records.
+    if (log->zxid != place.after.next()) {
+        const auto endsHere = LogFile(**file, std::prev(log)->path, *size).isZero(place.offset, *size);
+        if (!endsHere) return endsHere.error();
+        const auto hasGap = headerShowsGap(disk, *log, place.after);
+        if (!hasGap) return hasGap.error();
+        if (!*endsHere || *hasGap) return missing();
+    }
     place.log = log->zxid, place.offset = 0;
     return true;
 }
@@ -284,7 +276,11 @@ Result<void> LogWriter::append(Zxid zxid, std::string_view txn) {
         if (auto done = sync(); !done) return done;
         close();
     }
-    if (pending_.empty()) firstPending_ = zxid;
+    if (pending_.empty()) {
+        firstPending_ = zxid;
+        beforePending_ = last_;
+    }
+    last_ = zxid;
     char header[kRecordHeader];
     storeBigEndian(header, static_cast<std::uint64_t>(adler32(txn)));
     storeBigEndian(header + 8, static_cast<std::int32_t>(txn.size()));
@@ -324,6 +320,12 @@ Result<void> LogWriter::sync() {
     return {};
 }
 
+Result<void> LogWriter::flush() {
+    if (file_ == nullptr) return {};
+    if (auto done = file_->sync(); !done) return done;
+    return disk_.syncDirectory(directory_);
+}
+
 Result<void> LogWriter::startFile() {
     const std::string path = directory_ + "/" + nameOf("log", firstPending_);
     const auto there = disk_.exists(path);
@@ -335,7 +337,7 @@ Result<void> LogWriter::startFile() {
     if (!file) return file.error();
     file_ = std::move(*file);
     reserved_ = kLogHeader;
-    pending_.insert(0, fileHeader());
+    pending_.insert(0, logHeader(firstPending_.epoch() > beforePending_.epoch() ? beforePending_ : Zxid()));
     return {};
 }
 

@@ -1,17 +1,20 @@
 // Transaction logs: log.<zxid of the first transaction>, in Apache's format. 16 bytes of header (magic
-// "ZKLG", version 2, database id 0), then records: long Adler-32 of the transaction's bytes, int length, the
+// "ZKLG", version 2, database id), then records: long Adler-32 of the transaction's bytes, int length, the
 // bytes, 0x42; then zeros that were reserved in advance.
 //
-// What ends a log well: the end of the file, or zeros up to it. A record without its 0x42, or cut off by the
-// end of the file, is a torn tail when no whole record follows. A wrong checksum before a 0x42, or any damage
-// that a whole record follows, is an error: something that was written has changed. But a drive writes its
-// sectors in any order, so that a loss of power may leave some of the last write empty and those behind them
-// full: in a log that may have ended so, a record that lacks a whole sector begins a torn tail, too. Used by
-// Store, on its thread.
+// A new epoch may follow any zxid, so the records cannot show that the end of the previous log is missing. If
+// a log begins a new epoch, its database id, which Apache ignores, is therefore the preceding zxid. Otherwise
+// it is 0.
+//
+// A log ends cleanly at the end of the file, or at zeros that reach it. An incomplete record that no valid
+// one follows is a torn tail. Any other damage is an error, unless it is in the newest log and can be a write
+// that a power failure interrupted (log_tail.h). Used by Store, on its thread.
 #pragma once
 
 #include "base/ids.h"
+#include "storage/log_tail.h"
 #include "storage/store.h"
+#include "storage/sync_mark.h"
 
 #include <functional>
 #include <optional>
@@ -38,16 +41,27 @@ struct LogScan {
     std::optional<Zxid> last; // of the last whole record
     std::optional<Sentence>
         torn; // a sentence about what stands after `end` where that is not zeros or nothing
+    LogTail tail; // Describes the bytes after `end` if the log is torn.
 };
 
-// May a loss of power have cut the last write to a log short? Not where the log has been mended since.
-enum class LastWrite { Done, Interrupted };
+// Returns the header of a log whose database id is `preceding`.
+std::string logHeader(Zxid preceding = {});
+// Returns true if `header`, the header of the log that begins with `first`, shows that a transaction is
+// missing between `last` and `first`.
+bool headerShowsGap(std::string_view header, Zxid last, Zxid first);
+// Like the function above, but reads the header. Errors: Io.
+Result<bool> headerShowsGap(Disk& disk, const NamedFile& log, Zxid last);
+
+// Returns the advice for a log that is damaged or incomplete.
+Sentence damageRemedy();
+Error corruptLogError(const std::string& path, std::uint64_t offset, const Sentence& what);
 
 // Reads a log from its start and calls `take` with every record: zxid, transaction, offset after the record.
+// Pass `newest` only for a log whose last write may have been interrupted.
 // Errors: Corrupt with file and offset; Io; and what `take` returns.
 using TakeRecord = std::function<Result<void>(Zxid, std::string_view txn, std::uint64_t end)>;
 Result<LogScan> scanLog(Disk& disk, const std::string& path, const TakeRecord& take,
-                        LastWrite lastWrite = LastWrite::Done);
+                        const SyncMark* newest = nullptr);
 
 // Store::readOn() in the logs of this directory.
 Result<bool> readOn(Disk& disk, const std::string& directory, LogPlace& place, std::size_t bytes,
@@ -66,6 +80,10 @@ class LogWriter {
     void limitSize(std::uint64_t bytes) { sizeLimit_ = bytes; }
     // Sets StoreOptions::prefillBytes.
     void prefill(std::uint64_t bytes) { prefillLimit_ = bytes; }
+    // Sets the last transaction of the existing logs, or 0 if there is none.
+    void continueAfter(Zxid last) { last_ = last; }
+    // Makes the current file durable, although forceSync is off.
+    Result<void> flush();
     // The next append starts a new file.
     void roll() { rollAsked_ = true; }
     // Closes the file and forgets what was not synced. The next append starts a new file.
@@ -84,7 +102,7 @@ class LogWriter {
     std::unique_ptr<File> file_;
     std::uint64_t end_ = 0, filled_ = 0, reserved_ = 0; // offsets in the file
     std::string pending_;                  // appended, not yet written
-    Zxid firstPending_;
+    Zxid firstPending_, beforePending_, last_;
     bool rollAsked_ = false;
 };
 

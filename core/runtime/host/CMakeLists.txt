@@ -10,7 +10,7 @@ endif()
 zk_module(host
   SOURCES peer_gate.cpp peer_handshake.cpp peer_host_check.cpp peer_sasl.cpp
           admin_server.cpp client_links.cpp config_file.cpp data_status.cpp disk_queue.cpp election_links.cpp gated_disk.cpp log_prefetch.cpp
-          audit_log.cpp audit_queue.cpp file_thread.cpp log_queue.cpp
+          audit_log.cpp audit_queue.cpp file_thread.cpp log_queue.cpp mark_flusher.cpp
           delay_line.cpp join_failures.cpp own_ports.cpp run_faults.cpp session_probe.cpp
           host.cpp quit.cpp quorum_links.cpp run.cpp running_servers.cpp volatile_disk.cpp ${of_system}
   DEPENDS net lab)

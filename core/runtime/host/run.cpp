@@ -6,6 +6,7 @@
 #include "net/clock.h"
 #include "sasl/exchange.h"
 #include "server/recovery.h"
+#include "storage/store_files.h"
 
 #include <algorithm>
 #include <future>
@@ -40,6 +41,18 @@ Error storeProblem(Error problem, storage::Disk& disk, const config::ServerConfi
     problem.detail = Core::tr("%1. Each server needs its own %2", problem,
                               std::string_view(isLogDirectory ? "dataLogDir" : "dataDir"));
     return problem;
+}
+
+// A repair of the log needs space for the bytes that it keeps. If the volume is full, autopurge can free
+// some.
+Result<std::unique_ptr<storage::Store>> openStore(storage::Disk& disk, const config::ServerConfig& config) {
+    const storage::StoreOptions options = storeOptions(config);
+    auto store = storage::Store::open(disk, options);
+    if (store || store.error().code != storage::Errc::Io || config.purgeInterval.count() <= 0) return store;
+
+    if (storage::StoreFiles files(disk, options); !files.open(false) || !files.purge(config.snapRetainCount))
+        return store;
+    return storage::Store::open(disk, options);
 }
 
 // Explains why the server cannot listen on `host`, the address in its own line.
@@ -113,9 +126,14 @@ Result<std::unique_ptr<Run>> Run::start(net::Loop& loop, config::ServerConfig co
     const storage::StoreOptions options = storeOptions(run->config_);
     const LogPrefetch prefetch(options.prefillBytes > 0 ? logsToReplay(run->disk_, options)
                                                         : std::vector<std::string>());
-    auto store = storage::Store::open(run->disk_, options);
+    auto store = openStore(run->disk_, run->config_);
     if (!store) return storeProblem(store.error(), run->disk_, run->config_);
     run->store_ = std::move(*store);
+    for (Sentence& warning : run->store_->takeWarnings()) // A repair is logged even if the start fails.
+        run->log(trace::Severity::Warning, std::move(warning));
+    if (run->config_.keepsHistory && options.forceSync)
+        run->markFlusher_ = std::make_unique<MarkFlusher>(loop, run->disk_,
+                                                          storage::StoreFiles(run->disk_, options).logDir());
     if (const auto opened = run->openAuditLog(); !opened) return opened.error();
     if (const auto bound = run->bind(); !bound) return bound.error();
     if (const auto recovered = run->recover(); !recovered) return recovered.error();
@@ -368,6 +386,7 @@ bool Run::collect() {
             continue;
         }
         sync_.came(net::now());
+        if (markFlusher_) markFlusher_->markChanged();
         if (done.performed.snapshotPending) watchSnapshots(stuckWriteAge(config_));
         for (std::size_t index = 0; index + 1 < done.batches.size(); ++index)
             node().stored(done.batches[index], {});

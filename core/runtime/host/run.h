@@ -10,6 +10,7 @@
 #include "host/election_links.h"
 #include "host/gated_disk.h"
 #include "host/join_failures.h"
+#include "host/mark_flusher.h"
 #include "host/own_ports.h"
 #include "host/quorum_links.h"
 #include "host/running_servers.h"
@@ -94,6 +95,7 @@ class Run : public Turn {
     std::unique_ptr<OwnPorts> ownPorts_; // Null for a standalone server.
     std::unique_ptr<server::Node> node_;
     std::unique_ptr<DiskQueue> queue_;
+    std::unique_ptr<MarkFlusher> markFlusher_; // Null unless the log is synced to a real disk.
     std::unique_ptr<AdminServer> admin_;
     std::unique_ptr<ServerRegistration> sign_;                   // null: its data is in memory
     std::atomic<int> queuedRegistrations_ = 0;

@@ -5,6 +5,7 @@
 #include "lab/credentials.h"
 #include "lab/layout.h"
 #include "lab/pass.h"
+#include "storage/log_repair.h"
 #include "storage/snapshot_file.h"
 #include "storage/txn_log.h"
 
@@ -53,6 +54,7 @@ bool isAuditLog(std::string_view name) {
 bool isData(std::string_view name) {
     if (name.starts_with(storage::kUnfinishedPrefix)) name.remove_prefix(storage::kUnfinishedPrefix.size());
     return storage::zxidOfName("log", name) || storage::zxidOfName("snapshot", name) ||
+           storage::isLogCompanion(name) ||
            isOneOf(without(name, ".tmp"), {"currentEpoch", "acceptedEpoch", "membership"});
 }
 

@@ -171,6 +171,7 @@ bool World::endProcess(Sid sid) {
     }
     at.batch.clear();
     at.background.clear();
+    at.disk->crash(); // The store must not write as it does at a clean stop.
     at.store.reset();
     return true;
 }

@@ -363,6 +363,7 @@ const Pattern kPatterns[] = {
     {"line; correct one of the two files", {Kind::IdNotListed}},
     {"stop that process, or use another directory", {Kind::DirectoryLocked}},
     {"restore the files from a backup or, if the server", {Kind::DataUnreadable}},
+    {"run viv inspect check on the data directory", {Kind::DataUnreadable}},
 
     // The causes of failures, and the stack frames that show a follower's progress.
     {"UnknownHostException", meaning(Kind::Detail, Failure::Unresolved)},

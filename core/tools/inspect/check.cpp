@@ -1,5 +1,6 @@
 #include "inspect/check_run.h"
 
+#include "inspect/txn_index.h"
 #include "storage/txn_log.h"
 
 #include <algorithm>
@@ -150,6 +151,7 @@ std::uint64_t CheckRun::apacheLimit() const {
 // A new epoch may follow any zxid, but not if the name of a snapshot shows that the old epoch was longer.
 bool CheckRun::continues(Zxid last, Zxid next) const {
     if (next == last.next()) return true;
+    if (directory.index().headerShowsGap(last, next)) return false;
     return storage::follows(last, next) && std::ranges::none_of(damagedSnapshots, [&](Zxid named) {
                return named > last && named < next && named.counter() != 0;
            });
@@ -188,6 +190,11 @@ bool mayHideTransactions(const DataDirectory& directory, const Damage& damage, Z
     if (damage.next == directory.size()) return true;
     const Zxid last = damage.next == 0 ? after : std::max(after, directory.zxidAt(damage.next - 1));
     return directory.zxidAt(damage.next) > last.next();
+}
+
+std::optional<Zxid> lostSyncedZxid(const DataDirectory& directory) {
+    const Zxid synced = directory.index().syncMark.zxid;
+    return directory.lastZxid() < synced ? std::optional(synced) : std::nullopt;
 }
 
 Sentence resynchroniseOrRepair() {

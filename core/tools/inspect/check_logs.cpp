@@ -3,6 +3,8 @@
 #include "inspect/check_run.h"
 
 #include "base/checksum.h"
+#include "inspect/txn_index.h"
+#include "storage/log_repair.h"
 #include "storage/txn_log.h"
 
 #include <algorithm>
@@ -106,6 +108,7 @@ class LogChecker {
     std::size_t firstLogRead(const LoadedRange& loaded, std::size_t logCount) const;
     void followApache(std::size_t index);
     Result<void> followVivarium(std::size_t index, bool isLast);
+    void checkSyncMark(std::size_t firstRepaired);
     void reportGap(Position position, Zxid last, bool replayed);
     void reportRefusedRecord(Position position);
 
@@ -115,6 +118,7 @@ class LogChecker {
     std::vector<StartupEffect> effects_; // These two have one element for each damaged place.
     std::vector<const char*> apacheErrors_;
     Position vivariumEnd_; // Vivarium discards the transactions from here on as a torn tail.
+    bool isTorn_ = false;  // True if Vivarium finds invalid bytes after that position.
 };
 
 LogChecker::LogChecker(CheckRun& run)
@@ -179,8 +183,11 @@ void LogChecker::followApache(std::size_t index) {
 // running server may have changed there.
 Result<void> LogChecker::followVivarium(std::size_t index, bool isLast) {
     const Log& log = logs_[index];
-    if (log.damage.empty() || directory_.damage()[log.damage.front()].kind == Damage::Kind::TornTail)
+    if (log.damage.empty()) return {};
+    if (directory_.damage()[log.damage.front()].kind == Damage::Kind::TornTail) {
+        isTorn_ = isTorn_ || isLast;
         return {};
+    }
 
     const DataFile& file = directory_.files().logs[index];
     const Sentence stage = Core::tr("Checking %1", fileNameIn(file.path));
@@ -194,8 +201,8 @@ Result<void> LogChecker::followVivarium(std::size_t index, bool isLast) {
         return zxid > run_.vivarium.snapshot ? jute::decodeTxn(bytes, txn) : Result<void>();
     };
 
-    const auto scan = storage::scanLog(*run_.disk, file.path, take,
-                                       isLast ? storage::LastWrite::Interrupted : storage::LastWrite::Done);
+    const auto scan =
+        storage::scanLog(*run_.disk, file.path, take, isLast ? &directory_.index().syncMark : nullptr);
     if (!scan && isCancelled(scan.error())) return scan.error();
 
     StartupEffect& effect = effects_[log.damage.front()];
@@ -205,8 +212,41 @@ Result<void> LogChecker::followVivarium(std::size_t index, bool isLast) {
         const Position kept = scan->last ? directory_.countUpTo(*scan->last) : log.first;
         if (kept < log.end) effect.incomplete |= kVivariumServers;
         vivariumEnd_ = std::min(vivariumEnd_, kept);
+        isTorn_ = isTorn_ || scan->torn.has_value();
     }
     return {};
+}
+
+// Applies the server's rule for the sync mark. `firstRepaired` is the oldest log that the server would
+// repair.
+void LogChecker::checkSyncMark(std::size_t firstRepaired) {
+    const Files& files = directory_.files();
+    storage::HistoryEnd end;
+    end.isTorn = isTorn_;
+    if (vivariumEnd_ > 0) end.record = directory_.zxidAt(vivariumEnd_ - 1);
+    if (!files.snapshots.empty()) end.snapshot = files.snapshots.back().zxid;
+    if (!storage::lacksSyncedRecords(end, directory_.index().syncMark)) return;
+
+    // The server does not discard the records after the damage, but refuses to start.
+    for (std::size_t index = firstRepaired; index < logs_.size(); ++index)
+        for (const std::size_t place : logs_[index].damage)
+            effects_[place].stops |= kVivariumServers;
+
+    const auto lost = lostSyncedZxid(directory_);
+    if (!lost) return;
+    const std::string mark = files.logDirectory + "/" + std::string(storage::kSyncMarkName);
+    run_.add(
+        {.kind = Finding::Kind::Gap,
+         .file = files.logs.empty() ? files.logDirectory : files.logs.back().path,
+         .zxid = end.record,
+         .problem = Core::tr("The files end at zxid %1, but the server had written the transactions up to "
+                             "zxid %2 to disk.",
+                             hex(directory_.lastZxid()), hex(*lost)),
+         .remedy = Core::tr("%1 %2", resynchroniseOrRepair(),
+                            Core::tr("If you have restored older files on purpose, or copied them from a "
+                                     "running server, delete %1.",
+                                     mark))},
+        {kVivariumServers, kAllServers});
 }
 
 Result<void> LogChecker::checkDamage() {
@@ -218,6 +258,7 @@ Result<void> LogChecker::checkDamage() {
         if (const auto done = followVivarium(count - 1, true); !done) return done;
         if (std::min(vivariumEnd_, logs_[count - 1].end) > logs_[count - 1].first) break;
     }
+    checkSyncMark(count > 0 ? count - 1 : 0);
     for (std::size_t index = firstLogRead(run_.vivarium, count); index + 1 < count; ++index)
         if (const auto done = followVivarium(index, false); !done) return done;
     if (vivariumEnd_ > 0)
@@ -233,7 +274,7 @@ Result<void> LogChecker::checkDamage() {
         if (damage.kind == Damage::Kind::TornTail && effect.stops == 0 && effect.incomplete == 0) {
             finding.severity = Finding::Severity::Note;
             finding.consequence = Core::tr("This is normal if the server is running or was killed. Servers "
-                                           "ignore the record, which was never acknowledged.");
+                                           "ignore the record.");
             finding.remedy = {};
             if (damage.isCutShort && damage.next == directory_.size()) {
                 finding.consequence =

@@ -16,6 +16,7 @@ class LogIndexer {
     }
 
     Result<void> run() {
+        readSyncMark();
         for (log_ = 0; log_ < index_.files.logs.size(); ++log_) {
             if (const auto read = readLog(); !read) {
                 if (isCancelled(read.error()) || full_) return read;
@@ -35,6 +36,20 @@ class LogIndexer {
     static constexpr std::uint64_t kReportBytes = 1 << 20;
 
     const DataFile& file() const { return index_.files.logs[log_]; }
+
+    // The mark's zxid applies only if the files include the newest log. A running server may have started
+    // another one since they were listed.
+    void readSyncMark() {
+        const Files& files = index_.files;
+        const auto mark = storage::readSyncMark(*index_.disk, files.snapshotDirectory, files.logDirectory);
+        const auto logs = storage::filesNamed(*index_.disk, files.logDirectory, "log");
+        if (!mark || !logs) return;
+
+        index_.syncMark = *mark;
+        const bool hasNewest =
+            logs->empty() || (!files.logs.empty() && files.logs.back().zxid >= logs->back().zxid);
+        if (files.singleFile || !hasNewest) index_.syncMark.zxid = {};
+    }
 
     Result<void> report(std::uint64_t offset) {
         reportAt_ = offset + kReportBytes;
@@ -77,6 +92,7 @@ class LogIndexer {
                  Core::tr("%1 is empty or has an incomplete header.", file().path));
             return {};
         }
+        index_.headers[file().zxid] = *header;
         if (loadBigEndian<std::int32_t>(header->data()) != storage::kLogMagic)
             list(Damage::Kind::BadHeader, 0, storage::kLogHeader,
                  Core::tr("%1 does not start with the header of a transaction log.", file().path));
@@ -238,8 +254,8 @@ class LogIndexer {
         return true;
     }
 
-    // Returns true if the torn record at offset_ is followed by preallocated space. The server then crashed
-    // while writing it and never acknowledged it. Otherwise the file was cut short or overwritten.
+    // Returns true if the torn record at offset_ is followed by preallocated space. A crash during
+    // the write leaves that. Otherwise the file was cut short or overwritten.
     Result<bool> wasInterrupted(storage::LogFile& log) {
         const auto header = log.view(offset_, storage::kRecordHeader);
         if (!header) return header.error();
@@ -298,7 +314,7 @@ class LogIndexer {
                 return snapshot.zxid > gap.after && snapshot.zxid < gap.before &&
                        snapshot.zxid.counter() != 0;
             };
-            if (!storage::follows(gap.after, gap.before) ||
+            if (!storage::follows(gap.after, gap.before) || index_.headerShowsGap(gap.after, gap.before) ||
                 std::binary_search(losses_.begin(), losses_.end(), gap.next) ||
                 std::any_of(index_.files.snapshots.begin(), index_.files.snapshots.end(), provesTxn))
                 index_.gaps.push_back(gap);

@@ -78,6 +78,11 @@ void describeUncountedLosses(const DataDirectory& directory, RepairPlan& plan) {
                                        damage.offset));
     }
 
+    if (const auto synced = lostSyncedZxid(directory))
+        plan.losses.push_back(
+            Core::tr("The transactions after %1, at least up to %2, are missing or cannot be read.",
+                     hex(directory.lastZxid()), hex(*synced)));
+
     for (const DataFile& snapshot : directory.files().snapshots) {
         if (snapshot.zxid <= plan.state.zxid || snapshot.zxid.counter() == 0) continue;
         plan.losses.push_back(Core::tr("The changes after %1 in the damaged snapshot %2 are lost.",

@@ -1,5 +1,7 @@
 #include "inspect/txn_index.h"
 
+#include "storage/txn_log.h"
+
 #include "base/assert.h"
 
 #include <algorithm>
@@ -75,6 +77,11 @@ void TxnIndex::truncate(Position size) {
         blocks_.back().endOffset = offset;
     }
     entries_.truncate(size);
+}
+
+bool TxnIndex::headerShowsGap(Zxid last, Zxid next) const {
+    const auto header = headers.find(next);
+    return header != headers.end() && storage::headerShowsGap(header->second, last, next);
 }
 
 void TxnIndex::finish() {

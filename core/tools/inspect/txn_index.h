@@ -6,6 +6,9 @@
 #include "inspect/directory.h"
 #include "inspect/txn_decoder.h"
 #include "storage/log_file.h"
+#include "storage/sync_mark.h"
+
+#include <map>
 
 namespace zk::inspect {
 
@@ -78,6 +81,11 @@ class TxnIndex {
     std::vector<Damage> damage;
     std::size_t unlistedDamage = 0;
     std::vector<Gap> gaps;
+    storage::SyncMark syncMark; // It was read before the logs, so it is not ahead of a running server.
+    std::map<Zxid, std::string> headers; // The header of each log, by the zxid in the log's name.
+
+    // Returns true if the header of a log that begins with `next` shows a missing transaction after `last`.
+    bool headerShowsGap(Zxid last, Zxid next) const;
 
     // Appends a transaction, whose zxid must be above all others. Returns false if the index is full.
     bool add(const jute::Txn& txn, const RecordPlace& place, TxnDecoder& decoder);

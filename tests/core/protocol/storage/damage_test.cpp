@@ -30,7 +30,11 @@ class Damage : public testing::Test {
         EXPECT_EQ(store->logBytes(), 16 + kRecords * kRecord);
     }
 
-    void put(const std::string& bytes) { ASSERT_TRUE(replaceFile(disk_, kLog, bytes)); }
+    // The sync mark is emptied, as a power failure may leave it.
+    void put(const std::string& bytes) {
+        ASSERT_TRUE(replaceFile(disk_, kLog, bytes));
+        ASSERT_TRUE(replaceFile(disk_, "data/version-2/lastSynced", ""));
+    }
 
     // What a server that opens the log and replays it finds.
     Result<std::vector<Zxid>> read() {
@@ -95,7 +99,7 @@ TEST_F(Damage, LogTornAtEveryByteBeforeItsZeros) {
 TEST_F(Damage, EveryByteChanged) {
     const std::size_t last = 16 + (kRecords - 1) * kRecord;
     for (std::size_t at = 0; at < last + kRecord; ++at) {
-        if (at >= 8 && at < 16) continue; // the database id: nobody reads it
+        if (at >= 8 && at < 16) continue; // The database id has no checksum.
         std::string bytes = whole_;
         bytes[at] = static_cast<char>(bytes[at] ^ 0x55);
         put(bytes);

@@ -1,3 +1,4 @@
+#include "storage/log_repair.h"
 #include "storage/memory_disk.h"
 #include "tests/core/protocol/storage/fixture.h"
 
@@ -13,7 +14,12 @@ class StoreTest : public testing::Test {
         EXPECT_TRUE(store) << store.error().message();
         return store ? std::move(*store) : nullptr;
     }
-    std::vector<std::string> logs() { return *disk_.list("logs/version-2"); }
+    std::vector<std::string> logs() { return logsOn(disk_); }
+    static std::vector<std::string> logsOn(Disk& disk) {
+        std::vector<std::string> names = *disk.list("logs/version-2");
+        std::erase_if(names, isLogCompanion);
+        return names;
+    }
     std::vector<std::string> snapshots() { return *disk_.list("data/version-2"); }
 
     MemoryDisk disk_;
@@ -78,7 +84,7 @@ TEST_F(StoreTest, OneSyncIsOneWriteAndOneSync) {
     appendAll(*store, 1, 1);
     const auto before = disk_.operations();
     appendAll(*store, 2, 20);
-    EXPECT_EQ(disk_.operations() - before, 2u);
+    EXPECT_EQ(disk_.operations() - before, 3u) << "The third operation writes the sync mark.";
 }
 
 TEST_F(StoreTest, WithoutForceSyncTheSystemIsTrusted) {
@@ -405,7 +411,7 @@ TEST_F(StoreTest, TruncateCutsAndNothingComesBack) {
     }
     const auto after = disk_.survivors();
     EXPECT_EQ(replayed(**Store::open(*after, kOptions)), zxids(1, 9));
-    EXPECT_EQ(*after->list("logs/version-2"), (std::vector<std::string>{"log.1", "log.8"}));
+    EXPECT_EQ(logsOn(*after), (std::vector<std::string>{"log.1", "log.8"}));
 }
 
 TEST_F(StoreTest, TruncateToALogsLastAndFirst) {
@@ -572,7 +578,7 @@ TEST_F(StoreTest, WipedItIsNew) {
     ASSERT_TRUE((*disk_.create("data/version-2/notes"))->write(0, "mine"));
     ASSERT_TRUE((*disk_.open("logs/version-2/log.1"))->write(20, "damage")); // which opening would refuse
     ASSERT_TRUE(Store::wipe(disk_, kOptions));
-    EXPECT_TRUE(logs().empty());
+    EXPECT_TRUE(disk_.list("logs/version-2")->empty());
     EXPECT_EQ(snapshots(), std::vector<std::string>{"notes"}) << "what is not the store's stays";
     const auto store = opened();
     EXPECT_EQ(*store->lastLogged(), Zxid(0));

@@ -43,7 +43,7 @@ struct LyingDisk : FrontDisk {
     using FrontDisk::FrontDisk;
     std::unique_ptr<storage::File> inFront(const std::string& path,
                                            std::unique_ptr<storage::File> file) override {
-        if (path.find("/log.") == std::string::npos) return file;
+        if (path.find("/log.") == std::string::npos && !path.ends_with("/lastSynced")) return file;
         return std::make_unique<Unsynced>(std::move(file));
     }
 };

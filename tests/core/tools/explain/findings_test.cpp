@@ -103,6 +103,9 @@ const std::pair<std::string, std::string> kLoggedCauses[] = {
     {"fatal-error", "Exiting JVM with code 14"},
     {"fatal-error", "Committing zxid 0x200000005 but next pending txn 0x200000004"},
     {"fatal-error", "Got unexpected packet from leader: PING, exiting ... "},
+    {"data-unreadable", "data/version-2/log.1 is corrupt at offset 0: the valid records end before zxid "
+                        "0x12e, which the server had written to disk; run viv inspect check on the data "
+                        "directory to see what is lost and how to recover"},
     {"rollback-failed", "Not able to truncate the log 0x100000007"},
     {"log-rolled-back", "Truncating log to get in sync with the leader 0x100000007"},
     {"sessions-expiring", "Expiring session 0x100, timeout of 6000ms exceeded"},

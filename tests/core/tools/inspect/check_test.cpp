@@ -214,6 +214,7 @@ TEST_F(DirectoryCheck, EpochFilesMatterOnlyToMembers) {
 }
 
 TEST_F(DirectoryCheck, DigestsRevealALogThatIsMissingBetweenEpochs) {
+    builder.overwrite(lastLog, 0, storage::logHeader()); // Apache ZooKeeper records no preceding zxid.
     fs::remove(middleLog);
     const CheckReport checked = report();
     ASSERT_EQ(checked.findings.size(), 1U);
@@ -334,8 +335,26 @@ bool serverLoadsCopyOf(const std::string& original, const std::string& scratch, 
     return store && server::recover(**store, config);
 }
 
+TEST_F(DirectoryCheck, TheSyncMarkRevealsThatTheEndOfTheLogIsLost) {
+    builder.writeSyncMark(builder.last());
+    EXPECT_TRUE(report().findings.empty());
+
+    builder.truncate(lastLog, offsetOf({2, 4}));
+    EXPECT_EQ(outcomes(report()), "IIIIFF");
+    EXPECT_EQ(plan().losses.size(), 1U);
+    EXPECT_TRUE(repaired().hasOnlyNotes());
+}
+
+TEST_F(DirectoryCheck, AHeaderRevealsThatTheEndOfAnEpochIsLost) {
+    builder.truncate(middleLog, offsetOf({1, 9}));
+    EXPECT_EQ(outcomes(report()), "IIIIFF");
+    EXPECT_EQ(plan().state.zxid, Zxid(1, 8));
+}
+
 TEST_F(DirectoryCheck, TheVerdictMatchesOurServerAfterRandomDamage) {
     const std::string pristine = builder.folder() + "/pristine", scratch = builder.folder() + "/scratch";
+    for (int index = 0; index < 10; ++index)
+        builder.create("/large" + std::to_string(index), std::string(200, 'x'));
     builder.close();
     fs::copy(builder.path(), pristine, fs::copy_options::recursive);
     const std::vector<std::string> files{oldLog,
@@ -351,11 +370,17 @@ TEST_F(DirectoryCheck, TheVerdictMatchesOurServerAfterRandomDamage) {
         fs::remove_all(builder.path());
         fs::copy(pristine, builder.path(), fs::copy_options::recursive);
 
+        if (seed % 5 == 0)
+            builder.overwrite(lastLog, 0, storage::logHeader()); // Apache ZooKeeper wrote this directory.
+        else
+            builder.writeSyncMark({2, static_cast<std::uint32_t>(seed % 2 == 0 ? 15 : 1 + random() % 15)});
+
         for (unsigned count = 1 + seed % 3; count > 0; --count) {
             const std::string& file = files[random() % files.size()];
             if (!fs::exists(file)) continue;
             const std::uint64_t offset = random() % (fs::file_size(file) + 1);
-            switch (random() % 5) {
+            switch (random() % 6) {
+            case 5: builder.overwrite(file, offset / 512 * 512, std::string(512, '\0')); break;
             case 0: fs::remove(file); break;
             case 1: builder.truncate(file, offset); break;
             case 2: builder.overwrite(file, offset, std::string(random() % 600, '\0')); break;

@@ -176,6 +176,13 @@ class DirectoryBuilder {
         return file;
     }
 
+    // Writes the sync mark of a server that has synced its log up to `synced`.
+    void writeSyncMark(Zxid synced) const {
+        storage::SyncMark mark = storage::readSyncMark(*disk_, snapshots(), logs()).value();
+        mark.zxid = synced;
+        storage::SyncMarkFile(*disk_, logs(), mark).write(mark).value();
+    }
+
     // These create and damage files.
     static void writeFile(const std::string& file, std::string_view bytes) {
         std::filesystem::create_directories(pathOf(file).parent_path());

@@ -1,0 +1,175 @@
+#include "storage/log_repair.h"
+
+#include "storage/log_tail.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace zk::storage {
+
+namespace {
+
+constexpr std::string_view kDiscardedPrefix = "discarded.log.";
+
+// A log that has invalid bytes after its valid records, or no valid record at all.
+struct UnfinishedLog {
+    std::string path;
+    LogScan scan;
+};
+
+Result<std::string> unusedDiscardedPath(Disk& disk, const std::string& log) {
+    const std::string stem =
+        parentOf(log) + "/" + std::string(kDiscardedPrefix) + log.substr(log.rfind('.') + 1);
+    for (int number = 1;; ++number) {
+        std::string path = stem + "." + std::to_string(number);
+        const auto exists = disk.exists(path);
+        if (!exists) return exists.error();
+        if (!*exists) return path;
+    }
+}
+
+Result<void> copyAsLog(File& source, std::uint64_t from, std::uint64_t to, File& copy) {
+    constexpr std::uint64_t kPieceBytes = 1 << 20;
+    if (auto done = copy.write(0, logHeader()); !done) return done;
+
+    for (std::uint64_t at = from; at < to; at += kPieceBytes) {
+        const auto piece = source.read(at, static_cast<std::size_t>(std::min(kPieceBytes, to - at)));
+        if (!piece) return piece.error();
+        if (auto done = copy.write(kLogHeader + (at - from), *piece); !done) return done;
+    }
+    return copy.sync();
+}
+
+// Copies a part of a log to a new durable file, and returns its path.
+Result<std::string> keepBytes(Disk& disk, const std::string& log, std::uint64_t from, std::uint64_t to) {
+    const auto source = disk.openToRead(log);
+    if (!source) return source.error();
+    auto path = unusedDiscardedPath(disk, log);
+    if (!path) return path;
+    auto copy = disk.createNew(*path, {.like = log});
+    if (!copy) return copy.error();
+
+    Result<void> done = copyAsLog(**source, from, to, **copy);
+    copy->reset();
+    if (done) done = disk.syncDirectory(parentOf(log));
+    if (done) return path;
+
+    (void)disk.remove(*path);
+    return done.error();
+}
+
+// Durably cuts a log at `offset`, or deletes it if no record would remain.
+Result<void> shortenLog(Disk& disk, const std::string& path, std::uint64_t offset) {
+    if (offset <= kLogHeader) {
+        if (auto done = disk.remove(path); !done) return done;
+        return disk.syncDirectory(parentOf(path));
+    }
+
+    const auto file = disk.open(path);
+    if (!file) return file.error();
+    if (auto done = (*file)->truncate(offset); !done) return done;
+    return (*file)->sync();
+}
+
+Result<Sentence> removeUnfinishedEnd(Disk& disk, const UnfinishedLog& log) {
+    const LogTail& tail = log.scan.tail;
+    const std::uint64_t offset = log.scan.end;
+    Result<std::string> kept = log.scan.torn ? keepBytes(disk, log.path, offset, tail.end) : std::string();
+    if (!kept) return kept.error();
+    if (auto done = shortenLog(disk, log.path, offset); !done) return done.error();
+
+    if (!log.scan.torn)
+        return Core::tr("deleted the transaction log %1, which contained no records", log.path);
+    if (tail.records == 0)
+        return Core::tr(
+            "%1 ended with an incomplete record at offset %2, which is normal after a crash; moved "
+            "%3 {byte|bytes} without a valid record to %4",
+            log.path, offset, tail.end - offset, *kept);
+    return Core::tr(
+        "%1 had a gap at offset %2; moved the %3 valid {record|records} after it, from zxid %4 to "
+        "zxid %5, to %6. A power failure leaves such a gap in a write that was not acknowledged "
+        "yet. If there was no power failure, the disk may have lost acknowledged writes",
+        log.path, offset, tail.records, hex(tail.first), hex(tail.last), *kept);
+}
+
+Error lostRecordsError(const std::string& directory, const std::vector<UnfinishedLog>& logs, Zxid synced) {
+    if (logs.empty())
+        return {Errc::Corrupt,
+                Core::tr(
+                    "the transaction logs in %1 end before zxid %2, which the server had written to disk; %3",
+                    directory, hex(synced), damageRemedy())};
+
+    return corruptLogError(
+        logs.back().path, logs.back().scan.end,
+        Core::tr("the valid records end before zxid %1, which the server had written to disk", hex(synced)));
+}
+
+} // namespace
+
+bool isLogCompanion(std::string_view name) {
+    return name == kSyncMarkName || name.starts_with(kDiscardedPrefix);
+}
+
+bool lacksSyncedRecords(const HistoryEnd& end, const SyncMark& mark) {
+    if (end.record.value_or(Zxid()) >= mark.zxid) return false;
+    if (end.isTorn) return true;
+
+    // The logs may have been deleted on purpose, in favour of a newer snapshot or together with all
+    // snapshots.
+    if (end.snapshot) return *end.snapshot < mark.zxid;
+    return end.record.has_value();
+}
+
+Result<std::optional<Zxid>> repairLogs(Disk& disk, const StoreFiles& files, const SyncMark& mark,
+                                       std::vector<Sentence>& warnings) {
+    auto logs = files.logs();
+    if (!logs) return logs.error();
+    const auto snapshots = files.snapshots();
+    if (!snapshots) return snapshots.error();
+
+    HistoryEnd end;
+    if (!snapshots->empty()) end.snapshot = snapshots->back().zxid;
+    std::vector<UnfinishedLog> unfinished; // The newest comes first.
+    const TakeRecord ignore = [](Zxid, std::string_view, std::uint64_t) { return Result<void>(); };
+    for (; !logs->empty() && !end.record; logs->pop_back()) {
+        auto scan = scanLog(disk, logs->back().path, ignore, &mark);
+        if (!scan) return scan.error();
+        end.record = scan->last;
+        end.isTorn = end.isTorn || scan->torn.has_value();
+        if (scan->torn || !scan->last) unfinished.push_back({logs->back().path, std::move(*scan)});
+    }
+    if (lacksSyncedRecords(end, mark)) return lostRecordsError(files.logDir(), unfinished, mark.zxid);
+
+    for (const UnfinishedLog& log : unfinished) {
+        auto warning = removeUnfinishedEnd(disk, log);
+        if (!warning) return warning.error();
+        warnings.push_back(std::move(*warning));
+    }
+    return end.record;
+}
+
+Result<void> discardRecords(Disk& disk, const std::string& path, std::uint64_t offset,
+                            std::vector<Sentence>& warnings) {
+    const auto tail = [&]() -> Result<LogTail> {
+        const auto file = disk.openToRead(path);
+        if (!file) return file.error();
+        const auto size = (*file)->size();
+        if (!size) return size.error();
+        LogFile log(**file, path, *size);
+        return examineTail(log, offset, Zxid());
+    }();
+    if (!tail) return tail.error();
+    if (tail->end == offset) return shortenLog(disk, path, offset);
+
+    const auto kept = keepBytes(disk, path, offset, tail->end);
+    if (!kept) return kept.error();
+    if (auto done = shortenLog(disk, path, offset); !done) return done;
+
+    warnings.push_back(
+        Core::tr("moved %1 {transaction|transactions} that the leader does not have, from zxid "
+                 "%2 to zxid %3, out of %4 to %5",
+                 tail->records, hex(tail->first), hex(tail->last), path, *kept));
+    return {};
+}
+
+} // namespace zk::storage
