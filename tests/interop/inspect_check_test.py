@@ -20,6 +20,8 @@ from seeds import seed_range
 
 APACHE = "apache-3.9.3" if peers.APACHE >= (3, 9, 3) else "apache-3.8"
 MODES = ("standalone", "member")
+DAMAGED_ZNODES = 100
+BLOCK = 4096
 
 
 def inspect(*words):
@@ -299,7 +301,7 @@ class Check(unittest.TestCase):
         directory = self.damaged("checksum", CASES["checksum"][0])
         done = inspect("check", directory.path, "--plan")
         self.assertEqual(done.returncode, 4)
-        for text in ("No server would start", f"{directory.log}, offset {directory.middle}", "CRC check failed",
+        for text in ("No current release of", f"{directory.log}, offset {directory.middle}", "CRC check failed",
                      f"Transaction {directory.last - 2:#x} is missing", f"from {directory.last - 1:#x} to {directory.last:#x}"):
             self.assertIn(text, done.stdout)
         refused = inspect("check", directory.path, "--repair-into", directory.path / "copy")
@@ -328,6 +330,96 @@ class Check(unittest.TestCase):
         self.assertEqual((done.returncode, done.stdout), (0, "created /app/n2\ncreated /app/n3\n"), done.stderr)
         done = inspect("diff", self.original, "/app/n1", "--at", created["/app/n1"], "--json")
         self.assertEqual(json.loads(done.stdout), {"path": "/app/n1", "change": "changed", "aspects": ["value"], "exact": True})
+
+
+def with_client(server, work):
+    client = connect(server)
+    try:
+        return work(client)
+    finally:
+        client.stop()
+        client.close()
+
+
+def count_znodes(server):
+    return with_client(server, lambda client: (client.sync("/"), len(client.get_children("/app")))[1])
+
+
+def await_modes(*servers):
+    peers.wait_for("a quorum", lambda: all(server.mode() for server in servers))
+
+
+def starts_looking(server):
+    """Starts the server, and returns true unless it refuses."""
+    offset = server.log_size()
+    server.start()
+    peers.wait_for("the start or the refusal", lambda: server.process.poll() is not None or "LOOKING" in server.log_since(offset))
+    return server.process.poll() is None
+
+
+def contents(server):
+    return {path.name: path.read_bytes() for path in server.data.glob("version-2/*")}
+
+
+class DamagedLog(unittest.TestCase):
+    """A member whose log has lost a block refuses to start, so that it cannot spread the loss to the ensemble."""
+
+    def write_without_server_1(self, ensemble, end):
+        """Leaves the servers 2 and 3 with two epochs of writes that server 1 lacks."""
+        ensemble.start()
+        with_client(ensemble[1], lambda client: client.create("/app"))
+        ensemble[1].stop()
+        for epoch in range(2):
+            await_modes(ensemble[2], ensemble[3])
+            with_client(ensemble[2], lambda client: [client.create("/app/n", b"x" * 200, sequence=True)
+                                                     for _ in range(DAMAGED_ZNODES // 2)])
+            for server in ensemble[2], ensemble[3]:
+                end(server)
+            for server in (ensemble[2], ensemble[3]) if epoch == 0 else ():
+                server.start()
+
+    def test_a_damaged_member_refuses_as_the_check_predicts(self):
+        for end in peers.Server.stop, peers.Server.kill:
+            with self.subTest(end.__name__), peers.Ensemble(["vivarium"] * 3, extra="preAllocSize=64\n") as ensemble:
+                self.write_without_server_1(ensemble, end)
+                damaged, intact = ensemble[2], ensemble.folder / "intact"
+                shutil.copytree(damaged.data / "version-2", intact)
+
+                for seed in seed_range(8):
+                    damaged.wipe()
+                    shutil.copytree(intact, damaged.data / "version-2")
+                    chance = random.Random(seed)
+                    logs = sorted(damaged.data.glob("version-2/log.*"))
+                    log = chance.choice([log for log in logs if b"/app/n" in log.read_bytes()])
+                    with open(log, "r+b") as file:
+                        file.seek(chance.randrange(len(log.read_bytes().rstrip(b"\0"))) // BLOCK * BLOCK)
+                        file.write(chance.choice([bytes(BLOCK), chance.randbytes(BLOCK)]))
+
+                    before, offset = contents(damaged), damaged.log_size()
+                    check = inspect("check", "--json", damaged.data)
+                    verdicts = {each["outcome"] for each in json.loads(check.stdout)["verdicts"] if each["server"] == "vivarium"}
+                    if starts_looking(damaged):  # A snapshot has made that log unnecessary.
+                        self.assertEqual(verdicts, {"starts"}, (seed, check.stdout))
+                        damaged.stop()
+                        continue
+
+                    self.assertEqual(verdicts, {"fails"}, (seed, check.stdout))
+                    self.assertIn("viv inspect check", damaged.log_since(offset))
+                    self.assertEqual(contents(damaged), before, seed)
+
+                for server in ensemble[1], ensemble[3]:
+                    server.start()
+                await_modes(ensemble[1], ensemble[3])
+                self.assertEqual(count_znodes(ensemble[1]), DAMAGED_ZNODES)
+
+    def test_apache_starts_on_the_files_of_several_epochs(self):
+        with peers.Ensemble(["vivarium"] * 3, extra="preAllocSize=64\n") as ensemble:
+            self.write_without_server_1(ensemble, peers.Server.stop)
+            ensemble[2].kind = "apache"
+            for server in ensemble[1], ensemble[2]:
+                server.start()
+            await_modes(ensemble[1], ensemble[2])
+            self.assertEqual(count_znodes(ensemble[1]), DAMAGED_ZNODES)
 
 
 if __name__ == "__main__":

@@ -10,7 +10,7 @@ namespace {
 
 Sentence describeStoppedServers(ServerSet stops) {
     switch (stops) {
-    case kAllServers: return Core::tr("No server starts.");
+    case kAllServers: return Core::tr("No current release starts.");
     case kApacheServers: return Core::tr("Apache ZooKeeper does not start.");
     case kApache38Servers:
         return Core::tr("Apache ZooKeeper before 3.9.3 does not start. Later versions and Vivarium delete "
@@ -43,7 +43,8 @@ Sentence describeProblems(const std::vector<StartPrediction>& predictions) {
     const std::size_t failing = count(StartPrediction::Outcome::Fails);
     const bool incomplete = count(StartPrediction::Outcome::StartsIncomplete) > 0;
 
-    if (failing == predictions.size()) return Core::tr("No server would start on this directory.");
+    if (failing == predictions.size())
+        return Core::tr("No current release of Apache ZooKeeper or Vivarium would start on this directory.");
     if (failing > 0 && incomplete)
         return Core::tr("Some servers would not start on this directory, and others would lack data.");
     if (failing > 0) return Core::tr("Some servers would not start on this directory.");

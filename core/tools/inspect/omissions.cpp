@@ -1,6 +1,7 @@
 #include "inspect/omissions.h"
 
 #include "storage/disk.h"
+#include "storage/sync_mark.h"
 
 namespace zk::inspect {
 
@@ -51,6 +52,7 @@ std::vector<InaccessibleFile> inaccessibleFiles(const Files& files) {
 
     tryToOpen(files.snapshotDirectory + "/currentEpoch");
     tryToOpen(files.snapshotDirectory + "/acceptedEpoch");
+    tryToOpen(files.logDirectory + "/" + std::string(storage::kSyncMarkName));
     return found;
 }
 

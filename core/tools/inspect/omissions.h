@@ -24,7 +24,7 @@ struct InaccessibleFile {
     std::string path;
     Sentence error;
 };
-// Tries to open each snapshot, log and epoch file, and returns those that fail.
+// Tries to open each snapshot, log and epoch file and the sync mark, and returns those that fail.
 std::vector<InaccessibleFile> inaccessibleFiles(const Files& files);
 // Returns the omission for that many inaccessible files.
 Verdict::Omission inaccessibleFilesOmission(const Files& files, std::size_t count);
