@@ -153,9 +153,16 @@ void leader(Json& json, const NodeStatus& status) {
     json.add("leader_ip", leads ? hostOf(leads->quorum) : std::string());
 }
 
+// A server that is too far behind, or a leader with leaderServes=no, has a role although it refuses clients.
+bool hasRole(const NodeStatus& status) {
+    const auto reason = status.condition.notServing;
+    return status.serving || reason == NotServing::FollowerBehind || reason == NotServing::ObserverBehind ||
+           reason == NotServing::LeaderServesNo;
+}
+
 void monitor(Json& json, const NodeStatus& status) {
     json.add("version", status.version);
-    json.add("server_state", modeOf(status));
+    if (hasRole(status)) json.add("server_state", modeOf(status));
     if (const std::string state = peerStateOf(status); !state.empty()) json.add("peer_state", state);
     if (const auto reason = status.condition.notServing) json.add("not_serving_reason", name(*reason));
     for (const auto& values : {monitorGauges(status), monitorCounters(status), monitorKeyedValues(status),
@@ -439,6 +446,10 @@ CommandResponse answer(const CommandRequest& request, const NodeStatus& status) 
     Json json;
     command->write(json, status);
     json.add("command", name);
+    if (command->write == monitor && !hasRole(status)) { // Apache ZooKeeper fails with this status too.
+        json.add("error", kNotServing);
+        return {500, json.take()};
+    }
     json.name("error").null();
     return {200, json.take()};
 }

@@ -23,7 +23,9 @@ Response httpBodyOf(Response response, const std::string& server) {
     const auto head = net::parseHttpHead(response.text);
     if (!head) return failedResponse(Core::tr("%1 is not an HTTP server", server));
     response.text.erase(0, head->bytes);
-    if (head->status == 200) return response;
+    // Without a quorum, Vivarium's monitor command fails, but still reports the reason.
+    if (head->status == 200 || response.text.find("\"not_serving_reason\"") != std::string::npos)
+        return response;
     const std::string error = health::adminErrorOf(response.text);
     return failedResponse(
         error.empty() ? Core::tr("%1 responded with HTTP status %2", server, head->status)

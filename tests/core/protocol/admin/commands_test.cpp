@@ -162,6 +162,23 @@ TEST(Commands, HaveTheirAliases) {
     EXPECT_EQ(commandRows().size(), 28U);
 }
 
+TEST(Commands, MonitorFailsAndStatesNoRoleWithoutAQuorum) {
+    NodeStatus status = member(1, trace::ServerState::Looking);
+    status.serving = false;
+    status.condition.notServing = NotServing::Looking;
+    const CommandResponse looking = answer(get("monitor"), status);
+    EXPECT_EQ(looking.status, 500);
+    EXPECT_EQ(looking.json.find("server_state"), std::string::npos);
+    EXPECT_NE(looking.json.find(R"("not_serving_reason" : "looking")"), std::string::npos);
+    EXPECT_NE(looking.json.find(kNotServing), std::string::npos);
+
+    status.state = trace::ServerState::Following;
+    status.condition.notServing = NotServing::FollowerBehind;
+    const CommandResponse behind = answer(get("monitor"), status);
+    EXPECT_EQ(behind.status, 200);
+    EXPECT_NE(behind.json.find(R"("server_state" : "follower")"), std::string::npos);
+}
+
 TEST(Commands, UnknownOnesAndAServerThatDoesNotServeAnswerWithASentence) {
     EXPECT_EQ(answer(get("nothing"), standalone()).json,
               "{\n  \"command\" : \"nothing\",\n  \"error\" : \"Unknown command: nothing\"\n}");
