@@ -9,6 +9,7 @@
 #include "config/client_settings.h"
 #include "config/environment.h"
 #include "examine/examination.h"
+#include "host/host_signals.h"
 #include "host/quit.h"
 #include "lab/layout.h"
 #include "launch/askpass.h"
@@ -301,6 +302,7 @@ int main(int argc, char** argv) {
     viv::SystemKeychain keychain;
     viv::Console console(*stage, *dialer, choices,
                          {&keychain, examiner.get(), monitors.get(), zk::launch::makeFinder()});
+    zk::host::surviveFailedWrites();
     // Ctrl-C and SIGTERM close the window as its cross does: the lab is stopped cleanly.
     const zk::host::EndSignals signals(
         [&console](int) { QMetaObject::invokeMethod(&console, &viv::Console::close, Qt::QueuedConnection); });

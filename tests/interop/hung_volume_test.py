@@ -94,6 +94,12 @@ class HungVolume(unittest.TestCase):
                 self.assertGreaterEqual(int(metrics["zk_disk_write_age_ms"]), 1000)
                 self.assertEqual(metrics["zk_disk_write_stuck"], "0")
 
+                def is_reported():
+                    command = [server.command()[0], "server", "status", server.config]
+                    return "a snapshot or purge has not completed" in subprocess.run(command, capture_output=True, text=True).stderr
+                peers.wait_for("viv server status to report the snapshot", is_reported, 30)
+            peers.wait_for("the report to end", lambda: not is_reported(), 30)
+
     def test_only_the_response_to_an_audited_write_waits_for_the_audit_log(self):
         with peers.Ensemble(["vivarium"] * 3, sync_limit=120, extra="audit.enable=true\n") as ensemble, \
                 self.own_volume(ensemble[1]):

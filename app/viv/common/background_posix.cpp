@@ -1,5 +1,7 @@
 #include "viv/common/background.h"
 
+#include "host/host_signals.h"
+
 #include <cerrno>
 #include <csignal>
 #include <cstring>
@@ -20,6 +22,10 @@ Error systemError(const Sentence& what) {
 
 void leaveTerminal() {
     ::setsid();
+    host::surviveFailedWrites();
+    for (const int number :
+         {SIGHUP, SIGQUIT}) // Operators send these to a JVM under nohup, which survives them.
+        std::signal(number, SIG_IGN);
     const int nothing = ::open("/dev/null", O_RDWR);
     if (nothing < 0) return;
     for (const int standard : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})

@@ -1,26 +1,42 @@
 #include "viv/common/server_log.h"
 
 #include "host/log_queue.h"
+#include "host/rotating_log.h"
+#include "trace/log_filter.h"
 #include "viv/common/colours.h"
 
-#include <spdlog/sinks/rotating_file_sink.h>
+#include <spdlog/sinks/base_sink.h>
 #include <spdlog/sinks/stdout_color_sinks.h>
 #include <spdlog/spdlog.h>
 
-#include <csignal>
+#include <mutex>
+#include <utility>
 
 namespace zk::viv {
 
 namespace {
 
-constexpr std::chrono::seconds kFatalSignalFlushTimeout{1};
-std::atomic<const host::LogQueue*> flushedOnFatalSignal = nullptr;
+// Writes formatted lines to a RotatingLog. spdlog's own sink empties the file if it cannot rotate it.
+class LogFileSink : public spdlog::sinks::base_sink<std::mutex> {
+  public:
+    explicit LogFileSink(const std::string& path)
+        : file_(path, kLogBytes, kLogFiles, [this](const Sentence& warning) {
+              return formatted({"server", spdlog::level::warn, warning.english()});
+          }) {}
 
-void flushAndRaise(int number) {
-    if (const host::LogQueue* const queue = flushedOnFatalSignal) queue->flush(kFatalSignalFlushTimeout);
-    std::signal(number, SIG_DFL);
-    std::raise(number);
-}
+    Result<void> open() { return file_.open(); }
+
+  private:
+    std::string formatted(const spdlog::details::log_msg& message) {
+        spdlog::memory_buf_t line;
+        formatter_->format(message, line);
+        return {line.data(), line.size()};
+    }
+    void sink_it_(const spdlog::details::log_msg& message) override { file_.write(formatted(message)); }
+    void flush_() override {}
+
+    host::RotatingLog file_;
+};
 
 spdlog::level::level_enum logLevelOf(trace::Severity severity) {
     if (severity == trace::Severity::Info) return spdlog::level::info;
@@ -43,18 +59,19 @@ struct ServerLog::Impl {
 ServerLog::ServerLog(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 
 ServerLog::~ServerLog() {
-    if (flushedOnFatalSignal == &impl_->queue) flushedOnFatalSignal = nullptr;
+    // A blocked write cannot be cancelled, so its thread and everything that it uses are abandoned.
+    if (!impl_->queue.flush(isStalled_ ? std::chrono::seconds(0) : kStallTimeout)) {
+        [[maybe_unused]] const Impl* const abandoned = impl_.release();
+    }
 }
 
 Result<std::unique_ptr<ServerLog>> ServerLog::toFile(const std::string& file) {
-    try {
-        auto sink = std::make_shared<spdlog::sinks::rotating_file_sink_mt>(file, kLogBytes, kLogFiles);
-        return std::unique_ptr<ServerLog>(new ServerLog(std::make_unique<Impl>(std::move(sink))));
-    } catch (const spdlog::spdlog_ex& error) {
-        return Error{boost::system::errc::make_error_code(boost::system::errc::io_error),
+    auto sink = std::make_shared<LogFileSink>(file);
+    if (const auto opened = sink->open(); !opened)
+        return Error{opened.error().code,
                      Core::tr("Cannot write the log to %1: %2. Choose another file with --log-file.", file,
-                              error.what())};
-    }
+                              opened.error())};
+    return std::unique_ptr<ServerLog>(new ServerLog(std::make_unique<Impl>(std::move(sink))));
 }
 
 std::unique_ptr<ServerLog> ServerLog::toStandardOutput() {
@@ -73,7 +90,7 @@ void ServerLog::event(const trace::Event& event) {
 }
 
 void ServerLog::event(const trace::Event& event, const std::string& prefix) {
-    if (!trace::isOfLog(event)) return;
+    if (!trace::belongsInLog(event)) return;
     say(trace::severityOf(event), prefix + trace::sentence(event).english());
 }
 
@@ -81,15 +98,17 @@ void ServerLog::say(trace::Severity severity, const std::string& text) {
     impl_->queue.add(severity, text);
 }
 
-void ServerLog::flush(std::chrono::milliseconds timeout) const {
-    impl_->queue.flush(timeout);
+bool ServerLog::flush() const {
+    const bool isWritten = impl_->queue.flush(kStallTimeout);
+    isStalled_ = !isWritten;
+    return isWritten;
 }
 
-void ServerLog::flushOnFatalSignals() const {
-    flushedOnFatalSignal = &impl_->queue;
-    for (const int number : {SIGABRT, SIGFPE, SIGILL, SIGSEGV})
-        if (const auto previous = std::signal(number, flushAndRaise); previous != SIG_DFL)
-            std::signal(number, previous); // A sanitizer reports this signal.
+std::unique_ptr<host::HostSignals> ServerLog::logSignals(std::function<void()> reportState) {
+    return std::make_unique<host::HostSignals>(std::move(reportState), [this](const std::string& signal) {
+        say(trace::Severity::Error, "Received " + signal + "; the process ends without shutting down");
+        flush();
+    });
 }
 
 } // namespace zk::viv

@@ -5,6 +5,7 @@
 #include "viv/ensemble/command_lab.h"
 #include "viv/ensemble/fault_search.h"
 
+#include "host/host_signals.h"
 #include "host/quit.h"
 
 #include <atomic>
@@ -92,6 +93,7 @@ int runWithLab(EnsembleArguments arguments, const CLI::App& parsed) {
         return fail(prepared.error().message());
     if (std::exchange(arguments.expectsUsualPorts, false)) arguments.lab.clientPort = 0;
 
+    host::surviveFailedWrites();
     return searches ? runFaultSearch(arguments, parsed) : runInForeground(arguments);
 }
 

@@ -95,6 +95,7 @@ bool isServerRunning(const ensemble::ServerView& server) {
 Result<ensemble::Subscription> startLogFile(ensemble::Ensemble& lab) {
     const auto log = LabLog::follow(lab, true);
     if (!log) return log.error();
+    (*log)->logProcess(lab);
     return ensemble::Subscription(*log);
 }
 

@@ -1,5 +1,6 @@
 #include "viv/ensemble/lab_log.h"
 
+#include "viv/common/state_report.h"
 #include "viv/ensemble/ensemble_text.h"
 
 #include "base/parse.h"
@@ -19,6 +20,19 @@ Result<std::shared_ptr<LabLog>> LabLog::follow(ensemble::Ensemble& lab, bool wri
     return log;
 }
 
+void LabLog::logProcess(ensemble::Ensemble& lab) {
+    signals_ = file_->logSignals([&lab, file = file_] {
+        logStateRequest(*file);
+        for (const ensemble::ServerView& server : lab.view().servers)
+            lab.status(server.sid, [file, prefix = labLogPrefix({{}, {}, server.sid, {}})](
+                                       const auto& status) { logState(*file, prefix, status); });
+    });
+}
+
+LabLog::~LabLog() {
+    if (signals_) file_->say(trace::Severity::Info, "Shutting down the lab");
+}
+
 void LabLog::add(const trace::Event& event) {
     if (file_) file_->event(event, labLogPrefix(event));
     if (trace::severityOf(event) == trace::Severity::Info) return;
@@ -32,6 +46,7 @@ void LabLog::add(const trace::Event& event) {
 std::vector<std::string> LabLog::finish() {
     subscription_.reset();
     watch_.reset();
+    signals_.reset();
     file_.reset();
 
     if (forgotten_ > 0)

@@ -23,13 +23,18 @@ class LabLog {
     // cannot be opened.
     static Result<std::shared_ptr<LabLog>> follow(ensemble::Ensemble& lab, bool writesFile);
 
+    // Also logs the process's signals and the lab's end in the file. Only one log of a process may do so.
+    void logProcess(ensemble::Ensemble& lab);
+    ~LabLog();
+
     // Stops following the lab, and returns one line for each of the latest warnings and errors.
     std::vector<std::string> finish();
 
   private:
     void add(const trace::Event& event);
 
-    std::unique_ptr<ServerLog> file_;
+    std::shared_ptr<ServerLog> file_;
+    std::unique_ptr<host::HostSignals> signals_; // It uses file_.
     std::deque<std::string> warnings_;
     std::size_t forgotten_ = 0;
     std::optional<EnsembleWatch> watch_; // Its thread uses the fields above.

@@ -4,6 +4,7 @@
 
 #include "viv/common/background.h"
 #include "viv/common/server_log.h"
+#include "viv/common/state_report.h"
 #include "viv/common/terminal.h"
 #include "viv/container/entry_point.h"
 #include "viv/server/server_config.h"
@@ -14,6 +15,7 @@
 #include "config/environment.h"
 #include "examine/queries.h"
 #include "host/host.h"
+#include "host/host_signals.h"
 #include "host/process_status.h"
 #include "host/quit.h"
 #include "host/running_servers.h"
@@ -22,6 +24,8 @@
 
 #include <algorithm>
 #include <csignal>
+#include <cstdio>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
@@ -35,7 +39,6 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr auto kStopPatience = 30s;
-constexpr auto kStartFlushTimeout = 5s;
 constexpr auto kStopPoll = 20ms;
 constexpr auto kNamePatience = 5s, kNamePause = 1s;
 
@@ -70,8 +73,13 @@ std::optional<long> processIn(const std::string& pidFile) {
 // The server that was started in the background with this data directory, while it runs. The file outlives a
 // crash, and then the process that it names may be anybody's: a server has its directory locked.
 std::optional<long> runningServer(const ServerArguments& arguments, const config::ServerConfig& config) {
-    const auto process = processIn(pidFile(arguments, config));
-    return process && process == storage::lockOwner(config.dataDir) ? process : std::nullopt;
+    const std::string file = pidFile(arguments, config);
+    const auto owner = storage::lockOwner(config.dataDir);
+
+    // On a full volume, the server can create the file, but cannot write its ID.
+    std::error_code unknown;
+    const bool isEmpty = std::filesystem::file_size(pathOf(file), unknown) == 0;
+    return isEmpty || processIn(file) == owner ? owner : std::nullopt;
 }
 
 // Its directory may be that of another server, whose zoo.cfg this one was copied from.
@@ -119,28 +127,34 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
         if (!isLogOnScreen) printWarning(warning);
         log.say(trace::Severity::Warning, warning.english());
     };
-    log.flushOnFatalSignals();
     if (!parsed.config.standalone())
         log.say(trace::Severity::Info, "Starting the server, myid=" + std::to_string(*parsed.config.self));
     std::ranges::for_each(parsed.warnings, warn);
     host::Quit quit;
-    const host::StopDeadline deadline(quit);
+    const host::StopDeadline deadline(quit, host::StopDeadline::kLimit, [&log](const char* message) {
+        log.say(trace::Severity::Error, message);
+        log.flush();
+    });
     const host::EndSignals signals([&](int number) {
         log.say(trace::Severity::Info,
                 number == SIGINT ? "Interrupted; shutting down" : "Received a stop request; shutting down");
         quit.request();
     });
-    if (!awaitOwnName(parsed.config, log, quit)) {
-        report("the server was stopped before its host name could be resolved");
-        return 0;
-    }
-    if (const Sentence warning = hostNameWarning(parsed.config)) warn(warning);
     ReadinessLog readiness(log, parsed.config);
     host::Host host(parsed.config.self.value_or(0), readiness, [&] {
         const host::HostView view = host.view();
         if (arguments.readinessLines) readiness.update(view);
         if (view.state == trace::ServerState::Crashed) quit.request();
     });
+    const auto otherSignals = log.logSignals([&] {
+        logStateRequest(log);
+        host.status([&log](const std::optional<admin::NodeStatus>& status) { logState(log, {}, status); });
+    });
+    if (!awaitOwnName(parsed.config, log, quit)) {
+        report("the server was stopped before its host name could be resolved");
+        return 0;
+    }
+    if (const Sentence warning = hostNameWarning(parsed.config)) warn(warning);
     if (const std::string problem = askAndWait([&](const auto& done) { host.start(parsed.config, done); });
         !problem.empty()) {
         report(problem); // the log has it from the host
@@ -148,7 +162,7 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
     }
     log.say(trace::Severity::Info,
             "viv " VIV_VERSION " is listening for clients on port " + std::to_string(host.view().clientPort));
-    log.flush(kStartFlushTimeout);
+    log.flush();
     report({});
     quit.wait();
     int status = 0;
@@ -162,7 +176,6 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
         status = 1;
     }
     log.say(trace::Severity::Info, "Stopped");
-    log.flush(kStopPatience);
     return status;
 }
 
@@ -173,6 +186,7 @@ void logConfigError(ServerLog& log, const Error& error) {
 
 int runServer(const ServerArguments& arguments) {
     container::reapOrphans();
+    host::surviveFailedWrites();
     const auto parsed = readConfig(arguments);
     if (!parsed) {
         logConfigError(*ServerLog::toStandardError(), parsed.error());
@@ -188,10 +202,15 @@ int runServer(const ServerArguments& arguments) {
         if (!file) return fail(file.error().message());
         log = std::move(*file);
     }
-    return serve(arguments, *parsed, *log, [&](const std::string& problem) {
+    const int status = serve(arguments, *parsed, *log, [&](const std::string& problem) {
         if (!problem.empty() && !arguments.logFile.empty())
             std::cerr << "Cannot start the server: " << problem << "\n";
     });
+
+    // The exit status describes the server, and not its log. A normal exit would wait for a blocked output.
+    if (!log->flush()) std::_Exit(status);
+    std::clearerr(stdout);
+    return status;
 }
 
 int serveInBackground(const ServerArguments& arguments, const config::Parsed& parsed,
@@ -202,12 +221,17 @@ int serveInBackground(const ServerArguments& arguments, const config::Parsed& pa
         return 1;
     }
     const std::string file = pidFile(arguments, parsed.config);
+    bool hasStarted = false;
     const int status = serve(arguments, parsed, **log, [&](const std::string& problem) {
-        if (problem.empty()) std::ofstream(file) << host::processId() << "\n";
+        hasStarted = problem.empty();
+        if (hasStarted) std::ofstream(file) << host::processId() << "\n";
         report(problem);
     });
+
+    (*log)->flush(); // viv server stop returns when the file is deleted.
     std::error_code ignored;
-    if (processIn(file) == host::processId()) std::filesystem::remove(pathOf(file), ignored);
+    if (hasStarted && processIn(file).value_or(host::processId()) == host::processId())
+        std::filesystem::remove(pathOf(file), ignored);
     return status;
 }
 
@@ -243,6 +267,8 @@ int stopServer(const ServerArguments& arguments) {
     const auto process = server ? runningServer(arguments, server->config) : std::nullopt;
     if (!process) {
         std::cout << "No server to stop: " << file << " does not refer to a running server.\n";
+        if (const auto owner = server ? storage::lockOwner(server->config.dataDir) : std::nullopt)
+            std::cerr << "However, process " << *owner << " holds its data directory, and keeps running.\n";
         return 0;
     }
     if (!host::askToEnd(*process))

@@ -246,6 +246,11 @@ int printStatus(const ServerArguments& arguments) {
     if (condition.diskStuck && condition.notServing != admin::NotServing::WaitingForDisk)
         std::cerr << "Waiting for its own disk: a write has not completed, so this server acknowledges no "
                      "writes. Check the disk before you stop any other server.\n";
+    if (!answer.mode.empty() && registrationOf(config).value_or(host::RunningServer()).isSnapshotStuck)
+        std::cerr
+            << "Waiting for its own disk: a snapshot or purge has not completed, so this server could not "
+               "take part in the next election. Check the disk of "
+            << config.dataDir << " before you stop any other server.\n";
     if (!server->problem) {
         if (acceptsNoClients) std::cerr << whyNotServing(config, condition) << "\n";
         printWarning(hostNameWarning(config));

@@ -27,14 +27,16 @@ class LogQueue {
 
     // Queues a line with the current time. It never waits for `write`.
     void add(trace::Severity severity, std::string text);
-    // Waits until the queue is empty, but no longer than `timeout`. A signal handler may call it.
-    void flush(std::chrono::milliseconds timeout) const;
+    // Waits until the lines that are queued now have been written. Returns false if no line is written for
+    // as long as `timeout`.
+    bool flush(std::chrono::milliseconds timeout) const;
 
   private:
     void reportDropped();
 
     const std::function<void(const Line&)> write_;
     std::atomic<std::size_t> bytes_ = 0, dropped_ = 0;
+    std::atomic<std::size_t> queuedLines_ = 0, writtenLines_ = 0; // These count from the start.
     FileThread thread_; // It is last, because its jobs use the other members.
 };
 

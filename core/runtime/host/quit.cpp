@@ -4,6 +4,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <mutex>
+#include <utility>
 
 namespace zk::host {
 
@@ -32,11 +33,14 @@ bool Quit::wait(std::chrono::milliseconds most) {
     return impl_->changed.wait_for(lock, most, [this] { return impl_->requested; });
 }
 
-StopDeadline::StopDeadline(Quit& quit, std::chrono::milliseconds limit)
-    : quit_(quit), thread_([this, limit] {
+StopDeadline::StopDeadline(Quit& quit, std::chrono::milliseconds limit, std::function<void(const char*)> log)
+    : quit_(quit), thread_([this, limit, log = std::move(log)] {
           quit_.wait();
           if (stopped_.wait(limit)) return;
-          std::fputs("The servers did not stop in time. Exiting without waiting for them.\n", stderr);
+
+          const char* const message = "The servers did not stop in time. Exiting without waiting for them.";
+          if (log) log(message);
+          std::fprintf(stderr, "%s\n", message);
           std::_Exit(1);
       }) {}
 

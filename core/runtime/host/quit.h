@@ -27,9 +27,13 @@ class Quit {
 // Guarantees that a program ends once it has been asked to. If this object still exists `limit` after the
 // request, it prints a message and ends the process with status 1. Acknowledged writes are already on the
 // disk. Create it directly after the Quit, so that it outlives everything that has to stop.
+// `log` receives the message first, on another thread, and must not block for long.
 class StopDeadline {
   public:
-    explicit StopDeadline(Quit& quit, std::chrono::milliseconds limit = std::chrono::seconds(25));
+    static constexpr std::chrono::seconds kLimit{25};
+
+    explicit StopDeadline(Quit& quit, std::chrono::milliseconds limit = kLimit,
+                          std::function<void(const char* message)> log = {});
     ~StopDeadline();
 
   private:

@@ -172,8 +172,8 @@ void Run::registerAsRunning() {
     ++queuedRegistrations_;
     registrar_->post([this, port = clientPort(), securePort = secureClientPort(),
                       mistake = mistake_.english(), reason = sink_.lastReason().english(),
-                      condition = condition_] {
-        sign_->publish(config_, port, securePort, mistake, reason, condition);
+                      condition = condition_, isSnapshotStuck = isSnapshotStuck_] {
+        sign_->publish(config_, port, securePort, mistake, reason, condition, isSnapshotStuck);
         --queuedRegistrations_;
     });
 }
@@ -366,6 +366,8 @@ void Run::watchSnapshots(Duration wait) {
         if (age == Duration()) return;
         if (age < stuckWriteAge(config_)) return watchSnapshots(stuckWriteAge(config_) - age);
 
+        isSnapshotStuck_ = true;
+        registerAsRunning();
         log(trace::Severity::Warning,
             Core::tr("a write to this server's disk has been in progress for %1 ms; check the disk of the "
                      "snapshots, %2",
@@ -382,6 +384,7 @@ bool Run::collect() {
     for (DiskQueue::Done& done : finished) {
         if (!done.performed.result) fault_ = done.performed.result.error().sentence();
         if (done.batches.empty()) {
+            if (std::exchange(isSnapshotStuck_, false)) publishReasonSoon();
             node().snapshotStored(std::move(done.performed));
             continue;
         }

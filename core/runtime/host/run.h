@@ -85,6 +85,7 @@ class Run : public Turn {
     GatedDisk disk_;
     std::unique_ptr<AuditQueue> audit_; // Null unless the audit log is enabled.
     bool auditFailed_ = false;
+    bool isSnapshotStuck_ = false;
     bool isAuditStuck_ = false; // Clients wait for the audit log too, so this counts as a stuck disk.
     std::unique_ptr<storage::Store> store_; // until the disk queue has it
     std::unique_ptr<ClientLinks> clients_;

@@ -46,6 +46,7 @@ std::optional<RunningServer> readRegistration(const fs::path& file) {
         server.reason = tree.get<std::string>("reason", "");
         server.condition = {admin::parseNotServing(tree.get<std::string>("notServing", "")),
                             tree.get("diskStuck", false)};
+        server.isSnapshotStuck = tree.get("snapshotStuck", false);
         return server;
     } catch (const boost::property_tree::ptree_error&) {
         return std::nullopt;
@@ -79,8 +80,9 @@ std::vector<RunningServer> runningServers() {
 
 void ServerRegistration::publish(const config::ServerConfig& config, std::uint16_t clientPort,
                                  std::uint16_t secureClientPort, const std::string& mistake,
-                                 const std::string& reason, const admin::Condition& condition) {
-    const std::tuple values(clientPort, secureClientPort, mistake, reason, condition);
+                                 const std::string& reason, const admin::Condition& condition,
+                                 bool isSnapshotStuck) {
+    const std::tuple values(clientPort, secureClientPort, mistake, reason, condition, isSnapshotStuck);
     if (std::exchange(published_, values) == values || lab::userFolder().empty()) return;
 
     const std::string dataDir = absolutePathOf(config.dataDir);
@@ -99,6 +101,7 @@ void ServerRegistration::publish(const config::ServerConfig& config, std::uint16
     if (!reason.empty()) tree.put("reason", reason);
     if (condition.notServing) tree.put("notServing", std::string(name(*condition.notServing)));
     if (condition.diskStuck) tree.put("diskStuck", true);
+    if (isSnapshotStuck) tree.put("snapshotStuck", true);
     std::error_code failed;
     fs::create_directories(registryDirectory(), failed);
     // The file is named after the data directory, which only one server can use at a time.

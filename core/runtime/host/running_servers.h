@@ -19,6 +19,7 @@ struct RunningServer {
     std::string mistake; // A mistake that the server has found in its configuration, or an empty text.
     std::string reason;  // Why the server last became LOOKING. It is empty if the server has served since.
     admin::Condition condition;
+    bool isSnapshotStuck = false; // True while a snapshot or a purge has been blocked for a long time.
 };
 
 // Returns the running servers, sorted by data directory.
@@ -35,11 +36,12 @@ class ServerRegistration {
     // Writes the registration, unless it is unchanged. Takes the ports that were actually bound. 0 means that
     // the server has no such port.
     void publish(const config::ServerConfig& config, std::uint16_t clientPort, std::uint16_t secureClientPort,
-                 const std::string& mistake, const std::string& reason, const admin::Condition& condition);
+                 const std::string& mistake, const std::string& reason, const admin::Condition& condition,
+                 bool isSnapshotStuck);
 
   private:
     std::string file_;
-    std::optional<std::tuple<std::uint16_t, std::uint16_t, std::string, std::string, admin::Condition>>
+    std::optional<std::tuple<std::uint16_t, std::uint16_t, std::string, std::string, admin::Condition, bool>>
         published_;
 };
 

@@ -3,6 +3,7 @@
 #include "base/path.h"
 #include "control/control.h"
 #include "host/config_file.h"
+#include "host/host_signals.h"
 #include "host/quit.h"
 #include "lab/pass.h"
 #include "launch/process_group.h"
@@ -68,6 +69,7 @@ int printError(const Error& error) {
 std::optional<int> serveForParent(int argc, char** argv) {
     if (argc != 3 || std::string_view(argv[1]) != kServeForParent) return std::nullopt;
     ignoreSignalsOfParent(); // The parent decides when its servers stop.
+    host::surviveFailedWrites();
 
     const std::string file = argv[2];
     const auto parsed = host::loadConfig(file);

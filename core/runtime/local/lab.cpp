@@ -3,6 +3,7 @@
 #include "base/error_message.h"
 #include "base/path.h"
 #include "control/control.h"
+#include "host/host_signals.h"
 #include "host/process_status.h"
 #include "host/quit.h"
 #include "lab/files.h"
@@ -435,6 +436,7 @@ Result<void>
 hostLab(const ensemble::LabOptions& options, host::Quit& quit,
         const std::function<ensemble::Subscription(ensemble::Ensemble&, const Sentence& problem)>& up,
         const MakeMember& makeMember, const BeforeStart& beforeStart) {
+    host::surviveFailedWrites();
     auto opened = openLab(options, [&quit] { quit.request(); }, makeMember);
     if (!opened) return opened.error();
     if (opened->attached)
