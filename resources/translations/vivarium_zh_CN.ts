@@ -4146,6 +4146,34 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>服务器 %1 已同步到 zxid %2</translation>
     </message>
     <message>
+        <source>session %1 expired: its timeout is %2 ms, and its last contact was %3 ms ago; it had %4 ephemeral {znode|znodes}</source>
+        <translation>会话 %1 已过期：其超时为 %2 ms，最后一次联系在 %3 ms 之前；它有 %4 个临时节点</translation>
+    </message>
+    <message>
+        <source>session %1 expired: its timeout is %2 ms, and it has had no contact since this server took over %3 ms ago; it had %4 ephemeral {znode|znodes}</source>
+        <translation>会话 %1 已过期：其超时为 %2 ms，自本服务器在 %3 ms 之前接管以来没有任何联系；它有 %4 个临时节点</translation>
+    </message>
+    <message>
+        <source>session %1 was expired by an injected fault</source>
+        <translation>会话 %1 因注入的故障而过期</translation>
+    </message>
+    <message>
+        <source>dropped %1 log {line|lines}, because the log could not be written: %2</source>
+        <translation>日志无法写入，已丢弃 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>cannot rotate the log %1, so it keeps growing: %2; make its directory writable</source>
+        <translation>无法轮转日志 %1，因此它会继续增长：%2；请使其目录可写</translation>
+    </message>
+    <message>
+        <source>No current release of Apache ZooKeeper or Vivarium would start on this directory.</source>
+        <translation>Apache ZooKeeper 和 Vivarium 的当前版本都无法在此目录上启动。</translation>
+    </message>
+    <message>
+        <source>No current release starts.</source>
+        <translation>当前的所有版本都无法启动。</translation>
+    </message>
+    <message>
         <source>session %1 closed by its client</source>
         <translation>会话 %1 已由其客户端关闭</translation>
     </message>
@@ -6862,10 +6890,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>无法把%1改为 %2：%3</translation>
     </message>
     <message>
-        <source>No server starts.</source>
-        <translation>任何服务器都无法启动。</translation>
-    </message>
-    <message>
         <source>Apache ZooKeeper does not start.</source>
         <translation>Apache ZooKeeper 无法启动。</translation>
     </message>
@@ -6908,10 +6932,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>The file has problems.</source>
         <translation>文件存在问题。</translation>
-    </message>
-    <message>
-        <source>No server would start on this directory.</source>
-        <translation>任何服务器都无法用此目录启动。</translation>
     </message>
     <message>
         <source>Some servers would not start on this directory, and others would lack data.</source>

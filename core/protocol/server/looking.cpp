@@ -23,6 +23,7 @@ Looking::Looking(const StateContext& context) : State(context, trace::ServerStat
 void Looking::tick() {
     if (readers_) {
         for (const SessionId session : readers_->takeExpired(common_.now)) {
+            common_.tracer.log(trace::Severity::Info, readers_->describeExpiry(session, 0, common_.now));
             ++common_.counters[Counter::StaleSessionsExpired];
             readers_->remove(session);
             clients_.expired(session);

@@ -14,9 +14,9 @@ struct ProposerState {
         : sessions(config.tickTime, config.standalone(), config.localSessions ? config.self : std::nullopt),
           preparer(tree, sessions, config), reaper(config, now) {
         for (const auto& [session, timeoutMs] : tree.sessions())
-            sessions.open(session, timeoutMs, now);
+            sessions.takeOver(session, timeoutMs, now);
         for (const auto& [owner, paths] : tree.ephemeralsBySession())
-            if (!tree.sessions().contains(owner)) sessions.open(owner, 0, now);
+            if (!tree.sessions().contains(owner)) sessions.takeOver(owner, 0, now);
     }
     ProposerState(const ProposerState&) = delete;
     ProposerState& operator=(const ProposerState&) = delete;

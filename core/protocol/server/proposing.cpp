@@ -15,6 +15,9 @@ void Proposing::startProposing() {
 void Proposing::tick() {
     if (!proposer_) return;
     for (const SessionId session : proposer_->sessions.takeExpired(common_.now)) {
+        const std::size_t ephemerals = history_.tree().ephemerals(session).size();
+        common_.tracer.log(trace::Severity::Info,
+                           proposer_->sessions.describeExpiry(session, ephemerals, common_.now));
         ++common_.counters[Counter::StaleSessionsExpired];
         write({session, 0, OpCode::CloseSession, {}, &kNoIdentities, kOwnerNone}, {});
     }
@@ -26,6 +29,8 @@ void Proposing::tick() {
 
 void Proposing::expireSession(SessionId session) {
     if (!proposer_ || !proposer_->sessions.isOpen(session)) return;
+    common_.tracer.log(trace::Severity::Info,
+                       Core::tr("session %1 was expired by an injected fault", hex(session)));
     ++common_.counters[Counter::StaleSessionsExpired];
     write({session, 0, OpCode::CloseSession, {}, &kNoIdentities, kOwnerNone}, {});
 }

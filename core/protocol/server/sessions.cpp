@@ -58,13 +58,23 @@ void Sessions::open(SessionId session, std::int32_t timeoutMs, Instant now) {
         touch(session, timeoutMs, now);
         return;
     }
+    place->second.lastContact = now;
+    place->second.timeoutMs = timeoutMs;
     place->second.bucket = bucketFor(now, timeoutMs);
     buckets_[place->second.bucket].insert(session);
+}
+
+void Sessions::takeOver(SessionId session, std::int32_t timeoutMs, Instant now) {
+    open(session, timeoutMs, now);
+    sessions_.at(session).hasHadContact = false;
 }
 
 bool Sessions::touch(SessionId session, std::int32_t timeoutMs, Instant now) {
     const auto place = sessions_.find(session);
     if (place == sessions_.end() || place->second.closing) return false;
+    place->second.lastContact = now;
+    place->second.timeoutMs = timeoutMs;
+    place->second.hasHadContact = true;
     const std::int64_t bucket = bucketFor(now, timeoutMs);
     if (bucket == place->second.bucket) return true;
     leaveBucket(session, place->second);
@@ -118,6 +128,21 @@ std::vector<SessionId> Sessions::takeExpired(Instant now) {
         std::sort(expired.begin() + first, expired.end());
     }
     return expired;
+}
+
+Sentence Sessions::describeExpiry(SessionId session, std::size_t ephemerals, Instant now) const {
+    const Session& state = sessions_.at(session);
+    const std::int64_t silentMs = milliseconds(now) - milliseconds(state.lastContact);
+    if (state.hasHadContact)
+        return Core::tr(
+            "session %1 expired: its timeout is %2 ms, and its last contact was %3 ms ago; it had %4 "
+            "ephemeral {znode|znodes}",
+            hex(session), state.timeoutMs, silentMs, ephemerals);
+
+    return Core::tr(
+        "session %1 expired: its timeout is %2 ms, and it has had no contact since this server took "
+        "over %3 ms ago; it had %4 ephemeral {znode|znodes}",
+        hex(session), state.timeoutMs, silentMs, ephemerals);
 }
 
 Instant Sessions::nextExpiry() const {

@@ -6,6 +6,7 @@
 // through another one is refused. Rules: Apache's SessionTrackerImpl, ExpiryQueue and LeaderSessionTracker.
 #pragma once
 
+#include "base/result.h"
 #include "base/time.h"
 #include "jute/client_records.h"
 
@@ -49,6 +50,8 @@ class Sessions {
 
     // Begins to watch over a session; one that is known already is only touched.
     void open(SessionId session, std::int32_t timeoutMs, Instant now);
+    // Like open(), for a session that existed before this server became responsible for it.
+    void takeOver(SessionId session, std::int32_t timeoutMs, Instant now);
     // False where there is no such session or it is closing.
     bool touch(SessionId session, std::int32_t timeoutMs, Instant now);
     // From now on its requests come through this owner.
@@ -64,6 +67,8 @@ class Sessions {
     // Those whose time is up, in the order of their ids within a bucket; each is told once and counts as
     // closing.
     std::vector<SessionId> takeExpired(Instant now);
+    // Returns the log message for a session that takeExpired() has just returned.
+    Sentence describeExpiry(SessionId session, std::size_t ephemerals, Instant now) const;
     // When takeExpired() can next give anything.
     Instant nextExpiry() const;
     std::size_t size() const { return sessions_.size(); }
@@ -74,7 +79,9 @@ class Sessions {
     struct Session {
         std::int64_t bucket = 0;
         Owner owner = kOwnerNone;
-        bool closing = false;
+        Instant lastContact{}; // If `hasHadContact` is false, it is the time of takeOver().
+        std::int32_t timeoutMs = 0;
+        bool closing = false, hasHadContact = true;
     };
     std::int64_t bucketFor(Instant now, std::int32_t timeoutMs) const;
     void leaveBucket(SessionId id, const Session& session);

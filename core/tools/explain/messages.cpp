@@ -299,6 +299,7 @@ const Pattern kPatterns[] = {
     {"election decided: leader {leader}, zxid {zxid}, epoch {epoch}, round {round}", {Kind::Decided}},
     {"serving clients in epoch {epoch}", {Kind::Serving}},
     {"connected, session 0x", {Kind::SessionOpened}},
+    {"expired: its timeout is", {Kind::SessionExpired}},
     {"this server is not currently serving requests", {Kind::NotServing}},
     {"cannot reach the election port of server {peer}:", {Kind::ElectionDialFailed}},
     {"election link to server {peer} is down", {Kind::ChannelBroken}},

@@ -1,5 +1,6 @@
 #include "ui/labs/models/log_model.h"
 
+#include "trace/log_filter.h"
 #include "ui/bridge/text.h"
 
 #include <QDateTime>
@@ -27,7 +28,7 @@ bool LogModel::passes(const Line& line) const {
 void LogModel::append(const std::vector<Event>& events) {
     std::vector<std::uint64_t> passing;
     for (const Event& event : events) {
-        if (!zk::trace::isOfLog(event)) continue;
+        if (!zk::trace::belongsInLog(event)) continue;
         const Severity severity = zk::trace::severityOf(event);
         lines_.push_back({event.wall.ms, event.server, severity, isOfElection(event),
                           fromCore(zk::trace::sentence(event))});

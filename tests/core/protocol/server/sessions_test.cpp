@@ -1,6 +1,7 @@
 // Sessions: ids and passwords, time-outs, ephemerals, closing, coming back.
 #include "driver.h"
 #include "server/proposer_state.h"
+#include "trace/log_filter.h"
 
 #include <algorithm>
 
@@ -226,6 +227,45 @@ TEST(SessionTable, ExpiresByBucketsAndOnce) {
     EXPECT_EQ(table.nextExpiry(), Instant(milliseconds(18000)));
     table.remove(3);
     EXPECT_EQ(table.nextExpiry(), kNever);
+}
+
+TEST(SessionTable, AnExpiryStatesOnlyAContactThatWasObserved) {
+    Sessions table(milliseconds(2000), false);
+    table.takeOver(1, 4000, Instant(milliseconds(100)));
+    table.takeOver(2, 4000, Instant(milliseconds(100)));
+    table.touch(2, 4000, Instant(milliseconds(700)));
+    const Instant now(milliseconds(6000));
+    EXPECT_EQ(
+        table.describeExpiry(1, 0, now).english(),
+        "session 0x1 expired: its timeout is 4000 ms, and it has had no contact since this server took over "
+        "5900 ms ago; it had 0 ephemeral znodes");
+    EXPECT_EQ(table.describeExpiry(2, 1, now).english(),
+              "session 0x2 expired: its timeout is 4000 ms, and its last contact was 5300 ms ago; it had 1 "
+              "ephemeral znode");
+}
+
+TEST(SessionLog, OnlyTheClientsServerLogsASessionAndOnlyTheLeaderItsExpiry) {
+    World world(3);
+    const Sid leader = world.awaitLeader(), own = leader % 3 + 1, other = own % 3 + 1;
+    ASSERT_TRUE(world.awaitServing(own) && world.awaitServing(other));
+    TestClient client{world, own};
+    ASSERT_TRUE(client.connect(4000));
+    client.create("/e", "", 1);
+    world.pass(milliseconds(10'000));
+
+    const auto linesOf = [&](Sid sid) {
+        std::string lines;
+        for (const trace::Event& event : world.trace(sid).events) {
+            const std::string line = trace::sentence(event).english();
+            if (trace::belongsInLog(event) && line.starts_with("session ")) lines += line + "\n";
+        }
+        return lines;
+    };
+    const std::string session = "session " + hex(client.session);
+    EXPECT_EQ(linesOf(own), session + " opened, timeout 4000 ms\n");
+    EXPECT_TRUE(linesOf(leader).starts_with(session + " expired: its timeout is 4000 ms")) << linesOf(leader);
+    EXPECT_TRUE(linesOf(leader).ends_with("it had 1 ephemeral znode\n")) << linesOf(leader);
+    EXPECT_EQ(linesOf(other), "");
 }
 
 // Apache's data may hold such ephemerals; its leaders remove them when they start.
