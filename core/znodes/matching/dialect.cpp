@@ -28,12 +28,20 @@ std::size_t lengthThrough(std::string_view text, std::string_view end) {
     return found == kNotFound ? text.size() : found + end.size();
 }
 
+bool namesCarriageReturn(std::string_view expression) {
+    for (std::size_t at = 0; (at = expression.find('\\', at)) != kNotFound; at += 2) {
+        const std::string_view escape = expression.substr(at);
+        if (escape.starts_with("\\r") || numberAfter(escape, "\\x", 2) == U'\r') return true;
+    }
+    return false;
+}
+
 // Copies an expression, and rewrites the escapes that PCRE2 lacks. PCRE2 rejects all other unknown escapes.
 class Translator {
   public:
     Translator(std::string_view expression, Dialect dialect)
         : rest_(expression), dialect_(dialect), namesCharacters_(!isAsciiText(expression)),
-          namesBytes_(!isUtf8(expression)) {}
+          namesBytes_(!isUtf8(expression)), namesCarriageReturn_(namesCarriageReturn(expression)) {}
 
     Expression run() {
         while (!rest_.empty()) {
@@ -42,11 +50,12 @@ class Translator {
             else
                 copyUnescaped();
         }
-        return {std::move(out_), dialect_ == Dialect::Find && (namesBytes_ || !namesCharacters_)};
+        return {std::move(out_), dialect_ == Dialect::Find && (namesBytes_ || !namesCharacters_), namesEnd_};
     }
 
   private:
     void replace(std::size_t length, std::string_view text) {
+        namesEnd_ = namesEnd_ || text == "\\z";
         out_ += text;
         rest_.remove_prefix(std::min(length, rest_.size()));
     }
@@ -57,6 +66,7 @@ class Translator {
         if (isInSet_ && rest_.starts_with("[:") && rest_.find(":]") != kNotFound)
             return copy(lengthThrough(rest_, ":]"));
         if (isInSet_ || !rest_.starts_with('[')) {
+            if (!isInSet_) followLookbehind();
             if (rest_.starts_with(']')) isInSet_ = false;
             return copy(1);
         }
@@ -67,9 +77,19 @@ class Translator {
         if (rest_.starts_with(']')) copy(1);
     }
 
+    void followLookbehind() {
+        const bool startsLookbehind = rest_.starts_with("(?<=") || rest_.starts_with("(?<!");
+        if (startsLookbehind || (lookbehindDepth_ > 0 && rest_.starts_with('('))) ++lookbehindDepth_;
+        if (lookbehindDepth_ > 0 && rest_.starts_with(')')) --lookbehindDepth_;
+    }
+
     void translateEscape() {
         if (rest_.starts_with("\\Q")) return copy(lengthThrough(rest_, "\\E"));
         if (translateUnicodeEscape()) return;
+
+        // The editor shows both line endings alike. PCRE2 needs a lookbehind to have a fixed length.
+        const bool meansLineEnding = !isInSet_ && lookbehindDepth_ == 0 && !namesCarriageReturn_;
+        if (rest_.starts_with("\\n") && meansLineEnding) return replace(2, R"((?:\r?\n))");
         if (dialect_ == Dialect::Find && !isInSet_ && translateFindEscape()) return;
 
         const bool isLargeCode =
@@ -126,7 +146,9 @@ class Translator {
     const Dialect dialect_;
     std::string out_;
     bool namesCharacters_, namesBytes_;
-    bool isInSet_ = false, hasQuotationMarks_ = false;
+    const bool namesCarriageReturn_;
+    bool isInSet_ = false, hasQuotationMarks_ = false, namesEnd_ = false;
+    int lookbehindDepth_ = 0; // The number of open parentheses since the start of a lookbehind.
 };
 
 } // namespace

@@ -8,6 +8,7 @@
 namespace zk::matching {
 
 // The rules by which a regular expression is read. Both dialects accept \uXXXX, as Java and Python do.
+// In both, \n also matches CRLF, except in a set, in a lookbehind, or if the expression has \r.
 enum class Dialect {
     Perl,
     // The dialect of the shell's `find`. It adds grep's \<, \>, \` and \', and the classes \l, \u, \L and \U.
@@ -19,6 +20,7 @@ enum class Dialect {
 struct Expression {
     std::string text;
     bool matchesBytes = false; // If false, it matches the characters of UTF-8 text.
+    bool namesEnd = false;     // True if it has \z, which must also match after the last line.
 };
 
 // Returns the expression for a pattern, without the conditions for whole words. It may be invalid.

@@ -1,9 +1,11 @@
 #include "matching/matcher.h"
 
 #include "base/characters.h"
+#include "matching/numeric_escape.h"
 
 #include <pcre2.h>
 
+#include <algorithm>
 #include <limits>
 
 namespace zk::matching {
@@ -72,22 +74,14 @@ std::string withoutInvalidBytes(std::string_view text) {
     return valid;
 }
 
-bool allowsEmptyMatchAt(std::string_view text, std::size_t offset) {
-    if (offset == text.size()) return !text.ends_with('\n');
+bool allowsEmptyMatchAt(std::string_view text, std::size_t offset, const Expression& expression) {
+    if (offset == text.size()) return expression.namesEnd || !text.ends_with('\n');
     return offset == 0 || text.substr(offset - 1, 2) != "\r\n";
 }
 
 // Such a pattern needs no regular expression, so its length is not limited.
 bool isExactText(const Pattern& pattern) {
     return !pattern.isRegex && !pattern.ignoresCase && !pattern.matchesWholeWord && !pattern.text.empty();
-}
-
-void visitExactText(std::string_view text, std::string_view wanted, const Matcher::Visitor& visit) {
-    for (std::size_t at = text.find(wanted); at != std::string_view::npos;) {
-        const Range match[] = {{at, at + wanted.size()}};
-        if (!visit(match)) return;
-        at = text.find(wanted, match[0].end);
-    }
 }
 
 } // namespace
@@ -118,6 +112,18 @@ class Matcher::Scan {
         options_ = PCRE2_NO_UTF_CHECK | PCRE2_NOTEMPTY_ATSTART;
         if (result > 0) offset_ = group(0).end;
         return result;
+    }
+
+    // Continues at `offset`, as if the last match had not been found. Returns false if too much text has been
+    // searched again in this way.
+    bool resumeAt(std::size_t offset) {
+        const std::size_t repeatedBytes = offset_ - std::min(offset, offset_);
+        if (repeatedBytes >= stepsLeft_) return false;
+
+        stepsLeft_ -= repeatedBytes;
+        offset_ = offset;
+        options_ = PCRE2_NO_UTF_CHECK;
+        return true;
     }
 
     Range group(std::size_t number) const {
@@ -181,6 +187,12 @@ Result<Matcher> Matcher::compile(const Pattern& pattern, Dialect dialect) {
     return Matcher(compiled);
 }
 
+Matcher Matcher::keepingEscapesWhole() const {
+    Matcher matcher = *this;
+    matcher.keepsEscapesWhole_ = true;
+    return matcher;
+}
+
 const Pattern& Matcher::pattern() const {
     return compiled_->pattern;
 }
@@ -196,9 +208,25 @@ std::optional<std::size_t> Matcher::groupNumber(const std::string& name) const {
     return static_cast<std::size_t>(number);
 }
 
+std::optional<Range> Matcher::escapeSplitBy(std::string_view text, Range match) const {
+    if (!keepsEscapesWhole_) return {};
+    const std::optional<Range> escape = numericEscapeAround(text, match.begin);
+    return escape ? escape : numericEscapeAround(text, match.end);
+}
+
+void Matcher::visitExactText(std::string_view text, const Visitor& visit) const {
+    const std::string& wanted = pattern().text;
+    for (std::size_t at = 0; (at = text.find(wanted, at)) != std::string_view::npos;) {
+        const Range match[] = {{at, at + wanted.size()}};
+        const std::optional<Range> escape = escapeSplitBy(text, match[0]);
+        if (!escape && !visit(match)) return;
+        at = escape.value_or(match[0]).end;
+    }
+}
+
 Result<void> Matcher::forEachMatch(std::string_view text, const Visitor& visit) const {
     if (!compiled_->code) {
-        visitExactText(text, pattern().text, visit);
+        visitExactText(text, visit);
         return {};
     }
 
@@ -206,11 +234,17 @@ Result<void> Matcher::forEachMatch(std::string_view text, const Visitor& visit) 
     std::vector<Range> groups;
     int result = 0;
     while ((result = scan.next()) > 0) {
+        if (const std::optional<Range> escape = escapeSplitBy(text, scan.group(0))) {
+            if (!scan.resumeAt(escape->end)) break;
+            continue;
+        }
+
         groups.clear();
         for (std::size_t number = 0; number <= groupCount(); ++number)
             groups.push_back(scan.group(number));
 
-        const bool counts = groups[0].begin < groups[0].end || allowsEmptyMatchAt(text, groups[0].begin);
+        const bool counts = groups[0].begin < groups[0].end ||
+                            allowsEmptyMatchAt(text, groups[0].begin, compiled_->expression);
         if (counts && !visit(groups)) return {};
     }
 

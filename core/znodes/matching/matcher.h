@@ -23,6 +23,10 @@ class Matcher {
     // Fails if the regular expression is invalid. An empty pattern matches every text.
     static Result<Matcher> compile(const Pattern& pattern, Dialect dialect = Dialect::Perl);
 
+    // Returns a matcher that ignores each match that begins or ends inside an escape sequence such as \u9000
+    // (numeric_escape.h). Replacing such a match would change a character that the user did not search for.
+    Matcher keepingEscapesWhole() const;
+
     const Pattern& pattern() const;
     // Returns the number of capturing groups.
     std::size_t groupCount() const;
@@ -33,7 +37,8 @@ class Matcher {
     // false to end the search.
     using Visitor = std::function<bool(std::span<const Range> groups)>;
     // Visits the matches in order. As in sed, there is no empty match directly after another match, inside a
-    // line ending, or after the last line. Fails if a regular expression needs too much time or memory.
+    // line ending, or after the last line unless the pattern has \z. Fails if a regular expression needs too
+    // much time or memory.
     Result<void> forEachMatch(std::string_view text, const Visitor& visit) const;
 
     // Returns the first `limit` matches. It fails like forEachMatch().
@@ -45,8 +50,11 @@ class Matcher {
     struct Compiled;
     class Scan;
     explicit Matcher(std::shared_ptr<const Compiled> compiled) : compiled_(std::move(compiled)) {}
+    void visitExactText(std::string_view text, const Visitor& visit) const;
+    std::optional<Range> escapeSplitBy(std::string_view text, Range match) const;
 
     std::shared_ptr<const Compiled> compiled_;
+    bool keepsEscapesWhole_ = false;
 };
 
 } // namespace zk::matching

@@ -34,7 +34,7 @@ Result<Replacer> Replacer::compile(const Pattern& pattern, const std::string& ne
     Result<Matcher> matcher = Matcher::compile(pattern);
     if (!matcher) return matcher.error();
 
-    Replacer replacer(std::move(*matcher));
+    Replacer replacer(matcher->keepingEscapesWhole());
     for (std::string_view rest = newText; !rest.empty();) {
         Result<Part> part = replacer.takePart(rest);
         if (!part) return part.error();

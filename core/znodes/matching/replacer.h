@@ -25,6 +25,7 @@ class Replacer {
     // other programs interpret in different ways, such as \U or $&.
     static Result<Replacer> compile(const Pattern& pattern, const std::string& newText);
 
+    // Returns the matcher, which keeps escape sequences whole.
     const Matcher& matcher() const { return matcher_; }
 
     // Replaces all matches, or just the one at `only`. It fails like Matcher::forEachMatch(), and if the

@@ -40,5 +40,31 @@ TEST(Replacer, LimitsTheSizeOfItsResult) {
         EXPECT_EQ(replaced({"a", isRegex}, std::string(1 << 20, 'b'), std::string(65, 'a')), "failed");
 }
 
+TEST(Replacer, ALineBreakMatchesBothLineEndings) {
+    const std::tuple<const char*, const char*, const char*> cases[] = {
+        {R"(^old=.*\n)", "a\r\nold=1\r\nb\nold=2\n", "a\r\n_b\n_"},
+        {R"(\n{2})", "a\r\nb\r\n\r\n", "a\r\nb_"},
+        {R"((?<=(\n))b\n)", "b\r\nb\r\n", "b\r\n_"},
+        {R"((?<!\r)\n)", "a\r\nb\n", "a\r\nb_"},
+        {R"(\\n|[\n])", "\\n\r\n", "_\r_"}};
+    for (const auto& [expression, text, expected] : cases)
+        EXPECT_EQ(replaced({expression, true}, "_", text), expected) << expression;
+}
+
+TEST(Replacer, AppendsAfterTheLastLine) {
+    EXPECT_EQ(replaced({R"(\z)", true}, "b=2\\n", "a=1\n"), "a=1\nb=2\n");
+    EXPECT_EQ(replaced({"$", true}, ";", "a=1\n"), "a=1;\n");
+}
+
+TEST(Replacer, ReplacesAnEscapeOnlyAsAWhole) {
+    const std::string escapes = R"(\u9000 \\u9000 \U00009000 &#9000; &#x9000;)";
+    for (const bool isRegex : {false, true})
+        EXPECT_EQ(replaced({"9000", isRegex}, "1", escapes + "9000"), escapes + "1");
+
+    EXPECT_EQ(replaced({R"(\d+)", true}, "_", R"(\u90009000)"), R"(\u9000_)");
+    EXPECT_EQ(replaced({"\\"}, "/", R"(a\b\u9000\user)"), R"(a/b\u9000/user)");
+    EXPECT_EQ(replaced({R"(\u9000)"}, "x", R"(\u9000\u6b3e)"), R"(x\u6b3e)");
+}
+
 } // namespace
 } // namespace zk::matching
