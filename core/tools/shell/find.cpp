@@ -201,8 +201,9 @@ class Finder : public std::enable_shared_from_this<Finder> {
         const Result<values::ValueMatch> match = values::testValue(
             path, data->bytes.value_or(""), test, decode_, values::Layouts::Stored, query_.sought);
         if (!match) {
-            problem_ = acts::Failure{acts::OperationType::Read, path, match.error()};
-            return;
+            if (slowMatches_.add(static_cast<std::size_t>(data->stat.dataLength)))
+                problem_ = acts::Failure{acts::OperationType::Read, path, match.error()};
+            return scope_.unreadable.add(path, match.error().sentence());
         }
         if (match->problem) {
             ++undecoded_;
@@ -319,6 +320,7 @@ class Finder : public std::enable_shared_from_this<Finder> {
     const values::Decode decode_;
     std::vector<Match> matches_;
     queries::SearchScope scope_;
+    values::SlowMatches slowMatches_;
     std::optional<acts::Failure> problem_;              // The error that has ended the search.
     std::unordered_map<std::string, Match> candidates_; // These match if their values do.
     std::size_t undecoded_ = 0; // The number of values that were searched only as they are stored.

@@ -20,8 +20,8 @@ Sentence cannotEncode(const Codec& codec) {
 // Decodes one layer after the other, and records the codecs that succeed.
 class LayerDetector {
   public:
-    LayerDetector(std::string_view bytes, bool (*isOtherFormat)(std::string_view))
-        : isOtherFormat_(isOtherFormat) {
+    LayerDetector(std::string_view bytes, FormatTest isOtherFormat)
+        : isOtherFormat_(std::move(isOtherFormat)) {
         setContent({std::string(bytes)});
     }
 
@@ -72,7 +72,7 @@ class LayerDetector {
         isText_ = formats::isPlainText(found_.content);
     }
 
-    bool (*const isOtherFormat_)(std::string_view);
+    const FormatTest isOtherFormat_;
     Detected found_;
     bool isProtobuf_ = false, isText_ = false;
 };
@@ -95,7 +95,7 @@ Sentence whyReadOnly(const Codec& codec, std::string_view bytes, const Decoded& 
 } // namespace
 
 Detected detect(std::string_view bytes, std::string_view path, const Assignment& assignment,
-                bool (*isOtherFormat)(std::string_view content)) {
+                const FormatTest& isOtherFormat) {
     Detected assigned = LayerDetector(bytes, isOtherFormat).run(path, assignment);
     if (assigned.isAssigned) return assigned;
     Detected guessed = LayerDetector(bytes, isOtherFormat).run(path, {});

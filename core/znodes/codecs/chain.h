@@ -7,6 +7,7 @@
 
 #include "codecs/codec.h"
 
+#include <functional>
 #include <memory>
 #include <optional>
 
@@ -39,10 +40,13 @@ struct Detected {
     bool isAssigned = false; // True if the assignment fits the value.
 };
 
+// Returns true if the caller recognises the content itself.
+using FormatTest = std::function<bool(std::string_view content)>;
+
 // Returns codecs that can decode the value. If the assigned codecs cannot, all layers are detected. Plain
 // text never gets a codec by guessing, and content for which `isOtherFormat` returns true gets no format.
 Detected detect(std::string_view bytes, std::string_view path, const Assignment& assignment = {},
-                bool (*isOtherFormat)(std::string_view content) = nullptr);
+                const FormatTest& isOtherFormat = {});
 
 // Returns true if decoding may take long even though the value is small.
 bool mayExpandGreatly(std::string_view bytes);

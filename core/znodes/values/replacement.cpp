@@ -1,18 +1,15 @@
 #include "values/replacement.h"
 
-#include "formats/escapes.h"
+#include "base/characters.h"
 #include "queries/search_scope.h"
 #include "subtrees/subtree_reading.h"
-#include "syntax/check.h"
-#include "syntax/json_text.h"
 #include "tree/path.h"
+#include "values/text_replacement.h"
 
 #include <algorithm>
 
 namespace zk::values {
 namespace {
-
-using matching::ReplacedText;
 
 // The content of a value, and the function that converts an edited text to the bytes to store.
 struct EditableValue {
@@ -20,13 +17,34 @@ struct EditableValue {
     std::function<Result<std::string>(const std::string& edited)> store;
 };
 
+Result<std::string> latin1FromUtf8(std::string_view text) {
+    std::string bytes;
+    while (!text.empty()) {
+        const Character character = firstCharacter(text);
+        if (character.code > 0xFF)
+            return Error{Errc::Malformed,
+                         Core::tr("the value is in ISO-8859-1, which lacks the character %1.",
+                                  std::string(text.substr(0, character.bytes)))};
+        bytes += static_cast<char>(character.code);
+        text.remove_prefix(character.bytes);
+    }
+    return bytes;
+}
+
 // Uses the codecs that every program has. `bytes` must outlive the result.
-EditableValue openWithoutCodecs(const std::string& bytes) {
+EditableValue openWithoutCodecs(const std::string& path, const std::string& bytes) {
     Unpacked value = unpack(bytes);
-    const auto store = [&bytes, packing = value.packing, mark = std::string(value.byteOrderMark)](
+    const bool isLatin1 = !value.content.isText && isLatin1Properties(value.content.bytes, path);
+    if (isLatin1) value.content = {utf8FromLatin1(value.content.bytes), true};
+
+    const auto store = [&bytes, isLatin1, packing = value.packing, mark = std::string(value.byteOrderMark)](
                            const std::string& edited) -> Result<std::string> {
-        if (unknownTrailerBytes(bytes, packing) == 0) return packed(mark + edited, packing, bytes);
-        return Error{Errc::Malformed, Core::tr("More data follows the compressed stream.")};
+        if (unknownTrailerBytes(bytes, packing) > 0)
+            return Error{Errc::Malformed, Core::tr("More data follows the compressed stream.")};
+
+        const Result<std::string> encoded = isLatin1 ? latin1FromUtf8(edited) : mark + edited;
+        if (!encoded) return encoded.error();
+        return packed(*encoded, packing, bytes);
     };
     return {std::move(value.content), store};
 }
@@ -37,17 +55,20 @@ struct ValueRewriter {
     const ReplaceOptions& options;
     std::vector<subtrees::Omission>& omissions;
     queries::SearchScope& scope;
+    SlowMatches slowMatches = {};
 
-    // Returns the znode's new bytes, or null if it is not to be written.
-    Buffer rewrite(const acts::Image& znode) const {
+    // Returns the znode's new bytes, or null if it is not to be written. Fails if the pattern is too slow to
+    // continue.
+    Result<Buffer> rewrite(const acts::Image& znode) {
         if (!znode.bytes || znode.bytes->empty()) {
             ++scope.searched;
-            return {};
+            return Buffer();
         }
 
         const Result<bool> hasMatch = search(znode);
+        if (!hasMatch && slowMatches.add(znode.bytes->size())) return hasMatch.error();
         if (!hasMatch) return omitUnsearched(znode, hasMatch.error().sentence(), false);
-        if (!*hasMatch) return {};
+        if (!*hasMatch) return Buffer();
 
         ++scope.searched;
         return rewriteMatches(znode, open(znode));
@@ -55,13 +76,16 @@ struct ValueRewriter {
 
     // Returns true if a search would find the value. Otherwise it records how much of it was searched.
     Result<bool> search(const acts::Image& znode) const {
-        const Content content =
+        Content content =
             contentOf(znode.path, znode.bytes.value(), options.encode ? options.decode : Decode());
+        if (!content.isText && isLatin1Properties(content.bytes, znode.path))
+            content = {utf8FromLatin1(content.bytes), true};
         const TextTest matches = [this](std::string_view text) { return replacer.matcher().matches(text); };
 
         Result<bool> result = testUnescaped(content.bytes, matches);
-        if (result && !*result)
-            if (const auto json = indented(content)) result = testUnescaped(json->indented, matches);
+        if (result && !*result && content.isText)
+            if (const auto json = displayedJson(content.bytes, options.layouts))
+                result = testUnescaped(json->text, matches);
         if (!result || *result) return result;
 
         if (content.problem)
@@ -73,14 +97,15 @@ struct ValueRewriter {
         return false;
     }
 
-    Buffer rewriteMatches(const acts::Image& znode, const EditableValue& value) const {
+    Result<Buffer> rewriteMatches(const acts::Image& znode, const EditableValue& value) {
         const std::string& text = value.content.bytes;
         if (!value.content.isText)
             return omitMatch(znode, Core::tr("it contains a match, but cannot be decoded as text."));
 
-        const Result<ReplacedText> replaced = replace(value.content);
+        const Result<TextReplacement> replaced = replaceInText(text, znode.path, replacer, options.layouts);
+        if (!replaced && slowMatches.add(text.size())) return replaced.error();
         if (!replaced) return omitMatch(znode, replaced.error().sentence());
-        if (hasEscapedMatch(value.content, replaced->count))
+        if (replaced->isIncomplete)
             return omitMatch(znode,
                              Core::tr("a match contains escape sequences. Replace its escaped form first."));
 
@@ -89,58 +114,20 @@ struct ValueRewriter {
         if (!bytes) return omitMatch(znode, bytes.error().sentence());
 
         scope.matches += replaced->count;
-        if (replaced->text == text) return {};
+        if (replaced->text == text) return Buffer();
         if (options.changed) options.changed(znode.path, text, replaced->text);
-        return std::move(*bytes);
+        return Buffer(std::move(*bytes));
     }
 
     // The value is decoded even if it looks like text, because a codec rule may apply to it.
     EditableValue open(const acts::Image& znode) const {
-        if (!options.decode || !options.encode) return openWithoutCodecs(znode.bytes.value());
+        if (!options.decode || !options.encode) return openWithoutCodecs(znode.path, znode.bytes.value());
 
         Content content = options.decode(znode.path, znode.bytes.value());
-        if (!content.isText || content.problem) return openWithoutCodecs(znode.bytes.value());
+        if (!content.isText || content.problem) return openWithoutCodecs(znode.path, znode.bytes.value());
         return {std::move(content), [this, &znode](const std::string& edited) {
                     return options.encode(znode.path, *znode.bytes, edited);
                 }};
-    }
-
-    std::optional<syntax::IndentedJson> indented(const Content& content) const {
-        if (!content.isText || options.layouts == Layouts::Stored) return {};
-        return syntax::indentLongLine(content.bytes);
-    }
-
-    // Prefers the indented text, as the editor does. An invalid result could not be stored on one line again,
-    // so in that case the stored text is used if it has a match.
-    Result<ReplacedText> replace(const Content& content) const {
-        const std::optional<syntax::IndentedJson> json = indented(content);
-        if (!json) return replacer.replace(content.bytes);
-
-        Result<ReplacedText> displayed = replacer.replace(json->indented);
-        if (!displayed) return displayed;
-        if (displayed->count == 0 || !canParse(displayed->text, syntax::Syntax::Json)) {
-            Result<ReplacedText> stored = replacer.replace(content.bytes);
-            if (displayed->count == 0 || !stored || stored->count > 0) return stored;
-        }
-
-        displayed->text = json->line.store(displayed->text);
-        return displayed;
-    }
-
-    // A search finds such a value, so it must not be ignored. The number of matches of a regular expression
-    // is not comparable, because unescaping adds line breaks.
-    bool hasEscapedMatch(const Content& content, std::size_t replacedCount) const {
-        if (replacer.matcher().pattern().isRegex && replacedCount > 0) return false;
-
-        const auto hasMoreMatches = [&](std::string_view form) {
-            if (form.size() == content.bytes.size()) return false; // This is the stored text itself.
-            const auto found = replacer.matcher().findAll(form, replacedCount + 1);
-            return found && found->size() > replacedCount;
-        };
-        const std::optional<syntax::IndentedJson> json =
-            replacedCount == 0 ? indented(content) : std::nullopt;
-        return formats::matchesValue(content.bytes, hasMoreMatches) ||
-               (json && formats::matchesValue(json->indented, hasMoreMatches));
     }
 
     Buffer omitMatch(const acts::Image& znode, const Sentence& reason) const {
@@ -176,13 +163,16 @@ Result<SubtreeReplacement> replaceInSubtrees(subtrees::SubtreeContents source,
     queries::SearchScope scope = scopeOfReading(source);
     plan::WriteRequest request;
     request.omissions = std::move(source.omissions);
-    const ValueRewriter rewriter{replacer, options, request.omissions, scope};
+    ValueRewriter rewriter{replacer, options, request.omissions, scope};
 
     plan::WantedZnodes writes;
     std::int64_t totalBytes = 0;
     for (acts::Image& znode : source.znodes) {
         if (scheduling::isStopped(options.stopped)) return acts::cancellation().error;
-        Buffer bytes = rewriter.rewrite(znode);
+        Result<Buffer> rewritten = rewriter.rewrite(znode);
+        if (!rewritten) return rewritten.error();
+
+        Buffer bytes = std::move(*rewritten);
         znode.bytes.reset();
         if (!bytes) continue;
 

@@ -10,7 +10,8 @@ namespace zk::values {
 
 // The options of replaceInSubtrees().
 struct ReplaceOptions {
-    // If either is null, only UTF-8 text is rewritten, which may be compressed with gzip, zlib or Snappy.
+    // If either is null, only UTF-8 text and properties in ISO 8859-1 are rewritten, which may be compressed
+    // with gzip, zlib or Snappy.
     Decode decode = {};
     Encode encode = {};
     Layouts layouts = Layouts::Stored; // Indented JSON takes precedence, and is stored on one line again.
@@ -29,8 +30,8 @@ struct SubtreeReplacement {
     Verdict verdict; // It states how many matches there are, and what was not searched.
 };
 
-// Computes the new values. Fails if they are too large, or if it is stopped. It blocks, and may be called on
-// any thread.
+// Computes the new values. Fails if they are too large, if the pattern is too slow (see SlowMatches), or if
+// it is stopped. It blocks, and may be called on any thread.
 Result<SubtreeReplacement> replaceInSubtrees(subtrees::SubtreeContents source,
                                              const matching::Replacer& replacer,
                                              const ReplaceOptions& options);

@@ -4,6 +4,7 @@
 
 #include "matching/matcher.h"
 #include "values/content.h"
+#include "values/displayed_text.h"
 
 namespace zk::values {
 
@@ -15,8 +16,6 @@ Result<bool> testName(std::string_view name, const TextTest& test);
 // Applies the test to a text as it is stored and with its escape sequences resolved, until one form matches.
 Result<bool> testUnescaped(std::string_view text, const TextTest& test);
 
-// The console displays long JSON that is stored on one line with indentation. The shell does not.
-enum class Layouts { Stored, StoredAndIndented };
 // Returns the layouts that the console must search. Text without white space matches both or neither.
 Layouts displayedLayoutsFor(const matching::Pattern& pattern);
 
@@ -24,6 +23,19 @@ Layouts displayedLayoutsFor(const matching::Pattern& pattern);
 enum class Sought { Ascii, OtherText };
 // Returns the kind of text that a pattern contains.
 Sought soughtBy(std::string_view pattern);
+
+// Decides when a search gives up on a regular expression that takes too long. A reasonable expression can do
+// that on a large value, so only short values count against it.
+class SlowMatches {
+  public:
+    // Records that matching has failed on a value of this many bytes. Returns true if the search should end.
+    bool add(std::size_t valueBytes) { return valueBytes <= kShortValueBytes && ++count_ >= kLimit; }
+
+    static constexpr std::size_t kShortValueBytes = 16 * 1024, kLimit = 3;
+
+  private:
+    std::size_t count_ = 0;
+};
 
 // The result of searching one value.
 struct ValueMatch {

@@ -60,16 +60,18 @@ std::vector<Review::Field> ReplaceReview::fields() {
 
 std::vector<Review::Option> ReplaceReview::options() {
     std::vector<Option> all = Review::options();
-    const auto add = [&](const char* name, const QString& label, bool& flag) {
-        const auto set = [this, &flag](bool on) {
-            flag = on;
+    const auto add = [&](const char* name, const QString& label, bool& flag, bool flagIfChecked) {
+        const auto set = [this, &flag, flagIfChecked](bool isChecked) {
+            flag = isChecked == flagIfChecked;
             Review::start();
         };
-        all.push_back({name, label, true, flag, set, true});
+        all.push_back({name, label, true, flag == flagIfChecked, set, true});
     };
-    add("ignoreCase", Review::tr("&Ignore case"), pattern_.ignoresCase);
-    add("wholeWord", Review::tr("Whole wor&d"), pattern_.matchesWholeWord);
-    add("regex", Review::tr("Regular e&xpression"), pattern_.isRegex);
+
+    // These are the options of the editor's FindBar, and none is checked at first there either.
+    add("matchCase", Review::tr("Match cas&e"), pattern_.ignoresCase, false);
+    add("wholeWord", Review::tr("Whole wor&d"), pattern_.matchesWholeWord, true);
+    add("regex", Review::tr("Rege&x"), pattern_.isRegex, true);
     return all;
 }
 

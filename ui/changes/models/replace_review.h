@@ -27,7 +27,7 @@ class ReplaceReview : public Review {
   private:
     void planReplacement(const zk::matching::Replacer& replacer);
 
-    zk::matching::Pattern pattern_;
+    zk::matching::Pattern pattern_{.text = {}, .ignoresCase = true};
     std::string newText_;
     zk::Verdict verdict_; // It states what was searched for the current plan.
     std::shared_ptr<const SubtreeContents> values_;

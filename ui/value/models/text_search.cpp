@@ -28,7 +28,7 @@ zk::Result<std::vector<TextRange>> findMatches(std::string_view text, const Text
     if (pattern.text.empty()) return std::vector<TextRange>();
     const auto matcher = zk::matching::Matcher::compile(pattern);
     if (!matcher) return matcher.error();
-    return matcher->findAll(text, limit);
+    return matcher->keepingEscapesWhole().findAll(text, limit);
 }
 
 zk::Result<ReplacedText> replaceMatches(std::string_view text, const TextPattern& pattern,

@@ -17,8 +17,8 @@ using zk::matching::ReplacedText;
 using TextPattern = zk::matching::Pattern;
 using TextRange = zk::matching::Range;
 
-// Returns the first `limit` matches. An empty pattern has none. Fails if the regular expression is invalid or
-// needs too much backtracking.
+// Returns the first `limit` of the matches that replaceMatches() would replace. An empty pattern has none.
+// Fails if the regular expression is invalid or needs too much backtracking.
 zk::Result<std::vector<TextRange>> findMatches(std::string_view text, const TextPattern& pattern,
                                                std::size_t limit);
 

@@ -57,10 +57,16 @@ const ViewedFormat* viewedFormatOf(std::string_view content) {
     return nullptr;
 }
 
+// Returns the encoding of a znode's text, or an empty string if its content is not text.
+std::string encodingAt(std::string_view path, std::string_view content) {
+    const std::string encoding = encodingOf(content);
+    return encoding.empty() && zk::values::isLatin1Properties(content, path) ? "ISO-8859-1" : encoding;
+}
+
 zk::codecs::Detected detectCodecs(std::string_view bytes, std::string_view path,
                                   const zk::codecs::Assignment& assignment = {}) {
-    return zk::codecs::detect(bytes, path, assignment, [](std::string_view content) {
-        return viewedFormatOf(content) != nullptr || !encodingOf(content).empty();
+    return zk::codecs::detect(bytes, path, assignment, [path](std::string_view content) {
+        return viewedFormatOf(content) != nullptr || !encodingAt(path, content).empty();
     });
 }
 
@@ -68,7 +74,7 @@ Reading readingOfDetected(const zk::codecs::Detected& detected, std::string_view
     Reading reading{detected.chain};
     reading.isSecret = zk::summary::isSecretZnode(path);
     if (reading.codecs.format != nullptr) return reading;
-    const std::string encoding = encodingOf(detected.content);
+    const std::string encoding = encodingAt(path, detected.content);
     const ViewedFormat* viewed = viewedFormatOf(detected.content);
     reading.face = viewed != nullptr ? viewed->face : encoding.empty() ? Face::Hex : Face::Text;
     if (encoding.empty()) return reading;
@@ -166,18 +172,14 @@ void ValueDocument::decodeText() {
 
 void ValueDocument::layOut() {
     if (reading_.syntax != Syntax::Json || reading_.asStored) return;
-    if (auto json = zk::syntax::indentLongLine(text_.text)) {
-        line_ = std::move(json->line);
-        laidOut_ = std::move(json->indented);
-    }
-    if (auto json = unescapeJson(text())) {
-        escapes_ = json->digits;
+    if (auto json = displayedJson(text_.text, zk::values::Layouts::StoredAndIndented)) {
+        conversion_ = std::move(json->conversion);
         laidOut_ = std::move(json->text);
     }
 }
 
 void ValueDocument::keepLayout(std::string text) {
-    if (!line_ || ofText(text).bytes != raw_) return;
+    if (!isLaidOut() || ofText(text).bytes != raw_) return;
     laidOut_ = std::move(text);
     scanText();
 }
@@ -198,14 +200,6 @@ BytesOrWhy ValueDocument::ofText(std::string_view text) const {
 zk::Buffer ValueDocument::ofContent(std::string_view content) const {
     if (content == content_ || !unpackProblem_.isEmpty()) return raw_;
     return encodeContent(content, raw_ ? std::string_view(*raw_) : std::string_view(), reading_.codecs);
-}
-
-std::string ValueDocument::storedText(std::string_view text) const {
-    return escapes_ ? escapeJson(storedLayout(text), *escapes_) : storedLayout(text);
-}
-
-std::string ValueDocument::storedLayout(std::string_view text) const {
-    return line_ ? line_->store(text) : std::string(text);
 }
 
 ValueDocument documentOf(const zk::Buffer& bytes, std::string_view path, const std::optional<Reading>& chosen,

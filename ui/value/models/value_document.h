@@ -9,10 +9,9 @@
 
 #include "codecs/chain.h"
 #include "formats/packing.h"
-#include "syntax/json_text.h"
-#include "ui/value/models/json_escapes.h"
 #include "ui/value/models/syntax_text.h"
 #include "ui/value/models/text_encoding.h"
+#include "values/displayed_text.h"
 
 namespace viv {
 
@@ -55,8 +54,8 @@ class ValueDocument {
     // Returns why a codec was not used although a rule or a magic number called for it. It is usually empty.
     const QString& notice() const { return notice_; }
     // In UTF-8, without a byte order mark.
-    const std::string& text() const { return line_ || escapes_ ? laidOut_ : text_.text; }
-    bool isLaidOut() const { return line_.has_value(); }
+    const std::string& text() const { return conversion_.changesText() ? laidOut_ : text_.text; }
+    bool isLaidOut() const { return conversion_.line.has_value(); }
     std::size_t longestLine() const { return longestLine_; } // of the text, in bytes
     // "JSON · gzip · GBK": what a summary says of it.
     const QString& words() const { return words_; }
@@ -75,9 +74,9 @@ class ValueDocument {
     BytesOrWhy ofText(std::string_view text) const;
     zk::Buffer ofContent(std::string_view content) const;
     // Returns the text in the layout in which it would be stored: on one line if isLaidOut().
-    std::string storedLayout(std::string_view text) const;
+    std::string storedLayout(std::string_view text) const { return conversion_.storedLayout(text); }
     // Returns the text as it would be stored: in its stored layout, and with the escapes that JSON had.
-    std::string storedText(std::string_view text) const;
+    std::string storedText(std::string_view text) const { return conversion_.storedText(text); }
 
   private:
     void decodeText();
@@ -89,8 +88,7 @@ class ValueDocument {
     std::string content_;
     Decoded text_;
     std::string laidOut_;        // the text, where it stands in one line
-    std::optional<zk::syntax::JsonLine> line_; // It describes that line.
-    std::optional<EscapeCase> escapes_;        // It is set if laidOut_ shows the characters of \u escapes.
+    zk::values::TextConversion conversion_; // It describes how laidOut_ differs from the stored text.
     QString unpackProblem_, textProblem_, notice_;
     // Found once, by whoever makes it: of a large value it takes long.
     QString words_;

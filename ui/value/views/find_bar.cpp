@@ -4,6 +4,7 @@
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/page_layout.h"
 #include "ui/common/views/style.h"
 #include "ui/value/views/code_editor.h"
 
@@ -18,6 +19,21 @@
 #include <algorithm>
 
 namespace viv {
+namespace {
+
+// Asks for one line, and wraps only if the page is too narrow for that.
+class FindOptionsRow : public PageRow {
+  public:
+    QSize sizeHint() const override {
+        QSize size = minimumSize();
+        size.setWidth(0);
+        for (int index = 0; index < count(); ++index)
+            size.rwidth() += itemAt(index)->sizeHint().width() + spacing();
+        return size;
+    }
+};
+
+} // namespace
 
 FindBar::FindBar(CodeEditor& editor, QWidget* parent)
     : QWidget(parent), editor_(editor), count_(new QLabel(this)), message_(new QLabel(this)) {
@@ -55,6 +71,9 @@ QLayout* FindBar::makeFindRow() {
     auto* before = button(QStringLiteral("\u2191"), tr("Previous match (Shift+F3)"));
     auto* next = button(QStringLiteral("\u2193"), tr("Next match (F3)"));
     matchCase_ = new QCheckBox(tr("Match cas&e"), this);
+    matchCase_->setObjectName(QStringLiteral("findMatchCase"));
+    wholeWord_ = new QCheckBox(tr("Wh&ole word"), this);
+    wholeWord_->setObjectName(QStringLiteral("findWholeWord"));
     expression_ = new QCheckBox(tr("Re&gex"), this);
     expression_->setObjectName(QStringLiteral("findExpression"));
     expression_->setToolTip(tr("Use a regular expression. In the replacement, $1 inserts its first group."));
@@ -68,14 +87,19 @@ QLayout* FindBar::makeFindRow() {
     connect(next, &QToolButton::clicked, this, [this] { goToMatch(Move::Next); });
     connect(close, &QToolButton::clicked, this, &FindBar::dismiss);
     connect(searchText_, &QLineEdit::textChanged, this, [this] { search(Move::Nearest); });
-    for (const QCheckBox* option : {matchCase_, expression_})
+    for (const QCheckBox* option : {matchCase_, wholeWord_, expression_})
         connect(option, &QCheckBox::toggled, this, [this] { search(Move::Nearest); });
+
+    auto* options = new FindOptionsRow;
+    for (QCheckBox* option : {matchCase_, wholeWord_, expression_})
+        options->addWidget(option);
 
     auto* row = new QHBoxLayout;
     row->addWidget(searchText_, 1);
-    for (QWidget* each :
-         std::initializer_list<QWidget*>{count_, before, next, matchCase_, expression_, close})
+    for (QWidget* each : std::initializer_list<QWidget*>{count_, before, next})
         row->addWidget(each);
+    row->addLayout(options);
+    row->addWidget(close);
     return row;
 }
 
@@ -131,7 +155,8 @@ void FindBar::setEditable(bool editable) {
 }
 
 TextPattern FindBar::pattern() const {
-    return {searchText_->text().toStdString(), expression_->isChecked(), !matchCase_->isChecked()};
+    return {searchText_->text().toStdString(), expression_->isChecked(), !matchCase_->isChecked(),
+            wholeWord_->isChecked()};
 }
 
 void FindBar::search(Move move) {

@@ -59,7 +59,7 @@ class FindBar : public QWidget {
     Move pendingMove_ = Move::None;                 // The move to make when the search has finished.
     int revision_ = 0;                              // Incremented whenever the editor's text changes.
     QLineEdit *searchText_ = nullptr, *replacement_ = nullptr;
-    QCheckBox *matchCase_ = nullptr, *expression_ = nullptr;
+    QCheckBox *matchCase_ = nullptr, *wholeWord_ = nullptr, *expression_ = nullptr;
     QPushButton *replaceOne_ = nullptr, *replaceAll_ = nullptr;
     QLabel *count_, *message_;
     QWidget* replaceRow_ = nullptr;

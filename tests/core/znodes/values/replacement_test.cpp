@@ -1,6 +1,11 @@
 #include "values/replacement.h"
 
+#include "tests/seeds.h"
+#include "values/text_replacement.h"
+
 #include <gtest/gtest.h>
+
+#include <random>
 
 namespace zk::values {
 namespace {
@@ -29,6 +34,71 @@ TEST(SubtreeReplacement, MatchesDisplayedAndStoredJsonAndKeepsItOnOneLine) {
     EXPECT_EQ(inConsole({R"(^.*"host".*$)", true}, ""), "\"max\":16}\n");
     EXPECT_EQ(inConsole({"db", true}, "\""), "\"host\":\"\"\",\"max\":16}\n");
     EXPECT_EQ(afterReplacing({R"("max": 16)"}, "x", Layouts::Stored), "unchanged");
+}
+
+// Each piece is a text as an application reads it, and as a program that writes only ASCII stores it.
+TEST(TextReplacement, ChangesWhatAnApplicationReadsAndNoOtherByte) {
+    const std::vector<std::pair<std::string, std::string>> pieces{{"退", R"(\u9000)"},
+                                                                  {"款", R"(\u6b3e)"},
+                                                                  {"😀", R"(\ud83d\ude00)"},
+                                                                  {"\u200b", R"(\u200b)"},
+                                                                  {"9000", "9000"},
+                                                                  {"200", "200"},
+                                                                  {"3e", "3e"},
+                                                                  {"u", "u"}};
+
+    zk::test::forEachSeed([&](std::uint64_t seed) {
+        std::mt19937_64 random(seed);
+        const auto pick = [&] { return pieces[random() % pieces.size()]; };
+        const auto [oldText, oldStored] = pick();
+        const bool isJson = random() % 2 == 0;
+
+        std::string stored = isJson ? R"({"a":")" : "a=", expected = stored;
+        std::size_t count = 0;
+        for (std::size_t left = random() % 40; left > 0; --left) {
+            const std::string piece = pick().second;
+            stored += piece;
+            expected += piece == oldStored ? "X" : piece;
+            count += piece == oldStored;
+        }
+        const std::string end = isJson ? "\"}\n" : "\n";
+
+        const auto replacer = matching::Replacer::compile({oldText, random() % 2 == 0}, "X").value();
+        const Layouts layouts = random() % 2 == 0 ? Layouts::Stored : Layouts::StoredAndIndented;
+        const TextReplacement result = replaceInText(stored + end, "/a", replacer, layouts).value();
+
+        // The editor shows the escapes of properties, and those of invisible characters.
+        const bool isHidden = oldText != oldStored && (!isJson || oldText == "\u200b");
+        EXPECT_EQ(result.isIncomplete, isHidden && count > 0) << oldText << " in " << stored;
+        EXPECT_EQ(result.text, (isHidden ? stored : expected) + end) << oldText;
+        EXPECT_EQ(result.count, isHidden ? 0 : count);
+    });
+}
+
+TextReplacement replaced(const char* stored, const matching::Pattern& pattern, const char* newText) {
+    return replaceInText(stored, "/a", matching::Replacer::compile(pattern, newText).value(), Layouts::Stored)
+        .value();
+}
+
+TEST(TextReplacement, EscapesNewCharactersLikeTheOthers) {
+    EXPECT_EQ(replaced(R"(["\u9000\u6B3E"])", {"款"}, "货").text, R"(["\u9000\u8D27"])");
+    EXPECT_EQ(replaced(R"(["\u9000\u6b3e"])", {R"(\u6b3e)"}, "x").text, R"(["\u9000x"])");
+}
+
+TEST(TextReplacement, ReportsAMatchThatAnEscapeHides) {
+    for (const char* stored : {"url=db1\\:3306\nhealth=db1:3306", R"(["db1:1","\"db1\\u003a2\""])"})
+        EXPECT_TRUE(replaced(stored, {R"(db1:\d+)", true}, "x").isIncomplete) << stored;
+
+    EXPECT_FALSE(replaced("url=db1\\:3306", {R"(db1(:\d+)?)", true}, "x").isIncomplete);
+    EXPECT_FALSE(replaced(R"(a=1\n2)", {"^", true}, "#").isIncomplete);
+}
+
+TEST(DisplayedText, RecognisesLatin1OnlyInProperties) {
+    EXPECT_TRUE(isLatin1Properties("owner=M\xFCller\nsize=Gr\xF6\xDFz", "/a"));
+    EXPECT_TRUE(isLatin1Properties("owner: M\xFCller", "/a.properties"));
+
+    for (const char* other : {"M\xFCller", "a=Müller", "a=\xD6\xD0", "a=x\xD6\xD0\xCE\xC4", "a=\x83\x65"})
+        EXPECT_FALSE(isLatin1Properties(other, "/a")) << other;
 }
 
 } // namespace

@@ -475,7 +475,7 @@ TEST_F(ShellAndWindow, ReplaceTheSameText) {
         reviewPart<QLineEdit>("oldText").setText(fromUtf8(oldText));
         reviewPart<QLineEdit>("newText").setText(QStringLiteral("w$1"));
         reviewPart<QCheckBox>("regex").setChecked(isRegex);
-        reviewPart<QCheckBox>("ignoreCase").setChecked(ignoresCase);
+        reviewPart<QCheckBox>("matchCase").setChecked(!ignoresCase);
         ASSERT_TRUE(applyReview("write"));
         expectEqualTrees();
     }

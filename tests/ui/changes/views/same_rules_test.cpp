@@ -40,7 +40,7 @@ class EveryRoute : public KeyboardWindow {
     void reviewReplacement(const std::string& root, const TextPattern& pattern, const std::string& newText) {
         openReview(tree(), std::make_unique<ReplaceReview>(*console->session(), std::vector{root}));
         reviewPart<QCheckBox>("regex").setChecked(pattern.isRegex);
-        reviewPart<QCheckBox>("ignoreCase").setChecked(pattern.ignoresCase);
+        reviewPart<QCheckBox>("matchCase").setChecked(!pattern.ignoresCase);
         reviewPart<QLineEdit>("newText").setText(fromUtf8(newText));
         reviewPart<QLineEdit>("oldText").setText(fromUtf8(pattern.text));
     }
