@@ -126,7 +126,9 @@ class ActionRules {
     // Undoing a write must not revert an ACL that was set afterwards, such as a new password.
     bool keepsLaterAcl(const Row& row) const {
         const auto* written = std::get_if<Versions>(&row.wanted->expected);
-        if (!plan_.isUndo || written == nullptr || hasUnfinishedAcl(row)) return false;
+        if (!plan_.isUndo || written == nullptr) return false;
+        if (!written->acl) return true; // The write was an edit, which changes only the value.
+        if (hasUnfinishedAcl(row)) return false;
         return !matches(Versions{.czxid = written->czxid, .acl = written->acl}, row.seen.revision);
     }
 

@@ -37,6 +37,8 @@ Sentence describe(Caution caution) {
     case Caution::ChangedOnBothSides: return Core::tr("it has changed both on the server and in the folder");
     case Caution::EditedFile:
         return Core::tr("its file may have local edits, which overwriting would destroy");
+    case Caution::StricterAcl:
+        return Core::tr("it has its own ACL, which is stricter than that of the subtree's root");
     }
     return {};
 }

@@ -61,6 +61,23 @@ void deselectDoubtfulChanges(Plan& plan) {
     deselectUnneededAncestors(plan);
 }
 
+// An ephemeral znode can be restored only for the session that owned it.
+bool belongsToOtherSession(const Wanted& wanted, SessionId session) {
+    return wanted.lifetime.mode == jute::CreateMode::Ephemeral && wanted.lifetime.owner != session;
+}
+
+// Since a value was written, its znode may have expired, or its ACL may have admitted further readers.
+void withholdUnfaithfulUndos(Plan& plan) {
+    for (Row& row : plan.rows) {
+        if (row.goal != Goal::Write) continue;
+        if (row.action == Action::Create && belongsToOtherSession(*row.wanted, plan.session))
+            row.exclusion = Skip::Ephemeral;
+        if (row.widening == Widening::ExposesValue || row.widening == Widening::NewReaders)
+            row.selected = false;
+    }
+    evaluate(plan);
+}
+
 } // namespace
 
 WriteRequest requestToWrite(subtrees::SubtreeContents source, const std::vector<std::string>& targets,
@@ -154,6 +171,21 @@ void planAcl(client::Client& client, std::vector<std::string> roots, const Acl& 
     Planner::run(client, std::move(request), std::move(options), std::move(done));
 }
 
+void deselectStricterAcls(Plan& plan) {
+    // For each row, this is the current ACL of the root of its subtree.
+    std::vector<const Acl*> rootAcls;
+    for (Row& row : plan.rows) {
+        const bool isRoot = row.parent == Row::kNoParent || plan.rows[row.parent].goal != Goal::SetAcl;
+        const Acl* const rootAcl = rootAcls.emplace_back(isRoot ? row.seen.acl : rootAcls[row.parent]);
+        if (row.widening == Widening::None || row.seen.acl == nullptr || rootAcl == nullptr) continue;
+        if (row.seen.acl == rootAcl || !grantsMore(*rootAcl, *row.seen.acl)) continue;
+
+        row.caution = Caution::StricterAcl;
+        row.selected = false;
+    }
+    evaluate(plan);
+}
+
 void findMissedAcls(client::Client& client, std::shared_ptr<const Plan> applied, scheduling::Stopped stopped,
                     acts::OnFinished<MissedAcls> done) {
     std::vector<std::string> roots;
@@ -190,15 +222,17 @@ void planUndo(client::Client& client, SharedWanted previous, PlanningOptions opt
     Planner::Request request = requestFor(std::move(previous));
     request.plan.isUndo = true;
 
-    // An ephemeral znode can be restored only for the session that owned it.
     const SessionId session = client.status().session;
-    for (Row& row : request.plan.rows) {
-        const Lifetime& lifetime = row.wanted->lifetime;
-        const bool isRecreated = std::holds_alternative<Missing>(row.wanted->expected);
-        const bool hasOtherOwner = lifetime.mode == jute::CreateMode::Ephemeral && lifetime.owner != session;
-        if (isRecreated && hasOtherOwner) row.exclusion = Skip::Ephemeral;
-    }
-    Planner::run(client, std::move(request), std::move(options), std::move(done));
+    for (Row& row : request.plan.rows)
+        if (std::holds_alternative<Missing>(row.wanted->expected) &&
+            belongsToOtherSession(*row.wanted, session))
+            row.exclusion = Skip::Ephemeral;
+
+    Planner::run(client, std::move(request), std::move(options),
+                 [done = std::move(done)](acts::OrFailure<Plan> plan) {
+                     if (plan) withholdUnfaithfulUndos(*plan);
+                     done(std::move(plan));
+                 });
 }
 
 void planIntents(client::Client& client, SharedWanted intents, PlanningOptions options, OnPlan done) {

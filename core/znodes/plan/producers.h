@@ -82,6 +82,10 @@ struct MissedAcls {
 void findMissedAcls(client::Client& client, std::shared_ptr<const Plan> applied, scheduling::Stopped stopped,
                     acts::OnFinished<MissedAcls> done);
 
+// In a plan of planAcl(), deselects each descendant that has a stricter ACL than its root, if the new ACL
+// would grant more than that one. Somebody has protected such a znode deliberately.
+void deselectStricterAcls(Plan& plan);
+
 // Plans to give each znode its previous state; see reversalOf() in undo_record.h. A znode that has changed
 // again since gets Caution::Changed.
 void planUndo(client::Client& client, SharedWanted previous, PlanningOptions options, OnPlan done);

@@ -32,7 +32,8 @@ enum class Caution : std::uint8_t {
     SequenceCollision, // It has a sequential name, but may be unrelated to the source of that name.
     ChangedOnServer,   // Only the server's side has changed since a folder was last in step with it.
     ChangedOnBothSides,
-    EditedFile, // A download would overwrite a file whose contents have never been on the server.
+    EditedFile,  // A download would overwrite a file whose contents have never been on the server.
+    StricterAcl, // A recursive change would widen an ACL that is stricter than that of the subtree's root.
 };
 
 // How applying a row gives somebody access.

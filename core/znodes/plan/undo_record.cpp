@@ -40,6 +40,12 @@ WantedZnodes reversalOf(RecordKind kind, acts::Images before) {
     return previous;
 }
 
+WantedZnodes reversalOfEdit(acts::Image before, Zxid czxid, std::int32_t left) {
+    WantedZnodes previous = writesOf({std::move(before)});
+    previous.front().expected = Versions{czxid, left};
+    return previous;
+}
+
 acts::Image intentOf(const Row& row) {
     acts::Image intent = subtrees::placeholderAt(row.path);
     if (row.action == Action::Create || row.setsAcl()) intent.acl = *row.acl;

@@ -42,6 +42,10 @@ enum class RecordKind {
 // Returns what restores the images of an UndoRecord, for planUndo().
 WantedZnodes reversalOf(RecordKind kind, acts::Images before);
 
+// Returns what restores the state of a znode before an edit of its value. `left` is the version that the edit
+// has left. An existing znode keeps its ACL. The image's ACL is empty if it is unknown.
+WantedZnodes reversalOfEdit(acts::Image before, Zxid czxid, std::int32_t left);
+
 // Returns an image that describes the action of a row, for the log of an operation.
 acts::Image intentOf(const Row& row);
 // Converts the results of intentOf() back, for planIntents(). `seen` has the revision of each value that the

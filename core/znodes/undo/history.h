@@ -36,7 +36,9 @@ struct Change {
     std::vector<std::string> roots;
     std::size_t count = 1;                  // The number of znodes.
     std::shared_ptr<acts::Images> before{}; // The previous znodes. Null if none existed or none are kept.
-    // `left` is the version after a Set or Create. `stoodOn` is the version before a Set.
+    // The image of a Set has the previous value, the ACL, and the stat after the change. Earlier releases
+    // stored only the value. `left` is the version after a Set or Create. `stoodOn` is the version before a
+    // Set.
     Mark left{}, stoodOn{};
     std::optional<subtrees::QuotaLimits> quotaBefore{}, quotaAfter{};
     std::string movedTo{}; // If this change removed the source of a move, this is the target path.

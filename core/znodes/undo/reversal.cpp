@@ -10,7 +10,8 @@ static plan::WantedZnodes previousStatesOf(const Change& change) {
 
     switch (change.kind) {
     case Change::Kind::Create: return {{.path = path, .goal = plan::Goal::Delete, .expected = left}};
-    case Change::Kind::Set: return {{.path = path, .value = change.before->front().bytes, .expected = left}};
+    case Change::Kind::Set:
+        return plan::reversalOfEdit(change.before->front(), change.left.czxid, change.left.version);
     case Change::Kind::Acl: return plan::reversalOf(plan::RecordKind::Acls, *change.before);
     case Change::Kind::Delete: return plan::reversalOf(plan::RecordKind::Deletions, *change.before);
     default: return plan::reversalOf(plan::RecordKind::Writes, *change.before);

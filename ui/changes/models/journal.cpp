@@ -124,10 +124,11 @@ void Journal::show(const Entry& entry) {
     Q_EMIT dataChanged(index(row, 0), index(row, ColumnCount - 1));
 }
 
-void Journal::wrote(const std::string& path, zk::Buffer before, const Stat& after) {
+void Journal::wrote(const std::string& path, zk::Buffer before, const Stat& after,
+                    std::vector<zk::jute::Acl> acl) {
     add({.kind = Kind::Set,
          .roots = {path},
-         .before = std::make_shared<Images>(Images{{path, std::move(before), {}, {}}}),
+         .before = std::make_shared<Images>(Images{{path, std::move(before), std::move(acl), after}}),
          .left = {after.czxid, after.version},
          .stoodOn = {after.czxid, after.version - 1}});
 }

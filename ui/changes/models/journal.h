@@ -45,7 +45,9 @@ class Journal : public TableModel {
     const Session& session() const { return session_; }
 
     // What has been done: what was there before, and the znode's stat since.
-    void wrote(const std::string& path, zk::Buffer before, const zk::jute::Stat& after);
+    // `acl` is the ACL that protected the previous value. It is empty if it is unknown.
+    void wrote(const std::string& path, zk::Buffer before, const zk::jute::Stat& after,
+               std::vector<zk::jute::Acl> acl = {});
     void created(const std::string& path, const zk::jute::Stat& after);
     // Like created(), for a command that has already created the ancestors that the change with this id lists.
     // One new change replaces that one.

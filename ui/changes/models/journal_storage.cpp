@@ -43,7 +43,7 @@ void Journal::stopStoring() {
 int Journal::onlyCopies() const {
     return int(std::ranges::count_if(entries_, [this](const Entry& entry) {
         if ((folder_ && !entry.unsaved) || !entry.before || entry.stage == Stage::Undone) return false;
-        // A Set saves the old value without an ACL, so isAbsent() would mistake it for a missing znode.
+        // The ACL of a Set may be unknown, and isAbsent() would then mistake it for a missing znode.
         return entry.kind == Kind::Set || !std::ranges::all_of(*entry.before, &Image::isAbsent);
     }));
 }

@@ -224,7 +224,7 @@ void Journal::addUndo(const Entry& undone, std::size_t count, Images changed) {
     else if (isSingle && changed.front().isAbsent() && !zk::undo::isRemoval(undone))
         created(changed.front().path, changed.front().stat);
     else if (isSingle && undone.kind == Kind::Set)
-        wrote(changed.front().path, changed.front().bytes, changed.front().stat);
+        wrote(changed.front().path, changed.front().bytes, changed.front().stat, changed.front().acl);
     else
         wroteBranch(roots, count, std::move(changed));
 }

@@ -194,7 +194,7 @@ void PendingChanges::enter(const std::vector<std::string>& paths, const Images& 
     else if (znode.isAbsent())
         journal.created(znode.path, znode.stat);
     else
-        journal.wrote(znode.path, znode.bytes, znode.stat);
+        journal.wrote(znode.path, znode.bytes, znode.stat, znode.acl);
 }
 
 std::pair<zk::Buffer, zk::Buffer> PendingChanges::values(int row) const {

@@ -49,6 +49,12 @@ void RecordingClient::createTtl(std::string path, zk::Buffer data, Acls acl, zk:
 void RecordingClient::setData(std::string path, zk::Buffer data, std::int32_t version, Done<Stat> done) {
     if (isReserved(client_.status().chroot, path))
         return client_.setData(std::move(path), std::move(data), version, std::move(done));
+
+    // The responses arrive in this order, so the ACL is known when the value arrives.
+    const auto acl = std::make_shared<Acls>();
+    client_.getAcl(path, [acl](const zk::Result<AclAndStat>& read) {
+        if (read) *acl = read->acl;
+    });
     client_.getData(path, {}, [=, &client = client_, record = record_](const zk::Result<Data>& before) {
         if (wasInterrupted(before)) return done(before.error());
         client.setData(path, data, version, [=](const zk::Result<Stat>& after) {
@@ -56,7 +62,7 @@ void RecordingClient::setData(std::string path, zk::Buffer data, std::int32_t ve
                 before->stat.version + 1 == after->version)
                 record([=](Session& session) {
                     SeenVersions::of(session).record(SeenVersions::Part::Value, path, *after);
-                    Journal::of(session).wrote(path, before->bytes, *after);
+                    Journal::of(session).wrote(path, before->bytes, *after, *acl);
                 });
             done(after);
         });

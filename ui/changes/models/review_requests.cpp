@@ -42,7 +42,10 @@ ReviewRequest undoRequest(int id, const zk::undo::Change& change) {
 
     const bool onlyCreated = change.kind == Journal::Kind::Create || change.kind == Journal::Kind::Restore ||
                              change.origin.kind == zk::undo::Origin::Kind::Create || isRestoration(change);
-    if (change.kind == Journal::Kind::Acl) {
+    if (change.kind == Journal::Kind::Set && change.before && change.before->front().acl.empty()) {
+        request.warning = Review::tr("The history does not record the ACL that protected the previous value. "
+                                     "Check who will be able to read it.");
+    } else if (change.kind == Journal::Kind::Acl) {
         request.title = Review::tr("Restore the previous ACLs of %1");
     } else if (change.kind == Journal::Kind::Delete) {
         request.title = Review::tr("Restore %1");

@@ -50,7 +50,8 @@ QString blockedRowsText(const ReviewModel& model) {
 QString conflictsText(const Review& review) {
     const plan::Plan& shown = review.plan();
     const auto isConflict = [](const plan::Row& row) {
-        return row.isApplied() && row.caution != plan::Caution::None;
+        return row.isApplied() && row.caution != plan::Caution::None &&
+               row.caution != plan::Caution::StricterAcl;
     };
     const auto conflicts = std::size_t(std::ranges::count_if(shown.rows, isConflict));
 

@@ -70,6 +70,14 @@ class Cell : public RemoteUser {
     }
     Plan undoDeletion() { return plan(undoing(shared({source_}), RecordKind::Deletions)); }
 
+    Plan undoEdit() {
+        const Revision left = seen_ == Revision() ? revisionOf(source_.stat) : seen_;
+        const auto previous =
+            std::make_shared<const WantedZnodes>(reversalOfEdit(source_, left.czxid, left.version));
+        return plan(
+            [previous](client::Client& client, const OnPlan& done) { planUndo(client, previous, {}, done); });
+    }
+
     // Applies a move, and returns true if it would then delete its source.
     bool deletesSourceAfter(const Plan& written) {
         Plan deletion = plan(deletingExactly(read("/source").znodes));
@@ -107,6 +115,7 @@ const Answers kDelete{"skip: vanished", "delete", "delete", "delete", "skip: unr
 const Answers kExtra{"no row", "(delete)", "(delete)", "skip: ephemeral", "skip: unreadable", "(delete)"};
 const Answers kUndo{"create",          "nothing",          "(change), changed",
                     "skip: ephemeral", "skip: unreadable", "nothing"};
+const Answers kUndoEdit{"(create), changed", "nothing", "change", "nothing", "skip: unreadable", "nothing"};
 const Answers kUnlisted{"no row", "no row", "no row", "no row", "no row", "no row"};
 
 Answers ifMissing(const std::string& answer, Answers others) {
@@ -131,6 +140,8 @@ const Line kTable[] = {
       "delete, may fail"}},
     {"delete an extra", &Cell::removeExtra, kExtra, kExtra, kUnlisted},
     {"undo a deletion", &Cell::undoDeletion, kUndo, kUndo, ifMissing("create, may fail", kUndo)},
+    {"undo an edit", &Cell::undoEdit, kUndoEdit, kUndoEdit,
+     ifMissing("(create), changed, may fail", kUndoEdit)},
 };
 
 TEST(PlanGoals, EveryCellHasItsAnswer) {
@@ -169,6 +180,45 @@ TEST(PlanGoals, AZnodeThatIsBothSourceAndDestinationRemainsInAnyChroot) {
         EXPECT_FALSE(findRow(deletion, "/a/b")->isApplied()) << chroot;
         EXPECT_TRUE(findRow(deletion, "/a/b/b")->isApplied()) << chroot;
     }
+}
+
+// Another client changes the ACL of an edited znode, or deletes it, or recreates it.
+TEST(PlanGoals, UndoingAnEditNeverExposesTheValueOrChangesTheType) {
+    enum Event { GetsAcl, IsDeleted, IsRecreated };
+    const Acl wider{kLocalAcl.front(), kForeignAcl.front()};
+
+    for (const jute::CreateMode mode : {jute::CreateMode::Persistent, jute::CreateMode::Ephemeral})
+        for (const Event event : {GetsAcl, IsDeleted, IsRecreated})
+            for (const Acl& laterAcl : {kLocalAcl, wider, jute::openAcl()}) {
+                RemoteUser user;
+                user.create("/z", "public", mode);
+                const jute::Stat edited = user.find("/z")->stat();
+                user.asOther([&](client::Client& client) {
+                    if (event == GetsAcl) return client.setAcl("/z", laterAcl, -1, {});
+                    client.remove("/z", -1, {});
+                    if (event == IsRecreated)
+                        client.create("/z", "other", laterAcl, jute::CreateMode::Persistent, {});
+                });
+
+                const auto previous = std::make_shared<const WantedZnodes>(
+                    reversalOfEdit({"/z", "secret", kLocalAcl, edited}, edited.czxid, edited.version));
+                Plan planned = user.plan([&](client::Client& client, const OnPlan& done) {
+                    planUndo(client, previous, {}, done);
+                });
+                const Row& row = planned.rows.back();
+                const bool exposes = event != IsDeleted && laterAcl != kLocalAcl;
+                EXPECT_EQ(row.widening != Widening::None, exposes);
+                EXPECT_EQ(row.isApplied(), event == GetsAcl && !exposes);
+
+                selectAll(planned);
+                user.perform(planned);
+                const tree::Znode* const restored = user.find("/z");
+                ASSERT_EQ(restored == nullptr, event == IsDeleted && mode == jute::CreateMode::Ephemeral);
+                if (restored == nullptr) continue;
+                EXPECT_EQ(user.values("/z").at(""), "secret");
+                EXPECT_EQ(user.world.node(1)->tree().acl(*restored),
+                          event == IsDeleted ? kLocalAcl : laterAcl);
+            }
 }
 
 } // namespace
