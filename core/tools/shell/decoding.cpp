@@ -23,7 +23,7 @@ std::string invalidValueWarning(const std::string& path, const Sentence& problem
 
 std::string warningForWrite(const Environment& environment, const std::string& path, const Buffer* before,
                             const Buffer& after) {
-    const Sentence problem = values::checkSyntax(path, before, after, contentDecoder(environment));
+    const Sentence problem = values::checkValue(path, before, after, contentDecoder(environment));
     return problem ? invalidValueWarning(path, problem) : std::string();
 }
 

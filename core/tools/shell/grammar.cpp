@@ -301,8 +301,6 @@ Result<Command> withCheckedArguments(Command command) {
     if ((spec.verb == Verb::Create || spec.verb == Verb::Set) && arguments.size() > 1 &&
         !checkUtf8(arguments[1]))
         command.notice = Core::tr("Warning: The data is not valid UTF-8. Its bytes are used unchanged.");
-    if (writesMask(command))
-        command.notice = Core::tr("Warning: The data contains the mask *** in place of a secret.");
     if (writesPlainPassword(command))
         command.notice = Core::tr("Warning: The digest ACL seems to contain a password instead of its hash. "
                                   "That exposes the password, and grants no access. Use addauth and the ACL "

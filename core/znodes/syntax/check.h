@@ -1,6 +1,6 @@
 // Checks whether a usual loader accepts JSON, XML, YAML or properties with the intended structure. Every
-// operation that writes a value applies the rule in newFaultOf(). The functions accept any UTF-8 text without
-// a byte order mark, and may be called on any thread.
+// write applies the rule in newFaultOf(), through values/validity.h. The functions accept any UTF-8 text
+// without a byte order mark, and may be called on any thread.
 #pragma once
 
 #include "syntax/structured_text.h"

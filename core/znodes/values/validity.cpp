@@ -75,10 +75,10 @@ std::optional<std::size_t> maskedLineOf(const std::string& path, const Buffer* b
 }
 
 // Returns the line of the first marker that Git leaves in a file with an unresolved merge conflict.
-std::optional<std::size_t> conflictLineOf(const Buffer* bytes) {
+std::optional<std::size_t> conflictLineOf(const std::string& path, const Buffer* bytes) {
     if (bytes == nullptr || !*bytes) return {};
 
-    const std::string text = "\n" + **bytes;
+    const std::string text = "\n" + contentOf(path, **bytes, {}).bytes;
     const std::size_t start = text.find("\n<<<<<<< ");
     if (text.find("\n>>>>>>> ", start) == std::string::npos) return {};
     return 1 + std::ranges::count(std::string_view(text).substr(0, start), '\n');
@@ -107,13 +107,31 @@ std::string_view trailerOf(const std::string& bytes) {
     return std::string_view(bytes).substr(bytes.size() - unknownTrailerBytes(bytes, packing));
 }
 
+// GBK and ISO 8859-1 include ASCII, so removing the last other character does not change the encoding.
+bool keepsEncodingAsAscii(const Unpacked& before, const Unpacked& after) {
+    const bool isAscii =
+        after.content.isText && after.byteOrderMark.empty() &&
+        std::ranges::all_of(after.content.bytes, [](unsigned char byte) { return byte < 0x80; });
+    return isAscii && before.packing == after.packing && mayBeTextInUnknownEncoding(before.content);
+}
+
+// Returns true if the value looks neither like text nor compressed.
+bool isPlainlyBinary(const std::string& path, const std::string& bytes) {
+    const Content content = contentOf(path, bytes, {});
+    return !content.isText && !content.problem && content.bytes == bytes &&
+           !mayBeTextInUnknownEncoding(content);
+}
+
 // A review compares decoded texts, so it does not show that a value is stored in another form.
 Sentence encodingChange(const std::string& path, const std::string& before, const std::string& after,
                         const Decode& decode) {
     if (before.empty() || after.empty()) return {};
 
+    // Binary formats are not distinguished, and the shell would start a process to decode each value.
+    if (isPlainlyBinary(path, before) && isPlainlyBinary(path, after)) return {};
+
     const Sentence oldForm = storedFormOf(path, before, decode), newForm = storedFormOf(path, after, decode);
-    if (oldForm && newForm && oldForm != newForm)
+    if (oldForm && newForm && oldForm != newForm && !keepsEncodingAsAscii(unpack(before), unpack(after)))
         return Core::tr("The encoding changes from %1 to %2.", oldForm, newForm);
 
     const bool hasUnknownEncoding = !oldForm && contentOf(path, before, {}).problem;
@@ -125,44 +143,76 @@ Sentence encodingChange(const std::string& path, const std::string& before, cons
     return {};
 }
 
-} // namespace
-
-std::optional<syntax::Fault> newDeclarationFault(const Buffer* before, const Buffer& after) {
-    const std::optional<syntax::Fault> fault = declarationFaultOf(&after);
-    return fault && !declarationFaultOf(before) ? fault : std::nullopt;
+// A failed command such as `envsubst > file` leaves an empty file, which is valid YAML and valid properties.
+bool losesAllSettings(const EditedText& text) {
+    const auto isBlank = [](std::string_view value) {
+        return value.find_first_not_of(" \t\r\n") == std::string_view::npos;
+    };
+    return isBlank(text.after) && !isBlank(text.before);
 }
 
-Sentence checkSyntax(const std::string& path, const Buffer* before, const Buffer& after,
-                     const Decode& decode) {
-    if (before != nullptr && *before == after) return {};
+// `fault` is one that was found while the text was decoded.
+std::optional<ValueProblem> problemOfText(const EditedText& text, const Buffer* before, const Buffer& after,
+                                          std::optional<syntax::Fault> fault = {}) {
+    if (text.syntax == syntax::Syntax::Plain) return {};
 
+    if (!fault) fault = newFaultOf(text.before, text.after, text.syntax);
+    if (!fault && !declarationFaultOf(before)) fault = declarationFaultOf(&after);
+    if (fault)
+        return ValueProblem{
+            ValueProblem::Kind::Syntax,
+            Core::tr("The new value is not valid %1. %2", displayName(text.syntax), describe(*fault)), fault};
+
+    if (!losesAllSettings(text)) return {};
+    return ValueProblem{ValueProblem::Kind::Empty,
+                        Core::tr("The new value is empty, so all settings of the current one are lost.")};
+}
+
+// The znode's name, or else its old value, determines the syntax.
+std::optional<ValueProblem> problemOfStoredText(const std::string& path, const Buffer* before,
+                                                const Buffer& after, const Decode& decode) {
     const CheckedText oldValue = textToCheck(path, before, decode).value_or(CheckedText());
     const syntax::Syntax expected = syntax::syntaxOf(oldValue.text, path);
     if (expected == syntax::Syntax::Plain) return {};
 
     const std::optional<CheckedText> newValue = textToCheck(path, &after, decode);
     if (!newValue) return {};
+    return problemOfText({oldValue.text, newValue->text, expected}, before, after,
+                         newEncodingFault(oldValue, *newValue, expected));
+}
 
-    std::optional<syntax::Fault> fault = newEncodingFault(oldValue, *newValue, expected);
-    if (!fault) fault = newFaultOf(oldValue.text, newValue->text, expected);
-    if (!fault) fault = newDeclarationFault(before, after);
-    if (!fault) return {};
-    return Core::tr("The new value is not valid %1. %2", displayName(expected), describe(*fault));
+} // namespace
+
+std::vector<ValueProblem> problemsOfValue(const std::string& path, const Buffer* before, const Buffer& after,
+                                          const Decode& decode, const std::optional<EditedText>& edited) {
+    using Kind = ValueProblem::Kind;
+    std::vector<ValueProblem> problems;
+    if (before != nullptr && *before == after) return problems;
+
+    if (const auto line = maskedLineOf(path, &after); line && !maskedLineOf(path, before))
+        problems.push_back(
+            {Kind::Mask, Core::tr("Line %1 of the new value has the mask *** in place of a secret.", *line)});
+
+    if (const auto line = conflictLineOf(path, &after); line && !conflictLineOf(path, before))
+        problems.push_back(
+            {Kind::Conflict,
+             Core::tr("Line %1 of the new value starts an unresolved merge conflict.", *line)});
+
+    if (auto problem =
+            edited ? problemOfText(*edited, before, after) : problemOfStoredText(path, before, after, decode))
+        problems.push_back(std::move(*problem));
+
+    const bool mayChangeEncoding =
+        before != nullptr && *before && after && !(edited && edited->keepsEncoding);
+    if (Sentence change = mayChangeEncoding ? encodingChange(path, **before, *after, decode) : Sentence())
+        problems.push_back({Kind::Encoding, std::move(change)});
+    return problems;
 }
 
 Sentence checkValue(const std::string& path, const Buffer* before, const Buffer& after,
                     const Decode& decode) {
-    const std::optional<std::size_t> line = maskedLineOf(path, &after);
-    if (line && !maskedLineOf(path, before))
-        return Core::tr("Line %1 of the new value has the mask *** in place of a secret.", *line);
-
-    const std::optional<std::size_t> conflict = conflictLineOf(&after);
-    if (conflict && !conflictLineOf(before))
-        return Core::tr("Line %1 of the new value starts an unresolved merge conflict.", *conflict);
-
-    if (Sentence fault = checkSyntax(path, before, after, decode)) return fault;
-    const bool replacesValue = before != nullptr && *before && after;
-    return replacesValue ? encodingChange(path, **before, *after, decode) : Sentence();
+    const std::vector<ValueProblem> problems = problemsOfValue(path, before, after, decode);
+    return problems.empty() ? Sentence() : problems.front().message;
 }
 
 } // namespace zk::values

@@ -1,5 +1,5 @@
-// Checks a value before it is written, for reviews and the shell. The functions may block, and may be called
-// on any thread.
+// The one check of a value before it is written. Save, Create, reviews and the shell all call it. The
+// functions may block, and may be called on any thread.
 #pragma once
 
 #include "base/bytes.h"
@@ -8,18 +8,36 @@
 
 namespace zk::values {
 
-// Returns a fault if the new value is XML in UTF-8 that declares another encoding, so that a parser would
-// misread its characters. Returns nothing if that is also true of `before`, which is null for a new znode.
-std::optional<syntax::Fault> newDeclarationFault(const Buffer* before, const Buffer& after);
+// Something that is probably wrong with a new value, and was not wrong with the old one.
+struct ValueProblem {
+    enum class Kind {
+        Mask,     // It has the mask in place of a secret.
+        Conflict, // It has Git's conflict markers.
+        Syntax,   // It is not valid in the syntax of the znode's name or old value.
+        Empty,    // It is empty, but the old value had settings.
+        Encoding, // It is stored in another encoding or compression.
+    };
 
-// Applies syntax/check.h and newDeclarationFault(). Returns a message such as "The new value is not valid
-// JSON. Line 1, column 7: ...", or an empty one. `before` is null for a new znode. The znode's name, or else
-// its old value, determines the syntax. A compressed value that cannot be decoded is not checked.
-Sentence checkSyntax(const std::string& path, const Buffer* before, const Buffer& after,
-                     const Decode& decode);
+    Kind kind;
+    Sentence message;                        // For example, "The new value is not valid JSON. Line 1, ...".
+    std::optional<syntax::Fault> fault = {}; // It is set for Kind::Syntax.
+};
 
-// Like checkSyntax(), but also reports a value that newly has the mask in place of a secret or Git's
-// conflict markers, or that changes the encoding or compression of a text.
+// Both values as the editor shows them, and the syntax in which it reads them. With these texts, the position
+// of a fault is the one on the screen.
+struct EditedText {
+    std::string_view before, after;
+    syntax::Syntax syntax = syntax::Syntax::Plain;
+    bool keepsEncoding =
+        false; // True if the editor has encoded the new text in the way that it read the old one.
+};
+
+// Returns the problems in the order of their kinds. `before` is null for a new znode. The syntax of a
+// compressed value that cannot be decoded is not checked.
+std::vector<ValueProblem> problemsOfValue(const std::string& path, const Buffer* before, const Buffer& after,
+                                          const Decode& decode, const std::optional<EditedText>& edited = {});
+
+// Returns the message of the first of those problems, or an empty sentence.
 Sentence checkValue(const std::string& path, const Buffer* before, const Buffer& after, const Decode& decode);
 
 } // namespace zk::values

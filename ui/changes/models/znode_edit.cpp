@@ -10,7 +10,6 @@
 #include "ui/value/models/hex_text.h"
 #include "ui/value/models/value_merge.h"
 #include "ui/value/models/view_choices.h"
-#include "values/validity.h"
 
 #include <algorithm>
 
@@ -30,36 +29,23 @@ static BytesOrWhy bytesOf(const ValueDocument& document, const ZnodeEdit::Text& 
     return {document.ofContent(*typed).value_or(""), {}};
 }
 
-// Returns the first syntax error that the edit adds to `base`. The edit may have been typed as text or in
-// hex, or loaded from a file. `bytes` is its result.
-static std::optional<Fault> newFaultOfEdit(const ValueDocument& document, const ZnodeEdit::Text& typed,
-                                           const zk::Buffer& base, const zk::Buffer& bytes) {
-    const Reading& reading = document.reading();
-    if (reading.syntax == Syntax::Plain || reading.codecs.format != nullptr) return {};
-
-    const auto textOf = [&](const zk::Buffer& value) {
-        return value == document.raw() ? document.text() : ValueDocument(value, reading).text();
-    };
-    const bool isTypedText = typed && reading.face != Face::Hex;
-    const std::optional<Fault> fault =
-        newFaultOf(textOf(base), isTypedText ? *typed : textOf(bytes), reading.syntax);
-    return fault ? fault : zk::values::newDeclarationFault(&base, bytes);
-}
-
 namespace {
 
 struct MergedValue {
     ZnodeEdit::Document document; // Null after a conflict or an error.
     QString error;                // Why the text could not be encoded.
-    std::optional<Fault> fault;   // A syntax error that the server's version does not have.
+    std::optional<ValueProblem> problem;
 };
 
-MergedValue mergedValueOf(const std::optional<std::string>& text, const ValueDocument& theirs) {
+MergedValue mergedValueOf(const std::string& path, const std::optional<std::string>& text,
+                          const ValueDocument& theirs) {
     if (!text) return {};
     const BytesOrWhy bytes = theirs.ofText(*text);
     if (!bytes) return {nullptr, bytes.why, {}};
     const auto document = std::make_shared<const ValueDocument>(bytes.bytes, theirs.reading());
-    return {document, {}, newFaultOf(theirs.text(), document->text(), theirs.reading().syntax)};
+    return {document,
+            {},
+            problemOfEdit(path, theirs, &document->text(), theirs.raw(), bytes.bytes, decoderFor(nullptr))};
 }
 
 } // namespace
@@ -301,17 +287,19 @@ void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> the
 
     struct Checked {
         BytesOrWhy bytes;
-        std::optional<Fault> fault;
+        std::optional<ValueProblem> problem;
     };
     const bool accepted = syntaxErrors == SyntaxErrors::Accept || (accepted_ && *shown() == *accepted_);
 
     BackgroundTask::run(
         size(), receiver,
-        [document = document_, typed = typed_, base = base_.bytes, accepted]() -> Checked {
+        [document = document_, typed = typed_, base = base_.bytes, accepted, path = path_,
+         decoder = decoderFor(choices_)]() -> Checked {
             BytesOrWhy bytes = bytesOf(*document, typed);
             if (bytes && !accepted)
-                if (const auto fault = newFaultOfEdit(*document, typed, base, bytes.bytes))
-                    return {{}, fault};
+                if (const auto problem =
+                        problemOfEdit(path, *document, typed.get(), base, bytes.bytes, decoder))
+                    return {{}, problem};
             return {std::move(bytes), {}};
         },
         [edit = QPointer(this), count = generation_, document = document_, typed = typed_, text = shown(),
@@ -321,9 +309,9 @@ void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> the
                 return then(std::make_shared<const Prepared>(
                     Prepared{std::move(checked.bytes.bytes), document, typed, count}));
 
-            if (checked.fault) {
+            if (checked.problem) {
                 edit->accepted_ = text;
-                Q_EMIT edit->validationFailed(*checked.fault);
+                Q_EMIT edit->validationFailed(*checked.problem);
             } else {
                 Q_EMIT edit->refused(
                     tr("%1 was not saved. %2").arg(fromUtf8(edit->path_), checked.bytes.why));
@@ -374,6 +362,13 @@ void ZnodeEdit::setValue(const Ready& ready, WriteKind kind) {
                                   .arg(fromUtf8(path_)));
 
     beginWrite(ready, kind);
+    // Undo needs the ACL that protects the old value. A change of the ACL fires no watch, so it is read
+    // again.
+    writing_->acl = acl_;
+    session_.acl(path_, this, [writing = writing_](const zk::Result<zk::client::AclAndStat>& current) {
+        if (current) writing->acl = current->acl;
+    });
+
     zk::jute::Stat expected = base_.stat;
     if (kind == WriteKind::AnyVersion) {
         expected.version = -1;
@@ -461,7 +456,7 @@ void ZnodeEdit::onWriteResponse(const zk::Result<zk::jute::Stat>& result) {
 
     SeenVersions::of(session_).record(SeenVersions::Part::Value, path_, *result);
     renewWatch();
-    if (!recreates) Journal::of(session_).wrote(path_, std::move(before), *result);
+    if (!recreates) Journal::of(session_).wrote(path_, std::move(before), *result, writing->acl);
 
     if (hitNewZnode)
         Q_EMIT refused(tr("%1 was saved, but another client had just recreated it. That client's value was "
@@ -609,8 +604,8 @@ void ZnodeEdit::applyMerge(const zk::client::Data& theirs,
     // A plain capture of `theirs` would be const, so each move of the callback would copy the value.
     BackgroundTask::run(
         size() + (theirs.bytes ? theirs.bytes->size() : 0), this,
-        [merge = std::move(merge), bytes = theirs.bytes, reading = reading()] {
-            return mergedValueOf(merge(), ValueDocument(bytes, reading));
+        [merge = std::move(merge), bytes = theirs.bytes, reading = reading(), path = path_] {
+            return mergedValueOf(path, merge(), ValueDocument(bytes, reading));
         },
         [this, theirs = theirs, edits = generation_.edits, mine = ++decoding_](const MergedValue& merged) {
             if (mine != decoding_) return stopMerging();
@@ -625,17 +620,17 @@ void ZnodeEdit::applyMerge(const zk::client::Data& theirs,
             setDocument(merged.document);
             if (!isMerging()) return;
 
-            if (modified() && !merged.fault)
+            if (modified() && !merged.problem)
                 return write(std::make_shared<const Prepared>(
                     Prepared{document_->raw(), document_, nullptr, generation_}));
 
             stopMerging();
-            // If there is no syntax error, the merged value equals `theirs` and nothing needs to be written.
+            // If there is no problem, the merged value equals `theirs` and nothing needs to be written.
             // Reload, because `theirs` may be out of date.
-            if (!merged.fault) return reload();
+            if (!merged.problem) return reload();
 
             accepted_ = shown();
-            Q_EMIT validationFailed(*merged.fault);
+            Q_EMIT validationFailed(*merged.problem);
         });
 
     if (isBusy()) Q_EMIT changed();

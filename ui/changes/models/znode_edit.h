@@ -12,6 +12,7 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/session.h"
+#include "ui/changes/models/value_check.h"
 #include "ui/value/models/value_document.h"
 #include "undo/draft_store.h"
 
@@ -104,8 +105,8 @@ class ZnodeEdit : public QObject {
     };
     using Ready = std::shared_ptr<const Prepared>;
     // prepare() encodes the contents and passes them to `then`, unless the edit is discarded first. It emits
-    // refused() if encoding fails or isBusy() is true. With SyntaxErrors::Report, an edit that introduces a
-    // syntax error emits validationFailed() instead; a second call with the same text accepts the error.
+    // refused() if encoding fails or isBusy() is true. With SyntaxErrors::Report, an edit that fails the
+    // value check emits validationFailed() instead; a second call with the same text accepts the problem.
     enum class SyntaxErrors { Report, Accept };
     void prepare(QObject* receiver, std::function<void(const Ready&)> then,
                  SyntaxErrors syntaxErrors = SyntaxErrors::Report);
@@ -164,7 +165,7 @@ class ZnodeEdit : public QObject {
     void changed();
     void textEdited(); // Emitted by type().
     void decodingFailed(const QString& why);
-    void validationFailed(const viv::Fault& fault);
+    void validationFailed(const viv::ValueProblem& problem);
     void refused(const QString& sentence);
     void
     versionMismatch(); // Emitted if nothing was written because the server's version is no longer base().
@@ -199,6 +200,7 @@ class ZnodeEdit : public QObject {
         std::optional<zk::Buffer> replaced = {}; // For AnyVersion, the value just before the write.
         bool needsReload = false;                // True if a change was reported during the write.
         WriteHandle handle = {};
+        std::vector<zk::jute::Acl> acl = {};     // The ACL just before the write.
     };
     void receiveData(zk::client::Data read);
     void decodeBase(Job job = Job::ReplacesTyped);

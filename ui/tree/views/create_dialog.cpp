@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/models/recording_client.h"
+#include "ui/changes/models/value_check.h"
 #include "ui/changes/views/mask_warning.h"
 #include "ui/changes/views/write_confirmation.h"
 #include "ui/common/models/name_display.h"
@@ -13,7 +14,6 @@
 #include "ui/labs/views/ttl_offer.h"
 #include "ui/tree/models/inherited_acl.h"
 #include "ui/value/models/acl_model.h"
-#include "values/validity.h"
 
 #include <QButtonGroup>
 #include <QCloseEvent>
@@ -189,9 +189,10 @@ void CreateDialog::confirm(void (CreateDialog::*then)(const zk::client::CreateOp
         if (!submitted_) submit(then);
     };
     confirmIfMasked(*this, *session_, path(), *op().data, [this, proceed] {
-        const zk::Sentence problem = zk::values::checkSyntax(path(), nullptr, op().data, {});
+        const std::optional<ValueProblem> problem = problemOfNewValue(path(), op().data);
         if (!problem || !session_) return proceed();
-        openWriteWarning(*this, *session_, path(), fromCore(problem), tr("Use the invalid value"), proceed);
+        openWriteWarning(*this, *session_, path(), fromCore(problem->message), tr("Use the invalid value"),
+                         proceed);
     });
 }
 

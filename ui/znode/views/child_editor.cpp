@@ -52,9 +52,8 @@ void ChildEditor::connectEdit() {
         if (field_ && !edit_->isResponseLost())
             Q_EMIT failed(failureSentence(OperationType::Read, edit_->path(), error));
     });
-    connect(edit_, &ZnodeEdit::validationFailed, this, [this](const Fault& fault) {
-        Q_EMIT failed(tr("Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.")
-                          .arg(nameOf(edit_->reading().syntax), sentenceOf(fault)));
+    connect(edit_, &ZnodeEdit::validationFailed, this, [this](const ValueProblem& problem) {
+        Q_EMIT failed(notSavedText(problem, edit_->reading().syntax));
     });
 
     connect(edit_, &ZnodeEdit::versionMismatch, this, [this] {

@@ -168,10 +168,11 @@ void ValueEditor::display(ZnodeEdit& edit, const QString& lock) {
         saidIsProblem_ = true;
         refresh();
     });
-    connect(&edit, &ZnodeEdit::validationFailed, this, [this](const Fault& fault) {
+    connect(&edit, &ZnodeEdit::validationFailed, this, [this](const ValueProblem& problem) {
         pause_.stop(); // The pending check would replace this message.
-        showFault(fault, tr("Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.")
-                             .arg(nameOf(reading().syntax), sentenceOf(fault)));
+        showFault(problem.fault, notSavedText(problem, reading().syntax));
+        saidIsProblem_ = true;
+        refresh();
     });
     hex_->goToStart();
     showDocument();

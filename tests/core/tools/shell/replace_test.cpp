@@ -72,5 +72,38 @@ TEST_F(ShellWrites, ReplaceNeverRevertsAnotherClientsChange) {
     EXPECT_EQ(values("/app"), (Values{{"", ""}, {"/edited", "newer"}, {"/same", "db2"}}));
 }
 
+TEST_F(ShellWrites, ReplaceKeepsPropertiesInLatin1) {
+    writeFile("value", "host=db1\nowner=M\xFCller\n");
+    run("create /app -file @/value");
+    run("replace /app db1 db2");
+    run("replace /app ü ö");
+    EXPECT_TRUE(mentions(run("replace /app ö 中", kStatusFailed), "ISO-8859-1"));
+    EXPECT_EQ(values("/app").at(""), "host=db2\nowner=M\xF6ller\n");
+}
+
+TEST_F(ShellWrites, SetAndCreateApplyTheWholeValueCheck) {
+    writeFile("conflict", "<<<<<<< HEAD\na=1\n=======\na=2\n>>>>>>> main\n");
+    writeFile("gzip", packed("a=1", formats::Packing::Gzip));
+    EXPECT_TRUE(mentions(run("create /app -file @/conflict"), "unresolved merge conflict"));
+    EXPECT_TRUE(mentions(run("set /app -file @/gzip"), "The encoding changes"));
+    EXPECT_TRUE(mentions(run("set /app a=2"), "The encoding changes"));
+    EXPECT_TRUE(mentions(run("set /app ''"), "The new value is empty"));
+}
+
+TEST_F(ShellWrites, ASlowExpressionSkipsALargeValueAndStopsAtShortOnes) {
+    const std::string slow = "'^(a|aa)+$'";
+    run("create -p /app/a " + std::string(20'000, 'a') + "!");
+    run("create /app/b aa");
+    const std::string found = run("find /app -grep " + slow, kStatusFailed);
+    EXPECT_TRUE(mentions(found, "/app/b\n"));
+    EXPECT_TRUE(mentions(found, "/app/a: The regular expression"));
+
+    for (const std::string name : {"a", "b", "c", "d"})
+        run("create -p /short/" + name + " " + std::string(80, 'a') + "!");
+    run("create /short/e aa");
+    EXPECT_TRUE(mentions(run("replace -regex /short " + slow + " x", kStatusFailed), "takes too long"));
+    EXPECT_EQ(values("/short").at("/e"), "aa");
+}
+
 } // namespace
 } // namespace zk::shell

@@ -77,7 +77,7 @@ TEST_F(ShellSubtrees, FindMatchesEscapedValues) {
 TEST_F(ShellSubtrees, WritingAMaskSucceedsWithAWarning) {
     const Outcome outcome = type("set /app password=***");
     EXPECT_EQ(outcome.status, kStatusOk);
-    EXPECT_EQ(outcome.err, "Warning: The data contains the mask *** in place of a secret.\n");
+    EXPECT_EQ(outcome.err, "Warning: /app: Line 1 of the new value has the mask *** in place of a secret.\n");
 }
 
 TEST_F(ShellSubtrees, FindAppliesAllTests) {

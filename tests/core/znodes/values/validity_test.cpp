@@ -100,5 +100,22 @@ TEST(ValueValidity, ReportsAMaskThatReplacesASecret) {
     EXPECT_FALSE(warns("/a", "title=x", "title=***"));
 }
 
+TEST(ValueValidity, ReportsThatAllSettingsAreLost) {
+    for (const char* settings : {"a: 1\nb: 2\n", "a=1\n", "{}", "<a/>"})
+        for (const char* empty : {"", "\n"})
+            EXPECT_TRUE(warns("/a", settings, empty)) << settings;
+
+    EXPECT_FALSE(warns("/a", "text", ""));
+    EXPECT_FALSE(checkValue("/a.yml", nullptr, "", {}));
+}
+
+TEST(ValueValidity, AsciiIsNotAnotherEncoding) {
+    const Decode readsLatin1 = [](const std::string&, const std::string&) {
+        return Content{"a=Müller", true, {}, Sentence::data("ISO-8859-1")};
+    };
+    EXPECT_FALSE(warns("/a", "a=M\xFCller", "a=Miller", readsLatin1));
+    EXPECT_TRUE(warns("/a", "a=M\xFCller", "a=Möller", readsLatin1));
+}
+
 } // namespace
 } // namespace zk::values

@@ -278,7 +278,7 @@ TEST_F(Edits, ReadNothingAgainAfterTheirOwnWrite) {
     ASSERT_TRUE(save(edit));
     settle();
     settle(); // The first responses may have caused more requests.
-    EXPECT_EQ(readings(), before);
+    EXPECT_EQ(readings(), std::pair(before.first, before.second + 1)) << "only the ACL is read, for undo";
     EXPECT_EQ(edit.base().stat.version, 1);
     // Later changes are still reported.
     setByOther("/a", "theirs");
