@@ -1,15 +1,14 @@
 #include "ui/bridge/shell_script.h"
 
 #include "base/base64.h"
-#include "base/characters.h"
 #include "plan/plan.h"
+#include "shell/portable_word.h"
 #include "shell/print.h"
 #include "shell/words.h"
 #include "ui/bridge/text.h"
 
 #include <QCoreApplication>
-
-#include <algorithm>
+#include <QRegularExpression>
 
 namespace viv {
 namespace {
@@ -36,35 +35,34 @@ QString scriptOf(const All& all, const Line& line) {
     return script;
 }
 
-// Can stand in a line as it is; a dash at its beginning would make it an option.
-bool isPlain(const std::string& value) {
-    return !value.starts_with('-') && zk::isUtf8(value) &&
-           std::all_of(value.begin(), value.end(),
-                       [](char each) { return static_cast<unsigned char>(each) >= ' ' && each != 0x7f; });
-}
-
-// Precondition: it is plain.
-std::string valueWord(const std::string& value) {
-    return value.empty() ? "\"\"" : zk::shell::asWord(value);
-}
-
 std::string settingLine(const std::string& path, const std::string& value, const std::string& options = {}) {
-    return "set " + options +
-           (isPlain(value) ? path + " " + valueWord(value) : "-b " + path + " " + zk::base64(value));
+    const std::string word = zk::shell::portableValueWord(value);
+    return "set " + options + (word.empty() ? "-b " + path + " " + zk::base64(value) : path + " " + word);
+}
+
+// If only viv can read a path, Apache's shell reads a mangled one, and rejects the line because no such znode
+// exists.
+std::string pathWord(const std::string& path) {
+    const std::string word = zk::shell::portableWord(path);
+    return word.empty() ? zk::shell::asWord(path) : word;
 }
 
 std::string creationLine(const Image& image) {
-    const std::string path = zk::shell::asWord(image.path), acl = shellAcl(image.acl);
+    const std::string path = pathWord(image.path), acl = shellAcl(image.acl);
     if (path.empty() || acl.empty()) return {};
+
+    // Apache's shell must not create a mangled path, and it rejects `create -b`.
+    const bool isPortable = !zk::shell::portableWord(image.path).empty();
 
     // It must be one command, because a second one would change a znode that exists already. An ACL can only
     // follow a value, so a null value becomes an empty one.
     const bool open = image.acl == zk::jute::openAcl();
-    if (!image.bytes && open) return "create " + path;
+    if (!image.bytes && open) return (isPortable ? "create " : "create -b ") + path;
 
     const std::string value = image.bytes.value_or(""), ending = open ? "" : " " + acl;
-    if (isPlain(value)) return "create " + path + " " + valueWord(value) + ending;
-    return "create -b " + path + " " + zk::base64(value) + ending;
+    if (const std::string word = zk::shell::portableValueWord(value); isPortable && !word.empty())
+        return "create " + path + " " + word + ending;
+    return "create -b " + path + " " + zk::shell::portableWord(zk::base64(value)) + ending;
 }
 
 std::string rowLines(const zk::plan::Plan& plan, std::size_t index) {
@@ -78,7 +76,7 @@ std::string rowLines(const zk::plan::Plan& plan, std::size_t index) {
                                                   : std::string();
     }
 
-    const std::string path = zk::shell::asWord(row.path);
+    const std::string path = pathWord(row.path);
     const auto condition = [&](std::int32_t version) {
         return plan.choices.evenIfChanged ? std::string() : "-v " + std::to_string(version) + " ";
     };
@@ -111,25 +109,37 @@ std::string shellAcl(const std::vector<zk::jute::Acl>& acl) {
         text += (text.empty() ? "" : ",") + entry.id.scheme + ":" + entry.id.id + ":" +
                 zk::shell::permsText(entry.perms);
     }
-    return zk::shell::asWord(text);
+    return zk::shell::portableWord(text);
 }
 
 QString deletionScript(const std::vector<std::string>& roots) {
     return scriptOf(roots, [](const std::string& root) {
-        const std::string path = zk::shell::asWord(root);
+        const std::string path = pathWord(root);
         return path.empty() ? path : "deleteall " + path;
     });
 }
 
 QString aclScript(const std::vector<std::string>& roots, const std::vector<zk::jute::Acl>& acl) {
     return scriptOf(roots, [word = shellAcl(acl)](const std::string& root) {
-        const std::string path = zk::shell::asWord(root);
+        const std::string path = pathWord(root);
         return path.empty() || word.empty() ? std::string() : "setAcl -R " + path + " " + word;
     });
 }
 
 QString planScript(const zk::plan::Plan& plan) {
-    return scriptOf(appliedRowsInOrder(plan), [&](std::size_t index) { return rowLines(plan, index); });
+    QString script =
+        scriptOf(appliedRowsInOrder(plan), [&](std::size_t index) { return rowLines(plan, index); });
+
+    // Apache's shell continues after an error, so a later line could open the ACL of a value that was not
+    // replaced.
+    static const QRegularExpression base64Line(QStringLiteral(R"(^(create|set( -v -?\d+)?) -b )"),
+                                               QRegularExpression::MultilineOption);
+    if (!script.contains(base64Line)) return script;
+    return QStringLiteral("# %1\n%2")
+        .arg(QCoreApplication::translate("Script",
+                                         "Run this script with viv shell. Apache's zkCli.sh may reject "
+                                         "the lines with -b, and would still run the others."),
+             script);
 }
 
 } // namespace viv

@@ -1,4 +1,5 @@
-// Bulk acts as lines of viv's shell: what a preview offers to copy.
+// Bulk acts as lines of viv's shell: what a preview offers to copy. Apache's zkCli.sh reads each line in the
+// same way, or rejects it (shell/portable_word.h).
 //
 // A znode whose name, value or ACL no line can hold is left out; the script says how many, in a line that the
 // shell does not know, so that nobody overlooks it.

@@ -10,6 +10,10 @@ using zk::jute::Acl;
 using zk::jute::kPermAll;
 using zk::jute::kPermRead;
 
+const std::string kNeedsViv =
+    "# Run this script with viv shell. Apache's zkCli.sh may reject the lines with -b, "
+    "and would still run the others.\n";
+
 QString puttingBackScript(const Images& znodes) {
     zk::plan::Plan plan;
     const zk::plan::WantedZnodes writes = zk::plan::writesOf(znodes);
@@ -64,14 +68,15 @@ TEST(ShellScript, PutsZnodesBackWithTheirValuesAndAcls) {
                                               {"/latin", "caf\xe9", open, {}},
                                               {"/option", "-e", open, {}},
                                               {"/lock", "", open, ephemeral}});
-    EXPECT_EQ(script.toStdString(), "create /text \"two words\"\n"
-                                    "create /empty \"\" world:anyone:r\n"
-                                    "create /null \"\" world:anyone:r\n"
-                                    "create -b /bytes AP8=\n"
-                                    "create -b /latin Y2Fm6Q==\n"
-                                    "create -b /option LWU=\n"
-                                    "# (1 znode is omitted from this script: it is ephemeral, too large, or "
-                                    "cannot be written as a command)\n");
+    EXPECT_EQ(script.toStdString(),
+              kNeedsViv + "create /text \"two words\"\n"
+                          "create /empty \"\" world:anyone:r\n"
+                          "create /null \"\" world:anyone:r\n"
+                          "create -b /bytes AP8=\n"
+                          "create -b /latin Y2Fm6Q==\n"
+                          "create -b /option LWU=\n"
+                          "# (1 znode is omitted from this script: it is ephemeral, too large, or "
+                          "cannot be written as a command)\n");
 }
 
 TEST(ShellScript, WritesChangesOverTheVersionsThatTheyStandOn) {
@@ -82,12 +87,13 @@ TEST(ShellScript, WritesChangesOverTheVersionsThatTheyStandOn) {
                        zk::client::CreateOp{"/new", "x", zk::jute::openAcl(), CreateMode::Persistent, {}},
                        zk::client::CreateOp{"/lock", "", zk::jute::openAcl(), CreateMode::Ephemeral, {}}})
             .toStdString(),
-        "set -v 3 /a \"two words\"\n"
-        "set -v 0 -b /a bGluZQpsaW5l\n"
-        "delete -v 7 \"/b c\"\n"
-        "create /new x\n"
-        "# (1 znode is omitted from this script: it is ephemeral, too large, or cannot be written as a "
-        "command)\n");
+        kNeedsViv +
+            "set -v 3 /a \"two words\"\n"
+            "set -v 0 -b /a bGluZQpsaW5l\n"
+            "delete -v 7 \"/b c\"\n"
+            "create /new x\n"
+            "# (1 znode is omitted from this script: it is ephemeral, too large, or cannot be written as a "
+            "command)\n");
 }
 
 } // namespace
