@@ -71,6 +71,8 @@ AclPage::AclPage(QWidget* parent)
     connect(model_, &AclModel::rowsInserted, this, &AclPage::enable);
     connect(model_, &AclModel::rowsRemoved, this, &AclPage::enable);
     connect(model_, &AclModel::modelReset, this, &AclPage::enable);
+    poll_.setInterval(std::chrono::seconds(1));
+    connect(&poll_, &QTimer::timeout, this, &AclPage::pollVersion);
     enable();
 }
 
@@ -148,6 +150,7 @@ void AclPage::addOwnIdentity() {
 void AclPage::setSession(Session* session) {
     if (session_) session_->disconnect(this);
     session_ = session;
+    isPolling_ = false;
     told_.clear();
     path_.clear();
     read_ = {};
@@ -170,6 +173,25 @@ void AclPage::setSession(Session* session) {
             });
 }
 
+void AclPage::showEvent(QShowEvent*) {
+    poll_.start();
+    pollVersion();
+}
+
+// The table is reloaded only if the version has changed, because that closes the editor of a cell.
+void AclPage::pollVersion() {
+    if (path_.empty() || !session_ || !session_->connected() || std::exchange(isPolling_, true)) return;
+
+    session_->stat(path_, this, [this, path = path_](const zk::Result<std::optional<zk::jute::Stat>>& read) {
+        isPolling_ = false;
+        const bool isDenied = !read && zk::client::is(read.error(), zk::jute::ErrorCode::NoAuth);
+        if (path != path_ || (!read && !isDenied)) return;
+
+        const zk::jute::Stat now = read ? read->value_or(zk::jute::Stat()) : zk::jute::Stat();
+        if (!isSameAcl(now, std::exchange(latest_, now))) Q_EMIT changed(path);
+    });
+}
+
 void AclPage::askWho() {
     whoAmI(*session_, this, [this](const auto& told) {
         if (told) told_ = *told;
@@ -187,6 +209,7 @@ void AclPage::show(const std::string& path, const zk::Result<zk::client::AclAndS
     }
     // What somebody has begun to change stays in sight, and on what it stood on, while it is read again.
     const zk::client::AclAndStat now = read ? *read : zk::client::AclAndStat();
+    if (read) latest_ = now.stat;
     const bool begun = modified() && model_->acl() != now.acl;
     const bool isExpected = read && isSameAcl(now.stat, read_.stat);
     const bool outdated = begun && !isExpected;
@@ -312,6 +335,7 @@ void AclPage::write(const AclChange& change) {
                  }
                  Journal::of(*change.session).changedAcl(change.path, change.before.acl, *result);
                  written_ = shows(change);
+                 if (written_) latest_ = *result;
                  if (written_) read_ = {change.after, *result}; // The server's version is read back later.
                  ZnodeEdits& edits = ZnodeEdits::of(*change.session);
                  if (const auto draft = edits.aclDraft(change.path))
@@ -354,8 +378,9 @@ void AclPage::applyBelow() {
     if (!below_->isEnabled()) return;
     const AclChange change = currentChange();
     const auto preview = [this, change] {
-        auto* dialog = new ReviewDialog(
-            std::make_unique<Review>(*change.session, recursiveAclRequest(change.path, change.after)), this);
+        ReviewRequest request = recursiveAclRequest(change.path, change.after);
+        request.adjust = plan::deselectStricterAcls;
+        auto* dialog = new ReviewDialog(std::make_unique<Review>(*change.session, std::move(request)), this);
         connect(dialog, &QDialog::finished, this, [this, change, dialog] {
             if (change.session && dialog->review().performed() > 0)
                 ZnodeEdits::of(*change.session).discardAclDraft(change.path);
@@ -409,7 +434,7 @@ void AclPage::generateDigest() {
         if (id.isValid() && model_->acl()[std::size_t(id.row())].id == zk::jute::Id{"digest", ""})
             model_->setData(id, made->text(), Qt::EditRole);
         else
-            addEntry({zk::jute::kPermAll, {"digest", made->text().toStdString()}}, AclModel::Create);
+            addEntry({zk::jute::kPermRead, {"digest", made->text().toStdString()}}, AclModel::Create);
     });
     judge();
     auto* column = makeDialogColumn(*dialog);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <QPointer>
+#include <QTimer>
 #include <QWidget>
 
 #include "ui/bridge/requests.h"
@@ -48,10 +49,16 @@ class AclPage : public QWidget {
 
   Q_SIGNALS:
     void said(const QString& sentence);
-    void changed(const std::string& path);
+    void changed(const std::string& path); // Emitted if the ACL on the server may differ from the one shown.
     void unsavedChanged();
 
+  protected:
+    // A change of an ACL fires no watch, so its version is read once a second while the page is visible.
+    void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent*) override { poll_.stop(); }
+
   private:
+    void pollVersion();
     QLayout* makeEntryButtons();
     QWidget* makeButtons();
     std::vector<zk::jute::Id> identities() const;
@@ -75,6 +82,10 @@ class AclPage : public QWidget {
     QPointer<Session> session_;
     std::string path_;
     zk::client::AclAndStat read_;
+    zk::jute::Stat
+        latest_; // The newest version that the server has reported. An edit may be based on an older one.
+    QTimer poll_;
+    bool isPolling_ = false; // True while a request of pollVersion() is in flight.
     std::vector<zk::jute::ClientInfo> told_;
     WriteHandle write_; // The latest write, which Discard withdraws.
     AclModel* model_;

@@ -137,12 +137,16 @@ void QuotaPage::readAnew() {
 }
 
 void QuotaPage::pollUsage() {
-    if (!read_ || !session_ || !session_->connected() || std::exchange(polling_, true)) return;
+    if (path_.empty() || !session_ || !session_->connected() || std::exchange(polling_, true)) return;
     readQuota(*session_, path_, this, [this, path = path_](const zk::Result<Quota>& now) {
         polling_ = false;
-        if (!now || !read_ || path != path_) return;
-        if (!edited() && (now->set != quota_.set || !isSameValue(now->stat, quota_.stat))) {
+        if (!now || path != path_) return;
+
+        // If the first read has failed, for example because the session ended, this one replaces it.
+        const bool hasChanged = now->set != quota_.set || !isSameValue(now->stat, quota_.stat);
+        if (!read_ || (hasChanged && !edited())) {
             quota_ = *now;
+            read_ = true;
             return show();
         }
         // Edited limits stay based on the version that the user saw.

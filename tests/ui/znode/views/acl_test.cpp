@@ -104,7 +104,7 @@ TEST_F(Access, AnAclIsChangedEntryByEntryAndUndone) {
     EXPECT_EQ(at("/secret"), zk::jute::openAcl());
     press("aclApply");
     const std::vector<Acl> wanted{{zk::jute::kPermRead | zk::jute::kPermAdmin, {"world", "anyone"}},
-                                  {zk::jute::kPermAll, {"digest", id}}};
+                                  {zk::jute::kPermRead, {"digest", id}}};
     ASSERT_TRUE(wait([&] { return at("/secret") == wanted; })) << notice().toStdString();
     ASSERT_TRUE(wait([&] { return acl().readAcl() == wanted && !acl().modified(); }));
     EXPECT_TRUE(child<QLabel>("mayDo")->text().endsWith(QStringLiteral("read, admin.")))
@@ -364,6 +364,7 @@ TEST_F(Access, WhatCouldNotBeChangedIsReported) {
     ASSERT_TRUE(open("/app"));
     acl().model().setAcl({{zk::jute::kPermAll, {"ip", "127.0.0.1"}}});
     acl().applyBelow();
+    toggleReviewRow("/app/closed");
     press("applyBelow");
     EXPECT_EQ(reviewRows(), "Failed /app/closed");
     EXPECT_TRUE(goToReviewRow("/app/closed").data().toString().contains(u"ACL"));
