@@ -1,10 +1,12 @@
 #include "ui/changes/models/undo_move_review.h"
 
 #include "plan/messages.h"
+#include "tree/path.h"
 #include "ui/bridge/subtree_reader.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/review_requests.h"
 #include "ui/changes/models/review_text.h"
+#include "ui/changes/models/znode_edits.h"
 #include "undo/reversal.h"
 
 namespace viv {
@@ -141,7 +143,37 @@ void UndoMoveReview::revertCopy() {
              [this](const RunResult& result) { concludeReversal(result); });
 }
 
+// The history does not pair the roots of a move, but a move of several roots keeps their names.
+void UndoMoveReview::followRoots() {
+    if (copy_.find() == nullptr || session() == nullptr) return;
+
+    const std::vector<std::string>& copies = copy_.find()->roots;
+    const std::vector<std::string>& sources = request().roots;
+    for (const std::string& copy : copies) {
+        const auto isItsSource = [&](const std::string& source) {
+            return copies.size() == 1 || zk::tree::nameOf(source) == zk::tree::nameOf(copy);
+        };
+        if (std::ranges::count_if(sources, isItsSource) != 1) continue;
+
+        revertedRoots_.push_back(copy);
+        restoredRoots_.push_back(*std::ranges::find_if(sources, isItsSource));
+    }
+    ZnodeEdits::of(*copy_.session).followMove(revertedRoots_, restoredRoots_, ZnodeEdits::of(*session()));
+}
+
+std::string UndoMoveReview::restoredPathOf(const std::string& path) const {
+    const plan::Row* const row =
+        reversal_ && copy_.session == session() ? findRow(*reversal_, path) : nullptr;
+    if (row == nullptr || !row->isApplied() || row->action != plan::Action::Delete) return {};
+
+    for (std::size_t index = 0; index < revertedRoots_.size(); ++index)
+        if (zk::tree::isAtOrBelow(path, revertedRoots_[index]))
+            return restoredRoots_[index] + path.substr(revertedRoots_[index].size());
+    return {};
+}
+
 void UndoMoveReview::concludeReversal(const RunResult& result) {
+    followRoots();
     Q_EMIT worked();
 
     std::vector<Annotation> kept;

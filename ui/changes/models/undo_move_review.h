@@ -17,6 +17,9 @@ class UndoMoveReview : public Review {
     std::size_t count() const override;
     bool canApply() const override { return reversal_ && Review::canApply(); }
     bool needsTypedCount() const override;
+    // If the undo has moved the znode at this path of session() back within that session, returns its path
+    // now. Otherwise returns an empty string.
+    std::string restoredPathOf(const std::string& path) const;
 
   protected:
     // If the copy's connection is locked, the copy stays.
@@ -29,12 +32,16 @@ class UndoMoveReview : public Review {
     bool restoresEverything() const;
     bool revertsCopy() const;
     void revertCopy();
+    void followRoots();
     void concludeReversal(const RunResult& result);
 
     const RecordedChange removal_, copy_;
     const QString destination_;            // Names the connection and the path of the copy.
     std::shared_ptr<plan::Plan> reversal_; // The plan that reverts the copy.
     int lastIdBeforeRun_ = 0;
+    // After the copy has been reverted, each of these roots has moved to the same element of
+    // `restoredRoots_`.
+    std::vector<std::string> revertedRoots_, restoredRoots_;
 };
 
 } // namespace viv

@@ -511,10 +511,12 @@ void ReviewDialog::resizeEvent(QResizeEvent* event) {
     if (review_ != nullptr) fitNotes();
 }
 
-// Users press Enter to finish typing in a field, before they have seen the rows that result from it.
+// Users press Enter to finish typing in a field, before they have seen the rows that result from it. The
+// typed number is different, because it is the confirmation of those rows.
 void ReviewDialog::keyPressEvent(QKeyEvent* event) {
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
-    if (!isEnter || qobject_cast<QLineEdit*>(focusWidget()) == nullptr) QDialog::keyPressEvent(event);
+    if (!isEnter || qobject_cast<QLineEdit*>(focusWidget()) == nullptr) return QDialog::keyPressEvent(event);
+    if (focusWidget() == typed_ && !event->isAutoRepeat()) apply_->click();
 }
 
 void ReviewDialog::copy() {

@@ -16,7 +16,7 @@ static constexpr int kMessageEdgeMargin = 16;
 
 SuccessMessage::SuccessMessage(QWidget& place, Placement placement)
     : QFrame(&place), placement_(placement), text_(new ElidedLabel(this)),
-      undo_(new QPushButton(tr("&Undo"), this)) {
+      undo_(new QPushButton(tr("Undo"), this)) {
     setObjectName(QStringLiteral("quietMessage"));
     setAccessibleName(tr("Last completed operation"));
     setAutoFillBackground(true);

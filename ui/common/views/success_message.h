@@ -1,5 +1,7 @@
 // SuccessMessage: confirms a completed operation for a few seconds, with an optional Undo button. It does not
 // move other widgets or require a response. Problems are shown in the NoticeBar instead.
+//
+// The button has no access key, because it would take that key from the page for as long as it is shown.
 #pragma once
 
 #include <QFrame>

@@ -136,7 +136,8 @@ QWidget* NodeTree::makeHead() {
     };
     button(QStringLiteral("filter"), tr("Filter children by name (Ctrl+J)"), &NodeTree::filter);
     create_ = button(QStringLiteral("add"), tr("Create a znode here (Ctrl+N)"), &NodeTree::create);
-    remove_ = button(QStringLiteral("trash"), tr("Delete this znode (Del)"), &NodeTree::remove);
+    remove_ =
+        button(QStringLiteral("trash"), tr("Delete the selected znodes (Del)"), &NodeTree::removeAtFocus);
     refresh_ = button(QStringLiteral("refresh"), tr("Refresh this subtree (F5)"), &NodeTree::refresh);
     button(QStringLiteral("collapse-all"), tr("Collapse all"), &NodeTree::collapseAll);
     return head;

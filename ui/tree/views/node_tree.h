@@ -125,6 +125,7 @@ class NodeTree : public QWidget {
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
+    void removeAtFocus();
     QWidget* makeHead();
     QWidget* makeFilter();
     QWidget* makeParentLine();

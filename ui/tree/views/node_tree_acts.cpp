@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/known_folders.h"
 #include "ui/changes/models/replace_review.h"
+#include "ui/changes/models/undo_move_review.h"
 #include "ui/changes/models/undo_review.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
@@ -132,6 +133,11 @@ void NodeTree::confirmUndo(int id) {
     zk::Result<std::unique_ptr<Review>> review = undoReviewOf(*session_, id, open);
     if (!review) return Q_EMIT said(fromCore(review.error().sentence()));
 
+    if (const auto* move = dynamic_cast<const UndoMoveReview*>(review->get()))
+        connect(move, &Review::worked, this, [this, move] {
+            if (const std::string path = move->restoredPathOf(openPath_); !path.empty()) model_->reveal(path);
+        });
+
     if ((*review)->request().kind == Review::Kind::UndoCreation)
         openDeletion((*review)->request());
     else
@@ -161,6 +167,20 @@ void NodeTree::remove() {
         return Q_EMIT missing(tr("Nothing was deleted, because the marked znodes are not on screen. Scroll "
                                  "to one of them and try again, or choose Znode > More > Unmark all."));
     if (const auto paths = chosenToGo(); !paths.empty()) confirmDelete(paths);
+}
+
+// A click on the button does not move the focus, so the button deletes what Del and the menu would delete.
+void NodeTree::removeAtFocus() {
+    const QWidget* const focus = window()->focusWidget();
+    for (CommandAction* command : CommandAction::all()) {
+        const QWidget& owner = command->owner();
+        const bool hasFocus = focus != nullptr && (&owner == focus || owner.isAncestorOf(focus));
+        if (command->section != MenuSection::ZnodeDelete || !hasFocus || isAncestorOf(focus)) continue;
+
+        command->refresh();
+        if (command->isAvailable()) return command->trigger();
+    }
+    remove();
 }
 
 void NodeTree::removeMarked() {

@@ -44,14 +44,22 @@ TEST_F(EnterInAPreview, PressesCancelIfThatHasTheFocus) {
     EXPECT_TRUE(exists("/a/b"));
 }
 
-TEST_F(EnterInAPreview, DoesNothingOnProduction) {
+TEST_F(EnterInAPreview, ConfirmsOnProductionOnlyAfterTheTypedNumber) {
     connectToProduction();
     ASSERT_NO_FATAL_FAILURE(previewDeletion());
+    child<QWidget>("first", dialog)->setFocus();
     QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
-    EXPECT_EQ(dialog->focusWidget(), child<QLineEdit>("name", dialog));
-    QTest::keyClick(child<QWidget>("first", dialog), Qt::Key_Return);
     ASSERT_TRUE(isWaiting());
-    dialog->reject();
+
+    auto* const number = child<QLineEdit>("name", dialog);
+    number->setText(QStringLiteral("3"));
+    number->setFocus();
+    QTest::keyClick(number, Qt::Key_Return);
+    ASSERT_EQ(dialog->review().stage(), Review::Stage::Ready);
+
+    number->setText(QStringLiteral("2"));
+    QTest::keyClick(number, Qt::Key_Return);
+    EXPECT_TRUE(wait([this] { return !exists("/a"); }));
 }
 
 } // namespace
