@@ -9946,10 +9946,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>连接已中断。请求目前尚未生效，但之前的服务器仍可能转发它。请先检查节点再重试。</translation>
     </message>
     <message>
-        <source>Warning: The data contains the mask *** in place of a secret.</source>
-        <translation>警告：数据中敏感信息的位置上是掩码 ***。</translation>
-    </message>
-    <message>
         <source>too many writes are waiting to be committed; check the disks</source>
         <translation>等待提交的写入过多；请检查磁盘</translation>
     </message>
@@ -12513,6 +12509,18 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>It matters only if you use SASL.</source>
         <translation>只有使用 SASL 时才需要关注。</translation>
     </message>
+    <message>
+        <source>it has its own ACL, which is stricter than that of the subtree&apos;s root</source>
+        <translation>它有自己的 ACL，比子树根节点的更严格</translation>
+    </message>
+    <message>
+        <source>the value is in ISO-8859-1, which lacks the character %1.</source>
+        <translation>该值采用 ISO-8859-1 编码，其中没有字符 %1。</translation>
+    </message>
+    <message>
+        <source>The new value is empty, so all settings of the current one are lost.</source>
+        <translation>新值为空，当前值中的所有配置都会丢失。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -14831,6 +14839,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
             <numerusform>（此脚本省略了 %Ln 个节点：它们是临时节点、过大或无法写成命令）</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Run this script with viv shell. Apache&apos;s zkCli.sh may reject the lines with -b, and would still run the others.</source>
+        <translation>请用 viv shell 运行此脚本。Apache 的 zkCli.sh 可能拒绝带 -b 的行，但仍会执行其余各行。</translation>
+    </message>
 </context>
 <context>
     <name>Search</name>
@@ -15392,6 +15404,14 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>(null)</source>
         <translation>（null）</translation>
+    </message>
+    <message>
+        <source>Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.</source>
+        <translation>未保存：编辑后的内容不是有效的 %1。%2 再次保存将强制写入。</translation>
+    </message>
+    <message>
+        <source>Not saved. %1 Save again to write it anyway.</source>
+        <translation>未保存。%1 再次保存将强制写入。</translation>
     </message>
 </context>
 <context>
@@ -17000,10 +17020,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>This connection is read-only. Unlock it to edit the value.</source>
         <translation>此连接为只读。请先解锁再编辑值。</translation>
-    </message>
-    <message>
-        <source>Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.</source>
-        <translation>未保存：编辑后的内容不是有效的 %1。%2 再次保存将强制写入。</translation>
     </message>
     <message>
         <source>Value of %1</source>
@@ -19794,6 +19810,10 @@ This lab runs in another process.</source>
         <translation>
             <numerusform>有 %Ln 处匹配位于该值无法显示的部分。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Wh&amp;ole word</source>
+        <translation>全字匹配(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -23026,10 +23046,6 @@ Uses Qt %1.</source>
         <translation>在此创建节点 (Ctrl+N)</translation>
     </message>
     <message>
-        <source>Delete this znode (Del)</source>
-        <translation>删除此节点 (Del)</translation>
-    </message>
-    <message>
         <source>Connecting…</source>
         <translation>正在连接…</translation>
     </message>
@@ -23316,6 +23332,10 @@ Uses Qt %1.</source>
     <message>
         <source>For version control: text without sequence counters (*.txt)</source>
         <translation>用于版本控制：不含顺序计数器的文本 (*.txt)</translation>
+    </message>
+    <message>
+        <source>Delete the selected znodes (Del)</source>
+        <translation>删除所选节点 (Del)</translation>
     </message>
 </context>
 <context>
@@ -24831,14 +24851,6 @@ You see a preview before anything is written.</source>
         <translation>替换为(&amp;W)</translation>
     </message>
     <message>
-        <source>&amp;Ignore case</source>
-        <translation>忽略大小写(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Regular e&amp;xpression</source>
-        <translation>正则表达式(&amp;X)</translation>
-    </message>
-    <message>
         <source>To replace the text in the current values, click Retry.</source>
         <translation>要在当前的值中替换文本，请单击“重试”。</translation>
     </message>
@@ -25537,6 +25549,18 @@ You see a preview before anything is written.</source>
     <message>
         <source>The operation is stopping. Writes that are already in progress may still be applied.</source>
         <translation>正在停止操作。已在进行中的写入仍可能生效。</translation>
+    </message>
+    <message>
+        <source>Match cas&amp;e</source>
+        <translation>区分大小写(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Rege&amp;x</source>
+        <translation>正则(&amp;X)</translation>
+    </message>
+    <message>
+        <source>The history does not record the ACL that protected the previous value. Check who will be able to read it.</source>
+        <translation>历史记录中没有保护原值的 ACL。请确认哪些用户将能读取它。</translation>
     </message>
 </context>
 <context>
@@ -27853,12 +27877,12 @@ A scan sends one read request per znode. It does not read values or change anyth
 <context>
     <name>viv::SuccessMessage</name>
     <message>
-        <source>&amp;Undo</source>
-        <translation>撤销(&amp;U)</translation>
-    </message>
-    <message>
         <source>Last completed operation</source>
         <translation>最近完成的操作</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
     </message>
 </context>
 <context>
@@ -28752,10 +28776,6 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>Show &amp;all</source>
         <translation>显示全部(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.</source>
-        <translation>未保存：编辑后的内容不是有效的 %1。%2 再次保存将强制写入。</translation>
     </message>
     <message>
         <source>This value (%1) has a line that is too long to display, so only the beginning is shown. Edit it in the hex view or in a file.</source>
