@@ -40,12 +40,16 @@ SELECTED = {
         "TreePaths.OddNamesSurvive", "TreePaths.SearchFinds*", "TreeSelection.AChroot*", "Browsing.ThePageNamesAMissingChroot",
         "ReviewJobs.*Chroot*", "Value.ALargeValue*",
     ],
+    "scripts in zkCli": ["ShownIsWritten.AScript*"],
 }
 LEFT_OUT = {"Access.ContainersAndLifetimesStandInTheServersLog"}  # It restarts the server on another zoo.cfg, and reads its log.
 
 # The fixture empties the server before each test, whatever the one before has forbidden; the disk is no matter here.
 SUPERUSER = "super:" + base64.b64encode(hashlib.sha1(b"super:secret").digest()).decode()
 JAVA = [f"-Dzookeeper.DigestAuthenticationProvider.superDigest={SUPERUSER}", "-Dzookeeper.forceSync=no"]
+# The command with which ShownIsWritten runs a copied script in Apache's shell.
+ZKCLI = [*peers.JAVA, "-Xmx128m", "-cp", peers.JAVA_CLASSPATH, "-Djline.terminal=jline.UnsupportedTerminal",
+         "org.apache.zookeeper.ZooKeeperMain", "-waitforconnection"]
 
 
 def every_test():
@@ -104,7 +108,7 @@ class Console(unittest.TestCase):
         before = last_zxid(server)
         command = [PROGRAM, "--gtest_filter=" + ":".join(tests)]
         ran = subprocess.run(command, capture_output=True, text=True, timeout=300,
-                             env={**os.environ, "VIV_SERVER": server.address})
+                             env={**os.environ, "VIV_SERVER": server.address, "VIV_ZKCLI": "\n".join(ZKCLI)})
         told = [line for line in ran.stdout.splitlines() if not line.startswith(("[ RUN", "[       OK"))]
         self.assertEqual(ran.returncode, 0, "\n".join(told)[-8000:] + ran.stderr[-2000:])
         for name in tests:

@@ -242,9 +242,10 @@ void ZnodeEdit::replace(zk::Buffer bytes) {
 void ZnodeEdit::discard() {
     if (writing_ && writing_->handle.withdraw()) writing_.reset();
     if (writing_)
-        Q_EMIT refused(tr("The edit of %1 was discarded, but it had already been sent, so the server may still "
-                          "save it. If it does, you can undo the change.")
-                           .arg(fromUtf8(path_)));
+        Q_EMIT refused(
+            tr("The edit of %1 was discarded, but it had already been sent, so the server may still "
+               "save it. If it does, you can undo the change.")
+                .arg(fromUtf8(path_)));
 
     resetEdit();
     if (document_->raw() == base_.bytes)
@@ -362,8 +363,8 @@ void ZnodeEdit::setValue(const Ready& ready, WriteKind kind) {
                                   .arg(fromUtf8(path_)));
 
     beginWrite(ready, kind);
-    // Undo needs the ACL that protects the old value. A change of the ACL fires no watch, so it is read
-    // again.
+
+    // Undo needs the ACL that protects the old value. No watch reports its changes, so it is read again.
     writing_->acl = acl_;
     session_.acl(path_, this, [writing = writing_](const zk::Result<zk::client::AclAndStat>& current) {
         if (current) writing->acl = current->acl;
@@ -378,9 +379,10 @@ void ZnodeEdit::setValue(const Ready& ready, WriteKind kind) {
         });
     }
     writing_->handle = setValueOf(session_, path_, ready->bytes, expected, this,
-               [this, writing = writing_](const zk::Result<zk::jute::Stat>& result) {
-                   if (writing == writing_) onWriteResponse(result); // Otherwise it has been withdrawn.
-               });
+                                  [this, writing = writing_](const zk::Result<zk::jute::Stat>& result) {
+                                      if (writing == writing_)
+                                          onWriteResponse(result); // Otherwise it has been withdrawn.
+                                  });
 }
 
 void ZnodeEdit::recreate(const Ready& ready) {

@@ -81,8 +81,8 @@ class ZnodeEdit : public QObject {
     // returns to automatic detection. Emits decodingFailed() if the settings do not fit the value.
     void readAs(const std::optional<Reading>& wanted);
     void replace(zk::Buffer bytes); // Replaces the contents as an unsaved edit.
-    // Discards the edit, and shows the server's value. A write of the edit is withdrawn. If it has already been
-    // sent, refused() reports that, and isWriting() remains true.
+    // Discards the edit, and shows the server's value. A write of the edit is withdrawn. If it has already
+    // been sent, refused() reports that, and isWriting() remains true.
     void discard();
     // Like discard(), but keeps the edit for undoDiscard() until the value is edited again.
     void discardUndoably();
@@ -200,7 +200,7 @@ class ZnodeEdit : public QObject {
         std::optional<zk::Buffer> replaced = {}; // For AnyVersion, the value just before the write.
         bool needsReload = false;                // True if a change was reported during the write.
         WriteHandle handle = {};
-        std::vector<zk::jute::Acl> acl = {};     // The ACL just before the write.
+        std::vector<zk::jute::Acl> acl = {}; // The ACL just before the write.
     };
     void receiveData(zk::client::Data read);
     void decodeBase(Job job = Job::ReplacesTyped);
