@@ -5,6 +5,7 @@
 #include "admin/status.h"
 #include "base/address.h"
 #include "base/bytes.h"
+#include "base/parse.h"
 #include "base/path.h"
 #include "examine/queries.h"
 #include "explain/explain.h"
@@ -18,6 +19,8 @@
 #include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <chrono>
 #include <filesystem>
 #include <iostream>
 
@@ -93,16 +96,28 @@ std::optional<host::RunningServer> registrationOf(const config::ServerConfig& co
     return std::nullopt;
 }
 
+struct ReportedCondition {
+    admin::Condition condition;
+    bool isSnapshotStuck = false;
+};
+
 // Asks the server if it allows mntr. Otherwise reads its registration, which may be half a second old.
-admin::Condition conditionOf(const config::ServerConfig& config, const StatusEndpoint& endpoint) {
+ReportedCondition conditionOf(const config::ServerConfig& config, const StatusEndpoint& endpoint) {
     if (admin::isAllowed("mntr", config.whitelist)) {
         const TlsOptions* const tls = endpoint.tls ? &*endpoint.tls : nullptr;
         auto values =
             admin::parseMntr(examine::queryServer(endpoint.address, tls, kStatusTimeout, "mntr").answer);
-        if (const auto stuck = values.find("zk_disk_write_stuck"); stuck != values.end())
-            return {admin::parseNotServing(values["zk_not_serving_reason"]), stuck->second == "1"};
+        if (const auto stuck = values.find("zk_disk_write_stuck"); stuck != values.end()) {
+            // A long write that no client waits for belongs to a snapshot or a purge.
+            const bool isStuck = stuck->second == "1";
+            const std::chrono::milliseconds age(parseInteger(values["zk_disk_write_age_ms"]).value_or(0));
+            return {{admin::parseNotServing(values["zk_not_serving_reason"]), isStuck},
+                    !isStuck && age >= std::max<Duration>(config.tickTime, config.fsyncWarning)};
+        }
     }
-    return registrationOf(config).value_or(host::RunningServer()).condition;
+
+    const host::RunningServer registered = registrationOf(config).value_or(host::RunningServer());
+    return {registered.condition, registered.isSnapshotStuck};
 }
 
 // Returns the mode of a server that responds to srvr that it is not serving.
@@ -230,8 +245,8 @@ int printStatus(const ServerArguments& arguments) {
 
     const ModeResponse answer = queryMode(endpoint);
     const bool acceptsNoClients = answer.mode == kLooking;
-    const admin::Condition condition =
-        answer.mode.empty() ? admin::Condition() : conditionOf(config, endpoint);
+    const auto [condition, isSnapshotStuck] =
+        answer.mode.empty() ? ReportedCondition() : conditionOf(config, endpoint);
     if (answer.mode.empty())
         std::cerr << answer.problem << "\n";
     else
@@ -246,7 +261,7 @@ int printStatus(const ServerArguments& arguments) {
     if (condition.diskStuck && condition.notServing != admin::NotServing::WaitingForDisk)
         std::cerr << "Waiting for its own disk: a write has not completed, so this server acknowledges no "
                      "writes. Check the disk before you stop any other server.\n";
-    if (!answer.mode.empty() && registrationOf(config).value_or(host::RunningServer()).isSnapshotStuck)
+    if (isSnapshotStuck)
         std::cerr
             << "Waiting for its own disk: a snapshot or purge has not completed, so this server could not "
                "take part in the next election. Check the disk of "
