@@ -21,7 +21,7 @@
 namespace viv {
 namespace {
 
-// Asks for one line, and wraps only if the page is too narrow for that.
+// Asks for one line, and wraps only if the page is too narrow for that. It is centred vertically.
 class FindOptionsRow : public PageRow {
   public:
     QSize sizeHint() const override {
@@ -30,6 +30,11 @@ class FindOptionsRow : public PageRow {
         for (int index = 0; index < count(); ++index)
             size.rwidth() += itemAt(index)->sizeHint().width() + spacing();
         return size;
+    }
+
+    void setGeometry(const QRect& area) override {
+        const int margin = std::max(0, (area.height() - heightForWidth(area.width())) / 2);
+        PageRow::setGeometry(area.adjusted(0, margin, 0, -margin));
     }
 };
 

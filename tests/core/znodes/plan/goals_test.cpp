@@ -140,8 +140,7 @@ const Line kTable[] = {
       "delete, may fail"}},
     {"delete an extra", &Cell::removeExtra, kExtra, kExtra, kUnlisted},
     {"undo a deletion", &Cell::undoDeletion, kUndo, kUndo, ifMissing("create, may fail", kUndo)},
-    {"undo an edit", &Cell::undoEdit, kUndoEdit, kUndoEdit,
-     ifMissing("(create), changed, may fail", kUndoEdit)},
+    {"undo an edit", &Cell::undoEdit, kUndoEdit, kUndoEdit, kUndoEdit},
 };
 
 TEST(PlanGoals, EveryCellHasItsAnswer) {
