@@ -175,7 +175,11 @@ class FakeClient : public client::Client {
     bool cancel(client::RequestNumber) override { return false; }
     void setMaxReplyBytes(std::size_t) override {}
     void setReadOnly(bool) override {}
-    client::Status status() const override { return {}; }
+    client::Status status() const override {
+        client::Status now;
+        now.state = client::SessionState::Connected;
+        return now;
+    }
     void onStatus(std::function<void(const client::Status&)>) override {}
     client::Subscription subscribe(std::function<void(const client::Status&)> callback) override {
         subscriber_ = std::make_shared<std::function<void(const client::Status&)>>(std::move(callback));

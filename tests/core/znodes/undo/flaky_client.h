@@ -54,6 +54,7 @@ class FlakyClient : public acts::FakeClient {
 
     client::Status status() const override {
         client::Status now;
+        now.state = client::SessionState::Connected;
         now.lastZxid = seen_;
         return now;
     }
