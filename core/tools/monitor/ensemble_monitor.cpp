@@ -29,7 +29,7 @@ Sentence notAMember(const client::Address& address, const health::Membership& me
 EnsembleMonitor::EnsembleMonitor(net::Loop& loop, net::Tunnels tunnels, ClosingSessions& closing,
                                  health::MonitorOptions options, health::MonitorService::OnReport onReport)
     : loop_(loop), tunnels_(std::move(tunnels)), closing_(closing), onReport_(std::move(onReport)),
-      tick_(loop), report_(loop), discovery_(loop), listing_(loop) {
+      tick_(loop), exercise_(loop), report_(loop), discovery_(loop), listing_(loop) {
     configure(std::move(options));
 }
 
@@ -218,9 +218,11 @@ void EnsembleMonitor::tick() {
     if (followsPods() && (ticks_ % kListingPeriod == kListingPeriod - 1 || hasFailedPod())) listPods();
     for (auto& [name, target] : targets_)
         if (target.isMember || ticks_ % kProbePeriod == 0) poll(target);
-    if (session_) exerciseSession();
     if (ticks_ % kSurveyPeriod == 0) survey();
     ++ticks_;
+
+    // The sync is sent between two polls, so that they do not count it as an outstanding request.
+    exercise_.at(now + options_.interval / 2, [this] { exerciseSession(); });
 
     roundOpen_ = true;
     reportBy(now + std::min(options_.interval / 2, kStragglerWait));
@@ -234,6 +236,8 @@ void EnsembleMonitor::tick() {
 // to one without waiting for any write, and Keeper would append it to its log.
 void EnsembleMonitor::exerciseSession() {
     using health::Member, health::Product, health::State;
+    if (!session_) return;
+
     const auto current = std::ranges::find(reported_, session_->server(), &Member::address);
     const bool isListed = current != reported_.end();
 

@@ -92,7 +92,7 @@ class EnsembleMonitor {
     bool roundOpen_ = false;  // True from a tick until the next report.
     std::uint64_t ticks_ = 0, nextMoveTick_ = 0;
     Instant nextTick_{}, reportAt_ = kNever, firstReportAt_{}, discoveryEndsAt_{};
-    net::Timer tick_, report_, discovery_, listing_;
+    net::Timer tick_, exercise_, report_, discovery_, listing_;
 };
 
 } // namespace zk::monitor

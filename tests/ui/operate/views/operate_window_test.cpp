@@ -259,6 +259,7 @@ TEST_F(OperateWindow, FetchedLogsAreExplainedEvenIfOneIsMissing) {
 TEST_F(OperateWindow, KnownDefectsAreInTheDetails) {
     connectTo();
     zk::health::Report report = frozenFollower();
+    report.findings.front().member = report.members[1].address;
     report.findings.emplace_back(finding("known-defects")).severity = zk::health::Severity::Info;
     report.findings.back().evidence = zk::Sentence::data("CVE-1.");
     monitors.publish(report);
