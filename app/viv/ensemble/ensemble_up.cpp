@@ -13,11 +13,13 @@
 #include "ensemble/lab_settings.h"
 #include "host/quit.h"
 #include "lab/layout.h"
+#include "lab/pass.h"
 #include "lab/saved_labs.h"
 #include "lab/temporary.h"
 #include "launch/process_server.h"
 #include "local/lab.h"
 #include "local/lab_names.h"
+#include "net/clock.h"
 #include "net/sockets.h"
 
 #include <boost/json/serialize.hpp>
@@ -25,6 +27,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
+#include <thread>
 
 namespace zk::viv {
 
@@ -99,14 +102,24 @@ Result<ensemble::Subscription> startLogFile(ensemble::Ensemble& lab) {
     return ensemble::Subscription(*log);
 }
 
-// Returns the lab if another process hosts it and has started it, or else null.
+// Returns the lab if another process hosts it, or else null. It waits for a process that is starting or
+// stopping the lab.
 std::shared_ptr<control::AttachedEnsemble> joinRunningLab(const EnsembleArguments& arguments) {
+    constexpr std::chrono::milliseconds kJoinInterval{10};
     const auto directory = lab::SavedLabs(net::portIsFree).placeOf(arguments.lab.directory);
-    // A process without the lock has lost the directory, and a new lab replaces its lab.
-    while (directory && storage::lockOwner(*directory)) {
+    if (!directory) return nullptr;
+
+    const Instant until = net::now() + kDownTimeout;
+    for (; net::now() < until; std::this_thread::sleep_for(kJoinInterval)) {
+        const std::optional<long> owner = storage::lockOwner(*directory);
+        if (!owner) break;
+
+        // Until the owner has written its pass, attachLab() could find an earlier lab that lost this
+        // directory.
+        const auto pass = lab::readPass(*storage::systemDisk(), *directory);
+        if (!pass || pass->pid != *owner) continue;
         const auto running = local::attachLab(*directory);
-        if (!running) break;
-        if (local::joinLab(**running, *directory)) return *running;
+        if (running && local::joinLab(**running, *directory)) return *running;
     }
     return nullptr;
 }
@@ -295,8 +308,8 @@ int labUp(EnsembleArguments arguments, const CLI::App& parsed) {
     if (const auto prepared = prepareLab(arguments, parsed); !prepared)
         return fail(prepared.error().message());
     if (const auto status = useRunningLab(arguments)) return *status;
-    if (const auto free = checkNotHosted(arguments); !free)
-        return failToStart(arguments, free.error().message());
+    if (!arguments.ifNeeded)
+        if (const auto free = checkNotHosted(arguments); !free) return fail(free.error().message());
     if (!arguments.detach) return upInForeground(arguments);
     if (std::string& directory = arguments.lab.directory; !directory.empty())
         directory = std::filesystem::absolute(pathOf(directory)).generic_string();

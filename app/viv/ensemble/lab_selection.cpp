@@ -39,7 +39,7 @@ void addLabOptions(CLI::App& command, EnsembleArguments& arguments) {
         command
             .add_option_function<std::string>(
                 "--lab", [&arguments](const std::string& word) { applyChoice(labChoiceOf(word), arguments); },
-                "Name of a saved lab, or a directory such as ./lab (default: $VIV_LAB, or else lab)")
+                "The lab's name, or a directory such as ./lab (default: $VIV_LAB, or lab)")
             ->type_name("NAME|DIR")
             ->check(emptyValueProblem);
     CLI::Option* const directory =

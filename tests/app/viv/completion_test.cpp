@@ -31,7 +31,7 @@ using Words = std::vector<std::string>;
 
 TEST(Completion, OffersSubcommandsAndTheirOptions) {
     EXPECT_EQ(offered({"en"}), Words{"ensemble"});
-    EXPECT_EQ(offered({"server", "st"}), (Words{"start", "stop", "status"}));
+    EXPECT_EQ(offered({"server", "st"}), (Words{"start-foreground", "start", "stop", "status"}));
     EXPECT_EQ(offered({"ensemble", "up", "--servers", "3", "--mem"}), Words{"--memory"});
     EXPECT_EQ(offered({"ensemble", "up", "--servers", "=", "3", "--mem"}),
               Words{"--memory"}); // bash splits at =
