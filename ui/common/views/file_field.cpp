@@ -1,7 +1,7 @@
 #include "ui/common/views/file_field.h"
 
 #include "ui/common/views/buttons.h"
-#include "ui/common/views/file_dialog.h"
+#include "ui/common/views/file_choice.h"
 #include "ui/common/views/style.h"
 
 #include <QHBoxLayout>

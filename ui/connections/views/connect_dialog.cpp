@@ -7,7 +7,7 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
-#include "ui/common/views/file_dialog.h"
+#include "ui/common/views/file_choice.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/containers_page.h"
 #include "ui/connections/views/identities_page.h"

@@ -4,7 +4,7 @@
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
-#include "ui/common/views/file_dialog.h"
+#include "ui/common/views/file_choice.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/value/models/view_choices.h"

@@ -11,7 +11,7 @@
 #include "ui/changes/views/undo_confirmation.h"
 #include "ui/changes/views/write_confirmation.h"
 #include "ui/common/models/settings.h"
-#include "ui/common/views/file_dialog.h"
+#include "ui/common/views/file_choice.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/diff_dialog.h"
 #include "ui/znode/views/children_page.h"

@@ -1,4 +1,4 @@
-#include "ui/common/views/file_dialog.h"
+#include "ui/common/views/file_choice.h"
 
 #include <QFileDialog>
 
