@@ -17595,8 +17595,8 @@ The rest of the value cannot be shown. %1</source>
         <translation>更多</translation>
     </message>
     <message>
-        <source>“%1” is not available now.</source>
-        <translation>“%1”现在不可用。</translation>
+        <source>“%1” was not run.</source>
+        <translation>未执行“%1”。</translation>
     </message>
 </context>
 <context>

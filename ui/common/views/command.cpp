@@ -100,7 +100,7 @@ std::optional<Obstacle> CommandAction::obstacle() const {
 // Returns true if the session allows the command. Otherwise its tab shows the reason.
 bool CommandAction::isAdmitted() const {
     Session* const target = session();
-    return target == nullptr || target->admits(need_, tr("“%1” is not available now.").arg(title().remove(u'…')));
+    return target == nullptr || target->admits(need_, tr("“%1” was not run.").arg(title().remove(u'…')));
 }
 
 void CommandAction::refresh() {

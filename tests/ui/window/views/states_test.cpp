@@ -212,7 +212,7 @@ TEST_F(States, ARefusedEditStaysAndCanBeSavedLater) {
     type("edited");
     stopLab();
     runCommand(*command("value.save"));
-    EXPECT_TRUE(notifies("“Save the value” is not available now. The lab is stopped."));
+    EXPECT_TRUE(notifies("“Save the value” was not run. The lab is stopped."));
     EXPECT_EQ(child<QPushButton>("save")->toolTip(), QStringLiteral("The lab is stopped."));
     EXPECT_FALSE(child<QPushButton>("save")->isEnabled());
 
