@@ -1,0 +1,42 @@
+// The rows of the Children tab, without a window.
+#include "ui/znode/models/children_model.h"
+
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
+
+#include <gtest/gtest.h>
+
+#include <QTest>
+
+namespace viv::test {
+namespace {
+
+// A lab that is reset and filled again uses the same zxids for other znodes.
+TEST(ChildrenRows, AreListedAgainByANewSessionAlthoughThePzxidIsTheSame) {
+    FakeDialer dialer;
+    const auto create = [](FakeZooKeeper& keeper, std::string path) {
+        keeper.create(path, "", zk::jute::CreateMode::Persistent, 7, nullptr);
+    };
+    dialer.inZooKeeper([&](FakeZooKeeper& keeper) {
+        create(keeper, "/app");
+        create(keeper, "/app/old");
+    });
+
+    Session session(dialer, {});
+    ChildrenModel rows;
+    rows.open(&session, "/app");
+    rows.reload();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return rows.rowOf("/app/old") == 0; }, kPatienceMs));
+
+    dialer.inZooKeeper([&](FakeZooKeeper& keeper) {
+        const zk::jute::Stat before = keeper.find("/app")->stat;
+        keeper.remove("/app/old", -1);
+        create(keeper, "/app/new");
+        keeper.find("/app")->stat = before;
+    });
+    dialer.expireAll();
+    EXPECT_TRUE(QTest::qWaitFor([&] { return rows.rowOf("/app/new") == 0; }, kPatienceMs));
+}
+
+} // namespace
+} // namespace viv::test
