@@ -62,7 +62,8 @@ void Console::makeWindow() {
     showFront();
 }
 
-// Returns true if the dialog shows the progress of an operation. Edits move to a new window, but this does not.
+// Returns true if the dialog shows the progress of an operation. Edits move to a new window, but this does
+// not.
 static bool showsOperation(const QDialog& dialog) {
     const auto* review = qobject_cast<const ReviewDialog*>(&dialog);
     Session* const session = review != nullptr ? review->review().session() : nullptr;
@@ -75,7 +76,8 @@ void Console::recreateWindow() {
     for (QDialog* dialog : window_->findChildren<QDialog*>()) {
         if (!dialog->isVisible() || (!dialog->isModal() && !showsOperation(*dialog))) continue;
         if (!dialog->isModal())
-            window_->say(tr("An operation is still changing znodes. The language changes when you close its window."));
+            window_->say(
+                tr("An operation is still changing znodes. The language changes when you close its window."));
         if (qobject_cast<SettingsDialog*>(dialog) == nullptr) { // Wait until the user closes this dialog.
             connect(dialog, &QDialog::finished, this, &Console::recreateWindow,
                     Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection));

@@ -282,7 +282,8 @@ void LabDesk::confirmClosing(OpenLab& lab, int otherClients) {
     const auto list = [otherClients, open = QPointer(&lab)] {
         Losses losses = open ? lossesOf(*open) : Losses();
         if (open && otherClients > 0)
-            losses.push_back({Loss::Kind::Clients, tr("%Ln other clients will be disconnected.", nullptr, otherClients)});
+            losses.push_back(
+                {Loss::Kind::Clients, tr("%Ln other clients will be disconnected.", nullptr, otherClients)});
         return losses;
     };
     const auto proceed = [this, open = QPointer(&lab)] {

@@ -21,10 +21,11 @@ Losses lossesOf(Session& session) {
 
     // A confirmed review holds its sessions even while it checks its source, or writes to only one of them.
     if (!SessionModels::of(session).activeRuns().isEmpty() || UnlockHold::existsFor(session))
-        losses.push_back({Loss::Kind::Operation,
-                          Loss::tr("An operation is still changing znodes on “%1”, and will be left half finished.")
-                              .arg(session.name()),
-                          &session});
+        losses.push_back(
+            {Loss::Kind::Operation,
+             Loss::tr("An operation is still changing znodes on “%1”, and will be left half finished.")
+                 .arg(session.name()),
+             &session});
 
     const Drafts& drafts = Drafts::of(session);
     const PendingChanges& pending = PendingChanges::of(session);
@@ -38,12 +39,13 @@ Losses lossesOf(Session& session) {
                           &session});
 
     if (const int copies = Journal::of(session).onlyCopies(); copies > 0)
-        losses.push_back({Loss::Kind::History,
-                          Loss::tr("The undo history of “%1” is not saved on disk, so you will no longer be able to "
-                                   "restore the data that %Ln changes deleted or overwrote.",
-                                   nullptr, copies)
-                              .arg(session.name()),
-                          &session});
+        losses.push_back(
+            {Loss::Kind::History,
+             Loss::tr("The undo history of “%1” is not saved on disk, so you will no longer be able to "
+                      "restore the data that %Ln changes deleted or overwrote.",
+                      nullptr, copies)
+                 .arg(session.name()),
+             &session});
     return losses;
 }
 

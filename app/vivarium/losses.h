@@ -50,13 +50,13 @@ QString lossesText(const Losses& losses);
 struct LossQuestion {
     QString question; // Such as "Close the lab “shop”?".
     QString button;
-    std::function<Losses()> list;   // It may be called for as long as the notice bar exists.
+    std::function<Losses()> list; // It may be called for as long as the notice bar exists.
     std::function<void()> proceed;
     const Session* about = nullptr; // If set, the notice appears only while this session's tab is in front.
 };
 
-// Calls `proceed` at once if the list is empty, and otherwise when the user has confirmed a notice. The notice
-// disappears if the list becomes empty. If the list has grown meanwhile, the user is asked again.
+// Calls `proceed` at once if the list is empty, and otherwise when the user has confirmed a notice. The
+// notice disappears if the list becomes empty. If the list has grown meanwhile, the user is asked again.
 void confirmLosses(NoticeBar& notices, const LossQuestion& question);
 
 } // namespace viv

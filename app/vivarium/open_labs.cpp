@@ -238,17 +238,19 @@ void OpenLabs::follow(Session* session) {
     identify(*session);
 }
 
-// Only one program can listen on a port, so an address identifies a lab while its server is running there. The
-// tab keeps its lab during an outage, and loses it when it connects to anything else.
+// Only one program can listen on a port, so an address identifies a lab while its server is running there.
+// The tab keeps its lab during an outage, and loses it when it connects to anything else.
 void OpenLabs::identify(const Session& session) {
     const std::optional<zk::client::Address>& connected = session.status().server;
     const auto addresses = connected ? std::vector{*connected} : session.options().connect.servers;
     const auto found = std::ranges::find_if(open_, [&](const auto& lab) {
-        return std::ranges::any_of(addresses, [&](const auto& address) { return lab->runsServerAt(address); });
+        return std::ranges::any_of(addresses,
+                                   [&](const auto& address) { return lab->runsServerAt(address); });
     });
 
     Followed& known = followed_.at(&session);
-    const bool hasJustConnected = !std::exchange(known.wasConnected, session.connected()) && session.connected();
+    const bool hasJustConnected =
+        !std::exchange(known.wasConnected, session.connected()) && session.connected();
     if (found == open_.end() && !hasJustConnected) return;
 
     OpenLab* const lab = found == open_.end() ? nullptr : found->get();

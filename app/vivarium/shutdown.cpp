@@ -50,8 +50,9 @@ Losses Shutdown::lossesOfQuitting() const {
 
     // If a lab is running, the dialog that asks whether to stop it also warns about its data.
     for (const auto& lab : console_.openLabs().all())
-        std::ranges::copy_if(lossesOf(*lab), std::back_inserter(all),
-                             [&](const Loss& loss) { return loss.kind != Loss::Kind::LabData || !runsHere(*lab); });
+        std::ranges::copy_if(lossesOf(*lab), std::back_inserter(all), [&](const Loss& loss) {
+            return loss.kind != Loss::Kind::LabData || !runsHere(*lab);
+        });
     return all;
 }
 
@@ -60,8 +61,9 @@ void Shutdown::quit() {
     const Losses losses = lossesOfQuitting();
     const Loss* const operation = findLoss(losses, Loss::Kind::Operation);
     if (operation == nullptr)
-        return confirmLosses(window_->notices(), {tr("Quit Vivarium?"), acceptanceOf(losses, tr("Quit anyway")),
-                                                  [this] { return lossesOfQuitting(); }, proceed});
+        return confirmLosses(window_->notices(),
+                             {tr("Quit Vivarium?"), acceptanceOf(losses, tr("Quit anyway")),
+                              [this] { return lossesOfQuitting(); }, proceed});
 
     // This question is a dialog, because a review blocks the window's notices.
     QWidget* const review = QApplication::activeModalWidget();

@@ -11,7 +11,7 @@ namespace viv {
 enum class Need : std::uint8_t {
     Nothing,
     Read,
-    Review, // The command writes after a review. It may start on a locked connection, which the review unlocks.
+    Review, // The command writes after a review, which offers to unlock a locked connection.
     Write,
 };
 

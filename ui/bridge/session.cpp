@@ -166,7 +166,8 @@ static zk::Error errorOfObstacle(const Obstacle& obstacle) {
 WriteHandle Session::write(Work work) {
     const std::optional<Obstacle> obstacle = whyNot(Need::Write);
     WriteHandle handle;
-    use([gate = makeWriteGate(writer_, handle, obstacle ? std::optional(errorOfObstacle(*obstacle)) : std::nullopt),
+    use([gate = makeWriteGate(writer_, handle,
+                              obstacle ? std::optional(errorOfObstacle(*obstacle)) : std::nullopt),
          work = std::move(work)](Client&) { work(*gate); });
     return handle;
 }

@@ -67,11 +67,12 @@ class LocalDialer : public ensemble::RestrictableDialer {
     }
 
     std::shared_ptr<Connection> dialOnly(ensemble::AddressFilter mayDial, client::Options options,
-                                     std::function<void(const client::Status&)> onStatus) override {
+                                         std::function<void(const client::Status&)> onStatus) override {
         const std::uint64_t id = ++lastId_;
         floor_->loop.post([floor = floor_.get(), id, options = std::move(options),
                            onStatus = std::move(onStatus), tunnels = tunnels_, mayDial = std::move(mayDial)] {
-            floor->transports[id] = std::make_unique<Transport>(floor->loop, options, onStatus, tunnels, mayDial);
+            floor->transports[id] =
+                std::make_unique<Transport>(floor->loop, options, onStatus, tunnels, mayDial);
         });
         return std::make_shared<LocalConnection>(floor_, id);
     }

@@ -13,8 +13,8 @@ constexpr Duration kDialBound = std::chrono::minutes(1);
 
 Transport::Transport(Loop& loop, client::Options options, std::function<void(const client::Status&)> onStatus,
                      const Tunnels& tunnels, ensemble::AddressFilter mayDial)
-    : loop_(loop), mayDial_(std::move(mayDial)), tlsOptions_(options.tls), route_(routeFor(loop, options, tunnels)),
-      lost_(needsRoute(options) && !route_),
+    : loop_(loop), mayDial_(std::move(mayDial)), tlsOptions_(options.tls),
+      route_(routeFor(loop, options, tunnels)), lost_(needsRoute(options) && !route_),
       members_(client::targetOf(options.connect.servers) ? options.connect.servers
                                                          : std::vector<client::Address>()),
       session_(client::makeSession(std::move(options))), wake_(loop), dialLater_(loop), closing_(loop) {

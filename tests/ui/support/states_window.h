@@ -40,9 +40,10 @@ class StatesWindow : public LabWindow {
     }
     // Runs `viv ensemble` on the lab's directory, and returns the exit status.
     int viv(const char* arguments) {
-        return QProcess::execute(QStringLiteral(VIV_COMMAND),
-                                 QStringList{QStringLiteral("ensemble")} + QString::fromLatin1(arguments).split(u' ') +
-                                     QStringList{QStringLiteral("--dir"), QString::fromStdString(ours.directory)});
+        return QProcess::execute(
+            QStringLiteral(VIV_COMMAND),
+            QStringList{QStringLiteral("ensemble")} + QString::fromLatin1(arguments).split(u' ') +
+                QStringList{QStringLiteral("--dir"), QString::fromStdString(ours.directory)});
     }
 
     ConsoleWindow& window() { return console->window(); }
@@ -105,7 +106,8 @@ class StatesWindow : public LabWindow {
             if (!listed) return path + ": " + listed.error().message();
 
             const zk::jute::Stat& stat = listed->stat;
-            text += path + " " + testing::PrintToString(std::tuple(stat.version, stat.aversion, stat.cversion)) + "\n";
+            text += path + " " +
+                    testing::PrintToString(std::tuple(stat.version, stat.aversion, stat.cversion)) + "\n";
             for (const std::string& name : listed->names)
                 left.insert(zk::tree::join(path, name));
         }

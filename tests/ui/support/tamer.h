@@ -37,7 +37,7 @@ inline bool isOutside(QString text) {
                               "Theme: Next",
                               "Edit connection",
                               "Open a recording",
-                              "Open a copy of the data", // Its dialog leads back to the one that has this button.
+                              "Open a copy of the data", // Its dialog would reopen this one.
                               "Unlock",
                               "Take a lesson",
                               "Save to a file",
@@ -111,7 +111,7 @@ class Tamer : public QObject {
         // A few rounds: its buttons may become enabled once it has asked the server.
         if (times > 12) return dialog->close(), void();
         QList<QPointer<QLineEdit>> lines; // Filling one field of a comparison replaces those of its review.
-        // The widgets of a child dialog are handled with that dialog. Those of a file dialog must not be used.
+        // A child dialog is handled by itself, and the widgets of a file dialog must not be used.
         for (QLineEdit* line : dialog->findChildren<QLineEdit*>())
             if (line->window() == dialog) lines += line;
         for (const auto& line : lines)

@@ -23,7 +23,9 @@ class DownloadReview : public Review {
 
   protected:
     // The values have been read when the plan is ready.
-    Needs needs() const override { return {{session(), stage() == Stage::Reading ? Need::Read : Need::Nothing}}; }
+    Needs needs() const override {
+        return {{session(), stage() == Stage::Reading ? Need::Read : Need::Nothing}};
+    }
     void produce() override;
     void confirm() override;
 

@@ -132,7 +132,8 @@ void Journal::undoAlone(const Entry& entry, bool asks) {
     });
     // No dialog shows this undo, so it must not wait for a connection.
     connect(&session_, &Session::availabilityChanged, planning, [this, planned, path = entry.roots.front()] {
-        if (session_.whyNot(Need::Read)) planned(Failure{OperationType::Read, path, zk::writes::notApplied()});
+        if (session_.whyNot(Need::Read))
+            planned(Failure{OperationType::Read, path, zk::writes::notApplied()});
     });
     session_.use([change = zk::undo::Change(entry), planned](zk::client::Client& client) {
         zk::undo::planReversal(client, change, {}, planned);
@@ -153,7 +154,8 @@ void Journal::applyAlone(int id, plan::Plan made) {
             return Q_EMIT journal.previewAsked(id);
         }
 
-        const zk::Error error = result.errors.empty() ? zk::writes::notApplied() : result.errors.begin()->second;
+        const zk::Error error =
+            result.errors.empty() ? zk::writes::notApplied() : result.errors.begin()->second;
         journal.fail(id, {failure.operationType, failure.path, error});
     };
     auto* run = new PlanRun(session_, std::make_shared<const plan::Plan>(std::move(made)), {record});

@@ -152,10 +152,11 @@ void MoveReview::listRemainder(const RunResult& copy, const RunResult& deletion)
 
     // Stop must not wait for a connection.
     if (isStopped(stopped()) && origin()->whyNot(Need::Read))
-        return report(oneAfterTheOther({runResultText(deletion),
-                                        Review::tr("The copy was kept, and some znodes may remain at %1.")
-                                            .arg(request().source)}),
-                      problemsOf(copy));
+        return report(
+            oneAfterTheOther(
+                {runResultText(deletion),
+                 Review::tr("The copy was kept, and some znodes may remain at %1.").arg(request().source)}),
+            problemsOf(copy));
 
     setStage(Stage::Applying, Review::tr("Listing the znodes that remain at the source…"));
     const auto found =

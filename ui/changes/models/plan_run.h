@@ -39,8 +39,8 @@ class PlanRun : public QObject {
         std::optional<Operation> operation = {}; // If set, the run is logged.
     };
 
-    // Starts at once. The plan must not be modified afterwards. Without a connection, a transaction fails, and
-    // any other plan waits, so the caller must show the run and offer to stop it.
+    // Starts at once. The plan must not be modified afterwards. Without a connection, a transaction fails,
+    // and any other plan waits, so the caller must show the run and offer to stop it.
     PlanRun(Session& session, std::shared_ptr<const plan::Plan> applied, Options options);
     // Stops the run, and leaves its log for recovery.
     ~PlanRun() override;

@@ -119,9 +119,9 @@ void readBeforeDeletion(zk::client::Client& client, const std::string& path,
 }
 
 WriteHandle createWithParents(Session& session, zk::client::CreateOp op, QObject* receiver,
-                       Session::Done<zk::client::CreatedWithParents> done) {
+                              Session::Done<zk::client::CreatedWithParents> done) {
     return session.write([op = std::move(op), recorder = RecordingClient::recorderOf(session),
-                   back = guarded(receiver, std::move(done))](zk::client::Client& client) {
+                          back = guarded(receiver, std::move(done))](zk::client::Client& client) {
         const auto recording = std::make_shared<RecordingClient>(client, recorder);
         zk::client::createWithParents(*recording, op,
                                       [recording, back](const auto& result) { back(result); });

@@ -64,6 +64,6 @@ void readBeforeDeletion(zk::client::Client& client, const std::string& path,
 // Creates a znode and its missing parents (client/create.h). They are one change in the undo history, even
 // if a later one fails or the receiver has been destroyed. Call this on the GUI thread.
 WriteHandle createWithParents(Session& session, zk::client::CreateOp op, QObject* receiver,
-                       Session::Done<zk::client::CreatedWithParents> done);
+                              Session::Done<zk::client::CreatedWithParents> done);
 
 } // namespace viv

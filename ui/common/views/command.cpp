@@ -165,7 +165,7 @@ CommandAction* CommandSet::addChoice(QAnyStringView id, const QString& text, std
 }
 
 CommandAction* CommandSet::addButton(QAbstractButton& button, QAnyStringView id, const QString& text,
-                           QAnyStringView keys) const {
+                                     QAnyStringView keys) const {
     return addButtonCommand(button, {id, text, nullptr, keys, section, group, context});
 }
 

@@ -105,8 +105,8 @@ class CommandAction : public QAction {
     // Returns a number that changes whenever a command is created or deleted.
     static quint64 revision();
 
-    // Declares what the command needs from the session on which it would run. `session` may return null. While
-    // Session::whyNot() objects, the command does not run, and menus show it as disabled. Returns this.
+    // Declares what the command needs from the session on which it would run. `session` may return null.
+    // While Session::whyNot() objects, the command does not run, and menus show it as disabled. Returns this.
     CommandAction* require(Need need, std::function<Session*()> session);
     Need need() const { return need_; }
     // Returns why the session prevents the command now, or nothing.
@@ -165,7 +165,7 @@ struct CommandSet {
                        std::function<void()> run, const std::function<bool()>& condition = {}) const;
     // Registers a command that clicks `button`. See addButtonCommand().
     CommandAction* addButton(QAbstractButton& button, QAnyStringView id, const QString& text,
-                   QAnyStringView keys = {}) const;
+                             QAnyStringView keys = {}) const;
     // Registers a command that has a check mark while `checked` returns true.
     CommandAction* addChoice(QAnyStringView id, const QString& text, std::function<void()> run,
                              std::function<bool()> checked) const;

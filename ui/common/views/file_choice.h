@@ -1,5 +1,5 @@
-// Opens file dialogs without a nested event loop. The static functions of QFileDialog run one, and crash if the
-// dialog's parent is deleted meanwhile, for example because its lab has ended. GUI thread only.
+// Opens file dialogs without a nested event loop. The static functions of QFileDialog run one, and crash if
+// the dialog's parent is deleted meanwhile, for example because its lab has ended. GUI thread only.
 #pragma once
 
 #include <QString>

@@ -23,8 +23,9 @@ FileField::FileField(const QString& name, const QString& placeholder, const QStr
     connect(line_, &QLineEdit::textChanged, this, &FileField::changed);
     connect(choose, &QToolButton::clicked, this, [this, name, filter] {
         const FileRequest request =
-            filter.isEmpty() ? FileRequest{FileRequest::Kind::Directory, name, {}, line_->text()}
-                             : FileRequest{FileRequest::Kind::File, name, filter + tr(";;All files (*)"), line_->text()};
+            filter.isEmpty()
+                ? FileRequest{FileRequest::Kind::Directory, name, {}, line_->text()}
+                : FileRequest{FileRequest::Kind::File, name, filter + tr(";;All files (*)"), line_->text()};
         chooseFiles(*this, request, [this](const QString& chosen) { line_->setText(chosen); });
     });
     auto* row = makeInnerRow(this, 4);

@@ -398,8 +398,9 @@ void ConnectDialog::say(const QString& sentence) {
 }
 
 void ConnectDialog::chooseZooCfg() {
-    chooseFiles(*this, {FileRequest::Kind::File, tr("Read the hosts from a zoo.cfg file"),
-                        tr("ZooKeeper configuration (*.cfg);;All files (*)")},
+    chooseFiles(*this,
+                {FileRequest::Kind::File, tr("Read the hosts from a zoo.cfg file"),
+                 tr("ZooKeeper configuration (*.cfg);;All files (*)")},
                 [this](const QString& path) { readZooCfg(path); });
 }
 

@@ -196,8 +196,9 @@ void SaslPage::focusLogin() {
 }
 
 void SaslPage::chooseFile() {
-    chooseFiles(*this, {FileRequest::Kind::File, tr("Import a JAAS file"),
-                        tr("JAAS files (*.conf *.config *.jaas);;All files (*)"), importedFile_},
+    chooseFiles(*this,
+                {FileRequest::Kind::File, tr("Import a JAAS file"),
+                 tr("JAAS files (*.conf *.config *.jaas);;All files (*)"), importedFile_},
                 [this](const QString& file) { importFile(file); });
 }
 

@@ -280,7 +280,8 @@ void OpenLab::updateSession() {
     const bool offersStart = quorumStatus_.state() == QuorumStatus::State::Stopped ||
                              quorumStatus_.state() == QuorumStatus::State::NoQuorum;
     if (isGone_)
-        session_->setAbsence({tr("The lab no longer exists, or its files cannot be read."), {},
+        session_->setAbsence({tr("The lab no longer exists, or its files cannot be read."),
+                              {},
                               tr("Copy any unsaved edits before you close this tab.")});
     else if (hasPortConflict()) // The sidebar offers other ports; starting again would not help.
         session_->setAbsence({tr("Another program is using a client port of this lab."), {}});

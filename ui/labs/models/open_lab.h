@@ -140,7 +140,7 @@ class OpenLab : public QObject {
     QPointer<Session> session_;
     QStringList portProblems_; // The error messages of the servers whose client port is in use.
     bool starting_ = false, closed_ = false, wasReplaced_ = false;
-    bool isGone_ = false; // True if the lab was open, and its files can no longer be read.
+    bool isGone_ = false;           // True if the lab was open, and its files can no longer be read.
     LiveEnsemble::Request request_; // It is performed instead of starting all servers once the lab is open.
     bool busy_ = false;             // True while the lab is opening or closing.
     std::function<void()> waiting_; // This function runs when `busy_` becomes false.

@@ -61,8 +61,9 @@ LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
     refreshOnShow(*more);
     const CommandSet rare{*more, MenuSection::LabMore, CommandContext::Window, {}, isOpen};
     rare.add("lab.browse", tr("Browse znodes"), "connect", {}, [this] { Q_EMIT browseRequested(); });
-    rare.add("lab.samples", tr("Add sample znodes"), nullptr, {}, [this] { Q_EMIT samplesRequested(); },
-             [this] { return lab_ && lab_->session() != nullptr; })
+    rare.add(
+            "lab.samples", tr("Add sample znodes"), nullptr, {}, [this] { Q_EMIT samplesRequested(); },
+            [this] { return lab_ && lab_->session() != nullptr; })
         ->require(Need::Write, [this] { return lab_ ? lab_->session() : nullptr; });
     rare.add("lab.copyConnectString", tr("Copy the connect string"), "copy", {},
              [this] { QGuiApplication::clipboard()->setText(lab_->connectString()); });

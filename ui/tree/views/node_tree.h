@@ -54,7 +54,7 @@ class NodeTree : public QWidget {
     // A delete wants the znode's name typed.
     void setCareful(bool careful) { careful_ = careful; }
     bool isCareful() const { return careful_; }
-    // Returns true if there is a current row to change. Session::whyNot() decides whether that is possible now.
+    // Returns true if there is a current row to change. See also Session::whyNot().
     bool mayReview() const;
     // Returns true if the znode may be deleted or moved: it is neither the root nor reserved for ZooKeeper.
     bool mayGo(const std::string& path) const;

@@ -40,7 +40,8 @@ void NodeTree::connectMoves() {
 
     connect(view_, &TreeView::dragAsked, this, [this] {
         if (chosenToGo().empty()) return;
-        // Qt has no drag without a nested event loop. The tab may be deleted in it, so it must not own the drag.
+        // Qt has no drag without a nested event loop. The tab may be deleted in it, so it must not own the
+        // drag.
         auto* drag = new QDrag(window());
         drag->setMimeData(carried(false));
         drag->exec(Qt::CopyAction | Qt::MoveAction, Qt::MoveAction);

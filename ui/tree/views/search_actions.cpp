@@ -31,8 +31,8 @@ SearchActions::SearchActions(Table& results, std::function<NodeTree&()> tree, QW
             [this] { tree_().askToExportPaths(subtreesOfHits(selectedHits())); });
     set.section = MenuSection::ZnodeDelete;
     set.add(
-        "search.delete", tr("Delete the selected results…"), "trash", standardKeys(Shortcut::Delete),
-        [this] { remove(); }, [=, this] { return hasSelection() && tree_().session() != nullptr; })
+           "search.delete", tr("Delete the selected results…"), "trash", standardKeys(Shortcut::Delete),
+           [this] { remove(); }, [=, this] { return hasSelection() && tree_().session() != nullptr; })
         ->require(Need::Review, [this] { return tree_().session(); });
 
     auto* row = makeInnerRow(this, 0);

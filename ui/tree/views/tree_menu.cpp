@@ -81,13 +81,15 @@ void addTreeCommands(QWidget& owner, AddressBar& address, const std::function<No
     add("tree.filter", QObject::tr("Filter children by name"), "filter", "Ctrl+J", filterChildren);
 
     set.section = MenuSection::ZnodeSubtree;
-    add("znode.replace", QObject::tr("Replace in the subtree…"), nullptr, "", &NodeTree::replaceText, [tree] {
-        return tree().mayReview() && !tree().currentPath().empty();
-    })->require(Need::Review, session)->shortenInMenus(QObject::tr("Replace…"));
+    add("znode.replace", QObject::tr("Replace in the subtree…"), nullptr, "", &NodeTree::replaceText,
+        [tree] { return tree().mayReview() && !tree().currentPath().empty(); })
+        ->require(Need::Review, session)
+        ->shortenInMenus(QObject::tr("Replace…"));
     set.section = MenuSection::ZnodeCreate;
-    add("znode.create", QObject::tr("Create a znode…"), "add", "Ctrl+N", &NodeTree::create, [tree] {
-        return tree().mayReview() && !tree().currentPath().empty();
-    })->require(Need::Write, session)->shortenInMenus(QObject::tr("Create…"));
+    add("znode.create", QObject::tr("Create a znode…"), "add", "Ctrl+N", &NodeTree::create,
+        [tree] { return tree().mayReview() && !tree().currentPath().empty(); })
+        ->require(Need::Write, session)
+        ->shortenInMenus(QObject::tr("Create…"));
     set.section = MenuSection::ZnodePath;
     add("znode.copyPath", QObject::tr("Copy path"), "copy", "Ctrl+Shift+C", &NodeTree::copyPath, selected);
 

@@ -175,10 +175,12 @@ QPlainTextEdit* CodecRulesDialog::addPathList(QFormLayout& form, const QString& 
         makeIconButton(QStringLiteral("folder"),
                        ofDirectories ? tr("Add an import directory") : tr("Add .proto files"), field);
     connect(browse, &QToolButton::clicked, this, [this, edit, name, ofDirectories] {
-        const FileRequest request =
-            ofDirectories ? FileRequest{FileRequest::Kind::Directory, name}
-                          : FileRequest{FileRequest::Kind::Files, name, tr("Protobuf schemas (*.proto);;All files (*)")};
-        chooseFiles(*this, request, [edit](const QString& path) { edit->appendPlainText(QDir::toNativeSeparators(path)); });
+        const FileRequest request = ofDirectories
+                                        ? FileRequest{FileRequest::Kind::Directory, name}
+                                        : FileRequest{FileRequest::Kind::Files, name,
+                                                      tr("Protobuf schemas (*.proto);;All files (*)")};
+        chooseFiles(*this, request,
+                    [edit](const QString& path) { edit->appendPlainText(QDir::toNativeSeparators(path)); });
     });
 
     auto* line = makeInnerRow(field, 4);

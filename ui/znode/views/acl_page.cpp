@@ -324,25 +324,26 @@ void AclPage::apply() {
 void AclPage::write(const AclChange& change) {
     if (window()->focusWidget() == apply_) table_->setFocus();
     apply_->setEnabled(false);
-    write_ = setAclOf(*change.session, change.path, change.after, change.before.stat, this,
-             [this, change](const auto& result) {
-                 if (!change.session) return; // Its tab has been closed.
-                 if (!result) {
-                     enable();
-                     if (shows(change) && zk::client::is(result.error(), zk::jute::ErrorCode::BadVersion))
-                         return onConflict();
-                     return Q_EMIT said(failureSentence(OperationType::Write, change.path, result.error()));
-                 }
-                 Journal::of(*change.session).changedAcl(change.path, change.before.acl, *result);
-                 written_ = shows(change);
-                 if (written_) latest_ = *result;
-                 if (written_) read_ = {change.after, *result}; // The server's version is read back later.
-                 ZnodeEdits& edits = ZnodeEdits::of(*change.session);
-                 if (const auto draft = edits.aclDraft(change.path))
-                     edits.setAclDraft(change.path, {draft->acl, {change.after, *result}});
-                 Q_EMIT changed(change.path);
-                 enable();
-             });
+    write_ = setAclOf(
+        *change.session, change.path, change.after, change.before.stat, this,
+        [this, change](const auto& result) {
+            if (!change.session) return; // Its tab has been closed.
+            if (!result) {
+                enable();
+                if (shows(change) && zk::client::is(result.error(), zk::jute::ErrorCode::BadVersion))
+                    return onConflict();
+                return Q_EMIT said(failureSentence(OperationType::Write, change.path, result.error()));
+            }
+            Journal::of(*change.session).changedAcl(change.path, change.before.acl, *result);
+            written_ = shows(change);
+            if (written_) latest_ = *result;
+            if (written_) read_ = {change.after, *result}; // The server's version is read back later.
+            ZnodeEdits& edits = ZnodeEdits::of(*change.session);
+            if (const auto draft = edits.aclDraft(change.path))
+                edits.setAclDraft(change.path, {draft->acl, {change.after, *result}});
+            Q_EMIT changed(change.path);
+            enable();
+        });
 }
 
 void AclPage::onConflict() {

@@ -81,9 +81,9 @@ void ChildrenPage::attach(NodeTree& tree, QWidget& page) {
             return Q_EMIT failed(tr("The selected znodes belong to ZooKeeper, and cannot be deleted."));
         connect(&tree.confirmDelete(paths)->review(), &Review::worked, model_, &ChildrenModel::poll);
     };
-    CommandSet{*table_, MenuSection::ZnodeDelete, CommandContext::Focus}.add(
-        "children.delete", tr("Delete the selected children…"), "trash", standardKeys(Shortcut::Delete),
-        erase, [this] { return session_ && table_->selectionModel()->hasSelection(); })
+    CommandSet{*table_, MenuSection::ZnodeDelete, CommandContext::Focus}
+        .add("children.delete", tr("Delete the selected children…"), "trash", standardKeys(Shortcut::Delete),
+             erase, [this] { return session_ && table_->selectionModel()->hasSelection(); })
         ->require(Need::Review, [&tree] { return tree.session(); });
 }
 

@@ -174,8 +174,8 @@ QWidget* NodePage::makeDeletedBar() {
     recreate_ = appendButton(*row, tr("Recreate znode"), "recreate");
     recreate_->setToolTip(tr("Create the znode with the value in the editor and with its previous ACL"));
     connect(recreate_, &QPushButton::clicked, this, &NodePage::recreate);
-    CommandSet{*this, MenuSection::None, CommandContext::Visible}.addButton(*recreate_, "value.recreate",
-                                                                            tr("Recreate the deleted znode"))
+    CommandSet{*this, MenuSection::None, CommandContext::Visible}
+        .addButton(*recreate_, "value.recreate", tr("Recreate the deleted znode"))
         ->require(Need::Write, [this] { return session_.data(); });
     return deletedBar_;
 }
@@ -437,7 +437,8 @@ void NodePage::refreshHead() {
     save_->setVisible(!merging);
     stopMerging_->setVisible(merging);
     discard_->setVisible(modified);
-    save_->setToolTip(obstacle ? obstacle->text() : tr("Save the value, unless another client has changed it (Ctrl+S)"));
+    save_->setToolTip(obstacle ? obstacle->text()
+                               : tr("Save the value, unless another client has changed it (Ctrl+S)"));
     const zk::jute::Stat& stat = edit_->base().stat;
     recreate_->setEnabled(mayWrite);
     deletedBar_->setVisible(edit_->isDeleted());

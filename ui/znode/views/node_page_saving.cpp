@@ -29,8 +29,10 @@ void NodePage::saveToFile() {
     const auto choose = [this, path = path()](const zk::Buffer& bytes) {
         QString name = fromUtf8(path).section(QLatin1Char('/'), -1);
         name.replace(QRegularExpression(QStringLiteral("[\\x00-\\x1f<>:\"|?*\\\\%]")), QStringLiteral("_"));
-        chooseFiles(*this, {FileRequest::Kind::NewFile, tr("Save the value of %1 to a file").arg(fromUtf8(path)), {}, name},
-                    [this, bytes](const QString& file) { writeFile(file, bytes.value_or("")); });
+        chooseFiles(
+            *this,
+            {FileRequest::Kind::NewFile, tr("Save the value of %1 to a file").arg(fromUtf8(path)), {}, name},
+            [this, bytes](const QString& file) { writeFile(file, bytes.value_or("")); });
     };
     if (!edit_->modified()) return choose(edit_->base().bytes);
     edit_->prepare(
@@ -45,7 +47,8 @@ void NodePage::writeFile(const QString& file, const std::string& bytes) {
 }
 
 void NodePage::takeFromFile() {
-    chooseFiles(*this, {FileRequest::Kind::File, tr("Load the value of %1 from a file").arg(fromUtf8(path()))},
+    chooseFiles(*this,
+                {FileRequest::Kind::File, tr("Load the value of %1 from a file").arg(fromUtf8(path()))},
                 [this](const QString& file) { readFile(file); });
 }
 

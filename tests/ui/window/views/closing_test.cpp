@@ -31,8 +31,9 @@ class Closing : public StatesWindow {
 TEST_F(Closing, EveryWayNamesTheSameUnsavedChanges) {
     ASSERT_NO_FATAL_FAILURE(start());
     type("edited");
-    ASSERT_EQ(PendingChanges::of(session()).add(zk::client::CreateOp{"/pending", "", zk::jute::openAcl()}, {}),
-              QString());
+    ASSERT_EQ(
+        PendingChanges::of(session()).add(zk::client::CreateOp{"/pending", "", zk::jute::openAcl()}, {}),
+        QString());
     const char* const loss = "2 unsaved changes will be lost (lab: /app/config";
 
     for (const auto& [id, question] : {std::pair("connection.close", "Close the connection “lab”?"),

@@ -1,5 +1,6 @@
-// A write happens when and where the user expects it, or not at all. The table below has each state in which a
-// tab cannot write. Its test finds the commands in the registry, so it also runs those that are added later.
+// A write happens when and where the user expects it, or not at all. The table below has each state in which
+// a tab cannot write. Its test finds the commands in the registry, so it also runs those that are added
+// later.
 #include "tests/ui/support/states_window.h"
 #include "tests/ui/support/tamer.h"
 
@@ -62,7 +63,8 @@ class States : public StatesWindow {
     // Waits until the tab has tried to connect once more, from start to end.
     void awaitAttempt() {
         const std::size_t failed = session().status().failedAttempts;
-        ASSERT_TRUE(wait([&] { return session().connected() || session().status().failedAttempts > failed + 1; }));
+        ASSERT_TRUE(
+            wait([&] { return session().connected() || session().status().failedAttempts > failed + 1; }));
     }
 
     std::shared_ptr<zk::ensemble::Ensemble> other;
@@ -89,8 +91,9 @@ class WritesInEachState : public States, public testing::WithParamInterface<Stat
         type("saved");
         page().save();
         ASSERT_TRUE(wait([this] { return Journal::of(session()).newest() >= 0; }));
-        ASSERT_EQ(PendingChanges::of(session()).add(zk::client::CreateOp{"/pending", "", zk::jute::openAcl()}, {}),
-                  QString());
+        ASSERT_EQ(
+            PendingChanges::of(session()).add(zk::client::CreateOp{"/pending", "", zk::jute::openAcl()}, {}),
+            QString());
         tree().copyPaths({"/app/config/a"}, QStringLiteral("/app/config/a"));
         window().showSearch(); // This registers the commands of its results.
     }
@@ -153,8 +156,11 @@ class WritesInEachState : public States, public testing::WithParamInterface<Stat
             if (each && (each->need() == Need::Review || each->section == MenuSection::ZnodeCreate))
                 runCommand(*each);
 
-        const auto isReading = [](ReviewDialog* each) { return each->review().stage() == Review::Stage::Reading; };
-        ASSERT_TRUE(wait([&] { return std::ranges::none_of(window().findChildren<ReviewDialog*>(), isReading); }));
+        const auto isReading = [](ReviewDialog* each) {
+            return each->review().stage() == Review::Stage::Reading;
+        };
+        ASSERT_TRUE(
+            wait([&] { return std::ranges::none_of(window().findChildren<ReviewDialog*>(), isReading); }));
         ASSERT_GE(window().findChildren<ReviewDialog*>().size(), 3);
     }
     void runEverything() {
@@ -246,8 +252,9 @@ TEST_F(States, DiscardAndCancelWithdrawWhatHasNotBeenSent) {
     press("discardEdits");
     EXPECT_FALSE(child<QLabel>("valueSummary")->text().contains(u"saving"));
 
-    ASSERT_EQ(PendingChanges::of(session()).add(zk::client::CreateOp{"/pending", "", zk::jute::openAcl()}, {}),
-              QString());
+    ASSERT_EQ(
+        PendingChanges::of(session()).add(zk::client::CreateOp{"/pending", "", zk::jute::openAcl()}, {}),
+        QString());
     runCommand(*command("changes.commit"));
     press("commit");
     press("cancel");
