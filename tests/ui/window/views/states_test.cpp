@@ -105,7 +105,12 @@ class WritesInEachState : public States, public testing::WithParamInterface<Stat
         case TabState::Locked: return session().setReadOnly(true);
         case TabState::NoQuorum:
             lab().ensemble()->act(Verb::Stop, 1);
-            return lab().ensemble()->act(Verb::Stop, 2);
+            lab().ensemble()->act(Verb::Stop, 2);
+            // Until a leader notices that it is alone, it accepts sessions, and logs their writes.
+            ASSERT_TRUE(wait([this] {
+                return std::ranges::none_of(lab().servers().servers(), &zk::ensemble::ServerView::serving);
+            }));
+            return;
         case TabState::Expired: {
             QSignalSpy renewed(&session(), &Session::renewed);
             stopLab();
