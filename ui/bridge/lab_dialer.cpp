@@ -1,7 +1,5 @@
 #include "ui/bridge/lab_dialer.h"
 
-#include "ensemble/restrictable_dialer.h"
-
 #include <mutex>
 #include <utility>
 
@@ -29,15 +27,15 @@ bool LabDialer::hasPort(std::uint16_t port) const {
     return ports_->contains(port);
 }
 
+zk::ensemble::AddressFilter LabDialer::filter() const {
+    return [ports = ports_](const zk::client::Address& server) { return ports->contains(server.port); };
+}
+
 std::shared_ptr<zk::ensemble::Dialer::Connection>
 LabDialer::dial(zk::client::Options options, std::function<void(const zk::client::Status&)> onStatus) {
     auto* const restrictable = dynamic_cast<zk::ensemble::RestrictableDialer*>(next_.get());
     if (restrictable == nullptr) return next_->dial(std::move(options), std::move(onStatus));
-
-    const auto isRunning = [ports = ports_](const zk::client::Address& server) {
-        return ports->contains(server.port);
-    };
-    return restrictable->dialOnly(isRunning, std::move(options), std::move(onStatus));
+    return restrictable->dialOnly(filter(), std::move(options), std::move(onStatus));
 }
 
 } // namespace viv

@@ -2,7 +2,7 @@
 // never reach another server that has taken the port of a stopped one. It may be used on any thread.
 #pragma once
 
-#include "ensemble/ensemble.h"
+#include "ensemble/restrictable_dialer.h"
 
 #include <cstdint>
 #include <memory>
@@ -18,6 +18,8 @@ class LabDialer : public zk::ensemble::Dialer {
     // Sets the client ports of the running servers. At first there are none.
     void setPorts(std::set<std::uint16_t> ports);
     bool hasPort(std::uint16_t port) const;
+    // Returns a filter that accepts the ports that are set when it is called. It may outlive this dialer.
+    zk::ensemble::AddressFilter filter() const;
 
     std::shared_ptr<Connection> dial(zk::client::Options options,
                                      std::function<void(const zk::client::Status&)> onStatus) override;

@@ -4,6 +4,7 @@
 // implementation, and must neither block nor destroy the monitor.
 #pragma once
 
+#include "ensemble/restrictable_dialer.h"
 #include "health/admin_transport.h"
 #include "health/report.h"
 #include "health/tracker.h"
@@ -17,6 +18,8 @@ struct MonitorOptions {
     std::vector<client::Address> addedMembers; // Further client ports to poll.
     // The complete membership, if the caller knows it. It is then not discovered.
     std::optional<Membership> membership;
+    // If set, a client port that this filter rejects is not contacted, and its member counts as down.
+    ensemble::AddressFilter mayDial;
     // The time between polls. If it is zero, the members are only discovered, for use with send().
     Duration interval = std::chrono::seconds(5);
     Duration timeout = std::chrono::seconds(4); // After this time, a silent member is NotResponding.

@@ -2,6 +2,7 @@
 // timeout. Use it on the loop's thread.
 #pragma once
 
+#include "ensemble/restrictable_dialer.h"
 #include "health/admin_transport.h"
 #include "health/sample.h"
 #include "net/proxy.h"
@@ -43,6 +44,7 @@ class Access {
     Duration timeout{};       // A request fails if the server sends nothing for this long.
     Duration handshakeWait{}; // Closing a session that is still being opened waits this long for the server.
     health::AdminTransport adminTransport;
+    ensemble::AddressFilter mayDial;            // See MonitorOptions::mayDial.
     std::vector<health::MemberInfo> identities; // The members, with their IDs if those are known.
     // Returns the proxy settings. It is called for each connection, so that a change takes effect.
     std::function<net::ProxySettings()> proxies = net::systemProxies;

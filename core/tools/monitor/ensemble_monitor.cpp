@@ -64,6 +64,7 @@ void EnsembleMonitor::configure(health::MonitorOptions options) {
     access_->timeout = options_.timeout;
     access_->handshakeWait = std::chrono::seconds(options_.isSingleCheck ? 10 : 2);
     access_->adminTransport = options_.adminTransport;
+    access_->mayDial = options_.mayDial;
     updateRoster();
     if (!session_ || !options_.survey || !isPolling()) takeSurvey({});
 

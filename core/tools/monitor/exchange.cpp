@@ -23,6 +23,11 @@ Exchange::Exchange(Access& access, client::Address server, const health::AdminTr
       sink_(std::move(sink)), out_(std::move(request)), timer_(access.loop()) {
     timer_.at(net::now() + access.timeout, [this] { timedOut(); });
 
+    if (admin == nullptr && access.mayDial && !access.mayDial(server_)) {
+        finish(Response::Outcome::Failed, Core::tr("the server is not running"));
+        return;
+    }
+
     if (auto tls = access.tls(admin); tls) {
         tls_ = std::move(*tls);
     } else {

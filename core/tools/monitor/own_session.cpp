@@ -66,7 +66,8 @@ void OwnSession::open() {
         access_.loop(), std::move(options),
         deferred([this](const client::Status& status) { statusChanged(status); }),
         [route = access_.sessionRoute()](net::Loop&, const TunnelOptions&,
-                                         const std::vector<client::Address>&) { return route; });
+                                         const std::vector<client::Address>&) { return route; },
+        access_.mayDial);
 }
 
 void OwnSession::close() {

@@ -47,7 +47,8 @@ void ServerListReader::readIfNeeded() {
         if (options.sasl) options.sasl->canonicalizeHost = false;
     }
     const auto route = [route = access_->sessionRoute()](const auto&...) { return route; };
-    transport_ = std::make_unique<net::Transport>(access_->loop(), std::move(options), nullptr, route);
+    transport_ = std::make_unique<net::Transport>(access_->loop(), std::move(options), nullptr, route,
+                                                  access_->mayDial);
 
     alive_ = std::make_shared<bool>(true);
     end_.at(net::now() + kTimeout, [this] { close(); });

@@ -88,7 +88,7 @@ class OpenLab : public QObject {
     bool hasPortConflict() const { return !portProblems_.isEmpty(); }
 
     // Returns a dialer whose sessions reach only the lab's running servers. The lab must have been opened.
-    zk::ensemble::Dialer& dialer() const { return *dialer_; }
+    LabDialer& dialer() const { return *dialer_; }
     std::shared_ptr<zk::ensemble::Dialer> sharedDialer() const { return dialer_; }
     // Returns the session of the lab's tab, or null if the tab is closed.
     Session* session() const { return session_; }

@@ -145,6 +145,7 @@ void EnsembleHealth::followLab() {
 
     if (membership == options_.membership) return;
     options_.membership = std::move(membership);
+    options_.mayDial = lab() != nullptr ? lab()->dialer().filter() : nullptr;
     configure();
 }
 

@@ -344,6 +344,21 @@ TEST_F(States, AnotherServerOnTheLabsPortIsNotTheLab) {
     EXPECT_FALSE(lab().session()->connected());
 }
 
+TEST_F(States, OperateDoesNotContactAnotherServerOnTheLabsPort) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    zk::health::Monitor& monitor = health().monitor();
+    stopLab();
+    ASSERT_NO_FATAL_FAILURE(takePort());
+
+    std::optional<zk::health::Reply> reply;
+    monitor.send({.name = "srvr"}, std::nullopt,
+                 guarded(&window(), [&reply](zk::health::Reply received) { reply = std::move(received); }),
+                 nullptr);
+    ASSERT_TRUE(wait([&] { return reply.has_value(); }));
+    EXPECT_EQ(reply->text, "");
+    EXPECT_NE(reply->problem.english().find("the server is not running"), std::string::npos);
+}
+
 TEST_F(States, AServerBehindATunnelIsNotTheLab) {
     ASSERT_NO_FATAL_FAILURE(start());
     zk::client::Options remote = options();
