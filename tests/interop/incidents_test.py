@@ -401,9 +401,13 @@ class Replicated(Incidents):
         watch.clears("slow-requests")
 
     def test_a_check_waits_for_its_slow_session_and_closes_it(self):
+        # A leader lists its sessions by their deadlines, and can omit one that is renewed meanwhile. A follower lists them all.
+        follower = self.followers[0]
+
         def sessions():
-            return set(re.findall(r"(?m)^\t(0x[0-9a-f]+)$", peers.word(self.leader.client_port, "dump")))
-        known = self.connect(self.leader)
+            return set(re.findall(r"(?m)^(0x[0-9a-f]+)\t\d+ms$", peers.word(follower.client_port, "dump")))
+
+        known = self.connect(follower)
         before = sessions()
         self.assertIn(hex(known.session), before)
 
