@@ -36,8 +36,8 @@ constexpr StateRow kStateRows[] = {
     {"PortTaken", TabState::PortTaken, "The lab is stopped"},
 };
 
-void PrintTo(const StateRow& row, std::ostream* out) {
-    *out << row.name;
+std::ostream& operator<<(std::ostream& out, const StateRow& row) {
+    return out << row.name;
 }
 
 class States : public StatesWindow {
