@@ -3682,8 +3682,8 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>已接受的纪元（%1）小于当前纪元（%2）；acceptedEpoch 与 currentEpoch 文件不一致</translation>
     </message>
     <message>
-        <source>found transaction logs up to zxid %1, but no valid snapshot. Restore the snapshot, or empty the data directory so that the server resynchronises from the ensemble. If the data comes from ZooKeeper 3.4, start once with snapshot.trust.empty=true</source>
-        <translation>找到了截至 zxid %1 的事务日志，但没有有效的快照。请恢复快照，或清空数据目录，让服务器从集群重新同步。如果数据来自 ZooKeeper 3.4，请用 snapshot.trust.empty=true 启动一次</translation>
+        <source>found transaction logs up to zxid %1, but no valid snapshot. If the data comes from ZooKeeper 3.4, start once with snapshot.trust.empty=true. Otherwise run viv inspect check to see how to recover</source>
+        <translation>找到了截至 zxid %1 的事务日志，但没有有效的快照。如果数据来自 ZooKeeper 3.4，请用 snapshot.trust.empty=true 启动一次。否则请运行 viv inspect check 查看恢复方法</translation>
     </message>
     <message>
         <source>%1 contains no data, and db.autocreate is false. Restore the data or, for a new server, create the file %2/initialize and start the server again</source>
@@ -7146,8 +7146,8 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>如果服务器正在写入该快照，或在写入时被强制终止，这是正常现象。服务器会使用其他快照。</translation>
     </message>
     <message>
-        <source>Restore a snapshot from a backup. If the rest of the ensemble has a quorum, move version-2 aside instead, and let the server resynchronise.</source>
-        <translation>请从备份恢复快照。如果集群的其余成员仍构成法定人数，请改为移走 version-2，让服务器重新同步。</translation>
+        <source>Restore a snapshot from a backup only if no server has complete data.</source>
+        <translation>只有在所有服务器的数据都不完整时，才从备份恢复快照。</translation>
     </message>
     <message>
         <source>The logs start at an empty tree, as is usual for ZooKeeper 3.4. Start the server once with snapshot.trust.empty=true, or repair the directory into a copy.</source>
@@ -9698,8 +9698,16 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 轮流指向多台服务器，因此缺少这些服务器的指标，未检查摘要，会话列表也不完整。</translation>
     </message>
     <message>
-        <source>If the rest of the ensemble has a quorum, stop this server, move its version-2 directories aside, and let it resynchronise. Otherwise restore a backup, or repair the directory into a copy.</source>
-        <translation>如果集群的其余成员仍构成法定人数，请停止这台服务器，移走它的 version-2 目录，让它重新同步。否则请从备份恢复，或将目录修复到副本。</translation>
+        <source>If the server is in an ensemble, first check the other members, including stopped ones. If they are serving clients, stop this server, move its version-2 directories aside, and let it resynchronise. If they are not, but one has complete data, stop all members and give each a copy of that member&apos;s version-2 directories.</source>
+        <translation>如果服务器属于某个集群，请先检查其他成员，包括已停止的成员。如果它们正在为客户端提供服务，请停止这台服务器，移走它的 version-2 目录，让它重新同步。如果它们没有提供服务，但某个成员的数据完整，请停止所有成员，把该成员的 version-2 目录复制给每个成员。</translation>
+    </message>
+    <message>
+        <source>Restore a backup, or repair the directory into a copy, only if no server has complete data.</source>
+        <translation>只有在所有服务器的数据都不完整时，才从备份恢复，或将目录修复到副本。</translation>
+    </message>
+    <message>
+        <source>Before you use the copy, check the other members, including stopped ones. If one has more data, start all members from its files instead. It would discard that data when it joins an ensemble that has started from this copy.</source>
+        <translation>使用副本之前，请检查其他成员，包括已停止的成员。如果某个成员的数据更多，请改用它的文件启动所有成员。否则，它加入从此副本启动的集群时，会丢弃这些数据。</translation>
     </message>
     <message>
         <source>Start Vivarium on a copy of the directory, and correct or delete the znodes. Then repair that copy into a new directory.</source>

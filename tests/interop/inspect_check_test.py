@@ -412,6 +412,26 @@ class DamagedLog(unittest.TestCase):
                 await_modes(ensemble[1], ensemble[3])
                 self.assertEqual(count_znodes(ensemble[1]), DAMAGED_ZNODES)
 
+    def test_the_remedy_keeps_all_writes_even_if_the_intact_member_starts_last(self):
+        with peers.Ensemble(["vivarium"] * 3, extra="preAllocSize=64\n") as ensemble:
+            self.write_without_server_1(ensemble, peers.Server.stop)
+            lagging, damaged, intact = ensemble.servers
+            log = max((log for log in damaged.data.glob("version-2/log.*") if b"/app/n" in log.read_bytes()), key=zxid_of)
+            flip(log, records(log)[-10][0] + 50)
+
+            def planned_zxid(server):
+                return int(json.loads(inspect("check", server.config, "--plan", "--json").stdout)["repair"]["zxid"], 16)
+            self.assertIs(max(ensemble.servers, key=planned_zxid), intact)
+            for server in lagging, damaged:
+                server.wipe()
+                shutil.copytree(intact.data / "version-2", server.data / "version-2")
+                server.start()
+            await_modes(lagging, damaged)
+            with_client(lagging, lambda client: client.create("/app/new"))
+            intact.start()
+            await_modes(intact)
+            self.assertEqual([count_znodes(server) for server in ensemble.servers], [DAMAGED_ZNODES + 1] * 3)
+
     def test_apache_starts_on_the_files_of_several_epochs(self):
         with peers.Ensemble(["vivarium"] * 3, extra="preAllocSize=64\n") as ensemble:
             self.write_without_server_1(ensemble, peers.Server.stop)

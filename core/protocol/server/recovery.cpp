@@ -129,12 +129,11 @@ Result<void> beginEmpty(storage::Store& store, const config::ServerConfig& confi
     if (!lastLogged) return lastLogged.error();
     if (lastLogged->value != 0) {
         if (config.trustEmptySnapshot) return {};
-        return Error{
-            storage::Errc::Missing,
-            Core::tr("found transaction logs up to zxid %1, but no valid snapshot. Restore the snapshot, or "
-                     "empty the data directory so that the server resynchronises from the ensemble. If the "
-                     "data comes from ZooKeeper 3.4, start once with snapshot.trust.empty=true",
-                     hex(*lastLogged))};
+        return Error{storage::Errc::Missing,
+                     Core::tr("found transaction logs up to zxid %1, but no valid snapshot. If the data "
+                              "comes from ZooKeeper 3.4, start once with snapshot.trust.empty=true. "
+                              "Otherwise run viv inspect check to see how to recover",
+                              hex(*lastLogged))};
     }
     if (config.dbAutocreate || initialize)
         return writeFirstSnapshot(store, *recovered.tree, config.digestEnabled);

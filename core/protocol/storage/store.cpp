@@ -232,7 +232,7 @@ DiskStore::newestWhole(const std::function<Result<StoredSnapshot>(const NamedFil
         }))
         return Error{newestDamage->code,
                      Core::tr("%1, and the transaction logs are too old to replace the damaged snapshot; %2",
-                              *newestDamage, remedy())};
+                              *newestDamage, damageRemedy())};
     snapshotsRead_ = true;
     return whole;
 }

@@ -198,10 +198,21 @@ std::optional<Zxid> lostSyncedZxid(const DataDirectory& directory) {
     return directory.lastZxid() < synced ? std::optional(synced) : std::nullopt;
 }
 
-Sentence resynchroniseOrRepair() {
+// Members that start on older data can form a quorum, and a member with more data then discards it. Copying
+// the files to all members is safe in whichever order they start.
+Sentence recoverFromOtherMembers(const Sentence& lastResort) {
     return Core::tr(
-        "If the rest of the ensemble has a quorum, stop this server, move its version-2 directories aside, "
-        "and let it resynchronise. Otherwise restore a backup, or repair the directory into a copy.");
+        "%1 %2",
+        Core::tr("If the server is in an ensemble, first check the other members, including stopped ones. If "
+                 "they are serving clients, stop this server, move its version-2 directories aside, and let "
+                 "it resynchronise. If they are not, but one has complete data, stop all members and give "
+                 "each a copy of that member's version-2 directories."),
+        lastResort);
+}
+
+Sentence resynchroniseOrRepair() {
+    return recoverFromOtherMembers(Core::tr(
+        "Restore a backup, or repair the directory into a copy, only if no server has complete data."));
 }
 
 Result<CheckReport> check(const DataDirectory& directory, CheckOptions options, const OnProgress& progress) {

@@ -77,6 +77,9 @@ Result<CheckedSnapshot> loadCheckedSnapshot(const std::optional<DataFile>& file,
 // Returns the last zxid that the server had written to disk, if the files end before it.
 std::optional<Zxid> lostSyncedZxid(const DataDirectory& directory);
 
+// Returns the steps that recover lost data from the other members, followed by `lastResort`. Every remedy
+// that can lose acknowledged writes must be passed through this function.
+Sentence recoverFromOtherMembers(const Sentence& lastResort);
 // Returns the remedy for data that is lost or damaged.
 Sentence resynchroniseOrRepair();
 

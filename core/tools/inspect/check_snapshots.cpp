@@ -429,8 +429,8 @@ void SnapshotChecker::reportNoSnapshot() {
     if (tried || !directory_.files().logs.empty()) effect.stops |= kApacheServers;
     if (directory_.size() > 0) effect.stops |= kVivariumServers;
 
-    Sentence remedy = Core::tr("Restore a snapshot from a backup. If the rest of the ensemble has a quorum, "
-                               "move version-2 aside instead, and let the server resynchronise.");
+    Sentence remedy = recoverFromOtherMembers(
+        Core::tr("Restore a snapshot from a backup only if no server has complete data."));
     if (run_.report.recoverable)
         remedy = Core::tr("The logs start at an empty tree, as is usual for ZooKeeper 3.4. Start the server "
                           "once with snapshot.trust.empty=true, or repair the directory into a copy.");

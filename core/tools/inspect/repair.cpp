@@ -245,6 +245,13 @@ Result<RepairPlan> planRepair(const DataDirectory& directory, const CheckReport&
     describeRepair(directory, plan);
     concludeRepair(plan);
     planRepairedEpochs(directory, plan);
+
+    const bool isMember = plan.epochs || directory.files().myid;
+    if (isMember && !plan.verdict.isClean())
+        plan.notes.push_back(
+            Core::tr("Before you use the copy, check the other members, including stopped ones. If one has "
+                     "more data, start all members from its files instead. It would discard that data when "
+                     "it joins an ensemble that has started from this copy."));
     return plan;
 }
 

@@ -351,6 +351,36 @@ TEST_F(DirectoryCheck, AHeaderRevealsThatTheEndOfAnEpochIsLost) {
     EXPECT_EQ(plan().state.zxid, Zxid(1, 8));
 }
 
+TEST_F(DirectoryCheck, AdviceThatCanLoseWritesFirstPointsToTheOtherMembers) {
+    constexpr std::string_view kCheckOthers = "check the other members, including stopped ones";
+    const std::string pristine = builder.folder() + "/pristine";
+    builder.close();
+    fs::copy(builder.path(), pristine, fs::copy_options::recursive);
+
+    for (const unsigned seed : zk::test::SeedRange(16, 0)) {
+        std::mt19937 random(seed);
+        fs::remove_all(builder.path());
+        fs::copy(pristine, builder.path(), fs::copy_options::recursive);
+
+        const Zxid damaged(2, static_cast<std::uint32_t>(1 + random() % 5));
+        if (seed % 2 == 0)
+            builder.overwrite(lastLog, offsetOf(damaged) + 50, "?");
+        else
+            fs::remove(middleLog);
+        if (seed % 4 == 3)
+            for (const std::string& file : {snapshot, builder.snapshots() + "/snapshot.0", oldLog})
+                fs::remove(file);
+
+        const CheckReport checked = report();
+        const std::string remedy = checked.findings.at(0).remedy.english();
+        EXPECT_LT(remedy.find(kCheckOthers), remedy.find("backup")) << remedy;
+        if (!checked.recoverable) continue;
+
+        const std::string note = plan().notes.back().english();
+        EXPECT_NE(note.find(kCheckOthers), std::string::npos) << note;
+    }
+}
+
 TEST_F(DirectoryCheck, TheVerdictMatchesOurServerAfterRandomDamage) {
     const std::string pristine = builder.folder() + "/pristine", scratch = builder.folder() + "/scratch";
     for (int index = 0; index < 10; ++index)
