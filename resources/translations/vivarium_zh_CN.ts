@@ -11770,8 +11770,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>请以运行服务器的用户身份重试。</translation>
     </message>
     <message>
-        <source>If the server has a dataLogDir, do not empty it. It may hold changes that the copy lacks.</source>
-        <translation>如果服务器配置了 dataLogDir，请不要清空它，其中可能有副本缺少的更改。</translation>
+        <source>If the server has logs that this repair has not read, do not delete them. They may hold changes that the copy lacks, so repair again with them.</source>
+        <translation>如果服务器还有本次修复未读取的日志，请不要删除它们。其中可能有副本缺少的更改，请加上这些日志重新修复。</translation>
     </message>
     <message>
         <source>The recovered tree may not be exact.</source>

@@ -157,7 +157,7 @@ bool confirmRepair(const inspect::RepairPlan& plan) {
     if (!plan.mayLackLogs()) return true;
 
     std::cerr << "Warning: The copy will lack any transactions after zxid " << hex(plan.state.zxid)
-              << ". If the server has a dataLogDir, name it with --log-dir.\n";
+              << ". If the server has other logs, name their directory with --log-dir.\n";
     return !canAskUser() || askYesOrNo("Write the copy anyway?");
 }
 

@@ -67,8 +67,7 @@ void omitMissingFiles(const DataDirectory& directory, Verdict& verdict) {
     // The start of an epoch is not a transaction, so the logs need not reach a snapshot that is named after
     // it.
     const Zxid newest = files.snapshots.back().zxid;
-    const bool logsReachIt = directory.size() > 0 && directory.zxidAt(directory.size() - 1) >= newest;
-    if (!logsReachIt && newest.counter() != 0 && !verdict.hasOmission(kLogsEndEarly))
+    if (!logsReach(directory, newest) && newest.counter() != 0 && !verdict.hasOmission(kLogsEndEarly))
         verdict.omit(logsEndingBefore(newest));
 }
 
@@ -191,6 +190,10 @@ bool mayHideTransactions(const DataDirectory& directory, const Damage& damage, Z
     if (damage.next == directory.size()) return true;
     const Zxid last = damage.next == 0 ? after : std::max(after, directory.zxidAt(damage.next - 1));
     return directory.zxidAt(damage.next) > last.next();
+}
+
+bool logsReach(const DataDirectory& directory, Zxid zxid) {
+    return directory.size() > 0 && directory.zxidAt(directory.size() - 1) >= zxid;
 }
 
 std::optional<Zxid> lostSyncedZxid(const DataDirectory& directory) {

@@ -74,6 +74,9 @@ struct CheckedSnapshot {
 // Returns an empty tree if there is no file. Fails if the file is damaged, or with cancelled().
 Result<CheckedSnapshot> loadCheckedSnapshot(const std::optional<DataFile>& file, const OnProgress& progress);
 
+// Returns true if the logs contain a readable transaction at or after `zxid`, even if damage precedes it.
+bool logsReach(const DataDirectory& directory, Zxid zxid);
+
 // Returns the last zxid that the server had written to disk, if the files end before it.
 std::optional<Zxid> lostSyncedZxid(const DataDirectory& directory);
 

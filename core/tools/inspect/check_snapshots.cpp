@@ -260,22 +260,27 @@ void SnapshotChecker::reportLargeValues(const tree::DataTree& tree, const TreeSu
     }
 }
 
-// Reports that the logs end before the last change in the newest snapshot. Returns an older snapshot from
-// which they lead to the exact tree, or else the newest one again.
+// Handles a history that ends before the last change in the newest snapshot. Returns an older snapshot from
+// which the logs lead to the exact tree, or else the newest one again.
 Result<std::optional<SnapshotCandidate>> SnapshotChecker::replaceFuzzy(Candidate fuzzy, Recoverable& state) {
     const DataFile& file = files_[fuzzy.index];
     const Sentence problem =
         Core::tr("%1 contains some changes up to zxid %2, but the logs continue it only up to zxid %3.",
                  fileNameIn(file.path), hex(fuzzy.fuzzyUntil), hex(state.zxid));
-    run_.add(
-        {.kind = Finding::Kind::FuzzySnapshot,
-         .file = file.path,
-         .zxid = state.zxid,
-         .problem = problem,
-         .consequence = Core::tr("The tree mixes earlier and later states until a leader sends the "
-                                 "remaining transactions. This is normal for a running or killed member."),
-         .remedy = Core::tr("If this is a backup, add the logs that follow the snapshot.")});
-    if (!directory_.files().logs.empty()) run_.report.verdict.omit(logsEndingBefore(fuzzy.fuzzyUntil));
+
+    // If the logs reach that change, no later log is missing. Damage or a gap has ended the history, and has
+    // its own finding.
+    if (!logsReach(directory_, fuzzy.fuzzyUntil)) {
+        run_.add({.kind = Finding::Kind::FuzzySnapshot,
+                  .file = file.path,
+                  .zxid = state.zxid,
+                  .problem = problem,
+                  .consequence =
+                      Core::tr("The tree mixes earlier and later states until a leader sends the "
+                               "remaining transactions. This is normal for a running or killed member."),
+                  .remedy = Core::tr("If this is a backup, add the logs that follow the snapshot.")});
+        if (!directory_.files().logs.empty()) run_.report.verdict.omit(logsEndingBefore(fuzzy.fuzzyUntil));
+    }
 
     const Position covered = directory_.countUpTo(file.zxid);
     if (covered == 0 || directory_.zxidAt(covered - 1) != file.zxid) {

@@ -116,12 +116,14 @@ void describeRepair(const DataDirectory& directory, RepairPlan& plan) {
         plan.notes.push_back(Core::tr("%1 %2", doubt, Core::tr("The repair cannot correct this.")));
     for (const Sentence& defect : plan.state.defects)
         plan.notes.push_back(Core::tr("%1 %2", defect, Core::tr("The repair cannot correct this.")));
-    plan.notes.push_back(
-        plan.mayLackLogs()
-            ? Core::tr("If the server has a dataLogDir, do not empty it. It may hold changes that the copy "
-                       "lacks.")
-            : Core::tr("The logs and older snapshots are not copied. Keep the original for its history, and "
-                       "start the server with an empty dataLogDir if it has one."));
+
+    // A server that starts with the old logs would replay their damage on top of the copy.
+    plan.notes.push_back(Core::tr("The logs and older snapshots are not copied. Keep the original for its "
+                                  "history, and start the server with an empty dataLogDir if it has one."));
+    if (plan.mayLackLogs())
+        plan.notes.push_back(
+            Core::tr("If the server has logs that this repair has not read, do not delete them. They may "
+                     "hold changes that the copy lacks, so repair again with them."));
 }
 
 void concludeRepair(RepairPlan& plan) {

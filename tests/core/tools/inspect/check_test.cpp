@@ -10,6 +10,8 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 namespace zk::inspect {
 namespace {
 
@@ -245,6 +247,39 @@ TEST_F(DirectoryCheck, TheRepairAvoidsASnapshotThatIsAheadOfTheIntactLog) {
     fs::remove(oldLog);
     fs::remove(snapshot);
     EXPECT_EQ(plan().state.doubts.size(), 1U);
+}
+
+TEST(DirectoryRepair, DamageAfterAFuzzySnapshotIsNotTakenForMissingLogs) {
+    for (const unsigned seed : zk::test::SeedRange(24)) {
+        std::mt19937 random(seed);
+        DirectoryBuilder member({.separateLogs = true});
+        const Zxid named = member.create("/named");
+        std::vector<Zxid> later;
+        const auto write = [&](std::size_t count) {
+            for (; count > 0; --count)
+                later.push_back(member.create("/n" + std::to_string(later.size())));
+        };
+        write(1 + random() % 4);
+        member.fuzzySnapshot(named);
+        write(random() % 3);
+
+        const Zxid damaged = later[random() % later.size()];
+        const auto intact = member.open();
+        const RecordPlace place = intact->placeOf(loggedPosition(*intact, damaged).value());
+        member.overwrite(intact->files().logs[place.log].path, place.offset + 50, "?");
+
+        const CheckReport checked = check(*member.open()).value();
+        const RepairPlan planned = planRepair(*member.open(), checked).value();
+        EXPECT_EQ(planned.state.zxid.next(), damaged);
+        EXPECT_TRUE(std::ranges::any_of(planned.notes, [](const Sentence& note) {
+            return note.english().find("start the server with an empty dataLogDir") != std::string::npos;
+        }));
+
+        // Only a later record proves that no log is missing.
+        if (damaged == later.back()) continue;
+        EXPECT_FALSE(planned.mayLackLogs());
+        EXPECT_EQ(std::ranges::count(checked.findings, Finding::Kind::FuzzySnapshot, &Finding::kind), 0);
+    }
 }
 
 TEST_F(DirectoryCheck, OversizedValuesDependOnTheLimit) {
