@@ -12106,8 +12106,16 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>如果这是副本，请重新复制该日志。否则请将该目录与另一个成员的目录比较。</translation>
     </message>
     <message>
-        <source>Servers start from a later snapshot, so they do not need these transactions. This is normal after a member has received a snapshot from the leader. Otherwise compare the directory with another member&apos;s.</source>
-        <translation>服务器从之后的快照启动，因此不需要这些事务。成员从 Leader 接收快照之后出现这种情况是正常的。否则请将该目录与另一个成员的目录比较。</translation>
+        <source>Servers start from a later snapshot. However, an Apache ZooKeeper leader can skip these transactions when it synchronises a lagging follower from its logs, and that follower then loses data. Vivarium sends a snapshot instead. A gap remains if a log is deleted, or if the member receives a snapshot from its leader.</source>
+        <translation>服务器会从之后的快照启动。但是，Apache ZooKeeper 的 Leader 用日志同步落后的 Follower 时，可能跳过这些事务，导致该 Follower 丢失数据。Vivarium 则会改为发送快照。删除日志或从 Leader 接收快照，都会留下这样的缺口。</translation>
+    </message>
+    <message>
+        <source>If Apache ZooKeeper uses this directory, move the logs that are older than %1 out of it. Then compare the members, in case one has already lost data.</source>
+        <translation>如果 Apache ZooKeeper 使用此目录，请把早于 %1 的日志移出目录。然后比较各成员，确认是否已有成员丢失数据。</translation>
+    </message>
+    <message>
+        <source>If Apache ZooKeeper uses this directory, run it with the JVM option -Dzookeeper.snapshotSizeFactor=-1 until %1 has been purged. Then compare the members, in case one has already lost data.</source>
+        <translation>如果 Apache ZooKeeper 使用此目录，在 %1 被清理之前，请使用 JVM 选项 -Dzookeeper.snapshotSizeFactor=-1 运行它。然后比较各成员，确认是否已有成员丢失数据。</translation>
     </message>
     <message>
         <source>The digest of the tree does not match the one recorded at zxid %1. The difference may be older.</source>

@@ -303,10 +303,27 @@ void LogChecker::reportGap(Position position, Zxid last, bool replayed) {
                                         hex(last), hex(directory_.zxidAt(position)))};
 
     if (!replayed) {
+        // Apache's LearnerHandler sends a DIFF from the logs without looking for gaps, whatever their cause.
+        // A standalone server stays in epoch 0, and only Vivarium leaves a valid sync mark.
+        const bool mayLeadAsApache =
+            directory_.lastZxid().epoch() > 0 && directory_.index().syncMark.zxid == Zxid();
+        if (mayLeadAsApache) finding.severity = Finding::Severity::Warning;
         finding.consequence =
-            Core::tr("Servers start from a later snapshot, so they do not need these transactions. "
-                     "This is normal after a member has received a snapshot from the leader. "
-                     "Otherwise compare the directory with another member's.");
+            Core::tr("Servers start from a later snapshot. However, an Apache ZooKeeper leader can skip "
+                     "these transactions when it synchronises a lagging follower from its logs, and that "
+                     "follower then loses data. Vivarium sends a snapshot instead. A gap remains if a log is "
+                     "deleted, or if the member receives a snapshot from its leader.");
+
+        // A log that continues after the gap may contain transactions that the server needs.
+        const bool beginsLog = position == logs_[place.log].first;
+        finding.remedy =
+            beginsLog ? Core::tr("If Apache ZooKeeper uses this directory, move the logs that are older than "
+                                 "%1 out of it. Then compare the members, in case one has already lost data.",
+                                 fileNameIn(finding.file))
+                      : Core::tr("If Apache ZooKeeper uses this directory, run it with the JVM option "
+                                 "-Dzookeeper.snapshotSizeFactor=-1 until %1 has been purged. Then compare "
+                                 "the members, in case one has already lost data.",
+                                 fileNameIn(finding.file));
         return run_.add(std::move(finding));
     }
 
@@ -358,7 +375,8 @@ Result<void> LogChecker::checkRecords() {
         const std::optional<Zxid> applied = std::max(last, snapshot);
         if (zxid > snapshot && applied && !run_.continues(*applied, zxid))
             reportGap(position, *applied, true);
-        else if (last && !storage::follows(*last, zxid))
+        else if (last && zxid != last->next() &&
+                 std::ranges::binary_search(directory_.gaps(), position, {}, &Gap::next))
             reportGap(position, *last, false);
 
         if (directory_.placeOf(position).bytes > limit || directory_.typeAt(position) == jute::OpCode::Check)

@@ -77,16 +77,65 @@ TEST_F(DirectoryCheck, TheLeftoversOfAKilledServerAreSound) {
     EXPECT_EQ(outcomes(checked), "SSSSSS");
 }
 
-TEST_F(DirectoryCheck, AGapThatASnapshotCoversIsSound) {
+TEST_F(DirectoryCheck, AGapThatASnapshotCoversIsSoundOnlyIfVivariumRunsTheMember) {
     builder.setLogging(false);
     builder.create("/sent");
     builder.snapshot();
     builder.setLogging(true);
     builder.create("/after");
+    EXPECT_FALSE(report().hasOnlyNotes());
+
+    builder.writeSyncMark(builder.last());
     const CheckReport checked = report();
     ASSERT_EQ(checked.findings.size(), 1U);
     EXPECT_EQ(checked.findings[0].kind, Finding::Kind::Gap);
     EXPECT_TRUE(checked.hasOnlyNotes());
+}
+
+TEST_F(DirectoryCheck, TheRemedyForAGapWithinALogKeepsThatLog) {
+    builder.setLogging(false);
+    builder.create("/sent");
+    builder.setLogging(true);
+    builder.create("/after");
+    builder.snapshot();
+    EXPECT_NE(report().findings.at(0).remedy.english().find("snapshotSizeFactor=-1"), std::string::npos);
+}
+
+TEST(DirectoryGap, ADeletedOlderLogOfAnApacheMemberIsAWarningUntilTheLogsBeforeItAreMoved) {
+    for (const unsigned seed : zk::test::SeedRange(16)) {
+        std::mt19937 random(seed);
+        const bool isMember = seed % 4 != 0;
+        DirectoryBuilder server({.epoch = isMember ? 1 : 0});
+        for (int log = 0; log < 5; ++log) {
+            if (isMember && random() % 2 == 0) server.newEpoch();
+            for (auto count = 1 + random() % 3; count > 0; --count)
+                server.createSession();
+            server.snapshot();
+        }
+        server.close();
+
+        const std::vector<DataFile> logs = server.open()->files().logs;
+        for (const DataFile& log : logs)
+            server.overwrite(log.path, 0, storage::logHeader()); // Apache records no preceding zxid.
+        const std::size_t deleted = 1 + random() % (logs.size() - 2);
+        fs::remove(logs[deleted].path);
+
+        const CheckReport checked = check(*server.open()).value();
+        ASSERT_EQ(checked.findings.size(), 1U);
+        EXPECT_EQ(checked.findings[0].severity,
+                  isMember ? Finding::Severity::Warning : Finding::Severity::Note);
+        EXPECT_NE(
+            checked.findings[0].remedy.english().find("older than " + fileNameIn(logs[deleted + 1].path)),
+            std::string::npos);
+        for (const StartPrediction& prediction : checked.predictions)
+            EXPECT_EQ(prediction.outcome, StartPrediction::Outcome::Starts);
+
+        for (std::size_t older = 0; older < deleted; ++older)
+            fs::remove(logs[older].path);
+        const CheckReport after = check(*server.open()).value();
+        EXPECT_TRUE(after.verdict.isClean()) << after.verdict.summary();
+        EXPECT_EQ(after.recoverable.value().zxid, server.last());
+    }
 }
 
 TEST_F(DirectoryCheck, ARepairDoesNotLoseWhatAFailedMultiNamed) {
