@@ -88,6 +88,29 @@ class Repetition(LabCase):
         self.ensemble("down")
         self.ensemble("down", status=1)
 
+    def test_up_succeeds_only_if_the_lab_outlives_a_run(self):
+        lab = "--lab", "shop", *SMALL
+        for is_up in False, True:
+            if is_up:
+                self.ensemble("up", "--detach", "--if-needed", *lab)
+            run = self.start("ensemble", "run", *lab, "sh", "-c", "echo; read line; viv shell ls /")
+            run.stdout.readline()
+
+            for options, status in (("--detach", "--if-needed"), int(not is_up)), (("--if-needed",), int(not is_up)), ((), 1):
+                done = self.ensemble("up", *options, *lab, status=status)
+                self.assertEqual("stops when that command ends" in done.stderr, not is_up, done)
+            self.assertEqual(run.communicate("\n", 60)[0], "[zookeeper]\n")
+            self.assertEqual(run.returncode, 0)
+            self.assertEqual(len(self.running()), int(is_up))
+
+    def test_processes_are_accepted_only_if_the_running_lab_has_them(self):
+        for options in (), ("--processes",):
+            self.up("--lab", "shop", "--servers", "1", *options)
+            for command, *rest in ("up", "--detach", "--if-needed"), ("run", "true"):
+                done = self.ensemble(command, "--lab", "shop", "--processes", *rest, status=0 if options else 1)
+                self.assertEqual("--processes cannot be applied" in done.stderr, not options, done)
+            self.ensemble("down", "--lab", "shop")
+
     def test_the_first_run_keeps_its_lab_for_the_second(self):
         run = "ensemble", "run", "--lab", "shop", *SMALL, "sh", "-c", "echo; read line; viv shell ls /"
         for is_interrupted in False, True:

@@ -6,10 +6,12 @@
 
 #include "ensemble/lab_settings.h"
 #include "lab/pass.h"
+#include "lab/saved_labs.h"
 #include "lab/setup.h"
 #include "lab/temporary.h"
 #include "local/ask_and_wait.h"
 #include "net/clock.h"
+#include "net/sockets.h"
 
 #include <algorithm>
 #include <iostream>
@@ -57,8 +59,7 @@ Result<void> checkRunningLab(const EnsembleArguments& arguments, const ensemble:
         return makeError(
             Core::tr("Another process has this lab open, but all of its servers are stopped. Start them, "
                      "or close the lab."));
-    if (arguments.processes) return inapplicableOption("--processes");
-    return checkOptionsInEffect(arguments.lab, view);
+    return checkOptionsInEffect(arguments, view);
 }
 
 // The command may read from any server, so each must have applied the imports.
@@ -76,7 +77,16 @@ void awaitImports(const ensemble::Ensemble& lab) {
 
 } // namespace
 
-Result<void> checkOptionsInEffect(const ensemble::LabOptions& wanted, const ensemble::EnsembleView& view) {
+std::optional<lab::Pass> passOf(const EnsembleArguments& arguments) {
+    const auto directory = lab::SavedLabs(net::portIsFree).placeOf(arguments.lab.directory);
+    return directory ? lab::readPass(*storage::systemDisk(), *directory) : std::nullopt;
+}
+
+Result<void> checkOptionsInEffect(const EnsembleArguments& arguments, const ensemble::EnsembleView& view) {
+    if (arguments.processes && !passOf(arguments).value_or(lab::Pass()).hasProcesses)
+        return inapplicableOption("--processes");
+
+    const ensemble::LabOptions& wanted = arguments.lab;
     for (const auto& [key, value] : wanted.settings)
         if (!isSettingInEffect(view, key, value)) return inapplicableOption("The setting " + key);
     if (wanted.listenAddress && *wanted.listenAddress != ensemble::listenAddressOf(view))

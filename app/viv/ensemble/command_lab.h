@@ -5,6 +5,7 @@
 #include "viv/ensemble/ensemble_arguments.h"
 #include "viv/ensemble/lab_log.h"
 
+#include "lab/pass.h"
 #include "launch/user_command.h"
 #include "local/lab.h"
 
@@ -37,9 +38,12 @@ class CommandLab {
     std::shared_ptr<LabLog> log_;
 };
 
-// Fails if the options request settings or ports that a running lab does not have. Others may be using that
-// lab, so its servers are not restarted to apply an option.
-Result<void> checkOptionsInEffect(const ensemble::LabOptions& wanted, const ensemble::EnsembleView& view);
+// Returns what the process that hosts the selected lab has written to its ensemble.json, if it can be read.
+std::optional<lab::Pass> passOf(const EnsembleArguments& arguments);
+
+// Fails if the options request settings, ports or processes that a running lab does not have. Others may be
+// using that lab, so its servers are not restarted to apply an option.
+Result<void> checkOptionsInEffect(const EnsembleArguments& arguments, const ensemble::EnsembleView& view);
 
 // Returns the lines that report the servers' warnings and a kept directory. Either may be empty.
 std::string evidenceText(const std::vector<std::string>& warnings, const std::string& keptDirectory);

@@ -124,12 +124,24 @@ std::shared_ptr<control::AttachedEnsemble> joinRunningLab(const EnsembleArgument
     return nullptr;
 }
 
+// Fails if the process that hosts the lab will stop it by itself, because `up` promises a lab that runs until
+// `down`.
+Result<void> checkKeepsRunning(const EnsembleArguments& arguments) {
+    const auto pass = passOf(arguments);
+    if (!pass || !pass->endsWithCommand) return {};
+    return makeError(Sentence::data("Lab \"" + local::labWord(arguments.lab.directory) +
+                                    "\" is already running for another command, such as viv ensemble run, "
+                                    "and stops when that command ends. Try again afterwards. To share the "
+                                    "lab, start it with viv ensemble up before the other command."));
+}
+
 // Handles --if-needed for a lab that another process hosts: starts its stopped servers, and prints its
 // status. Returns the exit status, or nothing if the lab has to be started.
 std::optional<int> useRunningLab(const EnsembleArguments& arguments) {
     const auto running = arguments.ifNeeded ? joinRunningLab(arguments) : nullptr;
     if (!running) return std::nullopt;
-    if (const auto same = checkOptionsInEffect(arguments.lab, running->view()); !same)
+    if (const auto lasts = checkKeepsRunning(arguments); !lasts) return fail(lasts.error().message());
+    if (const auto same = checkOptionsInEffect(arguments, running->view()); !same)
         return fail(same.error().message());
 
     // Another command may start the same servers at this moment, so only the result matters.
@@ -156,6 +168,7 @@ Result<void> checkNotHosted(const EnsembleArguments& arguments) {
     if (!open) return {};
     const auto directory = lab::SavedLabs(net::portIsFree).placeOf(arguments.lab.directory);
     if (!directory || !storage::lockOwner(*directory)) return {}; // That process has lost the directory.
+    if (auto lasts = checkKeepsRunning(arguments); !lasts) return lasts;
 
     const std::string title = "Lab \"" + local::labWord(*directory) + "\"";
     if (std::ranges::any_of((*open)->view().servers, isServerRunning))

@@ -37,6 +37,8 @@ Result<void> writePass(storage::Disk& disk, const std::string& directory, const 
     tree.put("port", pass.port);
     tree.put("token", pass.token);
     if (!pass.directory.empty()) tree.put("directory", pass.directory);
+    if (pass.endsWithCommand) tree.put("endsWithCommand", true);
+    if (pass.hasProcesses) tree.put("hasProcesses", true);
     std::ostringstream text;
     boost::property_tree::write_json(text, tree);
     return storage::replaceFile(disk, passFile(directory), text.str(),
@@ -50,8 +52,12 @@ std::optional<Pass> readPass(storage::Disk& disk, const std::string& directory) 
         std::istringstream in(*text);
         boost::property_tree::ptree tree;
         boost::property_tree::read_json(in, tree);
-        return Pass{tree.get<int>("pid"), tree.get<std::uint16_t>("port"), tree.get<std::string>("token"),
-                    tree.get<std::string>("directory", "")};
+        return Pass{tree.get<int>("pid"),
+                    tree.get<std::uint16_t>("port"),
+                    tree.get<std::string>("token"),
+                    tree.get<std::string>("directory", ""),
+                    tree.get("endsWithCommand", false),
+                    tree.get("hasProcesses", false)};
     } catch (const boost::property_tree::ptree_error&) {
         return std::nullopt; // being written, or damaged
     }

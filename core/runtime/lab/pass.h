@@ -14,6 +14,9 @@ struct Pass {
     std::uint16_t port = 0;
     std::string token;
     std::string directory = {}; // It is set only in the registry of lab/running_labs.h.
+    // True if the process hosts the lab only for its own work, as `viv ensemble run` does.
+    bool endsWithCommand = false;
+    bool hasProcesses = false; // True if each server has its own process.
 };
 
 std::string passFile(const std::string& directory);

@@ -39,6 +39,12 @@ constexpr auto kAttachPause =
 constexpr auto kShutDownPoll = std::chrono::milliseconds(10);
 constexpr Duration kExitTimeout = std::chrono::seconds(30);
 
+// Specifies when a lab that this process hosts stops.
+struct Lifetime {
+    std::function<void()> onShutDown = {}; // See openLab().
+    bool endsWithCommand = false;          // See lab::Pass.
+};
+
 // A lab that this process hosts. Its parts end in this order: control port, servers, ensemble.json, lock,
 // the directory if it is temporary, and the registration.
 struct Hosted : Hosting {
@@ -117,12 +123,14 @@ Result<void> checkFits(storage::Disk& disk, const std::string& directory, const 
 }
 
 // Lets other processes attach to the lab through its directory.
-Result<void> openControlPort(Hosted& hosted, std::function<void()> onShutDown) {
+Result<void> openControlPort(Hosted& hosted, Lifetime lifetime, bool hasProcesses) {
     lab::Pass pass{host::processId(), 0, lab::newToken()};
+    pass.endsWithCommand = lifetime.endsWithCommand;
+    pass.hasProcesses = hasProcesses;
     auto control = control::ControlServer::open(*hosted.ensemble, pass.token);
     if (!control) return control.error();
     hosted.control = std::move(*control);
-    if (onShutDown) hosted.control->onShutDown(std::move(onShutDown));
+    if (lifetime.onShutDown) hosted.control->onShutDown(std::move(lifetime.onShutDown));
     pass.port = hosted.control->port();
     if (auto written = lab::writePass(*hosted.disk, hosted.directory, pass); !written) return written;
     pass.directory = hosted.directory;
@@ -165,8 +173,7 @@ OpenedLab openedBy(const std::shared_ptr<Hosted>& hosted) {
 
 Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::DirectoryLock> lock,
                        lab::TopDirectory top, const ensemble::LabOptions& options,
-                       const lab::SavedLabs& others, std::function<void()> onShutDown,
-                       const MakeMember& makeMember) {
+                       const lab::SavedLabs& others, Lifetime lifetime, const MakeMember& makeMember) {
     auto hosted = std::make_shared<Hosted>();
     hosted->disk = storage::privateDisk();
     hosted->directory = directory;
@@ -188,7 +195,8 @@ Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::Di
     if (auto certified = certifyLab(*servers); !certified) return certified.error();
     hosted->ensemble = std::make_unique<EmbeddedEnsemble>(directory, *servers, std::move(*access),
                                                           std::move(ports), makeMember);
-    if (auto opened = openControlPort(*hosted, std::move(onShutDown)); !opened) return opened.error();
+    if (auto opened = openControlPort(*hosted, std::move(lifetime), makeMember != nullptr); !opened)
+        return opened.error();
     hosted->hasFailed = false;
     return openedBy(hosted);
 }
@@ -197,7 +205,7 @@ Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::Di
 // directory holds its credentials, which OpenSSL and other programs must be able to read. The lab then has
 // the same path on its disk in memory.
 Result<OpenedLab> hostInMemory(const ensemble::LabOptions& options, const lab::SavedLabs& others,
-                               std::function<void()> onShutDown,
+                               Lifetime lifetime,
                                config::ElectionWay election = config::ElectionWay::Prompt) {
     auto hosted = std::make_shared<Hosted>();
     hosted->directory = "/memory";
@@ -234,7 +242,8 @@ Result<OpenedLab> hostInMemory(const ensemble::LabOptions& options, const lab::S
     hosted->ensemble = std::make_unique<EmbeddedEnsemble>(directory, *servers, std::move(*access),
                                                           std::move(ports), makeMember, disk);
     if (reachable)
-        if (auto opened = openControlPort(*hosted, std::move(onShutDown)); !opened) return opened.error();
+        if (auto opened = openControlPort(*hosted, std::move(lifetime), false); !opened)
+            return opened.error();
     return openedBy(hosted);
 }
 
@@ -249,7 +258,7 @@ Result<void> checkAttachable(storage::Disk& disk, const std::string& directory,
 
 // `others`: the saved labs, whose client ports a new one leaves alone.
 Result<OpenedLab> openAmong(const lab::SavedLabs& others, const ensemble::LabOptions& options,
-                            std::function<void()> onShutDown = {}, const MakeMember& makeMember = {}) {
+                            Lifetime lifetime = {}, const MakeMember& makeMember = {}) {
     using Data = ensemble::LabOptions::Data;
     const auto disk = storage::privateDisk();
     if (const auto local = checkListenAddress(options.listenAddress); !local) return local.error();
@@ -259,7 +268,7 @@ Result<OpenedLab> openAmong(const lab::SavedLabs& others, const ensemble::LabOpt
                      Core::tr("A temporary or in-memory lab cannot be stored in a directory. Omit the "
                               "directory %1, or create a lab that keeps its data.",
                               options.directory)};
-    if (options.data == Data::Memory) return hostInMemory(options, others, std::move(onShutDown));
+    if (options.data == Data::Memory) return hostInMemory(options, others, std::move(lifetime));
     auto directory = options.data == Data::Temporary && options.directory.empty()
                          ? lab::makeTemporary(*disk)
                          : others.placeOf(options.directory, options.name);
@@ -283,7 +292,7 @@ Result<OpenedLab> openAmong(const lab::SavedLabs& others, const ensemble::LabOpt
             lab::isKnownToExist(*disk, *directory) ? lab::TopDirectory::Keep : lab::TopDirectory::Remove;
         if (const auto made = disk->makeDirectories(*directory); !made) return made.error();
         auto lock = disk->lock(*directory);
-        if (lock) return host(*directory, std::move(*lock), top, options, others, onShutDown, makeMember);
+        if (lock) return host(*directory, std::move(*lock), top, options, others, lifetime, makeMember);
         if (lock.error().code != storage::Errc::Locked) return lock.error();
         auto attached = attachTo(*disk, *directory);
         if (!attached) return attached.error();
@@ -370,7 +379,8 @@ std::unique_ptr<ensemble::Stage> makeStage(Simulate simulate) {
 
 Result<OpenedLab> openLab(const ensemble::LabOptions& options, std::function<void()> onShutDown,
                           const MakeMember& makeMember) {
-    return openAmong(lab::SavedLabs(net::portIsFree), options, std::move(onShutDown), makeMember);
+    return openAmong(lab::SavedLabs(net::portIsFree), options,
+                     {.onShutDown = std::move(onShutDown), .endsWithCommand = true}, makeMember);
 }
 
 Result<ensemble::Stage::Opened> openReal(const ensemble::SimulationOptions& like) {
@@ -437,7 +447,8 @@ hostLab(const ensemble::LabOptions& options, host::Quit& quit,
         const std::function<ensemble::Subscription(ensemble::Ensemble&, const Sentence& problem)>& up,
         const MakeMember& makeMember, const BeforeStart& beforeStart) {
     host::surviveFailedWrites();
-    auto opened = openLab(options, [&quit] { quit.request(); }, makeMember);
+    auto opened = openAmong(lab::SavedLabs(net::portIsFree), options,
+                            {.onShutDown = [&quit] { quit.request(); }}, makeMember);
     if (!opened) return opened.error();
     if (opened->attached)
         return Error{storage::Errc::Locked,
