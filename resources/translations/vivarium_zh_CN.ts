@@ -12254,8 +12254,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 等待服务器 %2 超时</translation>
     </message>
     <message>
-        <source>%1 {transaction is|transactions are} waiting for its log, and no fsync has completed for at least %2.</source>
-        <translation>有 %1 个事务正在等待写入它的日志，且至少 %2 内没有任何 fsync 完成。</translation>
+        <source>A write to its transaction log has been in progress for at least %1.</source>
+        <translation>对其事务日志的一次写入已持续至少 %1。</translation>
     </message>
     <message>
         <source>Standalone server, but writes are stalled</source>

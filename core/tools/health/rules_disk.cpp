@@ -95,12 +95,11 @@ SlowDisk findWaitingWrite(const MemberTrend& trend) {
         return {Core::tr("A disk write has been in progress there for %1.", durationText(*age * 1ms))};
 
     const Reading& latest = trend.before(0);
-    const auto isIdle = [](const Reading& reading) { return reading.unlogged == 0; };
+    const auto isIdle = [](const Reading& reading) { return !reading.awaitsFlush; };
     const auto firstWaiting = std::find_if(trend.readings.rbegin(), trend.readings.rend(), isIdle).base();
     if (firstWaiting == trend.readings.end() || latest.at - firstWaiting->at < kShortestWaitForLog) return {};
-    return {Core::tr("%1 {transaction is|transactions are} waiting for its log, and no fsync has completed "
-                     "for at least %2.",
-                     grouped(latest.unlogged), durationText(latest.at - firstWaiting->at))};
+    return {Core::tr("A write to its transaction log has been in progress for at least %1.",
+                     durationText(latest.at - firstWaiting->at))};
 }
 
 // Finds a single sync that took a second or more, or that exceeded the server's own threshold.

@@ -128,7 +128,7 @@ Reading MemberTrend::read(const Sample& sample) {
     interrupted_ = false;
     // A restart or `srst` resets all counters, although a quick one may already exceed its old value.
     if (!reading.continues || decreased("packets_received")) metrics.clear();
-    reading.unlogged = countUnlogged(sample);
+    reading.awaitsFlush = awaitsFlush(sample);
     if (!reading.continues) return reading;
 
     const Reading& previous = readings.back();
@@ -156,25 +156,20 @@ std::optional<double> MemberTrend::increase(const Sample& sample, std::string_vi
     return now && earlier && *now >= *earlier ? std::optional(*now - *earlier) : std::nullopt;
 }
 
-// Apache counts the transactions that enter its log's queue, and those that it has synced. An observer counts
-// only those that leave the queue. A standalone server also queues reads, and Vivarium reports its write in
-// progress instead. A leader that steps down can leave one transaction in the queue for ever, so whatever
-// remained after a completed sync is not counted.
-double MemberTrend::countUnlogged(const Sample& sample) {
-    if (sample.state == State::Standalone || member.product != Product::Apache) return 0;
+// Apache counts each flush of its log when it begins, and again when it has completed. The counts of queued
+// and synced transactions cannot be compared like that, because a server that leaves its quorum discards
+// some. Vivarium reports its write in progress instead.
+bool MemberTrend::awaitsFlush(const Sample& sample) const {
+    constexpr std::string_view kCompleted = "cnt_sync_processor_queue_flush_time_ms";
+    const auto begun = sample.metric("cnt_sync_processor_batch_size"), completed = sample.metric(kCompleted);
+    if (member.product != Product::Apache || !begun || !completed) return false;
+    if (*begun <= *completed || increase(sample, kCompleted) > 0) return false;
 
-    const auto queued = sample.metric("sync_processor_request_queued");
-    const std::string_view syncedKey = sample.state == State::Observing
-                                           ? "cnt_sync_processor_queue_time_ms"
-                                           : "cnt_sync_processor_queue_and_flush_time_ms";
-    const auto synced = sample.metric(syncedKey);
-    if (!queued || !synced) return 0;
-
-    const double backlog = std::max(0.0, *queued - *synced);
-    // With forceSync=no, the log advances without any fsync.
-    const bool hasAdvanced = increase(sample, syncedKey) > 0 || increase(sample, "cnt_fsynctime") > 0;
-    if (backlog < backlogAtLastSync_ || hasAdvanced) backlogAtLastSync_ = backlog;
-    return backlog - backlogAtLastSync_;
+    // A flush that has failed never completes either, but the server counts it as an error. After an error,
+    // only transactions that arrive and are not flushed show that the log is waiting.
+    const bool mayHaveFailed = *begun - *completed <= sample.metric("unrecoverable_error_count").value_or(0);
+    const bool wasWaiting = metrics.contains(kCompleted) && readings.back().awaitsFlush;
+    return !mayHaveFailed || wasWaiting || increase(sample, "sync_processor_request_queued") > 0;
 }
 
 std::optional<double> MemberTrend::currentLatency(const Sample& sample) const {

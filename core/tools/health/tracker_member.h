@@ -15,7 +15,7 @@ struct Reading {
     bool continues = false; // True unless the server stopped serving or restarted since the previous reading.
     std::optional<Zxid> zxid;
     std::optional<double> znodes, watches;
-    double unlogged = 0; // An Apache member is known to have this many transactions waiting for its log.
+    bool awaitsFlush = false; // True if an Apache member has begun a flush of its log, and completed none.
     // These describe the time since the previous reading.
     std::optional<double> latencyMs, syncs, fsyncMs, writesPerSecond, requestsPerSecond;
     double addedWatches = 0, expiredSessions = 0, rejectedConnections = 0, slowSyncs = 0, mismatches = 0;
@@ -93,7 +93,7 @@ class MemberTrend {
     void takeState(const Sample& sample);
     Reading read(const Sample& sample);
     std::optional<double> increase(const Sample& sample, std::string_view key) const;
-    double countUnlogged(const Sample& sample);
+    bool awaitsFlush(const Sample& sample) const;
     std::optional<double> currentLatency(const Sample& sample) const;
     void takeDigests(const Sample& sample, const Reading& reading);
     void takeClients(const Sample& sample, Reading& reading);
@@ -102,7 +102,6 @@ class MemberTrend {
     Duration interval_;
     bool interrupted_ = true; // True if the server may have restarted since the latest reading.
     Instant clientsAt_;
-    double backlogAtLastSync_ = 0; // See countUnlogged().
 };
 
 } // namespace zk::health::rules

@@ -78,28 +78,69 @@ TEST(SlowDisk, AWriteInProgressIsFoundOnAnIdleEnsemble) {
     EXPECT_TRUE((SyncingServer{.writesPerSecond = 0, .writeAgeMs = 1900}.severityAfter(3)));
 }
 
+// Updates a server's metrics as Apache's SyncRequestProcessor does.
+struct ApacheLog {
+    decltype(Sample::metrics)& metrics;
+
+    explicit ApacheLog(ModelledEnsemble::Server& server) : metrics(server.metrics) {
+        metrics["unrecoverable_error_count"] = 0;
+        write();
+    }
+
+    void enqueue() { ++metrics["sync_processor_request_queued"]; }
+    void countError() { ++metrics["unrecoverable_error_count"]; }
+
+    void beginFlush() {
+        enqueue();
+        ++metrics["cnt_sync_processor_batch_size"];
+    }
+
+    void completeFlush(double ms) {
+        ++metrics["cnt_sync_processor_queue_flush_time_ms"];
+        ++metrics["cnt_sync_processor_queue_and_flush_time_ms"];
+        ++metrics["cnt_fsynctime"];
+        metrics["sum_fsynctime"] += ms;
+    }
+
+    void write() {
+        beginFlush();
+        completeFlush(2);
+    }
+
+    // Adds up to three incidents from which the server has recovered. Returns true if one counted an error.
+    bool addPastIncidents(std::mt19937& random) {
+        for (auto left = random() % 4; left > 0; --left) {
+            const auto incident = random() % 3;
+            if (incident == 0) beginFlush(); // The flush fails on a full disk.
+            if (incident != 0) enqueue();    // The server leaves its quorum, and discards the transaction.
+            if (incident != 2) countError();
+        }
+        return metrics["unrecoverable_error_count"] > 0;
+    }
+};
+
 // The monitor's own session may be the only write, and may precede its first poll or follow it.
-TEST(SlowDisk, AHungLogOfAQuietApacheVoterIsFoundByASingleCheck) {
-    for (const unsigned seed : test::SeedRange(100)) {
+TEST(SlowDisk, ASingleCheckReportsAQuietApacheServerOnlyIfItsLogIsHung) {
+    for (const unsigned seed : test::SeedRange(300)) {
         std::mt19937 random(seed);
         ModelledEnsemble model;
-        for (ModelledEnsemble::Server& server : model.servers)
-            server.metrics.insert({{"sync_processor_request_queued", 13},
-                                   {"cnt_sync_processor_queue_and_flush_time_ms", 13},
-                                   {"cnt_fsynctime", 13}});
+        model.servers.emplace_back().state = State::Observing;
+        model.monitor({0, 1, 2, 3}, 3);
+        ApacheLog log(model.servers[random() % 4]);
+        const bool hasCountedError = log.addPastIncidents(random);
         const bool isHung = random() % 2 == 0;
-        const ModelledEnsemble::Server* const chosen = &model.servers[random() % 3];
 
         const int pollsBeforeWrite = static_cast<int>(random() % 2);
         model.poll(pollsBeforeWrite);
-        for (ModelledEnsemble::Server& server : model.servers) {
-            ++server.metrics["sync_processor_request_queued"];
-            if (isHung && &server == chosen) continue;
-            ++server.metrics["cnt_sync_processor_queue_and_flush_time_ms"];
-            ++server.metrics["cnt_fsynctime"];
-        }
+        log.beginFlush();
+        if (!isHung) log.completeFlush(2);
+        model.poll(3 - pollsBeforeWrite);
 
-        EXPECT_EQ(model.poll(3 - pollsBeforeWrite).quorum.areVotersExamined, !isHung);
+        // A flush that began before the first poll may be the one that failed, until another write waits.
+        if (isHung && hasCountedError && pollsBeforeWrite == 0) {
+            log.enqueue();
+            model.poll(2);
+        }
         EXPECT_EQ(model.finding("slow-disk") != nullptr, isHung);
     }
 }
@@ -107,31 +148,14 @@ TEST(SlowDisk, AHungLogOfAQuietApacheVoterIsFoundByASingleCheck) {
 TEST(SlowDisk, ABusyLogThatAdvancesWithoutFsyncIsNotHung) {
     ModelledEnsemble model;
     auto& metrics = model.servers[0].metrics;
-    metrics["sync_processor_request_queued"] = 3;
+    metrics["cnt_sync_processor_batch_size"] = 1;
     model.eachRound = [&] {
-        metrics["sync_processor_request_queued"] += 1000;
-        metrics["cnt_sync_processor_queue_and_flush_time_ms"] += 1000;
+        metrics["cnt_sync_processor_batch_size"] += 1000;
+        metrics["cnt_sync_processor_queue_flush_time_ms"] += 1000;
     };
 
     model.poll(3);
     EXPECT_EQ(model.finding("slow-disk"), nullptr);
-}
-
-TEST(SlowDisk, AHungLogOfAnApacheObserverIsFound) {
-    for (const bool isHung : {false, true}) {
-        ModelledEnsemble model;
-        model.servers.emplace_back().state = State::Observing;
-        model.monitor({0, 1, 2, 3}, 3);
-
-        auto& metrics = model.servers[3].metrics;
-        metrics["cnt_sync_processor_queue_and_flush_time_ms"] = 0;
-        model.eachRound = [&] {
-            metrics["sync_processor_request_queued"] += 5;
-            metrics["cnt_sync_processor_queue_time_ms"] += isHung ? 0 : 5;
-        };
-        model.poll(3);
-        EXPECT_EQ(model.finding("slow-disk") != nullptr, isHung);
-    }
 }
 
 TEST(StuckDisk, AQuorumExistsOnlyIfAMajorityCanWrite) {
@@ -150,19 +174,6 @@ TEST(StuckDisk, AQuorumExistsOnlyIfAMajorityCanWrite) {
         }
         EXPECT_EQ(model.poll(3).quorum.exists, writers >= 2) << model.report.quorum.summary;
     }
-}
-
-TEST(SlowDisk, ATransactionThatAFormerLeaderLeftInItsQueueIsNotWaiting) {
-    ModelledEnsemble model;
-    auto& metrics = model.servers[0].metrics;
-    metrics.insert({{"sync_processor_request_queued", 14},
-                    {"cnt_sync_processor_queue_and_flush_time_ms", 13},
-                    {"cnt_fsynctime", 13}});
-    model.poll();
-    ++metrics["cnt_fsynctime"];
-
-    model.poll(100);
-    EXPECT_TRUE(model.eventTexts(Event::Kind::FindingRaised).empty());
 }
 
 TEST(StuckDisk, ItsVoterDoesNotCountTowardsTheTolerance) {
