@@ -102,12 +102,17 @@ SlowDisk findWaitingWrite(const MemberTrend& trend) {
                      durationText(latest.at - firstWaiting->at))};
 }
 
-// Finds a single sync that took a second or more, or that exceeded the server's own threshold.
+// Finds a single sync that took a second or more, or that exceeded the server's own threshold. The latest
+// sync counts until another one completes, which on a slow disk can take many polls.
 SlowDisk findVerySlowSync(const MemberTrend& trend) {
     constexpr double kVerySlowMs = 1000;
     double longestMs = 0, overThreshold = 0;
-    for (std::size_t age = 0; age < std::min(trend.lastingPolls(), trend.readings.size()); ++age) {
+    bool areOlderOutdated = false;
+    for (std::size_t age = 0; age < trend.readings.size(); ++age) {
+        if (age >= trend.lastingPolls() && areOlderOutdated) break;
+
         const Reading& reading = trend.before(age);
+        areOlderOutdated = areOlderOutdated || reading.fsyncMs || !reading.continues;
         longestMs = std::max(longestMs, reading.fsyncMs.value_or(0));
         // The threshold is a second by default, but may have been lowered.
         const bool mayHaveTakenASecond =
@@ -150,7 +155,11 @@ void checkDisk(const Situation& situation, Alarm& alarm) {
         if (!slow.evidence) slow = findUnfinishedSync(each);
         if (!slow.evidence) slow = findWaitingWrite(each);
         if (!slow.evidence) slow = findVerySlowSync(each);
-        if (!slow.evidence) continue;
+        if (!slow.evidence) {
+            // Only a completed sync can show that the disk has recovered.
+            if (recentSyncTimes(situation, each).empty()) alarm.withdraw(subjectOf(each));
+            continue;
+        }
 
         if (const auto lag = situation.lag(each, each.before(0)); lag > 1)
             slow.evidence =

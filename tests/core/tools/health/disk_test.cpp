@@ -145,6 +145,36 @@ TEST(SlowDisk, ASingleCheckReportsAQuietApacheServerOnlyIfItsLogIsHung) {
     }
 }
 
+TEST(SlowDisk, HasRecoveredOnlyAfterAFastSync) {
+    for (const unsigned seed : test::SeedRange(60)) {
+        std::mt19937 random(seed);
+        ModelledEnsemble model;
+        ApacheLog log(model.servers[random() % 3]);
+        log.addPastIncidents(random);
+        model.poll();
+
+        // Each sync takes several polls, and the next one begins at once.
+        const auto pollsPerSync = 1 + random() % 20;
+        log.beginFlush();
+        for (int sync = 0; sync < 3; ++sync) {
+            log.completeFlush(static_cast<double>(pollsPerSync) * 5000);
+            log.beginFlush();
+            for (unsigned poll = 0; poll < pollsPerSync; ++poll) {
+                model.poll();
+                ASSERT_TRUE(model.finding("slow-disk") && !model.finding("slow-disk")->clearing);
+            }
+        }
+
+        log.completeFlush(5000);
+        const bool hasFastSync = random() % 2 == 0;
+        model.poll(5);
+        if (hasFastSync) log.write();
+        model.poll(hasFastSync ? 5 : 70);
+        EXPECT_EQ(model.finding("slow-disk"), nullptr);
+        EXPECT_EQ(model.eventTexts(Event::Kind::FindingCleared).size(), hasFastSync ? 1U : 0U);
+    }
+}
+
 TEST(SlowDisk, ABusyLogThatAdvancesWithoutFsyncIsNotHung) {
     ModelledEnsemble model;
     auto& metrics = model.servers[0].metrics;

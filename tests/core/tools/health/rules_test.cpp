@@ -119,7 +119,7 @@ const ModelledIncident kModelledIncidents[] = {
      [](Model& m) { for (auto& each : m.servers) each.fsyncMs = 2; }, "fsync takes 300 ms there."},
     {"slow-disk", Severity::Warning, 3,
      [](Model& m) { m.eachRound = [&m] { ++m.servers[0].metrics["fsync_threshold_exceed_count"]; }; },
-     restoreServers, "2 recent fsyncs exceeded the server's warning threshold."},
+     [](Model& m) { m.eachRound = nullptr, m.writesPerSecond = 5; }, "2 recent fsyncs exceeded the server's warning threshold."},
     {"member-lagging", Severity::Warning, 2,
      [](Model& m) { m.writesPerSecond = 50, m.eachRound = [&m] { m.servers[0].behind += 250; }; }, restoreServers,
      "It is 498 transactions behind, so its clients read stale data. The delay is at least 5 s."},
