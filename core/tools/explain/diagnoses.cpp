@@ -23,9 +23,12 @@ bool isLossOfHistory(const RankedFinding& each) {
 }
 
 // Returns true if the findings have the same title or remedy, apart from the names and numbers in it.
-// The two sides of a failed TLS handshake describe it differently.
+// The two sides of a failed TLS handshake describe it differently. Past problems with different peers, such
+// as the losses of two leaders, are separate incidents.
 bool hasSameCause(const RankedFinding& one, const RankedFinding& other) {
     const Finding &first = one.finding, &second = other.finding;
+    if (first.clearing && first.peer != second.peer) return false;
+
     const bool hasSameWording =
         first.title.text() == second.title.text() || first.remedy.text() == second.remedy.text();
     return first.id == second.id && first.clearing == second.clearing && one.wording == other.wording &&
@@ -57,17 +60,34 @@ bool reaches(const RankedFinding& cause, const RankedFinding& symptom) {
     return isAtPeer || isAtWriter || concernsQuorum;
 }
 
+// Returns true if the entry was logged during an occurrence of the cause, or immediately after one.
+bool coincides(const RankedFinding& cause, const Entry& entry) {
+    if (!entry.time) return false;
+
+    const auto hasBegun = [&entry](const Entry* each) {
+        const bool hasDuration = each->kind == Kind::SlowDisk || each->kind == Kind::Paused;
+        return each->time && *each->time - LogTime(hasDuration ? each->ms : 0) <= entry.time;
+    };
+    const auto notOver = std::ranges::lower_bound(cause.occurrences, std::optional(*entry.time - kClockError),
+                                                  {}, &Entry::time);
+    return std::any_of(notOver, cause.occurrences.end(), hasBegun);
+}
+
+// Returns true if the logs show that the cause was present whenever the symptom occurred.
+bool accompanies(const RankedFinding& cause, const RankedFinding& symptom) {
+    if (cause.finding.clearing != symptom.finding.clearing) return false;
+    return cause.persists || std::ranges::all_of(symptom.occurrences, [&cause](const Entry* each) {
+               return coincides(cause, *each);
+           });
+}
+
 bool canExplain(const RankedFinding& cause, const RankedFinding& symptom) {
     const Finding &first = cause.finding, &second = symptom.finding;
     if (second.id == kUnknownError) return false; // A related finding is shown without its lines.
 
-    const bool isAtSameTime = std::abs(first.since.ms - second.since.ms) <= kLongRestart.count();
     if (isLossOfHistory(cause) && (second.id == "digest-mismatch" || second.id == "log-rolled-back"))
-        return isAtSameTime;
-
-    const bool areBothCurrent = !first.clearing && !second.clearing;
-    const bool areBothPast = first.clearing && second.clearing && isAtSameTime;
-    return isSymptom(symptom) && (areBothCurrent || areBothPast) && reaches(cause, symptom);
+        return std::abs(first.since.ms - second.since.ms) <= kLongRestart.count();
+    return isSymptom(symptom) && reaches(cause, symptom) && accompanies(cause, symptom);
 }
 
 // Returns the title with `subject` in the place of the finding's own server.

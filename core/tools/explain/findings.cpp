@@ -18,6 +18,13 @@ namespace {
 // Without timestamps, this many repetitions show that a problem lasts. Retries have reached 10 s by then.
 constexpr std::uint64_t kManyAttempts = 8;
 
+// Returns true for a delay that is over when it is logged. Its finding stays current only because it may
+// recur.
+bool isMomentary(const Entry& entry) {
+    return (entry.kind == Kind::SlowDisk && entry.stage != Stage::Writing) || entry.kind == Kind::Paused ||
+           (entry.kind == Kind::LearnerLost && entry.failure == Failure::Silent);
+}
+
 // Produces the findings of one server.
 class Examination {
   public:
@@ -130,8 +137,13 @@ class Examination {
             finding.client = example.address;
 
         if (!finding.clearing && example.kind == Kind::ElectionDialFailed) checkServerList(problem);
-        found_.push_back(
-            {std::move(finding), &server_, cause.rank, cause.weight, example.ms, example.wording});
+
+        RankedFinding ranked{std::move(finding), &server_,   cause.rank,
+                             cause.weight,       example.ms, example.wording};
+        for (const std::size_t index : problem.entries)
+            ranked.occurrences.push_back(&entries_[index]);
+        ranked.persists = !ranked.finding.clearing && !isMomentary(*ranked.occurrences.back());
+        found_.push_back(std::move(ranked));
     }
 
     // The reason for an exit is often in an unknown error just before it. A restart is quoted with the
@@ -200,6 +212,7 @@ class Examination {
 
     Finding& add(std::string_view id, Severity severity, Rank rank, Sentence title, const Entry& entry) {
         found_.push_back({findingAt(id, severity, std::move(title), entry), &server_, rank});
+        found_.back().occurrences = {&entry};
         return found_.back().finding;
     }
 

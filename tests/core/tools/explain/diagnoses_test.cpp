@@ -1,7 +1,11 @@
 // How findings are grouped by their cause, and the causes that concern clients and TLS.
 #include "tests/core/tools/explain/logged.h"
+#include "tests/seeds.h"
 
 #include <gtest/gtest.h>
+
+#include <map>
+#include <random>
 
 namespace zk::explain {
 namespace {
@@ -49,6 +53,41 @@ TEST(LogDiagnoses, IndependentProblemsStaySeparate) {
               "Server 1 waited up to 4 s for its disk\n"
               "Server 1 could not connect to the election port of server 2\n"
               "Server 1 refused connections from 10.0.0.9, which had reached maxClientCnxns");
+}
+
+std::string slowSync(std::int64_t ms) {
+    return "fsync-ing the write ahead log in SyncThread:1 took " + std::to_string(ms) + "ms";
+}
+
+TEST(LogDiagnoses, AFailureIsRelatedOnlyToADelayDuringWhichItOccurred) {
+    for (const unsigned seed : test::SeedRange(300)) {
+        std::mt19937 random(seed);
+        const std::int64_t end = 100, length = 1 + static_cast<std::int64_t>(random() % 20);
+        const std::int64_t failure = 70 + static_cast<std::int64_t>(random() % 60);
+        const std::string pause =
+            "Detected pause in JVM: pause of approximately " + std::to_string(length * 1000) + "ms";
+        std::multimap<std::int64_t, std::string> lines{
+            {0, kJoined}, {end, random() % 2 == 0 ? slowSync(length * 1000) : pause}, {failure, kSilence}};
+
+        // Both problems are either current or past. A past one may have recurred without the delay.
+        const bool isPast = random() % 2 == 0, recurs = isPast && random() % 2 == 0;
+        if (recurs) lines.insert({{140, kJoined}, {150, kSilence}});
+        if (isPast) lines.insert({{160, kStarted}, {161, kJoined}});
+
+        std::string log;
+        for (const auto& [second, message] : lines)
+            log += logged(second, message);
+        const bool isRelated = failure >= end - length && failure <= end + 2 && !recurs;
+        EXPECT_EQ(explained(log).diagnoses.size(), isRelated ? 1U : 2U) << log;
+    }
+}
+
+TEST(LogDiagnoses, TheLossesOfTwoLeadersAreSeparateIncidents) {
+    const std::string log = logged(0, kJoined) + logged(10, "lost the connection to the leader (server 3)") +
+                            logged(11, kJoined) + logged(40, "lost the connection to the leader (server 2)") +
+                            logged(41, kJoined);
+    EXPECT_EQ(diagnosesIn(log), "Server 1 lost the connection to its leader, server 3\n"
+                                "Server 1 lost the connection to its leader, server 2");
 }
 
 TEST(LogDiagnoses, ADiskWriteIsReportedBeforeItCompletes) {
