@@ -97,16 +97,14 @@ Sentence titleAbout(const RankedFinding& each, const Sentence& subject) {
     return Sentence::phrase(std::string(each.finding.title.text()), std::move(values));
 }
 
-// Returns true if one sentence can describe both findings. "Up to 9 s" also covers a shorter duration.
+// Returns true if one sentence can describe both findings.
 bool canMerge(const RankedFinding& one, const RankedFinding& other) {
     const bool hasDistinctIds =
         one.finding.server && other.finding.server && one.finding.server != other.finding.server;
     if (!hasDistinctIds || !hasSameCause(one, other) || one.finding.severity != other.finding.severity)
         return false;
 
-    const bool differsInAmount = one.amount > 0 && one.finding.title.text() == other.finding.title.text() &&
-                                 one.finding.client == other.finding.client;
-    return differsInAmount || titleAbout(one, other.writer->subject) == other.finding.title;
+    return titleAbout(one, other.writer->subject) == other.finding.title;
 }
 
 Finding merged(const Group& same) {
@@ -136,7 +134,14 @@ void addToGroup(std::vector<Group>& groups, const RankedFinding& finding,
     (found != groups.end() ? *found : groups.emplace_back()).push_back(&finding);
 }
 
-Diagnosis diagnosisOf(const Group& group) {
+Diagnosis diagnosisOf(Group group) {
+    // Of the servers that have the cause, the one with the worst measurement is shown first.
+    const RankedFinding& cause = *group.front();
+    const auto others = std::ranges::find_if(group, [&cause](const RankedFinding* each) {
+        return each->finding.severity != cause.finding.severity || !hasSameCause(cause, *each);
+    });
+    std::ranges::stable_sort(group.begin(), others, std::greater(), &RankedFinding::amount);
+
     std::vector<Group> sentences;
     for (const RankedFinding* const each : group)
         addToGroup(sentences, *each, [each](const Group& same) { return canMerge(*same.front(), *each); });

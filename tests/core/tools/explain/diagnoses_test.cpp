@@ -90,6 +90,33 @@ TEST(LogDiagnoses, TheLossesOfTwoLeadersAreSeparateIncidents) {
                                 "Server 1 lost the connection to its leader, server 2");
 }
 
+TEST(LogDiagnoses, EachServerIsShownWithItsOwnMeasurement) {
+    for (const unsigned seed : test::SeedRange(60)) {
+        std::mt19937 random(seed);
+        std::string log;
+        std::map<std::int64_t, std::vector<std::string>, std::greater<>> serversBySeconds;
+        for (const Sid server : {1, 2, 3}) {
+            const std::int64_t seconds = 2 + static_cast<std::int64_t>(random() % 3);
+            log += logged(0, kJoined, server) + logged(10, slowSync(seconds * 1000), server);
+            serversBySeconds[seconds].push_back(std::to_string(server));
+        }
+
+        const Diagnosis diagnosis = explained(log).diagnoses.at(0);
+        std::vector<Finding> shown = diagnosis.related;
+        shown.insert(shown.begin(), diagnosis.cause);
+        ASSERT_EQ(shown.size(), serversBySeconds.size());
+
+        auto finding = shown.begin();
+        for (const auto& [seconds, servers] : serversBySeconds) {
+            const std::string title = (finding++)->title.english();
+            EXPECT_TRUE(title.ends_with(servers.back() + " waited up to " + std::to_string(seconds) +
+                                        " s for its disk"))
+                << title;
+            EXPECT_EQ(title.starts_with("Each of"), servers.size() > 1) << title;
+        }
+    }
+}
+
 TEST(LogDiagnoses, ADiskWriteIsReportedBeforeItCompletes) {
     const std::string stuck =
         logged(0, "serving clients in epoch 1") +
