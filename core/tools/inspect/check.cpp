@@ -204,13 +204,12 @@ std::optional<Zxid> lostSyncedZxid(const DataDirectory& directory) {
 // Members that start on older data can form a quorum, and a member with more data then discards it. Copying
 // the files to all members is safe in whichever order they start.
 Sentence recoverFromOtherMembers(const Sentence& lastResort) {
-    return Core::tr(
-        "%1 %2",
+    const Sentence steps =
         Core::tr("If the server is in an ensemble, first check the other members, including stopped ones. If "
                  "they are serving clients, stop this server, move its version-2 directories aside, and let "
                  "it resynchronise. If they are not, but one has complete data, stop all members and give "
-                 "each a copy of that member's version-2 directories."),
-        lastResort);
+                 "each a copy of that member's version-2 directories.");
+    return Core::tr("%1 %2", steps, lastResort);
 }
 
 Sentence resynchroniseOrRepair() {
