@@ -2,6 +2,7 @@
 
 #include "viv/ensemble/lab_log.h"
 
+#include "base/error_message.h"
 #include "base/path.h"
 #include "host/quit.h"
 #include "shell/local_time.h"
