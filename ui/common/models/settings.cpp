@@ -53,6 +53,9 @@ void toOneSchema(QSettings& file) {
 // Schema 4 only adds keys, so there is nothing to convert.
 void toSaslLogins(QSettings&) {}
 
+// Schema 5 adds the ID of a connection. Connections derives a missing ID when it reads the list.
+void toConnectionIds(QSettings&) {}
+
 constexpr int kSettledAfterMs = 50;
 
 // Names of servers and users stand in it: nobody else on the machine reads them.
@@ -66,7 +69,7 @@ void makePrivate(const QString& path) {
 }
 
 constexpr std::array<void (*)(QSettings&), Settings::kSchema - 1> kSteps = {toSeveralIdentities, toOneSchema,
-                                                                            toSaslLogins};
+                                                                            toSaslLogins, toConnectionIds};
 
 int schemaOf(const QSettings& file) {
     return std::max(1, file.value(kVersion, file.value(QStringLiteral("connectionsSchema"), 1)).toInt());

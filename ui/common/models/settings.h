@@ -57,7 +57,7 @@ class Settings : public QObject {
   public:
     // 1 and 2 were schemas of the connections alone.
     // 4 added SASL logins, which older versions would drop if they rewrote the file.
-    static constexpr int kSchema = 4;
+    static constexpr int kSchema = 5;
 
     explicit Settings(const QString& file, QObject* parent = nullptr);
     ~Settings() override;

@@ -29,6 +29,7 @@ struct ConnectionKey {
     const char* safest = nullptr; // Replaces a value that is not understood.
 };
 constexpr ConnectionKey kConnectionKeys[] = {
+    {"id", KeyType::Text},
     {"name", KeyType::Text},
     {"group", KeyType::Text},
     {"notes", KeyType::Text},

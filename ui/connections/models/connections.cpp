@@ -8,6 +8,8 @@
 #include "ui/common/models/shared_file.h"
 
 #include <QCryptographicHash>
+#include <QSet>
+#include <QUuid>
 #include <algorithm>
 #include <array>
 #include <tuple>
@@ -65,6 +67,7 @@ void writeSaslKeys(QSettings& settings, const Connection::Sasl& sasl) {
 Connection read(const QSettings& settings) {
     const auto text = [&](const char* key) { return settings.value(QLatin1String(key)).toString(); };
     Connection one;
+    one.id = text("id");
     one.name = text("name");
     one.group = text("group");
     one.notes = text("notes");
@@ -94,6 +97,7 @@ void write(QSettings& settings, const Connection& one) {
     const auto put = [&](const char* key, const QVariant& value) {
         settings.setValue(QLatin1String(key), value);
     };
+    put("id", one.id);
     put("name", one.name);
     put("group", one.group);
     put("notes", one.notes);
@@ -118,6 +122,33 @@ void write(QSettings& settings, const Connection& one) {
     writeSaslKeys(settings, one.sasl);
 }
 
+// Makes each group contiguous, in the order of first appearance, after the connections without a group.
+void gatherGroups(std::vector<Connection>& all) {
+    QHash<QString, qsizetype> ranks{{QString(), 0}};
+    for (const Connection& one : all)
+        if (!ranks.contains(one.group)) ranks.insert(one.group, ranks.size());
+    std::ranges::stable_sort(all, {}, [&ranks](const Connection& one) { return ranks.value(one.group); });
+}
+
+// Up to schema 4, the name identified a connection in the keychain, the bookmarks and the previous tabs. A
+// connection without an ID therefore takes its name as its ID, which keeps all of those valid, and gives the
+// same result in every console. An entry that was copied in the file gets an ID of its own.
+void completeIds(std::vector<Connection>& all) {
+    QSet<QString> taken;
+    for (Connection& one : all) {
+        if (taken.contains(one.id)) one.id.clear();
+        taken.insert(one.id);
+    }
+
+    for (Connection& one : all) {
+        if (!one.id.isEmpty()) continue;
+        one.id = one.name;
+        for (int number = 2; taken.contains(one.id); ++number)
+            one.id = one.name + u'#' + QString::number(number);
+        taken.insert(one.id);
+    }
+}
+
 std::vector<Connection> readAll(QSettings& settings) {
     std::vector<Connection> all;
     const int count = settings.beginReadArray(kSavedConnections);
@@ -127,7 +158,11 @@ std::vector<Connection> readAll(QSettings& settings) {
         if (!one.name.isEmpty() && !one.hosts.isEmpty()) all.push_back(std::move(one));
     }
     settings.endArray();
-    std::sort(all.begin(), all.end(), comesBefore);
+
+    const bool hasStoredOrder = std::ranges::any_of(all, [](const auto& one) { return !one.id.isEmpty(); });
+    if (!hasStoredOrder) std::ranges::stable_sort(all, comesBefore);
+    completeIds(all);
+    gatherGroups(all);
     return all;
 }
 
@@ -223,20 +258,56 @@ int Connections::rowOf(const QString& name) const {
     return at == all_.end() ? -1 : int(at - all_.begin());
 }
 
-void Connections::put(const Connection& connection) {
-    change(connection.name, &connection);
+const Connection* Connections::find(const QString& id) const {
+    const auto found = std::ranges::find(all_, id, &Connection::id);
+    return found == all_.end() ? nullptr : &*found;
 }
 
-void Connections::remove(const QString& name) {
-    if (rowOf(name) >= 0) change(name, nullptr);
+QString Connections::put(Connection connection) {
+    if (connection.id.isEmpty()) connection.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
+    connection.learned = {};
+
+    change([&connection](std::vector<Connection>& all) {
+        const auto former = std::ranges::find(all, connection.id, &Connection::id);
+        if (former != all.end() && former->group == connection.group) {
+            *former = connection;
+            return;
+        }
+        if (former != all.end()) all.erase(former);
+        all.push_back(connection);
+    });
+    return connection.id;
 }
 
-void Connections::change(const QString& name, const Connection* to) {
+void Connections::remove(const QString& id) {
+    if (find(id) == nullptr) return;
+    change([&id](std::vector<Connection>& all) {
+        std::erase_if(all, [&id](const Connection& one) { return one.id == id; });
+    });
+}
+
+void Connections::move(const QString& id, const QString& group, const QString& beforeId) {
+    change([&](std::vector<Connection>& all) {
+        const auto former = std::ranges::find(all, id, &Connection::id);
+        if (former == all.end() || id == beforeId) return;
+        const bool isAloneInGroup = std::ranges::count(all, former->group, &Connection::group) == 1;
+        if (isAloneInGroup && former->group == group) return;
+
+        Connection moved = *former;
+        moved.group = group;
+        all.erase(former);
+        const auto before = std::ranges::find_if(
+            all, [&](const Connection& one) { return one.id == beforeId && one.group == group; });
+        all.insert(before, std::move(moved));
+    });
+}
+
+void Connections::change(const std::function<void(std::vector<Connection>&)>& edit) {
     std::vector<Connection> all;
     const bool kept = changeShared(settings_, [&] {
         all = settings_.contains(kConnectionsIncompleteKey) ? all_ : readAll(settings_);
-        std::erase_if(all, [&](const Connection& one) { return one.name == name; });
-        if (to != nullptr) all.insert(std::upper_bound(all.begin(), all.end(), *to, comesBefore), *to);
+        edit(all);
+        gatherGroups(all);
         writeAll(settings_, all);
         for (const Connection& former : all_)
             if (const QString key = fingerprintsKeyOf(former); !hasProtectedRoute(all, key))

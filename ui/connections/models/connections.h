@@ -1,6 +1,5 @@
-// Connections: the ensembles that the user has saved, by name, in groups. They live in the settings from one
-// start to the next, and what another window saves stands here too. Nothing secret is among them: passwords
-// stand in the system's keychain, or are asked for each time.
+// The connections that the user has saved, in groups. They are stored in the settings, which other consoles
+// may change at the same time. Passwords are not part of them; see secrets.h.
 #pragma once
 
 #include "ui/bridge/host_names.h"
@@ -17,7 +16,9 @@ namespace viv {
 struct Connection {
     enum class Kind { Development, Test, Production };
 
-    QString name, group, notes;
+    // Identifies a saved connection, and is never shown. It is empty for an unsaved connection.
+    QString id;
+    QString name, group, notes; // The name is only a label, and need not be unique.
     QString hosts;     // a connect string, the chroot included
     QStringList users; // of the digest identities, in the order in which they are sent
     Kind kind = Kind::Development;
@@ -81,12 +82,18 @@ class Connections : public QAbstractListModel {
   public:
     explicit Connections(QSettings& settings, QObject* parent = nullptr);
 
+    // The rows are in the user's order. Each group is contiguous, and connections without a group are first.
     const Connection& at(int row) const { return all_[std::size_t(row)]; }
     // -1 where nothing is saved under this name.
     int rowOf(const QString& name) const;
-    // Keeps it; one of the same name is replaced. Sorted by group and name.
-    void put(const Connection& connection);
-    void remove(const QString& name);
+    // Returns the connection with this ID, or null. The pointer is valid until the next change.
+    const Connection* find(const QString& id) const;
+    // Replaces the connection with the same ID. If there is none, or if its group has changed, the connection
+    // is appended to its group. Returns the ID, which is new if the connection had none.
+    QString put(Connection connection);
+    void remove(const QString& id);
+    // Moves a connection into `group`, before `beforeId`, or to the end if that is not in the group.
+    void move(const QString& id, const QString& group, const QString& beforeId);
     QStringList groups() const;
     // Takes over what another window has saved meanwhile.
     void readAgain();
@@ -118,8 +125,8 @@ class Connections : public QAbstractListModel {
     void notKept(); // the disk did not take it
 
   private:
-    // Changes the one under this name; null takes it away.
-    void change(const QString& name, const Connection* to);
+    // Reloads the list from the settings, applies `edit`, and writes the result.
+    void change(const std::function<void(std::vector<Connection>&)>& edit);
     void take(std::vector<Connection> all);
 
     QSettings& settings_;

@@ -84,11 +84,22 @@ QString inKeychain(const Connection& connection, const QString& name) {
         machines = connection.hosts.section(QLatin1Char('/'), 0, 0);
         if (connection.tunnel.on) machines += QStringLiteral(" by ") + connection.tunnel.host;
     }
-    return QStringLiteral("%1 (%2)/%3").arg(connection.name, machines, name);
+    return QStringLiteral("%1 (%2)/%3").arg(connection.id, machines, name);
 }
 
 QString formerlyInKeychain(const Connection& connection, const QString& name) {
-    return connection.name + QLatin1Char('/') + name;
+    return connection.id + QLatin1Char('/') + name;
+}
+
+void storeDigestPassword(Keychain& keychain, const Connection& saved, const QString& user,
+                         const QString& password, QObject* receiver,
+                         std::function<void(const QString& problem)> done) {
+    keychain.write(inKeychain(saved, passwordOf(user)), password, receiver, std::move(done));
+}
+
+void storeSshPassword(Keychain& keychain, const Connection& saved, const QString& password, QObject* receiver,
+                      std::function<void(const QString& problem)> done) {
+    keychain.write(inKeychain(saved, kOldSshPasswordItem), password, receiver, std::move(done));
 }
 
 bool isEncrypted(const QString& file) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "client/client.h"
+#include "ui/bridge/keychain.h"
 #include "ui/connections/models/connections.h"
 
 #include <QMap>
@@ -17,7 +18,7 @@ struct Secrets {
     bool suffice(const Connection& connection) const;
 };
 
-// Names of secrets, which begin with the connection's own name in the keychain.
+// Names of secrets, which begin with the connection's ID in the keychain.
 QString passwordOf(const QString& user); // of a digest identity
 QString keyPassword();                   // of the key of our certificate
 QString trustStorePassword();
@@ -30,6 +31,15 @@ bool isOfTunnel(const QString& name);
 QString inKeychain(const Connection& connection, const QString& name);
 // As it was until 0.1, without the machines.
 QString formerlyInKeychain(const Connection& connection, const QString& name);
+
+// These store a password of a saved connection, which is used only if the connection has keepSecrets set. The
+// SSH password is sent only to the tunnel's own host. `done` is called on the GUI thread while `receiver`
+// exists, with the cause of a failure or with an empty string.
+void storeDigestPassword(Keychain& keychain, const Connection& saved, const QString& user,
+                         const QString& password, QObject* receiver,
+                         std::function<void(const QString& problem)> done);
+void storeSshPassword(Keychain& keychain, const Connection& saved, const QString& password, QObject* receiver,
+                      std::function<void(const QString& problem)> done);
 
 // Returns true if the file is a JKS store, or a PEM file with an encrypted key.
 bool isEncrypted(const QString& file);

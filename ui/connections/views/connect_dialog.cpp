@@ -298,6 +298,7 @@ Connection ConnectDialog::connection() const {
         !hasChroot(one.hosts) && chroot != QLatin1String("/"))
         one.hosts += fromUtf8(zk::client::withoutTrailingSlash(chroot.toStdString()));
     one.name = name_->text().trimmed();
+    if (!one.name.isEmpty()) one.id = id_;
     one.group = group_->currentText().trimmed();
     one.notes = notes_->text().trimmed();
     one.users = identities_->users();
@@ -322,6 +323,7 @@ Secrets ConnectDialog::secrets() const {
 }
 
 void ConnectDialog::setConnection(const Connection& connection, const Secrets& secrets) {
+    id_ = connection.id;
     hosts_->setCurrentText(connection.hosts);
     chroot_->clear();
     name_->setText(connection.name);

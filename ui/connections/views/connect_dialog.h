@@ -75,6 +75,7 @@ class ConnectDialog : public QDialog {
     QString problemOf(const Connection& entered);
 
     const Connections* saved_;
+    QString id_; // The ID of the saved connection that is edited, if any.
     QComboBox *hosts_, *kind_, *group_, *colour_;
     QFormLayout* form_;
     QLineEdit *chroot_, *name_, *notes_;

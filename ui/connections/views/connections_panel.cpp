@@ -127,7 +127,6 @@ void ConnectionsPanel::show(Connections* connections) {
 void ConnectionsPanel::remove() {
     if (!list_->currentIndex().isValid()) return;
     const Connection one = connections_->at(list_->currentIndex().row());
-    connections_->remove(one.name);
     Q_EMIT removed(one);
 }
 

@@ -92,19 +92,42 @@ void Connector::open(const Connection& connection) {
     });
 }
 
-void Connector::edit(const Connection& saved) {
-    withSecrets(saved, [this, saved](const Secrets& secrets, const QString& note) {
-        ask(saved, secrets, note, saved.name);
+void Connector::openSaved(const QString& id) {
+    if (const Connection* saved = saved_->find(id)) open(*saved);
+}
+
+void Connector::edit(const QString& id) {
+    const Connection* found = saved_->find(id);
+    if (found == nullptr) return;
+    withSecrets(*found, [this, saved = *found](const Secrets& secrets, const QString& note) {
+        ask(saved, secrets, note);
     });
 }
 
+void Connector::duplicate(const QString& id) {
+    const Connection* found = saved_->find(id);
+    if (found == nullptr) return;
+    Connection copy = *found;
+    copy.id.clear();
+    copy.name = tr("%1 (copy)").arg(copy.name);
+    withSecrets(*found,
+                [this, copy](const Secrets& secrets, const QString& note) { ask(copy, secrets, note); });
+}
+
+void Connector::remove(const QString& id) {
+    const Connection* found = saved_->find(id);
+    if (found == nullptr) return;
+    const Connection former = *found;
+    saved_->remove(former.id);
+    Q_EMIT removed(former);
+}
+
 void Connector::change(const Connection& connection, const Session& session, std::function<void()> replaced) {
-    const auto open = [this, status = session.status(),
-                       replaced = std::move(replaced)](const Connection& shown, Secrets secrets,
-                                                       const QString& note, const QString& replaces) {
+    const auto open = [this, status = session.status(), replaced = std::move(replaced)](
+                          const Connection& shown, Secrets secrets, const QString& note) {
         if (status.authProblem == zk::client::AuthProblem::WrongPassword)
             secrets.byName.remove(saslPasswordOf(shown.sasl.user));
-        ConnectDialog* dialog = ask(shown, secrets, note, replaces);
+        ConnectDialog* dialog = ask(shown, secrets, note);
         if (status.state == zk::client::SessionState::AuthFailed) dialog->showLogin(status.authProblem);
         connect(dialog, &QDialog::accepted, this, [dialog, replaced] {
             if (!dialog->savesOnly()) replaced();
@@ -113,29 +136,28 @@ void Connector::change(const Connection& connection, const Session& session, std
     // A tab can have the name of a saved connection without its login, so the saved settings are edited.
     const int row = saved_ != nullptr ? saved_->rowOf(connection.name) : -1;
     if (row < 0)
-        return open(withCredentialsOf(connection, session.options()), secretsOf(session.options()), {}, {});
+        return open(withCredentialsOf(connection, session.options()), secretsOf(session.options()), {});
     const Connection saved = saved_->at(row);
     const bool sameServers = saved.hosts == connection.hosts && saved.tunnel == connection.tunnel;
     withSecrets(saved, [open, saved, used = sameServers ? secretsOf(session.options()) : Secrets()](
                            const Secrets& stored, const QString& note) {
         Secrets secrets = used;
         secrets.byName.insert(stored.byName);
-        open(saved, secrets, note, saved.name);
+        open(saved, secrets, note);
     });
 }
 
-ConnectDialog* Connector::ask(const Connection& connection, const Secrets& secrets, const QString& note,
-                              const QString& replaces) {
+ConnectDialog* Connector::ask(const Connection& connection, const Secrets& secrets, const QString& note) {
     auto* dialog = new ConnectDialog(recent_, saved_, &window_);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     if (ports_.finder) dialog->addContainers(ports_.finder);
     dialog->setConnection(connection, secrets);
     dialog->say(note);
-    connect(dialog, &QDialog::accepted, this, [this, dialog, replaces] {
-        const Connection entered = dialog->connection();
+    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        Connection entered = dialog->connection();
         forgetUnused(entered, dialog->secrets());
+        if (!entered.name.isEmpty() && saved_ != nullptr) entered.id = saved_->put(entered);
         keep(entered, dialog->secrets());
-        if (!entered.name.isEmpty()) Q_EMIT this->entered(entered, replaces);
         if (!dialog->savesOnly()) finish(dialog->options(), entered);
     });
     const auto name = [dialog] {

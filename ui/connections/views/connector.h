@@ -47,11 +47,19 @@ class Connector : public QObject {
 
     // At once where nothing has to be asked, otherwise by the dialog.
     void open(const Connection& connection);
-    // By the dialog, with the fields filled in. `replaces`: the saved one that this one takes the place of.
-    ConnectDialog* ask(const Connection& connection, const Secrets& secrets = {}, const QString& note = {},
-                       const QString& replaces = {});
-    // One that is saved, with its passwords.
-    void edit(const Connection& saved);
+    // Opens the dialog with these fields. If the connection has an ID, saving replaces that connection.
+    ConnectDialog* ask(const Connection& connection, const Secrets& secrets = {}, const QString& note = {});
+
+    // These act on the saved connection with this ID, and do nothing if there is none.
+    void openSaved(const QString& id);
+    void edit(const QString& id);
+    // Opens the dialog for a copy, with the same passwords and an unused name.
+    void duplicate(const QString& id);
+    // Emits removed(), for which the workspace offers Restore.
+    void remove(const QString& id);
+
+    // Returns null if the system has no keychain.
+    Keychain* keychain() const { return ports_.keychain; }
     // Opens the dialog for the connection of an open tab, at the login if its authentication has failed.
     // `replaced` is called if the user then connects, which opens another tab.
     void change(const Connection& connection, const Session& session, std::function<void()> replaced);
@@ -65,8 +73,7 @@ class Connector : public QObject {
 
   Q_SIGNALS:
     void ready(const zk::client::Options& options, const viv::Connection& connection);
-    // Under a name: it is to be saved, and the one that it replaces to go.
-    void entered(const viv::Connection& connection, const QString& replaces);
+    void removed(const viv::Connection& connection);
     void said(const QString& sentence);
 
   private:

@@ -188,30 +188,21 @@ void BrowseWorkspace::connectConnections() {
 
     connect(savedPanel_, &ConnectionsPanel::addAsked, this, &BrowseWorkspace::askToConnect);
     connect(savedPanel_, &ConnectionsPanel::addLikeAsked, this,
-            [this](const Connection& like) { connector_->ask(like); });
-    connect(savedPanel_, &ConnectionsPanel::editAsked, connector_, &Connector::edit);
-
-    connect(
-        connector_, &Connector::entered, this, [this](const Connection& entered, const QString& replaces) {
-            saved_->put(entered);
-            const int former = replaces.isEmpty() || replaces == entered.name ? -1 : saved_->rowOf(replaces);
-            if (former < 0) return;
-            rename(replaces, entered.name, connections_->sessionsOf(saved_->at(former)));
-            connector_->forget(saved_->at(former));
-            saved_->remove(replaces);
-        });
-
+            [this](const Connection& like) { connector_->duplicate(like.id); });
+    connect(savedPanel_, &ConnectionsPanel::editAsked, this,
+            [this](const Connection& saved) { connector_->edit(saved.id); });
     connect(savedPanel_, &ConnectionsPanel::openAsked, connector_, &Connector::open);
     connect(savedPanel_, &ConnectionsPanel::diagnosisAsked, connector_,
             [this](const Connection& connection) { connector_->diagnose(connection); });
-    connect(savedPanel_, &ConnectionsPanel::removed, connector_, &Connector::forget);
+    connect(savedPanel_, &ConnectionsPanel::removed, this,
+            [this](const Connection& saved) { connector_->remove(saved.id); });
     connect(connector_, &Connector::said, &window_, &MainWindow::say);
-    connect(savedPanel_, &ConnectionsPanel::removed, this, [this](const Connection& connection) {
+    connect(connector_, &Connector::removed, this, [this](const Connection& connection) {
         window_.notices()
             .offer(tr("The saved connection “%1” was removed.").arg(connection.name), tr("Restore"),
                    [this, connection] { saved_->put(connection); })
             ->until(saved_, &Connections::changed,
-                    [this, connection] { return saved_->rowOf(connection.name) >= 0; });
+                    [this, connection] { return saved_->find(connection.id) != nullptr; });
     });
 
     connect(connections_, &ConnectionTabs::done, this, [this](const QString& sentence, bool undoable) {

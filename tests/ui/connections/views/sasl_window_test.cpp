@@ -186,7 +186,7 @@ TEST_F(SaslWindow, AWrongPasswordIsAskedForAgainAndOnlyTheKeychainStoresIt) {
     EXPECT_TRUE(field<QLineEdit>("saslPassword")->text().isEmpty()) << "it was stored for other hosts";
     shown<ConnectDialog>()->reject();
 
-    console->window().connector().edit(saved);
+    console->window().connector().edit(saved.id);
     field<QComboBox>("saslMethod")->setCurrentText(QStringLiteral("Kerberos with the ticket cache"));
     press("saveOnly");
     EXPECT_TRUE(keychain.secrets.isEmpty()) << "the connection no longer uses the password";
