@@ -30,8 +30,17 @@ QColor Theme::state(ServerState state) const {
     return stopped;
 }
 
+// Server 0 has the last colour.
+static QColor colourOfServer(const std::vector<QColor>& colours, zk::Sid sid) {
+    return colours[(std::size_t(std::max<zk::Sid>(sid, 0)) + colours.size() - 1) % colours.size()];
+}
+
 QColor Theme::lineOf(zk::Sid sid) const {
-    return servers[std::size_t(std::max<zk::Sid>(sid, 0)) % servers.size()];
+    return colourOfServer(servers, sid);
+}
+
+QColor Theme::softOf(zk::Sid sid) const {
+    return colourOfServer(softServers, sid);
 }
 
 Qt::PenStyle Theme::dash(zk::Sid sid) const {
@@ -58,9 +67,9 @@ const Theme& lightTheme() {
         .looking = 0x995900,
         .stopped = 0x6B7280,
         .crashed = 0xB93A0E,
-        // Server 9 has the first colour. None resembles the text colour, which a line shared without a leader
-        // has.
-        .servers = {0x00506E, 0x2A2F9C, 0xD97A00, 0xDD3BC9, 0x1DA570, 0x7501F8, 0xF00057, 0x007FFF, 0x99001E},
+        .servers = {0x007558, 0xAB4A08, 0x0B6BB0, 0xB0307A, 0x6543B8, 0x4A5410, 0x0B4654, 0x7D1F24, 0x2B2F85},
+        .softServers = {0xD8EFE7, 0xFBE5D3, 0xDAEBF8, 0xF8DEEA, 0xE7E0F7, 0xE9EDCB, 0xD3EBF0, 0xF7DCDA,
+                        0xDEE0F7},
         // After Okabe and Ito, darkened where they would not stand out on white; no yellow.
         .marks = {0x1B1F24, 0x0072B2, 0xC25400, 0x00805E, 0xAF4E88, 0x946200, 0x6F4BC8},
     };
@@ -85,7 +94,9 @@ const Theme& darkTheme() {
         .looking = 0xF2B134,
         .stopped = 0x9AA3AF,
         .crashed = 0xFF8A5C,
-        .servers = {0xF8B3E0, 0x5B6CFF, 0xFFEE5C, 0xD42F9E, 0x39A01C, 0x07FAC1, 0xFE3A0F, 0x007A99, 0xCC2859},
+        .servers = {0x4FC4A0, 0xF0A060, 0x6CB8F0, 0xF080BC, 0xA98CF5, 0xC9D67A, 0x9FE3EA, 0xE58079, 0xD9C8FF},
+        .softServers = {0x183A33, 0x422F20, 0x1C364B, 0x42263A, 0x302A4C, 0x353B22, 0x233E44, 0x422727,
+                        0x39354C},
         // After Okabe and Ito; no black.
         .marks = {0xE8EAED, 0x56B4E9, 0xFF8A4C, 0x2CC295, 0xE08FBE, 0xF0E442, 0xB7A2FF},
     };
@@ -110,7 +121,9 @@ const Theme& contrastTheme() {
         .looking = 0xFFC440,
         .stopped = 0xC9D0D8,
         .crashed = 0xFF9B70,
-        .servers = {0xE187D3, 0x4998FF, 0xFEEC07, 0xFE3EF5, 0xA2FC70, 0x2AC899, 0xF86668, 0xDD8307, 0x88989E},
+        .servers = {0x4FD6AC, 0xFFA95E, 0x6CC0FF, 0xFF85C6, 0xB394FF, 0xE3EE7A, 0x8CF0FA, 0xF58A80, 0xFFD0D8},
+        .softServers = {0x0D221C, 0x291B0F, 0x111F29, 0x291520, 0x1D1829, 0x242614, 0x162628, 0x271614,
+                        0x292123},
         .marks = {0xFFFFFF, 0x6CC6FF, 0xFF9B70, 0x3DF2B8, 0xF2A6D2, 0xF7EC59, 0xCDBEFF},
     };
     return theme;

@@ -1,7 +1,7 @@
 // Theme: every colour of the window, as data. Three of them: light, dark, and high contrast, which is dark
-// too. A server keeps one line colour by its id, which is never near that of a state; where the colours run
-// out, dashes tell the rest apart. The tests check the contrast of each theme, and that colour-blind users
-// can distinguish its colours.
+// too. Each server has a solid and a soft colour, by its ID. If there are more servers than colours, dashes
+// distinguish their lines. The tests check the contrast of each theme, and that colour-blind users can
+// distinguish its colours.
 #pragma once
 
 #include "trace/trace.h"
@@ -18,11 +18,13 @@ struct Theme {
     QString name; // "light", "dark", "contrast": what settings and the command line call it
     QColor ground, raised, line, text, quiet, accent, onAccent, selection, hover;
     QColor leading, following, observing, looking, stopped, crashed;
-    std::vector<QColor> servers; // their lines
+    // These start with server 1. Text in a solid colour is legible on the ground and on its soft colour.
+    std::vector<QColor> servers, softServers;
     std::vector<QColor> marks;   // of saved connections, to choose from
 
     QColor state(zk::trace::ServerState state) const;
     QColor lineOf(zk::Sid sid) const;
+    QColor softOf(zk::Sid sid) const;
     Qt::PenStyle dash(zk::Sid sid) const;
     bool isDark() const { return ground.lightness() < 128; }
 };

@@ -46,27 +46,14 @@ std::vector<QRectF> legendCells(const std::vector<LegendEntry>& entries, double 
 
 } // namespace
 
-Hue hueOf(ServerState state) {
-    switch (state) {
-    case ServerState::Leading:
-    case ServerState::Standalone: return Hue::Leading;
-    case ServerState::Following: return Hue::Following;
-    case ServerState::Observing: return Hue::Observing;
-    case ServerState::Looking: return Hue::Looking;
-    case ServerState::Crashed: return Hue::Crashed;
-    case ServerState::Stopped:
-    case ServerState::Paused: break;
-    }
-    return Hue::Stopped;
-}
-
 Hue hueOfCandidate(zk::Sid sid) {
     constexpr int kColours = int(Hue::Server8) - int(Hue::Server0) + 1;
     return Hue(int(Hue::Server0) + int(std::max<zk::Sid>(sid, 0) % kColours));
 }
 
-Hue hueOnCandidate(zk::Sid sid) {
-    return Hue(int(Hue::OnServer0) + int(hueOfCandidate(sid)) - int(Hue::Server0));
+Tint softTintOf(Hue hue) {
+    if (hue < Hue::Server0 || hue > Hue::Server8) return {hue, 10};
+    return {Hue(int(Hue::SoftServer0) + int(hue) - int(Hue::Server0))};
 }
 
 double legendHeight(const std::vector<LegendEntry>& entries, double width) {
@@ -126,8 +113,8 @@ void Canvas::cross(QPointF centre, double reach, const Stroke& stroke) {
         line(QPolygonF() << centre - arm << centre + arm, stroke);
 }
 
-void Canvas::stateIcon(ServerState state, const QRectF& square, bool inferred) {
-    const Tint tint{hueOf(state)}, fill = inferred ? Tint{} : tint;
+void Canvas::stateIcon(ServerState state, const QRectF& square, bool inferred, Hue hue) {
+    const Tint tint{hue}, fill = inferred ? Tint{} : tint;
     const double half = square.width() / 2;
     const Stroke outline{inferred ? tint : Tint{}}, pen{tint, std::max(2.0, half / 3.5)};
     const auto shrunk = [&](double share) {
@@ -162,8 +149,10 @@ QSizeF Canvas::tagSize(const QString& text) {
 void Canvas::tag(const QString& text, Hue hue, QPointF centre, Stroke::Dash dash) {
     QRectF outline({}, tagSize(text));
     outline.moveCenter(centre);
-    box(outline, {Hue::Ground}, {{hue}, 2, dash}, 7);
-    this->text(text, tagTextStyle(hue >= Hue::Server0 ? Hue::Text : hue), centre, Qt::AlignCenter);
+    const bool isFilled = dash == Stroke::Dash::Solid;
+    box(outline, {isFilled ? hue : Hue::Ground}, {{isFilled ? Hue::Ground : hue}, 2, dash},
+        outline.height() / 2);
+    this->text(text, tagTextStyle(isFilled ? Hue::Ground : hue), centre, Qt::AlignCenter);
 }
 
 void Canvas::legend(const std::vector<LegendEntry>& entries, const QRectF& area) {
@@ -188,7 +177,7 @@ void Canvas::legend(const std::vector<LegendEntry>& entries, const QRectF& area)
         default: box(sample, entry.fill, entry.stroke, 4); break;
         }
 
-        if (entry.crossed) cross(sample.center(), 5, {{Hue::Crashed}, 3});
+        if (entry.crossed) cross(sample.center(), 5, {{Hue::Text}, 3});
         text(entry.text, kLegendTextStyle, {sample.right() + kLegendTextGap, cell.center().y()});
     }
 }

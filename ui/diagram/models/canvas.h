@@ -24,12 +24,11 @@ QString elideText(const QString& text, const TextStyle& style, double width,
 // Breaks text into lines of at most `width`, by the line breaking rules of Unicode. Line feeds are kept.
 // A path or a word is split only if it is wider than a whole line. Empty text has no lines.
 QStringList wrapText(const QString& text, const TextStyle& style, double width);
-Hue hueOf(zk::trace::ServerState state);
-// Returns a server's colour (Theme::lineOf()), which the votes for it have. Nine consecutive IDs have
-// different colours.
+// Returns a server's colour (Theme::lineOf()), which its supporters and the votes for it have. Nine
+// consecutive IDs have different colours.
 Hue hueOfCandidate(zk::Sid sid);
-// Returns the colour of text on that colour.
-Hue hueOnCandidate(zk::Sid sid);
+// Returns the pale version of a colour. Text in the colour is legible on it.
+Tint softTintOf(Hue hue);
 
 // An entry of a legend: a sample of a mark, and its meaning.
 struct LegendEntry {
@@ -66,8 +65,10 @@ class Canvas {
                 Qt::Alignment align = Qt::AlignLeft | Qt::AlignVCenter);
     // Draws the icon of a server state, such as the leader's star, inside a square. The icon of an
     // inferred state is only an outline.
-    void stateIcon(zk::trace::ServerState state, const QRectF& square, bool inferred = false);
-    // Draws the label of a message: text in a box that has the colour of `hue`. See tagSize().
+    void stateIcon(zk::trace::ServerState state, const QRectF& square, bool inferred = false,
+                   Hue hue = Hue::Quiet);
+    // Draws the label of a message: text in a pill that is filled with `hue`. If `dash` is not solid, the
+    // pill is only an outline. See tagSize().
     void tag(const QString& text, Hue hue, QPointF centre, Stroke::Dash dash = Stroke::Dash::Solid);
     static QSizeF tagSize(const QString& text);
     // Adds one item for each entry, in rows from the top left of the area.

@@ -120,7 +120,8 @@ double minimumVotesHeight(std::size_t servers);
 
 // Returns the protocol's name of the message that an event sends, such as "FOLLOWERINFO", or "VOTE".
 std::string messageName(const zk::trace::Event& sending);
-// Returns the label of that message, such as "TRUNC 1·2", and its colour.
+// Returns the label of that message, such as "TRUNC 1·2", and its colour. A vote has the colour of its
+// candidate, and a packet has that of the leader.
 QString messageLabel(const zk::trace::Event& sending);
 Hue messageHue(const zk::trace::Event& sending);
 

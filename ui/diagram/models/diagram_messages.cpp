@@ -35,7 +35,7 @@ struct RoutedMessage {
     bool twoWay = false; // True if another message uses the link in the opposite direction.
     double share = 0.5;  // Where on the route its own label belongs, from 0 at the sender to 1.
 
-    Hue hue() const { return shown.lost ? Hue::Crashed : messageHue(*sending); }
+    Hue hue() const { return shown.lost ? Hue::Quiet : messageHue(*sending); }
 };
 
 // Returns the unit vector that points to the side of a link on which this route runs.
@@ -297,7 +297,7 @@ void drawMessageArrows(Canvas& canvas, const std::vector<RoutedMessage>& message
                                 .arg(int(message->shown.lost));
         canvas.begin(FrameItem::Role::Link, key, routeSentence(*message)).index = message->shown.index;
 
-        const Stroke stroke{{message->hue(), bold ? 100 : fadedStrength}, bold ? 4.0 : 2.0};
+        const Stroke stroke{{message->hue(), bold ? 100 : fadedStrength}, bold ? 3.0 : 2.0};
         if (message->shown.lost) {
             canvas.line(QPolygonF() << route.p1() << route.p2(),
                         {stroke.tint, stroke.width, Stroke::Dash::Dashed});
@@ -337,15 +337,19 @@ Hue messageHue(const zk::trace::Event& sending) {
         return hueOfCandidate(vote->vote.leader);
 
     const auto* const packet = sending.as<zk::trace::PacketSent>();
-    if (packet != nullptr && packet->type == zk::jute::PacketType::Trunc)
-        return Hue::Crashed; // It deletes data.
-    switch (categoryOf(sending)) {
-    case MessageCategory::Votes: return Hue::Looking;
-    case MessageCategory::Epoch: return Hue::Leading;
-    case MessageCategory::Synchronisation: return Hue::Observing;
-    case MessageCategory::Transactions: break;
+    if (packet == nullptr) return Hue::Quiet;
+
+    using zk::jute::PacketType;
+    switch (packet->type) {
+    case PacketType::FollowerInfo:
+    case PacketType::ObserverInfo:
+    case PacketType::AckEpoch:
+    case PacketType::Ack:
+    case PacketType::Request: return hueOfCandidate(packet->to);
+    case PacketType::Ping:
+    case PacketType::Revalidate: return Hue::Quiet; // Either side sends these.
+    default: return hueOfCandidate(sending.server);
     }
-    return Hue::Following;
 }
 
 std::vector<ShownMessage> shownMessages(const DiagramInput& input, const ElectionScene& scene) {
@@ -387,7 +391,7 @@ std::vector<ShownMessage> shownMessages(const DiagramInput& input, const Electio
 
 LegendEntry lostMessageLegend() {
     return {.kind = Shape::Kind::Line,
-            .stroke = {{Hue::Crashed}, 3, Stroke::Dash::Dashed},
+            .stroke = {{Hue::Quiet}, 3, Stroke::Dash::Dashed},
             .text = MessageText::tr("lost message"),
             .explanation = ClassroomTooltips::of(ClassroomTooltips::InDiagram::LostMessage)};
 }

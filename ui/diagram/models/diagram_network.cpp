@@ -3,6 +3,7 @@
 #include "ensemble/partition.h"
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/classroom_tooltips.h"
+#include "ui/diagram/models/server_style.h"
 
 #include <QCoreApplication>
 
@@ -19,7 +20,7 @@ class NetworkText {
     Q_DECLARE_TR_FUNCTIONS(NetworkText)
 };
 
-constexpr Stroke kCutLinkStroke{{Hue::Crashed, 70}, 2, Stroke::Dash::Dotted};
+constexpr Stroke kCutLinkStroke{{Hue::Quiet, 60}, 2.5, Stroke::Dash::Dotted};
 
 bool inSamePartition(const Partitions& partitions, ServerKey one, ServerKey other) {
     return std::ranges::any_of(partitions, [=](const std::set<ServerKey>& group) {
@@ -104,11 +105,10 @@ QPolygonF regionOutline(const std::set<ServerKey>& group, const Ring& ring, doub
     return convexHullOf(std::move(points));
 }
 
-// The two kinds of region also differ in their outline, for readers who cannot distinguish the colours.
+// Regions are grey, because the servers inside them have the colours.
 LegendEntry regionLegend(bool hasQuorum) {
-    const Hue hue = hasQuorum ? Hue::Leading : Hue::Crashed;
-    return {.fill = {hue, 9},
-            .stroke = {{hue, 55}, 2, hasQuorum ? Stroke::Dash::Solid : Stroke::Dash::Dashed},
+    return {.fill = {hasQuorum ? Hue::Quiet : Hue::Ground, 6},
+            .stroke = {{Hue::Quiet, 45}, 2, hasQuorum ? Stroke::Dash::Solid : Stroke::Dash::Dashed},
             .text = hasQuorum ? NetworkText::tr("has a quorum") : NetworkText::tr("no quorum"),
             .explanation = hasQuorum
                                ? NetworkText::tr("This side of the network partition has a quorum of running "
@@ -153,7 +153,7 @@ void drawCutLink(Canvas& canvas, const QLineF& line, bool forwardCut, bool backw
     if (!both) canvas.arrow({cut.pointAt(0.6), cut.p1()}, {{Hue::Quiet}});
     // The cross is off centre, because several links can have the same midpoint.
     const QPointF mark = cut.pointAt(both ? 0.44 : 0.8);
-    canvas.cross(mark, 7, {{Hue::Crashed}, 3.5});
+    canvas.cross(mark, 7, {{Hue::Text}, 3});
     space.occupy(centredAt(mark, {14, 14}));
 }
 
@@ -165,6 +165,30 @@ bool isCommitting(const DiagramInput& input, ServerKey key) {
          ++event)
         if (event->server == key && event->is<zk::trace::Committed>()) return true;
     return false;
+}
+
+// Returns true if the diagram shows that a server that is down has lost its link to a running one. Without a
+// leader, a crashed server is missed by all the others.
+bool missesServer(const ElectionScene& scene, ServerKey running, ServerKey down) {
+    const SceneServer &first = scene.servers.at(running), &second = scene.servers.at(down);
+    if (!first.isUp() || first.hasNoLog || second.isUp() || second.hasNoLog) return false;
+    if (supportedBy(scene, running) == down) return true;
+    if (!scene.joined(running, down)) return false;
+
+    const auto leads = [](const auto& each) { return each.second.state == zk::trace::ServerState::Leading; };
+    if (std::ranges::any_of(scene.servers, leads)) return first.state == zk::trace::ServerState::Leading;
+    return second.state != zk::trace::ServerState::Stopped;
+}
+
+void drawPulse(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene, const Ring& ring,
+               ServerKey leader, ServerKey learner) {
+    if (ProtocolText::lacksQuorum(scene, leader) || !isCommitting(input, leader)) return;
+
+    const double pulses =
+        std::chrono::duration<double>(input.now.value() - input.recording.start()).count() / 1.4;
+    const double share = input.reducedMotion ? 0.5 : std::fmod(pulses, 1);
+    canvas.begin(FrameItem::Role::Link, QStringLiteral("pulse:%1").arg(nameOf(scene, learner)));
+    canvas.ellipse(centredAt(ring.link(leader, learner).pointAt(share), {14, 14}), {ownHueOf(scene, leader)});
 }
 
 } // namespace
@@ -205,13 +229,12 @@ std::vector<LegendEntry> networkLegend(const ElectionScene& scene, const Partiti
 }
 
 void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& partitions, const Ring& ring,
-                 LabelSpace& space, bool showsLinks) {
+                 LabelSpace& space) {
     const Partitions regions = regionsOf(scene, partitions);
     if (partitions.size() > 1) drawRegions(canvas, scene, partitions, regions, ring);
 
     const QString working = ClassroomTooltips::of(ClassroomTooltips::InDiagram::Link),
                   cut = ClassroomTooltips::of(ClassroomTooltips::InDiagram::CutLink);
-    const int strength = scene.servers.size() > 6 ? 22 : 34; // Many links must not dominate the diagram.
 
     for (const auto& [one, first] : scene.servers)
         for (const auto& [other, second] : scene.servers) {
@@ -234,45 +257,39 @@ void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& p
 
             // The regions already show that the links between them are cut.
             const bool joinsRegions = joined && !inSamePartition(regions, one, other);
-            const Tint tint{joined ? Hue::Quiet : Hue::Crashed, joinsRegions ? 70 : strength};
-            const bool inUse = joined && first.isUp() && second.isUp();
             canvas.line(QPolygonF() << line.p1() << line.p2(),
-                        {showsLinks || joinsRegions ? tint : Tint(), 2,
-                         inUse ? Stroke::Dash::Solid : Stroke::Dash::Dotted});
+                        {joinsRegions ? Tint{Hue::Quiet, 45} : Tint(), 2});
         }
 }
 
-void drawLeaderLinks(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene,
-                     const Ring& ring) {
-    constexpr double kPulseSeconds = 1.4, kStagger = 0.37;
-    const double pulses =
-        std::chrono::duration<double>(input.now.value() - input.recording.start()).count() / kPulseSeconds;
-
-    double stagger = 0;
-    for (const auto& [key, server] : scene.servers) {
-        stagger += kStagger;
-        if (!server.isUp() || server.inferred || server.phase != Phase::Broadcast || !server.vote) continue;
-        const Sid leader = server.vote->leader;
-        if (leader == key || !scene.servers.contains(leader) || !scene.servers.at(leader).isUp() ||
-            !scene.joined(key, leader))
-            continue;
-
-        const QLineF line = ring.link(leader, key);
-        canvas.begin(FrameItem::Role::Link, QStringLiteral("follows:%1").arg(nameOf(scene, key)));
-        canvas.line(QPolygonF() << line.p1() << line.p2(), {{hueOfCandidate(leader)}, 3});
-        if (ProtocolText::lacksQuorum(scene, leader) || !isCommitting(input, leader)) continue;
-
-        const double share = input.reducedMotion ? 0.5 : std::fmod(pulses + stagger, 1);
-        const QRectF pulse = centredAt(ring.route(leader, key).pointAt(share), {14, 14});
-        // The window paints pulses on top of everything else, so they vanish while they pass a server.
-        const bool isCovered = std::ranges::any_of(scene.servers, [&](const auto& each) {
-            const QRectF disc = ring.body(each.first);
-            return QLineF(disc.center(), pulse.center()).length() < disc.width() / 2 + 4 ||
-                   ring.badge(each.first).intersects(pulse);
-        });
-        canvas.begin(FrameItem::Role::Link, QStringLiteral("pulse:%1").arg(nameOf(scene, key)));
-        canvas.ellipse(pulse, {isCovered ? Hue::None : hueOfCandidate(leader)});
+void drawSupportLinks(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene, const Ring& ring,
+                      const std::vector<ShownMessage>& messages) {
+    std::set<std::pair<ServerKey, ServerKey>> withArrows;
+    for (const ShownMessage& shown : messages) {
+        const Recording::Message& message = input.recording.messages()[shown.index];
+        withArrows.emplace(message.from, message.to);
+        withArrows.emplace(message.to, message.from);
     }
+
+    for (const auto& [key, server] : scene.servers)
+        for (const auto& [other, peer] : scene.servers) {
+            const bool supports = other != key && supportedBy(scene, key) == other;
+            const bool isBroken = missesServer(scene, key, other) || (supports && !scene.joined(key, other));
+            if ((!supports && !isBroken) || withArrows.contains({key, other})) continue;
+
+            const QLineF line = ring.link(other, key);
+            canvas.begin(FrameItem::Role::Link,
+                         (isBroken ? QStringLiteral("broken:%1:%2") : QStringLiteral("supports:%1:%2"))
+                             .arg(nameOf(scene, key), nameOf(scene, other)));
+            if (isBroken) {
+                drawBrokenLink(canvas, line);
+                continue;
+            }
+
+            canvas.line(QPolygonF() << line.p1() << line.p2(), {{ownHueOf(scene, other)}, 2.5});
+            if (input.now && server.phase == Phase::Broadcast)
+                drawPulse(canvas, input, scene, ring, other, key);
+        }
 }
 
 } // namespace viv

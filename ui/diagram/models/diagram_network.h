@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/diagram/models/diagram.h"
+#include "ui/diagram/models/diagram_messages.h"
 #include "ui/diagram/models/label_space.h"
 #include "ui/diagram/models/ring.h"
 
@@ -20,13 +21,15 @@ using Partitions = std::vector<std::set<ServerKey>>;
 Partitions partitionsOf(const ElectionScene& scene);
 // Returns the legend's entries for the marks that drawNetwork() uses in this scene.
 std::vector<LegendEntry> networkLegend(const ElectionScene& scene, const Partitions& partitions);
-// Draws the regions and the links, and reserves the marks of cut links in `space`. If `showsLinks` is
-// false, only the cuts within a group are visible. If the regions of two groups would cross, each run of
-// neighbours gets a region of its own, and the links that join the regions of a group are always visible.
+// Draws the regions and the cuts within a group, and reserves the marks of the cuts in `space`. Every link
+// gets an item, so that the user can cut it, but most are invisible. If the regions of two groups would
+// cross, each run of neighbours gets a region of its own, and the links that join them are visible.
 void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& partitions, const Ring& ring,
-                 LabelSpace& space, bool showsLinks);
-// Draws the links between each leader and its learners in the leader's colour, for the present of a live
-// ensemble. While a leader commits writes, each of its links has one pulse, whose key starts with "pulse:".
-void drawLeaderLinks(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene, const Ring& ring);
+                 LabelSpace& space);
+// Links each server to the one that it supports, in that server's colour, unless one of the messages has its
+// arrow there. The links of a server that is down are broken. In the present of a live ensemble, each working
+// link of a leader has an item whose key starts with "pulse:".
+void drawSupportLinks(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene, const Ring& ring,
+                      const std::vector<ShownMessage>& messages);
 
 } // namespace viv

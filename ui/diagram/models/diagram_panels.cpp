@@ -54,7 +54,7 @@ double arrowLabelWidth(const QString& text) {
 
 void drawArrowLabel(Canvas& canvas, const QString& text, Hue hue, const QRectF& box) {
     TextStyle style = kArrowLabelText;
-    if (hue < Hue::Server0) style.tint = {hue}; // A server's colour is not for text.
+    style.tint = {hue};
     canvas.box(box.adjusted(1, 1, -1, -1), {Hue::Ground}, {{hue}, 2}, 6);
     canvas.text(text, style, box.center(), Qt::AlignCenter);
 }

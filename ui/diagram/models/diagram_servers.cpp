@@ -2,10 +2,10 @@
 #include "ui/diagram/models/diagram.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/models/state_look.h"
 #include "ui/diagram/models/classroom_tooltips.h"
 #include "ui/diagram/models/diagram_messages.h"
 #include "ui/diagram/models/diagram_network.h"
+#include "ui/diagram/models/server_style.h"
 
 #include <QCoreApplication>
 
@@ -37,12 +37,12 @@ LegendEntry countdownLegend(Countdown countdown) {
 
     switch (countdown) {
     case Countdown::FinalWait:
-        return entry(Hue::Looking, 5, ServerText::tr("200 ms final wait"), Thing::LastWait);
+        return entry(Hue::Text, 3, ServerText::tr("200 ms final wait"), Thing::LastWait);
     case Countdown::SyncTimeout:
-        return entry(Hue::Crashed, 4, ServerText::tr("sync timeout"), Thing::SyncTimeout);
+        return entry(Hue::Quiet, 5, ServerText::tr("sync timeout"), Thing::SyncTimeout);
     case Countdown::Session: break;
     }
-    return entry(Hue::Crashed, 3, ServerText::tr("session timeout"), Thing::Session);
+    return entry(Hue::Text, 3, ServerText::tr("session timeout"), Thing::Session);
 }
 
 struct RunningCountdown {
@@ -85,24 +85,13 @@ void drawCountdown(Canvas& canvas, const RunningCountdown& countdown, Instant mo
                countdownLegend(countdown.kind).stroke);
 }
 
-std::vector<LegendEntry> discLegend(const DiagramInput& input, const ElectionScene& scene) {
+std::vector<LegendEntry> countdownsLegend(const DiagramInput& input, const ElectionScene& scene) {
     std::set<Countdown> running;
-    bool observers = false;
-    const bool polled = ProtocolText::isPolled(scene);
-    for (const auto& [key, server] : scene.servers) {
+    for (const auto& [key, server] : scene.servers)
         if (const auto countdown = countdownOf(server, input)) running.insert(countdown->kind);
-        observers = observers || (server.observer && !server.isOutsider);
-    }
     if (!expiringSessions(input, scene).empty()) running.insert(Countdown::Session);
 
     std::vector<LegendEntry> entries;
-    if (observers || polled)
-        entries.push_back({.kind = Shape::Kind::Ellipse,
-                           .stroke = {{Hue::Quiet}, 2, Stroke::Dash::Dashed},
-                           .text = polled ? ServerText::tr("polled server") : ServerText::tr("observer"),
-                           .explanation = polled
-                                              ? ClassroomTooltips::of(ClassroomTooltips::InDiagram::Inferred)
-                                              : ClassroomTooltips::of(zk::trace::ServerState::Observing)});
     for (const Countdown countdown : running)
         entries.push_back(countdownLegend(countdown));
     return entries;
@@ -132,85 +121,28 @@ QString explainServer(ServerKey key, const SceneServer& server, const DiagramInp
     return lines.join(QLatin1Char('\n'));
 }
 
-// Returns the largest style, up to the given one, in which the text fits the width.
-TextStyle shrunkToFit(const QString& text, TextStyle style, double width) {
-    style.size = std::clamp(int(style.size * width / measureText(text, style).width()), 1, style.size);
-    return style;
-}
-
-// The vote stays until the synchronisation begins, so that the winner's colour is seen on its quorum. In the
-// present of a live ensemble, the badge then names the server's leader. In a handover, a server decides
-// without having exchanged a vote.
-void drawVoteBadge(Canvas& canvas, const SceneServer& server, const QRectF& badge, bool isLive) {
-    const bool decidedWithoutVoting = server.decision && !server.sent && server.heard.empty();
-    const bool votes = phaseOf(server) <= Phase::Discovery && !decidedWithoutVoting;
-    if (!server.vote || !server.isUp() || server.observer || server.inferred || (!votes && !isLive)) return;
-
-    QString text = ServerText::tr("Leads");
-    if (votes || server.state != zk::trace::ServerState::Leading)
-        text = (votes ? ServerText::tr("Vote: %1") : ServerText::tr("Follows %1")).arg(server.vote->leader);
-    const TextStyle style{.size = badge.height() >= 32 ? 22 : kSmallestText,
-                          .tint = {hueOnCandidate(server.vote->leader)},
-                          .bold = true};
-    canvas.box(badge, {hueOfCandidate(server.vote->leader)}, {}, badge.height() / 2);
-    canvas.text(text, shrunkToFit(text, style, badge.width() - (votes ? 4 : 14)), badge.center(),
-                Qt::AlignCenter);
-}
-
-// A small disc has no room for a state that the back row can read, so the state and the vote swap places.
-void drawStateAsBadge(Canvas& canvas, const SceneServer& server, const QRectF& disc, const QRectF& badge) {
-    const QString state = ProtocolText::stateOf(server);
-    canvas.box(badge, {hueOf(server.state)}, {}, 6);
-    canvas.text(state, shrunkToFit(state, {.tint = {Hue::Ground}, .bold = true}, badge.width() - 4),
-                badge.center(), Qt::AlignCenter);
-
-    if (!server.vote || server.state != zk::trace::ServerState::Looking || server.observer) return;
-    const QString vote = ServerText::tr("Vote: %1").arg(server.vote->leader);
-    canvas.text(vote, shrunkToFit(vote, {.bold = true}, 0.8 * disc.width()),
-                disc.center() + QPointF(0, disc.height() * 0.12), Qt::AlignCenter);
-}
-
-void drawOneServer(Canvas& canvas, const DiagramInput& input, ServerKey key, const SceneServer& server,
+void drawOneServer(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene, ServerKey key,
                    const Ring& ring) {
+    const SceneServer& server = scene.servers.at(key);
     const QString explanation = explainServer(key, server, input);
     FrameItem& item = canvas.begin(FrameItem::Role::Server,
                                    QStringLiteral("server:%1").arg(input.nameOf(key)), explanation);
     item.server = key;
 
     const QRectF disc = ring.body(key);
-    const double radius = disc.width() / 2;
-    const Hue hue = hueOf(server.state);
-    Tint fill{server.isUp() ? Hue::Ground : Hue::Raised};
-    if (hue == Hue::Leading) fill = {hue, 6};
-    canvas.ellipse(disc, fill,
-                   {{hue},
-                    input.selected == key ? 5.0 : 3.0,
-                    server.observer || server.inferred ? Stroke::Dash::Dashed : Stroke::Dash::Solid});
+    drawServerDisc(canvas, scene, key, disc);
+    if (input.selected == key)
+        canvas.ellipse(disc.adjusted(-6, -6, 6, 6), {}, {{supportedHueOf(scene, key), 35}, 3});
+
     // At the end of a wait, only specks would be left of the other servers' countdowns.
     const bool waitIsOver =
         input.step != nullptr && input.step->isWait() && input.moment >= input.step->until;
     if (const auto countdown = countdownOf(server, input); countdown && !waitIsOver)
         drawCountdown(canvas, *countdown, input.moment, disc.adjusted(-6, -6, 6, 6));
+    drawVoteBadge(canvas, server, disc);
     item.bounds = ring.bounds(key); // The corners of a timer's square are empty.
 
     const QString id = input.nameOf(key), state = ProtocolText::stateOf(server);
-    const TextStyle idStyle{
-        .size = int(radius * 0.66), .tint = {server.isUp() ? Hue::Text : Hue::Quiet}, .bold = true};
-    const TextStyle stateStyle{
-        .size = std::min(kSmallestText, int(radius * 0.31)), .tint = {hue}, .bold = true};
-    const QString name = elideText(id, {.size = 12, .bold = true}, 1.5 * radius, Qt::ElideMiddle);
-    canvas.text(name, shrunkToFit(name, idStyle, 1.5 * radius), disc.center() - QPointF(0, radius * 0.38),
-                Qt::AlignCenter);
-    // Outside the present of a live ensemble, a vote is more important than the state, and keeps the badge.
-    const bool showsVote = server.vote && !server.observer && server.state == zk::trace::ServerState::Looking;
-    if (ring.hasStateBadges() && (input.now || !showsVote)) {
-        drawStateAsBadge(canvas, server, disc, ring.badge(key));
-    } else {
-        canvas.text(state, shrunkToFit(state, stateStyle, 1.78 * radius),
-                    disc.center() + QPointF(0, radius * 0.22), Qt::AlignCenter);
-        drawVoteBadge(canvas, server, ring.badge(key), input.now.has_value());
-    }
-
     canvas.describe(server.hasNoLog
                         ? explanation
                         : ServerText::tr("Server %1 is %2, with epoch %3 and zxid %4.")
@@ -232,7 +164,7 @@ std::pair<QString, Hue> writingClientStatus(const Recording::Write& write, Repla
     case ReplayStep::Kind::NoResponse: return {ServerText::tr("no response"), Hue::Crashed};
     case ReplayStep::Kind::Responded:
         if (write.outcome == Recording::Write::Outcome::Succeeded)
-            return {ServerText::tr("success"), Hue::Leading};
+            return {ServerText::tr("success"), Hue::Text};
         return {ServerText::tr("error"), Hue::Crashed};
     default: return {ServerText::tr("waiting"), Hue::Quiet};
     }
@@ -274,7 +206,7 @@ void drawWritingClient(Canvas& canvas, const Recording::Write& write, ReplayStep
     line.setLength(line.length() - disc.width() / 2 - 2);
     canvas.begin(FrameItem::Role::Link, QStringLiteral("connection"));
     if (kind == ReplayStep::Kind::Requested)
-        canvas.arrow(line, {{Hue::Accent}, 4});
+        canvas.arrow(line, {{Hue::Text}, 4});
     else if (kind == ReplayStep::Kind::Responded)
         canvas.arrow({line.p2(), line.p1()}, {{hue}, 4});
     else
@@ -332,7 +264,7 @@ double minimumServersHeight(std::size_t servers) {
 std::vector<LegendEntry> serversLegend(const DiagramInput& input) {
     const ElectionScene& scene = input.recording.sceneAt(input.moment);
     std::vector<LegendEntry> legend = networkLegend(scene, partitionsOf(scene));
-    for (LegendEntry& entry : discLegend(input, scene))
+    for (LegendEntry& entry : countdownsLegend(input, scene))
         legend.push_back(std::move(entry));
     if (std::ranges::any_of(shownMessages(input, scene), &ShownMessage::lost))
         legend.push_back(lostMessageLegend());
@@ -348,11 +280,9 @@ void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
     const Ring ring(area.adjusted(kRegionMargin, kRegionMargin, -kRegionMargin, -kRegionMargin), ids);
 
     LabelSpace space(area);
-    // While a live ensemble has a leader, only that leader's links carry traffic.
-    const bool hasLeaderLinks =
-        input.now && !ProtocolText::isPolled(scene) && phaseOf(scene) == Phase::Broadcast;
-    drawNetwork(canvas, scene, partitions, ring, space, input.step == nullptr && !hasLeaderLinks);
-    if (input.now) drawLeaderLinks(canvas, input, scene, ring);
+    const std::vector<ShownMessage> messages = shownMessages(input, scene);
+    drawNetwork(canvas, scene, partitions, ring, space);
+    drawSupportLinks(canvas, input, scene, ring, messages);
     for (const auto& [key, server] : scene.servers)
         space.occupy(ring.bounds(key));
     const auto write = input.step != nullptr ? input.replay->write : std::nullopt;
@@ -364,11 +294,11 @@ void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
     if (!input.clean && input.step == nullptr && scene.servers.size() <= 3)
         drawServerPhases(canvas, scene, ring, space);
 
-    drawMessages(canvas, input.recording, shownMessages(input, scene), ring, space);
+    drawMessages(canvas, input.recording, messages, ring, space);
     if (write && client)
         drawWritingClient(canvas, *write, input.step->kind, *client, ring.body(write->server));
     for (const auto& [key, server] : scene.servers)
-        drawOneServer(canvas, input, key, server, ring);
+        drawOneServer(canvas, input, scene, key, ring);
 }
 
 } // namespace viv

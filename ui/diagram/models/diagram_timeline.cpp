@@ -132,7 +132,7 @@ void TimelinePanel::layOutLanes() {
     }
 }
 
-// A lifeline changes its colour at each change of state, even if that row is hidden.
+// A lifeline changes its style at each change of state, even if that row is hidden.
 void TimelinePanel::drawLifelines(double bottom) {
     for (const auto& [key, x] : lanes_) {
         State state = timeline_.before.at(key);
@@ -140,16 +140,14 @@ void TimelinePanel::drawLifelines(double bottom) {
         const auto extend = [&, lane = x](double to) {
             const bool awake = zk::ensemble::isAwake(state);
             const Stroke stroke{
-                {hueOf(state), 55}, awake ? 4.0 : 2.0, awake ? Stroke::Dash::Solid : Stroke::Dash::Dotted};
+                {Hue::Quiet, 40}, awake ? 4.0 : 2.0, awake ? Stroke::Dash::Solid : Stroke::Dash::Dotted};
             if (to > from) canvas_.line(QPolygonF() << QPointF(lane, from) << QPointF(lane, to), stroke);
             from = to;
         };
 
-        canvas_.begin(
-            Role::Link, QStringLiteral("timeline:lifeline:%1").arg(input_.nameOf(key)),
-            tr("This line shows server %1 over time. Its colour is the server's state, and it is dotted "
-               "while the server is down.")
-                .arg(input_.nameOf(key)));
+        canvas_.begin(Role::Link, QStringLiteral("timeline:lifeline:%1").arg(input_.nameOf(key)),
+                      tr("This line shows server %1 over time. It is dotted while the server is down.")
+                          .arg(input_.nameOf(key)));
 
         for (const TimelineRow& row : timeline_.rows) {
             if (row.servers.contains(key)) {
@@ -195,7 +193,7 @@ TimelinePanel::Delivery TimelinePanel::deliveryOf(const Recording::Message& mess
 }
 
 Stroke TimelinePanel::strokeOf(Delivery delivery, Hue hue) {
-    if (delivery == Delivery::Lost) return {{Hue::Crashed}, 2, Stroke::Dash::Dashed};
+    if (delivery == Delivery::Lost) return {{Hue::Quiet}, 2, Stroke::Dash::Dashed};
     return {{hue}, 2.5, delivery == Delivery::Received ? Stroke::Dash::Solid : Stroke::Dash::Dotted};
 }
 
@@ -235,7 +233,7 @@ void TimelinePanel::drawArrows(const TimelineRow& row, double y) {
     for (const auto& [end, delivery] : arrivals) {
         const double tip = end.first - 2 * end.second, base = tip - length * end.second;
         if (delivery == Delivery::Lost)
-            canvas_.cross({(tip + base) / 2, y}, 5, {{Hue::Crashed}, 3});
+            canvas_.cross({(tip + base) / 2, y}, 5, {{Hue::Text}, 3});
         else
             canvas_.polygon(QPolygonF()
                                 << QPointF(tip, y) << QPointF(base, y - 5.5) << QPointF(base, y + 5.5),
@@ -268,7 +266,7 @@ void TimelinePanel::drawMessageLabel(const TimelineRow& row, double y) {
 }
 
 void TimelinePanel::drawStates(const TimelineRow& row, double y) {
-    const Hue hue = hueOf(row.state);
+    const Hue hue = zk::ensemble::isAwake(row.state) ? Hue::Text : Hue::Quiet;
     const QString word = ProtocolText::of(row.state, polled_);
     const TextStyle style{kSmallestText, {hue}, true};
     const QString explanation = summaryOf(row) + u'\n' +
@@ -286,7 +284,7 @@ void TimelinePanel::drawStates(const TimelineRow& row, double y) {
                    height);
         box.moveCenter({lanes_.at(key), y});
         box.moveRight(std::min(box.right(), area_.right()));
-        canvas_.box(box, {hue, labelsOnArrows_ ? 12 : 0}, {}, height / 2);
+        canvas_.box(box, {hue, labelsOnArrows_ ? 8 : 0}, {}, height / 2);
 
         const double iconLeft = labelsOnArrows_ ? box.left() + 6 : box.center().x() - 9;
         canvas_.stateIcon(row.state, QRectF(iconLeft, y - 9, 18, 18));

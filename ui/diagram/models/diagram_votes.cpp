@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/classroom_tooltips.h"
 #include "ui/diagram/models/diagram_panels.h"
+#include "ui/diagram/models/server_style.h"
 
 #include <QCoreApplication>
 
@@ -319,16 +320,17 @@ void VoteTable::drawRow(ServerKey key, double top, bool selected) const {
     item.bounds = row;
 
     const bool changed = isElecting(server) && !shownReason(key).brief.isEmpty();
-    if (changed || selected) canvas_.box(row, {Hue::Accent, 8}, {}, 6);
+    if (changed || selected) canvas_.box(row, {Hue::Quiet, 7}, {}, 6);
     if (!server.hasNoLog)
-        canvas_.stateIcon(server.state, {left_[Server], middle - 9, 18, 18}, server.inferred);
+        canvas_.stateIcon(server.state, {left_[Server], middle - 9, 18, 18}, false,
+                          supportedHueOf(scene_, key));
 
     for (const Column column : {Server, Epoch, Zxid, Round, Vote}) {
         TextStyle cellStyle = style(column);
         if (!server.isUp() || (column == Vote && server.observer)) cellStyle.tint = {Hue::Quiet};
         if (column == Vote && isElecting(server) && server.vote) {
             cellStyle.bold = true;
-            cellStyle.tint = {hueOnCandidate(server.vote->leader)};
+            cellStyle.tint = {Hue::Ground};
             const QSizeF size = measureText(cell(column, key), cellStyle);
             canvas_.box(
                 QRectF(QPointF(left_[column], middle - size.height() / 2), size).adjusted(-5, 0, 5, 0),
@@ -344,8 +346,6 @@ void VoteTable::drawRow(ServerKey key, double top, bool selected) const {
 }
 
 Hue hueOfTally(const ElectionScene& scene, const ProtocolText::Tally& tally) {
-    if (tally.elected && scene.servers.at(tally.candidate).phase == Phase::Broadcast)
-        return scene.isMajority(tally.votes) ? Hue::Leading : Hue::Quiet;
     const auto candidate = scene.idOf(tally.candidate);
     return tally.even || !candidate ? Hue::Quiet : hueOfCandidate(*candidate);
 }

@@ -3,6 +3,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/diagram_logs_columns.h"
+#include "ui/diagram/models/server_style.h"
 
 #include <QCoreApplication>
 
@@ -34,7 +35,7 @@ std::vector<zk::ensemble::LogEntry> entriesBeforeWrite(const SceneServer& server
 }
 
 void drawWriteRow(Canvas& canvas, ServerKey key, const ElectionScene& scene,
-                  const ReplayStep::Progress& progress, const QRectF& row) {
+                  const ReplayStep::Progress& progress, Hue hue, const QRectF& row) {
     const SceneServer& server = scene.servers.at(key);
     const QString name = nameOf(scene, key);
     canvas.begin(FrameItem::Role::Entry, QStringLiteral("write:%1").arg(name)).server = key;
@@ -55,7 +56,7 @@ void drawWriteRow(Canvas& canvas, ServerKey key, const ElectionScene& scene,
         const bool isLeftOver =
             !earlier.committed && (earlier.zxid.epoch() < zxid.epoch() || server.phase == Phase::Election);
         if (isLeftOver || awaitsQuorum(scene, earlier.zxid))
-            canvas.box(cell, {Hue::Ground}, {{Hue::Following}, 2, Stroke::Dash::Dashed}, 6);
+            canvas.box(cell, {Hue::Ground}, {{hue}, 2, Stroke::Dash::Dashed}, 6);
         else
             canvas.box(cell, {Hue::Raised}, {{Hue::Quiet, 45}}, 6);
         canvas.text(zxidText(earlier.zxid), kQuietText, cell.center(), Qt::AlignCenter);
@@ -64,8 +65,8 @@ void drawWriteRow(Canvas& canvas, ServerKey key, const ElectionScene& scene,
 
     const bool committed = std::ranges::count(progress.committed, key) > 0;
     if (!committed && std::ranges::count(progress.logged, key) == 0) return;
-    canvas.box(own, committed ? Tint{Hue::Following, 14} : Tint{Hue::Ground},
-               {{Hue::Following}, 2, committed ? Stroke::Dash::Solid : Stroke::Dash::Dashed}, 6);
+    canvas.box(own, committed ? softTintOf(hue) : Tint{Hue::Ground},
+               {{hue}, 2, committed ? Stroke::Dash::Solid : Stroke::Dash::Dashed}, 6);
     canvas.text(writeEntryText(zxid, committed), {}, {own.left() + kWriteCellPadding, own.center().y()});
     canvas.describe(WritePanelText::tr("Server %1: %2.").arg(name).arg(writeEntryText(zxid, committed)));
 }
@@ -75,13 +76,14 @@ void drawWriteRow(Canvas& canvas, ServerKey key, const ElectionScene& scene,
 void drawWrite(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
     const ElectionScene& scene = input.recording.sceneAt(input.moment);
     const ReplayStep::Progress& progress = input.step->progress;
+    const Hue hue = ownHueOf(scene, input.step->leader);
     drawPanelHeading(canvas, WritePanelText::tr("Transaction logs"), area);
 
     const double rows = std::max(1.0, double(scene.servers.size()));
     const double pitch = std::min(56.0, (area.height() - kPanelHeadingHeight - kWriteBarHeight) / rows);
     QRectF row(area.left(), area.top() + kPanelHeadingHeight, area.width(), pitch * 0.84);
     for (const auto& [key, server] : scene.servers) {
-        drawWriteRow(canvas, key, scene, progress, row);
+        drawWriteRow(canvas, key, scene, progress, hue, row);
         row.translate(0, pitch);
     }
     if (scene.voters() < 2 || scene.votesInGroups()) return;
@@ -92,8 +94,7 @@ void drawWrite(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
     canvas.begin(FrameItem::Role::Label, QStringLiteral("acknowledged"));
     canvas.text(WritePanelText::tr("Acknowledged: %1").arg(share.votes), {},
                 {area.left() + 4, bar.center().y()});
-    drawQuorumLabel(canvas, scene, drawQuorumBar(canvas, scene, share, acknowledged, Hue::Following, bar),
-                    row);
+    drawQuorumLabel(canvas, scene, drawQuorumBar(canvas, scene, share, acknowledged, hue, bar), row);
 }
 
 } // namespace viv

@@ -20,7 +20,7 @@ namespace viv {
 using zk::ensemble::ServerKey;
 
 // No text in a frame is smaller than this, in units. It is 22 pixels on a 1280×720 projector. The exception
-// is the state inside a server's disc, which its colour repeats.
+// is the state inside a server's disc, which its fill and its edge repeat.
 inline constexpr int kSmallestText = 18;
 
 // A colour of the theme. A frame has no fixed colours, so it can be drawn in any theme.
@@ -39,8 +39,7 @@ enum class Hue {
     Looking,
     Stopped,
     Crashed,
-    // These identify servers. They are for shapes, because some have too little contrast for text. See
-    // hueOfCandidate().
+    // These are the solid colours of servers. Text on them has the colour Ground. See hueOfCandidate().
     Server0,
     Server1,
     Server2,
@@ -50,16 +49,16 @@ enum class Hue {
     Server6,
     Server7,
     Server8,
-    // These are for text on those colours. See hueOnCandidate().
-    OnServer0,
-    OnServer1,
-    OnServer2,
-    OnServer3,
-    OnServer4,
-    OnServer5,
-    OnServer6,
-    OnServer7,
-    OnServer8,
+    // These are the soft colours of the same servers. See softTintOf().
+    SoftServer0,
+    SoftServer1,
+    SoftServer2,
+    SoftServer3,
+    SoftServer4,
+    SoftServer5,
+    SoftServer6,
+    SoftServer7,
+    SoftServer8,
 };
 struct Tint {
     Hue hue = Hue::None;

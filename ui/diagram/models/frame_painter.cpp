@@ -10,17 +10,6 @@ namespace viv {
 
 namespace {
 
-// Returns the colour that has more contrast, by the relative luminance of WCAG 2.
-QColor blackOrWhiteOn(const QColor& ground) {
-    constexpr double kEqualContrast = 0.179;
-    const auto linear = [](double part) {
-        return part <= 0.04045 ? part / 12.92 : std::pow((part + 0.055) / 1.055, 2.4);
-    };
-    const double luminance =
-        0.2126 * linear(ground.redF()) + 0.7152 * linear(ground.greenF()) + 0.0722 * linear(ground.blueF());
-    return luminance > kEqualContrast ? Qt::black : Qt::white;
-}
-
 QColor colourOfHue(Hue hue, const Theme& theme) {
     switch (hue) {
     case Hue::None: break;
@@ -38,7 +27,7 @@ QColor colourOfHue(Hue hue, const Theme& theme) {
     case Hue::Stopped: return theme.stopped;
     case Hue::Crashed: return theme.crashed;
     default:
-        if (hue >= Hue::OnServer0) return blackOrWhiteOn(theme.lineOf(int(hue) - int(Hue::OnServer0)));
+        if (hue >= Hue::SoftServer0) return theme.softOf(int(hue) - int(Hue::SoftServer0));
         return theme.lineOf(int(hue) - int(Hue::Server0));
     }
     return Qt::transparent;
@@ -82,7 +71,7 @@ QColor colourOf(Tint tint, const Theme& theme) {
 
 std::pair<double, double> dashesOf(const Stroke& stroke) {
     switch (stroke.dash) {
-    case Stroke::Dash::Dashed: return {2.5 * stroke.width, 3 * stroke.width};
+    case Stroke::Dash::Dashed: return {2.5 * stroke.width, 2.5 * stroke.width};
     case Stroke::Dash::Dotted: return {0.5 * stroke.width, 2.5 * stroke.width};
     case Stroke::Dash::Solid: break;
     }

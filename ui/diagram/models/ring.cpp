@@ -1,5 +1,7 @@
 #include "ui/diagram/models/ring.h"
 
+#include "ui/diagram/models/server_style.h"
+
 #include <QPolygonF>
 
 #include <algorithm>
@@ -10,9 +12,7 @@ namespace viv {
 
 namespace {
 
-constexpr int kLargestDisc = 62, kSmallestDiscForState = 46, kSmallestDisc = 32;
-constexpr double kBadgeHeight = 26, kNarrowestBadge = 84, kStateBadge = 106;
-constexpr double kBadgeOffset = 0.54; // A badge starts this share of the radius below the disc's centre.
+constexpr int kLargestDisc = 62, kSmallestDisc = 32;
 
 // Returns evenly spaced points on a unit circle, clockwise from the top.
 QPolygonF pointsOnCircle(std::size_t count) {
@@ -28,12 +28,10 @@ QPolygonF pointsOnCircle(std::size_t count) {
 } // namespace
 
 Ring::Ring(const QRectF& area, const std::vector<ServerKey>& servers) : centre_(area.center()) {
-    for (const bool allowsStateBadges : {true, false})
-        for (int radius = kLargestDisc; radius >= kSmallestDisc; --radius) {
-            radius_ = radius;
-            hasStateBadges_ = allowsStateBadges && radius < kSmallestDiscForState;
-            if (arrange(area, servers)) return;
-        }
+    for (int radius = kLargestDisc; radius >= kSmallestDisc; --radius) {
+        radius_ = radius;
+        if (arrange(area, servers)) return;
+    }
 }
 
 double Ring::minimumHeight(std::size_t servers) {
@@ -42,10 +40,9 @@ double Ring::minimumHeight(std::size_t servers) {
 
 // Places the servers. Returns true if there is room for an arrow between neighbours.
 bool Ring::arrange(const QRectF& area, const std::vector<ServerKey>& servers) {
-    const double margin = radius_ + kTimerMargin,
-                 side = std::max(margin, (hasStateBadges_ ? kStateBadge : kNarrowestBadge) / 2);
-    const QRectF room =
-        area.adjusted(side, margin, -side, -std::max(margin, kBadgeOffset * radius_ + kBadgeHeight));
+    const QRectF badge = voteBadgeOf({-radius_, -radius_, 2 * radius_, 2 * radius_});
+    const double margin = radius_ + kTimerMargin, side = std::max(margin, badge.right());
+    const QRectF room = area.adjusted(side, margin, -side, -std::max(margin, badge.bottom()));
     const QPolygonF points = pointsOnCircle(servers.size());
     const QRectF extent = points.boundingRect();
     const double scaleX =
@@ -53,7 +50,7 @@ bool Ring::arrange(const QRectF& area, const std::vector<ServerKey>& servers) {
     const double scaleY =
         extent.height() > 0.01 ? std::min(room.height(), 1.2 * room.width()) / extent.height() : 0;
 
-    const double distance = radius_ * (servers.size() <= 6 ? 3.5 : 2.9);
+    const double distance = radius_ * (servers.size() <= 6 ? 3.5 : 2.6);
     centres_.clear();
     for (std::size_t each = 0; each < servers.size(); ++each) {
         const QPointF offset = points[qsizetype(each)] - extent.center();
@@ -73,9 +70,7 @@ QRectF Ring::body(ServerKey key) const {
 }
 
 QRectF Ring::badge(ServerKey key) const {
-    const double width = hasStateBadges_ ? kStateBadge : std::max(kNarrowestBadge, 1.75 * radius_);
-    return {centres_.at(key) + QPointF(-width / 2, kBadgeOffset * radius_),
-            QSizeF(width, std::max(kBadgeHeight, 0.54 * radius_))};
+    return voteBadgeOf(body(key));
 }
 
 QPointF Ring::outside(ServerKey key) const {

@@ -29,8 +29,6 @@ class Ring {
     QRectF body(ServerKey key) const;
     QRectF badge(ServerKey key) const;
     QRectF bounds(ServerKey key) const { return body(key).united(badge(key)); }
-    // Returns true if the discs are too small for a legible state, and the badges are wide enough for one.
-    bool hasStateBadges() const { return hasStateBadges_; }
     // Returns a point next to the server, on the side that faces away from the centre.
     QPointF outside(ServerKey key) const;
     // Returns the line from the edge of one server to the edge of the other.
@@ -43,7 +41,6 @@ class Ring {
     QPointF edge(ServerKey key, ServerKey towards, bool avoidsBadge) const;
 
     double radius_ = 0;
-    bool hasStateBadges_ = false;
     QPointF centre_;
     std::map<ServerKey, QPointF> centres_;
 };

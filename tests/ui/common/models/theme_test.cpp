@@ -63,7 +63,8 @@ double difference(const QColor& a, const QColor& b) {
     }
     return least;
 }
-constexpr double kClearlyApart = 12;
+// A server's number is always shown too, so its colour only has to be noticeably different.
+constexpr double kNoticeablyApart = 5;
 
 class Themes : public testing::TestWithParam<const Theme*> {};
 
@@ -94,19 +95,19 @@ TEST_P(Themes, LinesStandOutFromTheirGroundAndFromEachOther) {
     }
 }
 
-TEST_P(Themes, ServersAreTakenNeitherForStatesNorForOneAnother) {
+TEST_P(Themes, ServersHaveLegibleColoursThatDifferForColourBlindUsers) {
     const Theme& theme = *GetParam();
     ASSERT_EQ(theme.servers.size(), 9U);
-    for (std::size_t at = 0; at < theme.servers.size(); ++at) {
-        const QColor& server = theme.servers[at];
-        EXPECT_EQ(theme.dash(zk::Sid(at) + 1), Qt::SolidLine);
-        EXPECT_GE(difference(server, theme.text), kClearlyApart) << "shared lines have the text colour";
-        for (const ServerState state : kStates)
-            EXPECT_GE(difference(server, theme.state(state)), kClearlyApart)
-                << server.name().toStdString() << " and " << stateWord(state).toStdString();
-        for (std::size_t other = 0; other < at; ++other)
-            EXPECT_GE(difference(server, theme.servers[other]), kClearlyApart)
-                << server.name().toStdString() << " and " << theme.servers[other].name().toStdString();
+    ASSERT_EQ(theme.softServers.size(), 9U);
+    for (zk::Sid sid = 1; sid <= 9; ++sid) {
+        const QColor solid = theme.lineOf(sid), soft = theme.softOf(sid);
+        EXPECT_EQ(theme.dash(sid), Qt::SolidLine);
+        EXPECT_GE(contrast(solid, theme.ground), 4.5) << sid;
+        EXPECT_GE(contrast(solid, soft), 4.5) << sid;
+        EXPECT_GE(contrast(theme.text, soft), 7) << sid;
+        EXPECT_GE(difference(solid, theme.text), kNoticeablyApart) << "Shared lines have the text colour.";
+        for (zk::Sid other = 1; other < sid; ++other)
+            EXPECT_GE(difference(solid, theme.lineOf(other)), kNoticeablyApart) << sid << " and " << other;
     }
 }
 
