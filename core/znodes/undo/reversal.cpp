@@ -1,6 +1,11 @@
 #include "undo/reversal.h"
 
 #include "plan/undo_record.h"
+#include "subtrees/walk.h"
+#include "tree/path.h"
+
+#include <algorithm>
+#include <map>
 
 namespace zk::undo {
 
@@ -34,6 +39,57 @@ void planReversal(client::Client& client, const Change& change, plan::PlanningOp
                        }
                        done(std::move(made));
                    });
+}
+
+void findOnlyCopies(client::Client& source, const Change& removal, const Change& copy,
+                    scheduling::Stopped stopped, client::Callback<subtrees::PathSet> done) {
+    const auto copies = std::make_shared<std::map<std::string, std::string>>(); // The key is the source.
+    if (copy.before)
+        for (const acts::Image& image : *copy.before)
+            if (std::string path = sourcePathOf(removal, copy, image.path); !path.empty())
+                copies->emplace(std::move(path), image.path);
+    if (removal.before)
+        for (const acts::Image& restored : *removal.before)
+            copies->erase(restored.path);
+
+    std::vector<std::string> paths;
+    for (const auto& each : *copies)
+        paths.push_back(each.first);
+    if (paths.empty()) return done(subtrees::PathSet());
+
+    const auto found = std::make_shared<subtrees::PathSet>();
+    const auto check = [copies, found](scheduling::BulkClient& bulk, const std::string& path,
+                                       const client::Callback<void>& next) {
+        bulk.exists(path, {}, [copies, found, path, next](const Result<std::optional<jute::Stat>>& now) {
+            // ZooKeeper 3.9 refuses to report the stat of an existing znode that the session cannot read.
+            if (!now && !client::is(now.error(), jute::ErrorCode::NoAuth)) return next(now.error());
+            if (now && !*now) found->insert(copies->at(path));
+            next({});
+        });
+    };
+
+    source.sync("/", [](const auto&) {}); // The server that responds may lag behind the leader.
+    subtrees::forEach(source, std::move(paths), std::move(stopped), check,
+                      [found, done = std::move(done)](const Result<bool>& finished) {
+                          if (!finished) return done(finished.error());
+                          if (*finished) done(std::move(*found));
+                      });
+}
+
+// The history does not pair the roots of a move, but a move of several roots keeps their names.
+std::string sourcePathOf(const Change& removal, const Change& copy, const std::string& path) {
+    const bool hasOneRoot = removal.roots.size() == 1;
+    for (const std::string& target : hasOneRoot ? std::vector{removal.movedTo} : copy.roots) {
+        const auto isItsSource = [&](const std::string& source) {
+            return hasOneRoot || tree::nameOf(source) == tree::nameOf(target);
+        };
+        if (!tree::isAtOrBelow(path, target) || std::ranges::count_if(removal.roots, isItsSource) != 1)
+            continue;
+
+        const std::string& root = *std::ranges::find_if(removal.roots, isItsSource);
+        return path == target ? root : tree::join(root, path.substr(target == "/" ? 1 : target.size() + 1));
+    }
+    return {};
 }
 
 bool mayHaveRemovedSource(const Change& removal, const Change& copy) {

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "plan/producers.h"
+#include "subtrees/subtree_contents.h"
 #include "undo/history.h"
 
 namespace zk::undo {
@@ -15,8 +16,17 @@ namespace zk::undo {
 void planReversal(client::Client& client, const Change& change, plan::PlanningOptions options,
                   plan::OnPlan done);
 
+// Finds the znodes of a move's copy that are the only ones with their data: their sources do not exist, and
+// undoing `removal` does not restore them. That happens if a source outlasted the move, and was deleted
+// later. `source` is the client of the removal's connection. Call it on that client's thread. It fails if a
+// read does, and does not call `done` if it is stopped.
+void findOnlyCopies(client::Client& source, const Change& removal, const Change& copy,
+                    scheduling::Stopped stopped, client::Callback<subtrees::PathSet> done);
+
 // The remaining functions may be called on any thread.
 
+// Returns the path from which a move has copied the znode at `path`, or an empty string if it has not.
+std::string sourcePathOf(const Change& removal, const Change& copy, const std::string& path);
 // Returns true if the change has removed the source of a move.
 inline bool isRemoval(const Change& change) {
     return !change.movedTo.empty();

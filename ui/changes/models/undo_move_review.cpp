@@ -31,19 +31,46 @@ void UndoMoveReview::produce() {
         return setStage(Stage::Ended, Review::tr("The connection has been closed."));
 
     reversal_.reset();
-    const auto planned = guarded(attempt(), [this](OrFailure<plan::Plan> made) {
+    onlyCopies_.clear();
+    checkSource([this](const PathSet& onlyCopies) { planReversal(onlyCopies); });
+    Review::produce();
+}
+
+// Calls `then` with the copies whose sources no longer exist. If that cannot be checked, the review ends.
+void UndoMoveReview::checkSource(const std::function<void(const PathSet& onlyCopies)>& then) {
+    const auto checked = guarded(attempt(), [this, then](const zk::Result<PathSet>& onlyCopies) {
+        if (onlyCopies) return then(*onlyCopies);
+
+        discardPlan();
+        report(readingFailureText({OperationType::Read, request().roots.front(), onlyCopies.error()}), {});
+    });
+    session()->use([removal = *removal_.find(), copy = *copy_.find(), isCancelled = stopped(),
+                    checked](zk::client::Client& client) {
+        zk::undo::findOnlyCopies(client, removal, copy, isCancelled, checked);
+    });
+}
+
+void UndoMoveReview::keepOnlyCopies(const PathSet& paths) {
+    onlyCopies_.insert(paths.begin(), paths.end());
+    plan::selectIf(*reversal_, [&](const plan::Row& row) { return paths.contains(row.path); }, false);
+}
+
+void UndoMoveReview::planReversal(const PathSet& onlyCopies) {
+    if (copy_.find() == nullptr) return;
+
+    const auto planned = guarded(attempt(), [this, onlyCopies](OrFailure<plan::Plan> made) {
         if (!made) {
             discardPlan();
             return report(readingFailureText(made.error()), {});
         }
         reversal_ = std::make_shared<plan::Plan>(std::move(*made));
+        keepOnlyCopies(onlyCopies);
         Q_EMIT changed();
     });
     copy_.session->use(
         [change = *copy_.find(), isCancelled = stopped(), planned](zk::client::Client& client) {
             zk::undo::planReversal(client, change, {isCancelled}, planned);
         });
-    Review::produce();
 }
 
 bool UndoMoveReview::restoresEverything() const {
@@ -89,6 +116,11 @@ QString UndoMoveReview::warning() const {
     };
     const int kept = int(std::ranges::count_if(reversal_->rows, stays));
     if (kept == 0) return {};
+    if (!onlyCopies_.empty())
+        return Review::tr("%Ln znodes stay at %1, because parts of the source have been deleted since the "
+                          "move, and exist only there.",
+                          nullptr, kept)
+            .arg(destination_);
     return Review::tr("%Ln znodes stay at %1, because they or their descendants have changed since the move, "
                       "or cannot be written. The source gets the values that it had before the move.",
                       nullptr, kept)
@@ -106,9 +138,16 @@ bool UndoMoveReview::needsTypedCount() const {
 }
 
 void UndoMoveReview::confirm() {
-    checkIdenticalRows([this] {
+    const auto restoreSource = [this] {
         lastIdBeforeRun_ = Journal::of(*session()).lastId();
         runPlan();
+    };
+    if (removal_.find() == nullptr || copy_.find() == nullptr) return checkIdenticalRows(restoreSource);
+
+    setStage(Stage::Checking, Review::tr("Checking the source for changes…"));
+    checkSource([this, restoreSource](const PathSet& onlyCopies) {
+        keepOnlyCopies(onlyCopies);
+        checkIdenticalRows(restoreSource);
     });
 }
 
@@ -143,20 +182,15 @@ void UndoMoveReview::revertCopy() {
              [this](const RunResult& result) { concludeReversal(result); });
 }
 
-// The history does not pair the roots of a move, but a move of several roots keeps their names.
 void UndoMoveReview::followRoots() {
-    if (copy_.find() == nullptr || session() == nullptr) return;
+    if (copy_.find() == nullptr || removal_.find() == nullptr) return;
 
-    const std::vector<std::string>& copies = copy_.find()->roots;
-    const std::vector<std::string>& sources = request().roots;
-    for (const std::string& copy : copies) {
-        const auto isItsSource = [&](const std::string& source) {
-            return copies.size() == 1 || zk::tree::nameOf(source) == zk::tree::nameOf(copy);
-        };
-        if (std::ranges::count_if(sources, isItsSource) != 1) continue;
+    for (const std::string& root : copy_.find()->roots) {
+        std::string source = zk::undo::sourcePathOf(*removal_.find(), *copy_.find(), root);
+        if (source.empty()) continue;
 
-        revertedRoots_.push_back(copy);
-        restoredRoots_.push_back(*std::ranges::find_if(sources, isItsSource));
+        revertedRoots_.push_back(root);
+        restoredRoots_.push_back(std::move(source));
     }
     ZnodeEdits::of(*copy_.session).followMove(revertedRoots_, restoredRoots_, ZnodeEdits::of(*session()));
 }
@@ -185,6 +219,8 @@ void UndoMoveReview::concludeReversal(const RunResult& result) {
                                    (!row.selected || result.outcomes[index] == plan::Outcome::ChildRemains);
         zk::Sentence reason = describe(waitsForChild ? plan::Skip::ChildRemains : row.skip);
         if (row.caution != plan::Caution::None) reason = describe(row.caution);
+        if (onlyCopies_.contains(row.path))
+            reason = zk::Core::tr("its source has been deleted since the move");
         if (const auto error = result.errors.find(index); error != result.errors.end())
             reason = error->second.sentence();
         kept.push_back({row.path, Review::tr("Remains"), reason});

@@ -1,5 +1,5 @@
 // An UndoMoveReview restores the source of a move, and then reverts its destination. Its rows are those of
-// the source. Unless all of the source has been restored, the destination stays as it is. GUI thread only.
+// the source. A copy is reverted only if its source exists afterwards. GUI thread only.
 #pragma once
 
 #include "ui/changes/models/review.h"
@@ -29,6 +29,9 @@ class UndoMoveReview : public Review {
     void conclude(const RunResult& result) override;
 
   private:
+    void planReversal(const PathSet& onlyCopies);
+    void keepOnlyCopies(const PathSet& paths);
+    void checkSource(const std::function<void(const PathSet& onlyCopies)>& then);
     bool restoresEverything() const;
     bool revertsCopy() const;
     void revertCopy();
@@ -38,6 +41,7 @@ class UndoMoveReview : public Review {
     const RecordedChange removal_, copy_;
     const QString destination_;            // Names the connection and the path of the copy.
     std::shared_ptr<plan::Plan> reversal_; // The plan that reverts the copy.
+    PathSet onlyCopies_;                   // These copies stay, because their sources no longer exist.
     int lastIdBeforeRun_ = 0;
     // After the copy has been reverted, each of these roots has moved to the same element of
     // `restoredRoots_`.
