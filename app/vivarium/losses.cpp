@@ -27,6 +27,12 @@ Losses lossesOf(Session& session) {
                  .arg(session.name()),
              &session});
 
+    if (const auto sent = Journal::of(session).unconfirmedWrites(); !sent.empty())
+        losses.push_back({Loss::Kind::SentWrite,
+                          Loss::tr("A change to %1 has already been sent, so the server may still apply it.")
+                              .arg(session.describe(pathsText(sent))),
+                          &session});
+
     const Drafts& drafts = Drafts::of(session);
     const PendingChanges& pending = PendingChanges::of(session);
     std::set<std::string> paths = drafts.paths();

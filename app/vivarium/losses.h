@@ -21,6 +21,7 @@ struct Loss {
   public:
     enum class Kind : std::uint8_t {
         Operation, // An operation that the user has confirmed is still running.
+        SentWrite, // The server has not confirmed a write yet.
         Edits,     // Unsaved values, unsaved ACLs and pending changes.
         History,   // The only copy of an undo history.
         LabData,   // The znodes of a temporary or in-memory lab.

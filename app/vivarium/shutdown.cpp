@@ -21,7 +21,9 @@ static bool runsHere(const OpenLab& lab) {
 
 // Returns the label of the button that accepts the losses.
 static QString acceptanceOf(const Losses& losses, const QString& otherwise) {
-    return findLoss(losses, Loss::Kind::Edits) != nullptr ? Shutdown::tr("Close without saving") : otherwise;
+    const bool savesNothing =
+        findLoss(losses, Loss::Kind::Edits) != nullptr && findLoss(losses, Loss::Kind::SentWrite) == nullptr;
+    return savesNothing ? Shutdown::tr("Close without saving") : otherwise;
 }
 
 void Shutdown::attachTo(ConsoleWindow& window) {

@@ -9,18 +9,6 @@ namespace viv {
 
 using zk::client::Client;
 
-WriteHandle setValueOf(Session& session, const std::string& path, zk::Buffer bytes,
-                       const zk::jute::Stat& read, QObject* receiver, Session::Done<zk::jute::Stat> done) {
-    return session.write([path, bytes = std::move(bytes), read, back = guarded(receiver, std::move(done))](
-                             Client& client) { zk::writes::setValueOf(client, path, bytes, read, back); });
-}
-
-WriteHandle setAclOf(Session& session, const std::string& path, std::vector<zk::jute::Acl> acl,
-                     const zk::jute::Stat& read, QObject* receiver, Session::Done<zk::jute::Stat> done) {
-    return session.write([path, acl = std::move(acl), read, back = guarded(receiver, std::move(done))](
-                             Client& client) { zk::writes::setAclOf(client, path, acl, read, back); });
-}
-
 void readQuota(Session& session, const std::string& path, QObject* receiver, Session::Done<Quota> done) {
     session.use([path, back = guarded(receiver, std::move(done))](Client& client) {
         zk::subtrees::readQuota(client, path, back);

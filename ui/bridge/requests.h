@@ -8,12 +8,6 @@
 
 namespace viv {
 
-// See writes/overwrite.h.
-WriteHandle setValueOf(Session& session, const std::string& path, zk::Buffer bytes,
-                       const zk::jute::Stat& read, QObject* receiver, Session::Done<zk::jute::Stat> done);
-WriteHandle setAclOf(Session& session, const std::string& path, std::vector<zk::jute::Acl> acl,
-                     const zk::jute::Stat& read, QObject* receiver, Session::Done<zk::jute::Stat> done);
-
 // See subtrees/quota.h. Where a quota above or below would contradict this one, a sentence says so.
 void readQuota(Session& session, const std::string& path, QObject* receiver, Session::Done<Quota> done);
 void writeQuota(Session& session, const std::string& path, const QuotaLimits& limits, const Quota& known,

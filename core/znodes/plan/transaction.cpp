@@ -90,6 +90,22 @@ struct Commit {
             results.emplace(rows[position], writes::isInDoubt(error) ? writes::notApplied() : error);
     }
 
+    // Announces each znode, except sequential ones, whose names are not known yet. It then releases the
+    // receiver, because the response may never arrive.
+    void announce(UndoRecord* undo) const {
+        const auto beforeChange = undo != nullptr ? std::exchange(undo->beforeChange, nullptr) : nullptr;
+        if (!beforeChange || !canBeUndone) return;
+
+        for (std::size_t position = 0; position < rows.size(); ++position) {
+            const auto* create = std::get_if<client::CreateOp>(&ops[position]);
+            if (create != nullptr && jute::isSequential(create->mode)) continue;
+
+            acts::Image image = before[position];
+            image.deleted = plan->rows[rows[position]].action == Action::Delete;
+            beforeChange(image);
+        }
+    }
+
     void receive(const Result<std::vector<client::OpOutcome>>& outcomes, UndoRecord* undo) {
         for (std::size_t position = 0; position < rows.size(); ++position) {
             if (!outcomes) {
@@ -197,6 +213,7 @@ void commitTransaction(client::Client& client, std::shared_ptr<const Plan> plan,
             if (!synced) commit->reject(0, synced.error());
             if (!commit->results.empty()) return done(commit->results, commit->changed);
 
+            commit->announce(undo.get());
             client.multi(commit->ops, [commit, undo, done](const auto& outcomes) {
                 commit->receive(outcomes, undo.get());
                 done(commit->results, commit->changed);

@@ -14,7 +14,7 @@ namespace zk::undo {
 
 // Describes where the values of a write came from. The enumerators' values are part of the file format.
 struct Origin {
-    enum class Kind { Unknown, Copy, Move, Import, Restore, Replace, Commit, Create };
+    enum class Kind { Unknown, Copy, Move, Import, Restore, Replace, Commit, Create, Edit };
 
     Kind kind = Kind::Unknown;
     // Names the connection and the path, the file, or the two texts of a replacement. It may be empty.

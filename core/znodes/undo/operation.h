@@ -1,5 +1,6 @@
-// The write-ahead log of one bulk operation. Before a znode is changed, its previous state is appended to the
-// log. If the process ends in the middle, the log remains, and undo/recovery.h finds out what was done.
+// The write-ahead log of one operation. Before a znode is changed, its previous state is appended to the log.
+// If the process ends before the result is known, the log remains, and undo/recovery.h finds out what was
+// done.
 //
 // A log is a folder within the connection's history, which its process keeps locked. All calls block. Use
 // each object on one thread at a time.
@@ -10,7 +11,7 @@
 
 namespace zk::undo {
 
-// An Operation records the intent of a bulk operation. The enumerators' values are part of the file format.
+// An Operation records the intent of an operation. The enumerators' values are part of the file format.
 struct Operation {
     // A move has two operations: Move writes the target, and then DeleteSource deletes the source.
     enum class Kind { Delete, Import, Copy, Move, DeleteSource, SetAcl };
@@ -24,6 +25,11 @@ struct Operation {
     std::string place = {};      // The connection's historyKey().
     std::int64_t atMs = 0;       // Milliseconds since 1970.
     Origin origin = {};
+
+    // Returns true for an edit or a commit, which is applied completely or not at all.
+    bool isOneRequest() const {
+        return origin.kind == Origin::Kind::Edit || origin.kind == Origin::Kind::Commit;
+    }
 };
 
 class OperationLog {

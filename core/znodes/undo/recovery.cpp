@@ -35,12 +35,19 @@ bool wasOverwritten(const Image& was, const Image& now, const Image& planned) {
     return explainsValue && (acls == 0 || hasFinalAcl || hasTemporaryAcl);
 }
 
+// The server replaces an entry of the scheme "auth" with the session's identities.
+bool mayBeStoredAs(const std::vector<jute::Acl>& sent, const std::vector<jute::Acl>& stored) {
+    const auto isExpanded = [](const jute::Acl& entry) { return entry.id.scheme == "auth"; };
+    return std::ranges::any_of(sent, isExpanded) || acts::looksLikeAcl(stored, sent);
+}
+
 // `planned` is null or a placeholder for a change of the ACL alone.
 bool wasWritten(const Image& was, const Image& now, const Image* planned) {
     if (was.isAbsent()) return planned != nullptr && wasCreated(now, *planned);
     if (now.stat.czxid != was.stat.czxid) return false;
-    if (planned == nullptr || subtrees::isPlaceholder(*planned))
-        return now.stat.aversion - was.stat.aversion == 1;
+    if (planned == nullptr) return now.stat.aversion - was.stat.aversion == 1;
+    if (subtrees::isPlaceholder(*planned))
+        return now.stat.aversion - was.stat.aversion == 1 && mayBeStoredAs(planned->acl, now.acl);
     return wasOverwritten(was, now, *planned);
 }
 

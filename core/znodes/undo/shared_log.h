@@ -17,6 +17,9 @@ class SharedLog {
     // operation continues in that case, but it cannot be fully recovered after a crash.
     SharedLog(ChangeHistory history, Operation operation, std::shared_ptr<const plan::Plan> plan,
               std::function<void(const Error&)> failed);
+    // Like the first constructor, for a write that gives one znode this state.
+    SharedLog(ChangeHistory history, Operation operation, acts::Image wanted,
+              std::function<void(const Error&)> failed);
 
     // Creates the log, unless that has been done.
     void start();
@@ -32,7 +35,7 @@ class SharedLog {
     std::mutex mutex_;
     const ChangeHistory history_;
     const Operation operation_;
-    std::shared_ptr<const plan::Plan> plan_;
+    std::function<Result<void>(OperationLog&)> writePlan_;
     std::function<void(const Error&)> failed_;
     std::unique_ptr<OperationLog> log_;
     bool started_ = false;

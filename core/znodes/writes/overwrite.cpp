@@ -33,14 +33,4 @@ void setValueOf(Client& client, const std::string& path, Buffer bytes, const Sta
               });
 }
 
-void setAclOf(Client& client, const std::string& path, std::vector<jute::Acl> acl, const Stat& read,
-              Callback<Stat> done) {
-    checkSame(client, path, read.czxid,
-              [&client, path, acl = std::move(acl), version = read.aversion,
-               done = std::move(done)](const Result<void>& same) {
-                  if (!same) return done(same.error());
-                  client.setAcl(path, acl, version, done);
-              });
-}
-
 } // namespace zk::writes

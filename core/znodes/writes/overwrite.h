@@ -39,11 +39,9 @@ inline bool isInDoubt(const Error& error) {
     return client::is(error, jute::ErrorCode::ConnectionLoss);
 }
 
-// These replace the value or the ACL of the znode that was read with this stat. They fail with BadVersion if
-// it has been modified or recreated since.
+// Replaces the value of the znode that was read with this stat. Fails with BadVersion if it has been modified
+// or recreated since.
 void setValueOf(client::Client& client, const std::string& path, Buffer bytes, const jute::Stat& read,
                 client::Callback<jute::Stat> done);
-void setAclOf(client::Client& client, const std::string& path, std::vector<jute::Acl> acl,
-              const jute::Stat& read, client::Callback<jute::Stat> done);
 
 } // namespace zk::writes

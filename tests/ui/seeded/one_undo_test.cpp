@@ -9,6 +9,7 @@
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/transfer.h"
 #include "ui/znode/views/node_page.h"
+#include "vivarium/losses.h"
 
 #include <QLineEdit>
 #include <QPushButton>
@@ -112,10 +113,6 @@ class TwoTabUser {
         }
     }
 
-    zk::Rng random;
-    Desktop desktop;
-
-  private:
     void save(const std::string& path) {
         desktop.goTo(path);
         desktop.runFor(200);
@@ -149,6 +146,10 @@ class TwoTabUser {
         reviewPendingChanges(treeOf(desktop.tab()));
     }
 
+    zk::Rng random;
+    Desktop desktop;
+
+  private:
     // The destination may exist, and may be an ancestor of the source.
     std::string transfer(bool moves) {
         const int to = desktop.tab(), from = random.chance(0.5) ? to : 1 - to;
@@ -264,6 +265,112 @@ TEST(OneUndo, AnInterruptedMoveOrUndoLeavesEachValueOnAServer) {
 }
 
 // Such a move writes nothing at its destination.
+std::set<std::string> valuesOnServers(TwoTabUser& user) {
+    std::set<std::string> values;
+    for (const int tab : {0, 1})
+        for (const auto& [path, value] : user.desktop.server(tab).tree())
+            values.insert(value);
+    return values;
+}
+
+// Another client changes a source during the move, so that it remains. It then deletes that znode or one of
+// its ancestors, before or during the review of the undo.
+TEST(OneUndo, AnUndoOfAMoveKeepsACopyWhoseSourceWasDeletedLater) {
+    for (const unsigned seed : zk::test::SeedRange(8)) {
+        TwoTabUser user(seed, 100);
+        const int to = 0, from = int(seed % 2);
+        RemoteServer& source = user.desktop.server(from);
+        const auto pathsAtSource = [&] {
+            std::vector<std::string> paths;
+            for (const auto& [path, value] : source.tree())
+                if (zk::tree::isAtOrBelow(path, "/x")) paths.push_back(path);
+            return paths;
+        };
+
+        user.showTab(to);
+        reviewTransfer(user.treeOf(from), user.treeOf(to), {{"/x", "/moved"}}, true);
+        ASSERT_TRUE(user.confirm());
+        ASSERT_TRUE(user.desktop.runUntil([&] { return user.desktop.server(to).tree().contains("/moved"); }));
+        source.changeLater({}, pathsAtSource().back(), user.newValue());
+        user.finish();
+        const std::vector<std::string> left = pathsAtSource();
+        ASSERT_FALSE(left.empty());
+
+        const bool isDuringReview = seed % 4 < 2;
+        if (isDuringReview) user.pressUndo();
+        user.desktop.runFor(2000);
+        source.changeLater({}, left[user.random.below(left.size())], std::nullopt);
+        user.desktop.runFor(500);
+
+        const std::set<std::string> values = valuesOnServers(user);
+        if (!isDuringReview) user.pressUndo();
+        ASSERT_TRUE(user.confirm()) << "seed " << seed;
+        user.finish();
+        EXPECT_TRUE(std::ranges::includes(valuesOnServers(user), values)) << "seed " << seed;
+    }
+}
+
+// Sends a write to the znode on one of the routes that need no review of a subtree.
+void sendSingleWrite(TwoTabUser& user, unsigned route, const std::string& path) {
+    Session& session = user.desktop.session(0);
+    const Image seen = user.read(path);
+    const std::vector<zk::jute::Acl> acl{zk::jute::openAcl().front(),
+                                         {zk::jute::kPermRead, {"ip", "10.0.0.1"}}};
+    const auto inShell = [&](const std::function<void(RecordingClient&, std::function<void()>)>& command) {
+        session.write([command, recorder = RecordingClient::recorderOf(session)](zk::client::Client& client) {
+            const auto shell = std::make_shared<RecordingClient>(client, recorder);
+            command(*shell, [shell] {});
+        });
+    };
+
+    switch (route) {
+    case 0: return user.save(path);
+    case 1: saveValue(session, seen, "7", VersionCheck::None, &session, [](const auto&) {}); return;
+    case 2: saveAcl(session, path, {seen.acl, seen.stat}, acl, &session, [](const auto&) {}); return;
+    case 3: return inShell([path](auto& shell, auto kept) { shell.setData(path, "8", -1, [kept](auto) {}); });
+    case 4:
+        return inShell([path, acl](auto& shell, auto kept) { shell.setAcl(path, acl, -1, [kept](auto) {}); });
+    case 5: return inShell([path](auto& shell, auto kept) { shell.remove(path, -1, [kept](auto) {}); });
+    default: user.commit(); user.confirm();
+    }
+}
+
+TEST(OneUndo, AWriteThatWasUnconfirmedAtExitIsReportedAndCanBeUndone) {
+    constexpr unsigned kRoutes = 7;
+    for (const unsigned seed : zk::test::SeedRange(2 * kRoutes)) {
+        SCOPED_TRACE("seed " + std::to_string(seed));
+        TwoTabUser user(seed, 100);
+        RemoteServer& server = user.desktop.server(0);
+        user.showTab(0);
+        const std::string before = user.state();
+        const bool arrives = seed / kRoutes % 2 == 0;
+
+        server.loseNextWrite(arrives ? RemoteServer::Loss::Response : RemoteServer::Loss::Request, 3s);
+        sendSingleWrite(user, seed % kRoutes, server.tree().rbegin()->first);
+        ASSERT_TRUE(user.desktop.runUntil([&] { return server.isCut(); }));
+        user.desktop.runFor(100);
+        const Losses losses = lossesOf(user.desktop.session(0));
+        EXPECT_TRUE(findLoss(losses, Loss::Kind::SentWrite) || findLoss(losses, Loss::Kind::Operation));
+
+        user.desktop.restart();
+        Journal& journal = Journal::of(user.desktop.session(0));
+        ASSERT_TRUE(user.desktop.runUntil([&] { return journal.interruption().has_value(); }));
+        ASSERT_EQ(user.state() != before, arrives);
+        user.showTab(0);
+        user.desktop.runFor(200);
+        const std::string report = user.desktop.textOf("interruption");
+        EXPECT_NE(report.find(arrives ? "has applied it" : "was not applied"), std::string::npos) << report;
+        if (!arrives) continue;
+
+        ASSERT_TRUE(user.desktop.click(user.desktop.find("rollBackOperation")));
+        user.desktop.runFor(1000);
+        ASSERT_TRUE(user.confirm());
+        user.desktop.runFor(2000);
+        user.finish();
+        EXPECT_EQ(user.state(), before);
+    }
+}
+
 TEST(OneUndo, AMoveOntoAnEarlierCopyIsUndoneInsteadOfThatCopy) {
     for (const unsigned seed : zk::test::SeedRange(4)) {
         TwoTabUser user(seed, 2);

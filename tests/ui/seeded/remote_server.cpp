@@ -94,6 +94,7 @@ void RemoteServer::record(bool byConsole, const zk::jute::TxnBody& body) {
     if (const auto* created = std::get_if<CreateTxn>(&body)) add(created->path, created->data.value_or(""));
     if (const auto* set = std::get_if<SetDataTxn>(&body)) add(set->path, set->data.value_or(""));
     if (const auto* deleted = std::get_if<DeleteTxn>(&body)) add(deleted->path, std::nullopt);
+    if (std::holds_alternative<SetAclTxn>(body) && byConsole && loss_ == Loss::Response) cutLink(outage_);
 
     const auto* multi = std::get_if<MultiTxn>(&body);
     if (multi == nullptr) return;

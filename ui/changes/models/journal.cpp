@@ -243,6 +243,13 @@ QString unknownWritesText(const Session& session) {
         .arg(pathsText(session.unknownWrites()));
 }
 
+QString alreadySentText(const std::string& path) {
+    return Journal::tr(
+               "The change to %1 had already been sent, so the server may still apply it. If it does, "
+               "you can undo the change.")
+        .arg(fromUtf8(path));
+}
+
 QString briefAclText(const std::vector<zk::jute::Acl>& acl) {
     if (acl.empty()) return {};
     zk::jute::Acl first = acl.front();

@@ -3,7 +3,7 @@
 // a change like any other, so it can be undone too.
 //
 // Bounded: the oldest entries go first, and what was there before is let go where all of it together is too
-// much. After storeIn() it is also kept on disk, with the logs of bulk operations. GUI thread only.
+// much. After storeIn() it is also kept on disk, with the logs of running operations. GUI thread only.
 #pragma once
 
 #include "ui/bridge/requests.h"
@@ -14,6 +14,7 @@
 #include <QPointer>
 
 #include <deque>
+#include <set>
 #include <unordered_map>
 
 namespace zk::plan {
@@ -129,6 +130,23 @@ class Journal : public TableModel {
     // Deletes the log, after the changes that were recorded so far have been written.
     void endOperation(const Log& log);
 
+    // Starts the log of a write that is about to change one znode from `before` to `wanted`. `kind` is
+    // Import, SetAcl or Delete. It blocks, may be called on any thread, and returns null if the history is
+    // not on disk.
+    using WriteLogger = std::function<Log(Operation::Kind kind, const Image& before, Image wanted)>;
+    // Returns a logger for the place in which the history is stored now.
+    WriteLogger writeLogger();
+    // The journal owns a write from when it is sent until its result is known. endWrite() deletes the log. If
+    // the journal is destroyed before that, the log remains for the next connection.
+    struct SentWrite {
+        std::string path;
+        Log log;
+    };
+    void beginWrite(std::shared_ptr<SentWrite> write) { sentWrites_.insert(std::move(write)); }
+    void endWrite(const std::shared_ptr<SentWrite>& write);
+    // Returns the paths of the writes that have been sent, and whose results are not known yet.
+    std::vector<std::string> unconfirmedWrites() const;
+
     // An operation that did not end. The part that was done has been added to the history.
     struct Interruption {
         Operation operation;
@@ -175,10 +193,12 @@ class Journal : public TableModel {
     Entry makeEntry(zk::undo::Change change);
     void add(zk::undo::Change change);
     void store(Entry& entry);
+    Operation stamped(Operation operation) const;
     void reportStorageError(const zk::Error& error);
     void addLoaded(std::vector<zk::undo::Change> changes);
     void lookForInterruption();
     void examineInterruption();
+    void finishInterruptedLog();
     void addInterruption(zk::undo::AppliedChange applied);
     void addRecovered(zk::undo::Change done);
     const Entry* findNamed(const std::string& name) const;
@@ -218,6 +238,7 @@ class Journal : public TableModel {
 
     QPointer<HistoryFolder> folder_; // Null if the history is in memory only.
     std::string key_;
+    std::set<std::shared_ptr<SentWrite>> sentWrites_;
     std::shared_ptr<zk::undo::OperationLog> interruptedLog_;
     std::shared_ptr<const zk::undo::OperationLog::Contents> interruptedContents_;
     std::optional<Interruption> interruption_;
@@ -243,6 +264,8 @@ QString rootsText(const std::vector<std::string>& roots);
 QString pathsText(const std::vector<std::string>& paths);
 // Returns the message for Session::unknownWrites(), which must not be empty.
 QString unknownWritesText(const Session& session);
+// Returns the message for a write that the user has withdrawn too late.
+QString alreadySentText(const std::string& path);
 // Returns the first entry of an ACL without its digest, and the number of the other entries. If a table
 // shortens this text, it cannot join one entry's identity to another's permissions.
 QString briefAclText(const std::vector<zk::jute::Acl>& acl);

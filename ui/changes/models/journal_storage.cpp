@@ -1,5 +1,5 @@
-// Stores the journal (the undo history) on disk: loads and saves changes, logs bulk operations, and recovers
-// from a log that an earlier run left behind. All disk access happens on the HistoryFolder's thread.
+// Stores the journal (the undo history) on disk: loads and saves changes, logs running operations, and
+// recovers from a log that an earlier run left behind. All disk access happens on the HistoryFolder's thread.
 #include "ui/changes/models/journal.h"
 
 #include "plan/undo_record.h"
@@ -78,14 +78,19 @@ void Journal::addLoaded(std::vector<zk::undo::Change> changes) {
     trim();
 }
 
-Journal::Log Journal::beginOperation(Operation operation, std::shared_ptr<const zk::plan::Plan> plan,
-                                     zk::plan::UndoRecord* record) {
-    if (!folder_) return nullptr;
+Operation Journal::stamped(Operation operation) const {
     operation.connection = session_.name().toStdString();
     operation.place = key_;
     operation.atMs = QDateTime::currentMSecsSinceEpoch();
+    return operation;
+}
+
+Journal::Log Journal::beginOperation(Operation operation, std::shared_ptr<const zk::plan::Plan> plan,
+                                     zk::plan::UndoRecord* record) {
+    if (!folder_) return nullptr;
+
     auto log = std::make_shared<zk::undo::SharedLog>(
-        zk::undo::ChangeHistory(folder_->path(), key_), std::move(operation), std::move(plan),
+        zk::undo::ChangeHistory(folder_->path(), key_), stamped(std::move(operation)), std::move(plan),
         guarded(this, [this](const zk::Error& error) { reportStorageError(error); }));
     folder_->post([log] { log->start(); });
     if (record != nullptr) record->beforeChange = [log](const Image& before) { log->announce(before); };
@@ -98,6 +103,34 @@ void Journal::endOperation(const Log& log) {
         folder_->post([log] { log->finish(); });
     else
         log->finish();
+}
+
+Journal::WriteLogger Journal::writeLogger() {
+    if (!folder_) return [](Operation::Kind, const Image&, const Image&) { return Log(); };
+
+    const auto failed = guarded(this, [this](const zk::Error& error) { reportStorageError(error); });
+    return [history = zk::undo::ChangeHistory(folder_->path(), key_), common = stamped({}),
+            failed](Operation::Kind kind, const Image& before, Image wanted) {
+        Operation operation = common;
+        operation.kind = kind;
+        operation.roots = {before.path};
+        operation.origin.kind = zk::undo::Origin::Kind::Edit;
+
+        auto log = std::make_shared<zk::undo::SharedLog>(history, operation, std::move(wanted), failed);
+        log->announce(before);
+        return log;
+    };
+}
+
+void Journal::endWrite(const std::shared_ptr<SentWrite>& write) {
+    if (sentWrites_.erase(write) > 0) endOperation(write->log);
+}
+
+std::vector<std::string> Journal::unconfirmedWrites() const {
+    std::set<std::string> paths(session_.unknownWrites().begin(), session_.unknownWrites().end());
+    for (const auto& write : sentWrites_)
+        paths.insert(write->path);
+    return {paths.begin(), paths.end()};
 }
 
 void Journal::lookForInterruption() {
@@ -122,6 +155,8 @@ void Journal::examineInterruption() {
     if (!interruptedLog_ || (interruption_ && interruption_->unknown == 0)) return;
 
     const Operation operation = interruptedLog_->operation();
+    if (operation.isOneRequest() && interruptedContents_->announced.empty()) return finishInterruptedLog();
+
     const auto examined = guarded(this, [this, operation](zk::Result<zk::undo::AppliedChange> done) {
         if (!interruptedLog_ || interruptedLog_->operation().atMs != operation.atMs) return;
         if (done) return addInterruption(std::move(*done));
@@ -228,8 +263,10 @@ void Journal::resolveInterruption(std::int64_t atMs) {
 }
 
 void Journal::discardInterruption() {
-    if (!interruption_) return;
+    if (interruption_) finishInterruptedLog();
+}
 
+void Journal::finishInterruptedLog() {
     interruption_.reset();
     interruptedContents_.reset();
     const auto finishLog = [log = std::exchange(interruptedLog_, nullptr)] { log->finish(); };
@@ -242,6 +279,9 @@ void Journal::discardInterruption() {
 }
 
 QString interruptionText(const Operation& operation, const QString& where) {
+    if (operation.isOneRequest())
+        return Journal::tr("The connection was closed before the server had confirmed a change to %1.")
+            .arg(where);
     if (operation.origin.kind == zk::undo::Origin::Kind::Replace)
         return Journal::tr("The replacement of text in %1 was interrupted.").arg(where);
 

@@ -141,6 +141,9 @@ ReviewRequest PendingChanges::commitRequest() {
     request.produce = [steps](zk::client::Client& client, const auto&, const plan::OnPlan& done) {
         done(plan::planTransaction(steps, client.status().session));
     };
+    request.operation = {.kind = Operation::Kind::Import,
+                         .roots = withoutDescendants(request.roots),
+                         .origin = {zk::undo::Origin::Kind::Commit}};
     request.record = [this](Journal&, const RunResult& result, const Images& before) {
         record(result, before);
     };

@@ -1,5 +1,6 @@
 #include "ui/changes/models/recording_client.h"
 
+#include "subtrees/subtree_contents.h"
 #include "tree/path.h"
 #include "tree/quota.h"
 #include "writes/lost_write.h"
@@ -17,14 +18,55 @@ static bool wasInterrupted(const zk::Result<T>& read) {
            (isNotApplied(read.error()) || read.error().code == boost::system::errc::operation_canceled);
 }
 
+namespace {
+
+using Recorder = RecordingClient::Recorder;
+using zk::client::Callback;
+using zk::jute::Stat;
+
+// Logs a write that is about to be sent, and returns the callback for its result. A znode whose ACL is
+// unknown is not logged, because its image would mean that it did not exist.
+template <class T>
+Callback<T> loggedUntilResult(const Recorder& recorder, Operation::Kind kind, const Image& before,
+                              Image wanted, Callback<T> done) {
+    const Journal::Log log = before.isAbsent() ? nullptr : recorder.log(kind, before, std::move(wanted));
+    const auto write = std::make_shared<Journal::SentWrite>(Journal::SentWrite{before.path, log});
+    recorder.post([write](Session& session) { Journal::of(session).beginWrite(write); });
+
+    // The callback may outlive the tab, and must not keep the log locked.
+    return [post = recorder.post, sent = std::weak_ptr(write), done = std::move(done)](zk::Result<T> result) {
+        done(std::move(result));
+        post([sent](Session& session) { Journal::of(session).endWrite(sent.lock()); });
+    };
+}
+
+void sendLoggedValue(zk::client::Client& client, const Recorder& recorder, const Image& before,
+                     const zk::Buffer& bytes, std::int32_t version, Callback<Stat> done) {
+    client.setData(before.path, bytes, version,
+                   loggedUntilResult<Stat>(recorder, Operation::Kind::Import, before,
+                                           {before.path, bytes, {}, {}}, std::move(done)));
+}
+
+void sendLoggedAcl(zk::client::Client& client, const Recorder& recorder, const Image& before,
+                   const std::vector<zk::jute::Acl>& acl, std::int32_t version, Callback<Stat> done) {
+    Image wanted = zk::subtrees::placeholderAt(before.path);
+    wanted.acl = acl;
+    client.setAcl(before.path, acl, version,
+                  loggedUntilResult<Stat>(recorder, Operation::Kind::SetAcl, before, std::move(wanted),
+                                          std::move(done)));
+}
+
+} // namespace
+
 RecordingClient::Recorder RecordingClient::recorderOf(Session& session) {
-    return guarded(&session, [&session](const std::function<void(Session&)>& record) { record(session); });
+    return {guarded(&session, [&session](const std::function<void(Session&)>& record) { record(session); }),
+            Journal::of(session).writeLogger()};
 }
 
 RecordingClient::Done<Created> RecordingClient::noted(Done<Created> done) const {
     return [record = record_, id = creationId_, done = std::move(done)](zk::Result<Created> created) {
         if (created && !zk::tree::isAtOrBelow(created->path, zk::tree::kQuotaRoot))
-            record([znode = *created, id](Session& session) {
+            record.post([znode = *created, id](Session& session) {
                 SeenVersions::of(session).record(SeenVersions::Part::Value, znode.path, znode.stat);
                 SeenVersions::of(session).record(SeenVersions::Part::Acl, znode.path, znode.stat);
 
@@ -57,10 +99,13 @@ void RecordingClient::setData(std::string path, zk::Buffer data, std::int32_t ve
     });
     client_.getData(path, {}, [=, &client = client_, record = record_](const zk::Result<Data>& before) {
         if (wasInterrupted(before)) return done(before.error());
-        client.setData(path, data, version, [=](const zk::Result<Stat>& after) {
+
+        const Image previous =
+            before ? Image{path, before->bytes, *acl, before->stat} : Image{path, {}, {}, {}};
+        sendLoggedValue(client, record, previous, data, version, [=](const zk::Result<Stat>& after) {
             if (after && before && before->stat.czxid == after->czxid &&
                 before->stat.version + 1 == after->version)
-                record([=](Session& session) {
+                record.post([=](Session& session) {
                     SeenVersions::of(session).record(SeenVersions::Part::Value, path, *after);
                     Journal::of(session).wrote(path, before->bytes, *after, *acl);
                 });
@@ -72,10 +117,12 @@ void RecordingClient::setData(std::string path, zk::Buffer data, std::int32_t ve
 void RecordingClient::setAcl(std::string path, Acls acl, std::int32_t version, Done<Stat> done) {
     client_.getAcl(path, [=, &client = client_, record = record_](const zk::Result<AclAndStat>& before) {
         if (wasInterrupted(before)) return done(before.error());
-        client.setAcl(path, acl, version, [=](const zk::Result<Stat>& after) {
+
+        const Image previous = before ? Image{path, {}, before->acl, before->stat} : Image{path, {}, {}, {}};
+        sendLoggedAcl(client, record, previous, acl, version, [=](const zk::Result<Stat>& after) {
             if (after && before && before->stat.czxid == after->czxid &&
                 before->stat.aversion + 1 == after->aversion)
-                record([=](Session& session) {
+                record.post([=](Session& session) {
                     SeenVersions::of(session).record(SeenVersions::Part::Acl, path, *after);
                     Journal::of(session).changedAcl(path, before->acl, *after);
                 });
@@ -90,13 +137,19 @@ void RecordingClient::remove(std::string path, std::int32_t version, Done<void> 
     readBeforeDeletion(
         client_, path, [=, &client = client_, record = record_](const zk::Result<Image>& before) {
             if (wasInterrupted(before)) return done(before.error());
-            client.remove(path, version, [=](const zk::Result<void>& deleted) {
+
+            const auto finish = [=](const zk::Result<void>& deleted) {
                 if (deleted)
-                    record([=](Session& session) {
+                    record.post([=](Session& session) {
                         Journal::of(session).deleted({path}, 1, before ? Images{*before} : Images());
                     });
                 done(deleted);
-            });
+            };
+            Image previous = before ? *before : Image{path, {}, {}, {}};
+            previous.deleted = true;
+            client.remove(path, version,
+                          loggedUntilResult<void>(record, Operation::Kind::Delete, previous,
+                                                  zk::subtrees::placeholderAt(path), finish));
         });
 }
 
@@ -115,6 +168,54 @@ void readBeforeDeletion(zk::client::Client& client, const std::string& path,
                                       "deletion could not be undone later. Authenticate as a user with the "
                                       "admin permission, or delete it without keeping a copy.")));
         done(std::move(read));
+    });
+}
+
+WriteHandle saveValue(Session& session, Image read, zk::Buffer bytes, VersionCheck check, QObject* receiver,
+                      Session::Done<SavedValue> done) {
+    return session.write([read = std::move(read), bytes = std::move(bytes), check,
+                          recorder = RecordingClient::recorderOf(session),
+                          back = guarded(receiver, std::move(done))](zk::client::Client& client) {
+        // Undo needs the ACL that protects the old value. No watch reports its changes, so it is read again.
+        const auto before = std::make_shared<Image>(read);
+        client.getAcl(read.path, [before](const zk::Result<AclAndStat>& now) {
+            if (!now) return;
+            before->acl = now->acl;
+            before->stat.aversion = now->stat.aversion;
+        });
+
+        // Undo should restore the other client's latest value, and not the one that the user has seen.
+        if (check == VersionCheck::None)
+            client.getData(read.path, {}, [before](const zk::Result<Data>& now) {
+                if (!now) return;
+                before->bytes = now->bytes;
+                before->stat = now->stat;
+            });
+
+        const auto written = [before, back](const zk::Result<Stat>& after) {
+            if (!after) return back(zk::Result<SavedValue>(after.error()));
+            back(zk::Result<SavedValue>(SavedValue{*before, *after}));
+        };
+        const std::int32_t version = check == VersionCheck::None ? -1 : read.stat.version;
+        zk::writes::checkSame(
+            client, read.path, read.stat.czxid,
+            [&client, recorder, before, bytes, version, written](const zk::Result<void>& same) {
+                if (!same) return written(same.error());
+                sendLoggedValue(client, recorder, *before, bytes, version, written);
+            });
+    });
+}
+
+WriteHandle saveAcl(Session& session, const std::string& path, const AclAndStat& read,
+                    std::vector<zk::jute::Acl> acl, QObject* receiver, Session::Done<Stat> done) {
+    return session.write([before = Image{path, {}, read.acl, read.stat}, acl = std::move(acl),
+                          recorder = RecordingClient::recorderOf(session),
+                          back = guarded(receiver, std::move(done))](zk::client::Client& client) {
+        zk::writes::checkSame(client, before.path, before.stat.czxid,
+                              [&client, recorder, before, acl, back](const zk::Result<void>& same) {
+                                  if (!same) return back(zk::Result<Stat>(same.error()));
+                                  sendLoggedAcl(client, recorder, before, acl, before.stat.aversion, back);
+                              });
     });
 }
 

@@ -2,6 +2,9 @@
 // is known to have been applied. It reads the previous state just before the write. If another client changes
 // a value or an ACL in between, the previous state is unknown and the write is not recorded. The values and
 // ACLs that are read or written through it count as seen. ZooKeeper's own znodes are not recorded.
+//
+// Every write of this file that replaces or deletes data is logged until its result is known. If the tab
+// closes before that, the next connection finds out what happened (Journal::interruption()).
 #pragma once
 
 #include "client/forwarding_client.h"
@@ -16,8 +19,12 @@ class RecordingClient : public zk::client::ForwardingClient {
     using Done = zk::client::Callback<T>;
     using Stat = zk::jute::Stat;
 
-    // Runs a function with the session on the GUI thread, if the session still exists.
-    using Recorder = std::function<void(std::function<void(Session&)>)>;
+    // Gives the dialer's thread access to a session's history.
+    struct Recorder {
+        // Runs a function with the session on the GUI thread, if the session still exists.
+        std::function<void(std::function<void(Session&)>)> post;
+        Journal::WriteLogger log;
+    };
     // Call this on the GUI thread, and everything else on the dialer's thread.
     static Recorder recorderOf(Session& session);
     RecordingClient(Client& client, Recorder recorder) : client_(client), record_(std::move(recorder)) {}
@@ -43,7 +50,7 @@ class RecordingClient : public zk::client::ForwardingClient {
     Done<T> sighted(SeenVersions::Part part, const std::string& path, Done<T> done) const {
         return [record = record_, part, path, done = std::move(done)](zk::Result<T> read) {
             if (read)
-                record([=, stat = read->stat](Session& session) {
+                record.post([=, stat = read->stat](Session& session) {
                     SeenVersions::of(session).record(part, path, stat);
                 });
             done(std::move(read));
@@ -60,6 +67,21 @@ class RecordingClient : public zk::client::ForwardingClient {
 // hidden. Call this on the dialer's thread.
 void readBeforeDeletion(zk::client::Client& client, const std::string& path,
                         const zk::client::Callback<Image>& done);
+
+// The result of saveValue().
+struct SavedValue {
+    Image before; // The znode just before the write. Its ACL is empty if it is unknown.
+    zk::jute::Stat after;
+};
+enum class VersionCheck : std::uint8_t { Required, None };
+
+// These replace the value or the ACL of the znode that was read as `read`. They fail with BadVersion if it
+// has been modified or recreated since (writes/overwrite.h). The caller adds the change to the history. Call
+// them on the GUI thread.
+WriteHandle saveValue(Session& session, Image read, zk::Buffer bytes, VersionCheck check, QObject* receiver,
+                      Session::Done<SavedValue> done);
+WriteHandle saveAcl(Session& session, const std::string& path, const zk::client::AclAndStat& read,
+                    std::vector<zk::jute::Acl> acl, QObject* receiver, Session::Done<zk::jute::Stat> done);
 
 // Creates a znode and its missing parents (client/create.h). They are one change in the undo history, even
 // if a later one fails or the receiver has been destroyed. Call this on the GUI thread.

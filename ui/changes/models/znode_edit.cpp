@@ -241,11 +241,7 @@ void ZnodeEdit::replace(zk::Buffer bytes) {
 
 void ZnodeEdit::discard() {
     if (writing_ && writing_->handle.withdraw()) writing_.reset();
-    if (writing_)
-        Q_EMIT refused(
-            tr("The edit of %1 was discarded, but it had already been sent, so the server may still "
-               "save it. If it does, you can undo the change.")
-                .arg(fromUtf8(path_)));
+    if (writing_) Q_EMIT refused(alreadySentText(path_));
 
     resetEdit();
     if (document_->raw() == base_.bytes)
@@ -364,25 +360,15 @@ void ZnodeEdit::setValue(const Ready& ready, WriteKind kind) {
 
     beginWrite(ready, kind);
 
-    // Undo needs the ACL that protects the old value. No watch reports its changes, so it is read again.
-    writing_->acl = acl_;
-    session_.acl(path_, this, [writing = writing_](const zk::Result<zk::client::AclAndStat>& current) {
-        if (current) writing->acl = current->acl;
-    });
-
-    zk::jute::Stat expected = base_.stat;
-    if (kind == WriteKind::AnyVersion) {
-        expected.version = -1;
-        // Undo should restore the other client's latest value, and not the one that the user has seen.
-        session_.data(path_, false, this, [writing = writing_](const zk::Result<zk::client::Data>& latest) {
-            if (latest) writing->replaced.emplace(latest->bytes);
-        });
-    }
-    writing_->handle = setValueOf(session_, path_, ready->bytes, expected, this,
-                                  [this, writing = writing_](const zk::Result<zk::jute::Stat>& result) {
-                                      if (writing == writing_)
-                                          onWriteResponse(result); // Otherwise it has been withdrawn.
-                                  });
+    const auto receive = [this, writing = writing_](const zk::Result<SavedValue>& result) {
+        if (writing != writing_) return; // It has been withdrawn.
+        if (!result) return onWriteResponse(result.error());
+        writing->before = result->before;
+        onWriteResponse(result->after);
+    };
+    const VersionCheck check = kind == WriteKind::AnyVersion ? VersionCheck::None : VersionCheck::Required;
+    writing_->handle =
+        saveValue(session_, {path_, base_.bytes, acl_, base_.stat}, ready->bytes, check, this, receive);
 }
 
 void ZnodeEdit::recreate(const Ready& ready) {
@@ -450,15 +436,13 @@ void ZnodeEdit::onWriteResponse(const zk::Result<zk::jute::Stat>& result) {
 
     // Servers compare only versions, so they cannot reject a write to a znode that was recreated just now.
     const bool hitNewZnode = !recreates && result->czxid != base_.stat.czxid;
-    zk::Buffer before = std::exchange(base_.bytes, writing->ready->bytes);
-    if (writing->replaced) before = std::move(*writing->replaced);
-    base_.stat = *result;
+    base_ = {writing->ready->bytes, *result};
     server_ = ServerState::SameAsBase;
     if (replacesUnseen()) baseState_ = BaseState::Seen;
 
     SeenVersions::of(session_).record(SeenVersions::Part::Value, path_, *result);
     renewWatch();
-    if (!recreates) Journal::of(session_).wrote(path_, std::move(before), *result, writing->acl);
+    if (!recreates) Journal::of(session_).wrote(path_, writing->before.bytes, *result, writing->before.acl);
 
     if (hitNewZnode)
         Q_EMIT refused(tr("%1 was saved, but another client had just recreated it. That client's value was "

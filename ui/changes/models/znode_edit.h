@@ -197,10 +197,9 @@ class ZnodeEdit : public QObject {
         Ready ready;
         Document document; // The written value. Null until it has been decoded.
         WriteKind kind = WriteKind::IfUnchanged;
-        std::optional<zk::Buffer> replaced = {}; // For AnyVersion, the value just before the write.
-        bool needsReload = false;                // True if a change was reported during the write.
+        bool needsReload = false; // True if a change was reported during the write.
         WriteHandle handle = {};
-        std::vector<zk::jute::Acl> acl = {}; // The ACL just before the write.
+        zk::acts::Image before = {}; // The znode just before the write. It is set when the write has succeeded.
     };
     void receiveData(zk::client::Data read);
     void decodeBase(Job job = Job::ReplacesTyped);

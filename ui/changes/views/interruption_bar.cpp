@@ -51,6 +51,8 @@ void InterruptionBar::refresh() {
     // Delete and SetAcl save the previous state only if the user asks for it.
     const bool hasNoCopy =
         found.change == 0 && (kind == Operation::Kind::Delete || kind == Operation::Kind::SetAcl);
+    const bool isOneRequest = found.operation.isOneRequest();
+    const bool leavesChoice = !isOneRequest || found.changed + found.unknown > 0;
     const bool locked = session_->readOnly(), isChecked = found.unknown == 0;
 
     QString progress = tr("Znodes changed so far: %1.").arg(countText(found.changed));
@@ -58,15 +60,21 @@ void InterruptionBar::refresh() {
         progress = tr("Znodes known to have changed: %1. Znodes that may have changed, but cannot be read: "
                       "%2. To check them, authenticate as a user who can read them.")
                        .arg(countText(found.changed), countText(found.unknown));
+    else if (isOneRequest && found.changed > 0)
+        progress = tr("The server has applied it.");
+    else if (isOneRequest)
+        progress = tr("It was not applied, or has been overwritten since.");
     else if (hasNoCopy)
         progress = tr("The operation cannot be rolled back, because the previous state was not saved.");
 
     text_->setText(oneAfterTheOther(
         {interruptionText(found.operation, session_->describe(rootsText(found.operation.roots))), progress,
-         locked ? tr("Unlock the connection to finish or roll back.") : QString()}));
+         locked && leavesChoice ? tr("Unlock the connection to finish or roll back.") : QString()}));
     setAccessibleDescription(text_->text());
 
+    finish_->setVisible(!isOneRequest);
     finish_->setEnabled(!locked);
+    rollBack_->setVisible(leavesChoice);
     rollBack_->setEnabled(!locked && !hasNoCopy && (isChecked || found.change != 0));
     dismiss_->setText(isChecked ? tr("Leave as is") : tr("Discard recovery data"));
     dismiss_->setToolTip(isChecked

@@ -265,7 +265,8 @@ void CreateDialog::enableButtons() {
 }
 
 void CreateDialog::reject() {
-    write_.withdraw();
+    if (!write_.withdraw() && submitted_ && session_)
+        Q_EMIT session_->commandRefused(alreadySentText(path()));
     session_.clear(); // A response that arrives before the dialog is deleted must not start the write.
     QDialog::reject();
 }

@@ -5,6 +5,7 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
+#include "ui/changes/models/recording_client.h"
 #include "ui/changes/models/review_requests.h"
 #include "ui/changes/models/seen_versions.h"
 #include "ui/changes/models/znode_edits.h"
@@ -119,6 +120,8 @@ QWidget* AclPage::makeButtons() {
     connect(discard_, &QPushButton::clicked, this, [this] {
         table_->setFocus(); // The button is about to be disabled.
         write_.withdraw();
+        if (session_ && std::ranges::count(Journal::of(*session_).unconfirmedWrites(), path_) > 0)
+            Q_EMIT said(alreadySentText(path_));
         model_->setAcl(read_.acl);
     });
     connect(apply_, &QPushButton::clicked, this, &AclPage::apply);
@@ -324,9 +327,8 @@ void AclPage::apply() {
 void AclPage::write(const AclChange& change) {
     if (window()->focusWidget() == apply_) table_->setFocus();
     apply_->setEnabled(false);
-    write_ = setAclOf(
-        *change.session, change.path, change.after, change.before.stat, this,
-        [this, change](const auto& result) {
+    write_ = saveAcl(
+        *change.session, change.path, change.before, change.after, this, [this, change](const auto& result) {
             if (!change.session) return; // Its tab has been closed.
             if (!result) {
                 enable();

@@ -498,8 +498,8 @@ TEST_F(Access, ALockedConnectionChangesNone) {
     page().quotaPage().apply();
     // And below the window: the client library itself.
     int refused = 0;
-    setAclOf(*console->session(), "/app", readOnly, aclOf("/app").stat, console.get(),
-             [&](const auto& result) { refused += !result; });
+    saveAcl(*console->session(), "/app", {{}, aclOf("/app").stat}, readOnly, console.get(),
+            [&](const auto& result) { refused += !result; });
     writeQuota(*console->session(), "/app", {1, 1, 1, 1}, {}, console.get(),
                [&](const auto& result) { refused += !result; });
     createWithParents(*console->session(), {"/p/q", std::string(), zk::jute::openAcl()}, console.get(),
