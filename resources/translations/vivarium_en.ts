@@ -902,6 +902,13 @@
             <numerusform>The source has been restored, but %Ln znodes remain at %1. To review them, undo the rest in the Changes panel of that connection.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln znodes stay at %1, because parts of the source have been deleted since the move, and exist only there.</source>
+        <translation>
+            <numerusform>%Ln znode stays at %1, because a part of the source has been deleted since the move, and exists only there.</numerusform>
+            <numerusform>%Ln znodes stay at %1, because parts of the source have been deleted since the move, and exist only there.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewDialog</name>

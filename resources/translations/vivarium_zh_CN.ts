@@ -12537,6 +12537,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>The new value is empty, so all settings of the current one are lost.</source>
         <translation>新值为空，当前值中的所有配置都会丢失。</translation>
     </message>
+    <message>
+        <source>its source has been deleted since the move</source>
+        <translation>移动之后，它的源节点已被删除</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -13254,6 +13258,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>The lab “%1” is not saved, so its data will be lost.</source>
         <translation>实验集群“%1”不会被保存，其数据将丢失。</translation>
+    </message>
+    <message>
+        <source>A change to %1 has already been sent, so the server may still apply it.</source>
+        <translation>对 %1 的更改已经发出，服务器仍可能使其生效。</translation>
     </message>
 </context>
 <context>
@@ -15114,6 +15122,13 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
 </context>
 <context>
+    <name>ServerStyleText</name>
+    <message>
+        <source>Vote: %1</source>
+        <translation>投给 %1</translation>
+    </message>
+</context>
+<context>
     <name>ServerText</name>
     <message>
         <source>200 ms final wait</source>
@@ -15126,14 +15141,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>session timeout</source>
         <translation>会话超时</translation>
-    </message>
-    <message>
-        <source>polled server</source>
-        <translation>轮询的服务器</translation>
-    </message>
-    <message>
-        <source>observer</source>
-        <translation>观察者</translation>
     </message>
     <message>
         <source>Server %1, %2</source>
@@ -15150,10 +15157,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>A client has lost its connection to server %1.</source>
         <translation>有客户端与服务器 %1 断开了连接。</translation>
-    </message>
-    <message>
-        <source>Vote: %1</source>
-        <translation>投给 %1</translation>
     </message>
     <message>
         <source>ready</source>
@@ -15186,14 +15189,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>Server %1 reported nothing, so its state is unknown.</source>
         <translation>服务器 %1 没有报告任何事件，因此它的状态未知。</translation>
-    </message>
-    <message>
-        <source>Leads</source>
-        <translation>领导中</translation>
-    </message>
-    <message>
-        <source>Follows %1</source>
-        <translation>跟随 %1</translation>
     </message>
 </context>
 <context>
@@ -15280,10 +15275,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>还没有发送任何消息。</translation>
     </message>
     <message>
-        <source>This line shows server %1 over time. Its colour is the server&apos;s state, and it is dotted while the server is down.</source>
-        <translation>这条线表示服务器 %1 随时间的变化。颜色表示服务器的状态，点线表示服务器未运行。</translation>
-    </message>
-    <message>
         <source>%1 later</source>
         <translation>过了 %1</translation>
     </message>
@@ -15330,6 +15321,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>The timeline skips %1.</source>
         <translation>时间线跳过了 %1。</translation>
+    </message>
+    <message>
+        <source>This line shows server %1 over time. It is dotted while the server is down.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -18404,6 +18399,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <source>An older version of Vivarium saved the passwords for “%1” without recording which hosts they are for. Check the hosts before you connect.</source>
         <translation>“%1”的密码由旧版 Vivarium 保存，没有记录对应的主机。请在连接前核对主机。</translation>
     </message>
+    <message>
+        <source>%1 (copy)</source>
+        <translation>%1 的副本</translation>
+    </message>
 </context>
 <context>
     <name>viv::Console</name>
@@ -20375,6 +20374,14 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>Znodes known to have changed: %1. Znodes that may have changed, but cannot be read: %2. To check them, authenticate as a user who can read them.</source>
         <translation>已确认更改的节点：%1。可能已更改但无法读取的节点：%2。要检查它们，请以有读取权限的用户身份认证。</translation>
     </message>
+    <message>
+        <source>The server has applied it.</source>
+        <translation>该更改已在服务器上生效。</translation>
+    </message>
+    <message>
+        <source>It was not applied, or has been overwritten since.</source>
+        <translation>该更改没有生效，或者之后已被覆盖。</translation>
+    </message>
 </context>
 <context>
     <name>viv::Journal</name>
@@ -20665,6 +20672,14 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>The change cannot be undone now.</source>
         <translation>现在无法撤销此更改。</translation>
+    </message>
+    <message>
+        <source>The change to %1 had already been sent, so the server may still apply it. If it does, you can undo the change.</source>
+        <translation>对 %1 的更改已经发出，服务器仍可能使其生效。如果生效，您可以撤销这次更改。</translation>
+    </message>
+    <message>
+        <source>The connection was closed before the server had confirmed a change to %1.</source>
+        <translation>服务器尚未确认对 %1 的更改，连接就已关闭。</translation>
     </message>
 </context>
 <context>
@@ -25578,6 +25593,12 @@ You see a preview before anything is written.</source>
         <source>The history does not record the ACL that protected the previous value. Check who will be able to read it.</source>
         <translation>历史记录中没有保护原值的 ACL。请确认哪些用户将能读取它。</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln znodes stay at %1, because parts of the source have been deleted since the move, and exist only there.</source>
+        <translation>
+            <numerusform>%Ln 个节点将保留在 %1，因为部分源节点在移动之后已被删除，只有那里还有这些数据。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewDialog</name>
@@ -29287,10 +29308,6 @@ Click to see the tree just before.</source>
     <message>
         <source>%1 was saved, but another client had just recreated it. That client&apos;s value was overwritten, and undo cannot restore it.</source>
         <translation>%1 已保存，但其他客户端刚刚重新创建了该节点。对方的值已被覆盖，且无法通过撤销恢复。</translation>
-    </message>
-    <message>
-        <source>The edit of %1 was discarded, but it had already been sent, so the server may still save it. If it does, you can undo the change.</source>
-        <translation>已放弃对 %1 的编辑，但它已经发出，服务器仍可能保存它。如果保存了，您可以撤销该更改。</translation>
     </message>
 </context>
 <context>
