@@ -3,10 +3,12 @@
 #include "base/assert.h"
 #include "base/error_message.h"
 #include "ensemble/group.h"
+#include "jute/txn.h"
 #include "sim/session.h"
 #include "tree/path.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace zk::sim {
 
@@ -22,10 +24,12 @@ RewindableWorld::RewindableWorld(WorldOptions options, std::function<void(const 
 void RewindableWorld::begin() {
     world_ = std::make_unique<World>(options_);
     world_->onEvent([this](const trace::Event& event) { handleEvent(event); });
+    world_->onAppend([this](Sid, Zxid zxid, const std::string& bytes) { recordWrite(zxid, bytes); });
+    writes_.clear();
     clients_ = {};
     cuts_.clear();
     events_ = 0;
-    lastClient_ = 0;
+    temporaryClients_.clear();
 
     servers_.clear();
     for (const Sid sid : world_->servers()) {
@@ -84,8 +88,8 @@ void RewindableWorld::replayTo(Instant moment) {
     replaying_ = false;
 
     clients_.step(moment);
-    perform([this, last = lastClient_] { // The replayed connections no longer have clients.
-        for (ClientId client = 1; client <= last; ++client)
+    perform([this, orphans = temporaryClients_] { // The replayed connections no longer have clients.
+        for (const ClientId client : orphans)
             world_->closeClient(client);
     });
 }
@@ -177,14 +181,15 @@ std::optional<admin::NodeStatus> RewindableWorld::status(Sid sid) const {
     return node->status(admin::kUsualParts);
 }
 
-// Reads from the serving server with the highest zxid. Other servers may have uncommitted transactions.
-ensemble::Timeline::Znodes RewindableWorld::znodes() const {
-    const auto furthest = std::ranges::max_element(
-        servers_, {}, [](const ServerView& view) { return std::pair(view.serving, view.zxid); });
+// The default is the serving server with the highest zxid. Other servers may have uncommitted transactions.
+ensemble::Scriptable::Znodes RewindableWorld::znodes(std::optional<Sid> of) const {
+    const auto furthest = std::ranges::max_element(servers_, {}, [of](const ServerView& view) {
+        return std::tuple(view.sid == of, view.serving, view.zxid);
+    });
     if (!furthest->serving) return std::nullopt;
 
     const tree::DataTree& tree = world_->node(furthest->sid)->tree();
-    std::vector<ensemble::Timeline::Znode> all;
+    std::vector<ensemble::Scriptable::Znode> all;
     for (std::vector<std::string> open{"/"}; !open.empty();) {
         const std::string path = std::move(open.back());
         open.pop_back();
@@ -192,11 +197,33 @@ ensemble::Timeline::Znodes RewindableWorld::znodes() const {
 
         const tree::Znode& znode = *tree.find(path);
         if (path != "/")
-            all.push_back({path, std::string(znode.data().value_or("")), znode.stat().ephemeralOwner});
+            all.push_back({{path, std::string(znode.data().value_or("")), znode.stat().ephemeralOwner},
+                           znode.stat().version});
         for (const std::string_view name : znode.children())
             open.push_back(tree::join(path, name));
     }
     return all;
+}
+
+std::vector<ensemble::LoggedWrite> RewindableWorld::writesAfter(Zxid zxid) const {
+    std::vector<ensemble::LoggedWrite> all;
+    for (auto each = writes_.upper_bound(zxid); each != writes_.end(); ++each)
+        all.push_back(each->second);
+    return all;
+}
+
+void RewindableWorld::recordWrite(Zxid zxid, const std::string& bytes) {
+    if (writes_.contains(zxid)) return;
+    const auto txn = jute::decodeTxn(bytes);
+    if (!txn) return;
+
+    if (const auto* const created = std::get_if<jute::CreateTxn>(&txn->body))
+        writes_[zxid] = {zxid, created->path, created->data.value_or(""),
+                         created->ephemeral ? txn->header.clientId : 0};
+    else if (const auto* const changed = std::get_if<jute::SetDataTxn>(&txn->body))
+        writes_[zxid] = {zxid, changed->path, changed->data.value_or("")};
+    else if (const auto* const deleted = std::get_if<jute::DeleteTxn>(&txn->body))
+        writes_[zxid] = {zxid, deleted->path, std::nullopt};
 }
 
 // Updates the server views. A server that was running and no longer exists has failed on its own.
@@ -247,21 +274,33 @@ void RewindableWorld::reportState(Sid sid, ServerState state, Sentence why) {
 
 // --- Clients ---
 
+// The client processes incoming bytes after the event that delivered them.
+ClientEnd RewindableWorld::deferred(ClientEnd end) {
+    const auto shared = std::make_shared<ClientEnd>(std::move(end));
+    return {[this, shared](std::string_view bytes) {
+                if (!replaying_)
+                    clients_.at(now(), [shared, copy = std::string(bytes)] { shared->onBytes(copy); });
+            },
+            [this, shared] {
+                if (!replaying_) clients_.at(now(), [shared] { shared->onClosed(); });
+            }};
+}
+
 ClientId RewindableWorld::connectClient(Sid sid, ClientEnd end) {
     const auto connect = [this, sid](ClientEnd to) {
-        const ClientId client = world_->connectClient(sid, std::move(to));
-        lastClient_ = std::max(lastClient_, client);
-        return client;
+        return temporaryClients_.emplace_back(world_->connectClient(sid, std::move(to)));
     };
-
-    // The client processes incoming bytes after the event that delivered them.
-    const auto shared = std::make_shared<ClientEnd>(std::move(end));
-    const ClientId client =
-        connect({[this, shared](std::string_view bytes) {
-                     clients_.at(now(), [shared, copy = std::string(bytes)] { shared->onBytes(copy); });
-                 },
-                 [this, shared] { clients_.at(now(), [shared] { shared->onClosed(); }); }});
+    const ClientId client = connect(deferred(std::move(end)));
     operations_.push_back({events_, now(), [connect] { connect({}); }});
+    return client;
+}
+
+ClientId RewindableWorld::connectPermanently(Sid sid, ClientEnd end) {
+    const auto connect = [this, sid, to = deferred(std::move(end))] {
+        return world_->connectClient(sid, to);
+    };
+    const ClientId client = connect();
+    operations_.push_back({events_, now(), connect});
     return client;
 }
 

@@ -7,6 +7,7 @@
 
 #include "base/result.h"
 #include "ensemble/ensemble.h"
+#include "ensemble/scriptable.h"
 #include "sim/world.h"
 
 namespace zk::sim {
@@ -20,10 +21,11 @@ class RewindableWorld : public ClientSide {
     // Runs the next event if it is due at or before `limit`. Otherwise advances the clock to `limit` and
     // returns false.
     bool step(Instant limit);
-    // Rewinds to `moment` and discards everything after it. No client session may be open.
+    // Rewinds to `moment` and discards everything after it. No client session may be open, unless it uses
+    // connectPermanently().
     void returnTo(Instant moment);
-    // Returns a function that restores the history up to `moment`, even after a rewind has discarded it. No
-    // client session may be open when that function is called.
+    // Returns a function that restores the history up to `moment`, even after a rewind has discarded it.
+    // That function has the same precondition as returnTo().
     std::function<void()> saveHistory(Instant moment);
 
     // Performs an operation on a server. Fails if the server's state or data does not allow it.
@@ -35,7 +37,9 @@ class RewindableWorld : public ClientSide {
     const std::vector<ensemble::ServerView>& servers() const { return servers_; }
     // Returns nothing if the server is not running or is paused.
     std::optional<admin::NodeStatus> status(Sid sid) const;
-    ensemble::Timeline::Znodes znodes() const;
+    // See Scriptable::readTree() and Scriptable::readWrites().
+    ensemble::Scriptable::Znodes znodes(std::optional<Sid> of = {}) const;
+    std::vector<ensemble::LoggedWrite> writesAfter(Zxid zxid) const;
     // Returns true if anything other than the servers' zxids has changed since takeChanged().
     bool changed() const { return changed_; }
     bool takeChanged() { return std::exchange(changed_, false); }
@@ -46,6 +50,10 @@ class RewindableWorld : public ClientSide {
     void sendClient(ClientId client, std::string bytes) override;
     void closeClient(ClientId client) override;
 
+    // Works like connectClient(), but a rewind does not close the connection. `end` receives nothing while
+    // the history is replayed.
+    ClientId connectPermanently(Sid sid, ClientEnd end);
+
   private:
     struct Operation {
         std::uint64_t events; // The number of World events before this operation.
@@ -54,6 +62,8 @@ class RewindableWorld : public ClientSide {
     };
 
     void begin();
+    ClientEnd deferred(ClientEnd end);
+    void recordWrite(Zxid zxid, const std::string& bytes);
     void replayTo(Instant moment);
     void perform(std::function<void()> what);
     bool stepWorld(Instant limit);
@@ -73,7 +83,8 @@ class RewindableWorld : public ClientSide {
     std::vector<Operation> operations_;
     // Schedules client timers and deliveries separately, so that the World can be replayed without clients.
     Scheduler clients_;
-    ClientId lastClient_ = 0; // The highest ID of a client that has connected.
+    std::vector<ClientId> temporaryClients_; // A rewind closes these connections.
+    std::map<Zxid, ensemble::LoggedWrite> writes_;
     bool changed_ = false, replaying_ = false;
 };
 

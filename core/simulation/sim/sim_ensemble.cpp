@@ -3,6 +3,7 @@
 #include "base/error_message.h"
 #include "ensemble/forkable.h"
 #include "ensemble/group.h"
+#include "ensemble/scriptable.h"
 #include "sim/rewindable_world.h"
 #include "sim/sim_dialer.h"
 
@@ -15,7 +16,10 @@ namespace {
 
 using ensemble::Verb;
 
-class SimEnsemble : public ensemble::Group, public ensemble::Forkable, private ensemble::Timeline {
+class SimEnsemble : public ensemble::Group,
+                    public ensemble::Forkable,
+                    public ensemble::Scriptable,
+                    private ensemble::Timeline {
   public:
     explicit SimEnsemble(const WorldOptions& options)
         : Group("simulation", {}),
@@ -92,8 +96,7 @@ class SimEnsemble : public ensemble::Group, public ensemble::Forkable, private e
     void returnTo(Instant moment, std::function<void()> done) override {
         post([this, moment, done = std::move(done)] {
             if (moment < world_.now()) {
-                clients_.expireAll();
-                world_.returnTo(moment);
+                clients_.rewind([&] { world_.returnTo(moment); }, clients_.histories());
                 showCuts(world_.cuts());
             }
             publish();
@@ -102,18 +105,33 @@ class SimEnsemble : public ensemble::Group, public ensemble::Forkable, private e
     }
     Restore saveHistory(Instant moment) override {
         const auto restoreWorld = std::make_shared<std::function<void()>>();
-        post([this, moment, restoreWorld] { *restoreWorld = world_.saveHistory(moment); });
-        return [this, restoreWorld] {
-            post([this, restoreWorld] {
-                clients_.expireAll();
-                (*restoreWorld)();
+        const auto histories = std::make_shared<SimClients::Histories>();
+        post([this, moment, restoreWorld, histories] {
+            *restoreWorld = world_.saveHistory(moment);
+            *histories = clients_.histories();
+        });
+        return [this, restoreWorld, histories] {
+            post([this, restoreWorld, histories] {
+                clients_.rewind(*restoreWorld, *histories);
                 showCuts(world_.cuts());
                 publish();
             });
         };
     }
-    void znodes(std::function<void(Znodes)> done) override {
-        post([this, done = std::move(done)] { done(world_.znodes()); });
+    void znodes(std::function<void(Timeline::Znodes)> done) override {
+        readTree({}, [done = std::move(done)](const Scriptable::Znodes& all) {
+            done(all ? Timeline::Znodes(std::in_place, all->begin(), all->end()) : std::nullopt);
+        });
+    }
+    void readTree(std::optional<Sid> server, std::function<void(Scriptable::Znodes)> done) override {
+        post([this, server, done = std::move(done)] { done(world_.znodes(server)); });
+    }
+    void readWrites(Zxid after, std::function<void(std::vector<ensemble::LoggedWrite>)> done) override {
+        post([this, after, done = std::move(done)] { done(world_.writesAfter(after)); });
+    }
+    std::shared_ptr<Connection> dialScripted(client::Options options,
+                                             std::function<void(const client::Status&)> onStatus) override {
+        return dialScriptedClient(worker_, clients_, std::move(options), std::move(onStatus));
     }
 
     // --- The ensemble's thread ---
