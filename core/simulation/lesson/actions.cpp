@@ -49,7 +49,7 @@ Result<Action::What> byClient(const Placeholders& given, const std::string& line
                      Core::tr("The command “%1” is available only in the interactive shell, not in a lesson.",
                               command->spec->name)};
 
-    return Action::What(Action::ByClient{given.client, given.at, line, std::move(*command)});
+    return Action::What(Action::ByClient{given.client, given.at, line, std::move(*command), given.movable});
 }
 
 Result<Action::What> byNamedClient(const Placeholders& given, const ServerCounts&) {
@@ -91,12 +91,22 @@ constexpr std::array kActions{
                "quit` closes its session."},
               byNamedClient},
     ActionRow{{"CLIENT@SERVER: LINE", "B@2: get -w /config",
-               "Runs a shell command as a client that connects only to this server."},
+               "Runs a shell command as a client that connects only to this server. With `B@2+`, the client "
+               "starts there, and may move to another server."},
               byNamedClient},
     ActionRow{{"create LINE", "create /app hello",
                "Runs the shell's `create` command with these arguments, as an unnamed client."},
               [](const Placeholders& given, const ServerCounts&) {
                   return byClient(given, "create " + given.line);
+              }},
+    ActionRow{{"pause CLIENT", "pause A",
+               "Freezes a client, which then sends no heartbeats. This does not work with `--live`."},
+              [](const Placeholders& given, const ServerCounts&) -> Result<Action::What> {
+                  return Action::What(Action::OnClient{given.client, true});
+              }},
+    ActionRow{{"resume CLIENT", "resume A", "Lets a paused client continue."},
+              [](const Placeholders& given, const ServerCounts&) -> Result<Action::What> {
+                  return Action::What(Action::OnClient{given.client, false});
               }},
 };
 

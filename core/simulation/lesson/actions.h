@@ -29,8 +29,14 @@ struct Action {
         std::optional<Sid> at; // If set, the client connects to this server only.
         std::string line;      // The shell command as written.
         shell::Command command;
+        bool movable = false; // The client only starts at `at`, and may reconnect to any server.
     };
-    using What = std::variant<OnServers, OnLinks, ByClient>;
+    // Pauses or resumes the process of a client.
+    struct OnClient {
+        std::string client;
+        bool pauses = true;
+    };
+    using What = std::variant<OnServers, OnLinks, ByClient, OnClient>;
     std::string line; // The whole line as written.
     What what;
 };

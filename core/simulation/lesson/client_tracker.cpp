@@ -81,14 +81,16 @@ std::size_t ClientTracker::command(const std::string& client, const std::string&
     return ++commands_[client];
 }
 
-void ClientTracker::respond(Connection id, std::size_t number, std::string text,
+void ClientTracker::respond(Connection id, std::size_t number, const shell::Outcome& outcome,
                             const std::optional<SceneWatch>& added, Instant now) {
     Open* const open = find(id);
     if (open == nullptr) return;
+    std::string text = outcome.out + outcome.err;
     while (text.ends_with('\n'))
         text.pop_back();
     if (number == commands_[open->client])
-        changes_.push_back({now, open->client, ClientChange::Response{std::move(text)}});
+        changes_.push_back(
+            {now, open->client, ClientChange::Response{std::move(text), outcome.status != shell::kStatusOk}});
     if (!added || std::ranges::find(open->watches, *added, &ActiveWatch::watch) != open->watches.end())
         return;
     open->watches.push_back({*added, now});
@@ -126,7 +128,7 @@ void ClientTracker::notify(Connection id, const SceneWatch& watch, const client:
     changes_.push_back({sent, open->client, open->latest});
 }
 
-void ClientTracker::quit(const std::string& client, const std::string& line, Instant now) {
+ClientChange::Session ClientTracker::quit(const std::string& client, const std::string& line, Instant now) {
     command(client, line, now);
     changes_.push_back({now, client, ClientChange::Response{}});
     ClientChange::Session session;
@@ -137,8 +139,17 @@ void ClientTracker::quit(const std::string& client, const std::string& line, Ins
         removeWatches(found->second, now);
         open_.erase(found);
     }
+    return session;
+}
+
+void ClientTracker::closed(const std::string& client, ClientChange::Session session, Instant asked) {
     session.state = SceneClient::State::Closed;
-    changes_.push_back({now, client, session});
+    // The commit that deleted the client's ephemeral znodes is the latest one.
+    changes_.push_back({std::max(newestCommit_, asked), client, session});
+}
+
+void ClientTracker::setPaused(const std::string& client, bool paused, Instant now) {
+    changes_.push_back({now, client, ClientChange::Pause{paused}});
 }
 
 void ClientTracker::receiveEvent(const trace::Event& event) {
@@ -150,12 +161,12 @@ void ClientTracker::receiveEvent(const trace::Event& event) {
     newestCommit_ = event.at;
 }
 
-std::pair<Znodes, Instant> ClientTracker::sample(const std::vector<ensemble::Timeline::Znode>& znodes,
+std::pair<Znodes, Instant> ClientTracker::sample(const std::vector<ensemble::Scriptable::Znode>& znodes,
                                                  Instant now) {
     Znodes all;
-    for (const auto& [path, value, owner] : znodes) {
-        const auto name = owners_.find(owner);
-        all.push_back({path, value, true, owner != 0, name == owners_.end() ? "" : name->second, {}});
+    for (const ensemble::Scriptable::Znode& znode : znodes) {
+        const std::string owner = owners_.contains(znode.owner) ? owners_.at(znode.owner) : "";
+        all.push_back({znode.path, znode.value, true, znode.owner != 0, owner, {}, znode.version});
     }
     std::ranges::sort(all, tree::inTreeOrder, &Znode::path);
     for (const auto& [id, open] : open_)

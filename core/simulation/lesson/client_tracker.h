@@ -2,6 +2,7 @@
 // watches each znode. It is not thread-safe. Every `now` must be no earlier than the previous one.
 #pragma once
 
+#include "ensemble/scriptable.h"
 #include "lesson/clients.h"
 #include "shell/run.h"
 
@@ -27,16 +28,20 @@ class ClientTracker {
     void setStatus(Connection id, const client::Status& status, Sid server, Instant now);
     // Records a command, and returns its number for respond().
     std::size_t command(const std::string& client, const std::string& line, Instant now);
-    void respond(Connection id, std::size_t number, std::string text, const std::optional<SceneWatch>& added,
-                 Instant now);
+    void respond(Connection id, std::size_t number, const shell::Outcome& outcome,
+                 const std::optional<SceneWatch>& added, Instant now);
     // Records an event that the client received for one of its watches.
     void notify(Connection id, const SceneWatch& watch, const client::WatchEvent& event, Instant now);
-    void quit(const std::string& client, const std::string& line, Instant now);
+    // Records the command that closes a session. The session ends with closed(), because its ephemeral znodes
+    // exist until the servers have committed that.
+    ClientChange::Session quit(const std::string& client, const std::string& line, Instant now);
+    void closed(const std::string& client, ClientChange::Session session, Instant asked);
+    void setPaused(const std::string& client, bool paused, Instant now);
     // Takes the times of commits from the servers' events.
     void receiveEvent(const trace::Event& event);
 
     // Returns the znodes with their owners and watchers, and the time at which they reached this state.
-    std::pair<Znodes, Instant> sample(const std::vector<ensemble::Timeline::Znode>& znodes, Instant now);
+    std::pair<Znodes, Instant> sample(const std::vector<ensemble::Scriptable::Znode>& znodes, Instant now);
     // Returns the changes since the previous call.
     std::vector<ClientChange> takeChanges() { return std::exchange(changes_, {}); }
 

@@ -4,6 +4,7 @@
 #include "tree/path.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 
 namespace zk::lesson {
@@ -44,6 +45,9 @@ class SceneReplay {
             state.response = nullptr;
         } else if (const auto* const response = std::get_if<ClientChange::Response>(&change.what)) {
             state.response = &response->text;
+            state.failed = response->failed;
+        } else if (const auto* const pause = std::get_if<ClientChange::Pause>(&change.what)) {
+            state.paused = pause->paused;
         } else if (const auto* const changed = std::get_if<ClientChange::Watch>(&change.what)) {
             if (changed->added)
                 state.watches.push_back(&changed->watch);
@@ -77,6 +81,8 @@ class SceneReplay {
             if (state.command != nullptr) client.command = *state.command;
             if (state.response != nullptr) client.response = *state.response;
             client.pending = state.command != nullptr && state.response == nullptr;
+            client.failed = state.response != nullptr && state.failed;
+            client.paused = state.paused;
 
             for (const SceneWatch* const watch : state.watches) {
                 made.watches.push_back(*watch);
@@ -94,6 +100,7 @@ class SceneReplay {
         ClientChange::Session session;
         const Text* label = nullptr;
         const std::string *command = nullptr, *response = nullptr;
+        bool failed = false, paused = false;
         std::vector<const SceneWatch*> watches;
     };
     using ZnodesByPath = std::map<std::string_view, const Znode*>;
@@ -101,7 +108,8 @@ class SceneReplay {
     static Znodes copyOf(const ZnodesByPath& byPath) {
         Znodes all;
         for (const auto& [path, znode] : byPath)
-            all.push_back({znode->path, znode->value, true, znode->ephemeral, znode->owner, {}});
+            all.push_back(
+                {znode->path, znode->value, true, znode->ephemeral, znode->owner, {}, znode->version});
         std::ranges::sort(all, tree::inTreeOrder, &Znode::path);
         return all;
     }
@@ -114,6 +122,26 @@ class SceneReplay {
     ZnodesByPath znodes_, deleted_;
     std::vector<const Notification*> notifications_;
 };
+
+// Removes what a client loses with its session. The watches on its ephemeral znodes fire, and so end too.
+void expireSession(ClientScene& scene, SceneClient& client) {
+    client.state = SceneClient::State::Expired;
+    client.label = {};
+    client.holdsLock = false;
+
+    const auto isOwned = [&](const Znode& znode) { return znode.ephemeral && znode.owner == client.name; };
+    std::ranges::copy_if(scene.znodes, std::back_inserter(scene.deleted), isOwned);
+    std::erase_if(scene.znodes, isOwned);
+    std::erase_if(scene.watches, [&](const SceneWatch& watch) {
+        const bool isOneTime = watch.kind < SceneWatch::Kind::Persistent;
+        const auto fires = [&](const Znode& znode) {
+            const bool isOfParent =
+                watch.kind == SceneWatch::Kind::Children && watch.path == tree::parentOf(znode.path);
+            return isOwned(znode) && (watch.path == znode.path || isOfParent);
+        };
+        return watch.client == client.name || (isOneTime && std::ranges::any_of(scene.deleted, fires));
+    });
+}
 
 } // namespace
 
@@ -132,6 +160,26 @@ ClientScene clientsAt(const Lesson& lesson, std::span<const StepResult> played, 
         if (ended) replay.endStep(lesson.steps[each]);
     }
     return replay.scene();
+}
+
+ClientScene withSessionsOf(ClientScene clients, const ensemble::ElectionScene& servers) {
+    using State = SceneClient::State;
+    clients.notifications.clear();
+    for (SceneClient& client : clients.clients) {
+        client.command.clear();
+        client.response.clear();
+        client.pending = false;
+        if (client.state != State::Connected && client.state != State::Disconnected) continue;
+
+        const auto session = servers.sessions.find(client.session);
+        if (session == servers.sessions.end()) {
+            expireSession(clients, client);
+            continue;
+        }
+        client.server = session->second.server;
+        client.state = session->second.left.from == kNever ? State::Connected : State::Disconnected;
+    }
+    return clients;
 }
 
 } // namespace zk::lesson

@@ -2,6 +2,7 @@
 // notifications that they receive, and the znodes. All types here are plain values.
 #pragma once
 
+#include "ensemble/election_scene.h"
 #include "lesson/lesson.h"
 #include "lesson/znodes.h"
 
@@ -26,6 +27,8 @@ struct SceneClient {
     // response may have several lines. A command from an earlier step remains if it had no response then.
     std::string command, response;
     bool pending = false; // `command` has no response yet. Some responses have no text.
+    bool failed = false;  // The response is an error.
+    bool paused = false;
     bool operator==(const SceneClient&) const = default;
 };
 
@@ -64,12 +67,16 @@ struct ClientChange {
     };
     struct Response { // The response to the client's latest command.
         std::string text;
+        bool failed = false;
+    };
+    struct Pause {
+        bool paused = true;
     };
     struct Watch {
         SceneWatch watch;
         bool added = true; // This is false if the watch was removed.
     };
-    using What = std::variant<Session, Command, Response, Watch, Notification>;
+    using What = std::variant<Session, Command, Response, Pause, Watch, Notification>;
 
     Instant at{};
     std::string client;
@@ -81,5 +88,8 @@ struct ClientChange {
 // as its start or its end. The time taken is proportional to the number of changes up to that moment.
 ClientScene clientsAt(const Lesson& lesson, std::span<const StepResult> played, std::size_t step,
                       Instant moment);
+// Returns the scene with the sessions as the servers know them. After the user has taken over, the clients
+// run no further commands, but they can still move to another server or lose their sessions.
+ClientScene withSessionsOf(ClientScene clients, const ensemble::ElectionScene& servers);
 
 } // namespace zk::lesson

@@ -18,9 +18,9 @@ constexpr std::array kSections{Section::Lesson, Section::Step, Section::Question
 std::span<const std::string_view> keysOf(Section section) {
     static constexpr std::string_view kLesson[] = {"title", "about",    "group", "servers", "observers",
                                                    "seed",  "election", "steps", "end"};
-    static constexpr std::string_view kStep[] = {"title",  "text",    "do",      "until",
-                                                 "within", "slower",  "show",    "messages",
-                                                 "labels", "holders", "question"};
+    static constexpr std::string_view kStep[] = {"title",    "text",   "do",      "until",
+                                                 "within",   "slower", "show",    "draw",
+                                                 "messages", "labels", "holders", "question"};
     static constexpr std::string_view kQuestion[] = {"ask", "answers", "right", "why"};
     static constexpr std::string_view kText[] = {"en", "zh"};
 

@@ -7,6 +7,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -30,7 +31,18 @@ struct Question {
 };
 
 // A view selects what the classroom shows during a step. The first three also show the servers.
-enum class View { Votes, Logs, Timeline, Clients };
+// Overview shows the clients and the servers together, with each server's values.
+enum class View { Votes, Logs, Timeline, Clients, Overview };
+inline constexpr std::size_t kMaxOverviewServers = 3;
+
+// The optional parts of a slide, which a lesson can introduce one at a time. Versions belongs to
+// View::Clients, and the others belong to View::Overview.
+enum class Part { Clients, Values, States, Zxids, Epochs, Heartbeats, Versions };
+struct Drawing {
+    std::set<Part> parts{Part::Clients, Part::Values, Part::States};
+    std::set<Sid> servers{}; // If this is not empty, the overview has only these servers.
+    bool has(Part part) const { return parts.contains(part); }
+};
 
 struct Step {
     Text title, text;
@@ -40,6 +52,7 @@ struct Step {
     int slower = 100; // The factor by which playback is slowed down.
     std::optional<Question> question;
     View view = View::Votes; // The key `show`. If the file omits it, read() chooses a view from the actions.
+    Drawing drawing;         // The key `draw`. If the file omits it, the step has that of the previous step.
     // The messages that remain as labelled arrows on the step's last frame, such as "TRUNC" or "VOTE".
     std::vector<std::string> messages;
     // A short status for a client, such as "holds the lock". It appears when the step ends, and remains until
@@ -48,8 +61,12 @@ struct Step {
     // If this is set, exactly these clients are marked with a padlock from the end of the step onwards.
     std::optional<std::vector<std::string>> holders;
     // If true, a simulation stops within 0.1 ms of the event that meets `until`, before any message that this
-    // event sent can arrive. read() sets it if followsProtocol() is true for this step or the next one.
+    // event sent can arrive. read() sets it if followsProtocol() is true for this step or the next one,
+    // or if the step shows the overview.
     bool precise = false;
+
+    // Returns true if the title is the whole caption, which is then one large sentence.
+    bool isSentence() const { return view == View::Overview && text.empty(); }
 };
 
 struct Lesson {

@@ -122,7 +122,9 @@ class LineMatcher {
             if (given.verb = command.verb; !word.empty() && command.keyword == word) return true;
         return false;
     }
-    bool takeClient(std::string_view word) { // Accepts "A" and "A@2".
+    bool takeClient(std::string_view word) { // Accepts "A", "A@2" and "A@2+".
+        given.movable = word.find('@') != std::string_view::npos && word.ends_with('+');
+        if (given.movable) word.remove_suffix(1);
         const std::size_t at = std::min(word.find('@'), word.size());
         given.client = word.substr(0, at);
         if (at < word.size()) {

@@ -27,6 +27,7 @@ struct Placeholders {
     bool all = false;                      // SERVERS was written as "all".
     std::string client;
     std::optional<Sid> at; // The server in CLIENT@SERVER.
+    bool movable = false;  // That server was followed by "+".
     ensemble::Verb verb = ensemble::Verb::Start;
     trace::ServerState state = trace::ServerState::Looking;
     std::int64_t number = 0;

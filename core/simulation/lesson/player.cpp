@@ -1,6 +1,7 @@
 #include "lesson/player.h"
 
 #include "base/error_message.h"
+#include "client/hosts.h"
 #include "ensemble/group.h"
 #include "lesson/player_monitor.h"
 #include "shell/print.h"
@@ -25,6 +26,8 @@ namespace {
 constexpr Duration kTimeSlice = 1ms;
 // The step length for Step::precise. It must not exceed the shortest delay of the simulated network.
 constexpr Duration kPreciseTimeSlice = 100us;
+// A step in which the overview moves a message takes at least this long, so that it can be played.
+constexpr Duration kShortestMovement = 20us;
 // If a client has no response after this time, the step continues and the request stays pending.
 constexpr Duration kResponseTimeout = 2s;
 
@@ -60,11 +63,11 @@ bool endsAtAnEvent(const std::vector<Condition>& until) {
 struct Player::Client {
     std::shared_ptr<ensemble::Dialer::Connection> connection;
     ClientTracker::Connection id = 0;
-    std::weak_ptr<const void> alive; // Expires when the dialer destroys the client.
+    ensemble::Scriptable::Connection* scripted = nullptr; // This is `connection`, if it is simulated.
 };
 
 Player::Player(const ServerCounts& seats, std::uint64_t seed, ensemble::Stage::Opened on)
-    : seed_(seed), on_(std::move(on)),
+    : seed_(seed), on_(std::move(on)), simulation_(dynamic_cast<ensemble::Scriptable*>(on_.ensemble.get())),
       monitor_(std::make_shared<StepMonitor>(seats, on_.ensemble->timeline())),
       events_(on_.ensemble->subscribe(*monitor_)),
       transactions_(on_.ensemble->listenToTransactions(*monitor_)) {}
@@ -87,10 +90,10 @@ void Player::advance() {
 void Player::advanceUntil(Instant end, Duration slice) {
     Timeline* const timeline = on_.ensemble->timeline();
     if (timeline == nullptr) return monitor_->waitBriefly();
-    const auto tree = waitFor<Timeline::Znodes>([&](const auto& done) {
+    const auto tree = waitFor<ensemble::Scriptable::Znodes>([&](const auto& done) {
         runInSlices(
             *timeline, end, slice, [watch = monitor_] { return watch->cancelled || watch->isMet(); },
-            [timeline, done] { timeline->znodes(done); });
+            [simulation = simulation_, done] { simulation->readTree({}, done); });
     });
     if (!tree) return;
     auto [seen, at] = monitor_->track([&](ClientTracker& tracker) { return tracker.sample(*tree, now()); });
@@ -127,17 +130,27 @@ Result<void> Player::perform(const Action::OnLinks& action, StepResult& played) 
     return {};
 }
 
+client::Options Player::optionsFor(const Action::ByClient& action) const {
+    client::Options options;
+    client::Address first;
+    for (const ensemble::ServerView& server : on_.ensemble->view().servers) {
+        if (server.sid == action.at) first = {server.host, server.clientPort};
+        if (!action.at || action.movable || server.sid == *action.at)
+            options.connect.servers.push_back({server.host, server.clientPort});
+    }
+
+    // A client shuffles its servers, so its seed decides where it starts.
+    options.seed = seed_ + clients_.size();
+    while (action.movable && client::Hosts(options.connect.servers, {}, options.seed).pass() != first)
+        ++options.seed;
+    return options;
+}
+
 Player::Client& Player::connect(const Action::ByClient& action) {
     auto& known = clients_[action.client];
     if (known != nullptr) return *known;
 
     const std::vector<ensemble::ServerView> servers = on_.ensemble->view().servers;
-    client::Options options;
-    for (const ensemble::ServerView& server : servers)
-        if (!action.at || server.sid == *action.at)
-            options.connect.servers.push_back({server.host, server.clientPort});
-    options.seed = seed_ + clients_.size();
-
     struct Last { // The last status that the client reported.
         client::SessionState state = client::SessionState::Connecting;
         bool met = false; // True after the first change of state.
@@ -159,21 +172,25 @@ Player::Client& Player::connect(const Action::ByClient& action) {
             watch->addLine(name, std::string(shell::zkCliName(status.state)), false);
     };
 
-    known = std::make_shared<Client>(Client{on_.dialer->dial(std::move(options), onStatus), id, last});
+    if (simulation_ == nullptr) {
+        known = std::make_shared<Client>(Client{on_.dialer->dial(optionsFor(action), onStatus), id});
+    } else {
+        const auto scripted = simulation_->dialScripted(optionsFor(action), onStatus);
+        known = std::make_shared<Client>(Client{scripted, id, scripted.get()});
+    }
     return *known;
 }
 
-// A simulated connection advances time until the requests made inside use() have their responses. To send a
-// request without that, this makes it between two calls of use(). All three run on the simulation's thread.
-void Player::submit(Client& sender, std::function<void(client::Client&)> request) {
-    Timeline* const timeline = on_.ensemble->timeline();
-    if (awaitsResponse_ || timeline == nullptr) return sender.connection->use(std::move(request));
-    const auto target = std::make_shared<client::Client*>(nullptr);
-    sender.connection->use([target](client::Client& client) { *target = &client; });
-    timeline->runTo(Instant(), [target, alive = sender.alive, request = std::move(request)] {
-        if (*target != nullptr && !alive.expired()) request(**target);
-    });
-    sender.connection->use([](client::Client&) {}); // Sends the request.
+Result<void> Player::perform(const Action::OnClient& action, StepResult&) {
+    const auto found = clients_.find(action.client);
+    if (found == clients_.end()) return makeError(Core::tr("Client %1 has already quit.", action.client));
+    if (simulation_ == nullptr)
+        return makeError(Core::tr("Only a simulated client can be paused. Run the lesson without --live."));
+
+    monitor_->track([&](ClientTracker& tracker) { tracker.setPaused(action.client, action.pauses, now()); });
+    found->second->scripted->setPaused(action.pauses);
+    advanceUntil(now(), kTimeSlice); // Waits until the simulation has done that.
+    return {};
 }
 
 // If there is no quorum, the response may arrive after the next action has started.
@@ -181,18 +198,21 @@ Result<void> Player::perform(const Action::ByClient& action, StepResult&) {
     const Instant asked = now(); // Read first, because a simulated client advances time on its own thread.
     monitor_->addLine(action.client, action.line, true);
     if (action.command.spec->verb == shell::Verb::Quit) {
-        monitor_->track([&](ClientTracker& tracker) { tracker.quit(action.client, action.line, asked); });
+        const auto session = monitor_->track(
+            [&](ClientTracker& tracker) { return tracker.quit(action.client, action.line, asked); });
         clients_.erase(action.client);
         advanceUntil(asked + kTimeSlice, kTimeSlice);
+        monitor_->track([&](ClientTracker& tracker) { tracker.closed(action.client, session, asked); });
         return {};
     }
 
     const auto number = monitor_->track(
         [&](ClientTracker& tracker) { return tracker.command(action.client, action.line, asked); });
     const auto answered = std::make_shared<std::atomic<bool>>(false);
-    Client& sender = connect(action);
+    const Client& sender = connect(action);
 
-    submit(sender, [watch = monitor_, action, id = sender.id, number, answered](client::Client& client) {
+    const auto request = [watch = monitor_, action, id = sender.id, number,
+                          answered](client::Client& client) {
         const auto added = std::make_shared<std::optional<SceneWatch>>(); // Known once there is a response.
         const auto watched = [watch, name = action.client, id, added](const client::WatchEvent& event) {
             if (*added)
@@ -203,13 +223,16 @@ Result<void> Player::perform(const Action::ByClient& action, StepResult&) {
 
         shell::Runner{client, false, watched}.run(action.command, [=](const shell::Outcome& outcome) {
             *added = watchSetBy(action, outcome);
-            watch->track([&](ClientTracker& tracker) {
-                tracker.respond(id, number, outcome.out + outcome.err, *added, watch->now());
-            });
+            watch->track(
+                [&](ClientTracker& tracker) { tracker.respond(id, number, outcome, *added, watch->now()); });
             watch->addLine(action.client, outcome.out + outcome.err, false);
             *answered = true;
         });
-    });
+    };
+    if (awaitsResponse_ || sender.scripted == nullptr)
+        sender.connection->use(request);
+    else
+        sender.scripted->send(request);
 
     advanceUntil(awaitsResponse_ ? asked + kTimeSlice : asked, kTimeSlice);
     while (awaitsResponse_ && !*answered && now() - asked < kResponseTimeout && !monitor_->cancelled)
@@ -235,8 +258,8 @@ StepResult Player::play(const Step& step) {
     // Advances time first, so that this step's actions do not share an instant with the end of the previous
     // step.
     const bool wasPrecise = std::exchange(precise_, step.precise);
-    if (std::exchange(hasPlayed_, true))
-        advanceUntil(now() + (wasPrecise || precise_ ? Duration(1us) : kTimeSlice), kTimeSlice);
+    const bool isFirst = !std::exchange(hasPlayed_, true);
+    if (!isFirst) advanceUntil(now() + (wasPrecise || precise_ ? Duration(1us) : kTimeSlice), kTimeSlice);
 
     StepResult played;
     played.from = now();
@@ -263,6 +286,8 @@ StepResult Player::play(const Step& step) {
     }
 
     if (!played.problem) played.problem = errorMessage(await(step));
+    if (step.view == View::Overview && !step.messages.empty() && now() < played.from + kShortestMovement)
+        advanceUntil(played.from + kShortestMovement, kTimeSlice);
     played.until = now();
     // Real servers run ahead of the event that ended the step, and what they sent since counts for the next.
     const bool runsAhead = on_.ensemble->timeline() == nullptr && endsAtAnEvent(step.until);
@@ -271,6 +296,12 @@ StepResult Player::play(const Step& step) {
     played.transcript = monitor_->stepTranscript();
     played.znodeChanges = std::exchange(znodeChanges_, {});
     played.clientChanges = monitor_->track([](ClientTracker& tracker) { return tracker.takeChanges(); });
+    played.isSetUp =
+        isFirst && std::ranges::any_of(on_.ensemble->view().servers, &ensemble::ServerView::serving);
+    if (simulation_ != nullptr)
+        played.writes = waitFor<std::vector<ensemble::LoggedWrite>>(
+            [this](const auto& done) { simulation_->readWrites(lastWrite_, done); });
+    if (!played.writes.empty()) lastWrite_ = played.writes.back().zxid;
     return played;
 }
 

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "base/result.h"
+#include "ensemble/scriptable.h"
 #include "lesson/clients.h"
 #include "lesson/lesson.h"
 #include "lesson/znodes.h"
@@ -26,6 +27,8 @@ struct StepResult {
     // The changes since the previous step ended, in order. Only a simulated ensemble reports them.
     std::vector<ZnodeChange> znodeChanges;
     std::vector<ClientChange> clientChanges; // These cover the same period. See clientsAt().
+    std::vector<ensemble::LoggedWrite> writes; // These were logged in that period, on a simulated ensemble.
+    bool isSetUp = false; // This is the first step, and it has brought the ensemble into service.
     struct Link {
         Instant at{};
         ensemble::Link link;
@@ -59,18 +62,21 @@ class Player {
     Result<void> perform(const Action::OnServers& action, StepResult& played);
     Result<void> perform(const Action::OnLinks& action, StepResult& played);
     Result<void> perform(const Action::ByClient& action, StepResult& played);
+    Result<void> perform(const Action::OnClient& action, StepResult& played);
+    client::Options optionsFor(const Action::ByClient& action) const;
     Client& connect(const Action::ByClient& action);
-    void submit(Client& sender, std::function<void(client::Client&)> request);
     void awaitStartedServers();
     Result<void> await(const Step& step);
 
     const std::uint64_t seed_;
     const ensemble::Stage::Opened on_;
+    ensemble::Scriptable* const simulation_; // This is null for real servers.
     const std::shared_ptr<StepMonitor> monitor_;
     ensemble::Subscription events_, transactions_;
     std::map<std::string, std::shared_ptr<Client>> clients_;
     Znodes znodes_;                         // This is the latest sample.
     std::vector<ZnodeChange> znodeChanges_; // play() has not returned these changes yet.
+    Zxid lastWrite_;                        // play() has returned the writes up to this one.
     bool hasPlayed_ = false;                // At least one step has run.
     bool precise_ = false;                  // This is Step::precise of the latest step.
     bool awaitsResponse_ = true;            // The current client action waits for its response.

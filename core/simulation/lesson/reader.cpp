@@ -1,6 +1,7 @@
 #include "lesson/reader.h"
 
 #include "base/characters.h"
+#include "base/join.h"
 #include "base/parse.h"
 #include "base/text_file.h"
 #include "lesson/fields.h"
@@ -25,7 +26,10 @@ constexpr std::size_t kMostFaults = 100; // Explaining an error takes time, so r
 // The widths that fit below the diagram at 1280x720. A Chinese character has the width 2.
 constexpr std::size_t kCaptionWidth = 250, kAskWidth = 96, kWhyWidth = 180, kAnswersWidth = 110;
 constexpr std::string_view kElections[] = {"fast", "older"};
-constexpr std::string_view kViewNames[] = {"votes", "logs", "timeline", "clients"}; // In the order of View.
+// These names are in the order of View and of Part.
+constexpr std::string_view kViewNames[] = {"votes", "logs", "timeline", "clients", "overview"};
+constexpr std::string_view kPartNames[] = {"clients", "values",     "states",  "zxids",
+                                           "epochs",  "heartbeats", "versions"};
 
 // Returns true if the item of a list in brackets cannot be a line of its own, so that a comma probably cut it
 // from its neighbour: "2 and 3", or a few ordinary words.
@@ -115,6 +119,8 @@ class LessonReader : private FieldReader {
         lines<Action>(node, parseAction, [&](Action action, YamlNode where) {
             if (const auto* const one = std::get_if<Action::ByClient>(&action.what))
                 registerClient(*one, action.line, where);
+            if (const auto* const one = std::get_if<Action::OnClient>(&action.what))
+                requireClient(one->client, action.line, where);
             all.push_back(std::move(action));
         });
         return all;
@@ -211,6 +217,23 @@ class LessonReader : private FieldReader {
         return all;
     }
 
+    Drawing drawing(YamlNode node) {
+        Drawing made{.parts = {}};
+        for (const YamlNode each : node.items()) {
+            if (faults.size() > kMostFaults) break;
+            const auto* const name = std::ranges::find(kPartNames, each.scalar());
+            const Sid sid = each.number().value_or(0);
+            if (name != std::end(kPartNames))
+                made.parts.insert(static_cast<Part>(name - std::begin(kPartNames)));
+            else if (std::ranges::count(lesson_.seats.all(), sid) > 0)
+                made.servers.insert(sid);
+            else
+                failValue(each, Core::tr("The value of “draw” must list server IDs or these parts: %1.",
+                                         joinWith(std::span(kPartNames), ", ")));
+        }
+        return made;
+    }
+
     void checkWidth(const Fields& keys, std::string_view key, const Text& shown, std::size_t most) {
         if (std::max(displayWidth(trimmed(shown.en)), displayWidth(trimmed(shown.zh))) > most)
             warn(keys[key],
@@ -240,6 +263,15 @@ class LessonReader : private FieldReader {
         made.slower = static_cast<int>(number(keys, "slower", 1, kSlowest, made.slower));
         const auto view = choice(keys, "show", kViewNames);
         views_.push_back(view ? std::optional(static_cast<View>(*view)) : std::nullopt);
+        if (views_.back() == View::Overview && lesson_.seats.all().size() > kMaxOverviewServers)
+            fail(keys["show"], Core::tr("The overview has room for %1 servers. Choose another view, or use "
+                                        "fewer servers.",
+                                        kMaxOverviewServers));
+        if (keys.values.contains("draw"))
+            made.drawing = drawing(keys["draw"]);
+        else if (!lesson_.steps.empty())
+            made.drawing = lesson_.steps.back().drawing;
+
         made.messages = messages(keys["messages"]);
         made.labels = labels(keys["labels"]);
         if (keys.values.contains("holders")) made.holders = holders(keys["holders"]);
@@ -316,7 +348,7 @@ class LessonReader : private FieldReader {
         bool nextFollows = false;
         for (auto each = lesson_.steps.rbegin(); each != lesson_.steps.rend(); ++each) {
             const bool follows = followsProtocol(each->until);
-            each->precise = follows || nextFollows;
+            each->precise = follows || nextFollows || each->view == View::Overview;
             if (!each->actions.empty() || !each->until.empty()) nextFollows = follows;
         }
     }

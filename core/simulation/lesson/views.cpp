@@ -42,6 +42,10 @@ struct Subjects {
         recipes = recipes || action.command.has("w") || action.command.has("e") || verb == Verb::AddWatch;
         clients.insert(action.client);
     }
+    void addAction(const Action::OnClient& action) {
+        recipes = true;
+        clients.insert(action.client);
+    }
     void addMessage(std::string_view name) { (name == "VOTE" ? votes : logs) = true; }
     void addCondition(const Condition& condition) {
         switch (condition.topic) {
@@ -66,6 +70,7 @@ bool isAboutClients(const Subjects& lesson) {
 View viewFor(const Step& step, bool aboutClients, View previous) {
     Subjects own;
     own.add(step);
+    if (previous == View::Overview) return previous; // It shows every subject.
     const bool ofProtocol = followsProtocol(step.until) || !step.messages.empty();
     if (own.votes) return View::Votes;
     if (aboutClients && !own.clients.empty() && !ofProtocol) return View::Clients;

@@ -4,6 +4,7 @@
 
 #include "ensemble/timeline.h"
 
+#include <cstdint>
 #include <set>
 #include <string>
 #include <vector>
@@ -16,6 +17,7 @@ struct Znode {
     bool ephemeral = false;
     std::string owner;              // The name of the client that owns an ephemeral znode.
     std::set<std::string> watchers; // The clients with a data, child or existence watch.
+    std::int32_t version = 0;
     bool operator==(const Znode&) const = default;
 };
 using Znodes = std::vector<Znode>; // The list is in tree order: a parent precedes its children.
