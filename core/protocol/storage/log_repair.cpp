@@ -92,7 +92,15 @@ Result<Sentence> removeUnfinishedEnd(Disk& disk, const UnfinishedLog& log) {
         log.path, offset, tail.records, hex(tail.first), hex(tail.last), *kept);
 }
 
-Error lostRecordsError(const std::string& directory, const std::vector<UnfinishedLog>& logs, Zxid synced) {
+Error lostRecordsError(const StoreFiles& files, const std::vector<UnfinishedLog>& logs,
+                       const SyncMark& mark) {
+    const std::string& directory = files.logDir();
+    const Zxid synced = mark.zxid;
+    if (mark.isLost)
+        return {Errc::Corrupt,
+                Core::tr("%1 has no transaction logs, although the server has written some; check that "
+                         "dataLogDir is correct and that its volume is mounted. If the logs are lost, %2",
+                         directory, damageRemedy())};
     if (logs.empty())
         return {Errc::Corrupt,
                 Core::tr(
@@ -107,10 +115,11 @@ Error lostRecordsError(const std::string& directory, const std::vector<Unfinishe
 } // namespace
 
 bool isLogCompanion(std::string_view name) {
-    return name == kSyncMarkName || name.starts_with(kDiscardedPrefix);
+    return name == kSyncMarkName || name == kSeparateLogsName || name.starts_with(kDiscardedPrefix);
 }
 
 bool lacksSyncedRecords(const HistoryEnd& end, const SyncMark& mark) {
+    if (mark.isLost) return end.snapshot && !end.record;
     if (end.record.value_or(Zxid()) >= mark.zxid) return false;
     if (end.isTorn) return true;
 
@@ -138,7 +147,7 @@ Result<std::optional<Zxid>> repairLogs(Disk& disk, const StoreFiles& files, cons
         end.isTorn = end.isTorn || scan->torn.has_value();
         if (scan->torn || !scan->last) unfinished.push_back({logs->back().path, std::move(*scan)});
     }
-    if (lacksSyncedRecords(end, mark)) return lostRecordsError(files.logDir(), unfinished, mark.zxid);
+    if (lacksSyncedRecords(end, mark)) return lostRecordsError(files, unfinished, mark);
 
     for (const UnfinishedLog& log : unfinished) {
         auto warning = removeUnfinishedEnd(disk, log);

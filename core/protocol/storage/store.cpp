@@ -142,12 +142,12 @@ Result<void> DiskStore::prepare() {
 
     const auto mark = readSyncMark(disk_, files_.snapDir(), files_.logDir());
     if (!mark) return mark.error();
-    mark_ = std::make_unique<SyncMarkFile>(disk_, files_.logDir(), *mark);
+    mark_ = std::make_unique<SyncMarkFile>(disk_, files_.snapDir(), files_.logDir(), *mark);
     if (auto done = findLastRecord(); !done) return done;
     if (auto done = files_.syncExisting(); !done) return done;
 
     durable_ = written_;
-    return mark->zxid > durable_ ? lowerMark(durable_) : Result<void>();
+    return mark->zxid > durable_ || mark->isLost ? lowerMark(durable_) : Result<void>();
 }
 
 // Makes the mark exact and durable. If that fails, the previous mark remains true.
@@ -382,7 +382,7 @@ Result<void> DiskStore::truncate(Zxid last) {
             Errc::Missing,
             Core::tr(
                 "cannot roll back to zxid %1: the transaction is not in %2, or no snapshot is old enough; %3",
-                hex(last), files_.logDir(), remedy())};
+                hex(last), files_.logDir(), damageRemedy())};
     log_.close();
     snapshotsRead_ = false;
     if (auto done = fatal(lowerMark(cut.last)); !done) return done;

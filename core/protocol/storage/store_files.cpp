@@ -36,7 +36,8 @@ Result<void> StoreFiles::wipe() {
     if (auto done = lockDirectories(); !done) return done;
     if (auto done = removeUnfinished(); !done) return done;
 
-    for (const std::string& state : {currentEpochPath(), acceptedEpochPath(), snapDir_ + "/membership"})
+    for (const std::string& state :
+         {currentEpochPath(), acceptedEpochPath(), snapDir_ + "/membership", separateLogsPath(snapDir_)})
         for (const std::string& file : {state + ".tmp", state}) {
             const auto exists = disk_.exists(file);
             if (!exists) return exists.error();

@@ -44,6 +44,10 @@ Result<std::int64_t> epochOrNone(Disk& disk, const std::string& path) {
 
 } // namespace
 
+std::string separateLogsPath(const std::string& snapDir) {
+    return snapDir + "/" + std::string(kSeparateLogsName);
+}
+
 Result<SyncMark> readSyncMark(Disk& disk, const std::string& snapDir, const std::string& logDir) {
     const auto accepted = epochOrNone(disk, snapDir + "/acceptedEpoch");
     if (!accepted) return accepted.error();
@@ -54,7 +58,12 @@ Result<SyncMark> readSyncMark(Disk& disk, const std::string& snapDir, const std:
     unknown.acceptedEpoch = *accepted;
     unknown.currentEpoch = *current;
     const auto file = disk.openToRead(syncMarkPath(logDir));
-    if (!file && file.error().code == Errc::Missing) return unknown;
+    if (!file && file.error().code == Errc::Missing) {
+        const auto existed = disk.exists(separateLogsPath(snapDir));
+        if (!existed) return existed.error();
+        unknown.isLost = *existed;
+        return unknown;
+    }
     if (!file) return file.error();
 
     unknown.exists = true;
@@ -76,8 +85,8 @@ Result<void> flushSyncMark(Disk& disk, const std::string& logDir) {
     return (*file)->sync();
 }
 
-SyncMarkFile::SyncMarkFile(Disk& disk, std::string logDir, const SyncMark& stored)
-    : disk_(disk), logDir_(std::move(logDir)), mark_(stored) {}
+SyncMarkFile::SyncMarkFile(Disk& disk, std::string snapDir, std::string logDir, const SyncMark& stored)
+    : disk_(disk), snapDir_(std::move(snapDir)), logDir_(std::move(logDir)), mark_(stored) {}
 
 Result<void> SyncMarkFile::open() {
     if (file_) return {};
@@ -86,10 +95,20 @@ Result<void> SyncMarkFile::open() {
     if (!file) return file.error();
     if (!mark_.exists)
         if (auto done = disk_.syncDirectory(logDir_); !done) return done;
+    if (auto done = recordSeparateLogs(); !done) return done;
 
     file_ = std::move(*file);
     mark_.exists = true;
+    mark_.isLost = false;
     return {};
+}
+
+Result<void> SyncMarkFile::recordSeparateLogs() {
+    if (snapDir_ == logDir_) return {};
+
+    const auto exists = disk_.exists(separateLogsPath(snapDir_));
+    if (!exists) return exists.error();
+    return *exists ? Result<void>() : replaceFile(disk_, separateLogsPath(snapDir_), "1\n");
 }
 
 Result<void> SyncMarkFile::write(const SyncMark& mark) {

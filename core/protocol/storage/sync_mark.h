@@ -8,7 +8,11 @@
 // Apache ZooKeeper and older releases ignore the file. They can shorten the log only for a new leader, which
 // changes an epoch file, so the mark is valid only as long as those files have the values that it stores.
 //
-// The file has 40 bytes: int "VVLS", int version 1, long zxid, long accepted epoch, long current epoch (-1
+// If the logs have a directory of their own, that directory can be lost together with the mark, as when its
+// volume is not mounted. The file separateLogs next to the snapshots therefore records that a mark exists.
+// It contains its format's version, 1.
+//
+// The mark has 40 bytes: int "VVLS", int version 1, long zxid, long accepted epoch, long current epoch (-1
 // for a missing file), int flags, and the Adler-32 of those as an int. Any other content counts as no
 // evidence. All functions may block, and fail with Errc::Io. They belong to the log's thread, unless stated
 // otherwise.
@@ -25,9 +29,11 @@
 namespace zk::storage {
 
 inline constexpr std::string_view kSyncMarkName = "lastSynced";
+inline constexpr std::string_view kSeparateLogsName = "separateLogs";
 
 struct SyncMark {
     bool exists = false; // The file is durable before the first log that is written with it.
+    bool isLost = false; // True if the file is missing, although separateLogs exists.
     Zxid zxid;           // It is 0 if the file is missing, invalid or outdated.
     // True if the next write may exceed TimeSpan::exceedsOneWrite(), as when a follower catches up.
     bool precedesLongWrite = false;
@@ -38,13 +44,15 @@ struct SyncMark {
 
 // Reads the mark of the server that has these version-2 directories.
 Result<SyncMark> readSyncMark(Disk& disk, const std::string& snapDir, const std::string& logDir);
+// Returns the path of the file separateLogs.
+std::string separateLogsPath(const std::string& snapDir);
 // Makes the mark durable. It may be called on any thread while a server writes the mark.
 Result<void> flushSyncMark(Disk& disk, const std::string& logDir);
 
 class SyncMarkFile {
   public:
     // `stored` is the result of readSyncMark().
-    SyncMarkFile(Disk& disk, std::string logDir, const SyncMark& stored);
+    SyncMarkFile(Disk& disk, std::string snapDir, std::string logDir, const SyncMark& stored);
 
     const SyncMark& mark() const { return mark_; }
     bool isOpen() const { return file_ != nullptr; }
@@ -57,8 +65,10 @@ class SyncMarkFile {
     Result<void> writeDurably(const SyncMark& mark);
 
   private:
+    Result<void> recordSeparateLogs();
+
     Disk& disk_;
-    const std::string logDir_;
+    const std::string snapDir_, logDir_;
     SyncMark mark_;
     std::unique_ptr<File> file_;
 };

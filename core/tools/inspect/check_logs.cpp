@@ -109,6 +109,7 @@ class LogChecker {
     void followApache(std::size_t index);
     Result<void> followVivarium(std::size_t index, bool isLast);
     void checkSyncMark(std::size_t firstRepaired);
+    void reportLostLogDirectory();
     void reportGap(Position position, Zxid last, bool replayed);
     void reportRefusedRecord(Position position);
 
@@ -232,6 +233,8 @@ void LogChecker::checkSyncMark(std::size_t firstRepaired) {
         for (const std::size_t place : logs_[index].damage)
             effects_[place].stops |= kVivariumServers;
 
+    if (directory_.index().syncMark.isLost) return reportLostLogDirectory();
+
     const auto lost = lostSyncedZxid(directory_);
     if (!lost) return;
     const std::string mark = files.logDirectory + "/" + std::string(storage::kSyncMarkName);
@@ -247,6 +250,20 @@ void LogChecker::checkSyncMark(std::size_t firstRepaired) {
                                      "running server, delete %1.",
                                      mark))},
         {kVivariumServers, kAllServers});
+}
+
+void LogChecker::reportLostLogDirectory() {
+    const Files& files = directory_.files();
+    const Sentence find = Core::tr("Specify the server's dataLogDir, and check that its volume is mounted.");
+    const Sentence accept = Core::tr("To start on the snapshot without the later writes, delete %1.",
+                                     storage::separateLogsPath(files.snapshotDirectory));
+
+    run_.add({.kind = Finding::Kind::Gap,
+              .file = files.logDirectory,
+              .problem = Core::tr("The server has written transaction logs to a separate directory, but they "
+                                  "are not among these files."),
+              .remedy = Core::tr("%1 %2", find, recoverFromOtherMembers(accept))},
+             {kVivariumServers, kAllServers});
 }
 
 Result<void> LogChecker::checkDamage() {

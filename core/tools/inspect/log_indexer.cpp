@@ -49,6 +49,7 @@ class LogIndexer {
         const bool hasNewest =
             logs->empty() || (!files.logs.empty() && files.logs.back().zxid >= logs->back().zxid);
         if (files.singleFile || !hasNewest) index_.syncMark.zxid = {};
+        if (files.singleFile) index_.syncMark.isLost = false;
     }
 
     Result<void> report(std::uint64_t offset) {

@@ -207,6 +207,29 @@ TEST_F(LogRepairCase, AnotherProgramMayTruncateTheLogForANewLeader) {
     EXPECT_EQ(recoveredFrom(disk).value(), zxids(1, 10));
 }
 
+TEST_F(LogRepairCase, AnEmptyLogDirectoryStopsTheServerUntilItsLossIsAccepted) {
+    StoreOptions options = kRepairOptions;
+    options.dataLogDir = "logs";
+    {
+        const auto store = *Store::open(disk, options);
+        writeSnapshot(*store, Zxid(0));
+        appendAll(*store, 1, 50);
+    }
+
+    for (const char* wrong : {"unmounted", ""}) {
+        options.dataLogDir = wrong;
+        const auto refused = Store::open(disk, options);
+        ASSERT_FALSE(refused);
+        EXPECT_NE(refused.error().sentence().english().find("dataLogDir"), std::string::npos);
+    }
+    options.dataLogDir = "logs";
+    EXPECT_EQ((*Store::open(disk, options))->lastLogged().value(), Zxid(50));
+
+    options.dataLogDir = "unmounted";
+    disk.remove(kRepairFolder + "/separateLogs").value();
+    EXPECT_TRUE(Store::open(disk, options));
+}
+
 TEST_F(LogRepairCase, TheMarkOfDeletedDataIsForgotten) {
     writeHistory();
     disk.remove(kRepairFolder + "/log.1").value();

@@ -20,7 +20,11 @@ class StoreTest : public testing::Test {
         std::erase_if(names, isLogCompanion);
         return names;
     }
-    std::vector<std::string> snapshots() { return *disk_.list("data/version-2"); }
+    std::vector<std::string> snapshots() {
+        std::vector<std::string> names = *disk_.list("data/version-2");
+        std::erase_if(names, isLogCompanion);
+        return names;
+    }
 
     MemoryDisk disk_;
 };

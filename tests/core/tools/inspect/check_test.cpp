@@ -429,6 +429,16 @@ TEST_F(DirectoryCheck, TheSyncMarkRevealsThatTheEndOfTheLogIsLost) {
     EXPECT_TRUE(repaired().hasOnlyNotes());
 }
 
+TEST_F(DirectoryCheck, ReportsThatASeparateLogDirectoryIsMissing) {
+    builder.close();
+    for (const fs::directory_entry& file : std::vector(fs::directory_iterator(builder.logs()), {}))
+        if (file.path().filename().string().starts_with("log.")) fs::remove(file);
+    const auto disk = storage::systemDisk();
+    storage::replaceFile(*disk, storage::separateLogsPath(builder.snapshots()), "1\n").value();
+
+    EXPECT_EQ(outcomes(report()), "IIIIFF");
+}
+
 TEST_F(DirectoryCheck, AHeaderRevealsThatTheEndOfAnEpochIsLost) {
     builder.truncate(middleLog, offsetOf({1, 9}));
     EXPECT_EQ(outcomes(report()), "IIIIFF");

@@ -180,7 +180,7 @@ class DirectoryBuilder {
     void writeSyncMark(Zxid synced) const {
         storage::SyncMark mark = storage::readSyncMark(*disk_, snapshots(), logs()).value();
         mark.zxid = synced;
-        storage::SyncMarkFile(*disk_, logs(), mark).write(mark).value();
+        storage::SyncMarkFile(*disk_, snapshots(), logs(), mark).write(mark).value();
     }
 
     // These create and damage files.
