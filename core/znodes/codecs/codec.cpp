@@ -22,6 +22,7 @@ std::span<const Codec> allCodecs() {
         hbaseCodec(),
         bookKeeperCodec(),
         delimitedCodec(),
+        base64Codec(),
         // Format
         clickHouseChecksumsCodec(),
         clickHousePartHeaderCodec(),

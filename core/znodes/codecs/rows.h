@@ -20,6 +20,7 @@ Codec pulsarCodec();
 Codec hbaseCodec();
 Codec bookKeeperCodec();
 Codec delimitedCodec();
+Codec base64Codec();
 Codec int32Codec();
 Codec int64Codec();
 Codec clickHouseChecksumsCodec();

@@ -80,6 +80,17 @@ TEST_F(Codecs, DecompressionIsBounded) {
               std::string::npos);
 }
 
+TEST_F(Codecs, Base64IsNeverDetectedAndKeepsItsLines) {
+    const Chain chain{.framing = findCodec("base64")};
+    for (const char* stored : {"YT0xCmI9Mgo=", "YT0xCmI9Mgo=\n", "YT0x\r\nCmI9\r\nMgo=\r\n"}) {
+        EXPECT_EQ(detectedIds(stored), "");
+        EXPECT_EQ(decodeValue(stored, chain).content, "a=1\nb=2\n");
+        EXPECT_FALSE(decodeValue(stored, chain).contentReadOnly) << stored;
+    }
+    EXPECT_EQ(encodeContent("a=1\nb=3\nc", "YT0x\nCmI9\nMgo=\n", chain), "YT0x\nCmI9\nMwpj\n");
+    EXPECT_EQ(decodeValue("a=1", chain).failed, chain.framing);
+}
+
 TEST_F(Codecs, HbaseKeepsItsHeaderAndNamesItsFields) {
     const std::string stored = kHbaseHeader + kMaster;
     EXPECT_EQ(detectedIds(stored), "hbase protobuf-raw");
