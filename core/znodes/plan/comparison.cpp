@@ -1,12 +1,14 @@
 #include "plan/comparison.h"
 
+#include "acts/hidden_digests.h"
+
 namespace zk::plan {
 namespace {
 
 // Counts the rows and the omissions of a comparison by how much of them it has examined.
 struct Coverage {
     std::size_t differing = 0, incomplete = 0, excluded = 0;
-    std::size_t withoutValue = 0, withoutAcl = 0, withHiddenAcl = 0;
+    std::size_t withoutValue = 0, withoutAcl = 0;
 
     void add(const Row& row) {
         if (row.skip == Skip::Reserved || row.skip == Skip::Ephemeral || row.skip == Skip::Omitted)
@@ -23,8 +25,8 @@ struct Coverage {
         withoutValue += !row.wanted->value && row.seen.bytes > 0;
         if (row.sourceAcl == nullptr)
             ++withoutAcl;
-        else if (row.seen.acl == nullptr || acts::hidesDigests(*row.seen.acl))
-            ++withHiddenAcl;
+        else if (row.seen.acl == nullptr || acts::mayDifferInHiddenDigests(*row.sourceAcl, *row.seen.acl))
+            ++incomplete;
     }
 };
 
@@ -65,9 +67,6 @@ Verdict verdictOf(const Plan& comparison) {
     narrow("no-acls", counts.withoutAcl,
            Core::tr("%1 {ACL was|ACLs were} not compared, because only values were read from the source.",
                     counts.withoutAcl));
-    narrow("hidden-acls", counts.withHiddenAcl,
-           Core::tr("The passwords in %1 {ACL|ACLs} were not compared, because the server hides them.",
-                    counts.withHiddenAcl));
     return verdict;
 }
 

@@ -1,5 +1,6 @@
 #include "queries/compare.h"
 
+#include "acts/hidden_digests.h"
 #include "acts/znode_kind.h"
 #include "tree/path.h"
 
@@ -55,11 +56,10 @@ std::optional<Difference> differenceOfContents(const ComparedPath& each) {
     const std::vector<jute::Acl>& right = each.znode.right.acl;
     // A zkui file has no ACLs, so only its values are compared.
     const bool hasAcls = !left.empty() && !right.empty();
-    const bool masked = hasAcls && (acts::hidesDigests(left) || acts::hidesDigests(right));
 
     if (hasAcls && !acts::looksLikeAcl(left, right))
         return Difference{each.path, each.sameValue ? Acl : ValueAndAcl};
-    if (masked)
+    if (hasAcls && acts::mayDifferInHiddenDigests(left, right))
         return Difference{each.path, each.sameValue ? Unreadable : Value,
                           Core::tr("The ACLs cannot be compared, because the server hides their password "
                                    "digests. Authenticate as a user with the admin permission.")};
