@@ -1,5 +1,5 @@
-// A value that is stored as Base64 text (RFC 4648). Many ordinary words are valid Base64, so the codec is used
-// only when the user chooses it.
+// A value that is stored as Base64 text (RFC 4648). Many ordinary words are valid Base64, so the codec is
+// used only when the user chooses it.
 #include "base/base64.h"
 #include "codecs/rows.h"
 

@@ -41,9 +41,18 @@ void spreadSelection(Plan& plan, bool selected) {
     }
 }
 
+// Makes the deselected rows refer to the whole value of their source again.
+void dropDeselectedParts(Plan& plan) {
+    for (Row& row : plan.rows) {
+        if (row.selected || !row.partial) continue;
+        row.partial.reset();
+        row.hasInvalidValue = plan.valueProblems.contains(row.path);
+    }
+}
+
 } // namespace
 
-const Buffer& Row::value() const {
+const Buffer& Row::wholeValue() const {
     static const Buffer kNone;
     return wanted != nullptr && wanted->value ? *wanted->value : kNone;
 }
@@ -72,6 +81,7 @@ SeenState Plan::stateOf(const jute::Stat& stat, const Acl& acl) {
 
 void evaluate(Plan& plan) {
     plan.summary = {.warnings = plan.sourceWarnings};
+    dropDeselectedParts(plan);
 
     // The producers of transactions and downloads decide the actions themselves.
     const bool followsRules = plan.transaction.empty() && !plan.isForFolder;
@@ -112,6 +122,17 @@ void selectIf(Plan& plan, const std::function<bool(const Row&)>& matches, bool s
     select(plan, {}, selected);
 }
 
+void selectPart(Plan& plan, std::size_t index, PartialValue part) {
+    Row& row = plan.rows[index];
+    if (row.action != Action::Change || !matches(plan.expectationOf(row), part.base)) return;
+
+    row.hasInvalidValue = static_cast<bool>(part.problem);
+    row.partial = std::make_shared<const PartialValue>(std::move(part));
+    row.selected = true;
+    plan.choices.evenIfChanged = false;
+    evaluate(plan);
+}
+
 const Row* findRow(const Plan& plan, std::string_view path) {
     const auto row = std::ranges::lower_bound(plan.rows, path, tree::inTreeOrder, &Row::path);
     return row != plan.rows.end() && row->path == path ? &*row : nullptr;
@@ -138,6 +159,11 @@ static bool recordSeenState(Plan& plan, std::size_t index, const acts::Image* no
     SeenState state =
         now != nullptr ? plan.stateOf(now->stat, now->acl) : SeenState{.presence = Presence::Missing};
     if (state.presence == row.seen.presence && matches(plan.expectationOf(row), state.revision)) return false;
+
+    if (row.partial) {
+        row.selected = false;
+        dropDeselectedParts(plan);
+    }
 
     const bool hasVanished = now == nullptr;
     if (hasVanished && row.parent != Row::kNoParent) --plan.rows[row.parent].seen.children;

@@ -109,6 +109,10 @@ struct Plan {
     const Acl* intern(const Acl& acl) { return acl.empty() ? nullptr : &*acls->insert(acl).first; }
     // Returns the state of an existing znode. `acl` is empty if it is unknown.
     SeenState stateOf(const jute::Stat& stat, const Acl& acl);
+    // Returns why the value that a row writes is invalid. Row::hasInvalidValue must be true.
+    const Sentence& valueProblemOf(const Row& row) const {
+        return row.partial ? row.partial->problem : valueProblems.at(row.path);
+    }
     // Returns the expectation that a row's znode is still as it was seen.
     Expected expectationOf(const Row& row) const;
 };
@@ -126,6 +130,12 @@ void addOwnDigests(Plan& plan, const std::vector<client::Identity>& identities);
 void select(Plan& plan, std::span<const std::size_t> indices, bool selected);
 // Like select(), for the rows that `matches` accepts.
 void selectIf(Plan& plan, const std::function<bool(const Row&)>& matches, bool selected);
+
+// Selects a row that changes a value, and makes it write `part` instead of the source's value. It does
+// nothing if the znode was not seen in the state from which `part` was derived. The row loses `part` when it
+// is deselected or its znode changes. A part must not replace a later version, so Choices::evenIfChanged is
+// cleared, and the caller must not set it again.
+void selectPart(Plan& plan, std::size_t index, PartialValue part);
 
 // Returns the row with this path, or null. The plan must not be a transaction.
 const Row* findRow(const Plan& plan, std::string_view path);

@@ -83,6 +83,14 @@ struct SeenState {
 };
 using Presence = SeenState::Presence;
 
+// The value that a row writes if the user has chosen only some of the source's changes to a text.
+struct PartialValue {
+    Buffer bytes;
+    writes::Revision base = {};    // The state of the destination from which `bytes` was derived.
+    std::vector<bool> chosen = {}; // It has one element for each change to the text.
+    Sentence problem = {};         // The result of the ValueCheck for `bytes`.
+};
+
 struct Row {
     static constexpr std::uint32_t kNoParent = UINT32_MAX;
 
@@ -96,7 +104,8 @@ struct Row {
     Skip exclusion = Skip::None; // If set, the row has no action, whatever the user chooses.
     Caution caution = Caution::None;
     bool selected = true;         // Change it with select().
-    bool hasInvalidValue = false; // If true, Plan::valueProblems has the reason.
+    bool hasInvalidValue = false; // If true, Plan::valueProblemOf() has the reason.
+    std::shared_ptr<const PartialValue> partial = {}; // Change it with selectPart().
 
     // evaluate() derives these members.
     const Acl* acl = nullptr; // The ACL after the action. It is null if it is unknown.
@@ -110,7 +119,9 @@ struct Row {
     bool precedesChildren = false; // True if the writes to its children need its new ACL.
 
     // Returns the value that the row writes. It is null if there is none.
-    const Buffer& value() const;
+    const Buffer& value() const { return partial ? partial->bytes : wholeValue(); }
+    // Like value(), but ignores `partial`.
+    const Buffer& wholeValue() const;
     // Returns true if the executor will write this row.
     bool isApplied() const { return selected && action != Action::None; }
     // Returns true if the action replaces the ACL of an existing znode.
