@@ -35,8 +35,8 @@ class CheckCellDelegate : public QStyledItemDelegate {
         QStyleOptionButton box;
         box.palette = option.palette;
         box.rect = QRect(option.rect.right() - kBox, option.rect.center().y() - kBox / 2 + 1, kBox, kBox);
-        box.state =
-            QStyle::State_Enabled | (state.toInt() == Qt::Checked ? QStyle::State_On : QStyle::State_Off);
+        const QStyle::State some = state.toInt() == Qt::Checked ? QStyle::State_On : QStyle::State_NoChange;
+        box.state = (state.toInt() == Qt::Unchecked ? QStyle::State_Off : some) | QStyle::State_Enabled;
         example_.style()->drawPrimitive(QStyle::PE_IndicatorCheckBox, &box, painter, &example_);
     }
 

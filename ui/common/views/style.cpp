@@ -122,9 +122,6 @@ viv--DockArea > QTabBar::tab { height: 0; padding: 0; border: 0; }
 #panelTools #pauseChart:checked { background: %selection; border-color: %accent; }
 #panelTools QToolButton:focus { border-color: %text; }
 #panelTools QComboBox { padding: 3px 8px; }
-#reviewFilters QToolButton { background: %ground; border-color: %line; padding: 3px 6px; }
-#reviewFilters QToolButton:checked { background: %accent; color: %onAccent; }
-#reviewFilters QToolButton:focus { border-color: %text; }
 #hairline { background: %line; }
 #focusRing { background: %accent; }
 QLabel[caption="true"] { color: %quiet; font-weight: 600; }
