@@ -83,6 +83,14 @@ Result<void> readNavigatorZnode(const boost::json::value& head, acts::Image& zno
     return readNavigatorValueAndAcl(head, znode);
 }
 
+// Other tools also write JSON lists. Returns an error message if the first element is unlike ZooNavigator's.
+Sentence unknownFormatProblem(const boost::json::value& first) {
+    const boost::json::object* const object = first.if_object();
+    if (object == nullptr || object->contains("h") || object->contains("t")) return {};
+    return Core::tr("The format of this JSON file is unknown. The supported formats are the export files of "
+                    "Vivarium, zkui and ZooNavigator.");
+}
+
 class ZooNavigatorParser : public ExportParser {
   public:
     bool add(std::string_view text) override { return stream_.add(text); }
@@ -105,6 +113,7 @@ class ZooNavigatorParser : public ExportParser {
     // Replaces each "h" with its index in heads_, so that only the shape of a tree is kept as JSON.
     bool filter(std::span<const JsonStream::Parent> parents, boost::json::value& value) {
         if (parents.size() == 1) {
+            if (read_.entries.empty() && !read_.problem) read_.problem = unknownFormatProblem(value);
             if (!read_.problem) addTree(value, nullptr);
             heads_.clear();
             return false;

@@ -130,8 +130,9 @@ TEST(ZooNavigatorExport, NoValueOrAclIsDroppedSilently) {
     const auto withAcl = [](const std::string& acl) { return navigatorTree("/a", {}, R"("")", acl); };
     const std::pair<std::string, const char*> cases[] = {
         {"", "no znodes"},
+        {R"({"path":"/nifi","data":[1],"acls":[]})", "The format of this JSON file is unknown"},
         {"1", "expected an object with the key \"h\""},
-        {R"({"path":"/a"})", "unknown key \"path\""},
+        {R"({"path":"/a","t":[]})", "unknown key \"path\""},
         {R"({"h":{"path":"/a","data":""},"t":[]})", "\"/a\": expected an object with the key \"acl\""},
         {navigatorTree("/a", {}, R"("plain text")"), "not valid Base64"},
         {navigatorTree("/a", {}, "null"), "not valid Base64"},
