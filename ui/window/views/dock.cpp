@@ -57,16 +57,10 @@ Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* p
         row->addWidget(made);
         return made;
     };
-    collapse_ = button(tr("Collapse the panels (Ctrl+Shift+H)"));
-    collapse_->setObjectName(QStringLiteral("collapse"));
-    collapse_->setIcon(icon(QStringLiteral("collapse")));
-    connect(collapse_, &QToolButton::clicked, this, &Dock::collapseRequested);
-    connect(this, &QDockWidget::dockLocationChanged, this, [this](Qt::DockWidgetArea area) {
-        collapse_->setVisible(area == Qt::BottomDockWidgetArea && !isFloating());
-    });
     detach_ = button({});
     detach_->setObjectName(QStringLiteral("detach"));
     QToolButton* close = button(tr("Close the “%1” panel").arg(title));
+    close->setObjectName(QStringLiteral("closePanel"));
     close->setIcon(icon(QStringLiteral("close")));
     setTitleBarWidget(bar);
     showFloating(false);
@@ -77,7 +71,7 @@ Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* p
         const int room = screen()->availableGeometry().right() - geometry().right();
         move(pos() + QPoint(std::min(kDetachedBy, room), kDetachedBy));
     });
-    connect(close, &QToolButton::clicked, this, &QDockWidget::close);
+    connect(close, &QToolButton::clicked, this, &Dock::closeRequested);
     connect(this, &QDockWidget::topLevelChanged, this, &Dock::showFloating);
 }
 
@@ -140,9 +134,6 @@ void Dock::showFloating(bool floating) {
     const QString tip = floating ? tr("Dock the “%1” panel in the main window").arg(windowTitle())
                                  : tr("Detach the “%1” panel").arg(windowTitle());
     detach_->setIcon(icon(floating ? QStringLiteral("attach") : QStringLiteral("detach")));
-    const auto* area = qobject_cast<QMainWindow*>(parentWidget());
-    collapse_->setHidden(floating || area == nullptr ||
-                         area->dockWidgetArea(this) != Qt::BottomDockWidgetArea);
     detach_->setToolTip(tip);
     detach_->setAccessibleName(tip);
 }
@@ -166,7 +157,13 @@ void DockArea::add(QWidget* panel, const QString& name, const QString& title) {
     auto* dock = new Dock(panel, name, title, this);
     connect(dock, &Dock::wentWithFocus, this, &DockArea::focusLost);
     connect(dock, &Dock::opening, this, [this, dock] { onOpening(dock); });
-    connect(dock, &Dock::collapseRequested, this, [this] { setCollapsed(true); });
+    // The panels at the bottom share their place, so closing only one would show the next instead.
+    connect(dock, &Dock::closeRequested, this, [this, dock] {
+        if (isAtBottom(dock))
+            setCollapsed(true);
+        else
+            dock->close();
+    });
     connect(dock, &Dock::visibilityChanged, this, &DockArea::updateTabs, Qt::QueuedConnection);
     connect(dock, &Dock::dockLocationChanged, this, &DockArea::updateTabs, Qt::QueuedConnection);
     addDockWidget(Qt::BottomDockWidgetArea, dock);

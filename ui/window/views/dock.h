@@ -34,7 +34,7 @@ class Dock : public QDockWidget {
     void wentWithFocus();
     // Emitted before a hidden dock is shown.
     void opening();
-    void collapseRequested();
+    void closeRequested();
 
   protected:
     void showEvent(QShowEvent* event) override;
@@ -47,7 +47,7 @@ class Dock : public QDockWidget {
     QWidget* panel_;
     QTabBar* tabs_;
     QList<Dock*> group_; // The dock of each tab.
-    QToolButton *collapse_, *detach_;
+    QToolButton* detach_;
 };
 
 // A page of the window, and a QMainWindow only because that is where Qt lets docks stand.

@@ -64,7 +64,7 @@ TEST(DockTest, CollapsedPanelsStayCollapsedAndKeepTheirHeight) {
     left.show();
     left.area.resizeDocks({left.dock()}, {400}, Qt::Vertical);
     ASSERT_TRUE(QTest::qWaitFor([&] { return left.height() == 400; }, test::kPatienceMs));
-    left.dock()->findChild<QToolButton*>(QStringLiteral("collapse"))->click();
+    left.dock()->findChild<QToolButton*>(QStringLiteral("closePanel"))->click();
     EXPECT_FALSE(left.dock()->isVisible());
 
     Panels found;
@@ -77,6 +77,18 @@ TEST(DockTest, CollapsedPanelsStayCollapsedAndKeepTheirHeight) {
     EXPECT_TRUE(found.dock()->isVisible());
     EXPECT_FALSE(expand->isVisible());
     EXPECT_TRUE(QTest::qWaitFor([&] { return found.height() == 400; }, test::kPatienceMs)) << found.height();
+}
+
+TEST(DockTest, ClosingAPanelDoesNotShowTheNextOne) {
+    Panels panels;
+    auto* shell = new QLabel;
+    panels.area.add(shell, QStringLiteral("shell"), QStringLiteral("Shell"));
+    panels.show();
+    panels.area.findChild<Dock*>(QStringLiteral("log"))
+        ->findChild<QToolButton*>(QStringLiteral("closePanel"))
+        ->click();
+    EXPECT_FALSE(panels.panel->isVisible());
+    EXPECT_FALSE(shell->isVisible());
 }
 
 TEST(DockTest, AClosedPanelLeavesAButtonThatReopensIt) {
