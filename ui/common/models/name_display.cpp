@@ -10,6 +10,12 @@
 
 namespace viv {
 
+// A full-width space is ordinary in Chinese text, and cannot be mistaken for a space.
+static bool isInvisibleInName(QChar character) {
+    if (character.unicode() < 0x80 || character == u'\u3000') return false;
+    return character.isSpace() || character.category() == QChar::Other_Format;
+}
+
 QString displayedName(std::string_view nameOrPath, bool decodes) {
     constexpr int kControlPictures = 0x2400;
     QString name = decodes ? fromUtf8(zk::acts::decodedName(nameOrPath)) : fromUtf8(nameOrPath);
@@ -26,6 +32,10 @@ QString displayedName(std::string_view nameOrPath, bool decodes) {
     };
     markSpaces(name.begin(), name.end());
     markSpaces(name.rbegin(), name.rend());
+
+    for (qsizetype at = name.size() - 1; at >= 0; --at)
+        if (isInvisibleInName(name.at(at)))
+            name.replace(at, 1, QString::asprintf("<U+%04X>", unsigned(name.at(at).unicode())));
     return name;
 }
 
@@ -84,6 +94,10 @@ QString elidedPath(const QModelIndex& cell, const QFontMetrics& metrics, int wid
     }
     if (!isAmbiguous) return usual;
 
+    // If the first part reaches the second difference, a second part would repeat it.
+    const QString between = whole.mid(*starts.begin(), *starts.rbegin() - *starts.begin() + 2 * kContext);
+    if (metrics.horizontalAdvance(between) <= width * 3 / 4) starts = {*starts.begin()};
+
     QString parts = *starts.begin() > 0 ? QStringLiteral("…") : QString();
     const int partWidth = (width - metrics.horizontalAdvance(parts)) / int(starts.size());
     for (const qsizetype start : starts) {
@@ -91,6 +105,21 @@ QString elidedPath(const QModelIndex& cell, const QFontMetrics& metrics, int wid
         parts += metrics.elidedText(whole.mid(start), Qt::ElideRight, partWidth);
     }
     return parts;
+}
+
+QString keepingMatch(const QString& elided, const QString& whole, const QString& match,
+                     const QFontMetrics& metrics, int width) {
+    const qsizetype at = match.isEmpty() || elided.contains(match) ? -1 : whole.lastIndexOf(match);
+    if (at < 0) return elided;
+
+    // The text before the match gets most of the room, because it names the znode's ancestors.
+    const QString before = whole.left(at), after = whole.mid(at + match.size());
+    const int room = width - metrics.horizontalAdvance(match);
+    if (room <= 0) return metrics.elidedText(match, Qt::ElideRight, width);
+
+    const int reserved = std::min(room / 4, metrics.horizontalAdvance(after));
+    const QString head = metrics.elidedText(before, Qt::ElideLeft, room - reserved);
+    return head + match + metrics.elidedText(after, Qt::ElideRight, room - metrics.horizontalAdvance(head));
 }
 
 } // namespace viv

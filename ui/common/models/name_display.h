@@ -11,7 +11,8 @@
 namespace viv {
 
 // Returns a name or path, percent-decoded if `decodes` is true, with visible symbols for control characters.
-// Spaces at the beginning or end of each name are shown as "␣".
+// Spaces at the beginning or end of each name are shown as "␣", and other invisible characters as their
+// codes, such as "<U+200B>".
 QString displayedName(std::string_view nameOrPath, bool decodes = true);
 
 // Returns `name` without the leading words that it shares with both neighbours. An empty neighbour is
@@ -25,5 +26,10 @@ QString elidedName(const QModelIndex& cell, int role, const QFontMetrics& metric
 // Shortens the path in a cell with a kZnodeNameRole to `width` pixels. The last name gets most of the width.
 // If the row above or below would then look the same, the result shows where they differ instead.
 QString elidedPath(const QModelIndex& cell, const QFontMetrics& metrics, int width);
+
+// Returns `elided`, which is a shortened form of `whole`, if it still contains `match`. Otherwise returns the
+// part of `whole` around the last occurrence of `match` that fits into `width` pixels.
+QString keepingMatch(const QString& elided, const QString& whole, const QString& match,
+                     const QFontMetrics& metrics, int width);
 
 } // namespace viv

@@ -18,6 +18,7 @@
 #include <QToolTip>
 
 #include <algorithm>
+#include <utility>
 
 namespace viv {
 namespace {
@@ -29,13 +30,21 @@ std::optional<QString> copiedTextOf(const QModelIndex& cell) {
     return (whole.isValid() ? whole : cell.data()).toString();
 }
 
+QString quotedCell(QString text) {
+    const bool isAmbiguous =
+        text.startsWith(u'"') || text.contains(u'\t') || text.contains(u'\n') || text.contains(u'\r');
+    return isAmbiguous ? u'"' + text.replace(u'"', QStringLiteral("\"\"")) + u'"' : text;
+}
+
 // Shortens the cell's text to `width` pixels.
 QString elidedCellText(const QModelIndex& cell, const QFontMetrics& metrics, Qt::TextElideMode mode,
                        int width) {
     if (const QVariant own = cell.data(kElideRole); own.isValid()) mode = Qt::TextElideMode(own.toInt());
 
-    if (!cell.data(kZnodeNameRole).toString().isEmpty()) return elidedPath(cell, metrics, width);
-    return metrics.elidedText(cell.data().toString(), mode, width);
+    const QString whole = cell.data().toString();
+    const bool isPath = !cell.data(kZnodeNameRole).toString().isEmpty();
+    const QString text = isPath ? elidedPath(cell, metrics, width) : metrics.elidedText(whole, mode, width);
+    return keepingMatch(text, whole, cell.data(kHighlightRole).toString(), metrics, width);
 }
 
 class RowDelegate : public QStyledItemDelegate {
@@ -71,12 +80,8 @@ class RowDelegate : public QStyledItemDelegate {
         const QString text =
             elidedCellText(index, painter->fontMetrics(), option.textElideMode, room.width());
         const QString match = index.data(kHighlightRole).toString();
-        if (const qsizetype at = match.isEmpty() ? -1 : text.lastIndexOf(match); at >= 0) {
-            const QFontMetrics metrics = painter->fontMetrics();
-            painter->fillRect(room.left() + metrics.horizontalAdvance(text.left(at)), room.top() + 3,
-                              metrics.horizontalAdvance(match), room.height() - 6,
-                              mixed(theme.ground, theme.looking, 0.3));
-        }
+        if (const qsizetype at = match.isEmpty() ? -1 : text.lastIndexOf(match); at >= 0)
+            paintHighlight(*painter, room.adjusted(0, 3, 0, -3), text.left(at), match, theme);
         const bool right = (index.data(Qt::TextAlignmentRole).toInt() & Qt::AlignRight) != 0;
         // A right-aligned cell has the same padding as its header.
         const int padding =
@@ -109,6 +114,14 @@ void paintRowBackground(QPainter& painter, const QStyleOptionViewItem& option) {
         painter.fillRect(option.rect, theme.hover);
 }
 
+void paintHighlight(QPainter& painter, const QRect& room, const QString& before, const QString& match,
+                    const Theme& theme) {
+    const QFontMetrics metrics = painter.fontMetrics();
+    painter.fillRect(room.left() + metrics.horizontalAdvance(before), room.top(),
+                     metrics.horizontalAdvance(match), room.height(),
+                     mixed(theme.ground, theme.looking, 0.3));
+}
+
 Table::Table(const QString& accessibleName, std::vector<int> monospaced, QWidget* parent)
     : QTreeView(parent) {
     setAccessibleName(accessibleName);
@@ -122,6 +135,76 @@ Table::Table(const QString& accessibleName, std::vector<int> monospaced, QWidget
     header()->setStretchLastSection(true);
     header()->setSectionsMovable(false);
     header()->setHighlightSections(false);
+
+    shareLater_.setSingleShot(true);
+    connect(&shareLater_, &QTimer::timeout, this, &Table::shareSpareWidth);
+    connect(header(), &QHeaderView::sectionResized, this, [this](int column) {
+        addedWidths_.erase(column);
+        const bool isDragged = header()->underMouse() && QGuiApplication::mouseButtons() != Qt::NoButton;
+        if (isDragged) draggedColumns_.insert(column);
+    });
+}
+
+void Table::setModel(QAbstractItemModel* model) {
+    if (this->model() != nullptr) this->model()->disconnect(&shareLater_);
+    QTreeView::setModel(model);
+    if (model == nullptr) return;
+
+    const auto start = qOverload<>(&QTimer::start);
+    connect(model, &QAbstractItemModel::modelReset, &shareLater_, start);
+    connect(model, &QAbstractItemModel::rowsInserted, &shareLater_, start);
+    connect(model, &QAbstractItemModel::layoutChanged, &shareLater_, start);
+    connect(model, &QAbstractItemModel::dataChanged, &shareLater_, start);
+    shareLater_.start();
+}
+
+void Table::resizeEvent(QResizeEvent* event) {
+    QTreeView::resizeEvent(event);
+    shareLater_.start();
+}
+
+// Returns the width that the title and the visible cells of a column need.
+int Table::neededWidth(int column) const {
+    constexpr int kRounding = 2; // A text that fits exactly is still shortened.
+    int width = header()->sectionSizeHint(column);
+    QModelIndex row = indexAt({0, 0});
+    for (int left = viewport()->height() / zoomed(kRowHeight) + 1; left > 0 && row.isValid(); --left) {
+        width = std::max(width, sizeHintForIndex(row.siblingAtColumn(column)).width() + kRounding);
+        row = indexBelow(row);
+    }
+    return width;
+}
+
+void Table::shareSpareWidth() {
+    if (!isVisible()) return;
+
+    // The stretched columns have equal widths, so the widest of them determines what they need.
+    std::map<int, int> ownWidths; // These are the columns that may be widened.
+    int spare = viewport()->width(), stretched = 0, stretchedWidth = header()->defaultSectionSize();
+    bool isLast = true;
+    for (int column = header()->count() - 1; column >= 0; --column) {
+        if (isColumnHidden(column)) continue;
+
+        const QHeaderView::ResizeMode mode = header()->sectionResizeMode(column);
+        if ((std::exchange(isLast, false) && header()->stretchLastSection()) ||
+            mode == QHeaderView::Stretch) {
+            ++stretched;
+            stretchedWidth = std::max(stretchedWidth, neededWidth(column));
+            continue;
+        }
+        const int width = columnWidth(column) - addedWidths_[column];
+        spare -= width;
+        if (mode == QHeaderView::Interactive && !draggedColumns_.contains(column)) ownWidths[column] = width;
+    }
+    if (stretched == 0) return;
+    spare = std::max(0, spare - stretched * stretchedWidth);
+
+    for (const auto& [column, width] : ownWidths) {
+        const int added = spare > 0 ? std::clamp(neededWidth(column) - width, 0, spare) : 0;
+        spare -= added;
+        setColumnWidth(column, width + added);
+        addedWidths_[column] = added;
+    }
 }
 
 void Table::setEmptyText(const QString& sentence) {
@@ -162,7 +245,7 @@ QString Table::selectedText() const {
         QStringList cells;
         for (int column = 0; column < model()->columnCount(); ++column)
             if (!isColumnHidden(column))
-                cells += copiedTextOf(model()->index(row, column, parent)).value_or(notLoaded);
+                cells += quotedCell(copiedTextOf(model()->index(row, column, parent)).value_or(notLoaded));
         lines += cells.join(QLatin1Char('\t'));
     }
     return lines.join(QLatin1Char('\n'));

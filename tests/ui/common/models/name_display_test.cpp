@@ -44,6 +44,25 @@ TEST(ElidedPath, NeighboursWithLongPathsLookDifferent) {
     }
 }
 
+TEST(KeepingMatch, AShortenedPathContainsItsMatch) {
+    const QFontMetrics metrics{QFont()};
+    const QString whole =
+        QStringLiteral("/dubbo/com.shop.AuditService/providers/dubbo://10.0.2.12:20880/com.shop");
+    for (unsigned seed = 0; seed < 200; ++seed) {
+        std::mt19937 random(seed);
+        const QString match = whole.mid(qsizetype(random() % 60), 1 + qsizetype(random() % 10));
+        const int width = metrics.horizontalAdvance(QString(20 + int(random() % 40), u'0'));
+        const QString text =
+            keepingMatch(metrics.elidedText(whole, Qt::ElideMiddle, width), whole, match, metrics, width);
+        ASSERT_TRUE(text.contains(match)) << "seed " << seed;
+        ASSERT_LE(metrics.horizontalAdvance(text), width + 3) << "seed " << seed;
+    }
+}
+
+TEST(DisplayedName, ShowsTheCodesOfInvisibleCharacters) {
+    EXPECT_EQ(displayedName("d\u200bb\u00a0a\u3000甲").toStdString(), "d<U+200B>b<U+00A0>a\u3000甲");
+}
+
 TEST(DistinctSuffix, OmitsTheWordsThatBothNeighboursShare) {
     constexpr std::string_view kSeventh = "dubbo://10.0.3.7:20880/shop",
                                kEighth = "dubbo://10.0.3.8:20880/shop";
