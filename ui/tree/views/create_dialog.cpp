@@ -15,18 +15,15 @@
 #include "ui/tree/models/inherited_acl.h"
 #include "ui/value/models/acl_model.h"
 
-#include <QButtonGroup>
 #include <QCloseEvent>
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QFormLayout>
-#include <QGridLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QRadioButton>
 #include <QShortcut>
 #include <QSpinBox>
 #include <QVBoxLayout>
@@ -38,17 +35,29 @@ namespace viv {
 
 using zk::jute::CreateMode;
 
+// Returns a warning if the name has characters that the user may have pasted without seeing them.
+static QString invisibleCharactersWarning(const QString& name) {
+    const QString shown = displayedName(name.toStdString(), false);
+    if (shown == name) return {};
+    if (shown.size() == name.size())
+        return CreateDialog::tr("The name begins or ends with a space, which is shown as ␣. "
+                                "Applications will find the znode only if they include the space.");
+    return CreateDialog::tr(
+        "The name contains an invisible character, whose code is shown above. Applications "
+        "will find the znode only if they include that character.");
+}
+
 CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* parent)
     : QDialog(parent), session_(&session), parentPath_(std::move(parentPath)), name_(new QLineEdit(this)),
-      modes_(new QButtonGroup(this)), ttl_(new QSpinBox(this)), ttlOffer_(new TtlOffer(session, this)),
-      acl_(new QComboBox(this)), value_(new QPlainTextEdit(this)), preview_(new QLabel(this)),
-      problem_(new QLabel(this)) {
+      form_(new QFormLayout), modes_(new QComboBox(this)), ttl_(new QSpinBox(this)),
+      ttlOffer_(new TtlOffer(session, this)), acl_(new QComboBox(this)), value_(new QPlainTextEdit(this)),
+      preview_(new QLabel(this)), problem_(new QLabel(this)) {
     setWindowTitle(tr("Create a znode under %1").arg(fromUtf8(parentPath_)));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(640);
     name_->setFont(fixedFont());
     name_->setObjectName(QStringLiteral("name"));
-    name_->setPlaceholderText(tr("A name, or a path such as a/b/name"));
+    name_->setPlaceholderText(tr("A name, or a path such as a/b or /app/a"));
     value_->setFont(fixedFont());
     value_->setTabChangesFocus(true);
     value_->setMinimumHeight(60);
@@ -73,21 +82,21 @@ CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* pa
     for (const AclPreset& preset : aclPresets())
         acl_->addItem(preset.name);
     acl_->setObjectName(QStringLiteral("newAcl"));
+    addModes();
 
-    auto* form = new QFormLayout;
-    form->setHorizontalSpacing(12);
-    form->setVerticalSpacing(8);
-    form->addRow(tr("&Name"), name_);
-    form->addRow(QString(), preview_);
-    form->addRow(tr("&Value"), value_);
+    form_->setHorizontalSpacing(12);
+    form_->setVerticalSpacing(8);
+    form_->addRow(tr("&Name"), name_);
+    form_->addRow(QString(), preview_);
+    form_->addRow(tr("&Value"), value_);
+    form_->addRow(tr("M&ode"), modes_);
+    form_->addRow(tr("Ti&me to live"), ttl_);
+    form_->addRow(QString(), ttlOffer_);
+    form_->addRow(tr("&ACL"), acl_);
     setTabOrder(name_, value_);
-    form->addRow(tr("Mode"), makeModes());
-    form->addRow(tr("Ti&me to live"), ttl_);
-    form->addRow(QString(), ttlOffer_);
-    form->addRow(tr("&ACL"), acl_);
 
     auto* column = makeDialogColumn(*this);
-    column->addLayout(form);
+    column->addLayout(form_);
     column->addWidget(problem_);
     auto* obstacle = new ObstacleBar(this);
     obstacle->setSession(&session);
@@ -95,7 +104,7 @@ CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* pa
     column->addWidget(makeButtons());
     connect(&session, &Session::availabilityChanged, this, &CreateDialog::enableButtons);
     connect(name_, &QLineEdit::textChanged, this, &CreateDialog::judge);
-    connect(modes_, &QButtonGroup::idToggled, this, &CreateDialog::judge);
+    connect(modes_, &QComboBox::currentIndexChanged, this, &CreateDialog::judge);
     connect(&session, &Session::unknownWritesChanged, this, [this] {
         if (!submitted_ || !session_ || session_->unknownWrites().empty()) return;
         problem_->setText(unknownWritesText(*session_));
@@ -103,7 +112,7 @@ CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* pa
     });
     name_->setFocus();
     judge();
-    resize(640, 460);
+    resize(640, 380);
 }
 
 QWidget* CreateDialog::makeButtons() {
@@ -123,35 +132,24 @@ QWidget* CreateDialog::makeButtons() {
     return buttons;
 }
 
-QGridLayout* CreateDialog::makeModes() {
-    auto* grid = new QGridLayout;
-    grid->setSpacing(4);
-    const std::tuple<CreateMode, QString, int, int> modes[] = {
-        {CreateMode::Persistent, tr("&Persistent"), 0, 0},
-        {CreateMode::PersistentSequential, tr("Persistent &sequential"), 0, 1},
-        {CreateMode::Ephemeral, tr("&Ephemeral: deleted with this session"), 1, 0},
-        {CreateMode::EphemeralSequential, tr("Ephemeral se&quential"), 1, 1},
-        {CreateMode::Ttl, tr("Persistent with &TTL"), 2, 0},
-        {CreateMode::TtlSequential, tr("Sequential &with TTL"), 2, 1},
-        {CreateMode::Container, tr("C&ontainer: deleted when it becomes empty"), 3, 0}};
-    QWidget* previous = value_;
-    for (const auto& [mode, text, row, column] : modes) {
-        auto* choice = new QRadioButton(text, this);
-        setTabOrder(std::exchange(previous, choice), choice);
-        modes_->addButton(choice, int(mode));
-        choice->setObjectName(QStringLiteral("mode%1").arg(int(mode)));
-        grid->addWidget(choice, row, column);
-    }
-    modes_->button(int(CreateMode::Persistent))->setChecked(true);
-    return grid;
+void CreateDialog::addModes() {
+    modes_->setObjectName(QStringLiteral("mode"));
+    modes_->addItem(tr("Persistent"), int(CreateMode::Persistent));
+    modes_->addItem(tr("Persistent sequential"), int(CreateMode::PersistentSequential));
+    modes_->addItem(tr("Ephemeral: deleted with this session"), int(CreateMode::Ephemeral));
+    modes_->addItem(tr("Ephemeral sequential"), int(CreateMode::EphemeralSequential));
+    modes_->addItem(tr("Container: deleted when it becomes empty"), int(CreateMode::Container));
+    modes_->addItem(tr("Persistent with TTL"), int(CreateMode::Ttl));
+    modes_->addItem(tr("Sequential with TTL"), int(CreateMode::TtlSequential));
 }
 
 CreateMode CreateDialog::mode() const {
-    return static_cast<CreateMode>(modes_->checkedId());
+    return static_cast<CreateMode>(modes_->currentData().toInt());
 }
 
 std::string CreateDialog::path() const {
-    return zk::tree::join(parentPath_, name_->text().toStdString());
+    const std::string name = name_->text().toStdString();
+    return name.starts_with('/') ? name : zk::tree::join(parentPath_, name);
 }
 
 zk::client::CreateOp CreateDialog::op() const {
@@ -246,15 +244,13 @@ void CreateDialog::judge() {
     preview_->setText(session_ ? session_->describe(preview) : preview);
     if (fault.isEmpty()) showInheritedAcl();
 
-    const bool hasOuterSpace = fault.isEmpty() && displayedName(name.toStdString(), false) != name;
-    problem_->setText(hasOuterSpace ? tr("The name begins or ends with a space, which is shown as ␣. "
-                                         "Applications will find the znode only if they include the space.")
-                                    : fault);
+    problem_->setText(fault.isEmpty() ? invisibleCharactersWarning(name) : fault);
     problem_->setVisible(!problem_->text().isEmpty());
 
     ttl_->setEnabled(mode() == CreateMode::Ttl || mode() == CreateMode::TtlSequential);
+    form_->setRowVisible(ttl_, ttl_->isEnabled());
     ttlOffer_->setNeeded(ttl_->isEnabled());
-    hasValidName_ = fault.isEmpty() && (sequential || !name.isEmpty());
+    hasValidName_ = fault.isEmpty() && (sequential || (!name.isEmpty() && name != u"/"));
     enableButtons();
 }
 

@@ -1,5 +1,6 @@
 // CreateDialog: a new znode below another: its name, mode, value and ACL. A name with slashes makes the
-// parents that are missing. Stays open until the server has said yes; what the server says against it is
+// parents that are missing, and one that begins with a slash is an absolute path.
+// Stays open until the server has said yes; what the server says against it is
 // shown in place. The default ACL is the parent's.
 #pragma once
 
@@ -8,9 +9,8 @@
 
 #include "ui/bridge/requests.h"
 
-class QButtonGroup;
 class QComboBox;
-class QGridLayout;
+class QFormLayout;
 class QLabel;
 class QLineEdit;
 class QPlainTextEdit;
@@ -43,7 +43,7 @@ class CreateDialog : public QDialog {
     zk::jute::CreateMode mode() const;
     std::string path() const;
     zk::client::CreateOp op() const;
-    QGridLayout* makeModes();
+    void addModes();
     QWidget* makeButtons();
     std::string directParent() const;
     void showInheritedAcl();
@@ -66,7 +66,8 @@ class CreateDialog : public QDialog {
     bool hasValidName_ = false;
     WriteHandle write_;
     QLineEdit* name_;
-    QButtonGroup* modes_;
+    QFormLayout* form_;
+    QComboBox* modes_;
     QSpinBox* ttl_;
     TtlOffer* ttlOffer_;
     QComboBox* acl_;

@@ -23,6 +23,7 @@
 #include <QAction>
 #include <QApplication>
 #include <QCheckBox>
+#include <QComboBox>
 #include <QDir>
 #include <QFile>
 #include <QLabel>
@@ -358,7 +359,8 @@ TEST_F(Labs, TheCreateDialogOffersToEnableTtlZnodes) {
     dialog->open();
     auto* enable = child<QPushButton>("enableTtl", dialog);
     EXPECT_FALSE(enable->isVisible());
-    dialog->findChild<QRadioButton*>(QStringLiteral("mode%1").arg(int(zk::jute::CreateMode::Ttl)))->click();
+    auto* modes = child<QComboBox>("mode", dialog);
+    modes->setCurrentIndex(modes->findData(int(zk::jute::CreateMode::Ttl)));
     child<QLineEdit>("name", dialog)->setText(QStringLiteral("brief"));
     ASSERT_TRUE(enable->isVisible());
     enable->click();

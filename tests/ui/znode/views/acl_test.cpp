@@ -21,7 +21,6 @@
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
-#include <QRadioButton>
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QToolButton>
@@ -53,7 +52,8 @@ class Access : public LabWindow {
     }
     std::vector<Acl> at(const std::string& path) { return aclOf(path).acl; }
     static void fill(CreateDialog& dialog, CreateMode mode, const char* name) {
-        dialog.findChild<QRadioButton*>(QStringLiteral("mode%1").arg(int(mode)))->setChecked(true);
+        auto* modes = dialog.findChild<QComboBox*>(QStringLiteral("mode"));
+        modes->setCurrentIndex(modes->findData(int(mode)));
         dialog.findChild<QLineEdit*>(QStringLiteral("name"))->setText(QString::fromLatin1(name));
         dialog.findChild<QSpinBox*>(QStringLiteral("ttl"))->setValue(3600000);
         dialog.findChild<QPushButton*>(QStringLiteral("create"))->click();
