@@ -3,6 +3,7 @@
 #include "ui/common/views/style.h"
 #include "ui/znode/views/children_page.h"
 #include "ui/znode/views/node_page.h"
+#include "ui/znode/views/quota_page.h"
 
 #include <QCoreApplication>
 #include <QKeyEvent>
@@ -49,6 +50,7 @@ SummaryTab::SummaryTab(NodePage& page)
     });
 
     page.tabs().addTab(this, tr("Summary"));
+    connect(&page.tabs(), &QTabWidget::currentChanged, this, &SummaryTab::showSubtreeTabs);
     showLoaded();
 }
 
@@ -70,8 +72,21 @@ QWidget* SummaryTab::tabFor(const zk::jute::Stat& stat) const {
     return &page_.editor();
 }
 
+// A leaf has no tabs about its descendants, unless a command selects one of them.
+void SummaryTab::showSubtreeTabs() {
+    QTabWidget& tabs = page_.tabs();
+    for (QWidget* tab :
+         std::initializer_list<QWidget*>{&page_.childrenPage(), page_.findChild<QuotaPage*>(), this}) {
+        const bool isShown = !isLeaf_ || tab == tabs.currentWidget();
+        if (tabs.isTabVisible(tabs.indexOf(tab)) != isShown) tabs.setTabVisible(tabs.indexOf(tab), isShown);
+    }
+}
+
 // The tab is chosen once per znode, so that it does not change while the user is working with it.
 void SummaryTab::follow(const std::string& path, const zk::jute::Stat& stat) {
+    isLeaf_ = stat.numChildren == 0 && stat.dataLength > 0; // An empty znode is usually meant to be a parent.
+    showSubtreeTabs();
+
     if (path == loader_.path()) return loader_.refresh();
     QWidget* const tab = tabFor(stat);
     autoSelection_ = AutoSelection::None;

@@ -39,6 +39,7 @@ class SummaryTab : public SummaryView {
 
     QWidget* tabFor(const zk::jute::Stat& stat) const;
     void follow(const std::string& path, const zk::jute::Stat& stat);
+    void showSubtreeTabs();
     void finishAutoSelection();
     void showLoaded();
     void editValue();
@@ -49,6 +50,7 @@ class SummaryTab : public SummaryView {
     AutoSelection autoSelection_ = AutoSelection::None;
     bool revealed_ = false; // True if the user has revealed the secrets of this znode's summary.
     bool modified_ = false; // True if the value had unsaved edits when it was last checked.
+    bool isLeaf_ = false;   // True if the open znode has a value and no children.
 };
 
 } // namespace viv
