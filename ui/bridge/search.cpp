@@ -9,6 +9,8 @@
 
 #include <QCoreApplication>
 
+#include <tuple>
+
 namespace viv {
 namespace {
 
@@ -97,7 +99,9 @@ Search::Search(Session& session, const Query& query, QObject* parent) : QObject(
     const Matcher matcher = Matcher::compile(query.pattern()).value();
     zk::queries::Search::Query where = static_cast<const zk::queries::Search::Query&>(query);
     where.matchValue = std::bind_front(valueExcerpt, query, matcher);
-    if (query.text.isEmpty()) { // A search by age alone lists each znode once, and reads no values.
+    where.matchesPaths = query.text.contains(u'/');
+    if (query.text.isEmpty() &&
+        query.limitsAge()) { // A search by age alone lists each znode once, and reads no values.
         where.names = true;
         where.values = false;
     }
@@ -106,14 +110,15 @@ Search::Search(Session& session, const Query& query, QObject* parent) : QObject(
         where, std::bind_front(nameExcerpt, matcher), [cancelled = cancelled_] { return cancelled->load(); });
     session.use([search](zk::client::Client& client) { search->start(client); });
     follow(
-        session, this, [search] { return std::pair(search->report(), search->takeHits()); },
-        [this](const auto& told) { return take(told.first, told.second); });
+        session, this,
+        [search] { return std::tuple(search->report(), search->takeHits(), search->takeListings()); },
+        [this](const auto& news) { return std::apply(std::bind_front(&Search::take, this), news); });
     // The requests belonged to the old session, so they may never be answered.
     connect(&session, &Session::renewed, this, [this] {
         *cancelled_ = true;
         Report last = report_;
         last.stage = Stage::Failed;
-        take(last, {});
+        take(last, {}, {});
     });
 }
 
@@ -133,11 +138,13 @@ void Search::cancel() {
     QMetaObject::invokeMethod(this, &Search::ended, Qt::QueuedConnection);
 }
 
-bool Search::take(const Report& report, const std::vector<Hit>& hits) {
+bool Search::take(const Report& report, const std::vector<Hit>& hits,
+                  const std::vector<zk::queries::NameListing>& listings) {
     if (stage() != Stage::Looking) return false;
     report_ = report;
     const bool over = stage() != Stage::Looking;
     if (!hits.empty()) Q_EMIT found(hits);
+    if (!listings.empty()) Q_EMIT listed(listings);
     Q_EMIT progressed();
     if (over) Q_EMIT ended();
     return !over;

@@ -36,7 +36,7 @@ class Search : public QObject {
     // Returns the first part of `text` that the query matches, or an empty string.
     static QString matchIn(const Query& query, const QString& text);
 
-    // Starts at once. Precondition: faultOf() is empty.
+    // Starts at once. Precondition: faultOf() is empty, or the query only reports listings.
     Search(Session& session, const Query& query, QObject* parent = nullptr);
     ~Search() override; // cancels
 
@@ -53,12 +53,15 @@ class Search : public QObject {
 
   Q_SIGNALS:
     void found(const std::vector<viv::Search::Hit>& hits);
+    // Emitted only if the query has `reportsListings`.
+    void listed(const std::vector<zk::queries::NameListing>& listings);
     void progressed();
     void ended();
 
   private:
     using Report = zk::queries::Search::Report;
-    bool take(const Report& report, const std::vector<Hit>& hits);
+    bool take(const Report& report, const std::vector<Hit>& hits,
+              const std::vector<zk::queries::NameListing>& listings);
 
     const std::shared_ptr<std::atomic<bool>> cancelled_ = std::make_shared<std::atomic<bool>>(false);
     Report report_;

@@ -3,7 +3,6 @@
 #include "tree/path.h"
 
 #include <algorithm>
-#include <map>
 
 namespace zk::queries {
 
@@ -38,7 +37,8 @@ Verdict Search::Report::verdict() const {
 
 void Search::start(Client& client) {
     const auto self = shared_from_this();
-    subtrees::walk(client, {query_.root},
+    client_ = &client;
+    subtrees::walk(client, query_.subtrees.empty() ? std::vector{query_.root} : query_.subtrees,
                    {.needsStats = query_.readsStats(),
                     .stopped = [self] { return self->isOver(); },
                     .reached = [self](const std::string&) { ++self->report_.znodes; },
@@ -78,14 +78,12 @@ void Search::matchName(const std::string& path, const Result<client::Children>& 
     const bool isDeleted = !children && is(children.error(), ErrorCode::NoNode);
     if (!query_.names || path == query_.root || isDeleted) return;
 
-    const Excerpt excerpt = look_(tree::nameOf(path));
+    Excerpt excerpt = look_(tree::nameOf(path));
+    if (query_.matchesPaths && excerpt && !*excerpt) excerpt = look_(path);
     if (!excerpt) return report_.scope.unreadable.add(path, excerpt.error().sentence());
     if (!*excerpt) return;
 
     Hit found{path, true, {}};
-    if (children) {
-        found.children = children->names.size();
-    }
     if (children && query_.readsStats()) {
         found.modifiedMs = children->stat.mtime;
         found.revision = writes::revisionOf(children->stat);
@@ -108,14 +106,28 @@ void Search::valueRead(const std::string& path, const Result<client::Data>& data
 
 void Search::listed(const std::string& path, Result<client::Children>& children) {
     matchName(path, children);
-    if (!children) return refused(acts::OperationType::List, path, children.error());
+    if (!children) {
+        const bool isMissing = is(children.error(), ErrorCode::NoNode);
+        if (isMissing) keepListing(path, {}, NameListing::Kind::Missing);
+        return refused(acts::OperationType::List, path, children.error());
+    }
     if (!hasWantedAge(children->stat.mtime)) otherAge_.insert(path);
     if (!query_.values || otherAge_.contains(path)) ++report_.scope.searched;
 
     // One name beyond the limit shows that the search is incomplete. The rest can be dropped.
     std::vector<std::string>& names = children->names;
-    names.resize(std::min(names.size(), query_.mostZnodes + 1 - std::min(known_, query_.mostZnodes + 1)));
+    const std::size_t all = names.size();
+    names.resize(std::min(all, query_.mostZnodes + 1 - std::min(known_, query_.mostZnodes + 1)));
     known_ += names.size();
+    if (query_.reportsListings)
+        keepListing(path, names,
+                    names.size() < all ? NameListing::Kind::Partial : NameListing::Kind::Complete);
+}
+
+// The response may have no stat, but its header has the server's latest zxid.
+void Search::keepListing(const std::string& path, std::vector<std::string> names, NameListing::Kind kind) {
+    if (query_.reportsListings)
+        listings_.push_back({path, std::move(names), client_->status().lastZxid, kind});
 }
 
 void Search::refused(acts::OperationType operationType, const std::string& path, const Error& error) {
@@ -137,9 +149,7 @@ void Search::lookAtValue(const std::string& path, const std::string& value, cons
     if (!excerpt) return report_.scope.unreadable.add(path, excerpt.error().sentence());
 
     ++report_.scope.searched;
-    if (*excerpt)
-        hit({path, false, std::move(excerpt->value()), static_cast<std::size_t>(stat.numChildren), stat.mtime,
-             writes::revisionOf(stat)});
+    if (*excerpt) hit({path, false, std::move(excerpt->value()), stat.mtime, writes::revisionOf(stat)});
 }
 
 void Search::hit(Hit one) {
@@ -151,25 +161,6 @@ void Search::hit(Hit one) {
 
     ++report_.scope.matches;
     fresh_.push_back(std::move(one));
-}
-
-ResultSelection classifyResults(const std::vector<Search::Hit>& selected) {
-    // The descending order visits each znode before its parent.
-    std::map<std::string_view, std::optional<std::size_t>, std::greater<>> childCounts;
-    for (const Search::Hit& hit : selected)
-        childCounts[hit.path] = std::max(childCounts[hit.path], hit.children);
-
-    ResultSelection result;
-    std::map<std::string_view, std::size_t> completeChildren;
-    for (const auto& [path, children] : childCounts) {
-        const bool isComplete = children == completeChildren[path];
-        (isComplete ? result.complete : result.incomplete).emplace_back(path);
-        if (isComplete && path != "/") ++completeChildren[tree::parentOf(path)];
-    }
-
-    std::ranges::sort(result.complete, tree::inTreeOrder);
-    std::ranges::sort(result.incomplete, tree::inTreeOrder);
-    return result;
 }
 
 } // namespace zk::queries

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "acts/failure.h"
+#include "queries/name_index.h"
 #include "queries/search_scope.h"
 #include "subtrees/walk.h"
 #include "writes/overwrite.h"
@@ -29,6 +30,12 @@ class Search : public std::enable_shared_from_this<Search> {
         std::function<Excerpt(const std::string& path, const std::string& bytes)> matchValue = {};
         // If set, only znodes whose mtime is in this range match. Both are in milliseconds since 1970.
         std::optional<std::int64_t> modifiedSinceMs = {}, modifiedBeforeMs = {};
+        // If true, `Look` is applied to a znode's path if its name does not match.
+        bool matchesPaths = false;
+        // If true, the search keeps the children of each znode for takeListings().
+        bool reportsListings = false;
+        // If this is not empty, only these subtrees of `root` are searched. They need not exist.
+        std::vector<std::string> subtrees = {};
 
         bool limitsAge() const { return modifiedSinceMs || modifiedBeforeMs; }
         // Returns true if the search reads stats. A search for names alone is faster without them.
@@ -40,7 +47,6 @@ class Search : public std::enable_shared_from_this<Search> {
         std::string path;
         bool inName = false;
         std::string excerpt; // The part of the value around the match. Empty if the name matched.
-        std::optional<std::size_t> children = {};      // Empty if the children could not be listed.
         std::optional<std::int64_t> modifiedMs = {};   // Empty if the stat was not read.
         std::optional<writes::Revision> revision = {}; // The state that matched. It is set with `modifiedMs`.
     };
@@ -71,6 +77,8 @@ class Search : public std::enable_shared_from_this<Search> {
     const Report& report() const { return report_; }
     // Returns the matches that were found since the last call.
     std::vector<Hit> takeHits() { return std::exchange(fresh_, {}); }
+    // Returns the listings that were read since the last call, if the query has `reportsListings`.
+    std::vector<NameListing> takeListings() { return std::exchange(listings_, {}); }
 
   private:
     bool isOver();
@@ -79,6 +87,7 @@ class Search : public std::enable_shared_from_this<Search> {
     void valueRead(const std::string& path, const Result<client::Data>& data);
     void matchName(const std::string& path, const Result<client::Children>& children);
     void listed(const std::string& path, Result<client::Children>& children);
+    void keepListing(const std::string& path, std::vector<std::string> names, NameListing::Kind kind);
     void refused(acts::OperationType operationType, const std::string& path, const Error& error);
     void lookAtValue(const std::string& path, const std::string& value, const jute::Stat& stat);
     void hit(Hit one);
@@ -87,17 +96,11 @@ class Search : public std::enable_shared_from_this<Search> {
     const Look look_;
     const scheduling::Stopped stopped_;
     Report report_;
+    const client::Client* client_ = nullptr; // It is used only in its own callbacks.
     std::vector<Hit> fresh_;
+    std::vector<NameListing> listings_;
     std::set<std::string> otherAge_; // The listed znodes whose values need not be read.
     std::size_t known_ = 1;          // The number of znodes searched or queued.
 };
-
-// Divides selected search results by whether deleting them would also delete other znodes. Both lists are in
-// tree order, and reflect the tree at the time of the search.
-struct ResultSelection {
-    std::vector<std::string> complete;   // All descendants of these znodes are selected too.
-    std::vector<std::string> incomplete; // These have descendants that are not selected, or cannot be listed.
-};
-ResultSelection classifyResults(const std::vector<Search::Hit>& selected);
 
 } // namespace zk::queries

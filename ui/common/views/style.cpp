@@ -129,6 +129,7 @@ QLabel[quiet="true"] { color: %quiet; }
 QLabel[problem="true"] { color: %crashed; }
 QLabel[fault="true"] { color: %looking; font-weight: 600; }
 #palette { border: 1px solid %line; }
+#matchPopup { background: %ground; border: 1px solid %scroll; border-radius: 6px; }
 #production { background: %crashed; color: %onAccent; padding: 2px 12px; font-weight: 600; }
 #statusline[production="true"] { border-top: 3px solid %crashed; }
 #notice { background: %noticeGround; border-top: 1px solid %line; border-bottom: 1px solid %line; }

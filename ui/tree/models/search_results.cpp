@@ -38,7 +38,8 @@ QString SearchResults::textOf(const Search::Hit& hit, int column) const {
     if (column == Path) return displayedName(hit.path);
     if (column == Modified) return hit.modifiedMs ? dateTimeText(zk::WallTime{*hit.modifiedMs}) : QString();
     if (query_.text.isEmpty()) return {};
-    return hit.inName ? tr("name matches") : fromUtf8(hit.excerpt);
+    if (!hit.inName) return fromUtf8(hit.excerpt);
+    return query_.text.contains(u'/') ? tr("path matches") : tr("name matches");
 }
 
 QVariant SearchResults::data(const QModelIndex& index, int role) const {
@@ -49,9 +50,10 @@ QVariant SearchResults::data(const QModelIndex& index, int role) const {
     if (role == Qt::DisplayRole) return textOf(hit, index.column());
     if (role == kCopyRole && index.column() == Path) return fromUtf8(hit.path);
     if (role == kZnodeNameRole && index.column() == Path) return name();
-    if (role == kHighlightRole && index.column() == (hit.inName ? Path : Match))
-        return Search::matchIn(query_, hit.inName ? name() : fromUtf8(hit.excerpt));
-    return {};
+    if (role != kHighlightRole || index.column() != (hit.inName ? Path : Match)) return {};
+
+    const QString match = Search::matchIn(query_, hit.inName ? name() : fromUtf8(hit.excerpt));
+    return match.isEmpty() && hit.inName ? Search::matchIn(query_, textOf(hit, Path)) : match;
 }
 
 void SearchResults::sort(int column, Qt::SortOrder order) {

@@ -243,19 +243,17 @@ void TreeModel::setDecoded(bool decoded) {
     if (session_) changed(root_.get());
 }
 
-std::vector<std::string> TreeModel::loadedPaths(std::size_t atMost) const {
-    std::vector<std::string> paths;
-    std::deque<const TreeNode*> open{root_.get()};
-    for (; !open.empty() && paths.size() < atMost; open.pop_front()) {
-        const TreeNode* node = open.front();
-        paths.push_back(node->path());
-        if (node->level)
-            for (const TreeNode* child : *node->level->all) {
-                if (open.size() + paths.size() >= atMost) break;
-                open.push_back(child);
-            }
+void TreeModel::forEachLoadedLevel(
+    const std::function<void(const std::string&, const TreeLevel&)>& visit) const {
+    for (std::deque<const TreeNode*> open{root_.get()}; !open.empty(); open.pop_front()) {
+        const TreeLevel* const level = open.front()->level.get();
+        if (level == nullptr) continue;
+
+        const std::string path = open.front()->path();
+        const bool isOutdated = open.front()->stale || level->busy || listing_.contains(path);
+        if (!isOutdated && isListed(path)) visit(path, *level);
+        open.insert(open.end(), level->branches.begin(), level->branches.end());
     }
-    return paths;
 }
 
 void TreeModel::setExpanded(const QModelIndex& index, bool expanded) {

@@ -18,6 +18,7 @@
 #include "ui/common/models/settings.h"
 #include "ui/tree/models/tree_level.h"
 
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -61,8 +62,9 @@ class TreeModel : public QAbstractItemModel {
     // The znode's row, where its ancestors are loaded and no filter hides it.
     QModelIndex indexOf(const std::string& path) const;
     std::string pathOf(const QModelIndex& index) const;
-    // The znodes that are loaded, level by level, at most this many.
-    std::vector<std::string> loadedPaths(std::size_t atMost) const;
+    // Visits each level whose rows are not known to be outdated. Parents are visited before their children.
+    void
+    forEachLoadedLevel(const std::function<void(const std::string& path, const TreeLevel&)>& visit) const;
     // The view has opened or closed a branch.
     void setExpanded(const QModelIndex& index, bool expanded);
     // The loaded branches directly below that the view had opened: an arrangement may have made it forget.

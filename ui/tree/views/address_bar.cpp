@@ -1,29 +1,23 @@
 #include "ui/tree/views/address_bar.h"
 
-#include "acts/natural_order.h"
-#include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/tree/models/bookmarks.h"
+#include "ui/tree/views/address_field.h"
 #include "ui/tree/views/node_tree.h"
 
-#include <QAbstractItemView>
-#include <QCompleter>
 #include <QHBoxLayout>
 #include <QLabel>
-#include <QLineEdit>
 #include <QMenu>
-#include <QStringListModel>
 #include <QToolButton>
-#include <QTreeView>
 
 namespace viv {
 
 AddressBar::AddressBar(QWidget* parent)
-    : QWidget(parent), chroot_(new ElidedLabel(this)), line_(new QLineEdit(this)), marks_(new QMenu(this)),
-      offered_(new QStringListModel(this)) {
+    : QWidget(parent), chroot_(new ElidedLabel(this)), line_(new AddressField(this)),
+      marks_(new QMenu(this)) {
     auto* row = makeInnerRow(this, 2);
     back_ = makeIconButton(QStringLiteral("back"), tr("Back (Alt+Left)"), this);
     forward_ = makeIconButton(QStringLiteral("forward"), tr("Forward (Alt+Right)"), this);
@@ -33,15 +27,6 @@ AddressBar::AddressBar(QWidget* parent)
     chroot_->setFont(fixedFont());
     chroot_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     makeQuiet(*chroot_);
-    line_->setFont(fixedFont());
-    line_->setPlaceholderText(tr("Path"));
-    line_->setAccessibleName(tr("Path of the current znode"));
-    line_->setObjectName(QStringLiteral("address"));
-    auto* completer = new QCompleter(offered_, this);
-    completer->setCaseSensitivity(Qt::CaseSensitive);
-    completer->setMaxVisibleItems(12);
-    completer->popup()->setAccessibleName(tr("Matching znodes"));
-    line_->setCompleter(completer);
     row->addWidget(back_);
     row->addWidget(forward_);
     row->addWidget(chroot_);
@@ -54,8 +39,7 @@ AddressBar::AddressBar(QWidget* parent)
         if (tree_) tree_->step(1);
     });
     connect(star_, &QToolButton::clicked, this, &AddressBar::bookmark);
-    connect(line_, &QLineEdit::returnPressed, this, &AddressBar::go);
-    connect(line_, &QLineEdit::textEdited, this, &AddressBar::complete);
+    connect(line_, &AddressField::searchRequested, this, &AddressBar::searchRequested);
     connect(marks_, &QMenu::aboutToShow, this, [this] {
         marks_->clear();
         for (const std::string& path : bookmarks())
@@ -65,6 +49,10 @@ AddressBar::AddressBar(QWidget* parent)
                 ->setEnabled(false);
     });
     refresh();
+}
+
+QLineEdit& AddressBar::line() {
+    return *line_;
 }
 
 void AddressBar::setBookmarks(Bookmarks* bookmarks) {
@@ -80,15 +68,14 @@ void AddressBar::setBookmarks(Bookmarks* bookmarks) {
 void AddressBar::setTree(NodeTree* tree, const QString& connection) {
     tree_ = tree;
     connection_ = connection;
-    completed_.clear();
-    offered_->setStringList({});
+    line_->setTree(tree);
     showPath(tree != nullptr ? tree->openPath() : std::string());
     Q_EMIT bookmarksChanged();
 }
 
 void AddressBar::showPath(const std::string& path) {
     path_ = path;
-    line_->setText(fromUtf8(path));
+    line_->showPath(path);
     refresh();
 }
 
@@ -125,42 +112,6 @@ void AddressBar::showBookmarks() {
 
 void AddressBar::open(const std::string& path) {
     if (tree_) tree_->goExactly(path);
-}
-
-// What stands there untouched is the open znode, whatever its name holds that a line of text cannot.
-void AddressBar::go() {
-    if (!tree_) return;
-    const QString typed = line_->text();
-    tree_->view().setFocus();
-    typed == fromUtf8(path_) ? tree_->goExactly(path_) : tree_->go(typed);
-}
-
-void AddressBar::complete(const QString& typed) {
-    Session* session = tree_ ? tree_->session() : nullptr;
-    const std::string text = typed.toStdString();
-    const std::size_t slash = text.rfind('/');
-    if (session == nullptr || slash == std::string::npos) return;
-    const std::string parent = slash == 0 ? "/" : text.substr(0, slash);
-    if (parent == completed_ || !zk::tree::pathFault(parent).empty()) return;
-    completed_ = parent;
-    offered_->setStringList({});
-    session->stat(parent, this, [this, parent, asked = QPointer<Session>(session)](const auto& result) {
-        if (parent != completed_ || !asked || !result || !*result ||
-            (*result)->numChildren > kCompletedAtMost)
-            return;
-        asked->children(parent, false, this, [this, parent](auto children) {
-            if (parent == completed_ && children) offer(parent, std::move(children->names));
-        });
-    });
-}
-
-void AddressBar::offer(const std::string& parent, std::vector<std::string> names) {
-    std::sort(names.begin(), names.end(), zk::acts::naturallyBefore);
-    QStringList paths;
-    for (const std::string& name : names)
-        paths += fromUtf8(zk::tree::join(parent, name));
-    offered_->setStringList(paths);
-    if (line_->hasFocus()) line_->completer()->complete();
 }
 
 } // namespace viv

@@ -1,5 +1,5 @@
-// AddressBar: the path of the open znode, the way back and forward, and a bookmark on it. What is typed is
-// completed with the children of the znode that it lies in. A connection's chroot stands in front of it.
+// AddressBar has the field that opens and finds znodes, the Back and Forward buttons, and the button that
+// bookmarks the open znode. A connection's chroot appears before the field. GUI thread only.
 #pragma once
 
 #include <QPointer>
@@ -10,11 +10,11 @@
 class QLabel;
 class QLineEdit;
 class QMenu;
-class QStringListModel;
 class QToolButton;
 
 namespace viv {
 
+class AddressField;
 class Bookmarks;
 class NodeTree;
 
@@ -22,16 +22,13 @@ class AddressBar : public QWidget {
     Q_OBJECT
 
   public:
-    // A znode with more children than these is not listed for the sake of a completion.
-    static constexpr std::int32_t kCompletedAtMost = 20000;
-
     explicit AddressBar(QWidget* parent = nullptr);
 
     void setBookmarks(Bookmarks* bookmarks);
     // What it is about from now on: the tree of a connection, and the name that its bookmarks are kept under.
     void setTree(NodeTree* tree, const QString& connection);
     void showPath(const std::string& path);
-    QLineEdit& line() { return *line_; }
+    QLineEdit& line();
     // Of this connection.
     std::vector<std::string> bookmarks() const;
     void open(const std::string& path);
@@ -42,23 +39,20 @@ class AddressBar : public QWidget {
 
   Q_SIGNALS:
     void bookmarksChanged(); // or those of another connection count now
+    // Emitted when the user wants to search the names and values of the whole tree for this text.
+    void searchRequested(const QString& text);
 
   private:
     void refresh();
-    void complete(const QString& typed);
-    void offer(const std::string& parent, std::vector<std::string> names);
-    void go();
 
     QPointer<NodeTree> tree_;
     Bookmarks* bookmarks_ = nullptr;
     QString connection_;
     std::string path_;
     QLabel* chroot_;
-    QLineEdit* line_;
+    AddressField* line_;
     QToolButton *back_, *forward_, *star_;
     QMenu* marks_;
-    QStringListModel* offered_;
-    std::string completed_; // the znode whose children are offered
 };
 
 } // namespace viv

@@ -1,6 +1,8 @@
 #include "ui/tree/views/bookmark_bar.h"
 
+#include "tree/path.h"
 #include "ui/bridge/text.h"
+#include "ui/common/models/name_display.h"
 #include "ui/common/views/buttons.h"
 #include "ui/tree/views/address_bar.h"
 
@@ -8,7 +10,7 @@
 
 namespace viv {
 
-static constexpr int kSpacing = 2, kWidestText = 220;
+static constexpr int kSpacing = 2, kWidestText = 120;
 
 BookmarkBar::BookmarkBar(AddressBar& address, QWidget* parent)
     : QWidget(parent), address_(address), more_(new QToolButton(this)) {
@@ -45,7 +47,8 @@ void BookmarkBar::refresh() {
         auto* button = makeIconButton(QStringLiteral("bookmark"), text, this);
         button->setObjectName(QStringLiteral("openBookmark"));
         button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-        button->setText(withoutKeys(fontMetrics().elidedText(text, Qt::ElideMiddle, kWidestText)));
+        const QString name = displayedName(path == "/" ? std::string_view(path) : zk::tree::nameOf(path));
+        button->setText(withoutKeys(fontMetrics().elidedText(name, Qt::ElideMiddle, kWidestText)));
         connect(button, &QToolButton::clicked, this, [this, path] { address_.open(path); });
         buttons_.push_back(button);
     }

@@ -7,6 +7,7 @@
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/scroll_anchor.h"
 #include "ui/common/views/style.h"
+#include "ui/tree/models/znode_finder.h"
 #include "ui/tree/views/tree_bar.h"
 #include "ui/tree/views/tree_view.h"
 #include "ui/tree/views/tree_width.h"
@@ -98,6 +99,12 @@ void NodeTree::connectModel() {
             view_->expand(above);
         moveCursor(index);
         view_->scrollTo(index);
+
+        // The model removes a filter that hides the znode.
+        if (!filter_->text().isEmpty() && model_->filterOf(filtered_).empty()) {
+            filter_->clear();
+            filterRow_->hide();
+        }
     });
     connect(model_, &QAbstractItemModel::rowsInserted, this, [this] {
         if (currentPath().empty()) moveCursor(model_->indexOf(openPath_));
@@ -188,12 +195,16 @@ void NodeTree::setSession(Session* session) {
     bar_->end();
     filterRow_->hide();
     key_ = QUuid::createUuid().toString();
+    stopExpansion();
     model_->setSession(session);
+    delete std::exchange(finder_, session != nullptr ? new ZnodeFinder(*session, *model_, this) : nullptr);
     stack_->setCurrentWidget(empty_);
     if (session != nullptr) {
         setEmptyText(tr("Connecting\u2026"));
         connect(session, &Session::statusChanged, this, &NodeTree::onStatus);
         connect(session, &Session::lockChanged, this, &NodeTree::enable);
+        connect(session, &Session::renewed, this, &NodeTree::stopExpansion);
+        connect(session, &QObject::destroyed, this, &NodeTree::stopExpansion);
         view_->expand(model_->index(0, 0));
         onStatus(); // it may be connected already
     }
@@ -350,8 +361,12 @@ void NodeTree::step(int by) {
 void NodeTree::filter() {
     const QModelIndex current = view_->currentIndex();
     if (!current.isValid()) return;
-    const bool ofIts = view_->isExpanded(current) && model_->hasChildren(current);
-    const QModelIndex branch = ofIts || !current.parent().isValid() ? current : current.parent();
+
+    // A leaf has no children to filter, so the filter applies to its siblings.
+    const bool isParent = model_->hasChildren(current) || model_->childrenOf(current) > 0;
+    const QModelIndex branch = isParent || !current.parent().isValid() ? current : current.parent();
+    model_->fetchMore(branch);
+    view_->expand(branch);
     if (filterRow_->isVisible() && filtered_ == branch) return filter_->setFocus(Qt::ShortcutFocusReason);
     filtered_ = QPersistentModelIndex();
     const QString about = tr("Filter the children of %1").arg(fromUtf8(model_->pathOf(branch)));

@@ -20,8 +20,10 @@ class QTreeView;
 namespace viv {
 
 class ReviewDialog;
+class SubtreeExpansion;
 class TreeBar;
 class TreeView;
+class ZnodeFinder;
 struct ReviewRequest;
 struct ZnodeMimeData;
 
@@ -48,7 +50,9 @@ class NodeTree : public QWidget {
     // As every other connection to these servers names it: with the chroot.
     std::string wholePath(const std::string& path) const;
     // Asks before it deletes them, and then shows that they are gone. Precondition: there is a session.
-    ReviewDialog* confirmDelete(const std::vector<std::string>& paths, const zk::plan::Expectations& expected = {});
+    ReviewDialog* confirmDelete(const std::vector<std::string>& paths);
+    // Like confirmDelete(), for a request that deletionRequest() has returned.
+    ReviewDialog* reviewDeletion(ReviewRequest request);
     // Returns true if the znode has a row, and is not known to have children.
     bool isKnownLeaf(const std::string& path) const;
     // A delete wants the znode's name typed.
@@ -63,6 +67,8 @@ class NodeTree : public QWidget {
     // Asks for a file, and exports these subtrees to it.
     void askToExportPaths(const std::vector<std::string>& roots);
     TreeModel& model() { return *model_; }
+    // Returns the finder of the session, or null if there is no session.
+    ZnodeFinder* finder() const { return finder_; }
     QTreeView& view();
     // Columns, order and how names are shown, as the settings keep them.
     QVariantMap look() const;
@@ -83,6 +89,7 @@ class NodeTree : public QWidget {
     void removeMarked();
     void refresh();
     void collapseAll();
+    void expandSubtree();
     void step(int by); // through where one has been: -1 is back
     void filter();
     void toggleMark();
@@ -144,6 +151,7 @@ class NodeTree : public QWidget {
     void onUnreachable(const QString& message);
     void endFilter();
     void showMatches();
+    void stopExpansion();
     ReviewDialog* openDeletion(ReviewRequest request);
     std::vector<std::string> survivingNeighbours(const std::vector<std::string>& deleted) const;
     bool areMarksOutOfView() const;
@@ -165,6 +173,9 @@ class NodeTree : public QWidget {
     TreeModel* model_;
     TreeView* view_;
     TreeBar* bar_;
+    ZnodeFinder* finder_ = nullptr;
+    SubtreeExpansion* expansion_ = nullptr; // It is null unless a subtree is being expanded.
+    std::string expandedRoot_;
     QWidget* filterRow_ = nullptr;
     QLineEdit* filter_ = nullptr;
     QLabel* matches_ = nullptr;

@@ -11,7 +11,9 @@
 #include "ui/connections/views/authenticate_dialog.h"
 #include "ui/tree/views/create_dialog.h"
 #include "ui/tree/views/node_tree.h"
+#include "ui/tree/views/subtree_expansion.h"
 #include "ui/tree/views/transfer.h"
+#include "ui/tree/views/tree_bar.h"
 #include "ui/tree/views/tree_view.h"
 #include "ui/tree/views/znode_mime_data.h"
 
@@ -87,9 +89,12 @@ bool NodeTree::isKnownLeaf(const std::string& path) const {
     return row.isValid() && !model_->hasChildren(row);
 }
 
-ReviewDialog* NodeTree::confirmDelete(const std::vector<std::string>& paths, const plan::Expectations& expected) {
-    ReviewRequest request = deletionRequest(paths, expected);
-    request.isSimple = paths.size() == 1 && isKnownLeaf(paths.front());
+ReviewDialog* NodeTree::confirmDelete(const std::vector<std::string>& paths) {
+    return reviewDeletion(deletionRequest(paths));
+}
+
+ReviewDialog* NodeTree::reviewDeletion(ReviewRequest request) {
+    request.isSimple = request.roots.size() == 1 && isKnownLeaf(request.roots.front());
     return openDeletion(std::move(request));
 }
 
@@ -194,7 +199,34 @@ void NodeTree::refresh() {
     model_->refresh(view_->currentIndex());
 }
 
+void NodeTree::expandSubtree() {
+    if (!session_ || currentPath().empty()) return;
+    stopExpansion();
+    expandedRoot_ = currentPath();
+    expansion_ = new SubtreeExpansion(*session_, *model_, *view_, expandedRoot_, this);
+    bar_->tell(expandedRoot_, tr("Expanding %1…").arg(fromUtf8(expandedRoot_)), [this] { stopExpansion(); });
+
+    const auto report = [this](int overLimit, int unreadable) {
+        std::exchange(expansion_, nullptr)->deleteLater();
+        bar_->end(expandedRoot_);
+
+        QStringList sentences;
+        if (overLimit > 0)
+            sentences += tr("%Ln znodes were not expanded, because the limit is %1 rows.", nullptr, overLimit)
+                             .arg(countText(SubtreeExpansion::kMaxZnodes));
+        if (unreadable > 0) sentences += tr("%Ln znodes could not be read.", nullptr, unreadable);
+        if (!sentences.isEmpty()) Q_EMIT missing(oneAfterTheOther(sentences));
+    };
+    connect(expansion_, &SubtreeExpansion::ended, this, report);
+}
+
+void NodeTree::stopExpansion() {
+    if (expansion_ != nullptr) bar_->end(expandedRoot_);
+    delete std::exchange(expansion_, nullptr);
+}
+
 void NodeTree::collapseAll() {
+    stopExpansion();
     view_->collapseAll();
     view_->expand(model_->index(0, 0));
     view_->scrollToTop();
@@ -374,8 +406,8 @@ void NodeTree::contextMenuEvent(QContextMenuEvent* event) {
          {"znode.import", "znode.upload", "znode.uploadAgain"});
     fill(*menu.addMenu(submenuTitle(MenuSection::ZnodeExport)), {"znode.export", "znode.download"});
     fill(*menu.addMenu(submenuTitle(MenuSection::ZnodeMore)),
-         {"window.refresh", "znode.bookmark", "znode.pin", "znode.authenticate", "", "marks.toggle",
-          "marks.children", "marks.clear"});
+         {"tree.expand", "window.refresh", "znode.bookmark", "znode.pin", "znode.authenticate", "",
+          "marks.toggle", "marks.children", "marks.clear"});
     menu.popup(event->globalPos());
 }
 

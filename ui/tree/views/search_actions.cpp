@@ -1,12 +1,12 @@
 #include "ui/tree/views/search_actions.h"
 
+#include "ui/changes/models/review_requests.h"
 #include "ui/changes/views/review_dialog.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/tree/models/search_results.h"
 #include "ui/tree/views/node_tree.h"
-#include "ui/tree/views/path_list_dialog.h"
 
 #include <QHBoxLayout>
 #include <QMenu>
@@ -19,6 +19,32 @@ static std::vector<std::string> subtreesOfHits(const std::vector<Search::Hit>& h
     for (const Search::Hit& hit : hits)
         paths.push_back(hit.path);
     return withoutDescendants(std::move(paths));
+}
+
+// A parent's mtime does not change with its children, so a search for old znodes also finds the parents of
+// new ones. Other descendants are therefore deleted only if the user selects them in the review.
+static void selectOnlyResults(plan::Plan& deletion, const PathSet& results) {
+    for (plan::Row& row : deletion.rows)
+        if (!results.contains(row.path)) row.selected = false;
+    plan::evaluate(deletion);
+}
+
+static ReviewRequest deletionOfHits(const std::vector<Search::Hit>& hits) {
+    PathSet results;
+    plan::Expectations found; // A znode that has been written since the search may no longer match it.
+    for (const Search::Hit& hit : hits) {
+        results.insert(hit.path);
+        if (hit.revision) found[hit.path] = plan::Versions{hit.revision->czxid, hit.revision->version};
+    }
+
+    ReviewRequest request = deletionRequest(subtreesOfHits(hits), found);
+    request.produce = [produce = request.produce, results](auto& client, auto options, plan::OnPlan done) {
+        produce(client, std::move(options), [results, done](zk::acts::OrFailure<plan::Plan> made) {
+            if (made) selectOnlyResults(*made, results);
+            done(std::move(made));
+        });
+    };
+    return request;
 }
 
 SearchActions::SearchActions(Table& results, std::function<NodeTree&()> tree, QWidget* parent)
@@ -59,8 +85,6 @@ std::vector<Search::Hit> SearchActions::selectedHits() const {
     return hits;
 }
 
-// A parent's mtime does not change with its children, so a search for old znodes also finds the parents of
-// new ones. Descendants that are not selected are therefore deleted only if the user chooses that.
 void SearchActions::remove() {
     NodeTree& tree = tree_();
     std::vector<Search::Hit> hits = selectedHits();
@@ -68,36 +92,7 @@ void SearchActions::remove() {
     if (hits.empty())
         return Q_EMIT tree.missing(tr("The selected znodes belong to ZooKeeper, and cannot be deleted."));
 
-    const zk::queries::ResultSelection selection = zk::queries::classifyResults(hits);
-    if (selection.incomplete.empty()) return previewDeletion(tree, selection.complete);
-
-    std::vector<PathListDialog::Row> rows;
-    const auto reason = zk::Sentence::data(tr("Has unselected or unreadable descendants").toStdString());
-    for (const std::string& path : selection.incomplete)
-        rows.push_back({path, reason});
-    auto* dialog = new PathListDialog(
-        tr("Results with descendants"),
-        tr("Deleting these results would also delete their descendants, which may not match your search. A "
-           "preview follows before anything is deleted."),
-        std::move(rows), &tree);
-
-    dialog->addChoice(tr("&Include all descendants"), "includeDescendants", false,
-                      [this, &tree, roots = subtreesOfHits(hits)] { previewDeletion(tree, roots); });
-    if (!selection.complete.empty())
-        dialog->addChoice(tr("&Skip %Ln results", nullptr, int(selection.incomplete.size())), "skip", true,
-                          [this, &tree, selection] { previewDeletion(tree, selection.complete); });
-    dialog->open();
-}
-
-void SearchActions::previewDeletion(NodeTree& tree, const std::vector<std::string>& paths) {
-    if (tree.session() == nullptr) return;
-
-    // A znode that has been written since the search may no longer match it.
-    plan::Expectations found;
-    for (const Search::Hit& hit : selectedHits())
-        if (hit.revision) found[hit.path] = plan::Versions{hit.revision->czxid, hit.revision->version};
-
-    const QDialog* const dialog = tree.confirmDelete(withoutDescendants(paths), found);
+    const QDialog* const dialog = tree.reviewDeletion(deletionOfHits(hits));
     connect(dialog, &QDialog::accepted, this, [this, session = QPointer(tree.session())] {
         if (session) Q_EMIT deleted(session);
     });

@@ -29,7 +29,6 @@ class SearchActions : public QWidget {
   private:
     std::vector<zk::queries::Search::Hit> selectedHits() const;
     void remove();
-    void previewDeletion(NodeTree& tree, const std::vector<std::string>& paths);
 
     Table& results_;
     const std::function<NodeTree&()> tree_;

@@ -94,7 +94,6 @@ SearchPanel::SearchPanel(QWidget* parent)
     text_->installEventFilter(this);
     root_->installEventFilter(this);
     setSession(nullptr);
-    list_->header()->resizeSection(0, zoomed(420));
     list_->header()->setStretchLastSection(false);
     list_->header()->setMinimumSectionSize(zoomed(120));
     list_->sortByColumn(SearchResults::Path, Qt::AscendingOrder);
@@ -218,9 +217,8 @@ void SearchPanel::setSession(Session* session) {
             });
         }
     }
-    const int width = list_->columnWidth(0);
     list_->setModel(results.rows);
-    list_->setColumnWidth(0, width);
+    list_->setColumnWidth(SearchResults::Path, zoomed(420));
     list_->setColumnWidth(SearchResults::Modified, zoomed(160));
     list_->header()->setSectionResizeMode(SearchResults::Match, QHeaderView::Stretch);
     connect(list_->selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -249,6 +247,16 @@ void SearchPanel::prepare(Session* session, const std::string& root) {
     if (!root.empty()) root_->setText(fromUtf8(root));
     text_->setFocus(Qt::ShortcutFocusReason);
     text_->selectAll();
+}
+
+void SearchPanel::searchEverywhere(const QString& text) {
+    text_->setText(text);
+    root_->setText(QStringLiteral("/"));
+    for (QCheckBox* box : {names_, values_, expression_, capitals_})
+        box->setChecked(box == names_ || box == values_);
+
+    if (isSearching()) results_[session_].search->cancel();
+    startOrStop();
 }
 
 bool SearchPanel::hasResult(const std::string& path) const {

@@ -35,6 +35,8 @@ class SearchPanel : public QWidget {
     void setSession(Session* session);
     // Prepares a search of the subtree at `root`. If `root` is empty, the previous subtree is kept.
     void prepare(Session* session, const std::string& root);
+    // Searches the names and values of the whole tree for a literal text, in any case.
+    void searchEverywhere(const QString& text);
     // Returns true if the znode is among the displayed results.
     bool hasResult(const std::string& path) const;
     // Adds the commands that act on results. `tree` returns the tree of the displayed connection.

@@ -94,6 +94,9 @@ void addTreeCommands(QWidget& owner, AddressBar& address, const std::function<No
     add("znode.copyPath", QObject::tr("Copy path"), "copy", "Ctrl+Shift+C", &NodeTree::copyPath, selected);
 
     set.section = MenuSection::ZnodeMore;
+    add("tree.expand", QObject::tr("Expand the subtree"), nullptr, "", &NodeTree::expandSubtree, [tree] {
+        return !tree().currentPath().empty();
+    })->require(Need::Read, session);
     add(
         "znode.bookmark", QObject::tr("Bookmark the znode"), "bookmark", "Ctrl+D",
         [&address](NodeTree&) { address.bookmark(); }, selected);

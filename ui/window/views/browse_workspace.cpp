@@ -526,14 +526,17 @@ void BrowseWorkspace::addViewCommands() {
         if (!showsWelcome()) createPages();
     });
     connect(&window_, &MainWindow::searchOpening, this, &BrowseWorkspace::addSearchEntries);
+    connect(addressBar_, &AddressBar::searchRequested, this, [this](const QString& text) {
+        searchSubtree("/");
+        search_->searchEverywhere(text);
+    });
     connect(&window_, &MainWindow::pathEntered, this, [this](const QString& path) {
         if (session() != nullptr) tree().go(path);
     });
 }
 
-// Appends the tabs, the saved connections, the bookmarks and the znodes that the tree has loaded.
+// Appends the tabs, the saved connections and the bookmarks.
 void BrowseWorkspace::addSearchEntries(std::vector<Command>& all) {
-    constexpr std::size_t kMaxZnodes = 10000;
     const QStringList titles = connections_->titles();
     for (int tab = 0; titles.size() > 1 && tab < titles.size(); ++tab)
         all.push_back({icon(QStringLiteral("connect")), titles[tab], tr("switch to this tab"), [this, tab] {
@@ -551,8 +554,6 @@ void BrowseWorkspace::addSearchEntries(std::vector<Command>& all) {
     for (const std::string& path : addressBar_->bookmarks())
         all.push_back({icon(QStringLiteral("bookmark")), displayedName(path, false), tr("bookmark"),
                        [this, path] { tree().goExactly(path); }});
-    for (const std::string& path : tree().model().loadedPaths(kMaxZnodes))
-        all.push_back({{}, displayedName(path, false), {}, [this, path] { tree().goExactly(path); }});
 }
 
 } // namespace viv

@@ -58,7 +58,7 @@ CommandPalette::CommandPalette(std::vector<Command> commands, std::function<void
     setWindowTitle(tr("Commands"));
     setObjectName(QStringLiteral("palette"));
     setAttribute(Qt::WA_DeleteOnClose);
-    line_->setPlaceholderText(tr("Search for an action, connection, znode or path"));
+    line_->setPlaceholderText(tr("Search for an action, connection or bookmark"));
     line_->setAccessibleName(tr("Command"));
     line_->installEventFilter(this);
     list_->setAccessibleName(tr("Matches"));
@@ -89,11 +89,11 @@ void CommandPalette::type(const QString& text) {
     commands_->type(text);
     list_->setCurrentIndex(commands_->index(0));
     none_->setVisible(commands_->rowCount() == 0);
-    none_->setText(text.trimmed().startsWith(QLatin1Char('/'))
-                       ? tr("Press Enter to go to %1.").arg(text.trimmed())
-                       : tr("Nothing matches “%1”. To go to a znode, type its path, which begins with /. "
-                            "To search all znodes, choose Edit > Search znodes.")
-                             .arg(text.trimmed()));
+    none_->setText(
+        text.trimmed().startsWith(QLatin1Char('/'))
+            ? tr("Press Enter to go to %1.").arg(text.trimmed())
+            : tr("Nothing matches “%1”. To find a znode, press Ctrl+L and type in the address bar.")
+                  .arg(text.trimmed()));
 }
 
 // The line keeps the keyboard; what moves through the list is handed on to it.

@@ -1,12 +1,8 @@
 #include "queries/search.h"
-#include "subtrees/subtree_contents.h"
 
 #include "tests/core/znodes/acts/fake_client.h"
-#include "tests/seeds.h"
 
 #include <gtest/gtest.h>
-
-#include <random>
 
 namespace zk::queries {
 namespace {
@@ -93,35 +89,13 @@ TEST_F(Searches, AProtectedZnodeMatchesByNameButHasNoAge) {
     client.refusals["/a/needle"] = jute::ErrorCode::NoAuth;
     EXPECT_EQ(find({}).size(), 1U);
     EXPECT_EQ(find({.modifiedBeforeMs = 100}).size(), 0U);
-    EXPECT_EQ(classifyResults({{"/a/needle", true, {}}}).incomplete.size(), 1U);
 }
 
-TEST(SelectedResults, AreCompleteExactlyIfAllTheirDescendantsAreSelected) {
-    for (const unsigned seed : zk::test::SeedRange(200, 0)) {
-        std::mt19937 random(seed);
-        acts::FakeClient server;
-        for (int count = 0; count < 15; ++count) {
-            const auto parent = std::next(server.znodes.begin(), long(random() % server.znodes.size()));
-            server.znodes[tree::join(parent->first, "a" + std::string(random() % 3, '-'))] = {};
-        }
-
-        std::vector<Search::Hit> selected;
-        std::vector<std::string> others;
-        for (const auto& [path, znode] : server.znodes) {
-            const std::size_t rows = random() % 3; // Both the name and the value can match.
-            selected.insert(selected.end(), rows, {path, true, {}, server.childrenOf(path).size()});
-            if (rows == 0) others.push_back(path);
-        }
-
-        const std::vector<std::string> roots =
-            subtrees::withoutDescendants(classifyResults(selected).complete);
-        for (const auto& entry : server.znodes) {
-            const auto isInside = [&](const auto& other) { return tree::isAtOrBelow(other, entry.first); };
-            const auto covers = [&](const auto& root) { return tree::isAtOrBelow(entry.first, root); };
-            ASSERT_EQ(std::ranges::count_if(roots, covers), std::ranges::none_of(others, isInside) ? 1 : 0)
-                << entry.first << ", seed " << seed;
-        }
-    }
+TEST_F(Searches, MatchesPathsOnRequest) {
+    client.znodes["/a/needle/eye"] = {};
+    EXPECT_EQ(find({}).size(), 1U);
+    EXPECT_EQ(find({.matchesPaths = true}),
+              (std::vector<std::string>{"/a/needle name", "/a/needle/eye name"}));
 }
 
 } // namespace

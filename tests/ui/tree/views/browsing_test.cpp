@@ -4,6 +4,7 @@
 
 #include "ui/common/views/command.h"
 #include "ui/connections/views/connect_dialog.h"
+#include "ui/tree/views/subtree_expansion.h"
 #include "ui/tree/views/znode_mime_data.h"
 #include "ui/znode/views/children_page.h"
 
@@ -149,6 +150,60 @@ TEST_F(Browsing, TheFilterAcceptsWildcards) {
     type("job-2*");
     EXPECT_TRUE(wait([this] { return child<QLabel>("matches")->text() == u"3 of 22"; }));
     EXPECT_TRUE(passesNameFilter("dubbo%3A%2F%2Fa%3Fgroup%3D*%26side", "?group=*"));
+}
+
+TEST_F(Browsing, TheFilterAppliesToTheChildrenOfACollapsedZnode) {
+    makeQueue(3);
+    ASSERT_TRUE(go("/q"));
+    ASSERT_TRUE(wait([this] { return tree().model().hasChildren(tree().model().indexOf("/q")); }));
+    send("Ctrl+J");
+    type("job-2");
+    EXPECT_TRUE(wait([this] { return child<QLabel>("matches")->text() == u"1 of 3"; }));
+
+    ASSERT_TRUE(go("/q/job-0"));
+    EXPECT_FALSE(child<QLineEdit>("filter", &tree())->isVisible());
+}
+
+TEST_F(Browsing, ASubtreeIsExpandedUpToTheLimit) {
+    makeQueue(SubtreeExpansion::kMaxZnodes);
+    for (const char* path : {"/a", "/a/b", "/a/b/c"})
+        make(path);
+    ASSERT_TRUE(go("/a"));
+    ASSERT_TRUE(go("/q"));
+    ASSERT_TRUE(go("/"));
+    tree().expandSubtree();
+
+    ASSERT_TRUE(wait([this] { return notice().contains(u"not expanded"); }));
+    EXPECT_TRUE(tree().view().isExpanded(tree().model().indexOf("/a/b")));
+    EXPECT_TRUE(tree().model().indexOf("/a/b/c").isValid());
+    EXPECT_FALSE(tree().model().isListed("/q"));
+}
+
+TEST_F(Browsing, CreateAcceptsAnAbsolutePath) {
+    makeQueue(0);
+    ASSERT_TRUE(go("/q"));
+    create("/config/app", "1", "/config/app");
+}
+
+TEST_F(Browsing, CreateWarnsOfAnInvisibleCharacter) {
+    ASSERT_TRUE(go("/"));
+    send("Ctrl+N");
+    auto* dialog = shown<QDialog>();
+    child<QLineEdit>("name", dialog)->setText(QStringLiteral("d\u200bb"));
+    EXPECT_TRUE(child<QLabel>("createProblem", dialog)->text().contains(u"invisible"));
+    EXPECT_TRUE(child<QLabel>("writeTarget", dialog)->text().contains(u"/d<U+200B>b"));
+}
+
+TEST_F(Browsing, ALeafHasNoTabsAboutDescendants) {
+    make("/q", "parent");
+    make("/q/leaf", "value");
+    const auto hasChildrenTab = [this] {
+        return page().tabs().isTabVisible(page().tabs().indexOf(&page().childrenPage()));
+    };
+    ASSERT_TRUE(go("/q/leaf"));
+    EXPECT_TRUE(wait([&] { return !hasChildrenTab(); }));
+    ASSERT_TRUE(go("/q"));
+    EXPECT_TRUE(wait(hasChildrenTab));
 }
 
 TEST_F(Browsing, CompareStartsFromTheSelectedPath) {

@@ -128,11 +128,15 @@ TEST_F(FoundZnodes, AnExportForVersionControlOmitsCounters) {
     }
 }
 
-TEST_F(FoundZnodes, DeletingUnselectedDescendantsNeedsAChoice) {
+TEST_F(FoundZnodes, ATextWithASlashMatchesPaths) {
+    EXPECT_EQ(search("10/ke"), "/t/test-10/keep");
+    EXPECT_EQ(results().model()->index(0, 0).data(kHighlightRole), QStringLiteral("10/ke"));
+}
+
+TEST_F(FoundZnodes, OtherDescendantsAreDeletedOnlyIfTheReviewSelectsThem) {
     search("test-*");
     selectAll();
     send("Del");
-    answer("skip");
     answer("delete");
     ASSERT_TRUE(wait([this] { return paths() == "/t/test-10"; }));
     EXPECT_FALSE(exists("/t/test-2"));
@@ -140,7 +144,8 @@ TEST_F(FoundZnodes, DeletingUnselectedDescendantsNeedsAChoice) {
 
     selectAll();
     send("Del");
-    answer("includeDescendants");
+    EXPECT_EQ(settledReview().review().count(), 0U);
+    reviewPart<QAbstractButton>("selectAll").click();
     answer("delete");
     EXPECT_TRUE(wait([this] { return !exists("/t/test-10"); }));
     EXPECT_TRUE(exists("/t/latest-1"));

@@ -10,7 +10,6 @@
 #include <QApplication>
 #include <QCheckBox>
 #include <QClipboard>
-#include <QCompleter>
 #include <QDialog>
 #include <QLabel>
 #include <QSpinBox>
@@ -74,20 +73,6 @@ TEST_F(TreePaths, BackAndForwardThroughWhereOneHasBeen) {
     ASSERT_TRUE(QTest::qWaitForWindowActive(&console->window()));
     QTest::keyClick(&tree().view(), Qt::Key_Left, Qt::AltModifier);
     EXPECT_TRUE(at("/b"));
-}
-
-TEST_F(TreePaths, TheAddressIsCompletedWithTheChildrenOfItsParent) {
-    make("/app");
-    for (const char* path : {"/app/node-2", "/app/node-10", "/app/other"})
-        make(path);
-    auto* line = child<QLineEdit>("address");
-    line->setFocus();
-    line->setText(QStringLiteral("/app"));
-    QTest::keyClicks(line, QStringLiteral("/no"));
-    auto* offered = line->completer();
-    const auto count = [&] { return offered->completionModel()->rowCount(); };
-    ASSERT_TRUE(wait([&] { return count() == 2; }));
-    EXPECT_EQ(offered->completionModel()->index(0, 0).data().toString(), QStringLiteral("/app/node-2"));
 }
 
 TEST_F(TreePaths, BookmarksAreThereAtTheNextStart) {

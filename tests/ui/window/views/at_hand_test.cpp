@@ -112,8 +112,7 @@ TEST_F(AtHand, ThePaletteShowsAHintIfNothingMatches) {
     EXPECT_FALSE(nothing->isVisible());
     QTest::keyClicks(&palette->line(), QStringLiteral("qqqq"));
     EXPECT_TRUE(nothing->isVisible());
-    EXPECT_TRUE(nothing->text().contains(QStringLiteral("Edit > Search znodes")))
-        << nothing->text().toStdString();
+    EXPECT_TRUE(nothing->text().contains(QStringLiteral("Ctrl+L"))) << nothing->text().toStdString();
 }
 
 TEST_F(AtHand, TabGoesThroughEachChoiceOfANewLab) {

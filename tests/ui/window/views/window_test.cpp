@@ -258,8 +258,8 @@ TEST_F(Window, ThePaletteFindsActionsAndZnodes) {
     ASSERT_TRUE(wait([this] { return model().indexOf("/app").isValid(); }));
     QPointer<CommandPalette> first = palette();
     ASSERT_FALSE(first.isNull());
-    QTest::keyClicks(&first->line(), QStringLiteral("app"));
-    EXPECT_EQ(first->list().currentIndex().data().toString(), QStringLiteral("/app"));
+    QTest::keyClicks(&first->line(), QStringLiteral("/app"));
+    EXPECT_FALSE(first->list().currentIndex().isValid()) << "The address bar finds znodes.";
     QTest::keyClick(&first->line(), Qt::Key_Return);
     EXPECT_TRUE(wait([this] { return tree().currentPath() == "/app"; }));
     ASSERT_TRUE(wait([&] { return first.isNull(); }));

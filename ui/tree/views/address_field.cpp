@@ -1,0 +1,201 @@
+#include "ui/tree/views/address_field.h"
+
+#include "client/typed_input.h"
+#include "tree/path.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/style.h"
+#include "ui/tree/models/znode_finder.h"
+#include "ui/tree/views/match_popup.h"
+#include "ui/tree/views/node_tree.h"
+
+#include <QKeyEvent>
+#include <QTreeView>
+
+namespace viv {
+
+static bool isTypedPath(const QString& text) {
+    return text.trimmed().startsWith(u'/');
+}
+
+AddressField::AddressField(QWidget* parent) : QLineEdit(parent) {
+    setObjectName(QStringLiteral("address"));
+    setFont(fixedFont());
+    setPlaceholderText(tr("Enter a path, or words to find a znode"));
+    setAccessibleName(tr("Path of the current znode"));
+    connect(this, &QLineEdit::textEdited, this, &AddressField::startQuery);
+    connect(this, &QLineEdit::returnPressed, this, &AddressField::enter);
+
+    update_.setSingleShot(true);
+    connect(&update_, &QTimer::timeout, this, &AddressField::showMatches);
+}
+
+AddressField::~AddressField() {
+    delete popup_;
+}
+
+void AddressField::setTree(NodeTree* tree) {
+    closePopup();
+    tree_ = tree;
+}
+
+void AddressField::showPath(const std::string& path) {
+    closePopup();
+    path_ = path;
+    setText(fromUtf8(path));
+}
+
+ZnodeFinder* AddressField::finder() const {
+    return tree_ && tree_->session() != nullptr ? tree_->finder() : nullptr;
+}
+
+bool AddressField::isPopupOpen() const {
+    return popup_ && !popup_->isHidden();
+}
+
+void AddressField::startQuery() {
+    opensMatch_ = false;
+    query_ = text();
+    if (finder() == nullptr || query_.trimmed().isEmpty()) return closePopup();
+
+    if (!popup_) {
+        popup_ = new MatchPopup(*this);
+        connect(popup_, &MatchPopup::clicked, this, &AddressField::open);
+        connect(popup_, &MatchPopup::valuesRequested, this, &AddressField::requestSearch);
+        connect(popup_, &MatchPopup::listingToggled, this, [this] {
+            if (finder() != nullptr) finder()->toggleListing();
+        });
+    }
+    if (!isPopupOpen()) {
+        closePopup();
+        finder()->begin();
+        connect(finder(), &ZnodeFinder::changed, &update_, [this] {
+            if (isPopupOpen()) update_.start();
+        });
+    }
+    showMatches();
+}
+
+void AddressField::showMatches() {
+    update_.stop();
+    if (finder() == nullptr) return closePopup();
+    popup_->showMatches(query_, finder()->find(query_), *finder());
+
+    if (!opensMatch_ || finder()->isUpdating()) return;
+    if (const std::string best = popup_->currentPath(); !best.empty()) return open(best);
+    opensMatch_ = finder()->state() == ZnodeFinder::State::Listing;
+}
+
+void AddressField::closePopup() {
+    opensMatch_ = false;
+    update_.stop();
+    if (finder() != nullptr) finder()->disconnect(&update_);
+    if (popup_) popup_->hide();
+}
+
+void AddressField::focusOutEvent(QFocusEvent* event) {
+    QLineEdit::focusOutEvent(event);
+    closePopup();
+}
+
+// The keys of the list override the window's shortcuts, and Tab does not move the focus while there is a
+// match.
+bool AddressField::event(QEvent* event) {
+    const bool isKey = event->type() == QEvent::KeyPress || event->type() == QEvent::ShortcutOverride;
+    if (!isKey || !isPopupKey(*static_cast<QKeyEvent*>(event))) return QLineEdit::event(event);
+
+    event->accept();
+    if (event->type() == QEvent::KeyPress) handlePopupKey(*static_cast<QKeyEvent*>(event));
+    return true;
+}
+
+bool AddressField::isPopupKey(const QKeyEvent& event) const {
+    const Qt::KeyboardModifiers modifiers = event.modifiers() & ~Qt::KeypadModifier;
+    if (event.key() == Qt::Key_Return || event.key() == Qt::Key_Enter)
+        return modifiers == Qt::ControlModifier;
+    if (!isPopupOpen() || modifiers != Qt::NoModifier) return false;
+
+    switch (event.key()) {
+    case Qt::Key_Tab: return !popup_->currentPath().empty();
+    case Qt::Key_Up:
+    case Qt::Key_Down:
+    case Qt::Key_PageUp:
+    case Qt::Key_PageDown:
+    case Qt::Key_Escape:
+    case Qt::Key_F5: return true;
+    default: return false;
+    }
+}
+
+void AddressField::handlePopupKey(const QKeyEvent& event) {
+    constexpr int kPageRows = 7;
+    switch (event.key()) {
+    case Qt::Key_Up: return step(-1);
+    case Qt::Key_Down: return step(1);
+    case Qt::Key_PageUp: return step(-kPageRows);
+    case Qt::Key_PageDown: return step(kPageRows);
+    case Qt::Key_Escape: return showPath(path_);
+    case Qt::Key_F5: return Q_EMIT popup_->listingToggled();
+    case Qt::Key_Tab: setText(fromUtf8(popup_->currentPath())); return startQuery();
+    default: return requestSearch();
+    }
+}
+
+// While a path is being completed, the field shows the current row, so that the user can continue from there.
+void AddressField::step(int rows) {
+    opensMatch_ = false;
+    popup_->step(rows);
+    if (isTypedPath(query_) && popup_->isChosen()) setText(fromUtf8(popup_->currentPath()));
+}
+
+void AddressField::enter() {
+    if (finder() == nullptr) return;
+
+    // The open znode's name may contain characters that the field cannot reproduce.
+    const QString typed = text();
+    if (isPopupOpen() && popup_->isChosen()) return open(popup_->currentPath());
+    if (typed == fromUtf8(path_)) return open(path_);
+    if (isTypedPath(typed)) return enterPath(typed);
+
+    startQuery();
+    if (!isPopupOpen()) return;
+
+    // On a production connection, Enter requests the other names if no loaded one matches.
+    if (popup_->currentPath().empty() && finder()->state() == ZnodeFinder::State::Unlisted)
+        finder()->toggleListing();
+    opensMatch_ = true;
+    showMatches();
+}
+
+// The names may be outdated, so only the server can tell that a match should replace the typed path.
+void AddressField::enterPath(const QString& typed) {
+    const auto go = [this, typed] {
+        closePopup();
+        tree_->view().setFocus();
+        tree_->go(typed);
+    };
+    const std::string path = zk::client::withoutTrailingSlash(typed.toStdString());
+    const std::string best = isPopupOpen() ? popup_->currentPath() : std::string();
+    if (best.empty() || best == path || !zk::tree::isValidPath(path)) return go();
+
+    tree_->session()->stat(path, this, [this, go, typed, best, tree = tree_](const auto& stat) {
+        if (!tree_ || tree != tree_ || text() != typed) return;
+        if (stat && !*stat) return open(best);
+        go();
+    });
+}
+
+void AddressField::open(const std::string& path) {
+    const std::string target = path; // Opening it changes path_.
+    closePopup();
+    if (finder() == nullptr) return;
+    tree_->view().setFocus();
+    tree_->goExactly(target);
+}
+
+void AddressField::requestSearch() {
+    const QString typed = text().trimmed();
+    showPath(path_);
+    if (!typed.isEmpty()) Q_EMIT searchRequested(typed);
+}
+
+} // namespace viv

@@ -1,0 +1,57 @@
+// MatchPopup is the list of matching znodes below the address bar. It covers a part of its window, and never
+// takes the focus: the address bar handles the keyboard. GUI thread only.
+#pragma once
+
+#include "ui/tree/models/znode_finder.h"
+
+#include <QFrame>
+
+#include <string>
+#include <vector>
+
+class QLabel;
+class QListWidget;
+class QPushButton;
+
+namespace viv {
+
+class MatchPopup : public QFrame {
+    Q_OBJECT
+
+  public:
+    // The popup appears below `field`, and becomes a child of its window.
+    explicit MatchPopup(QWidget& field);
+
+    // Shows the matches of `text`. The row that the user has chosen stays current until the text changes.
+    void showMatches(const QString& text, const ZnodeFinder::Matches& matches, const ZnodeFinder& finder);
+    // Moves the current row by this many rows.
+    void step(int rows);
+    // Returns the path in the current row, or an empty string if nothing matches.
+    std::string currentPath() const;
+    // Returns true if the user has moved to the current row.
+    bool isChosen() const { return isChosen_; }
+
+  Q_SIGNALS:
+    void clicked(const std::string& path);
+    void valuesRequested();
+    void listingToggled();
+
+  protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
+
+  private:
+    void fillList();
+    void place();
+
+    QWidget& field_;
+    QListWidget* list_;
+    QLabel* status_;
+    QPushButton* listing_ = nullptr;
+    QString text_;
+    std::vector<zk::queries::NameIndex::Match> matches_;
+    bool isChosen_ = false;
+};
+
+} // namespace viv
