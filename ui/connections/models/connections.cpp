@@ -279,6 +279,16 @@ QString Connections::put(Connection connection) {
     return connection.id;
 }
 
+std::vector<Connection> Connections::add(std::vector<Connection> connections) {
+    for (Connection& connection : connections)
+        connection.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
+
+    change([&connections](std::vector<Connection>& all) {
+        all.insert(all.end(), connections.begin(), connections.end());
+    });
+    return connections;
+}
+
 void Connections::remove(const QString& id) {
     if (find(id) == nullptr) return;
     change([&id](std::vector<Connection>& all) {

@@ -91,6 +91,8 @@ class Connections : public QAbstractListModel {
     // Replaces the connection with the same ID. If there is none, or if its group has changed, the connection
     // is appended to its group. Returns the ID, which is new if the connection had none.
     QString put(Connection connection);
+    // Appends the connections with a single write, and returns them with their new IDs.
+    std::vector<Connection> add(std::vector<Connection> connections);
     void remove(const QString& id);
     // Moves a connection into `group`, before `beforeId`, or to the end if that is not in the group.
     void move(const QString& id, const QString& group, const QString& beforeId);

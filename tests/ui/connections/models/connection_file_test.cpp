@@ -1,0 +1,242 @@
+// Tests the formats of connection files, and what an import may change.
+#include "ui/connections/models/connection_import.h"
+
+#include "tests/seeds.h"
+#include "tests/ui/support/fake_keychain.h"
+#include "ui/common/models/settings_file.h"
+#include "ui/connections/models/connection_text.h"
+#include "ui/connections/models/secrets.h"
+
+#include <gtest/gtest.h>
+
+#include <QAbstractItemModelTester>
+#include <QDir>
+#include <QFile>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <random>
+
+namespace viv::test {
+namespace {
+
+ConnectionFile parsedConnections(std::string_view text) {
+    const auto file = parseConnectionFile(text, QStringLiteral("file"));
+    EXPECT_TRUE(file) << text;
+    return file ? *file : ConnectionFile();
+}
+
+ConnectionFile::Entry onlyOwnEntry(const std::string& object) {
+    return parsedConnections(R"({"format": "vivarium-connections", "version": 1, "connections": [)" + object +
+                             "]}")
+        .entries.at(0);
+}
+
+TEST(ConnectionFiles, AnExportIsReadBackWithoutItsId) {
+    Connection full;
+    full.name = QStringLiteral("订单 \"eu\"");
+    full.group = QStringLiteral("Shop");
+    full.notes = QStringLiteral("one\ntwo");
+    full.hosts = QStringLiteral("zk1:2181,[::1]:2182/orders");
+    full.users = {QStringLiteral("jo"), QStringLiteral("ann")};
+    full.kind = Connection::Kind::Production;
+    full.colour = 2;
+    full.timeoutSeconds = 12;
+    full.readOnly = true;
+    full.keepHistory = false;
+    full.tls = {
+        true, QStringLiteral("/etc/ca.pem"), QDir::home().filePath(QStringLiteral("me.pem")), {}, false};
+    full.tunnel = {true, QStringLiteral("bastion"), QStringLiteral("CORP\\jo"), QStringLiteral("/k"), 2222};
+    full.sasl = {.method = Connection::Sasl::Method::Kerberos, .principal = QStringLiteral("jo@CORP")};
+
+    Connection saved = full;
+    saved.id = QStringLiteral("private-id");
+    saved.keepSecrets = true;
+    const QByteArray text = exportedConnections({saved});
+    EXPECT_FALSE(text.contains("private-id"));
+    EXPECT_TRUE(text.contains("~/me.pem"));
+
+    const ConnectionFile::Entry entry = parsedConnections(text.toStdString()).entries.at(0);
+    EXPECT_EQ(entry.problem.toStdString(), "");
+    EXPECT_EQ(entry.connection, full);
+    EXPECT_TRUE(entry.warning.contains(u"does not verify"));
+}
+
+TEST(ConnectionFiles, PrettyZooHasOldEntriesAndTunnels) {
+    const ConnectionFile file = parsedConnections(R"({"fontConfig": {"fontSize": 14}, "servers": [
+        {"host": "old:2182", "aclList": ["", "digest:jo:a:b", "nonsense"]},
+        {"host": "::1", "port": 2183, "alias": " six ", "connectionConfig": {"sessionTimeout": 6500},
+         "sshTunnelEnabled": false, "sshTunnelConfig": {"sshHost": "unused", "password": "unused"}},
+        {"host": "localhost", "port": 12181, "sshTunnelEnabled": true, "sshTunnelConfig": {"sshHost": "bastion",
+         "sshPort": 2222, "sshUsername": "ops", "password": "pw", "remoteHost": "10.0.0.7", "remotePort": 2181}},
+        {"host": "localhost", "port": 12181, "sshTunnelEnabled": true},
+        {"host": "zk", "port": 70000}]})");
+    ASSERT_EQ(file.entries.size(), 5U);
+
+    EXPECT_EQ(file.entries[0].connection.name, u"old:2182");
+    EXPECT_EQ(file.entries[0].digestPasswords.value(QStringLiteral("jo")), u"a:b");
+    EXPECT_FALSE(file.entries[0].warning.isEmpty());
+
+    EXPECT_EQ(file.entries[1].connection.name, u"six");
+    EXPECT_EQ(file.entries[1].connection.hosts, u"[::1]:2183");
+    EXPECT_EQ(file.entries[1].connection.timeoutSeconds, 7);
+    EXPECT_TRUE(file.entries[1].sshPassword.isEmpty());
+
+    EXPECT_EQ(file.entries[2].connection.hosts, u"10.0.0.7:2181");
+    EXPECT_EQ(file.entries[2].connection.tunnel,
+              (Connection::Tunnel{true, QStringLiteral("bastion"), QStringLiteral("ops"), {}, 2222}));
+    EXPECT_EQ(file.entries[2].sshPassword, u"pw");
+
+    for (std::size_t index = 0; index < file.entries.size(); ++index)
+        EXPECT_EQ(file.entries[index].problem.isEmpty(), index < 3) << index;
+}
+
+TEST(ConnectionFiles, ZooInspectorHasOneConnectStringOrSeveral) {
+    const ConnectionFile file =
+        parsedConnections("#Default connection\nhosts=a\\:1, b\\:2/x c\\:3\ntimeout=5000\n"
+                          "authScheme=digest\nauthData=jo\\:secret\n");
+    ASSERT_EQ(file.entries.size(), 2U);
+    EXPECT_EQ(file.entries[0].connection.hosts, u"a:1,b:2/x");
+    EXPECT_EQ(file.entries[1].connection.hosts, u"c:3");
+    EXPECT_EQ(file.entries[1].connection.timeoutSeconds, 5);
+    EXPECT_EQ(file.entries[1].digestPasswords.value(QStringLiteral("jo")), u"secret");
+}
+
+TEST(ConnectionFiles, NothingBecomesAnOptionOrACommandOfSsh) {
+    for (const char* key : {"host", "user"})
+        for (const char* word :
+             {"-oProxyCommand=x", " -v", "jo@-v", "a b", "a\nb", "`id`", "$(id)", "a;b", "a\\"}) {
+            QJsonObject ssh{{QStringLiteral("host"), QStringLiteral("bastion")}};
+            ssh[QLatin1String(key)] = QLatin1String(word);
+            const QJsonObject entry{{QStringLiteral("hosts"), QStringLiteral("zk:2181")},
+                                    {QStringLiteral("ssh"), ssh}};
+            EXPECT_TRUE(onlyOwnEntry(QJsonDocument(entry).toJson().toStdString()).problem.contains(u"SSH"))
+                << word;
+        }
+
+    for (const std::string hosts : {"-v", "docker:--help", "kubernetes:-n.x@y", "a b"})
+        EXPECT_FALSE(onlyOwnEntry(R"({"hosts": ")" + hosts + "\"}").problem.isEmpty()) << hosts;
+}
+
+TEST(ConnectionFiles, AMistakeNeverRemovesASafeguard) {
+    for (const std::string member :
+         {R"("enviroment": "production")", R"("environment": "prod")", R"("tls": true)",
+          R"("readOnly": "yes")", R"("sasl": {})", R"("ssh": {"hostname": "b"})"})
+        EXPECT_FALSE(onlyOwnEntry(R"({"hosts": "zk:2181", )" + member + "}").problem.isEmpty()) << member;
+}
+
+TEST(ConnectionFiles, AnUnusableFileIsRejectedWithItsCause) {
+    std::string many = R"({"servers": [{})";
+    for (int count = 0; count < 1000; ++count)
+        many += ",{}";
+
+    const std::pair<std::string, const char*> cases[] = {
+        {"", "is not a file of connections"},
+        {"clientPort=2181", "is not a file of connections"},
+        {"{\n\"servers\": [\n}", "line 3"},
+        {R"({"servers": []})", "no connections"},
+        {R"({"format": "vivarium-connections", "version": 2, "connections": []})", "version 1"},
+        {many + "]}", "more than"}};
+    for (const auto& [text, cause] : cases) {
+        const auto file = parseConnectionFile(text, QStringLiteral("file"));
+        ASSERT_FALSE(file) << cause;
+        EXPECT_NE(file.error().message().find(cause), std::string::npos) << file.error().message();
+    }
+}
+
+// The few names and hosts make an entry likely to collide with a saved connection.
+ConnectionFile::Entry randomFileEntry(std::mt19937& random) {
+    ConnectionFile::Entry entry;
+    Connection& connection = entry.connection;
+    connection.name = QStringLiteral("name%1").arg(random() % 3);
+    connection.group = random() % 2 == 0 ? QString() : QStringLiteral("group%1").arg(random() % 2);
+    connection.hosts = QStringLiteral("10.0.0.%1:2181/app%2").arg(random() % 4).arg(random() % 3);
+    connection.kind = Connection::Kind(random() % 3);
+    connection.readOnly = random() % 3 == 0;
+
+    if (random() % 2 == 0) {
+        connection.users = {QStringLiteral("jo")};
+        entry.digestPasswords[QStringLiteral("jo")] = QStringLiteral("secret-%1").arg(random());
+    }
+    if (random() % 3 == 0) {
+        connection.tunnel = {true, QStringLiteral("bastion"), QStringLiteral("ops"), {}, 22};
+        entry.sshPassword = QStringLiteral("secret-%1").arg(random());
+    }
+    return entry;
+}
+
+TEST(ConnectionImports, ChangeNoOtherConnectionSecretOrSafeguard) {
+    for (const unsigned seed : zk::test::SeedRange(12)) {
+        std::mt19937 random(seed);
+        const QTemporaryDir folder;
+        QSettings settings(folder.filePath(QStringLiteral("vivarium.ini")), settingsFormat());
+        Connections saved(settings);
+        FakeKeychain keychain;
+
+        for (int round = 0; round < 5; ++round) {
+            std::vector<std::pair<Connection, Care>> before;
+            for (int row = 0; row < saved.rowCount(); ++row)
+                before.emplace_back(saved.at(row), saved.careOf(saved.at(row)));
+            const QMap<QString, QString> secrets = keychain.secrets;
+
+            ConnectionFile file;
+            for (int count = 0; count < 6; ++count)
+                file.entries.push_back(randomFileEntry(random));
+            ConnectionImport import(file, saved);
+            const QAbstractItemModelTester tester(&import);
+            import.setData(import.index(int(random() % 6), ConnectionImport::kProduction), int(Qt::Checked),
+                           Qt::CheckStateRole);
+
+            const bool stores = random() % 2 == 0;
+            const int chosen = import.chosenCount(), passwords = stores ? import.passwordCount() : 0;
+            EXPECT_EQ(import.apply(stores ? &keychain : nullptr, &import, [](const QString&) { FAIL(); }),
+                      chosen);
+            EXPECT_TRUE(
+                QTest::qWaitFor([&] { return keychain.secrets.size() == secrets.size() + passwords; }));
+            EXPECT_EQ(ConnectionImport(file, saved).chosenCount(), 0)
+                << "a second import finds only duplicates";
+
+            const Connections reloaded(settings);
+            EXPECT_EQ(reloaded.rowCount(), int(before.size()) + chosen);
+            for (const auto& [connection, care] : before) {
+                ASSERT_NE(reloaded.find(connection.id), nullptr);
+                EXPECT_EQ(*reloaded.find(connection.id), connection);
+                EXPECT_GE(reloaded.careOf(connection), care);
+            }
+            for (auto each = secrets.cbegin(); each != secrets.cend(); ++each)
+                EXPECT_EQ(keychain.secrets.value(each.key()), each.value());
+
+            QFile written(settings.fileName());
+            ASSERT_TRUE(written.open(QIODevice::ReadOnly));
+            EXPECT_FALSE(written.readAll().contains("secret-"));
+        }
+    }
+}
+
+TEST(ConnectionImports, AFileCannotUnlockSavedProductionServers) {
+    const QTemporaryDir folder;
+    QSettings settings(folder.filePath(QStringLiteral("vivarium.ini")), settingsFormat());
+    Connections saved(settings);
+    Connection locked =
+        onlyOwnEntry(R"({"name": "kafka", "hosts": "a:1,b:2", "environment": "production"})").connection;
+    locked.readOnly = true;
+    saved.put(locked);
+
+    const ConnectionFile file{{},
+                              {onlyOwnEntry(R"({"name": "same", "hosts": "B:2,a:1"})"),
+                               onlyOwnEntry(R"({"name": "Kafka", "group": "Dev", "hosts": "a:1/app"})")}};
+    ConnectionImport import(file, saved);
+    EXPECT_TRUE(import.index(0, ConnectionImport::kDetails).data().toString().contains(u"saved as “kafka”"));
+    ASSERT_EQ(import.apply(nullptr, nullptr, {}), 1);
+    EXPECT_EQ(saved.at(1).kind, Connection::Kind::Production);
+    EXPECT_TRUE(saved.at(1).readOnly);
+
+    EXPECT_EQ(connectionsNamed(saved, QStringLiteral("kafka")), std::vector{saved.at(0)});
+    EXPECT_EQ(connectionsNamed(saved, QStringLiteral("dev/kafka")), std::vector{saved.at(1)});
+    EXPECT_EQ(connectionsNamed(saved, QStringLiteral("KAFKA")).size(), 2U);
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,452 @@
+#include "ui/connections/models/connection_file.h"
+
+#include "base/address.h"
+#include "base/characters.h"
+#include "base/text_file.h"
+#include "config/properties.h"
+#include "ui/bridge/text.h"
+#include "ui/connections/models/secrets.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QFileInfo>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+#include <QStringDecoder>
+
+#include <algorithm>
+#include <functional>
+#include <limits>
+
+namespace viv {
+namespace {
+
+struct ConnectionFileText {
+    Q_DECLARE_TR_FUNCTIONS(viv::ConnectionFileText)
+};
+using FileEntry = ConnectionFile::Entry;
+
+constexpr QLatin1String kConnectionFileFormat("vivarium-connections");
+constexpr int kConnectionFileVersion = 1;
+constexpr qsizetype kMaxFileEntries = 1000, kMaxLabelLength = 200, kMaxFieldLength = 4096,
+                    kMaxDigestUsers = 16;
+constexpr int kMaxPortNumber = 65535, kMaxTimeoutSeconds = 3600;
+
+zk::Error connectionFileError(const QString& message) {
+    return {make_error_code(zk::Errc::Malformed), zk::Sentence::data(message.toStdString())};
+}
+
+// Reads the members of a JSON object. An absent or null member leaves its variable unchanged. The first
+// invalid member sets `problem`.
+class JsonFieldReader {
+  public:
+    JsonFieldReader(QJsonObject object, QString& problem) : unread_(std::move(object)), problem_(problem) {}
+
+    void field(const char* key, QString& value) {
+        const QJsonValue found = take(key, QJsonValue::String);
+        if (found.toString().size() > kMaxFieldLength) return reject(key);
+        value = found.toString(value);
+    }
+
+    void field(const char* key, bool& value) { value = take(key, QJsonValue::Bool).toBool(value); }
+
+    void field(const char* key, QStringList& values) {
+        for (const auto& each : take(key, QJsonValue::Array).toArray()) {
+            if (!each.isString()) return reject(key);
+            values += each.toString();
+        }
+    }
+
+    void number(const char* key, int& value, int least, int most) {
+        const QJsonValue found = take(key, QJsonValue::Double);
+        if (found.isNull()) return;
+
+        const int read = found.toInt(least - 1);
+        if (read < least || read > most) return reject(key);
+        value = read;
+    }
+
+    void path(const char* key, QString& value) {
+        field(key, value);
+        if (value.startsWith(u"~/")) value.replace(0, 1, QDir::homePath());
+    }
+
+    // `words` are in the order of the enumerators.
+    template <class Enum>
+    void choice(const char* key, Enum& value, std::initializer_list<const char*> words) {
+        const QJsonValue found = take(key, QJsonValue::String);
+        if (found.isNull()) return;
+
+        const auto word = std::ranges::find_if(
+            words, [&](const char* each) { return found.toString().toLower() == QLatin1String(each); });
+        if (word == words.end()) return reject(key);
+        value = Enum(word - words.begin());
+    }
+
+    // Returns a reader for a nested object, which is empty if the member is absent.
+    JsonFieldReader object(const char* key) { return {take(key, QJsonValue::Object).toObject(), problem_}; }
+
+    // Reads a nested object whose presence turns a feature on.
+    void section(const char* key, bool& isOn, const std::function<void(JsonFieldReader&)>& fields) {
+        isOn = unread_.value(QLatin1String(key)).isObject();
+        JsonFieldReader nested = object(key);
+        fields(nested);
+        nested.rejectUnknownKeys();
+    }
+
+    // A misspelled key must not silently remove a safeguard.
+    void rejectUnknownKeys() {
+        if (unread_.isEmpty() || !problem_.isEmpty()) return;
+        problem_ =
+            ConnectionFileText::tr("Unknown key “%1”.").arg(unread_.begin().key().left(kMaxLabelLength));
+    }
+
+  private:
+    QJsonValue take(const char* key, QJsonValue::Type type) {
+        QJsonValue value = unread_.take(QLatin1String(key));
+        if (value.type() == type) return value;
+
+        if (!value.isUndefined() && !value.isNull()) reject(key);
+        return {};
+    }
+
+    // The message omits the value, which may be a password.
+    void reject(const char* key) {
+        if (problem_.isEmpty())
+            problem_ = ConnectionFileText::tr("The value of “%1” is invalid.").arg(QLatin1String(key));
+    }
+
+    QJsonObject unread_;
+    QString& problem_;
+};
+
+// The counterpart of JsonFieldReader. It omits empty values.
+struct JsonFieldWriter {
+    void field(const char* key, const QString& value) {
+        if (!value.isEmpty()) object[QLatin1String(key)] = value;
+    }
+
+    void field(const char* key, bool value) { object[QLatin1String(key)] = value; }
+
+    void field(const char* key, const QStringList& values) {
+        if (!values.isEmpty()) object[QLatin1String(key)] = QJsonArray::fromStringList(values);
+    }
+
+    void number(const char* key, int value, int, int) {
+        if (value != 0) object[QLatin1String(key)] = value;
+    }
+
+    void path(const char* key, const QString& value) {
+        const QString home = QDir::homePath() + u'/', path = QDir::fromNativeSeparators(value);
+        field(key, path.startsWith(home) ? QStringLiteral("~/") + path.mid(home.size()) : value);
+    }
+
+    template <class Enum>
+    void choice(const char* key, Enum value, std::initializer_list<const char*> words) {
+        object[QLatin1String(key)] = QLatin1String(words.begin()[int(value)]);
+    }
+
+    void section(const char* key, bool isOn, const std::function<void(JsonFieldWriter&)>& fields) {
+        if (!isOn) return;
+
+        JsonFieldWriter nested;
+        fields(nested);
+        object[QLatin1String(key)] = nested.object;
+    }
+
+    QJsonObject object;
+};
+
+// Defines the console's format, for both reading and writing.
+template <class Fields>
+void visitConnectionFields(Fields& fields, Connection& connection) {
+    fields.field("name", connection.name);
+    fields.field("group", connection.group);
+    fields.field("notes", connection.notes);
+    fields.field("hosts", connection.hosts);
+    fields.choice("environment", connection.kind, {"development", "test", "production"});
+    fields.field("readOnly", connection.readOnly);
+    fields.field("keepHistory", connection.keepHistory);
+    fields.number("colour", connection.colour, 0, std::numeric_limits<int>::max());
+    fields.number("timeoutSeconds", connection.timeoutSeconds, 1, kMaxTimeoutSeconds);
+    fields.field("digestUsers", connection.users);
+
+    fields.section("tls", connection.tls.on, [&tls = connection.tls](Fields& nested) {
+        nested.path("trust", tls.trust);
+        nested.path("certificate", tls.certificate);
+        nested.path("key", tls.key);
+        nested.field("verifyHost", tls.verifyHost);
+    });
+
+    fields.section("ssh", connection.tunnel.on, [&tunnel = connection.tunnel](Fields& nested) {
+        nested.field("host", tunnel.host);
+        nested.number("port", tunnel.port, 0, kMaxPortNumber);
+        nested.field("user", tunnel.user);
+        nested.path("keyFile", tunnel.keyFile);
+    });
+
+    using Method = Connection::Sasl::Method;
+    bool usesSasl = connection.sasl.method != Method::None;
+    fields.section("sasl", usesSasl, [&usesSasl, &sasl = connection.sasl](Fields& nested) {
+        if (usesSasl && sasl.method == Method::None) sasl.method = Method::Password;
+        nested.choice("method", sasl.method, {"none", "password", "kerberos"});
+        nested.field("user", sasl.user);
+        nested.field("principal", sasl.principal);
+        nested.path("keytab", sasl.keyTab);
+        nested.path("ticketCache", sasl.ticketCache);
+        nested.field("service", sasl.service);
+        nested.field("serverRealm", sasl.serverRealm);
+        nested.field("canonicalizeHost", sasl.canonicalizeHost);
+    });
+}
+
+FileEntry vivariumEntry(const QJsonObject& object) {
+    FileEntry entry;
+    JsonFieldReader fields(object, entry.problem);
+    visitConnectionFields(fields, entry.connection);
+    fields.rejectUnknownKeys();
+    return entry;
+}
+
+// Adds an identity. `credentials` has the form "USER:PASSWORD", and the password may contain colons.
+void addImportedIdentity(FileEntry& entry, const QString& scheme, const QString& credentials) {
+    const qsizetype colon = credentials.indexOf(u':');
+    if (scheme.trimmed().toLower() != u"digest" || colon < 1) {
+        entry.warning = ConnectionFileText::tr("An identity that is not digest:USER:PASSWORD is ignored.");
+        return;
+    }
+
+    const QString user = credentials.left(colon);
+    if (!entry.connection.users.contains(user)) entry.connection.users += user;
+    if (colon + 1 < credentials.size()) entry.digestPasswords[user] = credentials.mid(colon + 1);
+}
+
+int timeoutSecondsOf(int milliseconds) {
+    return std::min((milliseconds - 1) / 1000 + 1, kMaxTimeoutSeconds);
+}
+
+// Old versions of PrettyZoo have no port, and store "host:port" as the host.
+QString prettyZooAddress(const QString& host, int port) {
+    if (port == 0 || host.isEmpty()) return host;
+
+    const std::string name = host.trimmed().toStdString();
+    const bool hasPort = host.contains(u':') && !zk::parseIpAddress(zk::withoutBrackets(name));
+    return hasPort ? host : fromUtf8(zk::hostAndPort(zk::withoutBrackets(name), std::uint16_t(port)));
+}
+
+// With a tunnel, the entry's own host and port are only the tunnel's local end.
+void readPrettyZooTunnel(JsonFieldReader fields, FileEntry& entry) {
+    Connection::Tunnel& tunnel = entry.connection.tunnel;
+    fields.field("sshHost", tunnel.host);
+    fields.number("sshPort", tunnel.port, 0, kMaxPortNumber);
+    fields.field("sshUsername", tunnel.user);
+    fields.path("sshKeyFilePath", tunnel.keyFile);
+    fields.field("password", entry.sshPassword);
+
+    QString host;
+    int port = 0;
+    fields.field("remoteHost", host);
+    fields.number("remotePort", port, 0, kMaxPortNumber);
+    entry.connection.hosts = prettyZooAddress(host, port);
+}
+
+FileEntry prettyZooEntry(const QJsonObject& object) {
+    FileEntry entry;
+    Connection& connection = entry.connection;
+    JsonFieldReader fields(object, entry.problem);
+    fields.field("alias", connection.name);
+
+    QString host, url;
+    int port = 0;
+    fields.field("host", host);
+    fields.field("url", url);
+    fields.number("port", port, 0, kMaxPortNumber);
+    connection.hosts = host.isEmpty() ? url : prettyZooAddress(host, port);
+
+    fields.field("sshTunnelEnabled", connection.tunnel.on);
+    if (connection.tunnel.on) readPrettyZooTunnel(fields.object("sshTunnelConfig"), entry);
+
+    QStringList identities;
+    fields.field("aclList", identities);
+    for (const QString& identity : std::as_const(identities))
+        if (!identity.trimmed().isEmpty())
+            addImportedIdentity(entry, identity.section(u':', 0, 0), identity.section(u':', 1));
+
+    // The object was renamed between versions.
+    int timeoutMs = 0;
+    for (const char* key : {"connectionAdvanceConfig", "connectionConfig"})
+        fields.object(key).number("sessionTimeout", timeoutMs, 0, std::numeric_limits<int>::max());
+    if (timeoutMs > 0) connection.timeoutSeconds = timeoutSecondsOf(timeoutMs);
+    return entry;
+}
+
+zk::Error unknownConnectionFormat(const QString& name) {
+    return connectionFileError(
+        ConnectionFileText::tr("%1 is not a file of connections from Vivarium, PrettyZoo or ZooInspector.")
+            .arg(name));
+}
+
+zk::Error tooManyConnections(const QString& name) {
+    return connectionFileError(
+        ConnectionFileText::tr("%1 has more than %2 connections. Split it into several files.")
+            .arg(name, countText(kMaxFileEntries)));
+}
+
+zk::Result<ConnectionFile> parseJsonConnections(std::string_view text, const QString& name) {
+    const QByteArray bytes(text.data(), qsizetype(text.size()));
+    QJsonParseError error{};
+    const QJsonObject root = QJsonDocument::fromJson(bytes, &error).object();
+    if (error.error != QJsonParseError::NoError)
+        return connectionFileError(ConnectionFileText::tr("%1 is not valid JSON. Correct line %2.")
+                                       .arg(name, QString::number(bytes.left(error.offset).count('\n') + 1)));
+
+    const bool isOwn = root.value(u"format") == kConnectionFileFormat;
+    if (isOwn && root.value(u"version") != kConnectionFileVersion)
+        return connectionFileError(
+            ConnectionFileText::tr("%1 does not have version %2 of the file format. Import it with the "
+                                   "version of Vivarium that exported it.")
+                .arg(name, QString::number(kConnectionFileVersion)));
+
+    const QJsonValue list = root.value(isOwn ? u"connections" : u"servers");
+    if (!list.isArray()) return unknownConnectionFormat(name);
+    if (list.toArray().size() > kMaxFileEntries) return tooManyConnections(name);
+
+    ConnectionFile file{isOwn ? QStringLiteral("Vivarium") : QStringLiteral("PrettyZoo"), {}};
+    for (const auto& each : list.toArray())
+        file.entries.push_back(isOwn ? vivariumEntry(each.toObject()) : prettyZooEntry(each.toObject()));
+    return file;
+}
+
+zk::Result<ConnectionFile> parseZooInspector(std::string_view text, const QString& name) {
+    const auto properties = zk::config::readProperties(text, name.toStdString());
+    if (!properties) return unknownConnectionFormat(name);
+
+    QMap<QString, QString> values;
+    for (const zk::config::Property& property : *properties)
+        values[fromUtf8(zk::lowered(property.key))] = fromUtf8(property.value);
+    const auto value = [&values](const char* key) { return values.value(QLatin1String(key)); };
+    if (!values.contains(QStringLiteral("hosts"))) return unknownConnectionFormat(name);
+
+    FileEntry shared;
+    if (const int timeoutMs = value("timeout").toInt(); timeoutMs > 0)
+        shared.connection.timeoutSeconds = timeoutSecondsOf(timeoutMs);
+    else if (!value("timeout").isEmpty())
+        shared.warning = ConnectionFileText::tr("The invalid timeout is ignored.");
+    if (!value("authdata").isEmpty()) addImportedIdentity(shared, value("authscheme"), value("authdata"));
+
+    // Spaces separate connect strings, unless they are next to the comma between two servers.
+    QString hosts = value("hosts").simplified();
+    hosts.replace(QStringLiteral(", "), QStringLiteral(","))
+        .replace(QStringLiteral(" ,"), QStringLiteral(","));
+    if (hosts.count(u' ') >= kMaxFileEntries) return tooManyConnections(name);
+
+    ConnectionFile file{QStringLiteral("ZooInspector"), {}};
+    for (const QString& each : hosts.split(u' ', Qt::SkipEmptyParts))
+        file.entries.emplace_back(shared).connection.hosts = each;
+    return file;
+}
+
+// Returns true if ssh cannot take the host or user for an option, and if a ProxyCommand in the user's
+// configuration can safely pass it to a shell. A user name may have the form DOMAIN\user.
+bool isSafeForSsh(const QString& word) {
+    static const QRegularExpression kSafe(
+        QRegularExpression::anchoredPattern(QStringLiteral(R"((?!-)(?!.*@-)([\w.:@%+=,/#\[\]-]|\\(?=\w))*)")),
+        QRegularExpression::UseUnicodePropertiesOption);
+    return word.size() <= kMaxLabelLength && kSafe.match(word).hasMatch();
+}
+
+QString importProblemOf(const Connection& connection) {
+    if (connection.hosts.isEmpty()) return ConnectionFileText::tr("The entry has no hosts.");
+    if (connection.hosts.size() > kMaxFieldLength || connection.hosts.startsWith(u'-'))
+        return ConnectionFileText::tr("The hosts are invalid.");
+    if (connection.tunnel.on && (connection.tunnel.host.isEmpty() || !isSafeForSsh(connection.tunnel.host)))
+        return ConnectionFileText::tr("The SSH host is missing or is not a valid host name.");
+    if (!isSafeForSsh(connection.tunnel.user))
+        return ConnectionFileText::tr("The SSH user is not a valid user name.");
+    if (connection.users.size() > kMaxDigestUsers)
+        return ConnectionFileText::tr("The entry has more than %1 digest users.").arg(kMaxDigestUsers);
+
+    const auto options = optionsOf(connection);
+    return options ? QString() : fromCore(options.error().sentence());
+}
+
+// Returns one short line without control characters, which could make a name look like another.
+QString importedLabel(QString text) {
+    text.removeIf([](QChar each) {
+        return !each.isSpace() &&
+               (each.category() == QChar::Other_Control || each.category() == QChar::Other_Format);
+    });
+    return text.simplified().left(kMaxLabelLength);
+}
+
+// Applies the rules that all formats share.
+void finishFileEntry(FileEntry& entry) {
+    Connection& connection = entry.connection;
+    for (QString* text : {&connection.hosts, &connection.tunnel.host, &connection.tunnel.user})
+        *text = text->trimmed();
+    connection.group = importedLabel(connection.group);
+    connection.name = importedLabel(connection.name);
+    if (connection.name.isEmpty()) connection.name = importedLabel(connection.hosts);
+
+    if (entry.problem.isEmpty()) entry.problem = importProblemOf(connection);
+    if (connection.tls.on && !connection.tls.verifyHost)
+        entry.warning = ConnectionFileText::tr("TLS does not verify the host name.");
+}
+
+} // namespace
+
+zk::Result<ConnectionFile> parseConnectionFile(std::string_view text, const QString& name) {
+    const std::size_t start = text.find_first_not_of(" \t\r\n");
+    const bool isJson = start != std::string_view::npos && text[start] == '{';
+    auto file = isJson ? parseJsonConnections(text, name) : parseZooInspector(text, name);
+    if (!file) return file;
+    if (file->entries.empty())
+        return connectionFileError(ConnectionFileText::tr("%1 contains no connections.").arg(name));
+
+    for (FileEntry& entry : file->entries)
+        finishFileEntry(entry);
+    return file;
+}
+
+zk::Result<ConnectionFile> readConnectionFile(const QString& path) {
+    const auto text = zk::readTextFile(path.toStdString(), zk::kSmallFileLimit);
+    if (!text) return text.error();
+
+    const QString name = QDir::toNativeSeparators(path);
+    const bool mayBeJson = text->find('{') != std::string::npos;
+    if (!mayBeJson || zk::isUtf8(*text)) return parseConnectionFile(*text, name);
+
+    // PrettyZoo exports in Java's default encoding, which on Windows is the system's code page.
+    QStringDecoder decoder(QStringDecoder::System);
+    const std::string decoded = QString(decoder(QByteArrayView(*text))).toStdString();
+    if (decoder.hasError())
+        return connectionFileError(
+            ConnectionFileText::tr("%1 is not valid UTF-8. Save the file as UTF-8.").arg(name));
+    return parseConnectionFile(decoded, name);
+}
+
+QByteArray exportedConnections(const std::vector<Connection>& connections) {
+    QJsonArray list;
+    for (Connection connection : connections) {
+        JsonFieldWriter fields;
+        visitConnectionFields(fields, connection);
+        list += fields.object;
+    }
+
+    return QJsonDocument(QJsonObject{{QStringLiteral("format"), kConnectionFileFormat},
+                                     {QStringLiteral("version"), kConnectionFileVersion},
+                                     {QStringLiteral("connections"), list}})
+        .toJson();
+}
+
+QStringList usualConnectionFiles() {
+    const QDir home = QDir::home();
+    const QString current = home.filePath(QStringLiteral(".prettyZoo/prettyZoo.cfg"));
+    const QString beforeVersion15 = home.filePath(QStringLiteral(".prettyZoo/server-input.history"));
+    return {QFileInfo::exists(current) ? current : beforeVersion15,
+            home.filePath(QStringLiteral(".zooinspector/defaultConnectionSettings.cfg"))};
+}
+
+} // namespace viv

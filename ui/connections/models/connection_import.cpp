@@ -1,0 +1,168 @@
+#include "ui/connections/models/connection_import.h"
+
+#include "base/address.h"
+#include "client/target.h"
+#include "ui/bridge/text.h"
+#include "ui/connections/models/connection_text.h"
+#include "ui/connections/models/secrets.h"
+
+#include <QSet>
+
+#include <algorithm>
+
+namespace viv {
+namespace {
+
+// Returns equal lists for connections that reach the same znodes by the same route and with the same login.
+QStringList importIdentityOf(const Connection& connection) {
+    QStringList parts;
+    if (const auto parsed = zk::client::parseServers(connection.hosts.toStdString())) {
+        for (const zk::client::Address& server : parsed->servers)
+            parts += fromUtf8(zk::hostAndPort(zk::normalisedHost(server.host), server.port));
+        parts.sort();
+        parts += fromUtf8(parsed->chroot);
+    }
+
+    constexpr int kSshPort = 22;
+    const Connection::Tunnel& tunnel = connection.tunnel;
+    if (tunnel.on)
+        parts << tunnel.host.toLower() << QString::number(tunnel.port == 0 ? kSshPort : tunnel.port);
+
+    const Connection::Sasl& sasl = connection.sasl;
+    parts << QString::number(int(connection.tls.on)) << QString::number(int(sasl.method)) << sasl.user
+          << sasl.principal << connection.users;
+    return parts;
+}
+
+int passwordCountOf(const ConnectionFile::Entry& entry) {
+    return int(entry.digestPasswords.size()) + (entry.sshPassword.isEmpty() ? 0 : 1);
+}
+
+} // namespace
+
+ConnectionImport::ConnectionImport(ConnectionFile file, Connections& saved, QObject* parent)
+    : TableModel(kColumns, parent), saved_(saved) {
+    for (ConnectionFile::Entry& entry : file.entries) {
+        const bool isValid = entry.problem.isEmpty();
+        rows_.push_back({std::move(entry), isValid});
+    }
+    skipDuplicates();
+
+    const bool isAnyProtected = saved.strictestCare() != Care();
+    for (Row& row : rows_) {
+        Connection& connection = row.entry.connection;
+        const auto [kind, readOnly] = row.isChosen && isAnyProtected ? saved.careOf(connection) : Care();
+        connection.readOnly = connection.readOnly || readOnly;
+        row.isProduction = std::max(connection.kind, kind) == Connection::Kind::Production;
+    }
+}
+
+QStringList ConnectionImport::titles() const {
+    return {QString(), tr("Name"), tr("Hosts"), tr("Production"), tr("Details")};
+}
+
+// Within the file, entries with different names or safeguards are kept, because their author chose both.
+void ConnectionImport::skipDuplicates() {
+    QHash<QStringList, QString> savedNames;
+    for (int row = 0; row < saved_.rowCount(); ++row)
+        savedNames.insert(importIdentityOf(saved_.at(row)), qualifiedName(saved_.at(row)));
+
+    QSet<QStringList> earlier;
+    for (Row& row : rows_) {
+        if (!row.isChosen) continue;
+
+        const Connection& connection = row.entry.connection;
+        const QStringList identity = importIdentityOf(connection);
+        const QStringList inFile =
+            identity + QStringList{connection.group, connection.name, kindWord(connection.kind)};
+        if (savedNames.contains(identity))
+            row.entry.problem = tr("It is already saved as “%1”.").arg(savedNames.value(identity));
+        else if (earlier.contains(inFile))
+            row.entry.problem = tr("It repeats an earlier entry.");
+
+        earlier.insert(inFile);
+        row.isChosen = row.entry.problem.isEmpty();
+    }
+}
+
+int ConnectionImport::chosenCount() const {
+    return int(std::ranges::count(rows_, true, &Row::isChosen));
+}
+
+int ConnectionImport::passwordCount() const {
+    int count = 0;
+    for (const Row& row : rows_)
+        if (row.isChosen) count += passwordCountOf(row.entry);
+    return count;
+}
+
+int ConnectionImport::apply(Keychain* keychain, QObject* receiver,
+                            const std::function<void(const QString& cause)>& failed) {
+    // Another console may have imported the same file meanwhile.
+    saved_.readAgain();
+    beginResetModel();
+    skipDuplicates();
+    endResetModel();
+
+    std::vector<const ConnectionFile::Entry*> entries;
+    std::vector<Connection> connections;
+    for (const Row& row : rows_) {
+        if (!row.isChosen) continue;
+
+        entries.push_back(&row.entry);
+        Connection& connection = connections.emplace_back(row.entry.connection);
+        connection.keepSecrets = keychain != nullptr && passwordCountOf(row.entry) > 0;
+        connection.readOnly = connection.readOnly || row.isProduction;
+        if (row.isProduction)
+            connection.kind = Connection::Kind::Production;
+        else if (connection.kind == Connection::Kind::Production)
+            connection.kind = Connection::Kind::Development;
+    }
+    connections = saved_.add(std::move(connections));
+
+    const auto done = [failed](const QString& cause) {
+        if (!cause.isEmpty()) failed(cause);
+    };
+    for (std::size_t index = 0; keychain != nullptr && index < entries.size(); ++index) {
+        const ConnectionFile::Entry& entry = *entries[index];
+        for (auto each = entry.digestPasswords.cbegin(); each != entry.digestPasswords.cend(); ++each)
+            storeDigestPassword(*keychain, connections[index], each.key(), each.value(), receiver, done);
+        if (!entry.sshPassword.isEmpty())
+            storeSshPassword(*keychain, connections[index], entry.sshPassword, receiver, done);
+    }
+    return int(connections.size());
+}
+
+QVariant ConnectionImport::data(const QModelIndex& index, int role) const {
+    if (!index.isValid()) return {};
+
+    const Row& row = rows_[std::size_t(index.row())];
+    const ConnectionFile::Entry& entry = row.entry;
+    const bool isBox = index.column() == kChosen || index.column() == kProduction;
+    if (isBox && role == Qt::CheckStateRole && entry.problem.isEmpty()) {
+        const bool isChecked = index.column() == kChosen ? row.isChosen : row.isProduction;
+        return int(isChecked ? Qt::Checked : Qt::Unchecked);
+    }
+    if (index.column() == kDetails && role == kElideRole) return int(Qt::ElideRight);
+    if (role != Qt::DisplayRole) return {};
+
+    switch (index.column()) {
+    case kName: return qualifiedName(entry.connection);
+    case kHosts: return entry.connection.hosts.left(300).simplified();
+    case kDetails:
+        if (!entry.problem.isEmpty()) return tr("Skipped: %1").arg(entry.problem);
+        return oneAfterTheOther({entry.warning, accessSummary(entry.connection)});
+    default: return {};
+    }
+}
+
+bool ConnectionImport::setData(const QModelIndex& index, const QVariant& value, int role) {
+    if (role != Qt::CheckStateRole || !data(index, role).isValid()) return false;
+
+    Row& row = rows_[std::size_t(index.row())];
+    (index.column() == kChosen ? row.isChosen : row.isProduction) = value.toInt() == Qt::Checked;
+    Q_EMIT dataChanged(index, index);
+    return true;
+}
+
+} // namespace viv

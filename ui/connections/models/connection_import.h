@@ -1,0 +1,49 @@
+// ConnectionImport is the table in which the user reviews the entries of a file before they are saved. An
+// import only adds connections: it changes no saved connection or password, and connects to nothing. GUI
+// thread only.
+#pragma once
+
+#include "ui/bridge/keychain.h"
+#include "ui/common/models/table_model.h"
+#include "ui/connections/models/connection_file.h"
+
+namespace viv {
+
+class ConnectionImport : public TableModel {
+    Q_OBJECT
+
+  public:
+    // kChosen and kProduction have a Qt::CheckStateRole in the rows that can be imported.
+    enum Column { kChosen, kName, kHosts, kProduction, kDetails, kColumns };
+
+    // Chooses all entries that are valid and not duplicates. An entry gets the safeguards of any saved
+    // connection that shares its servers. `saved` must outlive the import.
+    ConnectionImport(ConnectionFile file, Connections& saved, QObject* parent = nullptr);
+
+    int chosenCount() const;
+    // Returns the number of passwords in the chosen entries.
+    int passwordCount() const;
+
+    // Saves the chosen entries, and returns their number. Production connections are saved as read-only.
+    // Passwords are stored only if `keychain` is not null. `failed` is then called, while `receiver` exists,
+    // with the cause of each failure to store one.
+    int apply(Keychain* keychain, QObject* receiver, const std::function<void(const QString& cause)>& failed);
+
+    QVariant data(const QModelIndex& index, int role) const override;
+    bool setData(const QModelIndex& index, const QVariant& value, int role) override;
+
+  private:
+    struct Row {
+        ConnectionFile::Entry entry;
+        bool isChosen = false, isProduction = false;
+    };
+
+    int countRows() const override { return int(rows_.size()); }
+    QStringList titles() const override;
+    void skipDuplicates();
+
+    Connections& saved_;
+    std::vector<Row> rows_;
+};
+
+} // namespace viv
