@@ -80,7 +80,7 @@ void LabDesk::join(ConsoleWindow& window) {
     connect(&window.ensemblePanel().menu(), &LabMenu::newLabRequested, this, &LabDesk::showNew);
     connect(&window.ensemblePanel().menu(), &LabMenu::labsRequested, this, &LabDesk::showLabs);
     connect(&window.ensemblePanel().list(), &LabList::openRequested, this, &LabDesk::open);
-    connect(&window.browse().welcome(), &Welcome::runningLabRequested, this,
+    connect(&window.browse().welcome(), &Welcome::labRequested, this,
             [this](const std::string& place) { open(OpenLab::existingAt(place)); });
     connect(&window, &MainWindow::searchOpening, this, [this](std::vector<Command>& all) {
         for (int row = 0; row < labs_.rowCount(); ++row)

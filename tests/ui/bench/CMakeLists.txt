@@ -12,6 +12,10 @@ if(TARGET vivarium_console)
     SOURCES value_bench.cpp
     DEPENDS local views
     EXTERNAL vivarium_console Qt6::Widgets Qt6::Test)
+  zk_program(connections_bench
+    SOURCES connections_bench.cpp
+    DEPENDS local views
+    EXTERNAL vivarium_console Qt6::Widgets)
   zk_program(review_bench
     SOURCES review_bench.cpp
     DEPENDS local views
@@ -28,7 +32,7 @@ if(TARGET vivarium_console)
     SOURCES history_bench.cpp
     DEPENDS views
     EXTERNAL Qt6::Widgets)
-  foreach(program history_bench tree_bench idle_bench value_bench review_bench recording_bench election_bench)
+  foreach(program connections_bench history_bench tree_bench idle_bench value_bench review_bench recording_bench election_bench)
     target_include_directories(${program} PRIVATE ${PROJECT_SOURCE_DIR})
   endforeach()
 endif()

@@ -47,6 +47,7 @@ void welcome(Tour& tour) {
     tour.window().browse().welcome().offerTabs({tour.text("payments"), tour.text("staging")});
     tour.look("welcome-tabs", tour.window());
     tour.window().browse().welcome().offerTabs({});
+    connectionListScreens(tour);
     tour.window().showOperate(OperatePage::Health);
     tour.look("operate-empty", tour.window());
     tour.window().showWorkspace(nullptr);

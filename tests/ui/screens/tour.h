@@ -133,6 +133,9 @@ void historyScreens(Tour& tour);
 // Shows the dialogs that inject faults, and active faults. It needs a lab in front.
 void faultScreens(Tour& tour);
 
+// Shows the start page with saved connections, and their import and export. No tab may be open.
+void connectionListScreens(Tour& tour);
+
 // Goes through all of them.
 void goRound(Tour& tour);
 

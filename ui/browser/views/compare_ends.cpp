@@ -8,6 +8,7 @@
 #include "ui/common/views/file_field.h"
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
+#include "ui/connections/models/connection_text.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>
@@ -15,10 +16,13 @@
 #include <QLineEdit>
 #include <QToolButton>
 
+#include <algorithm>
+
 namespace viv {
 
 // The data of the entries in the list of sources.
-enum CompareSourceKind { kSessionSource, kFileSource, kFolderSource };
+enum CompareSourceKind { kSessionSource, kFileSource, kFolderSource, kSavedSource };
+static constexpr int kSavedIdRole = Qt::UserRole + 1;
 
 CompareEnds::CompareEnds(ConnectionTabs& tabs, QWidget* parent)
     : QWidget(parent), tabs_(tabs), from_(new QComboBox(this)), to_(new QComboBox(this)),
@@ -92,6 +96,7 @@ void CompareEnds::connectFields() {
         });
 
     connect(from_, &QComboBox::currentIndexChanged, this, [this] {
+        if (openIfSaved(*from_)) return;
         if (sessionIn(*from_) == nullptr)
             fromPath_->clear();
         else if (fromPath_->text().isEmpty())
@@ -99,7 +104,11 @@ void CompareEnds::connectFields() {
         showSourceKind();
         Q_EMIT compareRequested();
     });
-    connect(to_, &QComboBox::currentIndexChanged, this, &CompareEnds::compareRequested);
+    connect(to_, &QComboBox::currentIndexChanged, this, [this] {
+        if (openIfSaved(*to_)) return;
+        showSourceKind();
+        Q_EMIT compareRequested();
+    });
     connect(compare_, &QToolButton::clicked, this, &CompareEnds::compareRequested);
     connect(swap_, &QToolButton::clicked, this, &CompareEnds::swapEnds);
     connect(&tabs_, &ConnectionTabs::currentChanged, this, &CompareEnds::updateSessions,
@@ -146,6 +155,7 @@ void CompareEnds::listSessions(const Session* from, const Session* to) {
     }
     from_->addItem(tr("Export file"), kFileSource);
     from_->addItem(tr("Folder"), kFolderSource);
+    listSavedConnections();
 
     from_->setCurrentIndex(-1);
     to_->setCurrentIndex(-1);
@@ -160,6 +170,54 @@ void CompareEnds::listSessions(const Session* from, const Session* to) {
     }
 }
 
+void CompareEnds::listSavedConnections() {
+    const Connections* const saved = tabs_.saved();
+    for (int row = 0; saved != nullptr && row < saved->rowCount(); ++row) {
+        const Connection& connection = saved->at(row);
+        if (!tabs_.sessionsOf(connection).empty()) continue;
+
+        for (QComboBox* box : {from_, to_}) {
+            box->addItem(tr("%1 (not open)").arg(qualifiedName(connection)), kSavedSource);
+            box->setItemData(box->count() - 1, connection.id, kSavedIdRole);
+        }
+    }
+}
+
+// Returns true if the current entry is a saved connection, and requests its tab. The user may cancel a
+// password prompt, so the list returns to its previous entry until the tab exists.
+bool CompareEnds::openIfSaved(QComboBox& box) {
+    awaitedId_ = box.currentData(kSavedIdRole).toString();
+    if (awaitedId_.isEmpty()) return false;
+
+    awaitingBox_ = &box;
+    const QSignalBlocker blocker(box);
+    box.setCurrentIndex(&box == from_ ? fromIndex_ : toIndex_);
+    Q_EMIT tabs_.savedRequested(awaitedId_);
+    return true;
+}
+
+void CompareEnds::chooseAwaited() {
+    const auto found = std::ranges::find_if(sessions_, [this](const Session* session) {
+        return !awaitedId_.isEmpty() && tabs_.connectionOf(session).id == awaitedId_;
+    });
+    if (found == sessions_.end()) return;
+
+    awaitedId_.clear();
+    if (!isEnabled()) return; // Changes are being applied.
+
+    Session* const session = *found;
+    awaitingBox_->setCurrentIndex(int(found - sessions_.begin()));
+    disconnect(firstConnection_);
+    if (session->connected()) return;
+
+    firstConnection_ = connect(session, &Session::statusChanged, this, [this, session] {
+        if (!session->connected()) return;
+        disconnect(firstConnection_);
+        const bool isChosen = sessionIn(*from_) == session || destination() == session;
+        if (isChosen && isEnabled()) Q_EMIT compareRequested();
+    });
+}
+
 void CompareEnds::updateSessions() {
     const bool hadSource = from_->currentIndex() >= 0;
     const int kind = from_->currentData().toInt();
@@ -171,9 +229,13 @@ void CompareEnds::updateSessions() {
     }
     showSourceKind();
     if (hadSource && from_->currentIndex() < 0) Q_EMIT sourceClosed();
+    chooseAwaited();
 }
 
 void CompareEnds::showSourceKind() {
+    fromIndex_ = from_->currentIndex();
+    toIndex_ = to_->currentIndex();
+
     const int kind = from_->currentData().toInt();
     file_->setVisible(kind == kFileSource);
     folder_->setVisible(kind == kFolderSource);
@@ -187,6 +249,7 @@ void CompareEnds::showSourceKind() {
 void CompareEnds::swapEnds() {
     if (destination() == nullptr) return;
     listSessions(sessionIn(*to_), sessionIn(*from_));
+    showSourceKind();
 
     const QString path = fromPath_->text();
     fromPath_->setText(toPath_->text());

@@ -1,5 +1,6 @@
 // CompareEnds is the row in which the user chooses the two ends of a comparison. The source is a connection,
-// a past tree, an export file or a folder. The destination is a connection. GUI thread only.
+// a past tree, an export file or a folder. The destination is a connection. Choosing a saved connection that
+// is not open opens it in a tab. GUI thread only.
 #pragma once
 
 #include "ui/changes/models/compare_review.h"
@@ -45,6 +46,9 @@ class CompareEnds : public QWidget {
     void makeLayout();
     void connectFields();
     void listSessions(const Session* from, const Session* to);
+    void listSavedConnections();
+    bool openIfSaved(QComboBox& box);
+    void chooseAwaited();
     void updateSessions();
     void showSourceKind();
     void swapEnds();
@@ -55,6 +59,10 @@ class CompareEnds : public QWidget {
     QString pastWarning_;
     QString previousFromPath_; // The text of `fromPath_` before the edit that is being reported.
     std::vector<QPointer<Session>> sessions_; // Both lists start with these, but `to_` lacks the past tree.
+    QString awaitedId_;                       // The saved connection that is being opened for `awaitingBox_`.
+    QComboBox* awaitingBox_ = nullptr;
+    QMetaObject::Connection firstConnection_; // Compares again when the opened session has connected.
+    int fromIndex_ = -1, toIndex_ = -1;       // The current entries before the change that is being reported.
     QComboBox *from_, *to_;
     FileField *file_, *folder_;
     QLineEdit *fromPath_, *toPath_;

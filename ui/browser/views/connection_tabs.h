@@ -57,6 +57,7 @@ class ConnectionTabs : public QWidget {
     ViewChoices* viewChoices() const { return viewChoices_; }
     // Those that are saved: what is said of their servers holds for the tabs that are open, too.
     void setSaved(Connections* saved);
+    const Connections* saved() const { return saved_; }
     // Returns the connection of the session's tab, or an empty one if it has no tab.
     const Connection& connectionOf(const Session* session) const;
     // Returns true if a saved connection has stricter settings than are known to apply to the session's tab.
@@ -73,6 +74,8 @@ class ConnectionTabs : public QWidget {
     void opened(const std::string& path);              // in the current one
     void unsavedChanged();                             // in any of them
     void done(const QString& sentence, bool undoable); // in the current one
+    // Requests a tab for the saved connection with this ID.
+    void savedRequested(const QString& id);
     void closeAsked(viv::Session* session);
     void diagnosisAsked(viv::Session* session);
     void certificateAsked(viv::Session* session);

@@ -10,8 +10,7 @@
 namespace viv {
 namespace {
 
-void toggleCheckBox(QAbstractItemModel& model, const QModelIndex& row) {
-    const QModelIndex box = row.siblingAtColumn(0);
+void toggleCheckBox(QAbstractItemModel& model, const QModelIndex& box) {
     const bool checked = box.data(Qt::CheckStateRole).toInt() == Qt::Checked;
     model.setData(box, int(checked ? Qt::Unchecked : Qt::Checked), Qt::CheckStateRole);
 }
@@ -35,6 +34,7 @@ class CheckCellDelegate : public QStyledItemDelegate {
         QStyleOptionButton box;
         box.palette = option.palette;
         box.rect = QRect(option.rect.right() - kBox, option.rect.center().y() - kBox / 2 + 1, kBox, kBox);
+        if (index.column() > 0) box.rect.moveCenter(option.rect.center());
         const QStyle::State some = state.toInt() == Qt::Checked ? QStyle::State_On : QStyle::State_NoChange;
         box.state = (state.toInt() == Qt::Unchecked ? QStyle::State_Off : some) | QStyle::State_Enabled;
         example_.style()->drawPrimitive(QStyle::PE_IndicatorCheckBox, &box, painter, &example_);
@@ -71,9 +71,14 @@ CheckTable::CheckTable(const QString& accessibleName, std::vector<int> monospace
     header()->resizeSection(0, CheckCellDelegate::kWidth);
 }
 
+void CheckTable::addCheckColumn(int column) {
+    setItemDelegateForColumn(column, new CheckCellDelegate(this));
+    header()->setSectionResizeMode(column, QHeaderView::ResizeToContents);
+}
+
 void CheckTable::keyPressEvent(QKeyEvent* event) {
     if (event->key() != Qt::Key_Space) return Table::keyPressEvent(event);
-    if (currentIndex().isValid()) toggleCheckBox(*model(), currentIndex());
+    if (currentIndex().isValid()) toggleCheckBox(*model(), currentIndex().siblingAtColumn(0));
 }
 
 } // namespace viv

@@ -11,6 +11,9 @@ class CheckTable : public Table {
     CheckTable(const QString& accessibleName, std::vector<int> monospaced, QAbstractItemModel& rows,
                QWidget* parent);
 
+    // Shows check boxes in another column too. Only a click toggles them, so also offer a button.
+    void addCheckColumn(int column);
+
   protected:
     void keyPressEvent(QKeyEvent* event) override;
 };

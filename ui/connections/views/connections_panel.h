@@ -1,40 +1,29 @@
-// ConnectionsPanel: the saved connections beside the work. Enter or a double click opens one; what else can
-// be done stands in the menu of the row.
+// ConnectionsPanel is the part of the sidebar that lists the saved connections. GUI thread only.
 #pragma once
 
 #include <QFrame>
 
-class QListView;
+class QSettings;
 
 namespace viv {
 
+class ConnectionListView;
 class Connections;
-struct Connection;
 
 class ConnectionsPanel : public QFrame {
     Q_OBJECT
 
   public:
-    explicit ConnectionsPanel(QWidget* parent = nullptr);
+    // `saved` and `settings` must outlive the panel.
+    ConnectionsPanel(Connections& saved, QSettings& settings, QWidget* parent = nullptr);
 
-    void show(Connections* connections);
-    QListView& list() { return *list_; }
+    ConnectionListView& list() { return *list_; }
 
   Q_SIGNALS:
-    void openAsked(const viv::Connection& connection);
-    void editAsked(const viv::Connection& connection);
-    void diagnosisAsked(const viv::Connection& connection);
-    void addAsked();
-    void addLikeAsked(const viv::Connection& connection);
-    void removed(const viv::Connection& connection); // it is not among the saved ones any more
+    void addRequested();
 
   private:
-    void showMenu(const QPoint& where);
-    void remove();
-
-    Connections* connections_ = nullptr;
-    QListView* list_;
-    QWidget* hint_;
+    ConnectionListView* list_;
 };
 
 } // namespace viv

@@ -16,6 +16,8 @@
 #include "ui/common/views/question.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/success_message.h"
+#include "ui/connections/models/connection_list.h"
+#include "ui/connections/models/connection_text.h"
 #include "ui/connections/views/connections_panel.h"
 #include "ui/connections/views/connector.h"
 #include "ui/connections/views/lock_button.h"
@@ -81,8 +83,8 @@ static void addZnodeTabCommands(NodePage& page) {
 BrowseWorkspace::BrowseWorkspace(MainWindow& window, Settings& settings, Connections& saved)
     : QStackedWidget(&window), window_(window), settings_(&settings), saved_(&saved),
       bookmarks_(new Bookmarks(settings.file(), this)), connector_(new Connector(window)),
-      welcome_(new Welcome(this)), status_(new StatusLine(this)), toolBar_(new QWidget(this)),
-      addressBar_(new AddressBar(toolBar_)) {
+      welcome_(new Welcome(saved, settings.file(), this)), status_(new StatusLine(this)),
+      toolBar_(new QWidget(this)), addressBar_(new AddressBar(toolBar_)) {
     fillToolBar();
     window.addWorkspace(*this, "workspace.browse", tr("Browse"), "Ctrl+1");
     window.statusBar()->addWidget(status_, 1);
@@ -92,6 +94,7 @@ BrowseWorkspace::BrowseWorkspace(MainWindow& window, Settings& settings, Connect
     addViewCommands();
     connectLabs();
     connectConnections();
+    connectSavedLists();
     followSettings();
     reportMaskedCopies(*this, [this](const QString& sentence) { done().showMessage(sentence); });
     showWelcomeOrWork();
@@ -135,7 +138,7 @@ QWidget* BrowseWorkspace::makeServersColumn() {
 void BrowseWorkspace::makeWork() {
     QWidget* const servers = makeServersColumn();
     connections_ = new ConnectionTabs(window_.notices(), this);
-    savedPanel_ = new ConnectionsPanel(this);
+    savedPanel_ = new ConnectionsPanel(*saved_, settings_->file(), this);
     emptyLab_ = new EmptyLabBar(this);
 
     auto* centre = new QWidget(this);
@@ -179,23 +182,6 @@ void BrowseWorkspace::connectLabs() {
 }
 
 void BrowseWorkspace::connectConnections() {
-    connect(welcome_, &Welcome::connectAsked, this, &BrowseWorkspace::askToConnect);
-    connect(welcome_, &Welcome::dialogRequested, this, [this](Connection recent) {
-        recent.timeoutSeconds = settings_->value(Choice::SessionTimeout).toInt();
-        connector_->ask(recent);
-    });
-    connect(welcome_, &Welcome::openAsked, connector_, &Connector::open);
-
-    connect(savedPanel_, &ConnectionsPanel::addAsked, this, &BrowseWorkspace::askToConnect);
-    connect(savedPanel_, &ConnectionsPanel::addLikeAsked, this,
-            [this](const Connection& like) { connector_->duplicate(like.id); });
-    connect(savedPanel_, &ConnectionsPanel::editAsked, this,
-            [this](const Connection& saved) { connector_->edit(saved.id); });
-    connect(savedPanel_, &ConnectionsPanel::openAsked, connector_, &Connector::open);
-    connect(savedPanel_, &ConnectionsPanel::diagnosisAsked, connector_,
-            [this](const Connection& connection) { connector_->diagnose(connection); });
-    connect(savedPanel_, &ConnectionsPanel::removed, this,
-            [this](const Connection& saved) { connector_->remove(saved.id); });
     connect(connector_, &Connector::said, &window_, &MainWindow::say);
     connect(connector_, &Connector::removed, this, [this](const Connection& connection) {
         window_.notices()
@@ -219,9 +205,7 @@ void BrowseWorkspace::connectConnections() {
 }
 
 void BrowseWorkspace::followSettings() {
-    savedPanel_->show(saved_);
     across_->follow(*saved_);
-    welcome_->follow(*saved_);
     connector_->setSaved(saved_);
     connections_->setSaved(saved_);
     connections_->setSettings(settings_);
@@ -289,7 +273,10 @@ void BrowseWorkspace::showLab(OpenLab* lab, const std::vector<OpenLab*>& all, En
 
 void BrowseWorkspace::addSession(Session* session, const Connection& connection) {
     window_.perform(Request::ShowConnection);
+    if (!connection.id.isEmpty()) ConnectionList::recordUse(settings_->file(), connection.id);
     connections_->add(session, connection);
+    connect(session, &Session::statusChanged, this, &BrowseWorkspace::markOpenConnections);
+    connect(session, &QObject::destroyed, this, &BrowseWorkspace::markOpenConnections, Qt::QueuedConnection);
     tree().setLook(settings_->file().value(QStringLiteral("tree")).toMap());
     connect(&connections_->current(), &Browser::draftsRequested, this, &BrowseWorkspace::draftsRequested);
     connect(&tree(), &NodeTree::lookChanged, this, &BrowseWorkspace::saveTreeAppearance);
@@ -322,8 +309,13 @@ void BrowseWorkspace::showConnection() {
     window_.setWindowTitle(name.isEmpty() ? tr("Vivarium") : tr("%1 \u2013 Vivarium").arg(name));
     addressBar_->setTree(&tree(), connections_->current().name());
     status_->setSession(session());
-    status_->setProduction(connections_->current().isProduction());
+    nameConnection();
     showWelcomeOrWork();
+}
+
+void BrowseWorkspace::nameConnection() {
+    const Browser& front = connections_->current();
+    status_->setConnection(front.connection(), front.name(), front.isProduction());
 }
 
 void BrowseWorkspace::askToClose(Session* session) {
@@ -362,11 +354,7 @@ void BrowseWorkspace::setRecent(const QStringList& connectStrings) {
 }
 
 void BrowseWorkspace::askToConnect() {
-    Connection usual;
-    usual.hosts =
-        connector_->recent().isEmpty() ? QStringLiteral("127.0.0.1:2181") : connector_->recent().first();
-    usual.timeoutSeconds = settings_->value(Choice::SessionTimeout).toInt();
-    connector_->ask(usual);
+    connector_->ask(connectionTo(connector_->recent().value(0, QStringLiteral("127.0.0.1:2181"))));
 }
 
 void BrowseWorkspace::diagnose(Session* session) {
@@ -546,8 +534,8 @@ void BrowseWorkspace::addSearchEntries(std::vector<Command>& all) {
 
     for (int row = 0; row < saved_->rowCount(); ++row) {
         const Connection one = saved_->at(row);
-        all.push_back({icon(QStringLiteral("connect")), tr("Open %1").arg(one.name), one.hosts,
-                       [this, one] { connector_->open(one); }});
+        all.push_back({icon(QStringLiteral("connect")), tr("Open %1").arg(qualifiedName(one)), one.hosts,
+                       [this, id = one.id] { openSaved(id); }});
     }
 
     if (session() == nullptr) return;

@@ -11,6 +11,7 @@ namespace viv {
 
 class AddressBar;
 class Bookmarks;
+class ConnectionExchange;
 class ConnectionTabs;
 class Connections;
 class ConnectionsPanel;
@@ -48,6 +49,8 @@ class BrowseWorkspace : public QStackedWidget, public Workspace {
     void addSession(Session* session, const Connection& connection);
     // Renames a connection's bookmarks and its `open` tabs.
     void rename(const QString& from, const QString& to, const std::vector<Session*>& open);
+    // Shows the tab of the saved connection with this ID, and opens one if necessary.
+    void openSaved(const QString& id);
     // Opens the connection dialog with the most recent hosts.
     void askToConnect();
     // Undoes the current connection's latest change.
@@ -92,6 +95,11 @@ class BrowseWorkspace : public QStackedWidget, public Workspace {
     void makeWork();
     void connectLabs();
     void connectConnections();
+    void connectSavedLists();
+    void connectExchange(ConnectionExchange& exchange);
+    Connection connectionTo(const QString& hosts) const;
+    void markOpenConnections();
+    void nameConnection();
     void followSettings();
     void addConnectionCommands();
     void addViewCommands();

@@ -9,6 +9,7 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/success_message.h"
+#include "ui/connections/models/connection_text.h"
 #include "ui/connections/views/link_strip.h"
 #include "ui/connections/views/lock_button.h"
 #include "ui/monitoring/models/health_summary.h"
@@ -36,7 +37,11 @@ StatusLine::StatusLine(QWidget* parent) : QWidget(parent) {
     production_ = new QLabel(this);
     dot_ = new QLabel(this);
     dot_->setObjectName(QStringLiteral("statusDot"));
+    name_ = new ElidedLabel(this);
+    name_->setObjectName(QStringLiteral("connectionName"));
     state_ = new ElidedLabel(this);
+    access_ = new ElidedLabel(this);
+    access_->setObjectName(QStringLiteral("connectionAccess"));
     problems_ = new QPushButton(this);
     problems_->setObjectName(QStringLiteral("problems"));
     makeLink(*problems_);
@@ -49,30 +54,28 @@ StatusLine::StatusLine(QWidget* parent) : QWidget(parent) {
     message_ = new SuccessMessage(*this, SuccessMessage::Placement::InLayout);
     message_->installEventFilter(this);
     metrics_ = new QWidget(this);
-    auto* metricsRow = makeInnerRow(metrics_, 16);
-    for (QLabel** label : {&timeout_, &roundTrip_, &zxid_, &watches_, &pending_}) {
-        *label = new QLabel(metrics_);
-        metricsRow->addWidget(*label);
-    }
+    roundTrip_ = new QLabel(metrics_);
+    makeInnerRow(metrics_, 16)->addWidget(roundTrip_);
     lock_ = new LockButton(this);
-    for (QLabel* label : {production_, dot_, state_})
-        row->addWidget(label);
+    row->addWidget(production_);
+    auto* summary = new QHBoxLayout;
+    summary->setSpacing(4);
+    for (QLabel* label : {dot_, name_, state_, access_})
+        summary->addWidget(label);
+    row->addLayout(summary);
     row->addWidget(problems_);
     row->addWidget(drafts_);
     row->addStretch(1);
     row->addWidget(message_, 0, Qt::AlignVCenter);
     row->addWidget(metrics_);
     row->addWidget(lock_);
-    watches_->setObjectName(QStringLiteral("watches"));
     production_->setObjectName(QStringLiteral("production"));
     production_->setText(tr("PRODUCTION"));
     production_->hide();
-    zxid_->setFont(scaled(fixedFont(), 0.94));
-    roundTrip_->setFont(zxid_->font());
-    for (QLabel* label : {timeout_, roundTrip_, zxid_, watches_, pending_})
-        makeQuiet(*label);
+    roundTrip_->setFont(scaled(fixedFont(), 0.94));
+    makeQuiet(*roundTrip_);
+    makeQuiet(*access_);
     state_->setObjectName(QStringLiteral("sessionState"));
-    timeout_->setObjectName(QStringLiteral("sessionTimeout"));
     refresh();
 }
 
@@ -101,7 +104,10 @@ void StatusLine::setHealth(EnsembleHealth* health) {
     refresh();
 }
 
-void StatusLine::setProduction(bool production) {
+void StatusLine::setConnection(const Connection& connection, const QString& name, bool production) {
+    const QString label = connection.id.isEmpty() ? name : qualifiedName(connection);
+    name_->setText(label + QStringLiteral(" ·"));
+    name_->setVisible(!label.isEmpty() && label != connection.hosts); // The state names the server.
     production_->setVisible(production);
     setProperty("production", production);
     style()->polish(this);
@@ -110,8 +116,7 @@ void StatusLine::setProduction(bool production) {
 void StatusLine::refresh() {
     const Theme& theme = themeOf(*this);
     const bool any = !session_.isNull();
-    for (QLabel* label : {timeout_, roundTrip_, zxid_, watches_, pending_})
-        label->setVisible(any && session_->connected() && (label == pending_ || !session_->isWaiting()));
+    roundTrip_->setVisible(any && session_->connected() && !session_->isWaiting());
     const HealthSummary health = health_ ? summarizeHealth(*health_->report()) : HealthSummary();
     problems_->setVisible(health.problems > 0);
     if (health.problems > 0) {
@@ -120,7 +125,6 @@ void StatusLine::refresh() {
         setTextColour(*problems_, healthColour(health.level, theme));
     }
     QColor colour = theme.stopped;
-    state_->setToolTip({});
     if (!any)
         state_->setText(tr("not connected"));
     else {
@@ -149,25 +153,47 @@ void StatusLine::refresh() {
             break;
         default: colour = theme.crashed; state_->setText(fromCore(zk::client::name(status.state)));
         }
-        const QString user = session_->connected() ? saslNameOf(session_->options()) : QString();
-        if (!user.isEmpty()) state_->setToolTip(tr("Logged in with SASL as %1").arg(user));
         roundTrip_->setText(fromCore(zk::latencyText(status.roundTrip.value_or(zk::Duration()))));
-        timeout_->setText(tr("timeout %1").arg(spanText(status.timeout)));
-        timeout_->setToolTip(tr("The session timeout granted by the server (requested: %1)")
-                                 .arg(spanText(session_->options().sessionTimeout)));
-        zxid_->setText(tr("zxid %1").arg(fromUtf8(zk::health::zxidLabel(status.lastZxid))));
-        zxid_->setToolTip(fromUtf8(zk::hex(status.lastZxid)));
-        watches_->setText(tr("%Ln watches", nullptr, int(status.watches)));
-        watches_->setToolTip(tr("Znodes watched to keep the tree up to date: %1").arg(session_->following()));
-        pending_->setText(tr("%Ln pending requests", nullptr, int(status.pending)));
-        setToolTip(tr("Session %1, timeout %2 ms")
-                       .arg(fromUtf8(zk::hex(status.session)))
-                       .arg(status.timeout.count()));
     }
+
+    const QString access = any ? accessText() : QString();
+    access_->setText(QStringLiteral("· ") + access);
+    access_->setVisible(!access.isEmpty());
+    setToolTip(any && session_->connected() ? detailsText() : QString());
     dot_->setText(QStringLiteral("\u25cf"));
     if (const QString sheet = QStringLiteral("color: %1").arg(colour.name()); sheet != dot_->styleSheet())
         dot_->setStyleSheet(sheet);
     setAccessibleDescription(state_->text());
+}
+
+// Describes what the session really uses, which may differ from the saved connection after an edit.
+QString StatusLine::accessText() const {
+    const zk::client::Options& options = session_->options();
+    QStringList parts;
+    if (options.tunnel) parts += tr("SSH: %1").arg(fromUtf8(options.tunnel->host));
+    if (options.tls) parts += QStringLiteral("TLS");
+
+    QStringList users;
+    if (options.sasl)
+        users += saslNameOf(options).isEmpty() ? QStringLiteral("Kerberos") : saslNameOf(options);
+    for (const auto& [scheme, auth] : options.identities)
+        if (const auto colon = auth.find(':'); scheme == "digest" && colon != std::string::npos)
+            users += fromUtf8(auth.substr(0, colon));
+    if (!users.isEmpty()) parts += tr("login: %1").arg(listed(users));
+    return parts.join(QStringLiteral(" · "));
+}
+
+QString StatusLine::detailsText() const {
+    const zk::client::Status& status = session_->status();
+    return QStringList{
+        tr("Session: %1").arg(fromUtf8(zk::hex(status.session))),
+        tr("Session timeout: %1 (requested: %2)")
+            .arg(spanText(status.timeout), spanText(session_->options().sessionTimeout)),
+        tr("Last zxid: %1 (%2)")
+            .arg(fromUtf8(zk::health::zxidLabel(status.lastZxid)), fromUtf8(zk::hex(status.lastZxid))),
+        tr("Watches: %1").arg(countText(status.watches)),
+        tr("Pending requests: %1").arg(countText(status.pending))}
+        .join(u'\n');
 }
 
 // The message takes the place of the metrics while it is shown.

@@ -1,5 +1,5 @@
-// StatusLine: the connection at a glance: which member, how quick, how far, what is left, and the read-only
-// lock.
+// StatusLine shows the current connection: its name, server, tunnel, login, latency and read-only lock. Its
+// tooltip has the details of the session. GUI thread only.
 #pragma once
 
 #include <QPointer>
@@ -14,6 +14,7 @@ namespace viv {
 
 class LockButton;
 class SuccessMessage;
+struct Connection;
 
 class StatusLine : public QWidget {
     Q_OBJECT
@@ -21,7 +22,8 @@ class StatusLine : public QWidget {
   public:
     explicit StatusLine(QWidget* parent = nullptr);
     void setSession(Session* session);
-    void setProduction(bool production);
+    // Sets the connection of the session. `name` is the name of its tab.
+    void setConnection(const Connection& connection, const QString& name, bool production);
     // Sets the health of the session's ensemble, or null. Its problems colour the dot and add a link.
     void setHealth(EnsembleHealth* health);
     // Returns the message that reports completed actions. In the status line it covers no controls.
@@ -38,12 +40,14 @@ class StatusLine : public QWidget {
   private:
     void refresh();
     void showDrafts();
+    QString accessText() const;
+    QString detailsText() const;
 
     QPointer<Session> session_;
     QPushButton* drafts_;
     QPointer<EnsembleHealth> health_;
     QPushButton* problems_;
-    QLabel *production_, *dot_, *state_, *timeout_, *roundTrip_, *zxid_, *watches_, *pending_;
+    QLabel *production_, *dot_, *name_, *state_, *access_, *roundTrip_;
     SuccessMessage* message_;
     QWidget* metrics_;
     LockButton* lock_;

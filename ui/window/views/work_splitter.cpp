@@ -74,8 +74,12 @@ void WorkSplitter::limitConnections() {
 // The width does not depend on the tab in front, so that the tabs do not move when the user switches them.
 void WorkSplitter::adapt() {
     sidebar_->setHidden(!anyLab_ && !showsServers_ && (saved_ == nullptr || saved_->rowCount() == 0));
-    column_->setStretchFactor(labs_, showsServers_ ? 1 : 0);
-    column_->setStretchFactor(connections_, showsServers_ ? 0 : 1);
+
+    // The connections are at the top unless a lab is open.
+    const bool serversFill = anyLab_ && showsServers_;
+    column_->setDirection(anyLab_ ? QBoxLayout::TopToBottom : QBoxLayout::BottomToTop);
+    column_->setStretchFactor(labs_, serversFill ? 1 : 0);
+    column_->setStretchFactor(connections_, serversFill ? 0 : 1);
     limitConnections();
     const int wanted = zoomed(anyLab_ ? kWideSidebar : kNarrowSidebar);
     if (sidebar_->isHidden() || wanted == defaultWidth_) return;

@@ -211,28 +211,6 @@ TEST_F(Connecting, WhatIsNotToBeKeptIsNotAskedOfTheKeychain) {
     dialog()->reject();
 }
 
-TEST_F(Connecting, SavedConnectionsAreTheFirstDoors) {
-    EXPECT_EQ(child<QPushButton>(&console->window(), "openSaved"), nullptr);
-    Connection one;
-    one.name = QStringLiteral("R&D");
-    one.hosts = QStringLiteral("10.0.0.1:2181");
-    console->saved().put(one);
-    auto* door = child<QPushButton>(&console->window(), "openSaved");
-    ASSERT_NE(door, nullptr);
-    EXPECT_EQ(door->text(), QStringLiteral("R&&D")) << "as Qt writes a plain &";
-    door->click();
-    ASSERT_TRUE(wait([this] { return console->session() != nullptr && console->session()->connected(); }));
-    EXPECT_EQ(console->window().connections().current().name(), one.name);
-}
-
-TEST_F(Connecting, ARecentUnsavedConnectionOpensTheDialog) {
-    console->window().findChild<Welcome*>()->setRecent({QStringLiteral("127.0.0.1:2999")});
-    child<QPushButton>(&console->window(), "openSaved")->click();
-    ASSERT_NE(dialog(), nullptr) << "its TLS settings and its lock are unknown";
-    EXPECT_EQ(console->session(), nullptr);
-    dialog()->reject();
-}
-
 TEST_F(Connecting, PasswordsGoToTheHostsOnlyThatTheyWereGivenFor) {
     enter(true);
     console->closeSession(console->session());

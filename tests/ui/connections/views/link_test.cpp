@@ -95,8 +95,10 @@ TEST_F(LiveLink, WhatWasLostOnTheWayIsReadAgain) {
 
 TEST_F(LiveLink, AServerThatStopsAndComesBackIsSeen) {
     connect();
-    EXPECT_EQ(console->window().findChild<QLabel*>(QStringLiteral("sessionTimeout"))->text(),
-              QStringLiteral("timeout 30 s"));
+    EXPECT_TRUE(console->window()
+                    .findChild<QWidget*>(QStringLiteral("statusline"))
+                    ->toolTip()
+                    .contains(u"Session timeout: 30 s"));
     ASSERT_TRUE(wait([this] { // the tree stands there, and is watched
         const Session& of = *console->session();
         return of.following() > 1 && of.status().watches >= of.following() && of.status().pending == 0;

@@ -266,10 +266,11 @@ TEST_F(Labs, ABackgroundLabIsOpenedFromTheStartPageAndWiped) {
     ASSERT_EQ(viv("ensemble up --detach --servers 1 --client-port 0"), 0);
     const auto down = qScopeGuard([&] { viv("ensemble down"); });
 
-    const auto listed = [this] { return shownChild<QPushButton>(console->window(), "openRunningLab"); };
-    ASSERT_TRUE(wait([&] { return listed() != nullptr; }));
-    EXPECT_EQ(listed()->text(), u"b");
-    listed()->click();
+    auto* list = console->window().findChild<QListView*>(QStringLiteral("startList"));
+    const auto listed = [list] { return list->model()->index(1, 0); };
+    ASSERT_TRUE(wait([&] { return listed().data(Qt::AccessibleTextRole).toString().contains(u"Running"); }));
+    EXPECT_EQ(listed().data().toString(), u"b");
+    Q_EMIT list->activated(listed());
 
     for (const bool isOpenHere : {true, false}) {
         ASSERT_TRUE(isOpen("b"));

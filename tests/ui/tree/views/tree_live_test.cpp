@@ -94,11 +94,10 @@ TEST_F(TreeLive, OnlyWhatIsInSightIsWatched) {
     ASSERT_TRUE(openBranch("/app", 1000));
     ASSERT_TRUE(wait([this] { return console->session()->following() > 10; }));
     EXPECT_LE(console->session()->following(), TreeModel::kInSight + 4);
-    auto* label = child<QLabel>("watches");
+    auto* status = child<QWidget>("statusline");
     ASSERT_TRUE(
         wait([this] { return console->session()->status().watches >= console->session()->following(); }));
-    EXPECT_TRUE(
-        wait([&] { return label->isVisible() && label->text().contains(QStringLiteral("watches")); }));
+    EXPECT_TRUE(wait([&] { return status->toolTip().contains(u"Watches: "); }));
 
     tree().setLive(TreeModel::Live::Off);
     EXPECT_EQ(console->session()->following(), 0U);

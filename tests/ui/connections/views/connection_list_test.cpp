@@ -1,0 +1,236 @@
+// Tests the lists of connections on the start page and in the sidebar, and their import and export.
+#include "ui/connections/views/connection_list_view.h"
+
+#include "tests/ui/support/fake_keychain.h"
+#include "tests/ui/support/fake_window.h"
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/common/views/command.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/connections/views/connect_dialog.h"
+#include "ui/connections/views/connection_exchange.h"
+#include "ui/connections/views/connection_import_dialog.h"
+#include "ui/window/views/welcome.h"
+
+#include <QAbstractItemModelTester>
+#include <QCheckBox>
+#include <QComboBox>
+#include <QFileDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QScopeGuard>
+
+namespace viv::test {
+namespace {
+
+struct ListKeychain {
+    FakeKeychain keychain;
+};
+
+class SavedList : public ListKeychain, public FakeWindow {
+  protected:
+    SavedList() : FakeWindow({.keychain = &keychain}) {}
+
+    // Saves Production/kafka, Production/orders and Staging/kafka.
+    void saveThree() {
+        for (const char* path : {"Production/kafka", "Production/orders", "Staging/kafka"}) {
+            Connection connection;
+            connection.group = QString::fromLatin1(path).section(u'/', 0, 0);
+            connection.name = QString::fromLatin1(path).section(u'/', 1);
+            connection.hosts = QStringLiteral("10.0.0.%1:2181").arg(ids.size() + 1);
+            ids += console->saved().put(connection);
+        }
+        QCoreApplication::processEvents();
+    }
+
+    ConnectionListView& start() { return console->window().browse().welcome().list(); }
+    ConnectionListView& sidebar() {
+        return *child<ConnectionListView>(&console->window(), "savedConnections");
+    }
+    QLineEdit* filter() { return child<QLineEdit>(&console->window(), "connectionFilter"); }
+    ConnectionTabs& tabs() { return console->window().connections(); }
+    QPoint centreOf(int row) { return start().visualRect(start().rows().index(row)).center(); }
+
+    static std::string namesIn(const ConnectionListView& list) {
+        QStringList names;
+        for (int row = 0; row < list.rows().rowCount(); ++row)
+            names += list.rows().at(row).name;
+        return names.join(u',').toStdString();
+    }
+
+    static void run(ConnectionListView& list, const char* id) {
+        CommandAction* const command = findCommand(list, id);
+        command->refresh();
+        command->trigger();
+    }
+
+    void drag(int row, const QPoint& to, bool cancels = false) {
+        QWidget* const viewport = start().viewport();
+        QTest::mousePress(viewport, Qt::LeftButton, {}, centreOf(row));
+        QMouseEvent move(QEvent::MouseMove, to, viewport->mapToGlobal(to), Qt::NoButton, Qt::LeftButton, {});
+        QCoreApplication::sendEvent(viewport, &move);
+        if (cancels) QTest::keyClick(&start(), Qt::Key_Escape);
+        QTest::mouseRelease(viewport, Qt::LeftButton, {}, to);
+    }
+
+    template <class Dialog>
+    Dialog* shown() {
+        Dialog* found = nullptr;
+        wait([&] { return (found = shownChild<Dialog>(console->window(), nullptr)) != nullptr; });
+        return found;
+    }
+
+    QStringList ids;
+};
+
+TEST_F(SavedList, TypingFiltersAndEnterOpensTheFirstEntry) {
+    EXPECT_FALSE(filter()->isVisible()) << "a first start shows the cards";
+    const QAbstractItemModelTester tester(&start().rows());
+    saveThree();
+    EXPECT_EQ(namesIn(start()), "Production,kafka,orders,Staging,kafka");
+
+    QTest::keyClicks(&start(), QStringLiteral("K"));
+    QTest::keyClicks(filter(), QStringLiteral("af stag"));
+    EXPECT_EQ(namesIn(start()), "Staging,kafka");
+    QTest::keyClick(filter(), Qt::Key_Return);
+    ASSERT_TRUE(connected());
+    EXPECT_EQ(tabs().current().connection().id, ids[2]);
+    EXPECT_EQ(child<QLabel>(&console->window(), "connectionName")->text(), u"Staging / kafka ·");
+
+    console->closeSession(console->session());
+    EXPECT_EQ(namesIn(start()), "Production,kafka,orders,Staging,kafka");
+    EXPECT_GT(start().rows().at(4).usedMs, 0);
+}
+
+TEST_F(SavedList, HostsThatMatchNothingConnectDirectly) {
+    saveThree();
+    QTest::keyClicks(filter(), QStringLiteral("10.0.0.9:2181"));
+    EXPECT_EQ(namesIn(start()), "Connect to 10.0.0.9:2181");
+    QTest::keyClick(filter(), Qt::Key_Return);
+    ASSERT_TRUE(connected());
+    EXPECT_EQ(console->saved().rowCount(), 3);
+
+    console->closeSession(console->session());
+    ASSERT_EQ(namesIn(start()), "Production,kafka,orders,Staging,kafka,Recent hosts,10.0.0.9:2181");
+    Q_EMIT start().activated(start().rows().index(6));
+    ASSERT_NE(shown<ConnectDialog>(), nullptr) << "the TLS settings and the lock of recent hosts are unknown";
+    shown<ConnectDialog>()->reject();
+}
+
+TEST_F(SavedList, AFoldedGroupIsRememberedSharedAndSearched) {
+    saveThree();
+    QTest::mouseClick(start().viewport(), Qt::LeftButton, {}, centreOf(0));
+    reopen();
+    EXPECT_EQ(namesIn(start()), "Production,Staging,kafka");
+
+    QTest::keyClicks(filter(), QStringLiteral("orders"));
+    QTest::keyClick(filter(), Qt::Key_Return);
+    ASSERT_TRUE(connected());
+    EXPECT_EQ(namesIn(sidebar()), "Production,Staging,kafka");
+
+    sidebar().setCurrentIndex(sidebar().rows().index(0));
+    QTest::keyClick(&sidebar(), Qt::Key_Right);
+    EXPECT_EQ(namesIn(sidebar()), "Production,kafka,orders,Staging,kafka");
+    EXPECT_EQ(sidebar().rows().at(2).activity, ConnectionList::Row::Activity::Running);
+}
+
+TEST_F(SavedList, EntriesMoveByDraggingAndByCommand) {
+    saveThree();
+    drag(2, centreOf(3), true);
+    EXPECT_EQ(namesIn(start()), "Production,kafka,orders,Staging,kafka");
+    drag(2, centreOf(1) - QPoint(0, 6));
+    EXPECT_EQ(namesIn(start()), "Production,orders,kafka,Staging,kafka");
+    drag(1, centreOf(3));
+    EXPECT_EQ(namesIn(start()), "Production,kafka,Staging,kafka,orders");
+
+    run(start(), "saved.moveUp");
+    run(start(), "saved.moveUp");
+    reopen();
+    EXPECT_EQ(namesIn(start()), "Production,kafka,Staging,orders,kafka");
+}
+
+TEST_F(SavedList, OpeningAnOpenConnectionShowsItsTab) {
+    saveThree();
+    for (const int index : {0, 2, 0}) {
+        console->window().browse().openSaved(ids[index]);
+        ASSERT_TRUE(wait([&] { return tabs().current().connection().id == ids[index]; }));
+    }
+    EXPECT_EQ(tabs().count(), 2);
+
+    run(sidebar(), "saved.newTab");
+    ASSERT_TRUE(wait([this] { return tabs().count() == 3; }));
+    EXPECT_EQ(tabs().current().connection().id, ids[0]);
+}
+
+TEST_F(SavedList, CompareOpensASavedConnection) {
+    saveThree();
+    console->window().browse().openSaved(ids[0]);
+    ASSERT_TRUE(connected());
+    findCommand(console->window().browse(), "znode.compare")->trigger();
+
+    auto* to = child<QComboBox>(&console->window(), "compareTo");
+    ASSERT_NE(to, nullptr);
+    ASSERT_EQ(to->count(), 3);
+    to->setCurrentText(QStringLiteral("Staging / kafka (not open)"));
+    ASSERT_TRUE(wait([&] { return tabs().count() == 2 && to->currentIndex() == 1; }));
+    EXPECT_EQ(tabs().current().connection().id, ids[2]);
+    EXPECT_EQ(child<QComboBox>(&console->window(), "compareFrom")->currentIndex(), 0);
+    to->window()->close();
+}
+
+TEST_F(SavedList, ThePrettyZooFileIsOfferedOnceAndExportedWithoutPasswords) {
+    const char* const variable = qEnvironmentVariableIsSet("USERPROFILE") ? "USERPROFILE" : "HOME";
+    const auto restore = qScopeGuard([variable, home = qgetenv(variable)] { qputenv(variable, home); });
+    qputenv(variable, folder.path().toLocal8Bit());
+    QDir(folder.path()).mkdir(QStringLiteral(".prettyZoo"));
+    QFile file(folder.filePath(QStringLiteral(".prettyZoo/prettyZoo.cfg")));
+    ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+    file.write(
+        R"({"servers": [{"host": "10.0.0.1", "port": 2181, "alias": "a", "aclList": ["digest:jo:hunter2"]},
+                               {"host": "10.0.0.2", "port": 2181}]})");
+    file.close();
+
+    reopen();
+    const auto offer = [this] { return shownChild<QLabel>(console->window(), "importOffer"); };
+    ASSERT_TRUE(wait([&] { return offer() != nullptr; }));
+    EXPECT_EQ(offer()->text(), u"PrettyZoo has 2 saved connections on this computer.");
+    press("acceptImportOffer");
+    auto* dialog = shown<ConnectionImportDialog>();
+    ASSERT_NE(dialog, nullptr);
+    EXPECT_FALSE(dialog->storesPasswords());
+    child<QCheckBox>(dialog, "storePasswords")->click();
+    press("markProduction");
+    dialog->import().setData(dialog->import().index(1, 0), int(Qt::Unchecked), Qt::CheckStateRole);
+    press("importConnections");
+
+    ASSERT_EQ(console->saved().rowCount(), 1);
+    EXPECT_TRUE(console->saved().at(0).kind == Connection::Kind::Production &&
+                console->saved().at(0).readOnly);
+    EXPECT_EQ(console->session(), nullptr);
+    EXPECT_EQ(offer(), nullptr);
+
+    console->window().browse().openSaved(console->saved().at(0).id);
+    ASSERT_TRUE(connected());
+    EXPECT_EQ(console->session()->options().identities.at(0).auth, "jo:hunter2");
+    EXPECT_EQ(child<QLabel>(&console->window(), "connectionAccess")->text(), u"· login: jo");
+
+    run(sidebar(), "saved.export");
+    press("exportConnections");
+    auto* files = shown<QFileDialog>();
+    ASSERT_NE(files, nullptr);
+    QFile exported(folder.filePath(QStringLiteral("team.json")));
+    child<QLineEdit>(files, "fileNameEdit")->setText(exported.fileName());
+    static_cast<QDialog*>(files)->accept();
+    ASSERT_TRUE(wait([&] { return exported.exists(); }));
+    ASSERT_TRUE(exported.open(QIODevice::ReadOnly));
+    const QByteArray text = exported.readAll();
+    EXPECT_TRUE(text.contains("\"jo\"") && !text.contains("hunter2")) << text.toStdString();
+}
+
+TEST_F(SavedList, AnUnreadableFileIsReported) {
+    console->window().findChild<ConnectionExchange*>()->importFile(folder.filePath(QStringLiteral("absent")));
+    EXPECT_TRUE(wait([this] { return console->window().notices().sentence().contains(u"absent"); }));
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,98 @@
+#include "ui/connections/views/connection_import_dialog.h"
+
+#include "ui/common/views/buttons.h"
+#include "ui/common/views/check_table.h"
+#include "ui/common/views/style.h"
+
+#include <QCheckBox>
+#include <QDialogButtonBox>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QLabel>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace viv {
+
+ConnectionImportDialog::ConnectionImportDialog(const ConnectionFile& file, Connections& saved,
+                                               bool hasKeychain, QWidget* parent)
+    : QDialog(parent), import_(new ConnectionImport(file, saved, this)),
+      table_(new CheckTable(tr("Connections to import"), {ConnectionImport::kHosts}, *import_, this)),
+      passwords_(new QCheckBox(this)) {
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("Import connections from %1").arg(file.program));
+    resize(900, 480);
+
+    auto* hint = new QLabel(tr("Mark the production connections, which then open read-only. Importing "
+                               "connects to nothing, and changes no saved connection."),
+                            this);
+    hint->setWordWrap(true);
+
+    table_->setObjectName(QStringLiteral("importedConnections"));
+    table_->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    table_->addCheckColumn(ConnectionImport::kProduction);
+    table_->header()->resizeSection(ConnectionImport::kName, zoomed(190));
+    table_->header()->resizeSection(ConnectionImport::kHosts, zoomed(230));
+    table_->header()->setStretchLastSection(true);
+
+    passwords_->setObjectName(QStringLiteral("storePasswords"));
+    passwords_->setVisible(hasKeychain && import_->passwordCount() > 0);
+    passwords_->setToolTip(tr("Otherwise the passwords are discarded, and you enter them when you connect."));
+
+    auto* options = new QHBoxLayout;
+    mark_ = appendButton(*options, {}, "markProduction");
+    options->addStretch();
+    options->addWidget(passwords_);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    accept_ = addAcceptButton(*buttons, {}, "importConnections");
+
+    QVBoxLayout* const column = makeDialogColumn(*this);
+    column->addWidget(hint);
+    column->addWidget(table_, 1);
+    column->addLayout(options);
+    column->addWidget(buttons);
+
+    connect(mark_, &QPushButton::clicked, this, &ConnectionImportDialog::markSelected);
+    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(import_, &ConnectionImport::dataChanged, this, &ConnectionImportDialog::updateButtons);
+    connect(table_->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &ConnectionImportDialog::updateButtons);
+    table_->setCurrentIndex(import_->index(0, 0));
+    table_->setFocus();
+    updateButtons();
+}
+
+bool ConnectionImportDialog::storesPasswords() const {
+    return passwords_->isChecked();
+}
+
+bool ConnectionImportDialog::areSelectedProduction() const {
+    const std::vector<int> rows = table_->selectedRowNumbers();
+    const auto hasState = [this](Qt::CheckState state) {
+        return [this, state](int row) {
+            return import_->index(row, ConnectionImport::kProduction).data(Qt::CheckStateRole) == int(state);
+        };
+    };
+    return std::ranges::any_of(rows, hasState(Qt::Checked)) &&
+           std::ranges::none_of(rows, hasState(Qt::Unchecked));
+}
+
+void ConnectionImportDialog::markSelected() {
+    const int state = areSelectedProduction() ? Qt::Unchecked : Qt::Checked;
+    for (const int row : table_->selectedRowNumbers())
+        import_->setData(import_->index(row, ConnectionImport::kProduction), state, Qt::CheckStateRole);
+}
+
+void ConnectionImportDialog::updateButtons() {
+    mark_->setText(areSelectedProduction() ? tr("Un&mark the selected rows")
+                                           : tr("&Mark the selected rows as production"));
+    mark_->setEnabled(table_->selectionModel()->hasSelection());
+    passwords_->setText(tr("&Store %Ln passwords in the system keychain", nullptr, import_->passwordCount()));
+    accept_->setText(tr("Import %Ln connections", nullptr, import_->chosenCount()));
+    accept_->setEnabled(import_->chosenCount() > 0);
+}
+
+} // namespace viv

@@ -1,0 +1,273 @@
+#include "ui/connections/views/connection_list_view.h"
+
+#include "ui/common/views/command.h"
+#include "ui/common/views/sizing.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
+
+#include <QApplication>
+#include <QKeyEvent>
+#include <QMouseEvent>
+#include <QPainter>
+
+#include <algorithm>
+#include <utility>
+
+namespace viv {
+
+using ListRowKind = ConnectionList::Row::Kind;
+
+ConnectionListView::ConnectionListView(Connections& saved, QSettings& settings, Layout layout,
+                                       QWidget* parent)
+    : QListView(parent), rows_(new ConnectionList(saved, settings, this)),
+      delegate_(new ConnectionRowDelegate(*rows_, layout, this)) {
+    setAccessibleName(tr("Saved connections"));
+    setFrameShape(QFrame::NoFrame);
+    viewport()->setAutoFillBackground(false);
+    viewport()->setAttribute(Qt::WA_Hover);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setVerticalScrollMode(ScrollPerPixel);
+    setEditTriggers(NoEditTriggers);
+    setContextMenuPolicy(Qt::CustomContextMenu);
+    setItemDelegate(delegate_);
+    QListView::setModel(rows_);
+
+    connect(this, &QListView::activated, this, &ConnectionListView::open);
+    connect(this, &QWidget::customContextMenuRequested, this, &ConnectionListView::showMenu);
+    connect(rows_, &ConnectionList::modelReset, this, &ConnectionListView::fitHeight);
+    followZoom(*this, [this] { fitHeight(); });
+    keepCurrentRow();
+    addCommands();
+}
+
+void ConnectionListView::addCommands() {
+    const auto current = [this] { return rows_->connectionAt(currentIndex().row()); };
+    const CommandSet set{*this, MenuSection::FileConnection, CommandContext::Focus, tr("Saved connection"),
+                         [current] { return current() != nullptr; }};
+
+    // The ID is copied, because the receiver may change the list.
+    const auto emitting = [this, current](void (ConnectionListView::*signal)(const QString&)) {
+        return [this, current, signal] { (this->*signal)(QString(current()->id)); };
+    };
+    set.add("saved.open", tr("Open"), "connect", {}, emitting(&ConnectionListView::openRequested));
+    set.add("saved.newTab", tr("Open in a new tab"), nullptr, {},
+            emitting(&ConnectionListView::newTabRequested));
+    set.add("saved.edit", tr("Edit…"), nullptr, {}, emitting(&ConnectionListView::editRequested));
+    set.add("saved.duplicate", tr("Duplicate…"), nullptr, {},
+            emitting(&ConnectionListView::duplicateRequested));
+    set.add("saved.diagnose", tr("Diagnose…"), nullptr, {},
+            emitting(&ConnectionListView::diagnosisRequested));
+
+    const auto addMove = [&](const char* id, const QString& text, const char* keys, int step) {
+        set.add(
+            id, text, nullptr, keys,
+            [this, current, step] {
+                moveConnection(QString(current()->id), rows_->placeAt(currentIndex().row() + step, step > 0));
+            },
+            [this, current, step] {
+                return current() != nullptr && rows_->connectionAt(currentIndex().row() + step) != nullptr;
+            });
+    };
+    addMove("saved.moveUp", tr("Move up"), "Ctrl+Shift+Up", -1);
+    addMove("saved.moveDown", tr("Move down"), "Ctrl+Shift+Down", 1);
+
+    const auto ids = [this] { return rows_->idsAt(currentIndex().row()); };
+    set.add(
+        "saved.export", tr("Export…"), nullptr, {}, [this, ids] { Q_EMIT exportRequested(ids()); },
+        [ids] { return !ids().isEmpty(); });
+    set.add("connection.remove", tr("Remove"), "trash", standardKeys(Shortcut::Delete),
+            emitting(&ConnectionListView::removeRequested));
+}
+
+void ConnectionListView::keepCurrentRow() {
+    connect(rows_, &ConnectionList::modelAboutToBeReset, this, [this] {
+        currentBeforeReset_.reset();
+        if (currentIndex().isValid()) currentBeforeReset_ = rows_->at(currentIndex().row());
+    });
+
+    connect(rows_, &ConnectionList::modelReset, this, [this] {
+        if (!currentBeforeReset_) return;
+        setAutoScroll(false); // The user may have scrolled away from the current row.
+        setCurrentIndex(rows_->index(rows_->rowOf(currentBeforeReset_->kind, currentBeforeReset_->key)));
+        setAutoScroll(true);
+    });
+}
+
+void ConnectionListView::fitHeight() {
+    constexpr int kBottomMargin = 8, kFewestRows = 2;
+    int height = 0;
+    for (int row = 0; row < rows_->rowCount(); ++row)
+        height += delegate_->heightOf(row);
+
+    setMinimumHeight(std::min(height, kFewestRows * zoomed(kRowHeight)) + kBottomMargin);
+    setMaximumHeight(height + kBottomMargin);
+}
+
+// The sidebar divides its height according to the hints. The start page stretches the list instead.
+QSize ConnectionListView::sizeHint() const {
+    return {QListView::sizeHint().width(),
+            delegate_->layout() == Layout::Compact ? maximumHeight() : minimumHeight()};
+}
+
+void ConnectionListView::select(const QString& id) {
+    setCurrentIndex(rows_->index(rows_->rowOf(ListRowKind::Saved, id)));
+}
+
+void ConnectionListView::selectFirstEntry() {
+    int row = 0;
+    while (row < rows_->rowCount() && rows_->at(row).kind == ListRowKind::Heading)
+        ++row;
+    setCurrentIndex(rows_->index(row));
+}
+
+void ConnectionListView::activateCurrent() {
+    if (!currentIndex().isValid()) return;
+
+    const ConnectionList::Row& row = rows_->at(currentIndex().row());
+    if (row.kind == ListRowKind::Heading)
+        foldCurrent(!row.isFolded);
+    else
+        open(currentIndex());
+}
+
+void ConnectionListView::open(const QModelIndex& index) {
+    if (!index.isValid()) return;
+
+    const ConnectionList::Row row = rows_->at(index.row());
+    switch (row.kind) {
+    case ListRowKind::Heading: break; // The first click has already folded or unfolded it.
+    case ListRowKind::Saved: Q_EMIT openRequested(row.key); break;
+    case ListRowKind::Lab: Q_EMIT labRequested(row.key); break;
+    case ListRowKind::Recent: Q_EMIT recentRequested(row.key); break;
+    case ListRowKind::Hosts: Q_EMIT hostsRequested(row.key); break;
+    }
+}
+
+// As in a tree, folding an entry moves to its heading.
+void ConnectionListView::foldCurrent(bool isFolded) {
+    int row = currentIndex().row();
+    if (row < 0) return;
+    if (rows_->at(row).kind == ListRowKind::Heading) return rows_->setFolded(row, isFolded);
+
+    while (row >= 0 && rows_->at(row).kind != ListRowKind::Heading)
+        --row;
+    if (isFolded && row >= 0) setCurrentIndex(rows_->index(row));
+}
+
+void ConnectionListView::showMenu(const QPoint& point) {
+    const QModelIndex index = indexAt(point);
+    if (rows_->idsAt(index.row()).isEmpty()) return;
+
+    setCurrentIndex(index);
+    showCommandMenu(*this, viewport()->mapToGlobal(point));
+}
+
+void ConnectionListView::showEvent(QShowEvent* event) {
+    rows_->refresh();
+    QListView::showEvent(event);
+}
+
+void ConnectionListView::keyPressEvent(QKeyEvent* event) {
+    const int key = event->key();
+    const bool isText = !event->text().isEmpty() && event->text().front().isPrint();
+    if (key == Qt::Key_Escape && drag_) {
+        drag_.reset();
+        viewport()->update();
+    } else if (key == Qt::Key_Return || key == Qt::Key_Enter) {
+        activateCurrent();
+    } else if (key == Qt::Key_Left || key == Qt::Key_Right) {
+        foldCurrent(key == Qt::Key_Left);
+    } else if (isText && delegate_->layout() == Layout::Wide) {
+        event->ignore(); // The start page passes the text to its filter.
+    } else {
+        QListView::keyPressEvent(event);
+    }
+}
+
+// Dragging does not use QDrag, which would run a nested event loop.
+void ConnectionListView::mousePressEvent(QMouseEvent* event) {
+    QListView::mousePressEvent(event);
+    drag_.reset();
+    if (event->button() != Qt::LeftButton) return;
+
+    const Connection* const connection = rows_->connectionAt(indexAt(event->pos()).row());
+    drag_ = Drag{connection != nullptr ? connection->id : QString(), event->pos()};
+}
+
+void ConnectionListView::mouseMoveEvent(QMouseEvent* event) {
+    if (!event->buttons().testFlag(Qt::LeftButton)) return QListView::mouseMoveEvent(event);
+    if (!drag_ || drag_->id.isEmpty()) return;
+
+    const int distance = (event->pos() - drag_->start).manhattanLength();
+    if (!drag_->position && distance < QApplication::startDragDistance()) return;
+
+    drag_->position = event->pos();
+    if (!viewport()->rect().adjusted(0, autoScrollMargin(), 0, -autoScrollMargin()).contains(event->pos()))
+        startAutoScroll();
+    viewport()->update();
+}
+
+void ConnectionListView::mouseReleaseEvent(QMouseEvent* event) {
+    const std::optional<Drag> drag = std::exchange(drag_, std::nullopt);
+    stopAutoScroll();
+    viewport()->update();
+    if (drag && drag->position) return moveConnection(drag->id, dropPlace(event->pos()));
+
+    // Some styles open a row with a single click, which must not happen on a link.
+    const QModelIndex index = indexAt(event->pos());
+    const bool isOnLink =
+        rows_->connectionAt(index.row()) != nullptr &&
+        delegate_->linkAt(visualRect(index), event->pos()) != ConnectionRowDelegate::Link::None;
+    if (!isOnLink) QListView::mouseReleaseEvent(event);
+    if (drag && indexAt(drag->start) == index) click(event->pos());
+}
+
+void ConnectionListView::click(const QPoint& point) {
+    const QModelIndex index = indexAt(point);
+    if (!index.isValid()) return;
+
+    const ConnectionList::Row row = rows_->at(index.row());
+    if (row.kind == ListRowKind::Heading) return rows_->setFolded(index.row(), !row.isFolded);
+    if (row.kind != ListRowKind::Saved) return;
+
+    switch (delegate_->linkAt(visualRect(index), point)) {
+    case ConnectionRowDelegate::Link::Edit: Q_EMIT editRequested(row.key); break;
+    case ConnectionRowDelegate::Link::Menu: showMenu(point); break;
+    case ConnectionRowDelegate::Link::None: break;
+    }
+}
+
+std::optional<ConnectionList::Place> ConnectionListView::dropPlace(const QPoint& point) const {
+    if (!viewport()->rect().contains(point)) return {};
+
+    const QModelIndex index = indexAt(point);
+    return rows_->placeAt(index.row(), point.y() > visualRect(index).center().y());
+}
+
+void ConnectionListView::moveConnection(const QString& id,
+                                        const std::optional<ConnectionList::Place>& place) {
+    if (!place || place->beforeId == id) return;
+
+    rows_->saved().move(id, place->group, place->beforeId);
+    select(id);
+}
+
+// During a drag, a line shows the new position, and a frame shows the new group.
+void ConnectionListView::paintEvent(QPaintEvent* event) {
+    QListView::paintEvent(event);
+    if (!drag_ || !drag_->position) return;
+
+    const QPoint point = *drag_->position;
+    if (!dropPlace(point)) return;
+
+    const QModelIndex index = indexAt(point);
+    const QRect rect = visualRect(index).adjusted(1, 1, -1, -1);
+    QPainter painter(viewport());
+    painter.setPen(QPen(themeOf(*this).accent, 2));
+    if (rows_->at(index.row()).kind == ListRowKind::Heading) return painter.drawRect(rect);
+
+    const int y = point.y() > rect.center().y() ? rect.bottom() + 1 : rect.top();
+    painter.drawLine(rect.left(), y, rect.right(), y);
+}
+
+} // namespace viv
