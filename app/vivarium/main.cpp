@@ -27,6 +27,7 @@
 #include "ui/common/models/settings_file.h"
 #include "ui/common/models/theme.h"
 #include "ui/common/views/icons.h"
+#include "ui/connections/models/connection_text.h"
 #include "ui/value/models/view_choices.h"
 #include "ui/window/views/main_window.h"
 
@@ -75,6 +76,9 @@ void addOptions(QCommandLineParser& parser) {
          QStringLiteral("N")},
         {QStringLiteral("connect"), QStringLiteral("Connect to these ZooKeeper servers."),
          QStringLiteral("HOST:PORT,...")},
+        {QStringLiteral("open"),
+         QStringLiteral("Open a saved connection. If several have this name, write GROUP/NAME."),
+         QStringLiteral("NAME")},
         {QStringLiteral("lab"),
          QStringLiteral(
              "Start a saved lab, or the lab in a directory such as ./lab. It is created if necessary."),
@@ -225,7 +229,7 @@ QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
     }
     // With --connect or a recording, --dir only chooses the lab that the user may start later.
     if (!choices.startLab && !choices.lab.directory.empty() && choices.connect.isEmpty() &&
-        parser.positionalArguments().isEmpty()) {
+        !parser.isSet(QStringLiteral("open")) && parser.positionalArguments().isEmpty()) {
         if (holdsOtherFiles(choices.lab.directory))
             return QStringLiteral("--dir: “%1” is not empty and contains no lab; choose another directory, "
                                   "or add --ensemble 3 to create a lab in it")
@@ -250,6 +254,42 @@ QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
         return QStringLiteral("“%1” is neither an existing file nor an option; see --help")
             .arg(others.first());
     return {};
+}
+
+// Finds the saved connections that --open names. Returns an error message unless each name matches exactly
+// one.
+QString findSaved(const QCommandLineParser& parser, const viv::Connections& saved, QStringList& ids) {
+    const QString hosts = parser.value(QStringLiteral("connect"));
+    const std::vector<viv::Connection> likeHosts = viv::connectionsNamed(saved, hosts);
+    if (!likeHosts.empty() && likeHosts.front().hosts != hosts)
+        complain(kFine, QStringLiteral("warning: --connect treats “%1” as a host; use --open for the saved "
+                                       "connection with this name")
+                            .arg(hosts));
+
+    for (const QString& name : parser.values(QStringLiteral("open"))) {
+        const std::vector<viv::Connection> found = viv::connectionsNamed(saved, name);
+        if (found.empty())
+            return QStringLiteral(
+                       "--open: no saved connection is named “%1”; start vivarium without --open to "
+                       "see the list, or use --connect for hosts")
+                .arg(name);
+
+        QStringList spellings;
+        for (const viv::Connection& each : found)
+            spellings += QStringLiteral("“%1/%2”").arg(each.group, each.name);
+        if (found.size() > 1)
+            return QStringLiteral("--open: several saved connections are named “%1” (%2); add the group, or "
+                                  "rename one of them")
+                .arg(name, spellings.join(QStringLiteral(", ")));
+        ids += found.front().id;
+    }
+    return {};
+}
+
+int rejectUsage(const QString& message) {
+    // On Windows a program with a window has nowhere to print to, unless it is given a file.
+    if (fileno(stderr) < 0) QMessageBox::critical(nullptr, {}, message);
+    return complain(kBadUse, message);
 }
 
 // The program that hosts labs when the window has gone; empty: there is none. What runs from an image ends
@@ -286,11 +326,7 @@ int main(int argc, char** argv) {
     parser.process(application);
     if (viv::isExportRequested(parser)) return viv::runExport(parser);
     viv::Console::Choices choices;
-    if (const QString wrong = read(parser, choices); !wrong.isEmpty()) {
-        // On Windows a program with a window has nowhere to print to, unless it is given a file.
-        if (fileno(stderr) < 0) QMessageBox::critical(nullptr, {}, wrong);
-        return complain(kBadUse, wrong);
-    }
+    if (const QString wrong = read(parser, choices); !wrong.isEmpty()) return rejectUsage(wrong);
     choices.viv = findViv();
 
     const auto tunnels = zk::launch::makeContainerTunnels(
@@ -302,6 +338,9 @@ int main(int argc, char** argv) {
     viv::SystemKeychain keychain;
     viv::Console console(*stage, *dialer, choices,
                          {&keychain, examiner.get(), monitors.get(), zk::launch::makeFinder()});
+    QStringList savedIds;
+    if (const QString wrong = findSaved(parser, console.saved(), savedIds); !wrong.isEmpty())
+        return rejectUsage(wrong);
     zk::host::surviveFailedWrites();
     // Ctrl-C and SIGTERM close the window as its cross does: the lab is stopped cleanly.
     const zk::host::EndSignals signals(
@@ -329,5 +368,7 @@ int main(int argc, char** argv) {
     if (choices.screenshot.isEmpty()) // a picture has its size anywhere
         console.window().fitInto(console.window().screen()->availableSize());
     console.open();
+    for (const QString& id : std::as_const(savedIds))
+        console.window().browse().openSaved(id);
     return QApplication::exec();
 }
