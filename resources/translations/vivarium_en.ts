@@ -256,6 +256,88 @@
     </message>
 </context>
 <context>
+    <name>viv::ConnectionExchange</name>
+    <message numerus="yes">
+        <source>Imported %Ln connections.</source>
+        <translation>
+            <numerusform>Imported %Ln connection.</numerusform>
+            <numerusform>Imported %Ln connections.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln connections to %1.</source>
+        <translation>
+            <numerusform>Exported %Ln connection to %1.</numerusform>
+            <numerusform>Exported %Ln connections to %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has %Ln saved connections on this computer.</source>
+        <translation>
+            <numerusform>%1 has %Ln saved connection on this computer.</numerusform>
+            <numerusform>%1 has %Ln saved connections on this computer.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ConnectionExportDialog</name>
+    <message numerus="yes">
+        <source>Export %Ln connections…</source>
+        <translation>
+            <numerusform>Export %Ln connection…</numerusform>
+            <numerusform>Export %Ln connections…</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ConnectionImportDialog</name>
+    <message numerus="yes">
+        <source>&amp;Store %Ln passwords in the system keychain</source>
+        <translation>
+            <numerusform>&amp;Store %Ln password in the system keychain</numerusform>
+            <numerusform>&amp;Store %Ln passwords in the system keychain</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Import %Ln connections</source>
+        <translation>
+            <numerusform>Import %Ln connection</numerusform>
+            <numerusform>Import %Ln connections</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ConnectionList</name>
+    <message numerus="yes">
+        <source>%Ln entries</source>
+        <translation>
+            <numerusform>%Ln entry</numerusform>
+            <numerusform>%Ln entries</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln minutes ago</source>
+        <translation>
+            <numerusform>%Ln minute ago</numerusform>
+            <numerusform>%Ln minutes ago</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hours ago</source>
+        <translation>
+            <numerusform>%Ln hour ago</numerusform>
+            <numerusform>%Ln hours ago</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln days ago</source>
+        <translation>
+            <numerusform>%Ln day ago</numerusform>
+            <numerusform>%Ln days ago</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::DeletedDialog</name>
     <message numerus="yes">
         <source>%Ln deletions</source>
@@ -450,6 +532,16 @@
     </message>
 </context>
 <context>
+    <name>viv::MatchPopup</name>
+    <message numerus="yes">
+        <source>%Ln children</source>
+        <translation>
+            <numerusform>%Ln child</numerusform>
+            <numerusform>%Ln children</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::MemberCards</name>
     <message numerus="yes">
         <source>Show %Ln problems</source>
@@ -511,6 +603,20 @@
         <translation>
             <numerusform>&amp;Skip %Ln znode</numerusform>
             <numerusform>&amp;Skip %Ln znodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes were not expanded, because the limit is %1 rows.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes could not be read.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
         </translation>
     </message>
 </context>
@@ -938,16 +1044,6 @@
     </message>
 </context>
 <context>
-    <name>viv::SearchActions</name>
-    <message numerus="yes">
-        <source>&amp;Skip %Ln results</source>
-        <translation>
-            <numerusform>&amp;Skip %Ln result</numerusform>
-            <numerusform>&amp;Skip %Ln results</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>viv::SessionsPage</name>
     <message numerus="yes">
         <source>%Ln sessions</source>
@@ -1052,20 +1148,6 @@
 <context>
     <name>viv::StatusLine</name>
     <message numerus="yes">
-        <source>%Ln watches</source>
-        <translation>
-            <numerusform>%Ln watch</numerusform>
-            <numerusform>%Ln watches</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln pending requests</source>
-        <translation>
-            <numerusform>%Ln pending request</numerusform>
-            <numerusform>%Ln pending requests</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln unsaved edits</source>
         <translation>
             <numerusform>%Ln unsaved edit</numerusform>
@@ -1109,6 +1191,13 @@
             <numerusform>Reopen %Ln previous tabs</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln servers on ports %1</source>
+        <translation>
+            <numerusform>%Ln server on port %1</numerusform>
+            <numerusform>%Ln servers on ports %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::WriteTimeline</name>
@@ -1117,6 +1206,30 @@
         <translation>
             <numerusform>%Ln delete in %1</numerusform>
             <numerusform>%Ln deletes in %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ZnodeFinder</name>
+    <message numerus="yes">
+        <source>%Ln matches in %1 loaded names. The other names have not been listed.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln matches in %1 names so far. Listing the names…</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln matches in %1 names, listed %2.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
         </translation>
     </message>
 </context>

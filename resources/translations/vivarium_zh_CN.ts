@@ -346,6 +346,17 @@
     </message>
 </context>
 <context>
+    <name>ConnectionFileText</name>
+    <message>
+        <source>%1 is not a file of connections from Vivarium, PrettyZoo or ZooInspector.</source>
+        <translation>%1 不是 Vivarium、PrettyZoo 或 ZooInspector 的连接文件。</translation>
+    </message>
+    <message>
+        <source>%1 has more than %2 connections. Split it into several files.</source>
+        <translation>%1 中的连接超过 %2 个。请拆分为多个文件。</translation>
+    </message>
+</context>
+<context>
     <name>Core</name>
     <message>
         <source>cannot set a quota under the path: %1</source>
@@ -12206,10 +12217,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>有 %1 个值未比较，因为源中没有对应的值。</translation>
     </message>
     <message>
-        <source>The passwords in %1 {ACL|ACLs} were not compared, because the server hides them.</source>
-        <translation>有 %1 个 ACL 中的密码未比较，因为服务器隐藏了这些密码。</translation>
-    </message>
-    <message>
         <source>it overlaps the other end of the comparison</source>
         <translation>它与比较的另一端重叠</translation>
     </message>
@@ -12540,6 +12547,50 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>its source has been deleted since the move</source>
         <translation>移动之后，它的源节点已被删除</translation>
+    </message>
+    <message>
+        <source>%1 has no transaction logs, although the server has written some; check that dataLogDir is correct and that its volume is mounted. If the logs are lost, %2</source>
+        <translation>%1 中没有事务日志，但服务器曾经写入过日志；请检查 dataLogDir 是否正确，以及它所在的卷是否已挂载。如果日志已丢失，%2</translation>
+    </message>
+    <message>
+        <source>Client %1 has already quit.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only a simulated client can be paused. Run the lesson without --live.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The value of “draw” must list server IDs or these parts: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The overview has room for %1 servers. Choose another view, or use fewer servers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Specify the server&apos;s dataLogDir, and check that its volume is mounted.</source>
+        <translation>请指定服务器的 dataLogDir，并检查它所在的卷是否已挂载。</translation>
+    </message>
+    <message>
+        <source>To start on the snapshot without the later writes, delete %1.</source>
+        <translation>要放弃之后的写入、仅凭快照启动，请删除 %1。</translation>
+    </message>
+    <message>
+        <source>The server has written transaction logs to a separate directory, but they are not among these files.</source>
+        <translation>服务器曾把事务日志写入单独的目录，但这些文件中没有日志。</translation>
+    </message>
+    <message>
+        <source>The text is not valid Base64.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Base64</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The format of this JSON file is unknown. The supported formats are the export files of Vivarium, zkui and ZooNavigator.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -14010,6 +14061,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>Create…</source>
         <translation>创建…</translation>
+    </message>
+    <message>
+        <source>Expand the subtree</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -16181,28 +16236,27 @@ The rest of the value cannot be shown. %1</source>
         <translation>为此节点添加书签 (Ctrl+D)</translation>
     </message>
     <message>
-        <source>Matching znodes</source>
-        <translation>匹配的节点</translation>
-    </message>
-    <message>
         <source>Remove the bookmark (Ctrl+D)</source>
         <translation>移除书签 (Ctrl+D)</translation>
-    </message>
-    <message>
-        <source>Path of the current znode</source>
-        <translation>当前节点的路径</translation>
     </message>
     <message>
         <source>The chroot of this connection. Paths are relative to it.</source>
         <translation>此连接的 chroot。所有路径都相对于它。</translation>
     </message>
     <message>
-        <source>Path</source>
-        <translation>路径</translation>
-    </message>
-    <message>
         <source>No bookmarks yet. To add one, choose Znode &gt; More &gt; Bookmark the znode.</source>
         <translation>还没有书签。可以从“节点 &gt; 更多”菜单添加。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::AddressField</name>
+    <message>
+        <source>Enter a path, or words to find a znode</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Path of the current znode</source>
+        <translation>当前节点的路径</translation>
     </message>
 </context>
 <context>
@@ -16450,6 +16504,14 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Compare…</source>
         <translation>比较…</translation>
+    </message>
+    <message>
+        <source>Import connections…</source>
+        <translation>导入连接…</translation>
+    </message>
+    <message>
+        <source>Export connections…</source>
+        <translation>导出连接…</translation>
     </message>
 </context>
 <context>
@@ -17625,16 +17687,16 @@ The rest of the value cannot be shown. %1</source>
         <translation>匹配项</translation>
     </message>
     <message>
-        <source>Search for an action, connection, znode or path</source>
-        <translation>搜索操作、连接、节点或路径</translation>
-    </message>
-    <message>
         <source>Press Enter to go to %1.</source>
         <translation>按 Enter 转到 %1。</translation>
     </message>
     <message>
-        <source>Nothing matches “%1”. To go to a znode, type its path, which begins with /. To search all znodes, choose Edit &gt; Search znodes.</source>
-        <translation>没有与“%1”匹配的项。要转到某个节点，请输入以 / 开头的路径。要搜索所有节点，请选择“编辑 &gt; 搜索节点”。</translation>
+        <source>Search for an action, connection or bookmark</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing matches “%1”. To find a znode, press Ctrl+L and type in the address bar.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17820,6 +17882,10 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Path in the file (optional)</source>
         <translation>文件中的路径（可选）</translation>
+    </message>
+    <message>
+        <source>%1 (not open)</source>
+        <translation>%1（未打开）</translation>
     </message>
 </context>
 <context>
@@ -18189,6 +18255,334 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     </message>
 </context>
 <context>
+    <name>viv::ConnectionExchange</name>
+    <message>
+        <source>Import connections from Vivarium, PrettyZoo or ZooInspector</source>
+        <translation>从 Vivarium、PrettyZoo 或 ZooInspector 导入连接</translation>
+    </message>
+    <message>
+        <source>Cannot import the connections: %1</source>
+        <translation>无法导入连接：%1</translation>
+    </message>
+    <message>
+        <source>The connections were imported, but their passwords could not be stored: %1. Enter them when you connect.</source>
+        <translation>连接已导入，但无法保存它们的密码：%1。请在连接时输入密码。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Imported %Ln connections.</source>
+        <translation>
+            <numerusform>已导入 %Ln 个连接。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Export connections</source>
+        <translation>导出连接</translation>
+    </message>
+    <message>
+        <source>JSON files (*.json)</source>
+        <translation>JSON 文件 (*.json)</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln connections to %1.</source>
+        <translation>
+            <numerusform>已把 %Ln 个连接导出到 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Cannot export the connections to %1: %2. Choose another location.</source>
+        <translation>无法把连接导出到 %1：%2。请选择其他位置。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has %Ln saved connections on this computer.</source>
+        <translation>
+            <numerusform>%1 在这台计算机上保存了 %Ln 个连接。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ConnectionExportDialog</name>
+    <message>
+        <source>Export connections</source>
+        <translation>导出连接</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Hosts</source>
+        <translation>主机</translation>
+    </message>
+    <message>
+        <source>The file contains hosts, user names, notes and the paths of key files, but no passwords or keys.</source>
+        <translation>文件包含主机、用户名、备注和密钥文件的路径，但不含密码和密钥。</translation>
+    </message>
+    <message>
+        <source>Connections to export</source>
+        <translation>要导出的连接</translation>
+    </message>
+    <message>
+        <source>Select &amp;all</source>
+        <translation>全选(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Select &amp;none</source>
+        <translation>全不选(&amp;N)</translation>
+    </message>
+    <message numerus="yes">
+        <source>Export %Ln connections…</source>
+        <translation>
+            <numerusform>导出 %Ln 个连接…</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ConnectionFileText</name>
+    <message>
+        <source>Unknown key “%1”.</source>
+        <translation>未知的键“%1”。</translation>
+    </message>
+    <message>
+        <source>The value of “%1” is invalid.</source>
+        <translation>“%1”的值无效。</translation>
+    </message>
+    <message>
+        <source>An identity that is not digest:USER:PASSWORD is ignored.</source>
+        <translation>已忽略不是 digest:USER:PASSWORD 形式的身份。</translation>
+    </message>
+    <message>
+        <source>%1 is not valid JSON. Correct line %2.</source>
+        <translation>%1 不是有效的 JSON。请修正第 %2 行。</translation>
+    </message>
+    <message>
+        <source>%1 does not have version %2 of the file format. Import it with the version of Vivarium that exported it.</source>
+        <translation>%1 的文件格式版本不是 %2。请用导出该文件的 Vivarium 版本导入。</translation>
+    </message>
+    <message>
+        <source>The invalid timeout is ignored.</source>
+        <translation>已忽略无效的超时。</translation>
+    </message>
+    <message>
+        <source>The entry has no hosts.</source>
+        <translation>该条目没有主机。</translation>
+    </message>
+    <message>
+        <source>The hosts are invalid.</source>
+        <translation>主机无效。</translation>
+    </message>
+    <message>
+        <source>The SSH host is missing or is not a valid host name.</source>
+        <translation>缺少 SSH 主机，或者它不是有效的主机名。</translation>
+    </message>
+    <message>
+        <source>The SSH user is not a valid user name.</source>
+        <translation>SSH 用户不是有效的用户名。</translation>
+    </message>
+    <message>
+        <source>The entry has more than %1 digest users.</source>
+        <translation>该条目的 digest 用户超过 %1 个。</translation>
+    </message>
+    <message>
+        <source>TLS does not verify the host name.</source>
+        <translation>TLS 不校验主机名。</translation>
+    </message>
+    <message>
+        <source>%1 contains no connections.</source>
+        <translation>%1 中没有连接。</translation>
+    </message>
+    <message>
+        <source>%1 is not valid UTF-8. Save the file as UTF-8.</source>
+        <translation>%1 不是有效的 UTF-8。请把文件另存为 UTF-8。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ConnectionImport</name>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Hosts</source>
+        <translation>主机</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>生产环境</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>It is already saved as “%1”.</source>
+        <translation>已保存为“%1”。</translation>
+    </message>
+    <message>
+        <source>It repeats an earlier entry.</source>
+        <translation>与前面的条目重复。</translation>
+    </message>
+    <message>
+        <source>Skipped: %1</source>
+        <translation>已跳过：%1</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ConnectionImportDialog</name>
+    <message>
+        <source>Connections to import</source>
+        <translation>要导入的连接</translation>
+    </message>
+    <message>
+        <source>Import connections from %1</source>
+        <translation>从 %1 导入连接</translation>
+    </message>
+    <message>
+        <source>Mark the production connections, which then open read-only. Importing connects to nothing, and changes no saved connection.</source>
+        <translation>请标记生产环境的连接，它们会以只读方式打开。导入时不会连接任何服务器，也不会修改已保存的连接。</translation>
+    </message>
+    <message>
+        <source>Otherwise the passwords are discarded, and you enter them when you connect.</source>
+        <translation>否则这些密码会被丢弃，需要在连接时输入。</translation>
+    </message>
+    <message>
+        <source>Un&amp;mark the selected rows</source>
+        <translation>取消所选行的标记(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;Mark the selected rows as production</source>
+        <translation>把所选行标为生产环境(&amp;M)</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Store %Ln passwords in the system keychain</source>
+        <translation>
+            <numerusform>把 %Ln 个密码保存在系统钥匙串中(&amp;S)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Import %Ln connections</source>
+        <translation>
+            <numerusform>导入 %Ln 个连接</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ConnectionList</name>
+    <message>
+        <source>Labs</source>
+        <translation>实验集群</translation>
+    </message>
+    <message>
+        <source>Recent hosts</source>
+        <translation>最近的主机</translation>
+    </message>
+    <message>
+        <source>Connect to %1</source>
+        <translation>连接到 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entries</source>
+        <translation>
+            <numerusform>%Ln 项</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>collapsed</source>
+        <translation>已折叠</translation>
+    </message>
+    <message>
+        <source>expanded</source>
+        <translation>已展开</translation>
+    </message>
+    <message>
+        <source>read-only</source>
+        <translation>只读</translation>
+    </message>
+    <message>
+        <source>writable</source>
+        <translation>可写</translation>
+    </message>
+    <message>
+        <source>open in a tab</source>
+        <translation>已在标签页中打开</translation>
+    </message>
+    <message>
+        <source>just now</source>
+        <translation>刚刚</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln minutes ago</source>
+        <translation>
+            <numerusform>%Ln 分钟前</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hours ago</source>
+        <translation>
+            <numerusform>%Ln 小时前</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln days ago</source>
+        <translation>
+            <numerusform>%Ln 天前</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ConnectionListView</name>
+    <message>
+        <source>Saved connections</source>
+        <translation>已保存的连接</translation>
+    </message>
+    <message>
+        <source>Saved connection</source>
+        <translation>已保存的连接</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>打开</translation>
+    </message>
+    <message>
+        <source>Open in a new tab</source>
+        <translation>在新标签页中打开</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>编辑…</translation>
+    </message>
+    <message>
+        <source>Duplicate…</source>
+        <translation>创建副本…</translation>
+    </message>
+    <message>
+        <source>Diagnose…</source>
+        <translation>诊断…</translation>
+    </message>
+    <message>
+        <source>Move up</source>
+        <translation>上移</translation>
+    </message>
+    <message>
+        <source>Move down</source>
+        <translation>下移</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ConnectionRowDelegate</name>
+    <message>
+        <source>Edit</source>
+        <translation>编辑</translation>
+    </message>
+</context>
+<context>
     <name>viv::ConnectionTabs</name>
     <message>
         <source>Connections</source>
@@ -18325,6 +18719,18 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <source>An SSH tunnel cannot be combined with Kubernetes, Docker or Podman. Turn the tunnel off.</source>
         <translation>SSH 隧道不能与 Kubernetes、Docker 或 Podman 同时使用。请关闭隧道。</translation>
     </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 台</translation>
+    </message>
+    <message>
+        <source>SSH: %1</source>
+        <translation>SSH：%1</translation>
+    </message>
+    <message>
+        <source>digest: %1</source>
+        <translation>digest：%1</translation>
+    </message>
 </context>
 <context>
     <name>viv::ConnectionsPanel</name>
@@ -18341,40 +18747,8 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <translation>保存的连接会显示在这里。</translation>
     </message>
     <message>
-        <source>Saved connections</source>
-        <translation>已保存的连接</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>打开</translation>
-    </message>
-    <message>
-        <source>Edit…</source>
-        <translation>编辑…</translation>
-    </message>
-    <message>
-        <source>Duplicate…</source>
-        <translation>创建副本…</translation>
-    </message>
-    <message>
-        <source>Diagnose…</source>
-        <translation>诊断…</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>移除</translation>
-    </message>
-    <message>
         <source>Add a connection</source>
         <translation>添加连接</translation>
-    </message>
-    <message>
-        <source>%1 (copy)</source>
-        <translation>%1 的副本</translation>
-    </message>
-    <message>
-        <source>Saved connection</source>
-        <translation>已保存的连接</translation>
     </message>
 </context>
 <context>
@@ -18591,10 +18965,6 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <translation>名称(&amp;N)</translation>
     </message>
     <message>
-        <source>Mode</source>
-        <translation>模式</translation>
-    </message>
-    <message>
         <source>Ti&amp;me to live</source>
         <translation>存活时间(&amp;M)</translation>
     </message>
@@ -18613,18 +18983,6 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>Create</source>
         <translation>创建</translation>
-    </message>
-    <message>
-        <source>&amp;Persistent</source>
-        <translation>持久(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Persistent &amp;sequential</source>
-        <translation>持久顺序(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Ephemeral se&amp;quential</source>
-        <translation>临时顺序(&amp;Q)</translation>
     </message>
     <message>
         <source>
@@ -18665,32 +19023,12 @@ Missing parents are created as persistent znodes with this ACL.</source>
         <translation>稍后与其他待提交的更改在同一事务中创建此节点</translation>
     </message>
     <message>
-        <source>&amp;Ephemeral: deleted with this session</source>
-        <translation>临时：随本会话删除(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Persistent with &amp;TTL</source>
-        <translation>带 TTL 的持久节点(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Sequential &amp;with TTL</source>
-        <translation>带 TTL 的顺序节点(&amp;W)</translation>
-    </message>
-    <message>
-        <source>C&amp;ontainer: deleted when it becomes empty</source>
-        <translation>容器：子节点清空后自动删除(&amp;O)</translation>
-    </message>
-    <message>
         <source>0000000000 (number assigned by the server)</source>
         <translation>0000000000（编号由服务器分配）</translation>
     </message>
     <message>
         <source>%1 was not created: TTL znodes are disabled on these servers. Start the servers with extendedTypesEnabled=true, or choose another mode.</source>
         <translation>未创建 %1：这些服务器未启用 TTL 节点。请用 extendedTypesEnabled=true 启动服务器，或选择其他模式。</translation>
-    </message>
-    <message>
-        <source>A name, or a path such as a/b/name</source>
-        <translation>名称，或 a/b/name 这样的路径</translation>
     </message>
     <message>
         <source>%1 was not created. Copying the parent&apos;s ACL requires the admin permission on the parent. Choose another ACL, or authenticate as a user who has that permission.</source>
@@ -18703,6 +19041,46 @@ Missing parents are created as persistent znodes with this ACL.</source>
     <message>
         <source>The name begins or ends with a space, which is shown as ␣. Applications will find the znode only if they include the space.</source>
         <translation>名称的开头或结尾有空格（显示为 ␣）。应用程序必须带上该空格才能找到此节点。</translation>
+    </message>
+    <message>
+        <source>The name contains an invisible character, whose code is shown above. Applications will find the znode only if they include that character.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A name, or a path such as a/b or /app/a</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>M&amp;ode</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Persistent</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Persistent sequential</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ephemeral: deleted with this session</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ephemeral sequential</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Container: deleted when it becomes empty</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Persistent with TTL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sequential with TTL</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -19109,10 +19487,6 @@ What to do: %2</source>
 </context>
 <context>
     <name>viv::Dock</name>
-    <message>
-        <source>Collapse the panels (Ctrl+Shift+H)</source>
-        <translation>折叠面板 (Ctrl+Shift+H)</translation>
-    </message>
     <message>
         <source>Close the “%1” panel</source>
         <translation>关闭“%1”面板</translation>
@@ -22190,6 +22564,35 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>viv::MatchPopup</name>
+    <message numerus="yes">
+        <source>%Ln children</source>
+        <translation>
+            <numerusform>%Ln 个子节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>List all names (F5)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop listing (F5)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>List again (F5)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Matching znodes</source>
+        <translation>匹配的节点</translation>
+    </message>
+    <message>
+        <source>Search the values too (Ctrl+Enter)</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>viv::MemberCard</name>
     <message>
         <source>zxid %1</source>
@@ -23367,6 +23770,22 @@ Uses Qt %1.</source>
     <message>
         <source>Delete the selected znodes (Del)</source>
         <translation>删除所选节点 (Del)</translation>
+    </message>
+    <message>
+        <source>Expanding %1…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes were not expanded, because the limit is %1 rows.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes could not be read.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -26064,28 +26483,6 @@ A text that contains / or @ is the principal of all servers.</source>
         <source>The selected znodes belong to ZooKeeper, and cannot be deleted.</source>
         <translation>所选节点属于 ZooKeeper，不能删除。</translation>
     </message>
-    <message>
-        <source>Has unselected or unreadable descendants</source>
-        <translation>有未选中或无法读取的后代节点</translation>
-    </message>
-    <message>
-        <source>Results with descendants</source>
-        <translation>有后代节点的结果</translation>
-    </message>
-    <message>
-        <source>Deleting these results would also delete their descendants, which may not match your search. A preview follows before anything is deleted.</source>
-        <translation>删除这些结果会同时删除其后代节点，而后代节点不一定符合搜索条件。删除之前还会显示预览。</translation>
-    </message>
-    <message>
-        <source>&amp;Include all descendants</source>
-        <translation>包含所有后代节点(&amp;I)</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Skip %Ln results</source>
-        <translation>
-            <numerusform>跳过 %Ln 个结果(&amp;S)</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>viv::SearchPanel</name>
@@ -26235,6 +26632,10 @@ A text that contains / or @ is the principal of all servers.</source>
     <message>
         <source>Modified</source>
         <translation>修改时间</translation>
+    </message>
+    <message>
+        <source>path matches</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -27831,40 +28232,8 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>正在连接…</translation>
     </message>
     <message>
-        <source>timeout %1</source>
-        <translation>超时 %1</translation>
-    </message>
-    <message>
-        <source>zxid %1</source>
-        <translation>zxid %1</translation>
-    </message>
-    <message>
-        <source>Session %1, timeout %2 ms</source>
-        <translation>会话 %1，超时 %2 ms</translation>
-    </message>
-    <message>
         <source>disconnected for %1 (attempt %2)</source>
         <translation>已断开 %1（第 %2 次尝试）</translation>
-    </message>
-    <message>
-        <source>The session timeout granted by the server (requested: %1)</source>
-        <translation>服务器协商后的会话超时（请求值：%1）</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln watches</source>
-        <translation>
-            <numerusform>%Ln 个监听</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Znodes watched to keep the tree up to date: %1</source>
-        <translation>为更新树而监听的节点：%1 个</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln pending requests</source>
-        <translation>
-            <numerusform>%Ln 个未完成请求</numerusform>
-        </translation>
     </message>
     <message>
         <source>logging in…</source>
@@ -27873,10 +28242,6 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>authentication failed</source>
         <translation>认证失败</translation>
-    </message>
-    <message>
-        <source>Logged in with SASL as %1</source>
-        <translation>已通过 SASL 以 %1 的身份登录</translation>
     </message>
     <message numerus="yes">
         <source>%Ln unsaved edits</source>
@@ -27887,6 +28252,34 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>waiting for the server %1…</source>
         <translation>正在等待服务器 %1…</translation>
+    </message>
+    <message>
+        <source>SSH: %1</source>
+        <translation>SSH：%1</translation>
+    </message>
+    <message>
+        <source>login: %1</source>
+        <translation>登录：%1</translation>
+    </message>
+    <message>
+        <source>Session: %1</source>
+        <translation>会话：%1</translation>
+    </message>
+    <message>
+        <source>Session timeout: %1 (requested: %2)</source>
+        <translation>会话超时：%1（请求值：%2）</translation>
+    </message>
+    <message>
+        <source>Last zxid: %1 (%2)</source>
+        <translation>最新的 zxid：%1（%2）</translation>
+    </message>
+    <message>
+        <source>Watches: %1</source>
+        <translation>监听器：%1</translation>
+    </message>
+    <message>
+        <source>Pending requests: %1</source>
+        <translation>等待响应的请求：%1</translation>
     </message>
 </context>
 <context>
@@ -29160,16 +29553,8 @@ An address appears if Operate has recorded the session.</source>
         <translation>Vivarium</translation>
     </message>
     <message>
-        <source>%1 (production)</source>
-        <translation>%1（生产环境）</translation>
-    </message>
-    <message>
         <source>A ZooKeeper console with a built-in server.</source>
         <translation>ZooKeeper 控制台，内置服务器。</translation>
-    </message>
-    <message>
-        <source>RECENT CONNECTIONS</source>
-        <translation>最近的连接</translation>
     </message>
     <message>
         <source>Browse, edit and monitor an existing ZooKeeper ensemble.</source>
@@ -29215,10 +29600,6 @@ An address appears if Operate has recorded the session.</source>
         <source>&amp;Open a recording…</source>
         <translation>打开录制文件(&amp;O)…</translation>
     </message>
-    <message>
-        <source>and %1 more (use “Search commands” to find them)</source>
-        <translation>还有 %1 个（可通过“搜索命令”查找）</translation>
-    </message>
     <message numerus="yes">
         <source>Reopen %Ln previous tabs</source>
         <translation>
@@ -29226,12 +29607,58 @@ An address appears if Operate has recorded the session.</source>
         </translation>
     </message>
     <message>
-        <source>RUNNING LABS</source>
-        <translation>运行中的实验集群</translation>
+        <source>New &amp;connection…</source>
+        <translation>新建连接(&amp;C)…</translation>
     </message>
     <message>
-        <source>Open the lab “%1”</source>
-        <translation>打开实验集群“%1”</translation>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>&amp;Import connections…</source>
+        <translation>导入连接(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>&amp;Export connections…</source>
+        <translation>导出连接(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>Type a name, or enter hosts to connect</source>
+        <translation>输入名称来筛选，或输入主机直接连接</translation>
+    </message>
+    <message>
+        <source>Name or hosts</source>
+        <translation>名称或主机</translation>
+    </message>
+    <message>
+        <source>Nothing matches. To connect directly, enter hosts such as zk1:2181,zk2:2181.</source>
+        <translation>没有匹配项。要直接连接，请输入主机，例如 zk1:2181,zk2:2181。</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>导入…</translation>
+    </message>
+    <message>
+        <source>Not now</source>
+        <translation>暂不导入</translation>
+    </message>
+    <message>
+        <source>You can import them later with File &gt; Import connections.</source>
+        <translation>以后可以通过“文件 &gt; 导入连接”导入。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln servers on ports %1</source>
+        <translation>
+            <numerusform>%Ln 台服务器，端口 %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>运行中</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>已停止</translation>
     </message>
 </context>
 <context>
@@ -29308,6 +29735,27 @@ Click to see the tree just before.</source>
     <message>
         <source>%1 was saved, but another client had just recreated it. That client&apos;s value was overwritten, and undo cannot restore it.</source>
         <translation>%1 已保存，但其他客户端刚刚重新创建了该节点。对方的值已被覆盖，且无法通过撤销恢复。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ZnodeFinder</name>
+    <message numerus="yes">
+        <source>%Ln matches in %1 loaded names. The other names have not been listed.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln matches in %1 names so far. Listing the names…</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln matches in %1 names, listed %2.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
     </message>
 </context>
 <context>
