@@ -133,11 +133,22 @@ void appendWithTruncation(std::vector<ReplayStep>& steps, ReplayStep step) {
     steps.push_back(std::move(step));
 }
 
+// A server that rejoins can first receive old votes that were still queued for it. They have no effect on
+// which leader it finds.
+void eraseChangeBeforeJoining(std::vector<ReplayStep>& steps, const ReplayStep& next) {
+    const bool joins = next.kind == ReplayStep::Kind::Decided && next.established;
+    if (!joins || steps.empty() || steps.back().kind != ReplayStep::Kind::VoteChange) return;
+
+    const auto findsLeader = [&next](const auto& each) { return next.servers.contains(each.first); };
+    if (std::ranges::all_of(steps.back().servers, findsLeader)) steps.pop_back();
+}
+
 } // namespace
 
 Replay inStages(Replay election) {
     std::vector<ReplayStep> steps;
     for (std::span<const ReplayStep> rest = election.steps; !rest.empty();) {
+        eraseChangeBeforeJoining(steps, rest.front());
         const std::size_t length = votingLength(rest);
         if (length > 0)
             appendVoting(steps, rest.first(length));
