@@ -31,6 +31,31 @@ DecidingField decidingFieldOf(const Vote& better, const Vote& other) {
     return better.leader != other.leader ? DecidingField::Id : DecidingField::None;
 }
 
+std::optional<Zxid> reportedZxid(const StateChanged& changed, bool isPolled) {
+    const bool serves = isAwake(changed.state) && changed.state != ServerState::Looking;
+    if (changed.zxid == kUnknownZxid || (isPolled && !serves)) return {};
+    return changed.zxid;
+}
+
+bool isSample(const Event& event) {
+    return event.wall.ms == 0 && event.is<trace::Committed>();
+}
+
+// Returns SceneServer::isSampled for the time after an event. A sample that skips transactions shows that the
+// server is busy. Its zxid is exact again when it reports the end of its log.
+static bool isSampledAfter(const Event& event, const SceneServer& server) {
+    constexpr std::int64_t kSkippedUnderLoad = 3;
+    if (const auto* const changed = event.as<StateChanged>())
+        return server.isSampled && (changed->state == ServerState::Paused ||
+                                    (server.state == ServerState::Paused && isRunning(changed->state)));
+    if (const auto* const logged = event.as<trace::Logged>())
+        return server.isSampled && logged->operation.empty();
+    if (server.isSampled || !isSample(event) || !server.zxid) return server.isSampled;
+
+    const Zxid sampled = event.as<trace::Committed>()->zxid;
+    return sampled.value - std::max(*server.zxid, Zxid(sampled.epoch(), 0)).value >= kSkippedUnderLoad;
+}
+
 bool SceneServer::isUp() const {
     return ensemble::isAwake(state);
 }
@@ -75,7 +100,7 @@ std::vector<ServerView> ElectionScene::views() const {
         view.state = server.state;
         view.serving = server.phase == Phase::Broadcast;
         view.epoch = server.epoch;
-        view.zxid = server.zxid.value_or(server.inferred ? Zxid() : kUnknownZxid);
+        view.zxid = server.zxid.value_or(kUnknownZxid);
     }
     return all;
 }
@@ -89,8 +114,13 @@ void ElectionScene::setSeats(const std::map<Sid, Seat>& seats) {
     std::erase_if(servers, [&](const auto& each) { return !seats.contains(each.first.sid_); });
     std::erase_if(cuts,
                   [&](const auto& cut) { return !seats.contains(cut.first) || !seats.contains(cut.second); });
-    for (const auto& [sid, seat] : seats)
-        static_cast<Seat&>(servers[sid]) = seat;
+    for (const auto& [sid, seat] : seats) {
+        SceneServer& server = servers[sid];
+        // A removed voter has the seat of an observer until it stops, but it never observes.
+        if (seat.observer && !server.observer && server.isUp() && server.state != ServerState::Observing)
+            server.isOutsider = true;
+        static_cast<Seat&>(server) = seat;
+    }
     updateQuorum();
 }
 
@@ -143,6 +173,7 @@ void ElectionScene::applyEvent(const Event& event) {
     if (found == servers.end()) return;
 
     SceneServer& server = found->second;
+    server.isSampled = isSampledAfter(event, server);
     trackLog(server, event);
     if (event.is<Started>()) { // Only what is on the server's disk remains.
         SceneServer restarted;

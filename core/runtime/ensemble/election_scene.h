@@ -25,6 +25,13 @@ namespace zk::ensemble {
 // An event or a server's initial state has this zxid if its source, such as a text log, does not report one.
 inline constexpr Zxid kUnknownZxid{-1};
 
+// Returns the zxid of a state change, or nothing if the server has not reported one. A polled server reports
+// its zxid only while it serves clients.
+std::optional<Zxid> reportedZxid(const trace::StateChanged& changed, bool isPolled);
+
+// Returns true if the event was made from a sample of a server's zxid. Such an event has no wall-clock time.
+bool isSample(const trace::Event& event);
+
 // The protocol phase of a server, from its start until it serves clients.
 enum class Phase { Down, Election, Discovery, Synchronisation, Broadcast };
 
@@ -58,6 +65,7 @@ struct SceneServer : Seat {
     bool polls = false; // True for the older election, which has neither `resendWait` nor `finalizeWait`.
     bool isOutsider = false; // True if it acts as a voter, but is not a member. `observer` is then true.
     bool hasNoLog = false;   // True if nothing is known about the server. `inferred` is then true.
+    bool isSampled = false;  // True if `zxid` is from a sample under load, so that the log may be longer.
     SceneLog log;
 
     bool isUp() const;

@@ -1,5 +1,6 @@
 #include "health/zxid_recorder.h"
 
+#include "ensemble/election_scene.h"
 #include "health/chart.h"
 
 #include <algorithm>
@@ -24,6 +25,10 @@ void discardChangesBefore(std::map<Instant, Value>& changes, Instant at) {
 
 } // namespace
 
+std::optional<Zxid> ZxidRecorder::Server::zxidAt(Instant at) const {
+    return recordedAt(zxids, at).value_or(std::nullopt);
+}
+
 void ZxidRecorder::sample(const std::vector<ensemble::ServerView>& servers, Instant at, bool eventsMissed) {
     const Instant oldest = at - kKept;
     start_ = std::max(std::min(start_, at), oldest);
@@ -43,7 +48,7 @@ void ZxidRecorder::sample(const std::vector<ensemble::ServerView>& servers, Inst
 
         if (eventsMissed) setState(server, view.state, at);
         // A server reports zxid 0 until it has read its disk.
-        if (view.zxid.value != 0) setZxid(server, view.zxid, at);
+        if (view.zxid.value > 0) setZxid(server, view.zxid, at);
         discardChangesBefore(server.zxids, oldest);
         discardChangesBefore(server.states, oldest);
     }
@@ -66,16 +71,19 @@ void ZxidRecorder::recordEvents(const std::vector<trace::Event>& events) {
 
         if (const auto* changed = event.as<trace::StateChanged>()) {
             // When a server pauses, resumes or crashes, the event has the last zxid that it applied.
-            if (server.state() == ServerState::Looking) server.lastLogged = changed->zxid;
-            if (ensemble::isAwake(changed->state) || (changed->state == ServerState::Stopped && !polled_))
-                setZxid(server, changed->zxid, event.at);
+            const std::optional<Zxid> zxid = ensemble::reportedZxid(*changed, polled_);
+            if (server.state() == ServerState::Looking) server.lastLogged = zxid;
+            if (ensemble::isAwake(changed->state) || changed->state == ServerState::Stopped)
+                setZxid(server, zxid, event.at);
             setState(server, changed->state, event.at);
         } else if (const auto* committed = event.as<trace::Committed>()) {
             setZxid(server, committed->zxid, event.at);
         } else if (const auto* truncated = event.as<trace::LogTruncated>()) {
             setZxid(server, truncated->zxid, event.at);
         } else if (const auto* synced = event.as<trace::SyncFinished>()) {
-            if (synced->learner == event.server) setZxid(server, synced->zxid, event.at);
+            const bool isKnown = synced->zxid != ensemble::kUnknownZxid;
+            if (synced->learner == event.server)
+                setZxid(server, isKnown ? std::optional(synced->zxid) : std::nullopt, event.at);
         } else if (const auto* serving = event.as<trace::Serving>()) {
             if (server.state() == ServerState::Leading) beginEpoch(event.server, serving->epoch, event.at);
         }
@@ -89,10 +97,13 @@ void ZxidRecorder::addGap(Sid sid, Instant from, Instant to) {
     server.states.emplace(to, recordedAt(server.states, to).value_or(ServerState::Stopped));
     server.states[from] = ServerState::Stopped;
     server.gaps.insert(from);
+
+    for (PolledElection& election : polledElections_)
+        if (election.winner == sid && election.at == to) election.from = from;
 }
 
-void ZxidRecorder::setZxid(Server& server, Zxid zxid, Instant at) {
-    if (recordedAt(server.zxids, at) == zxid) return;
+void ZxidRecorder::setZxid(Server& server, std::optional<Zxid> zxid, Instant at) {
+    if (server.zxidAt(at) == zxid) return;
     server.zxids[at] = zxid;
     lastChange_ = std::max(lastChange_, at);
 }
@@ -107,7 +118,7 @@ void ZxidRecorder::setState(Server& server, ServerState state, Instant at) {
 
 void ZxidRecorder::beginEpoch(Sid leader, std::int64_t epoch, Instant at) {
     // Most elections start and end between two polls, so only the new epoch reveals them.
-    if (polled_ && epoch_ > 0 && epoch > epoch_) polledElections_.push_back({at, leader, epoch});
+    if (polled_ && epoch_ > 0 && epoch > epoch_) polledElections_.push_back({at, at, leader, epoch});
     epoch_ = std::max(epoch_, epoch);
     const std::optional<Zxid> last = servers_.at(leader).lastLogged;
     if (!polled_ && last && last->epoch() < epoch) beforeEpoch_[epoch] = *last;
@@ -129,7 +140,7 @@ std::optional<double> ZxidRecorder::distance(Zxid from, Zxid to) const {
 std::optional<Zxid> ZxidRecorder::leaderZxid(Instant at) const {
     std::optional<Zxid> ofLeader, highest;
     for (const auto& [sid, server] : servers_) {
-        const auto zxid = recordedAt(server.zxids, at);
+        const auto zxid = server.zxidAt(at);
         highest = std::max(highest, zxid);
         if (recordedAt(server.states, at) == ServerState::Leading) ofLeader = std::max(ofLeader, zxid);
     }
@@ -146,7 +157,7 @@ void ZxidRecorder::addPoints(MetricHistory& history, Instant at) const {
         HistoryPoint& point = (member++)->points.emplace_back();
         point.time = recordedTime(at);
         const bool awake = ensemble::isAwake(recordedAt(server.states, at).value_or(ServerState::Stopped));
-        if (awake || !polled_) point.zxid = recordedAt(server.zxids, at);
+        if (awake || !polled_) point.zxid = server.zxidAt(at);
 
         const auto set = [&](Metric metric, std::optional<Zxid> from, std::optional<Zxid> to, double unit) {
             if (const auto count = from && to ? distance(*from, *to) : std::nullopt)
@@ -171,8 +182,8 @@ void ZxidRecorder::addPhases(MetricHistory& history, const Server& server, Insta
         member.phases.push_back({recordedTime(from), recordedTime(end), state});
 
         if (polled_ || (state != ServerState::Following && state != ServerState::Observing)) continue;
-        const auto own = recordedAt(server.zxids, from - Duration(1)), target = leaderZxid(from);
-        if (!own || !target || recordedAt(server.zxids, end) < target) continue;
+        const auto own = server.zxidAt(from - Duration(1)), target = leaderZxid(from);
+        if (!own || !target || server.zxidAt(end) < target) continue;
         const double missed = distance(*own, *target).value_or(0);
         if (missed >= kSmallestCatchUp && recordedTime(from).ms >= history.from.ms)
             history.notes.push_back(
@@ -189,8 +200,11 @@ void ZxidRecorder::addPolledElections(MetricHistory& history) const {
         const WallTime at = recordedTime(election.at);
         if (at.ms < history.from.ms || at.ms > history.to.ms) continue;
         const Sentence text = Core::tr("Election · leader: server %1", election.winner);
-        history.notes.push_back(
-            {at, at, Core::tr("%1 · epoch %2", text, election.epoch), {}, {Core::tr("Election"), text}});
+        history.notes.push_back({recordedTime(election.from),
+                                 at,
+                                 Core::tr("%1 · epoch %2", text, election.epoch),
+                                 {},
+                                 {Core::tr("Election"), text}});
     }
 }
 

@@ -39,19 +39,20 @@ class ZxidRecorder {
     using ServerState = trace::ServerState;
     // Each entry of the maps is valid until the next one.
     struct Server {
-        std::map<Instant, Zxid> zxids;
+        std::map<Instant, std::optional<Zxid>> zxids; // An entry is empty if the server reported no zxid.
         std::map<Instant, ServerState> states; // Never empty.
         std::optional<Zxid> lastLogged;        // The log ended with this zxid at the latest change of state.
         std::set<Instant> gaps;                // These entries of `states` start a gap.
+        std::optional<Zxid> zxidAt(Instant at) const;
         ServerState state() const { return states.rbegin()->second; }
     };
     struct PolledElection {
-        Instant at;
+        Instant from, at; // The election happened in this period. `at` is the poll that revealed it.
         Sid winner = 0;
         std::int64_t epoch = 0;
     };
 
-    void setZxid(Server& server, Zxid zxid, Instant at);
+    void setZxid(Server& server, std::optional<Zxid> zxid, Instant at);
     void setState(Server& server, ServerState state, Instant at);
     void beginEpoch(Sid leader, std::int64_t epoch, Instant at);
     std::optional<double> distance(Zxid from, Zxid to) const;

@@ -1,5 +1,6 @@
 #include "ui/replay/models/classroom_ensemble.h"
 
+#include "trace/handover.h"
 #include "ui/bridge/text.h"
 #include "ui/replay/models/polled_servers.h"
 #include "ui/replay/models/write_client.h"
@@ -19,6 +20,10 @@ constexpr Duration kMessageAnimation = std::chrono::milliseconds(600);
 // A lab is busy if it commits this many transactions between two samples, and for some time afterwards.
 constexpr std::int64_t kBusyCommits = 3;
 constexpr Duration kBusyFor = std::chrono::seconds(1);
+// A lab restores its links one at a time. Those that follow each other this closely count as one action.
+constexpr Duration kSameRestoration = std::chrono::seconds(1);
+// A lab lists its new members at most this long after a handover.
+constexpr Duration kMembersDelay = std::chrono::seconds(5);
 
 } // namespace
 
@@ -62,6 +67,7 @@ ClassroomEnsemble::ClassroomEnsemble(LiveEnsemble& ensemble, std::shared_ptr<zk:
 void ClassroomEnsemble::begin(const zk::ensemble::EnsembleView& view, Instant at) {
     recording_.begin(view.servers, at);
     cuts_ = view.cuts;
+    restoring_ = {};
     for (const auto& [from, to] : cuts_)
         recording_.setLink({at, from, to, true});
 }
@@ -78,14 +84,42 @@ void ClassroomEnsemble::followView() {
 // happened between the two times, and must precede the events that they made possible.
 void ClassroomEnsemble::recordView(const zk::ensemble::EnsembleView& view, Instant unchangedAt, Instant at) {
     const Instant earliest = unchangedAt + Duration(1);
-    recording_.setServers(view.servers, earliest);
+    recording_.setServers(view.servers, std::min(earliest, handoverBefore(view, at).value_or(earliest)));
+
     std::vector<zk::ensemble::Link> changed;
     std::ranges::set_symmetric_difference(cuts_, view.cuts, std::back_inserter(changed));
     cuts_ = view.cuts;
     for (const zk::ensemble::Link& link : changed) {
         const bool cut = cuts_.contains(link);
-        recording_.setLink({cut ? at : earliest, link.from, link.to, cut});
+        if (cut)
+            restoring_ = {};
+        else if (restoring_.until == zk::kNever || earliest - restoring_.until >= kSameRestoration)
+            restoring_ = {earliest, at};
+        else
+            restoring_.until = at;
+        recording_.setLink({cut ? at : restoring_.from, link.from, link.to, cut});
     }
+}
+
+// If the view has just removed a leader, returns the time before its handover. The removal was committed by
+// then, so the replay of the handover must not count that server.
+std::optional<Instant> ClassroomEnsemble::handoverBefore(const zk::ensemble::EnsembleView& view,
+                                                         Instant at) const {
+    std::optional<Instant> before;
+    const auto& events = recording_.events();
+    for (auto event = events.rbegin(); event != events.rend() && at - event->at < kMembersDelay; ++event) {
+        const auto* const changed = event->as<zk::trace::StateChanged>();
+        if (changed == nullptr || !zk::trace::isHandover(*changed)) continue;
+
+        const Instant moment = event->at - Duration(1);
+        const auto isRemovedLeader = [&view](const zk::ensemble::ServerView& server) {
+            const auto now = std::ranges::find(view.servers, server.sid, &zk::ensemble::ServerView::sid);
+            return server.state == zk::trace::ServerState::Leading && !server.observer &&
+                   (now == view.servers.end() || now->observer);
+        };
+        if (std::ranges::any_of(recording_.sceneAt(moment).views(), isRemovedLeader)) before = moment;
+    }
+    return before;
 }
 
 // Puts what the lab remembers before the events that have been recorded since the console attached to it.

@@ -146,6 +146,7 @@ class ClassroomEnsemble : public QObject {
     void begin(const zk::ensemble::EnsembleView& view, Instant at);
     void followView();
     void recordView(const zk::ensemble::EnsembleView& view, Instant unchangedAt, Instant at);
+    std::optional<Instant> handoverBefore(const zk::ensemble::EnsembleView& view, Instant at) const;
     void correctCrash(const zk::ensemble::ServerView& server);
     void prepend(const zk::ensemble::RecentElections& recent);
     void passTime();
@@ -175,6 +176,7 @@ class ClassroomEnsemble : public QObject {
     QTimer pass_;                     // Extends a live recording while something moves.
     Instant viewed_{};                // The time at which a lab's view was last read.
     Instant busyUntil_{};             // A lab has too many transactions to record them until this time.
+    TimerInterval restoring_;         // The lab restored its latest series of links during this time.
     std::map<Sid, zk::Zxid> sampled_; // The zxids of a lab's serving servers at the last sample.
     bool isOnScreen_ = true;
     bool isDrivenExternally_ = false;

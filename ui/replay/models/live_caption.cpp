@@ -2,6 +2,7 @@
 
 #include "base/time_format.h"
 #include "ui/bridge/text.h"
+#include "ui/replay/models/latest_change.h"
 
 #include <algorithm>
 #include <chrono>
@@ -17,6 +18,9 @@ namespace {
 class LiveText {
     Q_DECLARE_TR_FUNCTIONS(LiveText)
 };
+
+// A server that starts this soon after an election has started together with the others.
+constexpr Duration kStartWithElection = std::chrono::seconds(1);
 
 // A period in which one server was LEADING.
 struct LeaderTerm {
@@ -62,6 +66,46 @@ QString timeSince(Instant then, Instant now) {
     return ageText(std::chrono::duration_cast<std::chrono::milliseconds>(now - then).count());
 }
 
+QString titleOfChange(const LatestChange& change, const ElectionScene& scene, Instant now) {
+    using enum LatestChange::Kind;
+    const QString age = timeSince(change.at, now);
+    const auto about = [&](const QString& one, const QString& several) {
+        return (change.servers.size() == 1 ? one : several)
+            .arg(ProtocolText::list(scene, change.servers), age);
+    };
+
+    switch (change.kind) {
+    case Crashed:
+        //: In these titles, the last placeholder is "just now", or an age such as "13 s ago".
+        return about(LiveText::tr("Server %1 crashed %2"), LiveText::tr("Servers %1 crashed %2"));
+    case Stopped: return about(LiveText::tr("Server %1 stopped %2"), LiveText::tr("Servers %1 stopped %2"));
+    case Started: return about(LiveText::tr("Server %1 started %2"), LiveText::tr("Servers %1 started %2"));
+    case Paused:
+        return about(LiveText::tr("Server %1 was paused %2"), LiveText::tr("Servers %1 were paused %2"));
+    case Resumed: return about(LiveText::tr("Server %1 resumed %2"), LiveText::tr("Servers %1 resumed %2"));
+    case FellSilent:
+        return about(LiveText::tr("Server %1 stopped responding %2"),
+                     LiveText::tr("Servers %1 stopped responding %2"));
+    case Responded:
+        return about(LiveText::tr("Server %1 responded again %2"),
+                     LiveText::tr("Servers %1 responded again %2"));
+    case Cut:
+        if (change.servers.empty()) return LiveText::tr("Network links were cut %1").arg(age);
+        return about(LiveText::tr("Server %1 was cut off %2"), LiveText::tr("Servers %1 were cut off %2"));
+    case Restored: break;
+    }
+    if (change.servers.empty()) return LiveText::tr("Network links were restored %1").arg(age);
+    return about(LiveText::tr("Server %1 was reconnected %2"),
+                 LiveText::tr("Servers %1 were reconnected %2"));
+}
+
+// Returns the title and the reason as consecutive sentences.
+QString asSentences(const ProtocolText::Caption& caption) {
+    const bool isQuestion = caption.title.back().isPunct();
+    return oneAfterTheOther(
+        {isQuestion ? caption.title : LiveText::tr("%1.").arg(caption.title), caption.reason});
+}
+
 bool wasCutAt(const Recording& recording, ServerKey one, ServerKey other, Instant moment) {
     const auto wasCut = [&](ServerKey from, ServerKey to) {
         bool cut = recording.firstScene().isCut(from, to);
@@ -88,14 +132,6 @@ QString whyLeaderChanged(const Recording& recording, const LeaderTerm& previous,
     return text.arg(nameOf(recording.firstScene(), previous.leader));
 }
 
-// Returns true if this is a server's first event after a pause in polling, so that its real time is unknown.
-bool followsPollingPause(const Recording& recording, const zk::trace::Event& event) {
-    const auto& events = recording.events();
-    const auto before = std::ranges::find(events.rend() - (&event - events.data()), events.rend(),
-                                          event.server, &zk::trace::Event::server);
-    return before != events.rend() && before->is<zk::trace::Log>();
-}
-
 // Describes a term that has ended.
 QString previousPolledLeader(const Recording& recording, const LeaderTerm& previous, Instant now) {
     const QString name = nameOf(recording.firstScene(), previous.leader);
@@ -106,7 +142,8 @@ QString previousPolledLeader(const Recording& recording, const LeaderTerm& previ
 }
 
 ProtocolText::Caption polledCaption(const Recording& recording, const ElectionScene& scene,
-                                    std::vector<LeaderTerm> terms, Instant now) {
+                                    std::vector<LeaderTerm> terms, const std::optional<LatestChange>& change,
+                                    Instant now) {
     ProtocolText::Caption caption = ProtocolText::summaryOf(recording, scene, true);
     // A lab can also have servers that report their own events, whose terms have no epoch.
     if (!std::ranges::all_of(scene.servers, [](const auto& each) { return each.second.inferred; }))
@@ -125,7 +162,15 @@ ProtocolText::Caption polledCaption(const Recording& recording, const ElectionSc
             caption.title = LiveText::tr("Server %1 has led epoch %2 for at least %3")
                                 .arg(nameOf(recording.firstScene(), current.leader),
                                      QString::number(current.epoch), fromCore(zk::durationText(length)));
+
+        if (change && change->at > current.from) {
+            const QString count = LiveText::tr("Voters that respond: %1 of %2.")
+                                      .arg(scene.running().size())
+                                      .arg(scene.voters());
+            return {titleOfChange(*change, scene, now), oneAfterTheOther({count, asSentences(caption)})};
+        }
     }
+
     // The summary already explains a previous leader that is still LEADING.
     if (!terms.empty() && terms.back().end != nullptr)
         caption.reason =
@@ -163,41 +208,90 @@ QString observersText(const ElectionScene& scene) {
         .arg(ProtocolText::list(scene, observers));
 }
 
-QString missingVotersText(const ElectionScene& scene, const Prediction& prediction) {
-    const QString count = LiveText::tr("Running voters: %1 of %2. A quorum needs %3 more.")
-                              .arg(scene.running().size())
-                              .arg(scene.voters())
-                              .arg(scene.needed() - std::ssize(scene.running()));
-    return oneAfterTheOther({count, ProtocolText::absent(prediction, scene)});
+// States how many voters serve with the leader. If `isAfterLoss` is true, the latest event took some away.
+QString supportText(const ElectionScene& scene, ServerKey leader, bool isAfterLoss) {
+    std::set<ServerKey> serving = scene.running();
+    std::erase_if(serving, [&](ServerKey key) {
+        const SceneServer& server = scene.servers.at(key);
+        const bool follows = server.vote && server.vote->leader == leader && scene.joined(key, leader);
+        return server.phase != Phase::Broadcast || (key != leader && !follows);
+    });
+    if (scene.voters() < 2 || !scene.isMajority(serving)) return {};
+
+    const QString name = nameOf(scene, leader);
+    if (scene.votesInGroups()) return LiveText::tr("Server %1 has a quorum, so writes continue.").arg(name);
+
+    const bool hasObservers = std::ssize(scene.servers) > scene.voters();
+    const QString count = (hasObservers ? LiveText::tr("%1 of %2 voters") : LiveText::tr("%1 of %2 servers"))
+                              .arg(serving.size())
+                              .arg(scene.voters());
+    if (isAfterLoss)
+        //: %1 is "4 of 5 servers" or "4 of 5 voters".
+        return LiveText::tr("%1 remain, so writes continue. Server %2 still leads.").arg(count, name);
+    //: %1 is "4 of 5 servers" or "4 of 5 voters".
+    return LiveText::tr("%1 support server %2, and a quorum needs %3.")
+        .arg(count, name, QString::number(scene.needed()));
+}
+
+// Describes an ensemble in which no leader has a quorum.
+ProtocolText::Caption leaderlessCaption(const Recording& recording, const ElectionScene& scene,
+                                        const std::optional<LatestChange>& change, Instant now,
+                                        bool predicts) {
+    ProtocolText::Caption caption = ProtocolText::summaryOf(recording, scene, predicts);
+    if (scene.predict().kind == Prediction::Kind::TooFew && !scene.votesInGroups())
+        caption.reason = LiveText::tr("Running voters: %1 of %2. A quorum needs %3, so no write can commit.")
+                             .arg(scene.running().size())
+                             .arg(scene.voters())
+                             .arg(scene.needed());
+    return change ? ProtocolText::Caption{titleOfChange(*change, scene, now), asSentences(caption)} : caption;
+}
+
+// Describes an ensemble that has a leader. The election is the latest event, unless a change has followed it.
+LiveCaption ledCaption(const Recording& recording, const ElectionScene& scene,
+                       const std::vector<LeaderTerm>& terms, const std::optional<LatestChange>& change,
+                       Instant moment, Instant now) {
+    const ServerKey leader = scene.predict().leader;
+    const auto term = std::ranges::find(terms.rbegin(), terms.rend(), leader, &LeaderTerm::leader);
+    const bool wasElected = term != terms.rend() && term->end == nullptr && term->from != Instant::min();
+    const Duration margin =
+        change && change->kind == LatestChange::Kind::Started ? kStartWithElection : Duration(0);
+
+    LiveCaption caption{{ProtocolText::of(scene.predict(), scene).title, {}}};
+    QString cause;
+    bool isAfterLoss = false;
+    if (change && (!wasElected || change->at > term->from + margin)) {
+        caption.text.title = titleOfChange(*change, scene, now);
+        isAfterLoss = change->isLoss();
+    } else if (wasElected) {
+        // The successor of a leader that a reconfiguration removes sends no vote.
+        const bool hasVoted = scene.servers.at(leader).sent.has_value();
+        //: %2 is "just now", or an age such as "13 s ago".
+        const QString title = hasVoted ? LiveText::tr("Server %1 was elected %2")
+                                       : LiveText::tr("Server %1 became the leader %2");
+        caption.text.title = title.arg(nameOf(scene, leader), timeSince(term->from, now));
+        caption.election = recording.electionAt(term->from, std::chrono::seconds(1));
+        if (term + 1 != terms.rend()) cause = whyLeaderChanged(recording, term[1], *term);
+    }
+
+    caption.text.reason =
+        oneAfterTheOther({cause, supportText(scene, leader, isAfterLoss), ProtocolText::deposedLeader(scene),
+                          ProtocolText::unsynchronisedText(scene, leader),
+                          wasElected ? whyNotJoined(recording, scene, *term, moment) : QString()});
+    return caption;
 }
 
 } // namespace
 
 LiveCaption liveCaptionOf(const Recording& recording, Instant moment, Instant now, bool predicts) {
+    const std::optional<LatestChange> change = latestChangeOf(recording, moment);
     const ElectionScene& scene = recording.sceneAt(moment);
     const std::vector<LeaderTerm> terms = leaderTermsOf(recording, moment);
-    if (ProtocolText::isPolled(scene)) return {polledCaption(recording, scene, terms, now)};
+    if (ProtocolText::isPolled(scene)) return {polledCaption(recording, scene, terms, change, now)};
 
-    const Prediction prediction = scene.predict();
-    LiveCaption caption{ProtocolText::summaryOf(recording, scene, predicts)};
-    if (prediction.kind == Prediction::Kind::TooFew && !scene.votesInGroups())
-        caption.text.reason = missingVotersText(scene, prediction);
-
-    QString change, refusal;
-    const auto term = std::ranges::find(terms.rbegin(), terms.rend(), prediction.leader, &LeaderTerm::leader);
-    if (prediction.kind == Prediction::Kind::HasLeader && term != terms.rend() && term->end == nullptr &&
-        term->from != Instant::min()) {
-        // The successor of a leader that a reconfiguration removes sends no vote.
-        const bool hasVoted = scene.servers.at(term->leader).sent.has_value();
-        //: %2 is "just now", or an age such as "13 s ago".
-        const QString title = hasVoted ? LiveText::tr("Server %1 was elected %2")
-                                       : LiveText::tr("Server %1 became the leader %2");
-        caption.text.title = title.arg(nameOf(scene, term->leader), timeSince(term->from, now));
-        caption.election = recording.electionAt(term->from, std::chrono::seconds(1));
-        if (term + 1 != terms.rend()) change = whyLeaderChanged(recording, term[1], *term);
-        refusal = whyNotJoined(recording, scene, *term, moment);
-    }
-    caption.text.reason = oneAfterTheOther({change, caption.text.reason, refusal, observersText(scene)});
+    LiveCaption caption = scene.predict().kind == Prediction::Kind::HasLeader
+                              ? ledCaption(recording, scene, terms, change, moment, now)
+                              : LiveCaption{leaderlessCaption(recording, scene, change, now, predicts)};
+    caption.text.reason = oneAfterTheOther({caption.text.reason, observersText(scene)});
     return caption;
 }
 

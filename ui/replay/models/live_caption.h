@@ -1,5 +1,5 @@
-// Words the caption of a live ensemble's present: which server leads, since when, and what happened to the
-// previous leader. For polled servers, it states only what the polls observed. GUI thread only.
+// Words the caption of a live ensemble's present: the latest event, and its effect on the quorum. For polled
+// servers, it states only what the polls observed. GUI thread only.
 #pragma once
 
 #include "ui/replay/models/protocol_text.h"
@@ -8,7 +8,7 @@ namespace viv {
 
 struct LiveCaption {
     ProtocolText::Caption text{};
-    // The election of the current leader, or null. The pointer is valid until the recording changes.
+    // The election that the caption describes, or null. The pointer is valid until the recording changes.
     const Replay* election = nullptr;
 };
 

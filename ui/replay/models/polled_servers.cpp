@@ -41,12 +41,19 @@ static zk::client::Address polledAddressOf(const ServerView& server) {
 
 // Lists the members in `servers_`.
 void PolledServers::followMembers(const std::vector<zk::health::Member>& members, std::size_t voters) {
+    // If a server responds without revealing its ID, all servers are named alike, by their addresses.
+    bool namesByAddress = false;
+    for (const zk::health::Member& member : members) {
+        const std::string address = zk::client::toString(member.address);
+        if (member.id) ids_[address] = *member.id;
+        namesByAddress = namesByAddress || (member.reachable && !ids_.contains(address));
+    }
+
     std::map<Sid, const zk::health::Member*> numbered;
     std::vector<const zk::health::Member*> others;
     for (const zk::health::Member& member : members) {
         const std::string address = zk::client::toString(member.address);
-        if (member.id) ids_[address] = *member.id;
-        if (!ids_.contains(address) || !numbered.emplace(ids_.at(address), &member).second)
+        if (namesByAddress || !ids_.contains(address) || !numbered.emplace(ids_.at(address), &member).second)
             others.push_back(&member);
     }
 
@@ -71,6 +78,7 @@ void PolledServers::followMembers(const std::vector<zk::health::Member>& members
         ServerView& server = servers.emplace_back();
         server.sid = sid;
         server.inferred = true;
+        server.zxid = zk::ensemble::kUnknownZxid;
         server.host = member->address.host;
         server.clientPort = member->address.port;
     }
@@ -138,12 +146,16 @@ void PolledServers::receiveReport(const zk::health::Report& report) {
         server.state = polledStateOf(*member);
         server.serving = zk::health::isServing(member->state);
         server.observer = member->observer;
-        if (server.serving) server.zxid = member->zxid.value_or(server.zxid);
-        server.epoch = server.zxid.epoch();
-        if (server.state != before.state || server.epoch != before.epoch) {
+
+        const std::optional<zk::Zxid> zxid = server.serving ? member->zxid : std::nullopt;
+        server.zxid = zxid.value_or(zk::ensemble::kUnknownZxid);
+        if (zxid) server.epoch = zxid->epoch();
+
+        const bool isNews = server.zxid != before.zxid || resumed;
+        if (server.state != before.state || server.epoch != before.epoch || (isNews && !zxid)) {
             add(server, zk::trace::StateChanged{server.state, server.zxid, server.epoch, member->problem});
             if (server.serving) add(server, zk::trace::Serving{server.epoch});
-        } else if (server.zxid != before.zxid || resumed) {
+        } else if (isNews) {
             add(server, zk::trace::Committed{server.zxid});
         }
     }

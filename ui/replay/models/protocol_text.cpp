@@ -249,6 +249,18 @@ ProtocolText::Caption describeVisibleServers(const ElectionScene& scene,
     const bool allRespond = ProtocolText::unresponsive(scene).empty();
     const bool leaderMayLackQuorum =
         epoch >= 0 && coverage.missing == 0 && !scene.isMajority(scene.running());
+    const auto isLooking = [&scene](ServerKey key) {
+        return scene.servers.at(key).state == ServerState::Looking;
+    };
+    const std::set<ServerKey> responding = scene.running();
+    const bool lacksQuorum = !allRespond && coverage.missing == 0 && !responding.empty() &&
+                             !scene.isMajority(responding) && std::ranges::all_of(responding, isLooking);
+    if (lacksQuorum) {
+        caption.title = ProtocolText::tr("The quorum is missing");
+        details += ProtocolText::tr("Voters that respond: %1 of %2. That is too few to elect a leader.")
+                       .arg(responding.size())
+                       .arg(scene.voters());
+    }
     if (!allRespond)
         details +=
             leaderMayLackQuorum
@@ -266,15 +278,8 @@ QString explainLeader(const ElectionScene& scene, ServerKey leader) {
     if (scene.servers.at(leader).state == ServerState::Standalone)
         return ProtocolText::tr("There is no other candidate.");
 
-    QString quorum = ProtocolText::tr("A quorum supports server %1.").arg(nameOf(scene, leader));
-    const std::set<ServerKey> waiting = ProtocolText::unsynchronised(scene, leader);
-    if (waiting.empty()) return quorum;
-
-    const QString text =
-        waiting.size() == 1
-            ? ProtocolText::tr("Server %1 is not synchronised with it, and serves no clients.")
-            : ProtocolText::tr("Servers %1 are not synchronised with it, and serve no clients.");
-    return oneAfterTheOther({quorum, text.arg(ProtocolText::list(scene, waiting))});
+    return oneAfterTheOther({ProtocolText::tr("A quorum supports server %1.").arg(nameOf(scene, leader)),
+                             ProtocolText::unsynchronisedText(scene, leader)});
 }
 
 } // namespace
@@ -295,11 +300,34 @@ std::set<ServerKey> ProtocolText::unsynchronised(const ElectionScene& scene, Ser
     return servers;
 }
 
+QString ProtocolText::unsynchronisedText(const ElectionScene& scene, ServerKey leader) {
+    const std::set<ServerKey> waiting = unsynchronised(scene, leader);
+    if (waiting.empty()) return {};
+    return (waiting.size() == 1 ? tr("Server %1 is not synchronised with it, and serves no clients.")
+                                : tr("Servers %1 are not synchronised with it, and serve no clients."))
+        .arg(list(scene, waiting));
+}
+
+QString ProtocolText::deposedLeader(const ElectionScene& scene) {
+    const Prediction prediction = scene.predict();
+    QString text;
+    for (const auto& [sid, server] : scene.servers)
+        if (lacksQuorum(scene, sid) &&
+            (prediction.kind != Prediction::Kind::WillLead || prediction.leader != sid))
+            text = tr("Server %1 is still LEADING, but without a quorum it cannot commit writes.")
+                       .arg(nameOf(scene, sid));
+    return text;
+}
+
 // A poll returns only a zxid. That of a follower is still from the previous epoch until the next write.
 QString ProtocolText::epochOf(const SceneServer& server) {
     const bool leads = server.state == ServerState::Leading || server.state == ServerState::Standalone;
     const bool isKnown = server.inferred ? leads && server.zxid : server.zxid || server.epoch > 0;
     return isKnown ? QString::number(server.epoch) : QStringLiteral("\u2013");
+}
+
+QString ProtocolText::zxidOf(const SceneServer& server) {
+    return server.isSampled && server.zxid ? u'\u2248' + zxidText(server.zxid) : zxidText(server.zxid);
 }
 
 bool ProtocolText::isPolled(const ElectionScene& scene) {
@@ -345,12 +373,7 @@ ProtocolText::Caption ProtocolText::of(const Prediction& prediction, const Elect
     if (std::ranges::any_of(scene.servers, [](const auto& each) { return each.second.inferred; }))
         return describeVisibleServers(scene, {});
 
-    QString oldLeader;
-    for (const auto& [sid, server] : scene.servers)
-        if (lacksQuorum(scene, sid) &&
-            (prediction.kind != Prediction::Kind::WillLead || prediction.leader != sid))
-            oldLeader = tr("Server %1 is still LEADING, but without a quorum it cannot commit writes.")
-                            .arg(nameOf(scene, sid));
+    const QString oldLeader = deposedLeader(scene);
     const QString nobody = oldLeader.isEmpty() ? tr("No leader possible") : tr("No new leader possible");
     const QString away = oldLeader.isEmpty() ? absent(prediction, scene) : QString();
     const auto with = [&](const QString& sentence) { return oneAfterTheOther({oldLeader, sentence, away}); };

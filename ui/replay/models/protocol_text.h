@@ -27,8 +27,14 @@ class ProtocolText {
     static QString stateOf(const SceneServer& server);
     // Returns the server's epoch, or a dash if that is unknown.
     static QString epochOf(const SceneServer& server);
+    // Returns the server's zxid, with "≈" before it if it is a sample, or a dash if it is unknown.
+    static QString zxidOf(const SceneServer& server);
     // Returns the running servers that can reach this leader, but have not finished synchronising with it.
     static std::set<ServerKey> unsynchronised(const ElectionScene& scene, ServerKey leader);
+    // Names those servers in a sentence, or returns an empty string if there are none.
+    static QString unsynchronisedText(const ElectionScene& scene, ServerKey leader);
+    // Names a server that is LEADING without a quorum and will not lead again, or returns an empty string.
+    static QString deposedLeader(const ElectionScene& scene);
     // Returns true if the servers are only polled, so that their votes are unknown.
     static bool isPolled(const ElectionScene& scene);
     // Names the servers of which nothing is recorded, or returns an empty string if there are none.

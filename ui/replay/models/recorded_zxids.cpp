@@ -53,9 +53,6 @@ zk::health::MetricHistory RecordedZxids::history(Instant to, std::chrono::second
     const bool isPolled = ProtocolText::isPolled(recording_.sceneAt(to));
 
     for (zk::health::MemberHistory& member : history.members) {
-        for (zk::health::HistoryPoint& point : member.points)
-            if (point.zxid == zk::ensemble::kUnknownZxid)
-                point = {.time = point.time, .zxid = {}, .values = {}};
         // The chart labels this state NO RESPONSE, as the diagram does.
         for (zk::health::StatePhase& phase : member.phases)
             if (isPolled && phase.state == ServerState::Stopped) phase.state = ServerState::Crashed;

@@ -11,6 +11,7 @@
 
 namespace viv {
 
+using zk::ensemble::isSample;
 using zk::ensemble::Seat;
 using zk::ensemble::ServerView;
 using zk::recording::Recorded;
@@ -39,11 +40,6 @@ std::optional<MessagePeer> messagePeerOf(const Event& event) {
     if (const auto* const sent = event.as<PacketSent>()) return MessagePeer{sent->to, true};
     if (const auto* const received = event.as<PacketReceived>()) return MessagePeer{received->from, false};
     return {};
-}
-
-// Servers report every event with the time of day. A sample has none.
-bool isSample(const Event& event) {
-    return event.wall.ms == 0 && event.is<zk::trace::Committed>();
 }
 
 // Removes the writes after a time. The client of an unfinished write gets `unfinished` as its outcome.
@@ -228,6 +224,7 @@ void Recording::setServers(const std::vector<ServerView>& servers, Instant at) {
     using zk::ensemble::seatsOf;
     std::map<Sid, Seat> seats = seatsOf(servers);
     if (seats == (members_.empty() ? seatsOf(firstScene().views()) : members_.back().seats)) return;
+    if (!members_.empty()) at = std::max(at, members_.back().at);
     if (at <= start_ && members_.empty())
         checkpoints_.front().scene.setSeats(seats);
     else
