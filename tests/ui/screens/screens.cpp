@@ -249,7 +249,10 @@ void classroom(Tour& tour) {
     }));
     tour.look("classroom", tour.window());
     tour.lookAtContextMenu("menu-stage", classroom->view());
-    if (!tour.child<QAbstractButton>("messages", classroom)->isChecked()) tour.press("messages", classroom);
+    tour.look("menu-playback", *tour.child<QPushButton>("playbackMore", classroom)->menu());
+    tour.look("menu-speeds", *tour.child<QMenu>("speeds", classroom));
+    if (auto* const messages = tour.child<QAction>("messages", classroom); !messages->isChecked())
+        messages->trigger();
     QTest::keyClick(classroom->findChild<TimelineView*>(), Qt::Key_Return);
     tour.look("letter", *tour.dialog<MessageDialog>());
     tour.closeDialogs();

@@ -56,11 +56,12 @@ QString historyValueText(const zk::health::HistoryPoint& point, zk::health::Metr
 }
 
 // Divides the shared runs wherever their leader changes, and gives each part to its leader. A part remains
-// shared only if it has no leader.
+// shared only if it has no leader. On a slide, the line of a single running server is treated likewise.
 std::vector<zk::health::ChartRun> runsByLeader(const HistoryPlotData& data) {
     std::vector<zk::health::ChartRun> parts;
     for (zk::health::ChartRun& run : zk::health::sharedRuns(*data.history, data.lines.runs)) {
-        if (!run.shared || run.points.size() < 2) {
+        const bool hasOwnColour = !run.shared && (!data.compact || run.halted);
+        if (hasOwnColour || run.points.size() < 2) {
             parts.push_back(std::move(run));
             continue;
         }
@@ -84,7 +85,7 @@ QPen historyPen(const zk::health::ChartKey& key, const Theme& theme) {
 }
 
 QColor historyElectionColour(const Theme& theme) {
-    return mixed(theme.ground, theme.looking, 0.3);
+    return mixed(theme.ground, theme.quiet, 0.16);
 }
 
 // The axes only scale the series. Their labels and grid are painted here, because the labels of Qt Charts
@@ -229,7 +230,7 @@ void HistoryPlot::layOut() {
     viewport()->update();
 }
 
-// Above lanes, a broken line always means that the server was not running.
+// Above lanes, a broken, grey line always means that the server was not running.
 QPen HistoryPlot::penOf(const zk::health::ChartRun& run) const {
     const Theme& theme = themeOf(*this);
     QPen pen = historyPen(data_.keys[run.member], theme);
@@ -237,6 +238,7 @@ QPen HistoryPlot::penOf(const zk::health::ChartRun& run) const {
     pen.setWidthF(kZxidLineWidth * std::max(1.0, QFontMetricsF(labelFont()).height() / kUsualHistoryRow));
     pen.setStyle(run.halted ? Qt::DotLine : Qt::SolidLine);
     if (run.shared) pen.setColor(theme.text);
+    if (run.halted) pen.setColor(theme.quiet);
     return pen;
 }
 
@@ -304,8 +306,12 @@ void HistoryPlot::drawBackground(QPainter* painter, const QRectF& exposed) {
 
     painter->setPen(theme.line);
     painter->drawLines(layout_.marks().grid.data(), int(layout_.marks().grid.size()));
-    for (const auto& [box, colour] : layout_.marks().lanes)
-        painter->fillRect(box, colour);
+    for (const HistoryPlotLayout::Lane& lane : layout_.marks().lanes) {
+        painter->setPen(lane.dashed ? QPen(theme.quiet, 1.2, Qt::DashLine) : QPen(Qt::NoPen));
+        painter->setBrush(lane.fill);
+        painter->drawRoundedRect(lane.box, HistoryPlotLayout::Lane::kCorner,
+                                 HistoryPlotLayout::Lane::kCorner);
+    }
 
     for (const HistoryPlotLayout::Label& label : layout_.marks().labels) {
         painter->setFont(label.font);

@@ -1,5 +1,6 @@
 #include "ui/chart/views/history_plot_layout.h"
 
+#include "ensemble/ensemble.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/state_look.h"
 #include "ui/common/views/style.h"
@@ -12,6 +13,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 #include <tuple>
 
 namespace viv {
@@ -86,6 +88,34 @@ std::int64_t reportedEpochAt(const zk::health::MemberHistory& member, std::int64
     return last == member.points.rend() ? -1 : last->zxid.value_or(zk::Zxid()).epoch();
 }
 
+// Returns a member's phases. Polls miss most elections, so a polled learner's phase is divided wherever its
+// leader changes.
+std::vector<zk::health::StatePhase> phasesByLeader(const HistoryPlotData& data, std::size_t member) {
+    using enum zk::trace::ServerState;
+    if (!data.history->polled) return data.lanes[member];
+
+    std::set<std::int64_t> elections;
+    for (const std::vector<zk::health::StatePhase>& lane : data.lanes)
+        for (const zk::health::StatePhase& phase : lane)
+            if (phase.state == Leading) elections.insert(phase.from.ms);
+
+    std::vector<zk::health::StatePhase> phases;
+    for (const zk::health::StatePhase& phase : data.lanes[member]) {
+        phases.push_back(phase);
+        if (phase.state != Following && phase.state != Observing) continue;
+
+        for (auto next = elections.upper_bound(phase.from.ms); next != elections.end() && *next < phase.to.ms;
+             ++next) {
+            const std::int64_t end = std::next(next) == elections.end() ? phase.to.ms : *std::next(next);
+            if (data.leaderOf(member, {*next - 1}) == data.leaderOf(member, {std::min(end, phase.to.ms) - 1}))
+                continue;
+            phases.back().to = {*next};
+            phases.push_back({{*next}, phase.to, phase.state});
+        }
+    }
+    return phases;
+}
+
 } // namespace
 
 // During a partition, two members can be LEADING. A learner's leader has then led for most of the learner's
@@ -124,7 +154,8 @@ void HistoryPlotLayout::update(QSize size, const QFont& labelFont, const Theme& 
     theme_ = &theme;
     placeAreas();
     marks_ = {};
-    if (data_.lines.runs.empty() && !data_.statesOnly) return;
+    const bool hasPhases = std::ranges::any_of(data_.lanes, [](const auto& lane) { return !lane.empty(); });
+    if (data_.lines.runs.empty() && !hasPhases && !data_.statesOnly) return;
     placeValueAxis();
     placeTimeAxis();
     placeElections();
@@ -257,7 +288,7 @@ void HistoryPlotLayout::placeAreas() {
                 std::max(right, std::min(size_.width() * 0.4, std::ceil(ends.horizontalAdvance(line)) + 12));
 
     // The lanes take more than their share if that makes their text fit, and the lines keep three rows.
-    double lane = std::floor(std::min(row + 4, room * 0.45 / count));
+    double lane = std::floor(std::min(row + (data_.compact ? 10 : 4), room * 0.45 / count));
     if (isCrowded) lane = std::max(lane, std::floor(std::min(row, (room - 3 * row) / count)));
     if (lane <= kSmallestPlotText && room - count * (kSmallestPlotText + 1) >= 3 * row)
         lane = kSmallestPlotText + 1;
@@ -399,7 +430,7 @@ void HistoryPlotLayout::placeElections() {
                 {std::max(first, std::min(anchor - length / 2, last - length)), 0, length, row},
                 text,
                 labelFont_,
-                isLink ? theme.accent : theme.looking,
+                isLink && !data_.compact ? theme.accent : theme.quiet,
                 band.note};
         }
 
@@ -407,12 +438,27 @@ void HistoryPlotLayout::placeElections() {
         marks_.labels.push_back(label);
 }
 
+// A leader's lane is solid, and a learner's is soft. All other lanes are neutral.
+HistoryPlotLayout::PhaseColours HistoryPlotLayout::coloursOf(std::size_t member,
+                                                             const zk::health::StatePhase& phase) const {
+    using enum zk::trace::ServerState;
+    const Theme& theme = *theme_;
+    const QColor grey = mixed(theme.ground, theme.quiet, 0.1), own = theme.lineOf(data_.keys[member].style);
+    if (phase.state == Leading || phase.state == Standalone) return {own, theme.ground, own};
+    if (phase.state == Looking) return {theme.ground, theme.quiet, theme.quiet};
+    if (!zk::ensemble::isAwake(phase.state)) return {grey, theme.quiet, theme.quiet};
+
+    const auto leader = data_.leaderOf(member, {std::max(phase.from.ms, phase.to.ms - 1)});
+    if (!leader) return {grey, theme.text, theme.text};
+    const zk::Sid style = data_.keys[*leader].style;
+    return {theme.softOf(style), theme.lineOf(style), theme.lineOf(style)};
+}
+
 // Names the state of one phase, and how much a single member caught up in it, as far as that fits. Returns
 // false if nothing fits.
 bool HistoryPlotLayout::placePhase(const std::vector<std::size_t>& members,
                                    const zk::health::StatePhase& phase, const QRectF& cell,
                                    const QFont& font) {
-    const Theme& theme = *theme_;
     QStringList texts{laneText(phase.state)};
     for (const zk::health::HistoryNote& note : data_.notes)
         if (members.size() == 1 && note.member == members.front() && note.from.ms == phase.from.ms &&
@@ -423,23 +469,22 @@ bool HistoryPlotLayout::placePhase(const std::vector<std::size_t>& members,
         const QRectF box(cell.left() + 6, cell.top(), QFontMetricsF(font).horizontalAdvance(text),
                          cell.height());
         if (box.right() + 2 > cell.right()) continue;
-        marks_.labels.push_back(
-            {box, text, font, mixed(theme.state(phase.state), theme.text, 0.2), {}, true});
+        marks_.labels.push_back({box, text, font, coloursOf(members.front(), phase).text, {}, true});
         return true;
     }
     return false;
 }
 
 // Names a state that is too recent to fit in its lane in the right margin, unless another label is there.
-void HistoryPlotLayout::placePresentState(zk::trace::ServerState state, const QRectF& cell,
-                                          const QFont& font) {
-    const QString text = laneText(state);
+void HistoryPlotLayout::placePresentState(std::size_t member, const zk::health::StatePhase& phase,
+                                          const QRectF& cell, const QFont& font) {
+    const QString text = laneText(phase.state);
     const QRectF box(area_.right() + 4, cell.top(), QFontMetricsF(font).horizontalAdvance(text),
                      cell.height());
     const auto overlaps = [&box](const Label& label) { return label.box.intersects(box); };
     if (box.right() > size_.width() || std::ranges::any_of(marks_.labels, overlaps)) return;
 
-    marks_.labels.push_back({box, text, font, mixed(theme_->state(state), theme_->text, 0.2)});
+    marks_.labels.push_back({box, text, font, coloursOf(member, phase).beside});
 }
 
 void HistoryPlotLayout::placeLanes() {
@@ -453,24 +498,29 @@ void HistoryPlotLayout::placeLanes() {
 
     for (std::size_t row = 0; row < rows_.size(); ++row) {
         const std::size_t member = rows_[row].front();
-        QRectF cell(0, laneArea_.top() + step * double(row), area_.left() - 6, step - (step > 12 ? 2 : 1));
-        const QColor colour = rows_[row].size() > 1 ? theme.text : theme.lineOf(data_.keys[member].style);
+        QRectF cell(0, laneArea_.top() + step * double(row), area_.left() - 6,
+                    step - std::clamp(std::floor(step / 8), 1.0, 4.0));
+        // Outside a slide, the name is also the legend of the member's own line.
+        const bool isLegend = rows_[row].size() == 1 && !data_.compact;
+        const QColor colour = isLegend ? theme.lineOf(data_.keys[member].style) : theme.text;
         const QString name = metrics.elidedText(rowName(rows_[row]), Qt::ElideMiddle, cell.width());
         cell.setLeft(cell.right() - (hasText ? metrics.horizontalAdvance(name) : 16));
         if (hasText)
             marks_.labels.push_back({cell, name, font, colour});
         else
-            marks_.lanes.emplace_back(cell, colour);
+            marks_.lanes.push_back({cell, colour});
 
-        for (const zk::health::StatePhase& phase : data_.lanes[member]) {
+        const std::vector<zk::health::StatePhase> phases = phasesByLeader(data_, member);
+        for (const zk::health::StatePhase& phase : phases) {
             cell.setLeft(xOf(phase.from));
             cell.setRight(xOf(phase.to));
-            marks_.lanes.emplace_back(cell,
-                                      mixed(theme.ground, theme.state(phase.state), hasText ? 0.2 : 0.5));
+            const double gap = cell.width() > 6 ? 1 : 0;
+            const bool isDashed = phase.state == zk::trace::ServerState::Looking && gap > 0;
+            marks_.lanes.push_back({cell.adjusted(gap, 0, -gap, 0), coloursOf(member, phase).fill, isDashed});
             if (!hasText || placePhase(rows_[row], phase, cell, font)) continue;
 
-            const bool isPresent = &phase == &data_.lanes[member].back() && cell.right() + 1 >= area_.right();
-            if (data_.compact && isPresent) placePresentState(phase.state, cell, font);
+            const bool isPresent = &phase == &phases.back() && cell.right() + 1 >= area_.right();
+            if (data_.compact && isPresent) placePresentState(member, phase, cell, font);
         }
     }
 }
@@ -494,18 +544,18 @@ void HistoryPlotLayout::placeEnds() {
         const QFont plain = fontForPlotRow(labelFont_, step);
         QFont font = data_.compact ? inBold(plain) : plain;
         const std::size_t first = end.members.front();
-        const auto owner =
-            end.members.size() == 1 ? std::optional(first) : data_.leaderOf(first, data_.lines.to);
+        const bool hasOwnLine = end.members.size() == 1 && !data_.compact;
+        const auto owner = hasOwnLine ? std::optional(first) : data_.leaderOf(first, data_.lines.to);
+        QColor colour = owner ? theme.lineOf(data_.keys[*owner].style) : theme.text;
+        if (!data_.lanes[first].empty() && !zk::ensemble::isAwake(data_.lanes[first].back().state))
+            colour = theme.quiet;
 
         top = std::max(top, std::min(lastYOf(first) - step * lines / 2,
                                      row + room - step * lines * double(count - index)));
         for (const QString& line : endLines(end)) {
             const QFontMetricsF metrics(font);
             const QString text = metrics.elidedText(line, Qt::ElideMiddle, size_.width() - left);
-            marks_.labels.push_back({{left, top, metrics.horizontalAdvance(text), step},
-                                     text,
-                                     font,
-                                     owner ? theme.lineOf(data_.keys[*owner].style) : theme.text});
+            marks_.labels.push_back({{left, top, metrics.horizontalAdvance(text), step}, text, font, colour});
             top += step;
             font = plain;
         }

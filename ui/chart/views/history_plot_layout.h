@@ -54,11 +54,18 @@ class HistoryPlotLayout {
         QRectF box;
         std::size_t note = 0;
     };
+    // One phase of a member. It has the colour of the member's leader, as a server on a slide does.
+    struct Lane {
+        static constexpr double kCorner = 4;
+        QRectF box;
+        QColor fill;
+        bool dashed = false; // True for LOOKING, which has a dashed edge in the theme's quiet colour.
+    };
     // Marks holds everything around the lines, in the coordinates of the widget.
     struct Marks {
         std::vector<QLineF> grid;
         std::vector<Band> bands;
-        std::vector<std::pair<QRectF, QColor>> lanes;
+        std::vector<Lane> lanes;
         std::vector<Label> labels;
     };
 
@@ -94,9 +101,15 @@ class HistoryPlotLayout {
     void placeTimeAxis();
     void placeElections();
     void placeLanes();
+    // The colours of a phase: its fill, the text on it, and text next to it.
+    struct PhaseColours {
+        QColor fill, text, beside;
+    };
+    PhaseColours coloursOf(std::size_t member, const zk::health::StatePhase& phase) const;
     bool placePhase(const std::vector<std::size_t>& members, const zk::health::StatePhase& phase,
                     const QRectF& cell, const QFont& font);
-    void placePresentState(zk::trace::ServerState state, const QRectF& cell, const QFont& font);
+    void placePresentState(std::size_t member, const zk::health::StatePhase& phase, const QRectF& cell,
+                           const QFont& font);
     void placeEnds();
     QString numberText(const std::string& label) const;
 

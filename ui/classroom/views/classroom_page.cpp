@@ -108,6 +108,7 @@ ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
     done_ = new SuccessMessage(*place_);
 
     head_ = makeHead();
+    fillMoreMenu();
     auto* column = makeInnerColumn(this, 0);
     bannerArea_ = new QWidget(this);
     makeInnerColumn(bannerArea_, 0);
@@ -118,7 +119,7 @@ ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
 
     faultArea_ = makeFaultArea();
     column->addWidget(faultArea_);
-    presenterBar_ = new PresenterBar(*actions_, this);
+    presenterBar_ = new PresenterBar(*actions_, *view_, *this);
     column->addWidget(presenterBar_);
 
     connect(presenterBar_, &PresenterBar::stepRequested, time_, &TimeBar::step);
@@ -175,9 +176,16 @@ QWidget* ClassroomPage::makeWorkArea() {
     work_->setHandleWidth(5);
     work_->setChildrenCollapsible(false);
 
-    connect(&viewBar_->messagesButton(), &QToolButton::clicked, this, &ClassroomPage::showMessages);
     connect(view_, &DiagramView::messageRequested, timeline_, &TimelineView::open);
     return work_;
+}
+
+void ClassroomPage::fillMoreMenu() {
+    QMenu& more = time_->moreMenu();
+    more.addMenu(recordingMenu_->menu());
+    showMessages_ = more.addAction(tr("Timeline of messages"), this, &ClassroomPage::showMessages);
+    showMessages_->setObjectName(QStringLiteral("messages"));
+    showMessages_->setCheckable(true);
 }
 
 void ClassroomPage::addShortcuts() {
@@ -242,7 +250,6 @@ QWidget* ClassroomPage::makeHead() {
     row->addWidget(lessons_);
     row->addSpacing(16);
     row->addWidget(actions_);
-    row->addWidget(recordingMenu_);
     row->addWidget(makePresentButton(head));
 
     connect(which_, &QComboBox::activated, this, [this](int index) {
@@ -280,8 +287,7 @@ LessonMenu* ClassroomPage::makeLessonMenu(QWidget* head) {
 }
 
 RecordingMenu* ClassroomPage::makeRecordingMenu() {
-    auto* records =
-        new RecordingMenu(this); // Its commands must remain available while the toolbar is hidden.
+    auto* records = new RecordingMenu(this);
     records->setModel(&model_);
     connect(view_, &DiagramView::viewChanged, records, [this, records] {
         records->setView(view_->view(), view_->showsChart() ? &view_->chart() : nullptr);
@@ -557,7 +563,7 @@ void ClassroomPage::arrange() {
     presenterBar_->present(presenting_ && !teaches ? ensemble() : nullptr);
     time_->notes().setEnabled(!presenting_); // Otherwise its shortcut would start editing an invisible note.
     messages_->setVisible(!presenting_ && showsMessages);
-    viewBar_->messagesButton().setChecked(showsMessages);
+    showMessages_->setChecked(showsMessages);
     shareHeight(!messages_->isHidden());
 }
 

@@ -12,6 +12,7 @@
 #include <optional>
 #include <vector>
 
+class QAction;
 class QComboBox;
 class QLabel;
 class QSpinBox;
@@ -89,6 +90,7 @@ class ClassroomPage : public QWidget, public Workspace {
     void makeLessonBar();
     QWidget* makeWorkArea();
     QWidget* makeFilters();
+    void fillMoreMenu();
     void addShortcuts();
     void followModel();
     void showSources();
@@ -129,6 +131,7 @@ class ClassroomPage : public QWidget, public Workspace {
     std::vector<QPointer<OpenLab>> labs_;
     ViewBar* viewBar_;
     QWidget* messages_; // Contains the timeline with its filters, and the comparison.
+    QAction* showMessages_ = nullptr;
     TimelineView* timeline_;
     TimelineComparison* comparison_;
     TimeBar* time_;

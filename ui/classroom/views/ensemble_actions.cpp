@@ -57,10 +57,7 @@ void EnsembleActions::addServerActions() {
 
 void EnsembleActions::addEnsembleActions() {
     crashLeader_ = add("classroom.crashLeader", "crash", tr("Crash the leader"), "", [this](Sid) {
-        const Sid sid = leader();
-        if (sid == 0) return;
-        view_.choose(sid); // The server menu can then restart it.
-        ensemble_->act(Verb::Crash, sid);
+        if (const Sid sid = leader(); sid != 0) ensemble_->act(Verb::Crash, sid);
     });
 
     partition_ = add("classroom.partition", nullptr, tr("Partition…"), "", [this](Sid) { askToPartition(); });
@@ -140,29 +137,20 @@ QPushButton* EnsembleActions::addButton(QHBoxLayout& row, QAction* action) {
     return button;
 }
 
-QPushButton* EnsembleActions::addMenuButton(QHBoxLayout& row, const char* name) {
-    auto* button = new QPushButton(row.parentWidget());
-    button->setObjectName(QLatin1String(name));
-    button->setFocusPolicy(Qt::TabFocus);
-    button->setMenu(new QMenu(button));
-    makeMenuButton(*button);
-    connect(button->menu(), &QMenu::aboutToShow, this, [this, button] { fill(*button->menu()); });
-    row.addWidget(button);
-    return button;
-}
-
 void EnsembleActions::addPresenterButtons(QHBoxLayout& row) {
-    for (QAction* action : {crashLeader_, partition_, heal_, startAll_, writeTargets_->menuAction()})
+    for (QAction* action : {crashLeader_, partition_, heal_, startAll_, writeTargets_->menuAction(), load_})
         addButton(row, action)->setObjectName(QLatin1String("presented.") + action->objectName());
-    more_ = addMenuButton(row, "presented.more");
-    more_->setText(tr("More"));
 }
 
 void EnsembleActions::addButtons() {
     for (QAction* action : {crashLeader_, partition_, heal_, startAll_, writeTargets_->menuAction(), load_})
         addButton(*row_, action)->setObjectName(action->objectName());
 
-    server_ = addMenuButton(*row_, "serverMenu");
+    server_ = appendButton(*row_, {}, "serverMenu");
+    server_->setFocusPolicy(Qt::TabFocus);
+    server_->setMenu(new QMenu(server_));
+    makeMenuButton(*server_);
+    connect(server_->menu(), &QMenu::aboutToShow, this, [this] { fill(*server_->menu()); });
     row_->addStretch(1);
 }
 
@@ -259,14 +247,26 @@ void EnsembleActions::refresh() {
     }
     server_->setText(view_.chosen() ? tr("Server %1").arg(*view_.chosen()) : tr("Servers"));
     server_->setVisible(supportsActions);
-    if (more_ != nullptr) more_->setVisible(supportsActions);
     fitButtons();
 }
 
+// Returns the leader and as many of the voters before it as still lack a quorum. They are neighbours in the
+// diagram, so each side of the partition is drawn as one region.
+static std::set<Sid> minorityAround(Sid leader, std::vector<ServerView> servers) {
+    std::erase_if(servers, [](const ServerView& server) { return server.observer; });
+    const auto found = std::ranges::find(servers, leader, &ServerView::sid);
+    if (found == servers.end()) return {};
+
+    std::set<Sid> side{leader};
+    const std::size_t count = servers.size(), position = std::size_t(found - servers.begin());
+    while (side.size() < (count - 1) / 2)
+        side.insert(servers[(position + count - side.size()) % count].sid);
+    return side;
+}
+
 void EnsembleActions::askToPartition() {
-    std::set<Sid> side;
-    if (const Sid sid = leader(); sid != 0) side.insert(sid);
-    auto* dialog = new PartitionDialog(ensemble_->servers(), side, page_.window());
+    auto* dialog = new PartitionDialog(ensemble_->servers(), minorityAround(leader(), ensemble_->servers()),
+                                       page_.window());
     dialog->setEnsemble(ensemble_->servers(), ensemble_->cuts());
     if (ensemble_->hasClient()) dialog->offerWrites();
     connect(dialog, &PartitionDialog::chosen, ensemble_.data(), &ClassroomEnsemble::partition);
@@ -307,8 +307,13 @@ void EnsembleActions::fill(QMenu& menu) {
     qDeleteAll(menu.findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
     if (!ensemble_) return;
 
-    menu.addActions({start_, stop_, crash_, pause_, isolate_, wipe_, advance_, create_});
-    if (ensemble_->supportsActions() && view_.chosen()) listLinks(*menu.addMenu(tr("&Links")));
+    const std::optional<Sid> chosen = view_.chosen();
+    if (ensemble_->supportsActions()) {
+        menu.addAction(chosen ? tr("Selected: server %1").arg(*chosen) : tr("No server is selected"))
+            ->setEnabled(false);
+        menu.addActions({start_, stop_, crash_, pause_, isolate_, wipe_, advance_, create_});
+        if (chosen) listLinks(*menu.addMenu(tr("&Links")));
+    }
 
     QMenu* const servers = menu.addMenu(tr("Select a se&rver"));
     for (const Sid sid : zk::ensemble::serverIds(ensemble_->servers())) {
@@ -319,7 +324,9 @@ void EnsembleActions::fill(QMenu& menu) {
     }
 
     menu.addSeparator();
-    menu.addMenu(tr("Ensemble"))->addActions({crashLeader_, partition_, heal_, startAll_, stopAll_, load_});
+    if (ensemble_->supportsActions())
+        menu.addMenu(tr("Ensemble"))
+            ->addActions({crashLeader_, partition_, heal_, startAll_, stopAll_, load_});
     menu.addSeparator();
     menu.addAction(tr("What is t&his?"), &view_, &DiagramView::explainSelection);
 }

@@ -33,6 +33,8 @@ class EnsembleActions : public QWidget {
     // `lab` is the lab to which the ensemble belongs, or null.
     void show(ClassroomEnsemble* ensemble, OpenLab* lab = nullptr);
     void openMenu(const QPoint& at);
+    // Replaces the entries of a menu with the actions. The first entry names the selected server.
+    void fill(QMenu& menu);
     // Adds buttons for the most common actions to the row of another widget on the same page.
     void addPresenterButtons(QHBoxLayout& row);
     // Returns the widget that asks for confirmation before a disk is wiped.
@@ -51,11 +53,9 @@ class EnsembleActions : public QWidget {
     void addServerActions();
     void addEnsembleActions();
     QPushButton* addButton(QHBoxLayout& row, QAction* action);
-    QPushButton* addMenuButton(QHBoxLayout& row, const char* name);
     void listWriteTargets();
     void addButtons();
     void fitButtons();
-    void fill(QMenu& menu);
     void refresh();
     void wipe(Sid sid);
     void askToPartition();
@@ -69,7 +69,7 @@ class EnsembleActions : public QWidget {
     QHBoxLayout* row_;
     std::vector<std::pair<QPushButton*, QAction*>> buttons_;
     QMenu* writeTargets_ = nullptr;
-    QPushButton *server_ = nullptr, *more_ = nullptr;
+    QPushButton* server_ = nullptr;
     Question* question_;
     QPointer<ClassroomEnsemble> ensemble_;
     QPointer<OpenLab> lab_;

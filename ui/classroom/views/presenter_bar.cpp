@@ -1,15 +1,17 @@
 #include "ui/classroom/views/presenter_bar.h"
 
 #include "ui/classroom/views/ensemble_actions.h"
+#include "ui/classroom/views/panel_buttons.h"
 #include "ui/classroom/views/replay_menu.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/replay/models/replay_text.h"
+#include "ui/slides/views/diagram_view.h"
 
-#include <QComboBox>
 #include <QEvent>
 #include <QHBoxLayout>
+#include <QMenu>
 
 namespace viv {
 
@@ -30,9 +32,9 @@ class PresenterRows : public QBoxLayout {
 
 } // namespace
 
-PresenterBar::PresenterBar(EnsembleActions& actions, QWidget* parent)
-    : QWidget(parent), pace_(new QComboBox(this)), status_(new ElidedLabel(this)),
-      replays_(new ReplayMenu(this)) {
+PresenterBar::PresenterBar(EnsembleActions& actions, DiagramView& view, QWidget& page)
+    : QWidget(&page), view_(view), status_(new ElidedLabel(this)), replays_(new ReplayMenu(this)),
+      panels_(new PanelButtons(view, &page)), actionButtons_(new QWidget(this)) {
     auto* rows = new PresenterRows(this);
     rows->setContentsMargins(20, 2, 20, 12);
     rows->setSpacing(6);
@@ -41,21 +43,12 @@ PresenterBar::PresenterBar(EnsembleActions& actions, QWidget* parent)
     // The bar must not widen the slide.
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
 
-    connect(appendButton(*row, tr("Previous"), "presentedPrevious"), &QPushButton::clicked, this,
-            [this] { Q_EMIT stepRequested(false); });
-    QPushButton* const next = appendButton(*row, tr("Next"), "presentedNext");
-    makePrimary(*next);
-    connect(next, &QPushButton::clicked, this, [this] { Q_EMIT stepRequested(true); });
-
-    pace_->setAccessibleName(tr("Pace of the replays"));
-    pace_->addItem(tr("Wait for me"), int(Playback::Pace::Manual));
-    pace_->addItem(tr("Automatic"), int(Playback::Pace::Reading));
-    row->addWidget(pace_);
-    connect(pace_, &QComboBox::activated, this, [this] {
-        if (!ensemble_) return;
-        ensemble_->playback().setPace(Playback::Pace(pace_->currentData().toInt()));
-        ensemble_->playback().play();
-    });
+    previous_ = appendButton(*row, tr("Previous"), "presentedPrevious");
+    next_ = appendButton(*row, tr("Next"), "presentedNext");
+    makePrimary(*next_);
+    connect(previous_, &QPushButton::clicked, this, [this] { Q_EMIT stepRequested(false); });
+    connect(next_, &QPushButton::clicked, this, [this] { Q_EMIT stepRequested(true); });
+    row->addWidget(replays_);
 
     status_->setObjectName(QStringLiteral("presentedStatus"));
     makeQuiet(*status_);
@@ -64,20 +57,52 @@ PresenterBar::PresenterBar(EnsembleActions& actions, QWidget* parent)
 
     row = new QHBoxLayout;
     rows->addLayout(row);
-    actions.addPresenterButtons(*row);
-    row->addWidget(replays_);
+    actions.addPresenterButtons(*makeInnerRow(actionButtons_, rows->spacing()));
+    row->addWidget(actionButtons_);
     live_ = appendButton(*row, tr("Back to live"), "presentedLive");
     connect(live_, &QPushButton::clicked, this, [this] {
         if (ensemble_) ensemble_->playback().follow();
     });
 
-    for (QWidget* control : findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
-        if (control != status_) control->setFocusPolicy(Qt::TabFocus);
-    hide();
+    QPushButton* const more = appendButton(*row, tr("More"), "presented.more");
+    more->setMenu(new QMenu(more));
+    makeMenuButton(*more);
+    connect(more->menu(), &QMenu::aboutToShow, this,
+            [this, more, &actions] { fillMore(*more->menu(), actions); });
+
+    for (QPushButton* button : findChildren<QPushButton*>())
+        button->setFocusPolicy(Qt::TabFocus);
+    view.installEventFilter(this);
+    present(nullptr);
+}
+
+void PresenterBar::fillMore(QMenu& menu, EnsembleActions& actions) {
+    actions.fill(menu);
+    if (!ensemble_) return;
+
+    QAction* const automatic = menu.addAction(tr("Play replays automatically"), this, [this](bool on) {
+        if (!ensemble_) return;
+        ensemble_->playback().setPace(on ? Playback::Pace::Reading : Playback::Pace::Manual);
+        ensemble_->playback().play();
+    });
+    automatic->setCheckable(true);
+    automatic->setChecked(ensemble_->playback().pace() == Playback::Pace::Reading);
+}
+
+bool PresenterBar::eventFilter(QObject* /*watched*/, QEvent* event) {
+    if (event->type() == QEvent::Resize && ensemble_) placePanelButtons();
+    return false;
+}
+
+void PresenterBar::placePanelButtons() {
+    panels_->adjustSize();
+    panels_->move(view_.mapTo(parentWidget(), QPoint(view_.width() - panels_->width() - 20, 10)));
+    panels_->raise();
 }
 
 void PresenterBar::present(ClassroomEnsemble* ensemble) {
     setVisible(ensemble != nullptr);
+    panels_->setVisible(ensemble != nullptr);
     if (ensemble == ensemble_) return;
     if (ensemble_) {
         ensemble_->playback().disconnect(this);
@@ -91,6 +116,7 @@ void PresenterBar::present(ClassroomEnsemble* ensemble) {
     previousPace_ = ensemble->playback().pace();
     connect(&ensemble->playback(), &Playback::changed, this, &PresenterBar::refresh);
     ensemble->playback().setPace(Playback::Pace::Manual);
+    placePanelButtons();
 }
 
 void PresenterBar::refresh() {
@@ -102,10 +128,12 @@ void PresenterBar::refresh() {
     else
         status_->setText(playback.isPlaying() ? QString() : tr("Playback is paused"));
 
-    const int index = pace_->findData(int(ensemble_->playback().pace()));
-    if (index != pace_->currentIndex()) pace_->setCurrentIndex(index);
-    live_->setVisible(ensemble_->isLive());
-    live_->setEnabled(!ensemble_->playback().isFollowing());
+    const bool isPresent = playback.isFollowing(), isLiveReplay = ensemble_->isLive() && !isPresent;
+    previous_->setVisible(!isPresent);
+    next_->setVisible(!isPresent);
+    replays_->setVisible(!isLiveReplay && !ensemble_->isPolled());
+    actionButtons_->setVisible(!isLiveReplay);
+    live_->setVisible(isLiveReplay);
 }
 
 } // namespace viv

@@ -39,19 +39,13 @@ QString plainName(const QString& file) {
 
 } // namespace
 
-RecordingMenu::RecordingMenu(QWidget* parent) : QToolButton(parent) {
-    setText(tr("&Recording"));
-    setToolTip(tr("Save, open, compare or export a recording"));
-    setToolButtonStyle(Qt::ToolButtonTextOnly);
-    setPopupMode(QToolButton::InstantPopup);
-    setFocusPolicy(Qt::TabFocus);
+RecordingMenu::RecordingMenu(QWidget* parent)
+    : QWidget(parent), menu_(new QMenu(tr("&Recording"), parent != nullptr ? parent : this)) {
+    hide();
+    CommandSet{*menu_, MenuSection::FileOpen}.add("recording.open", tr("Open a recording…"), "folder", {},
+                                                  [this] { askToOpen(); });
 
-    auto* menu = new QMenu(text(), parent != nullptr ? parent : this);
-    setMenu(menu);
-    CommandSet{*menu, MenuSection::FileOpen}.add("recording.open", tr("Open a recording…"), "folder", {},
-                                                 [this] { askToOpen(); });
-
-    const CommandSet set{*menu, MenuSection::FileOpen, CommandContext::Visible, tr("Classroom")};
+    const CommandSet set{*menu_, MenuSection::FileOpen, CommandContext::Visible, tr("Classroom")};
     ensembleActions_ +=
         set.add("recording.save", tr("&Save as a recording…"), "save", {}, [this] { askWhereToSave(); });
     ensembleActions_ +=
@@ -59,7 +53,7 @@ RecordingMenu::RecordingMenu(QWidget* parent) : QToolButton(parent) {
             askForRecording(tr("Compare with another recording"), &RecordingMenu::openToCompare);
         });
 
-    menu->addSeparator();
+    menu_->addSeparator();
     QAction* const exports = set.add("recording.export", tr("&Export as image, GIF or HTML…"), nullptr, {},
                                      [this] { askWhereToExport(false); });
     QAction* const all = set.add("recording.exportAll", tr("Export &all replays…"), nullptr, {},
@@ -67,7 +61,7 @@ RecordingMenu::RecordingMenu(QWidget* parent) : QToolButton(parent) {
     ensembleActions_ += all;
     ensembleActions_ += exports;
 
-    connect(menu, &QMenu::aboutToShow, this, [this, exports, all] {
+    connect(menu_, &QMenu::aboutToShow, this, [this, exports, all] {
         all->setEnabled(ensemble_ && lesson() == nullptr && !ensemble_->replays().empty());
         exports->setText(exportLabel());
     });

@@ -6,25 +6,29 @@
 #include "ui/slides/models/slide_walk.h"
 
 #include <QPointer>
-#include <QToolButton>
+#include <QWidget>
 
 #include <functional>
 #include <memory>
 #include <vector>
+
+class QMenu;
 
 namespace viv {
 
 class ExportedChart;
 class ZxidChart;
 
-class RecordingMenu : public QToolButton {
+class RecordingMenu : public QWidget {
     Q_OBJECT
 
   public:
     using Recorded = zk::recording::Recorded;
 
-    // The commands are available while `parent` is visible, even if a layout moves the button elsewhere.
+    // The commands are available while `parent` is visible. This widget is only the parent of the dialogs.
     explicit RecordingMenu(QWidget* parent = nullptr);
+    // Returns the menu, which the owner adds to another one.
+    QMenu* menu() const { return menu_; }
     void show(ClassroomEnsemble* ensemble);
     // Sets the model whose lesson is exported, while it has one. The model must outlive the menu.
     void setModel(const ClassroomModel* model) { model_ = model; }
@@ -70,6 +74,7 @@ class RecordingMenu : public QToolButton {
     // Returns the base name of the file that the recording was last loaded from or saved to, or else `usual`.
     QString nameOr(const QString& usual) const;
 
+    QMenu* menu_;
     const ClassroomModel* model_ = nullptr;
     View view_ = View::Votes;
     QPointer<const ZxidChart> chart_;

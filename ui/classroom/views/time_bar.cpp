@@ -11,7 +11,6 @@
 #include "ui/replay/models/protocol_text.h"
 
 #include <QAction>
-#include <QComboBox>
 #include <QHBoxLayout>
 #include <QHelpEvent>
 #include <QKeyEvent>
@@ -263,16 +262,6 @@ TimeBar::TimeBar(QWidget* parent)
     forward_ = add(QStringLiteral("step-forward"), tr("Step forward (Page down)"), [this] { step(true); });
     forward_->setText(tr("Next"));
 
-    step_ = new QComboBox(this);
-    step_->setAccessibleName(tr("How far one step moves"));
-    step_->setToolTip(step_->accessibleName());
-    step_->addItem(tr("Step by message"), int(Playback::Step::Message));
-    step_->addItem(tr("Step by state"), int(Playback::Step::State));
-    step_->addItem(tr("Step by round"), int(Playback::Step::Round));
-    step_->addItem(tr("Step by caption"), int(Playback::Step::Caption));
-    row->addSpacing(8);
-    row->addWidget(step_);
-
     scrubber_ = new Scrubber(this);
     row->addSpacing(8);
     row->addWidget(scrubber_, 1);
@@ -286,19 +275,12 @@ TimeBar::TimeBar(QWidget* parent)
     row->addWidget(time_);
     row->addSpacing(8);
     row->addWidget(replays_);
-
-    speed_ = new QComboBox(this);
-    speed_->setAccessibleName(tr("Speed"));
-    speed_->setToolTip(tr("Playback speed: 1:100 is 100 times slower than real time"));
-    speed_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    showPace(Playback::speeds().front(), {});
-    row->addWidget(speed_);
     setTabOrder(scrubber_, replays_);
 
     add(QStringLiteral("bookmark"), tr("Add a note at the playback position (Alt+N)"),
         [this] { notes_->write(); });
-    connect(speed_, &QComboBox::activated, this, &TimeBar::choosePace);
     addEndings(*row);
+    addMore(*row);
     addKeys(parent != nullptr ? *parent : *this);
     show(nullptr);
 }
@@ -374,18 +356,17 @@ void TimeBar::announceFork(int previous, int removed) {
 }
 
 int TimeBar::optionalWidth() const {
-    return toStart_->sizeHint().width() + step_->minimumSizeHint().width() + 2 * kControlSpacing;
+    return toStart_->sizeHint().width() + kControlSpacing;
 }
 
 QSize TimeBar::minimumSizeHint() const {
-    return QWidget::minimumSizeHint() - QSize(step_->isHidden() ? 0 : optionalWidth(), 0);
+    return QWidget::minimumSizeHint() - QSize(toStart_->isHidden() ? 0 : optionalWidth(), 0);
 }
 
 bool TimeBar::event(QEvent* event) {
     if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest) {
         const bool hasRoom = width() >= minimumSizeHint().width() + optionalWidth();
         toStart_->setVisible(hasRoom);
-        step_->setVisible(hasRoom);
         const bool hasLabels = width() >= zoomed(kLabelledBarWidth);
         for (QToolButton* each : {back_, play_, forward_})
             each->setToolButtonStyle(hasLabels ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
@@ -395,31 +376,57 @@ bool TimeBar::event(QEvent* event) {
     return QWidget::event(event);
 }
 
-// A lesson can use any speed, so the list gets an entry for it if necessary. An entry's data is the slowness,
-// or the negated Playback::Pace.
-void TimeBar::showPace(double slowness, Playback::Pace pace) {
-    if (speed_->findData(slowness) < 0) {
-        std::set<double, std::greater<>> all(Playback::speeds().begin(), Playback::speeds().end());
-        all.insert(slowness);
-        speed_->clear();
-        speed_->addItem(tr("Wait for me"), -double(Playback::Pace::Manual));
-        speed_->addItem(tr("Automatic"), -double(Playback::Pace::Reading));
-        for (const double each : all)
-            speed_->addItem(ProtocolText::speed(each), each);
-    }
-    speed_->setCurrentIndex(speed_->findData(pace == Playback::Pace::Continuous ? slowness : -double(pace)));
+void TimeBar::addMore(QHBoxLayout& row) {
+    QPushButton* const button = appendButton(row, tr("More"), "playbackMore");
+    button->setFocusPolicy(Qt::TabFocus);
+    more_ = new QMenu(button);
+    button->setMenu(more_);
+    makeMenuButton(*button);
 
-    if (std::exchange(shownPace_, pace) != pace)
-        step_->setCurrentIndex(step_->findData(
-            int(pace == Playback::Pace::Continuous ? Playback::Step::Message : Playback::Step::Caption)));
+    QMenu* const steps = more_->addMenu(tr("Stepping mode"));
+    connect(steps, &QMenu::aboutToShow, this, [this, steps] { listSteps(*steps); });
+    QMenu* const speeds = more_->addMenu(tr("Speed"));
+    speeds->setObjectName(QStringLiteral("speeds"));
+    connect(speeds, &QMenu::aboutToShow, this, [this, speeds] { listSpeeds(*speeds); });
 }
 
-void TimeBar::choosePace() {
-    const double pace = speed_->currentData().toDouble();
-    if (pace > 0)
-        ensemble_->playback().setSlowness(pace);
-    else
-        ensemble_->playback().setPace(Playback::Pace(std::lround(-pace)));
+static void addPlaybackChoice(QMenu& menu, const QString& text, bool checked, std::function<void()> choose) {
+    QAction* const action = menu.addAction(text, &menu, std::move(choose));
+    action->setCheckable(true);
+    action->setChecked(checked);
+}
+
+void TimeBar::listSteps(QMenu& menu) {
+    using enum Playback::Step;
+    menu.clear();
+    for (const auto& [each, text] :
+         {std::pair(Caption, tr("Step by caption")), std::pair(Round, tr("Step by round")),
+          std::pair(State, tr("Step by state")), std::pair(Message, tr("Step by message"))})
+        addPlaybackChoice(menu, text, each == step_, [this, chosen = each] { step_ = chosen; });
+}
+
+// A lesson can use any speed, so the menu gets an entry for it if necessary.
+void TimeBar::listSpeeds(QMenu& menu) {
+    using enum Playback::Pace;
+    menu.clear();
+    if (!ensemble_) return;
+
+    const QPointer<Playback> playback = &ensemble_->playback();
+    for (const auto& [each, text] :
+         {std::pair(Manual, tr("Wait for me")), std::pair(Reading, tr("Automatic"))})
+        addPlaybackChoice(menu, text, each == playback->pace(), [playback, pace = each] {
+            if (playback) playback->setPace(pace);
+        });
+    menu.addSeparator();
+
+    std::set<double, std::greater<>> all(Playback::speeds().begin(), Playback::speeds().end());
+    all.insert(playback->slowness());
+    for (const double each : all) {
+        const bool isCurrent = playback->pace() == Continuous && each == playback->slowness();
+        addPlaybackChoice(menu, ProtocolText::speed(each), isCurrent, [playback, each] {
+            if (playback) playback->setSlowness(each);
+        });
+    }
 }
 
 void TimeBar::addKeys(QWidget& place) {
@@ -490,7 +497,9 @@ void TimeBar::refresh() {
     endings_->setVisible(ensemble_ && ensemble_->endings().all().size() > 1);
     if (ensemble_) {
         endings_->setText(tr("Ending %1").arg(ensemble_->endings().current().number));
-        showPace(ensemble_->playback().slowness(), ensemble_->playback().pace());
+        const Playback::Pace pace = ensemble_->playback().pace();
+        if (std::exchange(shownPace_, pace) != pace)
+            step_ = pace == Playback::Pace::Continuous ? Playback::Step::Message : Playback::Step::Caption;
     }
     refreshTime();
 }
@@ -499,10 +508,6 @@ void TimeBar::refreshTime() {
     const Duration since =
         ensemble_ ? ensemble_->playback().moment() - ensemble_->recording().start() : Duration(0);
     time_->setTime(ProtocolText::time(since));
-}
-
-Playback::Step TimeBar::chosenStep() const {
-    return Playback::Step(step_->currentData().toInt());
 }
 
 void TimeBar::playOrPause() {
@@ -515,7 +520,7 @@ void TimeBar::playOrPause() {
 }
 
 void TimeBar::step(bool forwards) {
-    if (ensemble_) ensemble_->playback().step(chosenStep(), forwards);
+    if (ensemble_) ensemble_->playback().step(step_, forwards);
 }
 
 } // namespace viv

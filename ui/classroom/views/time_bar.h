@@ -1,6 +1,6 @@
-// TimeBar contains the playback controls: play, pause, step, speed, the time slider, and the endings of a
-// simulation. Scrubber is that slider. It has a mark wherever a server started or stopped, and a flag for
-// each note. While an election is replayed step by step, a list of its stages replaces the slider.
+// TimeBar contains the playback controls: play, pause, step, the time slider, the endings of a simulation,
+// and the More menu. Scrubber is that slider. It has a mark wherever a server started or stopped, and a flag
+// for each note. While an election is replayed step by step, a list of its stages replaces the slider.
 #pragma once
 
 #include "ui/replay/models/classroom_ensemble.h"
@@ -8,9 +8,9 @@
 #include <QAbstractSlider>
 #include <QPointer>
 
-class QComboBox;
 class QHBoxLayout;
 class QLabel;
+class QMenu;
 class QPushButton;
 class QToolButton;
 
@@ -55,9 +55,10 @@ class TimeBar : public QWidget {
     // The shortcuts for notes are active anywhere in the parent.
     explicit TimeBar(QWidget* parent = nullptr);
     void show(ClassroomEnsemble* ensemble);
-    Playback::Step chosenStep() const;
+    // Returns the More menu, which starts with the stepping mode and the speed.
+    QMenu& moreMenu() { return *more_; }
     NoteLine& notes() { return *notes_; }
-    // A narrow bar hides the choice of step and the button that goes to the start.
+    // A narrow bar hides the button that goes to the start.
     QSize minimumSizeHint() const override;
 
   public Q_SLOTS:
@@ -85,8 +86,9 @@ class TimeBar : public QWidget {
     void listEndings();
     void announceFork(int previous, int removed);
     int optionalWidth() const;
-    void showPace(double slowness, Playback::Pace pace);
-    void choosePace();
+    void addMore(QHBoxLayout& row);
+    void listSteps(QMenu& menu);
+    void listSpeeds(QMenu& menu);
     void refresh();
     void refreshTime();
 
@@ -99,7 +101,8 @@ class TimeBar : public QWidget {
     Playback::Pace shownPace_ = Playback::Pace::Continuous;
     QPushButton *fork_ = nullptr, *endings_ = nullptr;
     QLabel* skipping_ = nullptr;
-    QComboBox *step_ = nullptr, *speed_;
+    QMenu* more_ = nullptr;
+    Playback::Step step_ = Playback::Step::Message;
     Clock* time_ = nullptr;
 };
 

@@ -1,16 +1,15 @@
 // ViewBar is the row above the classroom's diagram. It shows a lesson's title and the status of the ensemble
-// and of playback, switches the view, and has the button that shows the interactive timeline of messages.
+// and of playback, and has the buttons that switch the panel.
 #pragma once
 
 #include <QWidget>
 
-class QButtonGroup;
 class QLabel;
-class QToolButton;
 
 namespace viv {
 
 class DiagramView;
+class PanelButtons;
 class ReplayBanner;
 
 class ViewBar : public QWidget {
@@ -19,7 +18,6 @@ class ViewBar : public QWidget {
   public:
     // The view must outlive the bar.
     ViewBar(DiagramView& view, QWidget* parent);
-    QToolButton& messagesButton() { return *messages_; }
     // Sets the title that the bar shows while the view follows a lesson.
     void setLessonTitle(const QString& title);
     void refresh();
@@ -28,10 +26,9 @@ class ViewBar : public QWidget {
 
   private:
     DiagramView& view_;
-    QButtonGroup* views_;
     QLabel *title_, *status_, *playback_;
     ReplayBanner* banner_;
-    QToolButton *chart_, *messages_;
+    PanelButtons* panels_;
 };
 
 } // namespace viv

@@ -106,7 +106,9 @@ QProgressBar { background: %line; border: 0; border-radius: 3px; max-height: 6px
 QProgressBar::chunk { background: %accent; border-radius: 3px; }
 #toolbar { background: %raised; border-bottom: 1px solid %line; }
 #panel, #page { background: %ground; }
-viv--RecordingMenu { background: %ground; border-color: %line; padding: 4px 8px; }
+#panelButtons QToolButton { background: %ground; border-color: %line; padding: 3px 8px; }
+#panelButtons QToolButton:checked { background: %accent; border-color: %accent; color: %onAccent; }
+#panelButtons QToolButton:focus { border-color: %text; }
 #sidebar, #sidebar QScrollArea, #cards { background: %raised; border: 0; }
 #card { background: %ground; border: 1px solid %line; border-radius: 6px; }
 #labRow { background: %selection; border-radius: 6px; }

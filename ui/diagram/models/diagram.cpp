@@ -22,7 +22,7 @@ class DiagramStatusText {
 
 constexpr double kDiagramMargin = 8; // Above and below the diagram, and between stacked parts.
 constexpr double kNarrowSideMargin = 16, kWideSideMargin = 32;
-constexpr double kPanelFooterHeight = 28;
+constexpr double kPanelFooterHeight = 28, kPanelButtonsHeight = 32;
 
 bool isStackedDiagram(QSizeF size) {
     return size.height() > size.width();
@@ -45,7 +45,7 @@ Frame questionBelowPanel(const DiagramInput& input, double width) {
 // Returns the least height of the panel, the legend and the question together.
 double minimumColumnHeight(const DiagramInput& input, double width) {
     return minimumPanelSize(input).height() + kPanelFooterHeight +
-           questionBelowPanel(input, width).size.height();
+           (input.hasPanelButtons ? kPanelButtonsHeight : 0) + questionBelowPanel(input, width).size.height();
 }
 
 // Returns the areas of the servers and of the column with the panel.
@@ -71,10 +71,10 @@ std::pair<QRectF, QRectF> divideDiagram(const DiagramInput& input, const QRectF&
 void drawDiagramPanel(Canvas& canvas, DiagramInput input, const QRectF& area) {
     if (input.showsChart) {
         canvas.begin(FrameItem::Role::Label, QStringLiteral("heading"));
-        canvas.text(DiagramStatusText::tr("Zxid progress"), {.bold = true}, area.topLeft(),
-                    Qt::AlignLeft | Qt::AlignTop);
+        canvas.text(DiagramStatusText::tr("Zxid progress"), {.size = 20, .bold = true},
+                    area.topLeft() + QPointF(0, 2), Qt::AlignLeft | Qt::AlignTop);
         canvas.begin(FrameItem::Role::Background, QStringLiteral("chart")).bounds =
-            area.adjusted(0, kPanelHeadingHeight - 6, 0, 0);
+            area.adjusted(0, kPanelHeadingHeight, 0, 0);
         return;
     }
     if (input.view == View::Timeline) return drawTimeline(canvas, input, area);
@@ -89,12 +89,28 @@ void drawDiagramPanel(Canvas& canvas, DiagramInput input, const QRectF& area) {
     drawVotes(canvas, input, area);
 }
 
+// Explains the sign of sampled zxids at the bottom left of the area, if there are any. Returns its width.
+double drawSampledNote(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
+    const auto isSampled = [](const auto& each) { return each.second.isSampled; };
+    if (input.showsChart || std::ranges::none_of(input.recording.sceneAt(input.moment).servers, isSampled))
+        return 0;
+
+    canvas.begin(
+        FrameItem::Role::Label, QStringLiteral("sampled"),
+        DiagramStatusText::tr("Under load, zxids are only sampled, so a log may be slightly longer."));
+    const QRectF note = canvas.text(DiagramStatusText::tr("≈ sampled"), kQuietText,
+                                    {area.left(), area.bottom() - kPanelFooterHeight / 2});
+    return note.width() + 16;
+}
+
 // Draws the place in a replay, or else the legend, at the bottom of the panel's area. Returns its top.
-double drawPanelFooter(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
+double drawPanelFooter(Canvas& canvas, const DiagramInput& input, QRectF area) {
+    area.setLeft(area.left() + drawSampledNote(canvas, input, area));
     if (input.step != nullptr) {
         canvas.begin(FrameItem::Role::Label, QStringLiteral("place"));
-        canvas.text(ReplayText::placeOf(*input.replay, *input.step), kQuietText,
-                    {area.right(), area.bottom() - kPanelFooterHeight / 2},
+        QString place = ReplayText::placeOf(*input.replay, *input.step);
+        if (widthOfText(place, kQuietText) > area.width()) place.truncate(place.lastIndexOf(u" \u00b7 "));
+        canvas.text(place, kQuietText, {area.right(), area.bottom() - kPanelFooterHeight / 2},
                     Qt::AlignRight | Qt::AlignVCenter);
         return area.bottom() - kPanelFooterHeight;
     }
@@ -170,6 +186,8 @@ Frame layOutDiagram(const DiagramInput& input, QSizeF size) {
     }
 
     auto [servers, panel] = divideDiagram(input, area, size);
+    // The chart's heading shares its row with the buttons.
+    if (input.hasPanelButtons && !input.showsChart) panel.setTop(panel.top() + kPanelButtonsHeight);
     const Frame question = questionBelowPanel(input, panel.width());
     panel.setHeight(panel.height() - question.size.height());
     canvas.add(question, panel.bottomLeft());

@@ -8,6 +8,7 @@
 #include "ui/replay/models/protocol_text.h"
 #include "ui/replay/models/recording.h"
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -72,9 +73,10 @@ struct DiagramInput {
     std::optional<double> stepProgress{}; // The messages travel from 0 to 1. They stand still if it is empty.
     TimelineFilter timeline{};
     // The current time, if the diagram shows the present of a live ensemble. It then has pulses instead of
-    // messages, and its caption describes the latest change of leader.
+    // messages, and its caption describes the latest event.
     std::optional<Instant> now{};
     bool showsChart = false; // If true, the item "chart" keeps the panel free for the chart's widget.
+    bool hasPanelButtons = false; // If true, the top right corner stays free for the buttons of the panels.
 
     // Returns true if the diagram draws a lesson's question.
     bool hasQuestion() const { return captioned && lesson && lesson->question; }
@@ -109,9 +111,11 @@ void drawWrite(Canvas& canvas, const DiagramInput& input, const QRectF& area);
 // Returns the legend's entries for the marks that drawServers() uses, with the most important first.
 std::vector<LegendEntry> serversLegend(const DiagramInput& input);
 // Adds a bar to the current item. Each voter of `share` is a segment whose width is its weight, and those in
-// `counted` are first and coloured. A mark shows the quorum. Returns the mark's horizontal position.
+// `counted` are first. A voter that has no entry in `hues` is grey. A mark shows the quorum. Returns the
+// mark's horizontal position.
 double drawQuorumBar(Canvas& canvas, const ElectionScene& scene, const zk::ensemble::VoteShare& share,
-                     const std::set<ServerKey>& counted, Hue hue, const QRectF& bar);
+                     const std::set<ServerKey>& counted, const std::map<ServerKey, Hue>& hues,
+                     const QRectF& bar);
 // Adds the size of the quorum to the current item, at the top of the area and above that mark.
 void drawQuorumLabel(Canvas& canvas, const ElectionScene& scene, double mark, const QRectF& area);
 // These return the heights below which drawServers() and drawVotes() cannot show this many servers.

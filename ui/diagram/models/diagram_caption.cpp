@@ -6,6 +6,7 @@
 #include "ui/replay/models/replay_text.h"
 
 #include <QCoreApplication>
+#include <QTextBoundaryFinder>
 
 #include <algorithm>
 #include <utility>
@@ -55,12 +56,13 @@ LiveCaption captionOfDiagram(const DiagramInput& input) {
 }
 
 // Returns the lines in the largest size that fits the room, or else in the smallest size.
-CaptionLines wrapCaption(const ProtocolText::Caption& caption, const QString& problem, QSizeF room) {
+CaptionLines wrapCaption(const ProtocolText::Caption& caption, const QString& problem, QSizeF room,
+                         Hue ink = Hue::Text) {
     CaptionLines wrapped;
     for (const auto& [title, detail] : {std::pair(25, 20), {22, 20}, {22, 18}, {20, 18}}) {
         wrapped = {};
         for (const auto& [text, style] : {std::pair(caption.title, TextStyle{.size = title, .bold = true}),
-                                          {caption.reason, {.size = detail}},
+                                          {caption.reason, {.size = detail, .tint = {ink}}},
                                           {problem, {.tint = {Hue::Crashed}, .bold = true}}})
             for (const QString& line : wrapText(text, style, room.width())) {
                 wrapped.lines.emplace_back(line, style);
@@ -69,6 +71,18 @@ CaptionLines wrapCaption(const ProtocolText::Caption& caption, const QString& pr
         if (wrapped.height <= room.height()) break;
     }
     return wrapped;
+}
+
+// Drops whole sentences from the end of a generated caption until it fits. The tooltip still has them all.
+CaptionLines wrapSentences(ProtocolText::Caption caption, QSizeF room) {
+    while (true) {
+        CaptionLines wrapped = wrapCaption(caption, {}, room, Hue::Quiet);
+        QTextBoundaryFinder sentences(QTextBoundaryFinder::Sentence, caption.reason);
+        sentences.toEnd();
+        const qsizetype last = sentences.toPreviousBoundary();
+        if (wrapped.height <= room.height() + 1 || last <= 0) return wrapped;
+        caption.reason = caption.reason.left(last).trimmed();
+    }
 }
 
 QRectF insideOfCaption(const QRectF& area) {
@@ -105,7 +119,7 @@ void drawCaption(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
     }
 
     canvas.begin(FrameItem::Role::Background, QStringLiteral("card"));
-    canvas.box(card, {Hue::Raised}, {{Hue::Line}}, 10);
+    canvas.box(card, {Hue::Raised}, {{Hue::Line, 60}, 1}, 10);
     if (asksInCaption(input)) {
         const Frame question = layOutQuestion(input.lesson.value().question.value(), inner.width(), true);
         const double spare = problem.isEmpty() ? inner.height() - question.size.height() : 0;
@@ -113,7 +127,8 @@ void drawCaption(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
         inner.setTop(inner.top() + question.size.height());
     }
 
-    const CaptionLines wrapped = wrapCaption(caption, problem, inner.size());
+    const CaptionLines wrapped =
+        input.lesson ? wrapCaption(caption, problem, inner.size()) : wrapSentences(caption, inner.size());
     if (wrapped.lines.empty()) return;
 
     canvas.begin(FrameItem::Role::Label, QStringLiteral("caption"),

@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/classroom_tooltips.h"
+#include "ui/diagram/models/server_style.h"
 
 #include <QCoreApplication>
 
@@ -49,6 +50,13 @@ struct MessageTag {
     QString text{};
     QRectF box{};
     std::optional<QPointF> pointsTo{}; // Set if the label is not on its arrow.
+
+    // Messages of several colours have a neutral label.
+    Hue hue() const {
+        const Hue first = messages.front()->hue();
+        const auto matches = [first](const RoutedMessage* each) { return each->hue() == first; };
+        return std::ranges::all_of(messages, matches) ? first : Hue::Quiet;
+    }
 };
 
 // Which messages share a label, from the most detailed choice to the most compact.
@@ -281,6 +289,28 @@ QString explainTag(const MessageTag& tag) {
     return lines.join(QLatin1Char('\n'));
 }
 
+// Draws a vote that has no label as its candidate's ID, which travels to the receiver and stays there.
+// Returns false if the message is something else, or if there is no room.
+bool drawTravellingVote(Canvas& canvas, const RoutedMessage& message, LabelSpace& space) {
+    constexpr double kHeight = 28, kBeforeTip = 36;
+    const auto* const sent = message.sending->as<zk::trace::VoteSent>();
+    const double length = message.route.length();
+    if (sent == nullptr || sent->vote.leader < 0 || message.shown.labelled || message.shown.lost ||
+        length < kHeight / 2 + kBeforeTip)
+        return false;
+
+    const QSizeF size = candidateChipSize(sent->vote.leader, kHeight);
+    const double end = std::min(0.6, 1 - kBeforeTip / length);
+    const QRectF destination = centredAt(message.route.pointAt(end), size * 0.6);
+    if (!space.isFree(destination)) return false;
+
+    space.occupy(destination);
+    canvas.begin(FrameItem::Role::Link, QStringLiteral("dot:%1").arg(message.shown.index));
+    drawCandidateChip(canvas, sent->vote.leader,
+                      message.route.pointAt(end * message.shown.progress.value_or(1)), kHeight);
+    return true;
+}
+
 // Draws one arrow for all messages on the same route, and keeps labels away from the arrowheads.
 void drawMessageArrows(Canvas& canvas, const std::vector<RoutedMessage>& messages, LabelSpace& space) {
     std::map<std::tuple<Sid, Sid, bool>, const RoutedMessage*> arrows;
@@ -311,6 +341,7 @@ void drawMessageArrows(Canvas& canvas, const std::vector<RoutedMessage>& message
     }
 
     for (const RoutedMessage& message : messages) {
+        if (bold && drawTravellingVote(canvas, message, space)) continue;
         if (!message.shown.progress || messages.size() > kMaxMessageDots) continue;
         canvas.begin(FrameItem::Role::Link, QStringLiteral("dot:%1").arg(message.shown.index));
         const double side = bold ? 16 : 10;
@@ -405,15 +436,14 @@ void drawMessages(Canvas& canvas, const Recording& recording, const std::vector<
     for (const MessageTag& tag : tags) {
         if (!tag.pointsTo) continue;
         canvas.begin(FrameItem::Role::Link);
-        canvas.line(QPolygonF() << tag.box.center() << *tag.pointsTo,
-                    {{tag.messages.front()->hue()}, 2, Stroke::Dash::Dotted});
+        canvas.line(QPolygonF() << tag.box.center() << *tag.pointsTo, {{tag.hue()}, 2, Stroke::Dash::Dotted});
     }
 
     for (const MessageTag& tag : tags) {
         const RoutedMessage& first = *tag.messages.front();
         const QString key = QStringLiteral("message:%1").arg(first.shown.index);
         canvas.begin(FrameItem::Role::Message, key, explainTag(tag)).index = first.shown.index;
-        canvas.tag(tag.text, first.hue(), tag.box.center(),
+        canvas.tag(tag.text, tag.hue(), tag.box.center(),
                    first.shown.lost ? Stroke::Dash::Dashed : Stroke::Dash::Solid);
         if (!first.shown.progress) // Messages in flight change too quickly for a screen reader.
             for (const RoutedMessage* const message : tag.messages)

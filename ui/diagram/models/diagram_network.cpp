@@ -3,6 +3,7 @@
 #include "ensemble/partition.h"
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/classroom_tooltips.h"
+#include "ui/diagram/models/pulses.h"
 #include "ui/diagram/models/server_style.h"
 
 #include <QCoreApplication>
@@ -157,9 +158,10 @@ void drawCutLink(Canvas& canvas, const QLineF& line, bool forwardCut, bool backw
     space.occupy(centredAt(mark, {14, 14}));
 }
 
-// Returns true if the server has committed a transaction a moment ago. A busy lab reports only samples.
+// Returns true if the server has committed a transaction a moment ago. A busy lab reports only samples,
+// and a polled server reports once per second.
 bool isCommitting(const DiagramInput& input, ServerKey key) {
-    constexpr Duration kRecently = std::chrono::milliseconds(800);
+    constexpr Duration kRecently = std::chrono::milliseconds(1200);
     const auto& events = input.recording.events();
     for (auto event = events.rbegin(); event != events.rend() && input.now.value() - event->at < kRecently;
          ++event)
@@ -180,15 +182,15 @@ bool missesServer(const ElectionScene& scene, ServerKey running, ServerKey down)
     return second.state != zk::trace::ServerState::Stopped;
 }
 
-void drawPulse(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene, const Ring& ring,
-               ServerKey leader, ServerKey learner) {
-    if (ProtocolText::lacksQuorum(scene, leader) || !isCommitting(input, leader)) return;
-
-    const double pulses =
-        std::chrono::duration<double>(input.now.value() - input.recording.start()).count() / 1.4;
-    const double share = input.reducedMotion ? 0.5 : std::fmod(pulses, 1);
-    canvas.begin(FrameItem::Role::Link, QStringLiteral("pulse:%1").arg(nameOf(scene, learner)));
-    canvas.ellipse(centredAt(ring.link(leader, learner).pointAt(share), {14, 14}), {ownHueOf(scene, leader)});
+// Polls do not reveal heartbeats.
+void drawLivePulse(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene, ServerKey learner,
+                   const QLineF& line) {
+    const ServerKey leader = supportedBy(scene, learner).value();
+    const bool commits = !ProtocolText::lacksQuorum(scene, leader) && isCommitting(input, leader);
+    const bool beats = !input.reducedMotion && !scene.servers.at(learner).inferred;
+    if (commits || beats)
+        drawPulse(canvas, commits ? Pulse::Write : Pulse::Heartbeat, nameOf(scene, learner), line,
+                  ownHueOf(scene, leader));
 }
 
 } // namespace
@@ -287,8 +289,9 @@ void drawSupportLinks(Canvas& canvas, const DiagramInput& input, const ElectionS
             }
 
             canvas.line(QPolygonF() << line.p1() << line.p2(), {{ownHueOf(scene, other)}, 2.5});
-            if (input.now && server.phase == Phase::Broadcast)
-                drawPulse(canvas, input, scene, ring, other, key);
+            const bool isServed =
+                server.phase == Phase::Broadcast && peer.phase == Phase::Broadcast && peer.isUp();
+            if (input.now && isServed) drawLivePulse(canvas, input, scene, key, line);
         }
 }
 

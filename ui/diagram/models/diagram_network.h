@@ -28,7 +28,7 @@ void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& p
                  LabelSpace& space);
 // Links each server to the one that it supports, in that server's colour, unless one of the messages has its
 // arrow there. The links of a server that is down are broken. In the present of a live ensemble, each working
-// link of a leader has an item whose key starts with "pulse:".
+// link of a leader has a pulse (see pulses.h).
 void drawSupportLinks(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene, const Ring& ring,
                       const std::vector<ShownMessage>& messages);
 

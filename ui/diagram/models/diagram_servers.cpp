@@ -109,7 +109,8 @@ QString explainServer(ServerKey key, const SceneServer& server, const DiagramInp
 
     QStringList lines = {
         ServerText::tr("Server %1, %2").arg(input.nameOf(key), ProtocolText::stateOf(server)),
-        ServerText::tr("Epoch %1, last zxid %2").arg(ProtocolText::epochOf(server), zxidText(server.zxid))};
+        ServerText::tr("Epoch %1, last zxid %2")
+            .arg(ProtocolText::epochOf(server), ProtocolText::zxidOf(server))};
     if (server.inferred) lines += ClassroomTooltips::of(ClassroomTooltips::InDiagram::Inferred);
     // A remote server that does not respond may still be running, so its state is not explained.
     if (server.inferred && !zk::ensemble::isRunning(server.state)) return lines.join(QLatin1Char('\n'));
@@ -132,7 +133,7 @@ void drawOneServer(Canvas& canvas, const DiagramInput& input, const ElectionScen
     const QRectF disc = ring.body(key);
     drawServerDisc(canvas, scene, key, disc);
     if (input.selected == key)
-        canvas.ellipse(disc.adjusted(-6, -6, 6, 6), {}, {{supportedHueOf(scene, key), 35}, 3});
+        canvas.ellipse(disc.adjusted(-4.5, -4.5, 4.5, 4.5), {}, {{supportedHueOf(scene, key), 28}, 6});
 
     // At the end of a wait, only specks would be left of the other servers' countdowns.
     const bool waitIsOver =
@@ -146,7 +147,7 @@ void drawOneServer(Canvas& canvas, const DiagramInput& input, const ElectionScen
     canvas.describe(server.hasNoLog
                         ? explanation
                         : ServerText::tr("Server %1 is %2, with epoch %3 and zxid %4.")
-                              .arg(id, state, ProtocolText::epochOf(server), zxidText(server.zxid)));
+                              .arg(id, state, ProtocolText::epochOf(server), ProtocolText::zxidOf(server)));
 }
 
 // Reserves room next to a server, preferably on the outside of the ring, where no links pass.

@@ -10,6 +10,9 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
+#include <tuple>
+#include <vector>
 
 namespace viv {
 
@@ -23,7 +26,7 @@ class VoteText {
 
 constexpr double kVoteHeaderHeight = 26, kVoteLineHeight = 22;
 constexpr double kLargestVoteRow = 72, kTwoLineVoteRow = 47, kVoteIndent = 6;
-constexpr double kTallyRowHeight = 36, kWidestServerName = 130;
+constexpr double kLargeTallyHeight = 70, kWidestServerName = 130;
 
 // The heights of the panel's parts, which depend only on the area and the number of servers. A part that does
 // not fit has a height of 0.
@@ -51,10 +54,10 @@ VoteHeights voteHeights(const ElectionScene& scene, double height, bool keepsDet
     if (scene.voters() > 1 && !ProtocolText::isPolled(scene))
         heights.tally = take(scene.votesInGroups() ? 70 : 44);
     growRows(25);
-    // The large tally has room for a second candidate. It must not take the second line of the reasons.
+    // The large tally must not take the second line of the reasons.
     const double forReasons = keepsDetails ? rows * (kTwoLineVoteRow - heights.row) : 0;
-    if (heights.tally > 0 && rest - forReasons >= kTallyRowHeight + kVoteLineHeight)
-        heights.tally += take(kTallyRowHeight + kVoteLineHeight);
+    if (heights.tally > 0 && rest - forReasons >= kLargeTallyHeight - heights.tally)
+        heights.tally += take(kLargeTallyHeight - heights.tally);
     growRows(kLargestVoteRow);
     return heights;
 }
@@ -130,6 +133,7 @@ class VoteTable {
     bool fitsReason(const QString& text, const TextStyle& textStyle) const;
     ProtocolText::Reason shownReason(ServerKey key) const;
     QString whyNoVote(ServerKey key) const;
+    void drawVote(ServerKey key, double middle) const;
     void drawReason(ServerKey key, double middle) const;
 
     Canvas& canvas_;
@@ -185,12 +189,11 @@ void VoteTable::placeColumns() {
         double width = std::max(measureText(title(column), kQuietText).width(),
                                 measureText(sample, style(column)).width());
         if (column == Vote)
-            width = std::max(width, measureText(QStringLiteral("9 \u2192 9"), style(Server)).width());
+            width = std::max(width, measureText(QStringLiteral("9 \u2192 99"), style(Server)).width());
         for (const auto& [key, server] : scene_.servers)
-            width = std::max(width, measureText(cell(column, key), style(column)).width() +
-                                        (column == Server ? 26 : 0));
+            width = std::max(width, measureText(cell(column, key), style(column)).width());
 
-        // Otherwise the round looks like a part of the zxid, and the coloured box of a vote touches it.
+        // Otherwise the round looks like a part of the zxid.
         if (column == Zxid) width += showsRound_ ? gap_ : 6;
         left_[column + 1] = left_[column] + (column == Round && !showsRound_ ? 0 : width + gap_);
     }
@@ -227,7 +230,7 @@ QString VoteTable::cell(Column column, ServerKey key) const {
             return elideText(input_.nameOf(key), style(Server), kWidestServerName, Qt::ElideMiddle);
         return QStringLiteral("%1 \u00d7%2").arg(input_.nameOf(key)).arg(server.weight);
     case Epoch: return ProtocolText::epochOf(server);
-    case Zxid: return zxidText(server.zxid);
+    case Zxid: return ProtocolText::zxidOf(server);
     case Round:
         if (!showsRound_) return {};
         return server.vote && server.vote->round > 0 && !server.observer ? QString::number(server.vote->round)
@@ -293,7 +296,7 @@ void VoteTable::drawReason(ServerKey key, double middle) const {
     if (!reason.brief.isEmpty())
         lines.emplace_back(fitsReason(reason.compared, mainStyle) ? reason.compared : reason.brief,
                            mainStyle);
-    if (!warning.isEmpty()) lines.emplace_back(warning, TextStyle{.tint = {Hue::Crashed}});
+    if (!warning.isEmpty()) lines.emplace_back(warning, TextStyle{.bold = true});
     lines.emplace_back(whyNoVote(key), kQuietText);
     if (input_.step == nullptr) lines.emplace_back(reason.detail, kQuietText);
 
@@ -310,6 +313,27 @@ void VoteTable::drawReason(ServerKey key, double middle) const {
     }
 }
 
+// During an election, the candidate is in a chip. Afterwards, the role has the leader's colour.
+void VoteTable::drawVote(ServerKey key, double middle) const {
+    const SceneServer& server = scene_.servers.at(key);
+    const QString text = cell(Vote, key);
+    TextStyle voteStyle = style(Vote);
+    if (!hasVoteBadge(server)) {
+        voteStyle.tint = {supportedHueOf(scene_, key)};
+        canvas_.text(text, voteStyle, {left_[Vote], middle});
+        return;
+    }
+
+    voteStyle.tint = {Hue::Quiet};
+    const QRectF before = canvas_.text(text.left(std::max<qsizetype>(0, text.lastIndexOf(u' '))), voteStyle,
+                                       {left_[Vote], middle});
+    const Sid candidate = server.vote.value().leader;
+    const double height = std::clamp(rowHeight_ - 4, kVoteLineHeight - 0.4, 32.0);
+    const double left = before.right() + (before.isEmpty() ? 0 : 4);
+    drawCandidateChip(canvas_, candidate, {left + candidateChipSize(candidate, height).width() / 2, middle},
+                      height);
+}
+
 void VoteTable::drawRow(ServerKey key, double top, bool selected) const {
     const SceneServer& server = scene_.servers.at(key);
     const double margin = rowHeight_ >= 25 ? 1.5 : 0.1, middle = top + rowHeight_ / 2;
@@ -320,34 +344,28 @@ void VoteTable::drawRow(ServerKey key, double top, bool selected) const {
     item.bounds = row;
 
     const bool changed = isElecting(server) && !shownReason(key).brief.isEmpty();
-    if (changed || selected) canvas_.box(row, {Hue::Quiet, 7}, {}, 6);
-    if (!server.hasNoLog)
-        canvas_.stateIcon(server.state, {left_[Server], middle - 9, 18, 18}, false,
-                          supportedHueOf(scene_, key));
+    if (changed || selected) canvas_.box(row, {Hue::Raised}, {}, 8);
 
-    for (const Column column : {Server, Epoch, Zxid, Round, Vote}) {
+    for (const Column column : {Server, Epoch, Zxid, Round}) {
         TextStyle cellStyle = style(column);
-        if (!server.isUp() || (column == Vote && server.observer)) cellStyle.tint = {Hue::Quiet};
-        if (column == Vote && isElecting(server) && server.vote) {
-            cellStyle.bold = true;
-            cellStyle.tint = {Hue::Ground};
-            const QSizeF size = measureText(cell(column, key), cellStyle);
-            canvas_.box(
-                QRectF(QPointF(left_[column], middle - size.height() / 2), size).adjusted(-5, 0, 5, 0),
-                {hueOfCandidate(server.vote->leader)}, {}, 6);
-        }
-        if (column == Vote && !voteWarning(scene_, key, server).isEmpty()) cellStyle.tint = {Hue::Crashed};
-        canvas_.text(cell(column, key), cellStyle, {left_[column] + (column == Server ? 26 : 0), middle});
+        if (!server.isUp()) cellStyle.tint = {Hue::Quiet};
+        canvas_.text(cell(column, key), cellStyle, {left_[column], middle});
     }
-
+    drawVote(key, middle);
     drawReason(key, middle);
     canvas_.describe(describeVote(scene_, key, server));
     canvas_.describe(shownReason(key).sentence);
 }
 
-Hue hueOfTally(const ElectionScene& scene, const ProtocolText::Tally& tally) {
-    const auto candidate = scene.idOf(tally.candidate);
-    return tally.even || !candidate ? Hue::Quiet : hueOfCandidate(*candidate);
+// Returns the colours of a tally's bar. A voter that supports another candidate has that one's colour.
+std::map<ServerKey, Hue> huesOfTally(const ElectionScene& scene, const ProtocolText::Tally& tally) {
+    std::map<ServerKey, Hue> hues;
+    for (const ServerKey key : scene.running()) {
+        const auto supported = supportedBy(scene, key);
+        const bool isRival = supported && supported != tally.candidate;
+        if (tally.votes.contains(key) || isRival) hues[key] = supportedHueOf(scene, key);
+    }
+    return hues;
 }
 
 // Draws one bar for each voting group, side by side.
@@ -366,31 +384,24 @@ void drawGroupBars(Canvas& canvas, const ElectionScene& scene, const ProtocolTex
         const QRectF name = canvas.text(width >= 150 ? VoteText::tr("Group %1").arg(id) : id, kQuietText,
                                         {left, area.center().y()});
         const double room = std::clamp(width - name.width() - 16, 4.0, 160.0);
-        drawQuorumBar(canvas, scene, share, tally.votes, hueOfTally(scene, tally),
+        drawQuorumBar(canvas, scene, share, tally.votes, huesOfTally(scene, tally),
                       {name.right() + 6, area.center().y() - 6, room, 12});
         left += width;
     }
 }
 
-// Draws a large bar for each of the two leading candidates.
-void drawCandidateBars(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
-    std::vector<ProtocolText::Tally> tallies = ProtocolText::talliesOf(scene);
-    tallies.resize(std::min<std::size_t>(tallies.size(), 2));
+void drawLargeTally(Canvas& canvas, const ElectionScene& scene, const ProtocolText::Tally& tally,
+                    const QRectF& area) {
+    const QString text = ProtocolText::tallyText(scene, tally);
     canvas.begin(FrameItem::Role::Label, QStringLiteral("tally"),
                  ClassroomTooltips::of(ClassroomTooltips::InVotes::Tally));
 
-    double left = area.left() + area.width() * 0.52, mark = 0;
-    for (const ProtocolText::Tally& tally : tallies)
-        left = std::max(left, area.left() + 2 * kVoteIndent +
-                                  widthOfText(ProtocolText::tallyText(scene, tally), {}));
-    QRectF bar(left, area.top() + 34, area.right() - left, 24);
-    for (const ProtocolText::Tally& tally : tallies) {
-        canvas.text(ProtocolText::tallyText(scene, tally), {}, {area.left() + kVoteIndent, bar.center().y()});
-        canvas.describe(ProtocolText::tallyText(scene, tally));
-        mark = drawQuorumBar(canvas, scene, scene.shares(tally.votes).front(), tally.votes,
-                             hueOfTally(scene, tally), bar);
-        bar.translate(0, kTallyRowHeight);
-    }
+    const double left = area.left() + std::max(area.width() * 0.52, 2 * kVoteIndent + widthOfText(text, {}));
+    const QRectF bar(left, area.top() + 34, area.right() - left, 24);
+    canvas.text(text, {}, {area.left() + kVoteIndent, bar.center().y()});
+    canvas.describe(text);
+    const double mark = drawQuorumBar(canvas, scene, scene.shares(tally.votes).front(), tally.votes,
+                                      huesOfTally(scene, tally), bar);
     drawQuorumLabel(canvas, scene, mark, area);
 }
 
@@ -399,7 +410,7 @@ void drawTally(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
     const auto shares = scene.shares(tally.votes);
     if (shares.empty()) return;
     const bool grouped = scene.votesInGroups();
-    if (!grouped && area.height() > 2 * kTallyRowHeight) return drawCandidateBars(canvas, scene, area);
+    if (!grouped && area.height() >= kLargeTallyHeight) return drawLargeTally(canvas, scene, tally, area);
 
     const QString count = ProtocolText::tallyText(scene);
     const QString quorum =
@@ -420,26 +431,33 @@ void drawTally(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
     const double width =
         std::min({44.0 * scene.voters(), area.width() * 0.34, right.left() - left.right() - 20});
     if (width > 0)
-        drawQuorumBar(canvas, scene, shares.front(), tally.votes, hueOfTally(scene, tally),
+        drawQuorumBar(canvas, scene, shares.front(), tally.votes, huesOfTally(scene, tally),
                       {right.left() - 8 - width, middle - 7, width, 14});
 }
 
 } // namespace
 
 double drawQuorumBar(Canvas& canvas, const ElectionScene& scene, const zk::ensemble::VoteShare& share,
-                     const std::set<ServerKey>& counted, Hue hue, const QRectF& bar) {
-    const double step = bar.width() / double(share.all), gap = std::min(6.0, step / 3);
+                     const std::set<ServerKey>& counted, const std::map<ServerKey, Hue>& hues,
+                     const QRectF& bar) {
+    std::vector<ServerKey> voters;
+    for (const auto& [key, server] : scene.servers)
+        if (!server.observer && server.group == share.group) voters.push_back(key);
+    const auto tintOf = [&hues](ServerKey key) {
+        return hues.contains(key) ? Tint{hues.at(key)} : Tint{Hue::Quiet, 14};
+    };
+    std::ranges::stable_sort(voters, {}, [&](ServerKey key) {
+        return std::tuple(!counted.contains(key), !hues.contains(key), tintOf(key).hue);
+    });
+
+    const double step = bar.width() / double(share.all), gap = std::min(5.0, step / 3);
     double left = bar.left();
-    for (const bool isCounted : {true, false})
-        for (const auto& [key, server] : scene.servers) {
-            if (server.observer || server.group != share.group || counted.contains(key) != isCounted)
-                continue;
-            const double width = step * double(scene.votesInGroups() ? server.weight : 1);
-            if (width <= 0) continue;
-            canvas.box({left, bar.top(), width - gap, bar.height()},
-                       isCounted ? Tint{hue} : Tint{Hue::Quiet, 18}, {}, 4);
-            left += width;
-        }
+    for (const ServerKey key : voters) {
+        const double width = step * double(scene.votesInGroups() ? scene.servers.at(key).weight : 1);
+        if (width <= 0) continue;
+        canvas.box({left, bar.top(), width - gap, bar.height()}, tintOf(key), {}, 4);
+        left += width;
+    }
 
     const double mark = bar.left() + step * double(share.needed()) - gap / 2;
     canvas.line(QPolygonF() << QPointF(mark, bar.top() - 4) << QPointF(mark, bar.bottom() + 4),

@@ -8,6 +8,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <map>
 
 namespace viv {
 
@@ -89,12 +90,15 @@ void drawWrite(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
     if (scene.voters() < 2 || scene.votesInGroups()) return;
 
     const std::set<ServerKey> acknowledged(progress.acknowledged.begin(), progress.acknowledged.end());
+    std::map<ServerKey, Hue> hues;
+    for (const ServerKey key : acknowledged)
+        hues[key] = hue;
     const zk::ensemble::VoteShare share = scene.shares(acknowledged).front();
     const QRectF bar(area.left() + area.width() * 0.45, row.top() + 34, area.width() * 0.55, 24);
     canvas.begin(FrameItem::Role::Label, QStringLiteral("acknowledged"));
     canvas.text(WritePanelText::tr("Acknowledged: %1").arg(share.votes), {},
                 {area.left() + 4, bar.center().y()});
-    drawQuorumLabel(canvas, scene, drawQuorumBar(canvas, scene, share, acknowledged, hue, bar), row);
+    drawQuorumLabel(canvas, scene, drawQuorumBar(canvas, scene, share, acknowledged, hues, bar), row);
 }
 
 } // namespace viv

@@ -12,7 +12,7 @@ namespace viv {
 
 namespace {
 
-constexpr int kLargestDisc = 62, kSmallestDisc = 32;
+constexpr int kLargestDisc = 56, kSmallestDisc = 32;
 
 // Returns evenly spaced points on a unit circle, clockwise from the top.
 QPolygonF pointsOnCircle(std::size_t count) {

@@ -5,6 +5,7 @@
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 #include "ui/diagram/models/frame_painter.h"
+#include "ui/diagram/models/pulses.h"
 #include "ui/replay/models/live_caption.h"
 #include "ui/replay/models/protocol_text.h"
 #include "ui/replay/models/replay_text.h"
@@ -28,10 +29,7 @@ constexpr Duration kMessageSeenFor = std::chrono::milliseconds(250); // The mini
 // In a view with more room than this many units, the diagram grows up to kLargestDiagramText times the font.
 constexpr QSizeF kSpaciousDiagram(1040, 500);
 constexpr double kLargestDiagramText = 1.6;
-
-bool isPulse(const FrameItem& item) {
-    return item.key.startsWith(QLatin1String("pulse:"));
-}
+constexpr int kPulseFrameMs = 33;
 
 // The first shape of a link is the line between its servers.
 bool strokeCrosses(const QLineF& stroke, const FrameItem& link) {
@@ -59,12 +57,15 @@ DiagramView::DiagramView(QWidget* parent)
 
     clock_.setSingleShot(true);
     connect(&clock_, &QTimer::timeout, this, &DiagramView::refresh);
+    pulses_.setInterval(kPulseFrameMs);
+    connect(&pulses_, &QTimer::timeout, this, &DiagramView::advancePulses);
 }
 
 void DiagramView::show(ClassroomEnsemble* ensemble) {
     if (ensemble_) ensemble_->playback().disconnect(this);
     ensemble_ = ensemble;
     chosen_.reset();
+    isChosenByUser_ = false;
     if (ensemble != nullptr) {
         connect(&ensemble->playback(), &Playback::moved, this, &DiagramView::followPlayback);
         connect(&ensemble->playback(), &Playback::skippingChanged, this, &DiagramView::refresh);
@@ -122,7 +123,8 @@ std::optional<Sid> DiagramView::chosen() const {
 }
 
 void DiagramView::choose(std::optional<ServerKey> key) {
-    if (key == chosen_) return;
+    const bool wasChosenByUser = std::exchange(isChosenByUser_, true);
+    if (key == chosen_ && wasChosenByUser) return;
     chosen_ = key;
     refresh();
     Q_EMIT choiceChanged();
@@ -170,6 +172,7 @@ bool DiagramView::wantsChart() const {
 
 void DiagramView::showChart(bool shown) {
     chartChoice_ = shown;
+    if (shown && !followsLesson()) chosenView_.reset(); // The next replay then shows the votes.
     refresh();
 }
 
@@ -208,12 +211,14 @@ void DiagramView::refresh() {
         if (chosenView_ && offers(*chosenView_)) input.view = *chosenView_;
         if (showsChart_) input.view = View::Votes; // The chart needs the same room.
         input.showsChart = showsChart_;
-        input.selected = chosen_;
+        input.hasPanelButtons = presenting_ && !followsLesson();
+        if (isChosenByUser_ || !presenting_) input.selected = chosen_;
         input.reducedMotion = !moves(*this);
 
         view_ = input.view;
         status_ = {statusOf(input), statusExplanation(input), playbackText(), replayText()};
         frame = layOut(input);
+        if (!input.reducedMotion) movePulses(frame, LiveEnsemble::now());
         scene_ = ensemble_->scene();
         events_ = ensemble_->recording().countAt(input.moment);
         moving_ = isMoving();
@@ -221,14 +226,32 @@ void DiagramView::refresh() {
 
     if (frame != frame_ || scale_ != scaleBefore) display(std::move(frame), scale_ != scaleBefore);
 
-    // The samples of a busy lab are a little more frequent than the shorter interval.
     if (ensemble_ && ensemble_->playback().isFollowing())
-        clock_.start(std::ranges::any_of(frame_.items, isPulse) ? 120 : 1000);
+        clock_.start(std::chrono::seconds(1));
     else
         clock_.stop();
 
+    if (!moves(*this) || std::ranges::none_of(frame_.items, isPulse))
+        pulses_.stop();
+    else if (!pulses_.isActive())
+        pulses_.start();
+
     if (view_ != viewBefore || showsChart_ != showedChart) Q_EMIT viewChanged();
     if (status_ != statusBefore) Q_EMIT statusChanged();
+}
+
+// Repaints only the places that the dots leave and enter.
+void DiagramView::advancePulses() {
+    const auto repaintDots = [this] {
+        for (const FrameItem& item : frame_.items) {
+            if (!isPulse(item) || item.shapes.back().box.isEmpty()) continue;
+            const QRectF dot = item.shapes.back().box.adjusted(-2, -2, 2, 2);
+            update(QRect(toWidget(dot.topLeft()), toWidget(dot.bottomRight())));
+        }
+    };
+    repaintDots();
+    movePulses(frame_, LiveEnsemble::now());
+    repaintDots();
 }
 
 // Repaints only the items that have changed, so that a moving pulse does not repaint the chart.
@@ -236,7 +259,8 @@ void DiagramView::display(Frame frame, bool isRescaled) {
     const Frame before = std::exchange(frame_, std::move(frame));
     if (frame_.description != accessibleDescription()) setAccessibleDescription(frame_.description);
     placeChildren();
-    if (isRescaled || !showsChart_ || before.items.size() != frame_.items.size()) {
+    if (isRescaled || std::ranges::none_of(frame_.items, isPulse) ||
+        before.items.size() != frame_.items.size()) {
         withoutPulses_ = {};
         return update();
     }
@@ -246,10 +270,10 @@ void DiagramView::display(Frame frame, bool isRescaled) {
         if (frame_.items[index].shapes == before.items[index].shapes) continue;
         if (!isPulse(frame_.items[index]) || !isPulse(before.items[index])) withoutPulses_ = {};
 
-        // An item's bounds include neither its strokes nor the timer around a server.
-        const double overhang = frame_.items[index].role == FrameItem::Role::Server ? 10 : 4;
+        // An item's bounds do not include its strokes, the timer around a server, or a pulse that has moved.
+        constexpr double kOverhang = 10;
         for (const QRectF& bounds : {before.items[index].bounds, frame_.items[index].bounds}) {
-            const QRectF changed = bounds.adjusted(-overhang, -overhang, overhang, overhang);
+            const QRectF changed = bounds.adjusted(-kOverhang, -kOverhang, kOverhang, kOverhang);
             update(QRect(toWidget(changed.topLeft()), toWidget(changed.bottomRight())));
         }
     }
@@ -344,7 +368,7 @@ void DiagramView::paintEvent(QPaintEvent*) {
     painter.fillRect(rect(), theme.ground);
 
     painter.save();
-    if (showsChart_) {
+    if (std::ranges::any_of(frame_.items, isPulse)) {
         paintWithCache(painter, theme);
     } else {
         painter.scale(scale_, scale_);

@@ -104,6 +104,7 @@ class DiagramView : public PaintedWidget {
     bool isMoving() const;
     bool wantsChart() const;
     void display(Frame frame, bool isRescaled);
+    void advancePulses();
     void placeChildren();
     void paintWithCache(QPainter& painter, const Theme& theme);
     void replayElection();
@@ -120,6 +121,7 @@ class DiagramView : public PaintedWidget {
     QPointer<LessonPlayback> lesson_;
     bool presenting_ = false;
     std::optional<ServerKey> chosen_;
+    bool isChosenByUser_ = false; // A presentation does not mark the server that is selected by default.
     View view_ = View::Votes;
     std::optional<View> chosenView_;  // Overrides the view of the lesson's step.
     std::size_t step_ = 0;            // The step to which chosenView_ applies.
@@ -128,9 +130,10 @@ class DiagramView : public PaintedWidget {
     bool showsChart_ = false;
     ZxidChart* chart_;
     QPushButton* replay_;
-    QTimer clock_; // Moves the pulses and the ages of a live ensemble while its recording does not grow.
+    QTimer clock_;  // Advances the ages of a live ensemble while its recording does not grow.
+    QTimer pulses_; // Moves the pulses of the frame.
     Frame frame_;
-    QPixmap withoutPulses_; // The frame next to the chart. It is null if it must be painted again.
+    QPixmap withoutPulses_; // The rest of a live ensemble's frame. It is null if it must be painted again.
     int heightLimit_ = QWIDGETSIZE_MAX;
     double scale_ = 1; // The number of pixels in a unit of the frame.
     Status status_;

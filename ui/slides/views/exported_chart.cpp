@@ -24,7 +24,7 @@ Tint tintNearestTo(const QColor& colour, const Theme& theme) {
 
     Tint nearest;
     float leastError = std::numeric_limits<float>::max();
-    for (int hue = int(Hue::Line); hue <= int(Hue::Server8); ++hue) {
+    for (int hue = int(Hue::Line); hue <= int(Hue::SoftServer8); ++hue) {
         const QVector3D pure = fromGround(colourOf({Hue(hue)}, theme));
         if (pure.isNull()) continue;
 
@@ -32,7 +32,7 @@ Tint tintNearestTo(const QColor& colour, const Theme& theme) {
             std::clamp(QVector3D::dotProduct(wanted, pure) / pure.lengthSquared(), 0.0F, 1.0F);
         const float error = (pure * share - wanted).length();
         // A mixed colour must not become a server's colour, which can be very different in another theme.
-        const bool onlyResemblesServer = Hue(hue) >= Hue::Server0 && error > 0.01F;
+        const bool onlyResemblesServer = Hue(hue) >= Hue::Server0 && (pure - wanted).length() > 0.01F;
         if (error >= leastError || onlyResemblesServer) continue;
 
         leastError = error;
@@ -52,8 +52,10 @@ Frame frameOfPlot(const HistoryPlot& plot) {
         canvas.box(band.box, tintNearestTo(historyElectionColour(theme), theme), {}, 0);
     for (const QLineF& line : marks.grid)
         canvas.line(QPolygonF() << line.p1() << line.p2(), {{Hue::Line}, 1});
-    for (const auto& [box, colour] : marks.lanes)
-        canvas.box(box, tintNearestTo(colour, theme), {}, 0);
+    for (const HistoryPlotLayout::Lane& lane : marks.lanes)
+        canvas.box(lane.box, tintNearestTo(lane.fill, theme),
+                   lane.dashed ? Stroke{{Hue::Quiet}, 1.2, Stroke::Dash::Dashed} : Stroke{},
+                   HistoryPlotLayout::Lane::kCorner);
 
     canvas.begin(FrameItem::Role::Label, QStringLiteral("chart:labels"));
     for (const HistoryPlotLayout::Label& label : marks.labels) {

@@ -47,9 +47,11 @@ std::vector<QRgb> coloursOf(const Theme& theme) {
         for (const QColor& colour : drawn)
             for (int step = 1; step < kTransitions; ++step)
                 add(mixed(ground, colour, double(step) / kTransitions));
-    for (zk::Sid sid = 1; sid <= 9; ++sid)
+    for (zk::Sid sid = 1; sid <= 9; ++sid) {
+        add(theme.softOf(sid));
         for (int step = 1; step <= kTransitions; ++step)
             add(colourOf({hueOfCandidate(sid), 100 * step / kTransitions}, theme));
+    }
 
     // Diagrams fill their boxes with pale tints, for which the nearest of those blends may be a grey.
     for (const QColor& colour : drawn)

@@ -135,7 +135,7 @@ class InventedChart : public testing::Test {
                 const double half = line.pen.widthF() / 2;
                 EXPECT_FALSE(covers(line.points.boundingRect().adjusted(-half, -half, half, half)));
             }
-            EXPECT_EQ(std::ranges::count_if(marks.lanes, [&](auto& lane) { return covers(lane.first); }),
+            EXPECT_EQ(std::ranges::count_if(marks.lanes, [&](auto& lane) { return covers(lane.box); }),
                       label.inLane);
             EXPECT_TRUE(label.inLane ||
                         std::ranges::none_of(marks.bands, covers, &HistoryPlotLayout::Band::box));

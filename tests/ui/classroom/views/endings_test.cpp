@@ -4,7 +4,6 @@
 #include "ui/classroom/views/time_bar.h"
 #include "ui/classroom/views/timeline_comparison.h"
 
-#include <QComboBox>
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
@@ -186,8 +185,10 @@ TEST_F(Forks, TheTimeBarShowsAnySpeedAndSkippedTime) {
     TimeBar bar;
     bar.show(&ensemble);
     const auto shows = [&bar](const char* text) {
-        return std::ranges::any_of(bar.findChildren<QComboBox*>(), [text](const QComboBox* box) {
-            return box->currentText() == QLatin1String(text);
+        QMenu& speeds = *bar.findChild<QMenu*>(QStringLiteral("speeds"));
+        Q_EMIT speeds.aboutToShow();
+        return std::ranges::any_of(speeds.actions(), [text](const QAction* each) {
+            return each->isChecked() && each->text() == QLatin1String(text);
         });
     };
 

@@ -222,7 +222,7 @@ TEST_F(LessonWindow, TheTimelineOfMessagesIsCollapsibleAndResizable) {
     EXPECT_FALSE(messages.isVisible());
 
     window.resize(kProjectorPage);
-    child<QToolButton>("messages").click();
+    child<QAction>("messages").trigger();
     ASSERT_TRUE(wait([&] { return messages.isVisible() && classroom->size() == kProjectorPage; }));
     saveScreenshot("messages");
 
