@@ -12663,6 +12663,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>Zxid progress</source>
         <translation>zxid 进度</translation>
     </message>
+    <message>
+        <source>Under load, zxids are only sampled, so a log may be slightly longer.</source>
+        <translation>有负载时 zxid 只是采样值，实际的日志可能略长。</translation>
+    </message>
+    <message>
+        <source>≈ sampled</source>
+        <translation>≈ 采样值</translation>
+    </message>
 </context>
 <context>
     <name>Encoding</name>
@@ -13124,10 +13132,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>服务器 %1 是观察者，不参加投票。</translation>
     </message>
     <message>
-        <source>Running voters: %1 of %2. A quorum needs %3 more.</source>
-        <translation>%2 个投票成员中有 %1 个在运行，还差 %3 个才能达到法定人数。</translation>
-    </message>
-    <message>
         <source>Server %1 was elected %2</source>
         <extracomment>%2 is &quot;just now&quot;, or an age such as &quot;13 s ago&quot;.</extracomment>
         <translation>服务器 %1 当选 Leader（%2）</translation>
@@ -13139,6 +13143,121 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Server %1 became the leader %2</source>
         <translation>服务器 %1 成为 Leader（%2）</translation>
+    </message>
+    <message>
+        <source>Server %1 crashed %2</source>
+        <extracomment>In these titles, the last placeholder is &quot;just now&quot;, or an age such as &quot;13 s ago&quot;.</extracomment>
+        <translation>服务器 %1 崩溃（%2）</translation>
+    </message>
+    <message>
+        <source>Servers %1 crashed %2</source>
+        <translation>服务器 %1 崩溃（%2）</translation>
+    </message>
+    <message>
+        <source>Server %1 stopped %2</source>
+        <translation>服务器 %1 已停止（%2）</translation>
+    </message>
+    <message>
+        <source>Servers %1 stopped %2</source>
+        <translation>服务器 %1 已停止（%2）</translation>
+    </message>
+    <message>
+        <source>Server %1 started %2</source>
+        <translation>服务器 %1 已启动（%2）</translation>
+    </message>
+    <message>
+        <source>Servers %1 started %2</source>
+        <translation>服务器 %1 已启动（%2）</translation>
+    </message>
+    <message>
+        <source>Server %1 was paused %2</source>
+        <translation>服务器 %1 已暂停（%2）</translation>
+    </message>
+    <message>
+        <source>Servers %1 were paused %2</source>
+        <translation>服务器 %1 已暂停（%2）</translation>
+    </message>
+    <message>
+        <source>Server %1 resumed %2</source>
+        <translation>服务器 %1 已恢复运行（%2）</translation>
+    </message>
+    <message>
+        <source>Servers %1 resumed %2</source>
+        <translation>服务器 %1 已恢复运行（%2）</translation>
+    </message>
+    <message>
+        <source>Server %1 stopped responding %2</source>
+        <translation>服务器 %1 停止响应（%2）</translation>
+    </message>
+    <message>
+        <source>Servers %1 stopped responding %2</source>
+        <translation>服务器 %1 停止响应（%2）</translation>
+    </message>
+    <message>
+        <source>Server %1 responded again %2</source>
+        <translation>服务器 %1 恢复响应（%2）</translation>
+    </message>
+    <message>
+        <source>Servers %1 responded again %2</source>
+        <translation>服务器 %1 恢复响应（%2）</translation>
+    </message>
+    <message>
+        <source>Network links were cut %1</source>
+        <translation>网络链路被切断（%1）</translation>
+    </message>
+    <message>
+        <source>Server %1 was cut off %2</source>
+        <translation>服务器 %1 被隔离（%2）</translation>
+    </message>
+    <message>
+        <source>Servers %1 were cut off %2</source>
+        <translation>服务器 %1 被隔离（%2）</translation>
+    </message>
+    <message>
+        <source>Network links were restored %1</source>
+        <translation>网络链路已恢复（%1）</translation>
+    </message>
+    <message>
+        <source>Server %1 was reconnected %2</source>
+        <translation>服务器 %1 已重新连通（%2）</translation>
+    </message>
+    <message>
+        <source>Servers %1 were reconnected %2</source>
+        <translation>服务器 %1 已重新连通（%2）</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>Voters that respond: %1 of %2.</source>
+        <translation>%2 个投票成员中有 %1 个响应。</translation>
+    </message>
+    <message>
+        <source>Server %1 has a quorum, so writes continue.</source>
+        <translation>服务器 %1 拥有法定人数的支持，写入照常进行。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters</source>
+        <translation>%2 个投票成员中有 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 of %2 servers</source>
+        <translation>%2 台服务器中有 %1 台</translation>
+    </message>
+    <message>
+        <source>%1 remain, so writes continue. Server %2 still leads.</source>
+        <extracomment>%1 is &quot;4 of 5 servers&quot; or &quot;4 of 5 voters&quot;.</extracomment>
+        <translation>%1仍在工作，写入照常进行。Leader 仍是服务器 %2。</translation>
+    </message>
+    <message>
+        <source>%1 support server %2, and a quorum needs %3.</source>
+        <extracomment>%1 is &quot;4 of 5 servers&quot; or &quot;4 of 5 voters&quot;.</extracomment>
+        <translation>%1支持服务器 %2，法定人数为 %3。</translation>
+    </message>
+    <message>
+        <source>Running voters: %1 of %2. A quorum needs %3, so no write can commit.</source>
+        <translation>%2 个投票成员中有 %1 个在运行，而法定人数为 %3，因此无法提交写入。</translation>
     </message>
 </context>
 <context>
@@ -13918,6 +14037,14 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>Servers %1 are not synchronised with it, and serve no clients.</source>
         <translation>服务器 %1 尚未与它同步，不为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>The quorum is missing</source>
+        <translation>未达到法定人数</translation>
+    </message>
+    <message>
+        <source>Voters that respond: %1 of %2. That is too few to elect a leader.</source>
+        <translation>%2 个投票成员中只有 %1 个响应，不足以选出 Leader。</translation>
     </message>
 </context>
 <context>
@@ -15379,7 +15506,7 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
     <message>
         <source>This line shows server %1 over time. It is dotted while the server is down.</source>
-        <translation type="unfinished"></translation>
+        <translation>这条线表示服务器 %1 随时间的变化。服务器未运行时显示为点线。</translation>
     </message>
 </context>
 <context>
@@ -17395,6 +17522,10 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Timeline of messages</source>
+        <translation>消息时间线</translation>
     </message>
 </context>
 <context>
@@ -19755,12 +19886,16 @@ What to do: %2</source>
         <translation>写入到所选服务器</translation>
     </message>
     <message>
-        <source>More</source>
-        <translation>更多</translation>
-    </message>
-    <message>
         <source>Wipe the disk of server %1? On its next start, it copies the data from the other servers. Even a committed write is lost if no other server of the next quorum has it.</source>
         <translation>要清空服务器 %1 的磁盘吗？下次启动时，它会从其他服务器复制数据。如果组成下一个法定人数的其他服务器都没有某次写入，即使它已提交也会丢失。</translation>
+    </message>
+    <message>
+        <source>Selected: server %1</source>
+        <translation>已选中：服务器 %1</translation>
+    </message>
+    <message>
+        <source>No server is selected</source>
+        <translation>未选中服务器</translation>
     </message>
 </context>
 <context>
@@ -24200,6 +24335,49 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>viv::PanelButtons</name>
+    <message>
+        <source>Chart</source>
+        <translation>图表</translation>
+    </message>
+    <message>
+        <source>Show each server&apos;s zxid and state over time</source>
+        <translation>显示各服务器的 zxid 和状态随时间的变化</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>选票</translation>
+    </message>
+    <message>
+        <source>Show each server&apos;s vote</source>
+        <translation>显示每台服务器的选票</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Show each server&apos;s transaction log</source>
+        <translation>显示每台服务器的事务日志</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Show the latest messages in order</source>
+        <translation>按顺序显示最近的消息</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Show the clients and znodes of a lesson</source>
+        <translation>显示课程中的客户端和节点</translation>
+    </message>
+</context>
+<context>
     <name>viv::PartitionDialog</name>
     <message>
         <source>Server %1 (not running)</source>
@@ -24604,18 +24782,6 @@ You see a preview before anything is written.</source>
         <translation>下一步</translation>
     </message>
     <message>
-        <source>Pace of the replays</source>
-        <translation>回放的节奏</translation>
-    </message>
-    <message>
-        <source>Wait for me</source>
-        <translation>手动翻页</translation>
-    </message>
-    <message>
-        <source>Automatic</source>
-        <translation>自动播放</translation>
-    </message>
-    <message>
         <source>Back to live</source>
         <translation>回到实时</translation>
     </message>
@@ -24626,6 +24792,14 @@ You see a preview before anything is written.</source>
     <message>
         <source>%1 (more follow)</source>
         <translation>%1（后面还有）</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>Play replays automatically</source>
+        <translation>自动播放回放</translation>
     </message>
 </context>
 <context>
@@ -24860,10 +25034,6 @@ You see a preview before anything is written.</source>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>Save, open, compare or export a recording</source>
-        <translation>保存、打开、对比或导出录制文件</translation>
     </message>
     <message>
         <source>&amp;Compare with another recording…</source>
@@ -28437,10 +28607,6 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>前进一步 (Page down)</translation>
     </message>
     <message>
-        <source>How far one step moves</source>
-        <translation>每一步的单位</translation>
-    </message>
-    <message>
         <source>Step by message</source>
         <translation>按消息步进</translation>
     </message>
@@ -28451,10 +28617,6 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Step by round</source>
         <translation>按轮次步进</translation>
-    </message>
-    <message>
-        <source>Playback speed: 1:100 is 100 times slower than real time</source>
-        <translation>播放速度：1:100 表示比实际慢 100 倍</translation>
     </message>
     <message>
         <source>Add a note at the playback position (Alt+N)</source>
@@ -28555,6 +28717,14 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Automatic</source>
         <translation>自动播放</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>Stepping mode</source>
+        <translation>步进方式</translation>
     </message>
 </context>
 <context>
@@ -29415,52 +29585,8 @@ An address appears if Operate has recorded the session.</source>
 <context>
     <name>viv::ViewBar</name>
     <message>
-        <source>Votes</source>
-        <translation>选票</translation>
-    </message>
-    <message>
-        <source>Show each server&apos;s vote</source>
-        <translation>显示每台服务器的选票</translation>
-    </message>
-    <message>
-        <source>Logs</source>
-        <translation>日志</translation>
-    </message>
-    <message>
-        <source>Show each server&apos;s transaction log</source>
-        <translation>显示每台服务器的事务日志</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <translation>时间线</translation>
-    </message>
-    <message>
-        <source>Show the latest messages in order</source>
-        <translation>按顺序显示最近的消息</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Show the clients and znodes of a lesson</source>
-        <translation>显示课程中的客户端和节点</translation>
-    </message>
-    <message>
-        <source>Show or hide all messages, to inspect them and to move through time</source>
-        <translation>显示或隐藏全部消息，以便查看消息和移动播放位置</translation>
-    </message>
-    <message>
         <source>Show or hide the zxid chart</source>
         <translation>显示或隐藏 zxid 图表</translation>
-    </message>
-    <message>
-        <source>Chart</source>
-        <translation>图表</translation>
-    </message>
-    <message>
-        <source>Show each server&apos;s zxid and state over time</source>
-        <translation>显示各服务器的 zxid 和状态随时间的变化</translation>
     </message>
 </context>
 <context>
