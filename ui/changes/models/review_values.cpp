@@ -6,14 +6,12 @@
 #include "ui/changes/models/journal.h"
 #include "ui/changes/models/znode_edits.h"
 #include "ui/value/models/compare_text.h"
-#include "ui/value/models/line_diff.h"
 
 namespace viv {
 namespace {
 
 constexpr int kReviewPollMs = 1000, kReviewScrollMs = 30;
 constexpr qint64 kMaxPreviewedBytes = 64 * 1024; // A larger value is read only for the current row.
-constexpr qsizetype kPreviewCharacters = 80;
 
 // A znode to read, unless it still has the revision that was read before.
 struct ValueQuery {
@@ -41,49 +39,6 @@ std::map<std::size_t, zk::Result<Image>> readUnknownValues(const std::vector<Val
                         value ? zk::Result<Image>(Image{query.path, *value, {}, {}}) : value.error());
     }
     return results;
-}
-
-// Returns "old → new". Long values are reduced to the words that differ, and the name of their field.
-QString transitionText(QString from, QString to) {
-    constexpr qsizetype kMaxContext = 16, kShortText = 12;
-    qsizetype head = std::mismatch(from.cbegin(), from.cend(), to.cbegin(), to.cend()).first - from.cbegin();
-    qsizetype tail =
-        std::mismatch(from.rbegin(), from.rend() - head, to.rbegin(), to.rend() - head).first - from.rbegin();
-
-    const auto separatesFields = [](QChar character) { return QStringView(u",;&?/{[").contains(character); };
-    for (qsizetype left = kMaxContext; left > 0 && head > 0 && !separatesFields(from.at(head - 1)); --left)
-        --head;
-    for (qsizetype left = kMaxContext; left > 0 && tail > 0 && from.at(from.size() - tail).isLetterOrNumber();
-         --left)
-        --tail;
-
-    if (std::max(from.size(), to.size()) > kShortText)
-        for (QString* text : {&from, &to}) {
-            if (tail > 1) *text = text->chopped(tail) + u'…';
-            if (head > 1) *text = u'…' + text->mid(head);
-        }
-    return QStringLiteral("%1 → %2").arg(from, to);
-}
-
-// A mask can cover more than the secret, such as the rest of a URL, so the preview does not name the secret.
-QString changePreview(const PerSide<ValueDocument>& values) {
-    const PerSide<DisplayText> texts = textsForComparison(values);
-    if (texts.left.masked == texts.right.masked && texts.left.revealed != texts.right.revealed)
-        return ReviewValues::tr("masked text differs");
-    if (maskedPartsOf(texts.left.revealed, texts.left.masked) !=
-        maskedPartsOf(texts.right.revealed, texts.right.masked))
-        return ReviewValues::tr("masked and other text differ");
-
-    const auto before = linesOf(texts.left.revealed), after = linesOf(texts.right.revealed);
-    const QString from = valueLine(values.left, kPreviewCharacters);
-    QString to = valueLine(values.right, kPreviewCharacters);
-    if (!readableText(values.right)) return to;
-    if (before.size() <= 1 && after.size() <= 1 && from != to) return transitionText(from, to);
-
-    std::size_t lines = 0;
-    for (const Change& change : changesBetween(before, after))
-        lines += std::max(change.aTo - change.aFrom, change.bTo - change.bFrom);
-    return ReviewValues::tr("%Ln lines differ", nullptr, int(lines));
 }
 
 // Only the first entry is displayed, so the new entries come first.
@@ -226,11 +181,11 @@ void ReviewValues::makePreviews() {
         if (!plain.isEmpty()) continue;
 
         const zk::Buffer before = now != nullptr ? (*now)->bytes : zk::Buffer();
-        const zk::Buffer after = row.action == plan::Action::Delete ? before : row.value();
+        const zk::Buffer after = row.action == plan::Action::Delete ? before : row.wholeValue();
         const auto describe = [before, after, path = row.path, action = row.action,
                                decode = decoderFor(ZnodeEdits::of(*session_).choices())] {
             if (action == plan::Action::Change)
-                return changePreview({decode(before, path), decode(after, path)});
+                return changeSummary({decode(before, path), decode(after, path)});
             return valueLine(decode(after, path), kPreviewCharacters);
         };
         BackgroundTask::run(this, describe,

@@ -5,6 +5,7 @@
 #include "ui/value/models/line_diff.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -96,6 +97,37 @@ class LineAligner {
     int rows_ = 0;
 };
 
+// Returns "old → new". Long values are reduced to the words that differ, and the name of their field.
+QString transitionText(QString from, QString to) {
+    constexpr qsizetype kMaxContext = 16, kShortText = 12;
+    qsizetype head = std::mismatch(from.cbegin(), from.cend(), to.cbegin(), to.cend()).first - from.cbegin();
+    qsizetype tail =
+        std::mismatch(from.rbegin(), from.rend() - head, to.rbegin(), to.rend() - head).first - from.rbegin();
+
+    const auto separatesFields = [](QChar character) { return QStringView(u",;&?/{[").contains(character); };
+    for (qsizetype left = kMaxContext; left > 0 && head > 0 && !separatesFields(from.at(head - 1)); --left)
+        --head;
+    for (qsizetype left = kMaxContext; left > 0 && tail > 0 && from.at(from.size() - tail).isLetterOrNumber();
+         --left)
+        --tail;
+
+    if (std::max(from.size(), to.size()) > kShortText)
+        for (QString* text : {&from, &to}) {
+            if (tail > 1) *text = text->chopped(tail) + u'…';
+            if (head > 1) *text = u'…' + text->mid(head);
+        }
+    return QStringLiteral("%1 → %2").arg(from, to);
+}
+
+// Returns "name: old → new" if two lines set the same setting, and otherwise an empty string.
+QString settingTransitionText(std::string_view before, std::string_view after) {
+    const QString from = fromUtf8(before).trimmed(), to = fromUtf8(after).trimmed();
+    const qsizetype nameLength = qsizetype(from.indexOf(QRegularExpression(QStringLiteral("[:=]")))) + 1;
+    const bool isShort = std::max(from.size(), to.size()) <= kPreviewCharacters;
+    if (nameLength == 0 || !isShort || from == to || !to.startsWith(from.left(nameLength))) return {};
+    return QStringLiteral("%1 → %2").arg(from, to.mid(nameLength).trimmed());
+}
+
 } // namespace
 
 PerSide<DisplayText> textsForComparison(const PerSide<ValueDocument>& documents) {
@@ -126,6 +158,33 @@ PerSide<DisplayText> textsForComparison(const PerSide<ValueDocument>& documents)
 
     return {displayText(documents.left, std::move(dumps.left)),
             displayText(documents.right, std::move(dumps.right))};
+}
+
+// A mask can cover more than the secret, such as the rest of a URL, so the preview does not name the secret.
+QString changeSummary(const PerSide<ValueDocument>& values) {
+    const PerSide<DisplayText> texts = textsForComparison(values);
+    if (texts.left.masked == texts.right.masked && texts.left.revealed != texts.right.revealed)
+        return CompareText::tr("masked text differs");
+    if (maskedPartsOf(texts.left.revealed, texts.left.masked) !=
+        maskedPartsOf(texts.right.revealed, texts.right.masked))
+        return CompareText::tr("masked and other text differ");
+
+    const auto before = linesOf(texts.left.revealed), after = linesOf(texts.right.revealed);
+    const QString from = valueLine(values.left, kPreviewCharacters);
+    QString to = valueLine(values.right, kPreviewCharacters);
+    if (!readableText(values.right)) return to;
+    if (before.size() <= 1 && after.size() <= 1 && from != to) return transitionText(from, to);
+
+    const std::vector<Change> changes = changesBetween(before, after);
+    std::size_t lines = 0;
+    for (const Change& change : changes)
+        lines += std::max(change.aTo - change.aFrom, change.bTo - change.bFrom);
+
+    QString setting;
+    if (lines == 1 && before.size() == after.size())
+        setting = settingTransitionText(maskedLinesOf(texts.left)[changes.front().aFrom],
+                                        maskedLinesOf(texts.right)[changes.front().bFrom]);
+    return !setting.isEmpty() ? setting : CompareText::tr("%Ln lines differ", nullptr, int(lines));
 }
 
 PerSide<AlignedText> alignLines(const DisplayText& left, const DisplayText& right) {

@@ -14,6 +14,12 @@ namespace viv {
 // differ, it returns hex dumps of both.
 PerSide<DisplayText> textsForComparison(const PerSide<ValueDocument>& documents);
 
+// The number of characters of a value that a table cell shows.
+inline constexpr qsizetype kPreviewCharacters = 80;
+// Describes the change from the left value to the right one without its secrets, as in "size: 8 → 10" or "3
+// lines differ".
+QString changeSummary(const PerSide<ValueDocument>& values);
+
 // One of two texts whose lines have been aligned, so that both have the same number of rows.
 struct AlignedText {
     std::string text, masked;      // `masked` has the same rows without their secrets.

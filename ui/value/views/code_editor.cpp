@@ -65,6 +65,7 @@ class TextView : public QsciScintilla {
             return event->ignore();
         if (isReadOnly() && (key == Qt::Key_Escape || key == Qt::Key_Return || key == Qt::Key_Enter))
             return event->ignore(); // These keys belong to the dialog.
+        if (isReadOnly() && key == Qt::Key_Space) return event->ignore(); // It toggles a check box.
         // Tab indents, so Escape moves the focus. QScintilla's override of this function would refuse.
         // NOLINTNEXTLINE(bugprone-parent-virtual-call)
         if (key == Qt::Key_Escape && QWidget::focusNextPrevChild(event->modifiers() != Qt::ShiftModifier))
@@ -110,6 +111,7 @@ CodeEditor::CodeEditor(const QString& accessibleName, QWidget* parent)
     sci_->indicatorDefine(QsciScintilla::StraightBoxIndicator, kChangeIndicator);
     for (int mark = 0; mark < 3; ++mark)
         sci_->markerDefine(QsciScintilla::Background, mark);
+    setUpMargins();
     freeKeys();
     setFocusProxy(sci_);
     auto* column = new QVBoxLayout(this);
@@ -217,8 +219,10 @@ void CodeEditor::showMasked(const zk::summary::DisplayText& text,
         onceWhole([this] { numberLines(); });
         for (const auto& [line, mark] : marks)
             markLine(line, mark);
+        showCheckBoxes();
         if (!other.empty() && isWhole()) markChangedWords(shown, other);
     };
+    checkBoxes_.clear();
     display(text.masked, counterpart.masked);
     if (!text.hasSecret()) return;
     if (reveal_ == nullptr) {
@@ -365,6 +369,28 @@ void CodeEditor::goTo(int line, int column) {
         sci_->setCursorPosition(line - 1, column - 1);
         sci_->ensureLineVisible(line - 1);
         sci_->setFocus();
+    });
+}
+
+CodeEditor::Place CodeEditor::place() const {
+    Place now;
+    sci_->getCursorPosition(&now.line, &now.column);
+    now.topLine =
+        int(sci_->SendScintilla(QsciScintilla::SCI_DOCLINEFROMVISIBLE, ulong(sci_->firstVisibleLine())));
+    return now;
+}
+
+void CodeEditor::setPlace(Place place) {
+    onceWhole([this, place] {
+        const int last = sci_->lines() - 1, line = std::min(place.line, last);
+        const long end = sci_->SendScintilla(QsciScintilla::SCI_GETLINEENDPOSITION, ulong(line));
+        const long position = std::min(long(sci_->positionFromLineIndex(line, place.column)), end);
+        sci_->SendScintilla(QsciScintilla::SCI_GOTOPOS, ulong(position));
+
+        const int top = std::min(place.topLine, last);
+        sci_->ensureLineVisible(top); // This wraps the preceding lines, on which the scroll position depends.
+        sci_->setFirstVisibleLine(
+            int(sci_->SendScintilla(QsciScintilla::SCI_VISIBLEFROMDOCLINE, ulong(top))));
     });
 }
 

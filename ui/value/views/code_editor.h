@@ -75,6 +75,23 @@ class CodeEditor : public QWidget {
     // For a view that omits lines: shows these numbers in the margin from the next showMasked() on. A line
     // with the number 0 has none.
     void setLineNumbers(std::vector<int> numbers) { lineNumbers_ = std::move(numbers); }
+    // A check box in the margin. It belongs to the lines from `first` to before `end`, counted from 0.
+    struct CheckBox {
+        int first, end;
+        bool isChecked;
+    };
+    // Shows these check boxes instead of the previous ones, until the next showMasked(). If some are checked,
+    // the lines of the others are grey.
+    void setCheckBoxes(std::vector<CheckBox> boxes);
+    // Folds the block that contains the cursor, or unfolds it. It does nothing if the syntax has no blocks.
+    void toggleFold();
+    // The cursor and the first line on screen. Lines and columns count from 0.
+    struct Place {
+        int line = 0, column = 0, topLine = 0;
+    };
+    Place place() const;
+    // Returns to a place, or to the nearest one if the text has become shorter. The focus does not move.
+    void setPlace(Place place);
     QString selectedText() const;
     TextRange selection() const;
     // Selects the range, and scrolls to it.
@@ -90,13 +107,24 @@ class CodeEditor : public QWidget {
     void textChanged();
     // Emitted when the user copies or cuts the whole text.
     void copiedWhole();
+    // Emitted when the user clicks the check box with this index, or presses Space on one of its lines.
+    void checkBoxClicked(std::size_t index);
 
   protected:
     void changeEvent(QEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
 
   private:
     static constexpr int kFaultIndicator = 8, kFoundIndicator = 9, kChangeIndicator = 10;
 
+    static constexpr int kCheckMargin = 1, kFoldMargin = 2;
+    // These markers follow those of Mark. The grey background covers theirs.
+    static constexpr int kGreyMarker = 3, kUncheckedMarker = 4, kCheckedMarker = 5;
+
+    void setUpMargins();
+    void colourMargins();
+    void showCheckBoxes();
+    void clickCheckBoxAt(int line);
     void colour();
     void markChangedWords(std::string_view text, std::string_view counterpart);
     void freeKeys();
@@ -112,6 +140,7 @@ class CodeEditor : public QWidget {
     QsciScintilla* sci_;
     std::function<std::string()> complete_; // It is null unless the text is a preview.
     std::vector<int> lineNumbers_;
+    std::vector<CheckBox> checkBoxes_;
     QPushButton* reveal_ = nullptr; // Created when showMasked() first needs it.
     QFont letters_;
     bool hasChanged_ = false;

@@ -68,6 +68,8 @@ void CodeEditor::setSyntax(Syntax syntax) {
     syntax_ = syntax;
     sci_->setLexer(nullptr);
     lexer_ = plainForSize_ ? nullptr : lexerOf(syntax);
+    const bool hasBlocks = lexer_ != nullptr && syntax != Syntax::Properties;
+    sci_->setFolding(hasBlocks ? QsciScintilla::PlainFoldStyle : QsciScintilla::NoFoldStyle, kFoldMargin);
     colour();
 }
 
@@ -120,6 +122,7 @@ void CodeEditor::colour() {
     sci_->setMarkerBackgroundColor(mixed(theme.ground, theme.leading, 0.18), int(Mark::Added));
     sci_->setMarkerBackgroundColor(mixed(theme.ground, theme.crashed, 0.18), int(Mark::Removed));
     sci_->setMarkerBackgroundColor(mixed(theme.ground, theme.looking, 0.18), int(Mark::Conflict));
+    colourMargins();
 }
 
 void CodeEditor::changeEvent(QEvent* event) {

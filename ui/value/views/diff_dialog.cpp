@@ -2,12 +2,14 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/common/views/style.h"
-#include "ui/value/models/line_diff.h"
+#include "ui/value/models/line_changes.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace viv {
 
@@ -67,6 +69,7 @@ Differences listedChanges(const std::vector<Change>& changes, const std::vector<
     bool first = true;
     for (const Change& change : changes) {
         same(change.aFrom, !first, true);
+        const int firstLine = line;
         for (; at < change.aTo; ++at) {
             mark(CodeEditor::Mark::Removed);
             put("- ", a[at], at + 1, lineBefore(b, change.bFrom + at - change.aFrom, change.bTo));
@@ -75,6 +78,7 @@ Differences listedChanges(const std::vector<Change>& changes, const std::vector<
             mark(CodeEditor::Mark::Added);
             put("+ ", b[j], j + 1, lineBefore(a, change.aFrom + j - change.bFrom, change.aTo));
         }
+        if (line < kLinesAtMost) found.changeLines.emplace_back(firstLine, line);
         first = false;
         last = change;
     }
@@ -82,28 +86,61 @@ Differences listedChanges(const std::vector<Change>& changes, const std::vector<
     return found;
 }
 
-} // namespace
-
-Differences differencesOf(const DisplayText& before, const DisplayText& after) {
-    const auto a = linesOf(before.revealed), b = linesOf(after.revealed);
-    const auto changes = changesBetween(a, b);
-    Differences found = listedChanges(changes, a, b);
+Differences listedWithMasks(const std::vector<Change>& changes, const DisplayText& before,
+                            const DisplayText& after) {
+    Differences found = listedChanges(changes, linesOf(before.revealed), linesOf(after.revealed));
     Differences masked = listedChanges(changes, maskedLinesOf(before), maskedLinesOf(after));
     found.text.masked = std::move(masked.text.revealed);
     found.counterpart.masked = std::move(masked.counterpart.revealed);
+    return found;
+}
 
-    // Next to a visible change, two equal masks would suggest that the secret stays the same.
-    const bool mayMislead = before.hasSecret() && after.hasSecret() && before.masked != after.masked;
-    if (mayMislead &&
-        maskedPartsOf(before.revealed, before.masked) != maskedPartsOf(after.revealed, after.masked)) {
-        const std::string warning = "! " + DiffDialog::tr("Masked text differs too.").toStdString() + '\n';
-        for (DisplayText* text : {&found.text, &found.counterpart})
-            *text = {warning + text->revealed, warning + text->masked};
-        found.numbers.insert(found.numbers.begin(), 0);
-        for (auto& mark : found.marks)
-            ++mark.first;
-        found.marks.emplace_back(0, CodeEditor::Mark::Conflict);
+void prependWarning(Differences& found, const QString& sentence) {
+    const std::string warning = "! " + sentence.toStdString() + '\n';
+    for (DisplayText* text : {&found.text, &found.counterpart})
+        *text = {warning + text->revealed, warning + text->masked};
+
+    found.numbers.insert(found.numbers.begin(), 0);
+    for (auto& mark : found.marks)
+        ++mark.first;
+    for (auto& [first, end] : found.changeLines) {
+        ++first;
+        ++end;
     }
+    found.marks.emplace_back(0, CodeEditor::Mark::Conflict);
+}
+
+// Next to a visible change, two equal masks would suggest that the secret stays the same.
+bool hidesChangedSecret(const DisplayText& before, const DisplayText& after) {
+    return before.hasSecret() && after.hasSecret() && before.masked != after.masked &&
+           maskedPartsOf(before.revealed, before.masked) != maskedPartsOf(after.revealed, after.masked);
+}
+
+} // namespace
+
+Differences differencesOf(const DisplayText& before, const DisplayText& after) {
+    Differences found =
+        listedWithMasks(changesBetween(linesOf(before.revealed), linesOf(after.revealed)), before, after);
+    if (hidesChangedSecret(before, after)) prependWarning(found, DiffDialog::tr("Masked text differs too."));
+    return found;
+}
+
+Differences differencesOf(const LineChanges& changes) {
+    const DisplayText &before = changes.texts().left, &after = changes.texts().right;
+    Differences found = listedWithMasks(changes.changes(), before, after);
+
+    const auto oldLines = linesOf(before.revealed), oldMasked = maskedLinesOf(before);
+    const auto newLines = linesOf(after.revealed), newMasked = maskedLinesOf(after);
+    const auto misleads = [&](const Change& line) {
+        return line.aFrom < line.aTo && line.bFrom < line.bTo &&
+               hidesChangedSecret({std::string(oldLines[line.aFrom]), std::string(oldMasked[line.aFrom])},
+                                  {std::string(newLines[line.bFrom]), std::string(newMasked[line.bFrom])});
+    };
+    if (std::ranges::any_of(changes.changes(), misleads))
+        prependWarning(found, DiffDialog::tr("Masked text differs too."));
+    if (changes.differsInLineEndings())
+        prependWarning(found, DiffDialog::tr("The line endings differ too. They are copied only if you "
+                                             "select the whole znode."));
     return found;
 }
 

@@ -15,6 +15,8 @@ class QPushButton;
 
 namespace viv {
 
+class LineChanges;
+
 // The text of a line-by-line comparison, with the lines that are marked.
 struct Differences {
     std::size_t places = 0;
@@ -24,9 +26,13 @@ struct Differences {
         {}; // The number of each line in the new text, or in the old one if it is removed.
     // It has the lines of `text`, but each changed one is exchanged for its other version.
     DisplayText counterpart = {};
+    // For each change that is listed, its first line and the line after its last one, counted from 0.
+    std::vector<std::pair<int, int>> changeLines = {};
 };
 // Compares two texts. It can take long, and may be called on any thread.
 Differences differencesOf(const DisplayText& before, const DisplayText& after);
+// Like the overload above, but lists each of these changes separately.
+Differences differencesOf(const LineChanges& changes);
 void showDifferences(CodeEditor& editor, const Differences& found);
 
 class DiffDialog : public QDialog {

@@ -1,0 +1,113 @@
+// Chooses single changes between two values.
+#include "tests/seeds.h"
+#include "ui/value/models/line_changes.h"
+
+#include <gtest/gtest.h>
+
+#include <random>
+
+namespace viv::test {
+namespace {
+
+std::optional<LineChanges> changesOfValues(const std::string& destination, const std::string& source) {
+    return LineChanges::between(documentOf(destination, "/a", {}), documentOf(source, "/a", {}));
+}
+
+std::string withChosenChanges(const std::string& destination, const std::string& source,
+                              const std::vector<bool>& chosen) {
+    const LineChanges changes = changesOfValues(destination, source).value();
+    EXPECT_EQ(changes.changes().size(), chosen.size());
+    return changes.changes().size() == chosen.size() ? changes.apply(chosen).bytes.value() : "";
+}
+
+// The way in which a text is stored. Its lines may be empty, and a last empty one is a final line end.
+struct StoredForm {
+    explicit StoredForm(std::mt19937& random)
+        : lineEnd(random() % 2 == 0 ? "\n" : "\r\n"), isUtf16(random() % 3 == 0), isCompressed(random() % 3 == 0) {}
+
+    std::string bytesOf(const std::vector<std::string>& lines) const {
+        std::string text = "# settings";
+        for (const std::string& line : lines)
+            text += lineEnd + line;
+        if (isUtf16) text = encoded(text, "\xff\xfe", "UTF-16LE").bytes.value();
+        return isCompressed ? zk::formats::packed(text, Packing::Gzip) : text;
+    }
+
+    std::string lineEnd;
+    bool isUtf16, isCompressed;
+};
+
+std::vector<std::string> randomSettings(std::mt19937& random) {
+    const std::array<std::string, 6> names{"host: ", "password: ", "  size=", "名称: ", "- ", ""};
+    const std::array<std::string, 3> values{"", "one", "two"};
+
+    std::vector<std::string> lines(1 + random() % 9);
+    for (std::string& line : lines) {
+        line = names[random() % names.size()];
+        line += values[random() % values.size()];
+    }
+    return lines;
+}
+
+// Applies the chosen changes to plain lists of lines. The changes also count the heading of the text.
+std::vector<std::string> expectedSettings(std::vector<std::string> lines, const std::vector<std::string>& source,
+                                          const std::vector<Change>& changes, const std::vector<bool>& chosen) {
+    const auto at = [](auto& list, std::size_t line) { return list.begin() + std::ptrdiff_t(line) - 1; };
+    for (std::size_t index = changes.size(); index-- > 0;) {
+        if (!chosen[index]) continue;
+        const Change& change = changes[index];
+        lines.erase(at(lines, change.aFrom), at(lines, change.aTo));
+        lines.insert(at(lines, change.aFrom), at(source, change.bFrom), at(source, change.bTo));
+    }
+    return lines;
+}
+
+TEST(LineChanges, RandomChoicesChangeOnlyTheChosenLinesAndKeepTheStoredForm) {
+    for (const unsigned seed : zk::test::SeedRange(2000, 0)) {
+        std::mt19937 random(seed);
+        const StoredForm form(random), sourceForm(random);
+        const std::vector<std::string> before = randomSettings(random), after = randomSettings(random);
+
+        const std::optional<LineChanges> found = changesOfValues(form.bytesOf(before), sourceForm.bytesOf(after));
+        ASSERT_EQ(found.has_value(), before != after);
+        if (!found) continue;
+
+        const std::vector<Change>& changes = found->changes();
+        ASSERT_EQ(found->apply(std::vector(changes.size(), false)).bytes, form.bytesOf(before));
+        ASSERT_EQ(found->apply(std::vector(changes.size(), true)).bytes, form.bytesOf(after));
+
+        std::vector<bool> chosen;
+        for (const Change& change : changes) {
+            const std::size_t removed = change.aTo - change.aFrom, added = change.bTo - change.bFrom;
+            ASSERT_TRUE(removed == 0 || added == 0 || (removed == 1 && added == 1));
+            chosen.push_back(random() % 2 == 0);
+        }
+        ASSERT_EQ(found->apply(chosen).bytes, form.bytesOf(expectedSettings(before, after, changes, chosen)));
+    }
+}
+
+TEST(LineChanges, ANewLineNextToAChangedOneIsChosenSeparately) {
+    EXPECT_EQ(withChosenChanges("size: 10\n", "idle: 5\nmin: 1\nsize: 25\n", {false, true}), "size: 25\n");
+}
+
+TEST(LineChanges, EachLineKeepsItsOwnEnding) {
+    EXPECT_EQ(withChosenChanges("a=1\nb=1\r\nc=1", "a=2\nb=2\nc=2", {false, true, false}), "a=1\nb=2\r\nc=1");
+    EXPECT_TRUE(changesOfValues("a=1\r\n", "a=2\n").value().differsInLineEndings());
+}
+
+TEST(LineChanges, JsonOnOneLineStaysOnOneLine) {
+    const auto json = [](const std::string& host, const std::string& size) {
+        return R"({"host":")" + host + R"(","note":")" + std::string(300, 'x') + R"(","size":)" + size + "}";
+    };
+    EXPECT_EQ(withChosenChanges(json("prod", "10"), json("staging", "25"), {false, true}), json("prod", "25"));
+}
+
+TEST(LineChanges, AValueThatCannotBeRebuiltIsOfferedOnlyWhole) {
+    const std::string trailed = zk::formats::packed("a=1\nb=1\n", Packing::Gzip) + "trailer";
+    EXPECT_FALSE(changesOfValues(trailed, "a=2\nb=2\n"));
+    EXPECT_FALSE(changesOfValues(std::string("\0\1\n", 3), "a=2\n"));
+    EXPECT_FALSE(LineChanges::between({"a=caf\xe9\n", {.encoding = "ISO-8859-1"}}, {"a=名称\n", {}}));
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,42 @@
+// LineChanges divides the difference between two text values into changes that the user can choose one by
+// one, and builds the destination's value with the chosen ones.
+//
+// Invariant: a line that no chosen change concerns keeps its bytes, and the value keeps its encoding,
+// compression and line endings. An object is immutable, and may be created and used on any thread.
+#pragma once
+
+#include "ui/value/models/compare_text.h"
+#include "ui/value/models/line_diff.h"
+
+namespace viv {
+
+class LineChanges {
+  public:
+    // Returns nothing if the values have the same lines, if one is not text, or if the source's text cannot
+    // be stored exactly in the destination's form. Such a value can only be copied whole.
+    static std::optional<LineChanges> between(ValueDocument destination, const ValueDocument& source);
+
+    // Returns the destination's text on the left and the source's on the right. Each line ends with a line
+    // feed. If only one value ends with a line end, its text has an additional empty line.
+    const PerSide<DisplayText>& texts() const { return texts_; }
+    // Returns the changes to the lines of texts(), in order. A change replaces one line, or adds or removes a
+    // block of lines.
+    const std::vector<Change>& changes() const { return changes_; }
+    // Returns true if copying the whole value would also change line endings, which texts() does not show.
+    bool differsInLineEndings() const { return differsInLineEndings_; }
+
+    // Returns the bytes to write. `chosen` has one element for each change.
+    BytesOrWhy apply(const std::vector<bool>& chosen) const;
+
+  private:
+    LineChanges(ValueDocument destination, const ValueDocument& source);
+    std::string textWith(const std::vector<bool>& chosen) const;
+
+    ValueDocument destination_;
+    bool bothEndWithLineEnd_;
+    bool differsInLineEndings_ = false;
+    PerSide<DisplayText> texts_;
+    std::vector<Change> changes_;
+};
+
+} // namespace viv

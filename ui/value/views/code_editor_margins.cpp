@@ -1,0 +1,115 @@
+// The margins of CodeEditor that the user can click: check boxes, and the markers that fold blocks.
+#include "ui/value/views/code_editor.h"
+
+#include "ui/common/views/style.h"
+#include "ui/value/views/scintilla.h"
+
+#include <QKeyEvent>
+#include <QPainter>
+
+#include <algorithm>
+
+namespace viv {
+namespace {
+
+constexpr int kCheckBoxPixels = 14;
+
+QImage checkBoxImage(const Theme& theme, bool isChecked) {
+    const int size = zoomed(kCheckBoxPixels);
+    QImage image(size, size, QImage::Format_ARGB32);
+    image.fill(Qt::transparent);
+
+    QPainter painter(&image);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setWindow(0, 0, kCheckBoxPixels, kCheckBoxPixels);
+    painter.setPen(isChecked ? theme.accent : theme.quiet);
+    painter.setBrush(isChecked ? theme.accent : theme.ground);
+    painter.drawRoundedRect(QRectF(0.5, 0.5, kCheckBoxPixels - 1, kCheckBoxPixels - 1), 3, 3);
+    if (isChecked) {
+        painter.setPen(QPen(theme.onAccent, 1.5));
+        painter.drawPolyline(QPolygonF({QPointF(3.5, 7.5), QPointF(6, 10), QPointF(10.5, 4.5)}));
+    }
+    painter.end();
+    return image;
+}
+
+} // namespace
+
+void CodeEditor::setUpMargins() {
+    sci_->markerDefine(QsciScintilla::Background, kGreyMarker);
+    sci_->setMarginMarkerMask(kCheckMargin, (1 << kUncheckedMarker) | (1 << kCheckedMarker));
+    sci_->setMarginSensitivity(kCheckMargin, true);
+    connect(sci_, &QsciScintilla::marginClicked, this, [this](int margin, int line) {
+        if (margin == kCheckMargin) clickCheckBoxAt(line);
+    });
+
+    // An edit inside a folded block must unfold it, even while the editor's signals are blocked.
+    sci_->SendScintilla(QsciScintilla::SCI_SETAUTOMATICFOLD,
+                        ulong(QsciScintilla::SC_AUTOMATICFOLD_SHOW | QsciScintilla::SC_AUTOMATICFOLD_CHANGE));
+}
+
+void CodeEditor::colourMargins() {
+    const Theme& theme = themeOf(*this);
+    sci_->setMarkerBackgroundColor(theme.raised, kGreyMarker);
+    sci_->markerDefine(checkBoxImage(theme, false), kUncheckedMarker);
+    sci_->markerDefine(checkBoxImage(theme, true), kCheckedMarker);
+
+    sci_->setFoldMarginColors(theme.raised, theme.raised);
+    for (const auto& [marker, arrow] :
+         {std::pair(QsciScintilla::SC_MARKNUM_FOLDER, QsciScintilla::SC_MARK_ARROW),
+          {QsciScintilla::SC_MARKNUM_FOLDEROPEN, QsciScintilla::SC_MARK_ARROWDOWN}}) {
+        sci_->SendScintilla(QsciScintilla::SCI_MARKERDEFINE, ulong(marker), long(arrow));
+        sci_->SendScintilla(QsciScintilla::SCI_MARKERSETFORE, ulong(marker), theme.quiet);
+        sci_->SendScintilla(QsciScintilla::SCI_MARKERSETBACK, ulong(marker), theme.quiet);
+    }
+}
+
+void CodeEditor::setCheckBoxes(std::vector<CheckBox> boxes) {
+    checkBoxes_ = std::move(boxes);
+    showCheckBoxes();
+}
+
+void CodeEditor::showCheckBoxes() {
+    sci_->setMarginWidth(kCheckMargin, checkBoxes_.empty() ? 0 : zoomed(kCheckBoxPixels + 10));
+    sci_->setAccessibleDescription(
+        checkBoxes_.empty() ? QString() : tr("Press Space to select or deselect the change at the cursor."));
+
+    onceWhole([this] {
+        for (const int marker : {kGreyMarker, kUncheckedMarker, kCheckedMarker})
+            sci_->markerDeleteAll(marker);
+
+        const bool hasChoice = std::ranges::any_of(checkBoxes_, &CheckBox::isChecked);
+        for (const CheckBox& box : checkBoxes_) {
+            sci_->markerAdd(box.first, box.isChecked ? kCheckedMarker : kUncheckedMarker);
+            for (int line = box.first; line < box.end && hasChoice && !box.isChecked; ++line)
+                sci_->markerAdd(line, kGreyMarker);
+        }
+    });
+}
+
+void CodeEditor::clickCheckBoxAt(int line) {
+    const auto box = std::ranges::find_if(
+        checkBoxes_, [line](const CheckBox& each) { return each.first <= line && line < each.end; });
+    if (box != checkBoxes_.end()) Q_EMIT checkBoxClicked(std::size_t(box - checkBoxes_.begin()));
+}
+
+void CodeEditor::keyPressEvent(QKeyEvent* event) {
+    if (event->key() != Qt::Key_Space) return QWidget::keyPressEvent(event);
+    clickCheckBoxAt(place().line);
+}
+
+void CodeEditor::toggleFold() {
+    if (sci_->folding() == QsciScintilla::NoFoldStyle) return;
+    sci_->recolor(); // The lexer finds the blocks, and may not have reached the cursor.
+
+    long line = place().line;
+    const long level = sci_->SendScintilla(QsciScintilla::SCI_GETFOLDLEVEL, ulong(line));
+    if ((level & QsciScintilla::SC_FOLDLEVELHEADERFLAG) == 0)
+        line = sci_->SendScintilla(QsciScintilla::SCI_GETFOLDPARENT, ulong(line));
+    if (line < 0) return;
+
+    sci_->SendScintilla(QsciScintilla::SCI_GOTOLINE, ulong(line));
+    sci_->foldLine(int(line));
+}
+
+} // namespace viv
