@@ -6,6 +6,7 @@
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/models/plan_run.h"
 #include "ui/changes/models/seen_versions.h"
+#include "ui/changes/models/value_history.h"
 #include "ui/changes/models/znode_edits.h"
 
 namespace viv {
@@ -42,6 +43,10 @@ PendingChanges& SessionModels::pendingChanges() {
 SeenVersions& SessionModels::seenVersions() {
     if (seenVersions_ == nullptr) seenVersions_ = new SeenVersions(this);
     return *seenVersions_;
+}
+
+ValueHistory& SessionModels::valueHistory() {
+    return createOnce(valueHistory_);
 }
 
 ZnodeEdits& SessionModels::znodeEdits() {

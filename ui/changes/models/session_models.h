@@ -19,6 +19,7 @@ class PendingChanges;
 class PlanRun;
 class SeenVersions;
 class Session;
+class ValueHistory;
 class ZnodeEdits;
 
 class SessionModels : public QObject {
@@ -32,6 +33,7 @@ class SessionModels : public QObject {
     KnownFolders& knownFolders();
     PendingChanges& pendingChanges();
     SeenVersions& seenVersions();
+    ValueHistory& valueHistory();
     ZnodeEdits& znodeEdits();
 
     // Takes ownership of a run, which may delete itself earlier.
@@ -51,6 +53,7 @@ class SessionModels : public QObject {
     KnownFolders* knownFolders_ = nullptr;
     PendingChanges* pendingChanges_ = nullptr;
     SeenVersions* seenVersions_ = nullptr;
+    ValueHistory* valueHistory_ = nullptr;
     ZnodeEdits* znodeEdits_ = nullptr;
     QList<QPointer<PlanRun>> runs_;
 };

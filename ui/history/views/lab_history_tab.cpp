@@ -5,9 +5,9 @@
 #include "ui/history/views/versions_page.h"
 #include "ui/labs/models/open_lab.h"
 #include "ui/tree/views/node_tree.h"
+#include "ui/znode/views/history_tab.h"
 #include "ui/znode/views/node_page.h"
 
-#include <QTabWidget>
 #include <QVBoxLayout>
 
 #include <utility>
@@ -29,7 +29,9 @@ LabHistoryTab::LabHistoryTab(Browser& browser, OpenLab& lab)
     connect(versions_, &VersionsPage::treeRequested, this, [this](zk::Zxid zxid, const std::string& path) {
         if (lab_) Q_EMIT treeRequested(location(), zxid, path);
     });
-    browser.page().tabs().addTab(this, tr("History"));
+    connect(versions_, &VersionsPage::editRequested, &browser.page(), &NodePage::editVersion);
+    versions_->offerEditing();
+    browser.page().historyTab().replaceWith(*this);
 }
 
 zk::inspect::Location LabHistoryTab::location() const {

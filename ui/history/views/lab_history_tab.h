@@ -1,5 +1,5 @@
-// LabHistoryTab is the History tab in Browse for a lab. It reads the lab's files in the background, and again
-// when the open znode changes. While it is hidden, it does no work and keeps nothing in memory.
+// LabHistoryTab fills the History tab in Browse for a lab. It reads the lab's files in the background, and
+// again when the open znode changes. While it is hidden, it does no work and keeps nothing in memory.
 #pragma once
 
 #include <QPointer>
@@ -19,7 +19,7 @@ class LabHistoryTab : public QWidget {
     Q_OBJECT
 
   public:
-    // Adds itself to the browser's znode page. The browser must be connected to the lab.
+    // Adds itself to the browser's History tab. The browser must be connected to the lab.
     LabHistoryTab(Browser& browser, OpenLab& lab);
 
   Q_SIGNALS:

@@ -1,6 +1,7 @@
 #include "ui/history/views/versions_page.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
@@ -78,6 +79,13 @@ QWidget* VersionsPage::makeDifference() {
     row->setSpacing(4);
     row->addWidget(summary_, 1);
     row->addWidget(showTree_);
+    edit_ = appendButton(*row, tr("Edit this version"), "editVersion");
+    makeLink(*edit_);
+    edit_->hide();
+    connect(edit_, &QPushButton::clicked, this, [this] {
+        const zk::inspect::Version* const version = model_->versionAt(list_->currentIndex().row());
+        if (version != nullptr && version->value) Q_EMIT editRequested(zk::Buffer(*version->value));
+    });
 
     auto* column = new QVBoxLayout(place);
     column->setContentsMargins(12, 0, 8, 8);
@@ -85,6 +93,10 @@ QWidget* VersionsPage::makeDifference() {
     column->addLayout(row);
     column->addWidget(lines_, 1);
     return place;
+}
+
+void VersionsPage::offerEditing() {
+    edit_->show();
 }
 
 void VersionsPage::showVersions(std::shared_ptr<const zk::inspect::DataDirectory> directory,
@@ -114,6 +126,7 @@ void VersionsPage::clearList(const QString& message) {
     showDifferences(*lines_, {});
     showTree_->setText(tr("Show tree at this version"));
     showTree_->setEnabled(false);
+    edit_->setEnabled(false);
     if (!message.isEmpty()) difference_->hide();
 }
 
@@ -185,6 +198,7 @@ void VersionsPage::compare() {
     showTree_->setText(isDeletion(*version) ? tr("Show tree before deletion")
                                             : tr("Show tree at this version"));
     showTree_->setEnabled(true);
+    edit_->setEnabled(version->value != nullptr && !isDeletion(*version));
 
     const zk::inspect::Version* const older = model_->versionAt(row + 1);
     using Shown = std::pair<QString, Differences>;

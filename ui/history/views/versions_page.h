@@ -35,8 +35,12 @@ class VersionsPage : public QWidget {
     void showMessage(const QString& message);
     // Selects the version that was current at this zxid. By default, the newest version is selected.
     void setMoment(zk::Zxid zxid);
+    // Shows the button that emits editRequested().
+    void offerEditing();
 
   Q_SIGNALS:
+    // Emitted when the user wants to put the value of a version into the editor.
+    void editRequested(const zk::Buffer& value);
     // Emitted when the user wants to see the whole tree at this zxid, with the znode selected.
     void treeRequested(zk::Zxid zxid, const std::string& path);
 
@@ -63,7 +67,7 @@ class VersionsPage : public QWidget {
     Table* list_;
     QWidget* difference_ = nullptr;
     QLabel *summary_ = nullptr, *omitted_;
-    QPushButton* showTree_ = nullptr;
+    QPushButton *showTree_ = nullptr, *edit_ = nullptr;
     CodeEditor* lines_ = nullptr;
     BackgroundTask readTask_, compareTask_, momentTask_;
 };

@@ -13,10 +13,13 @@
 #include "ui/connections/models/login_text.h"
 #include "ui/connections/views/lock_button.h"
 #include "ui/value/views/code_editor.h"
+#include "ui/znode/views/change_link.h"
 #include "ui/znode/views/children_page.h"
+#include "ui/znode/views/history_tab.h"
 #include "ui/znode/views/loading_cover.h"
 #include "ui/znode/views/summary_tab.h"
 
+#include <QDateTime>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
@@ -29,6 +32,15 @@
 namespace viv {
 
 using zk::jute::ErrorCode;
+
+static constexpr qint64 kMinuteMs = 60'000, kHourMs = 60 * kMinuteMs;
+
+// The server's clock may be ahead of ours, so a time in the future is shown as it is.
+static QString lastChangeText(zk::WallTime time, qint64 ageMs) {
+    if (ageMs <= -kMinuteMs || ageMs >= kHourMs) return NodePage::tr("changed %1").arg(momentText(time));
+    if (ageMs < kMinuteMs) return NodePage::tr("changed just now");
+    return NodePage::tr("changed %Ln minutes ago", nullptr, int(ageMs / kMinuteMs));
+}
 
 NodePage::NodePage(QWidget* parent)
     : QWidget(parent), empty_(new QLabel(this)), editor_(new ValueEditor(this)), stats_(new StatPage(this)),
@@ -158,6 +170,11 @@ QWidget* NodePage::makeHead() {
     row->setSpacing(12);
     row->addWidget(title_, 1);
     row->addWidget(summary_);
+    changeLink_ = new ChangeLink(*editor_, head);
+    changeLink_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored); // It must not move the editor.
+    row->addWidget(changeLink_);
+    nextAge_.setSingleShot(true);
+    connect(&nextAge_, &QTimer::timeout, this, &NodePage::showSummary);
     return head;
 }
 
@@ -188,6 +205,9 @@ void NodePage::makeTabs() {
     tabs_->addTab(stats_, tr("Stat"));
     tabs_->addTab(acl_, tr("ACL"));
     tabs_->addTab(quota_, tr("Quota"));
+    history_ = new HistoryTab(this);
+    tabs_->addTab(history_, tr("History"));
+    connect(history_, &HistoryTab::editRequested, this, &NodePage::editVersion);
     tabs_->tabBar()->setAccessibleName(tr("Znode pages"));
     // A quota is read only where somebody looks at it.
     connect(tabs_, &QTabWidget::currentChanged, this, [this] {
@@ -314,6 +334,8 @@ void NodePage::leave() {
     editor_->freeze();
     acl_->freeze();
     children_->open(nullptr, {});
+    history_->open(nullptr, {});
+    changeLink_->follow(nullptr, {});
 }
 
 void NodePage::open(const std::string& path) {
@@ -371,6 +393,8 @@ void NodePage::display(const zk::jute::Stat& now) {
     showStat(now);
     if (std::exchange(shownPath_, path()) != path()) {
         editor_->display(*edit_, lock());
+        history_->open(session_, path());
+        changeLink_->follow(session_, path());
         stack_->setCurrentIndex(1);
         loading_->end();
     }
@@ -446,8 +470,16 @@ void NodePage::refreshHead() {
                           ? tr("This ephemeral znode has been deleted. If you recreate it, it will belong to "
                                "the console's session.")
                           : tr("This znode has been deleted. Its value is still in the editor."));
-    QStringList words{QStringLiteral("v%1").arg(stat.version)};
-    if (merging) {
+    showSummary();
+    Q_EMIT unsavedChanged();
+}
+
+void NodePage::showSummary() {
+    if (shownPath_.empty() || !edit_) return;
+
+    const zk::jute::Stat& stat = edit_->base().stat;
+    QStringList words{tr("Version %1").arg(stat.version)};
+    if (edit_->isMerging()) {
         words += tr("merging\u2026");
     } else if (edit_->isWriting()) {
         words += tr("saving…");
@@ -456,12 +488,14 @@ void NodePage::refreshHead() {
     } else if (edit_->outdated()) { // there is room for what matters now
         words += tr("changed on the server");
     } else {
+        const qint64 ageMs = QDateTime::currentMSecsSinceEpoch() - stat.mtime;
+        if (stat.mtime != 0) words += lastChangeText({stat.mtime}, ageMs);
+        if (ageMs < kHourMs) nextAge_.start(int(kMinuteMs - ageMs % kMinuteMs));
         words += sizeText(stat.dataLength);
         if (!editor_->words().isEmpty()) words += editor_->words();
     }
-    if (modified) words += tr("edited");
+    if (edit_->modified()) words += tr("edited");
     summary_->setText(words.join(QStringLiteral(" \u00b7 ")));
-    Q_EMIT unsavedChanged();
 }
 
 // Reading a value into a file needs no lock to be lifted.

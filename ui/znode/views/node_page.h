@@ -22,7 +22,9 @@ class QToolButton;
 
 namespace viv {
 
+class ChangeLink;
 class ChildrenPage;
+class HistoryTab;
 class LoadingCover;
 class LockButton;
 class Settings;
@@ -54,6 +56,8 @@ class NodePage : public QWidget {
     // What they do with the file that was chosen.
     void writeFile(const QString& file, const std::string& bytes);
     void readFile(const QString& file);
+    // Puts an earlier value into the editor as an unsaved edit. It refuses to replace another edit.
+    void editVersion(const zk::Buffer& value);
     // Keeps what was typed among the pending changes. Where another value is pending for the znode, both are
     // shown first.
     void collect();
@@ -84,6 +88,7 @@ class NodePage : public QWidget {
     AclPage& aclPage() { return *acl_; }
     StatPage& statPage() { return *stats_; }
     QuotaPage& quotaPage() { return *quota_; }
+    HistoryTab& historyTab() { return *history_; }
     QTabWidget& tabs() { return *tabs_; }
 
   Q_SIGNALS:
@@ -123,6 +128,7 @@ class NodePage : public QWidget {
     QString protectedSentence(const std::string& path) const;
     QString lock() const; // why nothing may be written; empty: it may
     void refreshHead();
+    void showSummary();
 
     QPointer<Session> session_;
     QPointer<ZnodeEdit> edit_;
@@ -145,6 +151,9 @@ class NodePage : public QWidget {
     AclPage* acl_;
     QuotaPage* quota_;
     ChildrenPage* children_ = nullptr;
+    HistoryTab* history_ = nullptr;
+    ChangeLink* changeLink_ = nullptr;
+    QTimer nextAge_; // It updates the age of the value in the header.
 };
 
 } // namespace viv

@@ -64,6 +64,17 @@ void NodePage::readFile(const QString& file) {
     if (edit_) edit_->replace(in.readAll().toStdString());
 }
 
+void NodePage::editVersion(const zk::Buffer& value) {
+    if (!edit_ || shownPath_.empty()) return;
+
+    if (edit_->modified())
+        Q_EMIT said(tr("%1 has an unsaved edit. Save or discard it before you edit another version.")
+                        .arg(fromUtf8(path())));
+    else
+        edit_->replace(value);
+    focusEditor();
+}
+
 void NodePage::save() {
     saveEdit(activeEdit());
 }

@@ -2,6 +2,7 @@
 
 #include "ui/common/views/style.h"
 #include "ui/znode/views/children_page.h"
+#include "ui/znode/views/history_tab.h"
 #include "ui/znode/views/node_page.h"
 #include "ui/znode/views/quota_page.h"
 
@@ -49,7 +50,7 @@ SummaryTab::SummaryTab(NodePage& page)
             page_.tabs().setCurrentWidget(&page_.editor());
     });
 
-    page.tabs().addTab(this, tr("Summary"));
+    page.tabs().insertTab(page.tabs().indexOf(&page.historyTab()), this, tr("Summary"));
     connect(&page.tabs(), &QTabWidget::currentChanged, this, &SummaryTab::showSubtreeTabs);
     showLoaded();
 }

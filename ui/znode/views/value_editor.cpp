@@ -5,6 +5,7 @@
 #include "ui/common/views/page_layout.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/java_stream.h"
+#include "ui/value/models/line_diff.h"
 #include "ui/value/models/timestamp_text.h"
 #include "ui/value/models/value_display.h"
 #include "ui/value/models/view_choices.h"
@@ -150,11 +151,13 @@ void ValueEditor::display(ZnodeEdit& edit, const QString& lock) {
     if (edit_ == &edit) return setLock(lock);
     freeze();
     edit_ = &edit;
-    whole_ = revealed_ = edit.modified();
+    whole_ = edit.modified();
+    revealed_ = edit.isTyped(); // An earlier version or a file may have secrets that the user has not seen.
     lock_ = edit.modified() ? QString() : lock;
     connect(&edit, &ZnodeEdit::documentChanged, this, [this] {
         if (edit_->isTyped()) whole_ = revealed_ = true; // A draft has been restored.
         text_->keepSelectionDuring([this] { showDocument(); });
+        restorePlace();
         selectWantedMatch();
     });
     connect(&edit, &ZnodeEdit::changed, this, &ValueEditor::arrange);
@@ -176,7 +179,59 @@ void ValueEditor::display(ZnodeEdit& edit, const QString& lock) {
     });
     hex_->goToStart();
     showDocument();
+    restorePlace();
     selectWantedMatch();
+}
+
+void ValueEditor::rememberPlace() {
+    constexpr std::size_t kMaxPlaces = 200;
+    if (!edit_ || underWay()) return;
+
+    std::erase_if(places_, [this](const auto& each) { return each.first == edit_->path(); });
+    if (places_.size() == kMaxPlaces) places_.erase(places_.begin());
+    places_.emplace_back(edit_->path(), text_->place());
+}
+
+// A place is used once, as soon as the text of its znode is displayed.
+void ValueEditor::restorePlace() {
+    if (underWay() || edit_->replacesUnseen()) return;
+
+    const auto left =
+        std::ranges::find_if(places_, [this](const auto& each) { return each.first == edit_->path(); });
+    if (left == places_.end()) return;
+    text_->setPlace(left->second);
+    places_.erase(left);
+}
+
+void ValueEditor::markChangesSince(std::shared_ptr<const zk::Buffer> earlier) {
+    if (earlier == earlier_) return;
+    earlier_ = std::move(earlier);
+    markChangedLines();
+}
+
+void ValueEditor::markChangedLines() {
+    constexpr std::size_t kMaxMarkedLines = 5000;
+    text_->clearMarks();
+    if (!earlier_ || !edit_ || modified() || !edit_->isText()) return;
+
+    const auto compare = [earlier = earlier_, now = edit_->sharedDocument()] {
+        const ValueDocument before(*earlier, now->reading());
+        return changesBetween(linesOf(before.text()), linesOf(now->text()));
+    };
+    const auto mark = [this, earlier = earlier_,
+                       now = edit_->sharedDocument()](const std::vector<Change>& changes) {
+        if (earlier != earlier_ || now.get() != &document() || modified()) return;
+
+        // If lines were only removed, the line after them is marked.
+        std::size_t marked = 0;
+        for (const Change& change : changes) {
+            if (change.bFrom == change.bTo) text_->markLine(int(change.bFrom), CodeEditor::Mark::Removed);
+            for (std::size_t line = change.bFrom; line < change.bTo && ++marked <= kMaxMarkedLines; ++line)
+                text_->markLine(int(line), CodeEditor::Mark::Conflict);
+        }
+    };
+    BackgroundTask::run(decodingCostOf(earlier_->value_or("")) + document().text().size(), this, compare,
+                        mark);
 }
 
 // Pasting stores the same bytes only if the destination has the same codecs.
@@ -230,6 +285,7 @@ void ValueEditor::setLock(const QString& lock) {
 }
 
 void ValueEditor::freeze() {
+    rememberPlace();
     if (edit_) edit_->disconnect(this);
     edit_ = nullptr;
     text_->setReadOnly(true);
@@ -278,6 +334,7 @@ void ValueEditor::showDocument() {
                                         : text_->replaceText(*edit_->shown());
         if (edit_ && edit_->replacesUnseen()) text_->goToEnd(); // The user may still be typing.
     }
+    markChangedLines();
     find_->noticeNewText();
     arrange();
 }

@@ -66,6 +66,9 @@ class ValueEditor : public QWidget {
     // Selects the first match in the text, now or as soon as the value of `path` is displayed.
     void selectMatch(const std::string& path, const TextPattern& pattern);
 
+    // Marks the lines that differ from this earlier value while there is no edit. Null removes the marks.
+    void markChangesSince(std::shared_ptr<const zk::Buffer> earlier);
+
   public Q_SLOTS:
     // Reads the same bytes otherwise, and remembers it.
     void read(const viv::Reading& reading);
@@ -89,11 +92,15 @@ class ValueEditor : public QWidget {
     };
 
     void selectWantedMatch();
+    void rememberPlace();
+    void restorePlace();
+    void markChangedLines();
     void warnIfDecoded();
     void makeBar();
     QWidget* makeViewModes();
     void fillReadingMenu();
     void addCodecMenu(QMenu& menu, zk::codecs::Layer layer);
+    void readAsBase64(bool decodes);
     void editCodecRules();
     void showDocument();
     std::string masked(std::string_view text);
@@ -110,6 +117,8 @@ class ValueEditor : public QWidget {
 
     QPointer<ZnodeEdit> edit_;
     std::optional<WantedMatch> wantedMatch_;
+    std::vector<std::pair<std::string, CodeEditor::Place>> places_; // The paths that were left, oldest first.
+    std::shared_ptr<const zk::Buffer> earlier_;                     // See markChangesSince().
     ViewChoices* choices_ = nullptr;
     QString lock_, said_;
     bool whole_ = false;

@@ -81,6 +81,9 @@ void ValueEditor::makeBar() {
     set.add("value.check", tr("C&heck for errors"), nullptr, {}, [this] { check(); })
         ->setObjectName(QStringLiteral("check"));
 
+    set.add("value.fold", tr("&Fold or unfold this block"), nullptr, {}, [this] { text_->toggleFold(); })
+        ->setObjectName(QStringLiteral("fold"));
+
     layouts->addSeparator();
     auto* asStored = set.add("value.asStored", tr("Show as &stored"), nullptr, {}, nullptr);
     asStored->setObjectName(QStringLiteral("asStored"));
@@ -151,6 +154,12 @@ void ValueEditor::fillReadingMenu() {
 
     for (const zk::codecs::Layer layer : zk::codecs::kLayers)
         addCodecMenu(*menu, layer);
+
+    QAction* const base64 = menu->addAction(tr("Base&64"), this, &ValueEditor::readAsBase64);
+    base64->setObjectName(QStringLiteral("base64"));
+    base64->setCheckable(true);
+    base64->setChecked(now.codecs.framing == zk::codecs::findCodec("base64"));
+
     menu->addAction(tr("Raw &bytes"), this,
                     [this, raw = Reading{.codecs = {.messageType = now.codecs.messageType},
                                          .face = Face::Hex}] { read(raw); })
@@ -196,6 +205,20 @@ void ValueEditor::addCodecMenu(QMenu& menu, zk::codecs::Layer layer) {
         if (codec.layer == layer) add(CodecRulesDialog::nameOf(&codec), &codec);
 }
 
+// The decoded bytes have their own encoding and syntax, which are detected.
+void ValueEditor::readAsBase64(bool decodes) {
+    if (!edit_) return;
+
+    const zk::codecs::Chain codecs{reading().codecs.compression,
+                                   decodes ? zk::codecs::findCodec("base64") : nullptr};
+    Reading wanted = readingOf(decodeValue(document().raw().value_or(""), codecs).content, edit_->path());
+    if (wanted.codecs.compression != nullptr || wanted.codecs.framing != nullptr)
+        wanted = {.face = Face::Hex};
+    wanted.codecs.compression = codecs.compression;
+    wanted.codecs.framing = codecs.framing;
+    read(wanted);
+}
+
 void ValueEditor::editCodecRules() {
     if (choices_ == nullptr || !edit_) return;
     auto* dialog = new CodecRulesDialog(choices_->rules(), this);
@@ -219,6 +242,8 @@ void ValueEditor::refresh() {
             action->setEnabled(reading().syntax == Syntax::Json);
         } else if (name == QLatin1String("check")) {
             action->setEnabled(true);
+        } else if (name == QLatin1String("fold")) {
+            action->setEnabled(reading().syntax != Syntax::Properties);
         } else {
             action->setEnabled(!document().isLaidOut() && hasLayout(reading().syntax) &&
                                !text_->isReadOnly());

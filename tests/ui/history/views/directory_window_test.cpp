@@ -333,17 +333,25 @@ TEST_F(DirectoryWindow, TheHistoryTabOfALabFollowsTheOpenZnode) {
     };
 
     EXPECT_FALSE(tab->findChild<QTreeView*>()->isVisible());
-    page().tabs().setCurrentWidget(tab);
+    page().tabs().setCurrentWidget(tab->parentWidget());
     EXPECT_TRUE(lists(1));
     setByOther("/a", "two");
     EXPECT_TRUE(lists(2));
 
     page().tabs().setCurrentIndex(0);
     setByOther("/a", "three");
-    page().tabs().setCurrentWidget(tab);
+    page().tabs().setCurrentWidget(tab->parentWidget());
     EXPECT_TRUE(lists(3));
 
+    auto* versions = tab->findChild<QTreeView*>();
+    versions->setCurrentIndex(versions->model()->index(2, 0));
+    press("editVersion");
+    EXPECT_EQ(editor().edit().text(), "one");
+    EXPECT_TRUE(editor().modified());
+    page().edit()->discard();
+
     ASSERT_TRUE(go("/b"));
+    page().tabs().setCurrentWidget(tab->parentWidget());
     EXPECT_TRUE(lists(1));
 }
 

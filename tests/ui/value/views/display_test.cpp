@@ -4,7 +4,6 @@
 
 #include "formats/packing.h"
 #include "ui/bridge/error_text.h"
-#include "ui/history/views/lab_history_tab.h"
 #include "ui/operate/models/activity_tables.h"
 #include "ui/operate/views/activity_page.h"
 #include "ui/shell/views/shell_panel.h"
@@ -12,6 +11,7 @@
 #include "ui/tree/views/search_panel.h"
 #include "ui/value/models/view_choices.h"
 #include "ui/znode/views/children_page.h"
+#include "ui/znode/views/history_tab.h"
 
 #include <QCheckBox>
 #include <QDir>
@@ -63,7 +63,7 @@ TEST_F(ValuesEverywhere, InChildrenVersionsAndCompare) {
     ASSERT_TRUE(go("/n"));
     EXPECT_TRUE(hasCell(page().childrenPage().findChild<Table*>(), ChildrenModel::Value, "gzip · 16909060"));
     ASSERT_TRUE(go("/n/a"));
-    page().tabs().setCurrentWidget(page().findChild<LabHistoryTab*>());
+    page().tabs().setCurrentWidget(&page().historyTab());
     EXPECT_TRUE(hasText("versionLines", "16909060"));
     press("compareTool");
     comparePaths("/n/a", "/n/b");

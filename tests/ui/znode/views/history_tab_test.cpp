@@ -1,0 +1,193 @@
+// Tests the history of a value, the marks for another client's change, and keeping the user's place.
+#include "tests/ui/support/lab_window.h"
+#include "tests/ui/support/reviews.h"
+#include "ui/changes/models/journal.h"
+#include "ui/changes/models/value_history.h"
+#include "ui/tree/views/transfer.h"
+#include "ui/value/views/diff_dialog.h"
+#include "ui/value/views/scintilla.h"
+#include "ui/znode/views/history_tab.h"
+
+#include <QToolButton>
+
+namespace viv::test {
+namespace {
+
+class ValueHistoryWindow : public LabWindow {
+  protected:
+    void openValue(const std::string& bytes) {
+        make("/config", bytes);
+        make("/other", "other");
+        connectAgain(false);
+        ASSERT_TRUE(go("/config"));
+    }
+    void changeByOther(const std::string& bytes) {
+        setByOther("/config", bytes);
+        ASSERT_TRUE(wait([&] { return editor().base() == bytes; }));
+    }
+    void saveText(const std::string& text) {
+        editor().takeText(text);
+        page().save();
+        ASSERT_TRUE(wait([&] { return editor().base() == text; }));
+    }
+    void showHistory() { page().tabs().setCurrentWidget(&page().historyTab()); }
+
+    // The rows are given without their times.
+    testing::AssertionResult lists(const QString& expected) {
+        showHistory();
+        const QAbstractItemModel& model = *child<QTreeView>("knownVersions")->model();
+        QString rows;
+        const bool found = wait([&] {
+            rows.clear();
+            for (int row = 0; row < model.rowCount(); ++row) {
+                QStringList cells;
+                for (const int column : {0, 2, 3})
+                    cells += model.index(row, column).data().toString();
+                rows += cells.join(u' ').simplified() + u'\n';
+            }
+            return rows == expected;
+        });
+        return testing::AssertionResult(found) << rows.toStdString();
+    }
+    QsciScintilla& textView() { return *static_cast<QsciScintilla*>(editor().edit().focusProxy()); }
+};
+
+TEST_F(ValueHistoryWindow, ListsReadAndWrittenVersionsAndNamesTheOthers) {
+    openValue("size: 8\nlevel: WARN\n");
+    saveText("size: 10\nlevel: WARN\n");
+    ASSERT_TRUE(go("/other"));
+    for (const char* value : {"a", "b", "size: 20\nlevel: WARN\n"})
+        setByOther("/config", value);
+    ASSERT_TRUE(go("/config"));
+    changeByOther("size: 25\nlevel: INFO\n");
+
+    EXPECT_TRUE(lists(QStringLiteral("5 Another client 2 lines differ\n4 Another client\n"
+                                     "The console has no record of versions 2 to 3.\n"
+                                     "1 You size: 8 → 10\n0 created\n")));
+    EXPECT_EQ(child<CodeEditor>("historyLines")->text(), "- size: 20\n- level: WARN\n+ size: 25\n+ level: INFO\n");
+}
+
+TEST_F(ValueHistoryWindow, TakesVersionsFromTheUndoHistoryWithTheirOriginalNumbers) {
+    openValue("zero");
+    ASSERT_TRUE(go("/"));
+    setByOther("/config", "one");
+    for (const char* value : {"two", "three"}) {
+        setByOther("/other", value);
+        reviewTransfer(tree(), tree(), {{"/other", "/config"}}, false);
+        ASSERT_TRUE(applyReview("write"));
+    }
+    Journal::of(*console->session()).undo(0);
+    ASSERT_TRUE(applyReview("undo"));
+
+    ASSERT_TRUE(go("/config"));
+    EXPECT_TRUE(lists(QStringLiteral("4 You three → two\n3 You two → three\n2 You one → two\n"
+                                     "1 Another client zero → one\n0 created\n")));
+}
+
+TEST_F(ValueHistoryWindow, ARecreatedZnodeStartsAgain) {
+    openValue("old");
+    saveText("older");
+    ASSERT_TRUE(ask<void>([](auto& client, auto done) { client.remove("/config", -1, done); }));
+    make("/config", "new");
+    EXPECT_TRUE(lists(QStringLiteral("0 created\n")));
+}
+
+TEST_F(ValueHistoryWindow, AnOverwrittenValueIsBackInThreeActionsWithoutRevealingItsSecret) {
+    const std::string good = "size: 10\npassword: hunter2\n";
+    openValue(good);
+    changeByOther("size: 25\npassword: swordfish\n");
+
+    showHistory(); // Action 1. Choosing an older version than the previous one would be another action.
+    EXPECT_EQ(child<CodeEditor>("historyLines")->text().find("hunter2"), std::string::npos);
+    press("editKnownVersion"); // Action 2.
+    EXPECT_EQ(aclOf("/config").stat.version, 1);
+
+    ASSERT_TRUE(go("/other") && go("/config"));
+    EXPECT_EQ(editor().edit().text(), "size: 10\npassword: ***\n");
+    press("save"); // Action 3.
+    EXPECT_TRUE(wait([&] { return bytesOf("/config") == good; }));
+}
+
+TEST_F(ValueHistoryWindow, AVersionDoesNotReplaceAnUnsavedEdit) {
+    openValue("one");
+    changeByOther("two");
+    editor().takeText("typed");
+    showHistory();
+    press("editKnownVersion");
+    EXPECT_EQ(editor().edit().text(), "typed");
+    EXPECT_TRUE(notice().contains(u"has an unsaved edit"));
+    page().edit()->discard();
+}
+
+TEST_F(ValueHistoryWindow, KeepsOnlyTheNewestValuesThatWereRead) {
+    ValueHistory& history = ValueHistory::of(*console->session());
+    zk::jute::Stat stat;
+    for (; stat.version < 150; ++stat.version)
+        history.record("/busy", "x", stat);
+    ASSERT_EQ(history.versionsOf("/busy").size(), ValueHistory::kMaxVersionsPerZnode);
+    EXPECT_EQ(history.versionsOf("/busy").back().number, 50);
+
+    history.record("/large", std::string(ValueHistory::kMaxBytes - 10, 'x'), stat);
+    EXPECT_EQ(history.versionsOf("/busy").size(), 10U);
+}
+
+TEST_F(ValueHistoryWindow, MarksAndOffersOnlyTheChangesOfOtherClients) {
+    openValue("a=1\nb=1\nc=1\n");
+    saveText("a=2\nb=1\nc=1\n");
+    EXPECT_FALSE(child<QPushButton>("showChange")->isVisible());
+    EXPECT_TRUE(child<QLabel>("valueSummary")->text().startsWith(u"Version 1 · changed "));
+
+    changeByOther("a=2\nb=2\nc=1\n");
+    for (int line = 0; line < 3; ++line)
+        EXPECT_EQ(textView().markersAtLine(line) != 0, line == 1) << line;
+
+    press("showChange");
+    EXPECT_EQ(shown<DiffDialog>()->lines().text(), "  a=2\n- b=1\n+ b=2\n  c=1\n");
+    EXPECT_EQ(textView().markersAtLine(1), 0U);
+    shown<DiffDialog>()->reject();
+}
+
+TEST_F(ValueHistoryWindow, ReturningToAZnodeRestoresTheCursorAndTheScrollPosition) {
+    std::string text;
+    for (int line = 0; line < 900; ++line)
+        text += "key" + std::to_string(line) + "=" + std::string(line % 7 == 0 ? 300 : 3, 'x') + "\n";
+    openValue(text);
+    editor().edit().goTo(600, 4);
+    const int topLine = editor().edit().place().topLine;
+    ASSERT_GT(topLine, 500);
+
+    ASSERT_TRUE(go("/other") && go("/config"));
+    const CodeEditor::Place place = editor().edit().place();
+    EXPECT_EQ(std::tuple(place.line, place.column, place.topLine), std::tuple(599, 3, topLine));
+}
+
+TEST_F(ValueHistoryWindow, JsonXmlAndYamlFold) {
+    for (const auto& [path, text] : {std::pair("/a.json", "{\n  \"a\": 1\n}\n"),
+                                     {"/a.xml", "<a>\n  <b/>\n</a>\n"},
+                                     {"/a.yml", "a:\n  b: 1\nc: 2\n"}}) {
+        make(path, text);
+        ASSERT_TRUE(go(path));
+        editor().edit().goTo(2, 1);
+        for (const long isVisible : {0, 1}) {
+            editor().edit().toggleFold();
+            EXPECT_EQ(textView().SendScintilla(QsciScintilla::SCI_GETLINEVISIBLE, 1UL), isVisible) << path;
+        }
+    }
+}
+
+TEST_F(ValueHistoryWindow, Base64IsDecodedOnRequestAndSavedAsBase64) {
+    openValue("eyJhIjoxfQ==");
+    EXPECT_EQ(editor().edit().text(), "eyJhIjoxfQ==");
+
+    QMenu* const menu = child<QToolButton>("reading")->menu();
+    Q_EMIT menu->aboutToShow();
+    menu->findChild<QAction*>(QStringLiteral("base64"))->trigger();
+    EXPECT_EQ(editor().words(), u"JSON · Base64");
+
+    editor().takeText(R"({"a":2})");
+    page().save();
+    EXPECT_TRUE(wait([this] { return bytesOf("/config") == "eyJhIjoyfQ=="; }));
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,46 @@
+// KnownVersionsModel lists the versions of a ValueHistory, newest first. A row between them names the
+// versions that are missing. GUI thread only.
+#pragma once
+
+#include "ui/changes/models/value_history.h"
+#include "ui/common/models/table_model.h"
+#include "ui/value/models/value_display.h"
+
+#include <map>
+
+namespace viv {
+
+class KnownVersionsModel : public TableModel {
+    Q_OBJECT
+
+  public:
+    enum Column { Number, Time, Author, Change, ColumnCount };
+
+    explicit KnownVersionsModel(QObject* parent) : TableModel(ColumnCount, parent) {}
+
+    // Shows a result of ValueHistory::versionsOf(). Large values are compared in the background.
+    void setVersions(const std::string& path, const std::vector<KnownVersion>& versions, const ValueDecoder& decode);
+    // Returns the version in a row, or null if the row names missing versions or does not exist.
+    const KnownVersion* versionAt(int row) const;
+
+    QVariant data(const QModelIndex& cell, int role) const override;
+
+  private:
+    struct Row {
+        std::optional<KnownVersion> version;
+        QString missing = {}; // The text of a row without a version.
+    };
+    using Value = std::shared_ptr<const zk::Buffer>;
+    using Transition = std::pair<Value, Value>;
+
+    int countRows() const override { return int(rows_.size()); }
+    QStringList titles() const override;
+    std::optional<Transition> transitionAt(int row) const;
+    void summarise(const std::string& path, const Transition& transition, const ValueDecoder& decode);
+    QString changeText(int row) const;
+
+    std::vector<Row> rows_;
+    std::map<Transition, QString> summaries_; // A text is empty while it is being computed.
+};
+
+} // namespace viv

@@ -1,0 +1,50 @@
+#include "ui/znode/views/change_link.h"
+
+#include "ui/bridge/text.h"
+#include "ui/changes/views/undo_confirmation.h"
+#include "ui/common/views/style.h"
+#include "ui/znode/views/value_editor.h"
+
+namespace viv {
+
+ChangeLink::ChangeLink(ValueEditor& editor, QWidget* parent)
+    : QPushButton(tr("Show difference"), parent), editor_(editor) {
+    setObjectName(QStringLiteral("showChange"));
+    setToolTip(tr("Show what another client has changed since you opened this znode"));
+    makeLink(*this);
+    hide();
+    connect(this, &QPushButton::clicked, this, &ChangeLink::showDifference);
+}
+
+void ChangeLink::follow(Session* session, const std::string& path) {
+    if (session_) ValueHistory::of(*session_).disconnect(this);
+    session_ = session;
+    path_ = path;
+    seen_ = current_ = {};
+
+    if (session != nullptr)
+        connect(&ValueHistory::of(*session), &ValueHistory::changed, this, &ChangeLink::compareVersions);
+    compareVersions();
+}
+
+void ChangeLink::compareVersions() {
+    const auto versions = session_ ? ValueHistory::of(*session_).versionsOf(path_) : std::vector<KnownVersion>();
+    if (!versions.empty() && versions.front().value) current_ = versions.front();
+    if (!seen_.value || current_.author == KnownVersion::Author::User) seen_ = current_;
+
+    const bool differs = seen_.value != current_.value && *seen_.value != *current_.value;
+    if (!differs && hasFocus()) editor_.focusValue();
+    setVisible(differs);
+    editor_.markChangesSince(differs ? seen_.value : nullptr);
+}
+
+void ChangeLink::showDifference() {
+    if (!session_ || !seen_.value) return;
+
+    const QString title = tr("Changes to %1 since version %2").arg(fromUtf8(path_), QString::number(seen_.number));
+    decodeChange(*session_, path_, *seen_.value, *current_.value, this, differenceViewer(title, parentWidget()));
+    seen_ = current_;
+    compareVersions();
+}
+
+} // namespace viv

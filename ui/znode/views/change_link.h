@@ -1,0 +1,34 @@
+// ChangeLink appears in the header of the open znode when another client changes its value. It has the editor
+// mark the changed lines, and a click shows the difference. Both refer to the version that was current when
+// the user opened the znode, last wrote it, or last clicked the link. GUI thread only.
+#pragma once
+
+#include "ui/changes/models/value_history.h"
+
+#include <QPointer>
+#include <QPushButton>
+
+namespace viv {
+
+class ValueEditor;
+
+class ChangeLink : public QPushButton {
+    Q_OBJECT
+
+  public:
+    ChangeLink(ValueEditor& editor, QWidget* parent);
+
+    // Starts from the latest known version of this znode. If the session is null, it follows none.
+    void follow(Session* session, const std::string& path);
+
+  private:
+    void compareVersions();
+    void showDifference();
+
+    ValueEditor& editor_;
+    QPointer<Session> session_;
+    std::string path_;
+    KnownVersion seen_, current_;
+};
+
+} // namespace viv
