@@ -99,7 +99,20 @@ inline void toggleReviewRow(const std::string& path) {
     QTest::mouseClick(table.viewport(), Qt::LeftButton, {}, table.visualRect(box).center());
 }
 
+// Returns the entries of the Options menu of a comparison.
+inline QList<QAction*> comparisonOptions() {
+    QMenu* const menu = reviewPart<QPushButton>("compareOptions").menu();
+    Q_EMIT menu->aboutToShow();
+    return menu->actions();
+}
+
 inline void chooseAclRule(plan::AclRule rule) {
+    if (settledReview().review().request().isComparison) {
+        for (QAction* option : comparisonOptions())
+            if (option->data() == int(rule)) option->trigger();
+        return;
+    }
+
     EXPECT_TRUE(reviewPart<QComboBox>("aclRule").isVisible());
     auto& rules = reviewPart<QComboBox>("aclRule");
     rules.setCurrentIndex(rules.findData(int(rule)));

@@ -11,6 +11,7 @@
 #include <QApplication>
 #include <QBoxLayout>
 #include <QLabel>
+#include <QMenu>
 #include <QPushButton>
 
 namespace viv {
@@ -20,7 +21,7 @@ CompareDialog::CompareDialog(ConnectionTabs& tabs)
       resultRow_(new QWidget(this)), result_(new QLabel(resultRow_)) {
     setWindowFlags(Qt::Window); // A dialog would always cover the main window.
     setWindowTitle(tr("Compare"));
-    layout()->addWidget(ends_);
+    addEnds();
     layout()->addWidget(resultRow_);
 
     auto* row = makeInnerRow(resultRow_, 8);
@@ -39,6 +40,19 @@ CompareDialog::CompareDialog(ConnectionTabs& tabs)
     connect(ends_, &CompareEnds::sourceClosed, this, [this] {
         if (!isBusy()) compare();
     });
+}
+
+void CompareDialog::addEnds() {
+    auto* top = new QWidget(this);
+    auto* row = makeInnerRow(top, 8);
+    row->addWidget(ends_, 1);
+    layout()->addWidget(top);
+
+    QPushButton* const options = appendButton(*row, tr("Opt&ions"), "compareOptions");
+    auto* menu = new QMenu(options);
+    options->setMenu(menu);
+    makeMenuButton(*options);
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillOptionsMenu(*menu); });
 }
 
 void CompareDialog::showFor(ConnectionTabs& tabs) {

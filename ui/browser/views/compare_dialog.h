@@ -27,6 +27,7 @@ class CompareDialog : public ReviewDialog {
 
     explicit CompareDialog(ConnectionTabs& tabs);
 
+    void addEnds();
     Ends currentEnds() const;
     bool isBusy() const;
     void bringToFront();

@@ -6,6 +6,8 @@
 #include "ui/changes/models/import_review.h"
 #include "undo/history.h"
 
+#include <QDir>
+
 namespace viv {
 namespace {
 
@@ -20,6 +22,11 @@ bool reachSameTree(const Session& first, const Session& second) {
 void listAllExtras(plan::WriteRequest& write) {
     write.findsExtras = true;
     write.extrasProblem = {};
+}
+
+void nameEndsByRole(ReviewRequest& request) {
+    request.sourceName = Review::tr("Source");
+    request.destinationName = Review::tr("Destination");
 }
 
 class IdleComparison : public Review {
@@ -42,6 +49,12 @@ class SessionComparison : public CopyReview {
         : CopyReview(*source.session, destination, {{source.path, path}}) {
         editRequest().isComparison = true;
         editRequest().unexamined = {source.warning};
+
+        const QString from = source.session->name(), to = destination.name();
+        const bool namesDiffer = !from.isEmpty() && !to.isEmpty() && from != to;
+        editRequest().sourceName = namesDiffer ? from : fromUtf8(source.path);
+        editRequest().destinationName = namesDiffer ? to : fromUtf8(path);
+        if (!namesDiffer && source.path == path) nameEndsByRole(editRequest());
 
         if (source.path == path || !reachSameTree(*source.session, destination)) return;
         if (zk::tree::isAtOrBelow(path, source.path))
@@ -101,6 +114,8 @@ class FileComparison : public ImportReview {
     FileComparison(const ComparisonSource& source, Session& destination, const std::string& path)
         : ImportReview(destination, source.file, {}), pathInFile_(source.path), target_(path) {
         editRequest().isComparison = true;
+        editRequest().sourceName = QDir(source.file).dirName();
+        editRequest().destinationName = destination.name().isEmpty() ? fromUtf8(path) : destination.name();
     }
 
     std::vector<Field> fields() override { return {}; }

@@ -186,8 +186,8 @@ std::vector<Review::Option> Review::options() {
     };
 
     const bool hasConflict = std::ranges::count(plan().rows, plan::Caution::Changed, &plan::Row::caution) > 0;
-    // Forcing a replacement would revert the other client's change to the rest of the value.
-    const bool mayForce = request_.kind != Kind::Replace &&
+    // Forcing a replacement or single lines would revert the other client's change to the rest of the value.
+    const bool mayForce = request_.kind != Kind::Replace && !model_->hasSelectedParts() &&
                           (hasFailed_ || choices.evenIfChanged ||
                            (request_.kind == Kind::Commit && hasConflict) || !model_->dropped().empty());
     const bool mayOmitCopy = request_.kind == Kind::Delete || request_.kind == Kind::SetAcl ||
@@ -201,6 +201,11 @@ std::vector<Review::Option> Review::options() {
                                                            : tr("Delete znodes that the source &lacks (%1)");
     const QString allWrites =
         countText(std::size_t(2 * (summary.counterSteps + summary.offeredCounterSteps)));
+    constexpr std::size_t kNotableBytes = 1024 * 1024;
+    const QString keep =
+        summary.undoBytes < kNotableBytes
+            ? tr("&Keep a copy for undo")
+            : tr("&Keep a copy for undo (uses %1 of memory)").arg(sizeText(qint64(summary.undoBytes)));
     return {{"extras", extras.arg(countText(plainExtras)), plainExtras > 0, totals.selectedExtras > 0,
              setExtras, true, totals.selectedExtras < plainExtras},
             {"evenIfChanged", tr("Include each znode &even if it changes"), hasPlan && mayForce,
@@ -211,8 +216,8 @@ std::vector<Review::Option> Review::options() {
             {"allCounters", tr("Advance all counters completel&y (%1 writes)").arg(allWrites),
              choices.counters == All || (choices.counters == Affordable && summary.offeredCounters > 0),
              choices.counters == All, setCounters(All, Affordable)},
-            {"keep", tr("&Keep a copy for undo (uses %1 of memory)").arg(sizeText(qint64(summary.undoBytes))),
-             hasPlan && mayOmitCopy && undoability() != Undoability::TooLarge, keepsCopy_, setKept}};
+            {"keep", keep, hasPlan && mayOmitCopy && undoability() != Undoability::TooLarge, keepsCopy_,
+             setKept}};
 }
 
 Session* Review::lockedSession() const {

@@ -41,6 +41,7 @@ struct ReviewRequest {
     PlanProducer produce = {};
     QString source = {}; // Names the connection and the path, or the file, that the values come from.
     QStringList notes = {};
+    QStringList details = {}; // Notes of minor importance, which appear under Details.
     QString warning = {}; // It is shown in the banner.
 
     // If set, this changes the initial selection. It runs on the session's thread.
@@ -55,6 +56,7 @@ struct ReviewRequest {
     bool isSimple = false;        // True if the plan will probably have one row.
     bool isComparison = false;    // See plan/comparison.h.
     QStringList unexamined = {};  // States what a comparison omits, in addition to what its plan shows.
+    QString sourceName = {}, destinationName = {}; // The short names of a comparison's ends.
 };
 
 class Review : public QObject {

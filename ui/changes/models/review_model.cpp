@@ -41,7 +41,7 @@ QString reviewWarningText(const plan::Plan& whole, const plan::Row& row) {
     QStringList sentences;
     for (const zk::Sentence& reason : warningsOf(row))
         sentences += ReviewModel::tr("Warning: %1.").arg(fromCore(reason));
-    if (row.hasInvalidValue) sentences += fromCore(whole.valueProblems.at(row.path));
+    if (row.hasInvalidValue) sentences += fromCore(whole.valueProblemOf(row));
     if (deletesLiveEphemeral(row))
         sentences +=
             ReviewModel::tr("This ephemeral znode belongs to another session, and cannot be restored.");
@@ -70,6 +70,11 @@ bool isIrreversible(const plan::Plan& whole, const plan::Row& row) {
     // In other plans, the executor refuses a deletion whose ACL it cannot keep.
     const bool mayLoseAcl = whole.isUndo || !whole.transaction.empty();
     return mayLoseAcl && (row.seen.acl == nullptr || zk::acts::hidesDigests(*row.seen.acl));
+}
+
+Qt::CheckState reviewCheckStateOf(const plan::Row& row) {
+    if (row.partial && std::ranges::count(row.partial->chosen, false) > 0) return Qt::PartiallyChecked;
+    return row.selected ? Qt::Checked : Qt::Unchecked;
 }
 
 QVariant reviewColourOf(const plan::Row& row, int column) {
@@ -122,6 +127,7 @@ void ReviewModel::replace(plan::Plan shown, std::vector<Annotation> annotations)
     shown_.clear();
     dropped_.clear();
     previews_.clear();
+    hasSelectedParts_ = false;
     Q_EMIT planReplaced();
     endResetModel();
 
@@ -273,6 +279,13 @@ void ReviewModel::selectIf(const std::function<bool(const plan::Row&)>& matches,
     count();
 }
 
+void ReviewModel::selectPart(std::size_t index, plan::PartialValue part) {
+    if (!editable_) return;
+    hasSelectedParts_ = true;
+    plan::selectPart(*plan_, index, std::move(part));
+    count();
+}
+
 void ReviewModel::setChoices(const plan::Choices& choices) {
     if (!editable_) return;
 
@@ -334,7 +347,7 @@ QVariant ReviewModel::rowData(std::size_t entry, int column, int role) const {
     const plan::Row& row = plan_->rows[entry];
     if (role == Qt::ForegroundRole) return reviewColourOf(row, column);
     if (role == Qt::CheckStateRole && column == CheckColumn && row.action != plan::Action::None)
-        return int(row.selected ? Qt::Checked : Qt::Unchecked);
+        return int(reviewCheckStateOf(row));
     if (column == WarningColumn && (role == Qt::DisplayRole || role == Qt::ToolTipRole))
         return reviewWarningText(*plan_, row);
     if (role == kCopyRole && column == ValueColumn && row.action != plan::Action::None) return false;
@@ -345,6 +358,9 @@ QVariant ReviewModel::rowData(std::size_t entry, int column, int role) const {
     if (row.skip != plan::Skip::None) return fromCore(describe(row.skip));
     if (row.keepsOtherAcl) return tr("only the ACL differs");
     if (row.action == plan::Action::None) return tr("it is already up to date");
+    if (row.partial)
+        return tr("%1 of %Ln changes", nullptr, int(row.partial->chosen.size()))
+            .arg(countText(std::size_t(std::ranges::count(row.partial->chosen, true))));
 
     const auto preview = previews_.find(entry);
     return preview == previews_.end() ? QString() : preview->second;
@@ -353,7 +369,8 @@ QVariant ReviewModel::rowData(std::size_t entry, int column, int role) const {
 bool ReviewModel::setData(const QModelIndex& cell, const QVariant& value, int role) {
     if (role != Qt::CheckStateRole || !editable_ || !data(cell, role).isValid()) return false;
 
-    const bool selected = value.toInt() == Qt::Checked;
+    // A click on a partly selected row must not extend the selection to lines that the user has left out.
+    const bool selected = value.toInt() == Qt::Checked && data(cell, role).toInt() != Qt::PartiallyChecked;
     std::vector<std::size_t> indices{shown_[std::size_t(cell.row())]};
     const plan::Row& row = plan_->rows[indices.front()];
 

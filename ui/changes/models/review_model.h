@@ -67,7 +67,12 @@ class ReviewModel : public TableModel {
     // These change the selection, including that of dependent rows. selectShown() selects extra znodes only
     // if no other rows are shown.
     void selectShown(bool selected);
+    void select(const std::vector<std::size_t>& indices, bool selected);
     void selectIf(const std::function<bool(const plan::Row&)>& matches, bool selected);
+    // See plan::selectPart().
+    void selectPart(std::size_t index, plan::PartialValue part);
+    // Returns true if selectPart() has been called for this plan.
+    bool hasSelectedParts() const { return hasSelectedParts_; }
     // Choosing `evenIfChanged` selects the dropped() rows again.
     void setChoices(const plan::Choices& choices);
 
@@ -95,7 +100,6 @@ class ReviewModel : public TableModel {
     QStringList titles() const override;
 
     void replace(plan::Plan shown, std::vector<Annotation> annotations);
-    void select(const std::vector<std::size_t>& indices, bool selected);
     void startFiltering();
     void filterSlice();
     void count();
@@ -110,7 +114,7 @@ class ReviewModel : public TableModel {
     std::set<std::size_t> dropped_;
     std::map<std::size_t, QString> previews_;
     std::pair<int, int> visible_;
-    bool editable_ = false;
+    bool editable_ = false, hasSelectedParts_ = false;
 
     // An entry is an index in the plan's rows, or continues these indices for an annotation.
     std::vector<std::uint32_t> shown_, matches_;

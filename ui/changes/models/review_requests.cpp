@@ -34,7 +34,7 @@ ReviewRequest undoRequest(int id, const zk::undo::Change& change) {
     request.completionLabel = Review::tr("Mark as undone");
     request.isSimple = change.count == 1;
     if (!request.isSimple)
-        request.notes += Review::tr("Time of the change: %1.").arg(momentText({change.atMs}));
+        request.details += Review::tr("Time of the change: %1.").arg(momentText({change.atMs}));
 
     request.produce = [change](auto& client, auto options, auto done) {
         zk::undo::planReversal(client, change, std::move(options), std::move(done));
@@ -49,7 +49,7 @@ ReviewRequest undoRequest(int id, const zk::undo::Change& change) {
         request.title = Review::tr("Restore the previous ACLs of %1");
     } else if (change.kind == Journal::Kind::Delete) {
         request.title = Review::tr("Restore %1");
-        request.notes += Review::tr(
+        request.details += Review::tr(
             "The znodes will be recreated, so their versions and timestamps are reset. Container and TTL "
             "znodes become persistent, because servers do not report these types to clients.");
     } else if (onlyCreated) {

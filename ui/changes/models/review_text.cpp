@@ -28,8 +28,7 @@ QString withheldRowsText(const ReviewModel& model) {
         return Review::tr("%1 was changed by another client during this review, so it is no longer selected.")
             .arg(name);
     if (row.hasInvalidValue)
-        return Review::tr("%1 is not selected. %2")
-            .arg(name, fromCore(model.plan().valueProblems.at(row.path)));
+        return Review::tr("%1 is not selected. %2").arg(name, fromCore(model.plan().valueProblemOf(row)));
 
     const std::vector<zk::Sentence> reasons = warningsOf(row);
     if (reasons.empty()) return {};
@@ -76,26 +75,22 @@ QString conflictsText(const Review& review) {
     return oneAfterTheOther(sentences);
 }
 
-QString reviewTotalsText(const ReviewModel& model) {
-    const plan::Summary& summary = model.plan().summary;
-    const ReviewModel::Totals& totals = model.totals();
+QString identicalRowsText(const ReviewModel& model) {
+    const std::size_t identical =
+        model.plan().summary.identical - model.totals().listed[ReviewModel::OtherAcl];
+    return identical > 0 ? Review::tr("%Ln znodes are identical.", nullptr, int(identical)) : QString();
+}
 
-    QStringList sentences{
-        Review::tr("Selected znodes: %1 of %2. Total size: %3.")
-            .arg(countText(summary.applied()), countText(totals.selectable), sizeText(totals.bytes))};
-    if (totals.selectable == 0) // A comparison has its verdict instead.
-        sentences = {model.plan().isComparison ? QString() : Review::tr("There is nothing to change.")};
-    const std::size_t otherAcls = totals.listed[ReviewModel::OtherAcl];
-    if (summary.identical > otherAcls)
-        sentences += Review::tr("%Ln znodes are identical.", nullptr, int(summary.identical - otherAcls));
-    if (otherAcls > 0)
-        sentences += Review::tr("%Ln znodes differ only in their ACL, which will not be changed.", nullptr,
-                                int(otherAcls));
-    if (const std::size_t skipped = totals.listed[ReviewModel::Skipped]; skipped > 0)
-        sentences += Review::tr("Skipped: %1.").arg(countText(skipped));
-    if (summary.applied() > totals.shownSelected && !model.isFiltering())
-        sentences += Review::tr("The filter hides %Ln selected znodes.", nullptr,
-                                int(summary.applied() - totals.shownSelected));
+QString reviewTotalsText(const ReviewModel& model) {
+    const ReviewModel::Totals& totals = model.totals();
+    const std::size_t selected = model.plan().summary.applied();
+
+    QStringList sentences;
+    if (totals.selectable > 0)
+        sentences +=
+            Review::tr("Selected znodes: %1 of %2.").arg(countText(selected), countText(totals.selectable));
+    if (totals.bytes > 0) sentences += Review::tr("Total size: %1.").arg(sizeText(totals.bytes));
+    if (!model.plan().isComparison) sentences += identicalRowsText(model);
     return oneAfterTheOther(sentences);
 }
 
@@ -110,7 +105,7 @@ QString comparisonVerdictText(const Review& review) {
     for (const zk::Verdict::Omission& omission : verdict.omissions())
         sentences += fromCore(omission.reason);
     sentences += fromCore(verdict.remedy());
-    return oneAfterTheOther(sentences << Review::tr("Compared at %1.").arg(momentText(review.plannedAt())));
+    return oneAfterTheOther(sentences);
 }
 
 // An application can notice the additional writes only if it creates sequential znodes at the destination.
@@ -128,6 +123,13 @@ bool countersMayAffectApplications(const plan::Plan& shown) {
 bool isKnownToKeepAccess(const Review& review) {
     const plan::Summary& summary = review.plan().summary;
     return !review.plan().isForFolder && summary.creates + summary.changes > 0 && review.keepsAccess();
+}
+
+// A comparison and a replacement state what they have examined, instead of claiming that nothing differs.
+QString emptySelectionText(const Review& review) {
+    if (review.model().totals().selectable > 0) return Review::tr("Select the changes to apply.");
+    const bool hasVerdict = review.plan().isComparison || review.request().kind == Review::Kind::Replace;
+    return hasVerdict ? QString() : Review::tr("There is nothing to change.");
 }
 
 QString aclWithoutDigests(plan::Acl acl) {
@@ -192,7 +194,16 @@ QString operationButtonText(const Review& review) {
 
     if (!shown.rows.empty() && shown.rows.back().goal == plan::Goal::SetAcl)
         return Review::tr("Re&store %Ln ACLs", nullptr, count);
-    if (shown.summary.creates == review.count()) return Review::tr("Re&store %Ln znodes", nullptr, count);
+
+    // Without a selection, the text describes the rows that can be selected.
+    const ReviewModel::Totals& totals = review.model().totals();
+    const auto onlyHas = [&](ReviewModel::Category category, std::size_t selected) {
+        return count > 0 ? selected == review.count() : totals.listed[category] == totals.selectable;
+    };
+    if (totals.selectable > 0 && onlyHas(ReviewModel::New, shown.summary.creates))
+        return Review::tr("Re&store %Ln znodes", nullptr, count);
+    if (totals.selectable > 0 && onlyHas(ReviewModel::Deleted, shown.summary.deletes))
+        return Review::tr("&Delete %Ln znodes", nullptr, count);
     return Review::tr("&Undo changes to %Ln znodes", nullptr, count);
 }
 
@@ -275,19 +286,23 @@ QString reviewBannerText(const Review& review) {
     QStringList sentences{review.status()};
     if (review.hasClearedSelection() && review.model().totals().selectable > 0)
         sentences += Review::tr("The selection was cleared, because this is a new comparison.");
-    if (review.plan().needsAclChoice())
+
+    const int conflicts = review.plan().needsAclChoice() ? int(review.plan().summary.aclConflicts) : 0;
+    if (conflicts > 0 && review.plan().isComparison)
+        sentences += Review::tr("The source and the destination have different ACLs. Choose the ACL for %Ln "
+                                "new znodes under Options.",
+                                nullptr, conflicts);
+    else if (conflicts > 0)
         sentences += Review::tr(
             "The source and the destination have different ACLs. Choose the ACL for %Ln new znodes above.",
-            nullptr, int(review.plan().summary.aclConflicts));
+            nullptr, conflicts);
     return oneAfterTheOther(sentences << reviewWarnings(review).value(0));
 }
 
 QString reviewNotesText(const Review& review) {
-    // An empty replacement states what it has searched, instead of claiming that there is nothing to change.
-    const bool isEmptyReplacement =
-        review.request().kind == Review::Kind::Replace && review.model().totals().selectable == 0;
-    QStringList lines{isEmptyReplacement ? QString() : reviewTotalsText(review.model())};
-    if (review.plan().isComparison) lines += comparisonVerdictText(review);
+    QStringList lines;
+    if (review.plan().isComparison)
+        lines << identicalRowsText(review.model()) << comparisonVerdictText(review);
     lines += review.notes();
 
     // These writes have no rows, so this note is not folded.
@@ -303,6 +318,8 @@ QString reviewNotesText(const Review& review) {
 QString reviewDetailsText(const Review& review) {
     const plan::Plan& shown = review.plan();
     QStringList lines = reviewWarnings(review).mid(1);
+    lines << reviewTotalsText(review.model()) << review.request().details;
+    if (shown.isComparison) lines += Review::tr("Compared at %1.").arg(momentText(review.plannedAt()));
     for (const zk::Sentence& detail : shown.summary.details)
         lines += fromCore(detail);
 
@@ -310,35 +327,39 @@ QString reviewDetailsText(const Review& review) {
     if (shown.wanted && shown.wanted->size() > review.request().roots.size())
         lines += fromCore(shown.extrasProblem);
 
-    // The assurance is red in this case, which does not suit good news.
-    if (review.undoability() != Review::Undoability::Complete && isKnownToKeepAccess(review))
-        lines += Review::tr("Nobody gains access.");
+    if (isKnownToKeepAccess(review)) lines += Review::tr("Nobody gains access.");
 
     lines.removeAll(QString());
     return lines.join(u'\n');
 }
 
 QString reviewAssuranceText(const Review& review) {
-    if (review.count() == 0) return {};
-
     const plan::Summary& summary = review.plan().summary;
+    if (review.count() == 0) return emptySelectionText(review);
     if (review.plan().isForFolder)
         return summary.changes + summary.deletes > 0 ? Review::tr("This cannot be undone.") : QString();
 
     switch (review.undoability()) {
-    case Review::Undoability::Complete:
-        return oneAfterTheOther({Review::tr("You can undo this."), isKnownToKeepAccess(review)
-                                                                       ? Review::tr("Nobody gains access.")
-                                                                       : QString()});
+    case Review::Undoability::Complete: return Review::tr("You can undo this.");
     case Review::Undoability::Partial: return Review::tr("An undo may be incomplete.");
     default: return Review::tr("This cannot be undone.");
     }
 }
 
+QString reviewFooterText(const Review& review) {
+    const ReviewModel& model = review.model();
+    const std::size_t selected = model.plan().summary.applied(), shown = model.totals().shownSelected;
+
+    QStringList sentences{reviewAssuranceText(review)};
+    if (selected > shown && !model.isFiltering())
+        sentences += Review::tr("The filter hides %Ln selected znodes.", nullptr, int(selected - shown));
+    return oneAfterTheOther(sentences);
+}
+
 QString rowAclText(const plan::Row& row) {
     if (row.action == plan::Action::Delete)
-        return row.seen.owner == plan::SeenState::Owner::None ? QString()
-                                                              : Review::tr("This znode is ephemeral.");
+        return row.seen.owner == plan::SeenState::Owner::ThisSession ? Review::tr("This znode is ephemeral.")
+                                                                     : QString();
     if (row.acl == nullptr) return {};
 
     const QString acl = aclWithoutDigests(*row.acl);

@@ -14,12 +14,14 @@ QStringList reviewWarnings(const Review& review);
 // Returns what prevents the plan from being made or applied, and the most important warning. In Stage::Ended,
 // it returns the result. It may be empty.
 QString reviewBannerText(const Review& review);
-// Returns the totals and the review's own notes, on several lines. They are always visible.
+// Returns a comparison's verdict and the review's own notes, on several lines. They are always visible.
 QString reviewNotesText(const Review& review);
-// Returns the other warnings and the facts of minor importance, on several lines. It may be empty.
+// Returns the other warnings, the totals and the facts of minor importance, on several lines.
 QString reviewDetailsText(const Review& review);
-// States whether the plan can be undone, and if so, that nobody gains access if that is known.
+// States in one sentence whether the plan can be undone, or that nothing is selected. It may be empty.
 QString reviewAssuranceText(const Review& review);
+// Returns the assurance, followed by a warning if the filter hides selected rows.
+QString reviewFooterText(const Review& review);
 // Describes the ACL that a row's znode will have.
 QString rowAclText(const plan::Row& row);
 

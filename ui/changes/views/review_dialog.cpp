@@ -42,6 +42,9 @@ static const char* applyButtonName(Review::Kind kind) {
     }
 }
 
+static constexpr std::array kOfferedAclRules{plan::AclRule::Protect, plan::AclRule::Reproduce,
+                                             plan::AclRule::Parent};
+
 static QString aclRuleText(plan::AclRule rule) {
     using enum plan::AclRule;
     switch (rule) {
@@ -103,7 +106,8 @@ void ReviewDialog::setReview(std::unique_ptr<Review> review) {
     if (review_ != nullptr) {
         review_->disconnect(this);
         review_->stop();
-        list_->table().removeEventFilter(this);
+        for (QWidget* watched : watchedWidgets())
+            watched->removeEventFilter(this);
         delete body_;
     }
     review_ = review.release();
@@ -114,9 +118,14 @@ void ReviewDialog::setReview(std::unique_ptr<Review> review) {
     body_ = new QWidget(this);
     auto* column = makeInnerColumn(body_, 8);
     addHeading(*column);
-    addBanner(*column);
+
+    // In a comparison, any click on a row can cause the first warning, which must not move the rows.
+    const bool isComparison = review_->request().isComparison;
+    if (!isComparison) addBanner(*column);
     list_ = new ReviewList(*review_, body_);
     column->addWidget(list_, 1);
+    if (isComparison) addBanner(*column);
+
     addNotes(*column);
     addOptions(*column, false);
     obstacle_ = new ObstacleBar(body_);
@@ -128,7 +137,8 @@ void ReviewDialog::setReview(std::unique_ptr<Review> review) {
         list_->setCompact(false);
     else
         setCompact(review_->request().isSimple);
-    list_->table().installEventFilter(this);
+    for (QWidget* watched : watchedWidgets())
+        watched->installEventFilter(this);
 
     review_->setParent(body_); // As the last child, it outlives the widgets that display it.
     connect(list_, &ReviewList::znodeRequested, this, &ReviewDialog::znodeRequested);
@@ -136,6 +146,10 @@ void ReviewDialog::setReview(std::unique_ptr<Review> review) {
     review_->start();
     body_->show();
     if (hadFocus) focusList();
+}
+
+std::array<QWidget*, 3> ReviewDialog::watchedWidgets() const {
+    return {&list_->table(), &list_->differences(), notesArea_};
 }
 
 void ReviewDialog::focusList() {
@@ -174,21 +188,48 @@ void ReviewDialog::addHeading(QBoxLayout& column) {
     acls_->setToolTip(tr("With “Automatic”, existing znodes keep their ACLs. A new znode keeps the ACL of a "
                          "protected source, and otherwise takes its parent's."));
     acls_->setMinimumWidth(zoomed(160));
-    for (const plan::AclRule offered :
-         {plan::AclRule::Protect, plan::AclRule::Reproduce, plan::AclRule::Parent})
+    for (const plan::AclRule offered : kOfferedAclRules)
         acls_->addItem(aclRuleText(offered), int(offered));
     label->setBuddy(acls_);
     makeInnerRow(rule, 8)->addWidget(label);
     rule->layout()->addWidget(acls_);
     row->addWidget(rule);
-    connect(acls_, &QComboBox::currentIndexChanged, this, [this](int index) {
-        plan::Choices choices = review_->plan().choices;
-        choices.acls = plan::AclRule(acls_->itemData(index).toInt());
-        review_->model().setChoices(choices);
-    });
+    connect(acls_, &QComboBox::currentIndexChanged, this,
+            [this](int index) { setAclRule(plan::AclRule(acls_->itemData(index).toInt())); });
 
+    if (review_->request().isComparison) return; // It has these choices in a menu.
     addOptions(*row, true);
     row->addStretch();
+}
+
+void ReviewDialog::setAclRule(plan::AclRule rule) {
+    plan::Choices choices = review_->plan().choices;
+    choices.acls = rule;
+    review_->model().setChoices(choices);
+}
+
+void ReviewDialog::fillOptionsMenu(QMenu& menu) {
+    menu.clear();
+    const auto add = [&](const QString& text, bool isChecked, bool isOffered,
+                         const std::function<void(bool)>& set) {
+        QAction* const action = menu.addAction(text);
+        action->setCheckable(true);
+        action->setChecked(isChecked);
+        action->setEnabled(isOffered && shownStage_ == Review::Stage::Ready);
+        connect(action, &QAction::triggered, review_, set);
+        return action;
+    };
+
+    for (const Review::Option& option : review_->options())
+        if (option.isAboveList)
+            add(option.label, option.isChecked && !option.isPartial, option.isOffered, option.set)
+                ->setObjectName(QLatin1String(option.name));
+
+    menu.addSeparator();
+    for (const plan::AclRule rule : kOfferedAclRules)
+        add(tr("ACLs: %1").arg(aclRuleText(rule)), rule == review_->plan().choices.acls, true,
+            [this, rule](bool) { setAclRule(rule); })
+            ->setData(int(rule));
 }
 
 void ReviewDialog::addOptions(QBoxLayout& place, bool aboveList) {
@@ -226,8 +267,7 @@ void ReviewDialog::addBanner(QBoxLayout& column) {
     makeLink(*showWarnings_);
     row->addStrut(showWarnings_->sizeHint().height());
 
-    // In a comparison, any click on a row can cause the first warning, which must not move the rows.
-    showInStablePlace(*frame, review_->request().isComparison);
+    frame->hide();
     connect(showWarnings_, &QPushButton::clicked, this, [this] {
         list_->showCategory(ReviewModel::Warnings);
         list_->table().setFocus();
@@ -236,25 +276,35 @@ void ReviewDialog::addBanner(QBoxLayout& column) {
 }
 
 void ReviewDialog::addNotes(QBoxLayout& column) {
-    notesArea_ = new QScrollArea(body_);
+    notesArea_ = new QScrollArea(list_);
     notesArea_->setAccessibleName(tr("Notes"));
     notesArea_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     makeSeamless(*notesArea_);
     auto* content = new QWidget(notesArea_);
     auto* lines = makeInnerColumn(content, 4);
-    for (const auto& [label, name] : {std::pair(&notes_, "detail"), {&details_, "foldedNotes"}}) {
+    for (const auto& [label, name] :
+         {std::pair(&notes_, "detail"), {&otherAcls_, "otherAcls"}, {&details_, "foldedNotes"}}) {
         *label = new QLabel(content);
         (*label)->setObjectName(QLatin1String(name));
         (*label)->setWordWrap(true);
         (*label)->setAlignment(Qt::AlignTop);
-        lines->addWidget(*label);
     }
+
+    auto* aclRow = new QHBoxLayout;
+    lines->addWidget(notes_);
+    lines->addLayout(aclRow);
+    lines->addWidget(details_);
+    aclRow->addWidget(otherAcls_, 1);
+    showOtherAcls_ = appendButton(*aclRow, tr("Show"), "showOtherAcls");
+    makeLink(*showOtherAcls_);
+    connect(showOtherAcls_, &QPushButton::clicked, this,
+            [this] { list_->showCategory(ReviewModel::OtherAcl); });
     notesArea_->setWidget(content);
+    list_->addBelowTable(*notesArea_);
 
     progress_ = new MovingBar(body_);
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Progress"));
-    column.addWidget(notesArea_);
     column.addWidget(progress_);
 }
 
@@ -287,7 +337,7 @@ void ReviewDialog::addButtons(QBoxLayout& column) {
     makeMenuButton(*unlock_);
 
     connect(unlock_->menu(), &QMenu::aboutToShow, this, &ReviewDialog::fillUnlockMenu);
-    connect(showDetails_, &QPushButton::toggled, this, &ReviewDialog::showDetails);
+    connect(showDetails_, &QPushButton::toggled, this, &ReviewDialog::refresh);
     connect(typed_, &QLineEdit::textChanged, this, &ReviewDialog::showButtons);
     connect(copy_, &QPushButton::clicked, this, &ReviewDialog::copy);
     connect(cancel_, &QPushButton::clicked, this, &ReviewDialog::reject);
@@ -302,7 +352,8 @@ void ReviewDialog::setCompact(bool compact) {
     list_->setCompact(compact);
 
     const QRect available = screen()->availableGeometry();
-    const QSize wanted = compact ? QSize(720, 370) : QSize(1160, 640);
+    const QSize full = review_->request().isComparison ? QSize(1280, 720) : QSize(1160, 640);
+    const QSize wanted = compact ? QSize(720, 370) : full;
     if (!isVisible()) return resize(wanted.boundedTo(available.size() * 0.92));
 
     QRect larger({}, (wanted * zoomFactor()).boundedTo(available.size() * 0.92));
@@ -341,9 +392,12 @@ void ReviewDialog::refresh() {
     QString notes = hasEnded ? QString() : review_->status();
     if (isReady) notes = reviewNotesText(*review_);
     banner_->setText(breakableText(banner));
-    showInStablePlace(*banner_->parentWidget(), !banner.isEmpty());
+    if (request.isComparison)
+        banner_->parentWidget()->setVisible(!banner.isEmpty());
+    else
+        showInStablePlace(*banner_->parentWidget(), !banner.isEmpty());
     showWarnings_->setVisible(totals.listed[ReviewModel::Warnings] > 0 && !list_->isCompact());
-    notes_->setText(breakableText(notes));
+    showNotes(notes);
     showDetails();
 
     const auto [done, total] = review_->progress();
@@ -355,6 +409,17 @@ void ReviewDialog::refresh() {
     showInputs();
     showAclRule();
     showButtons();
+}
+
+void ReviewDialog::showNotes(const QString& notes) {
+    notes_->setText(breakableText(notes));
+    notes_->setVisible(!notes.isEmpty());
+
+    const std::size_t otherAcls = review_->model().totals().listed[ReviewModel::OtherAcl];
+    otherAcls_->setText(Review::tr("%Ln znodes differ only in their ACL, which will not be changed.", nullptr,
+                                   int(otherAcls)));
+    otherAcls_->setVisible(otherAcls > 0);
+    showOtherAcls_->setVisible(otherAcls > 0);
 }
 
 void ReviewDialog::enterStage() {
@@ -397,7 +462,7 @@ void ReviewDialog::showAclRule() {
     const Review::Kind kind = review_->request().kind;
     const bool copiesAcls = kind == Copy || kind == Move || kind == Import || kind == Restore;
     const bool isResumed = !review_->request().completionLabel.isEmpty(); // Its ACLs were chosen before.
-    acls_->parentWidget()->setVisible(copiesAcls && !isResumed &&
+    acls_->parentWidget()->setVisible(copiesAcls && !isResumed && !review_->request().isComparison &&
                                       !std::ranges::all_of(*shown.acls, plan::isOpen));
     acls_->setEnabled(shownStage_ == Review::Stage::Ready);
 
@@ -414,9 +479,10 @@ void ReviewDialog::showButtons() {
 
     copy_->setText(hasEnded ? tr("&Copy the report") : tr("&Copy as a script"));
     copy_->setEnabled(hasEnded || (isReady && review_->count() > 0));
-    copy_->setVisible(hasEnded || kind != Review::Kind::Download);
-    assurance_->setText(isReady ? reviewAssuranceText(*review_) : QString());
-    markAsProblem(*assurance_, review_->undoability() != Review::Undoability::Complete);
+    copy_->setVisible(hasEnded || (showDetails_->isChecked() && kind != Review::Kind::Download));
+    assurance_->setText(isReady ? reviewFooterText(*review_) : QString());
+    const bool hasWarning = isReady && assurance_->text() != reviewAssuranceText(*review_);
+    markAsProblem(*assurance_, hasWarning || review_->undoability() != Review::Undoability::Complete);
 
     // Unlocking only reveals the confirmation, and never applies the plan.
     const bool isLocked = review_->lockedSession() != nullptr;
@@ -487,15 +553,14 @@ void ReviewDialog::showDetails() {
 
 // Long notes scroll, so that they never push the list or the buttons off the screen.
 void ReviewDialog::fitNotes() {
-    const QMargins margins = layout()->contentsMargins();
-    const int needed =
-        std::max(0, notesArea_->widget()->heightForWidth(width() - margins.left() - margins.right()));
+    const int needed = std::max(0, notesArea_->widget()->heightForWidth(notesArea_->width()));
     notesArea_->setFixedHeight(std::min(needed, height() / 4));
     notesArea_->setFocusPolicy(needed > height() / 4 ? Qt::TabFocus : Qt::NoFocus);
 }
 
 // The user can type the confirmation directly after selecting rows.
 bool ReviewDialog::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Resize && watched == notesArea_) fitNotes();
     if (event->type() != QEvent::KeyPress || !typed_->isVisible())
         return QDialog::eventFilter(watched, event);
 

@@ -12,6 +12,7 @@ class QCheckBox;
 class QComboBox;
 class QLabel;
 class QLineEdit;
+class QMenu;
 class QProgressBar;
 class QPushButton;
 class QScrollArea;
@@ -46,6 +47,9 @@ class ReviewDialog : public QDialog {
     void setReview(std::unique_ptr<Review> review);
     bool hasReview() const { return review_ != nullptr; }
     void focusList();
+    // Fills a menu with the choices about ACLs and deletions, which a comparison does not show above its
+    // list.
+    void fillOptionsMenu(QMenu& menu);
 
     bool eventFilter(QObject* watched, QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
@@ -59,7 +63,11 @@ class ReviewDialog : public QDialog {
     void addButtons(QBoxLayout& column);
     void setCompact(bool compact);
 
+    std::array<QWidget*, 3> watchedWidgets() const;
+    void setAclRule(plan::AclRule rule);
+
     void refresh();
+    void showNotes(const QString& notes);
     void enterStage();
     void showInputs();
     void showAclRule();
@@ -74,7 +82,7 @@ class ReviewDialog : public QDialog {
     QWidget* body_ = nullptr; // It owns the review and the widgets that display it.
     Review::Stage shownStage_ = Review::Stage::Idle;
     QLabel *heading_ = nullptr, *source_ = nullptr, *banner_ = nullptr, *notes_ = nullptr;
-    QLabel *assurance_ = nullptr, *prompt_ = nullptr, *details_ = nullptr;
+    QLabel *assurance_ = nullptr, *prompt_ = nullptr, *details_ = nullptr, *otherAcls_ = nullptr;
     QComboBox* acls_ = nullptr;
     std::vector<QLineEdit*> fields_;
     std::map<std::size_t, QCheckBox*> options_; // The key is the index in Review::options().
@@ -83,7 +91,7 @@ class ReviewDialog : public QDialog {
     QScrollArea* notesArea_ = nullptr;
     QProgressBar* progress_ = nullptr;
     QLineEdit* typed_ = nullptr;
-    QPushButton *showDetails_ = nullptr, *unlock_ = nullptr;
+    QPushButton *showDetails_ = nullptr, *showOtherAcls_ = nullptr, *unlock_ = nullptr;
     QPushButton *showWarnings_ = nullptr, *copy_ = nullptr, *cancel_ = nullptr, *retry_ = nullptr,
                 *apply_ = nullptr;
 };

@@ -1,21 +1,19 @@
 #include "ui/changes/views/review_list.h"
 
-#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/review_text.h"
-#include "ui/changes/views/undo_confirmation.h"
+#include "ui/changes/views/review_differences.h"
 #include "ui/common/models/name_display.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/check_table.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/plain_text.h"
 #include "ui/common/views/style.h"
-#include "ui/value/models/acl_model.h"
-#include "ui/value/views/diff_dialog.h"
 
 #include <QBoxLayout>
-#include <QButtonGroup>
 #include <QCheckBox>
+#include <QComboBox>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
@@ -23,7 +21,6 @@
 #include <QScrollBar>
 #include <QSplitter>
 #include <QStyledItemDelegate>
-#include <QToolButton>
 
 namespace viv {
 namespace {
@@ -48,17 +45,19 @@ class WarningIconDelegate : public QStyledItemDelegate {
 } // namespace
 
 ReviewList::ReviewList(Review& review, QWidget* parent)
-    : QWidget(parent), session_(review.session()), model_(review.model()),
-      values_(new ReviewValues(review, this)), filters_(new QWidget(this)),
-      categories_(new QButtonGroup(this)), splitter_(new QSplitter(this)) {
+    : QWidget(parent), request_(review.request()), model_(review.model()),
+      values_(new ReviewValues(review, this)), splitter_(new QSplitter(this)), rows_(new QWidget(splitter_)),
+      filters_(new QWidget(rows_)) {
     makeFilters();
     makeTable();
-    makeDetails();
+    makeDetails(review);
     splitter_->setChildrenCollapsible(false);
+    makeInnerColumn(this, 0)->addWidget(splitter_);
 
-    auto* column = makeInnerColumn(this, 8);
+    auto* column = makeInnerColumn(rows_, 8);
+    column->setContentsMargins(0, 0, 4, 0);
     column->addWidget(filters_);
-    column->addWidget(splitter_, 1);
+    column->addWidget(table_, 1);
 
     connect(&model_, &ReviewModel::totalsChanged, this, &ReviewList::showTotals);
     connect(&model_, &ReviewModel::modelReset, this, [this] {
@@ -76,30 +75,37 @@ ReviewList::ReviewList(Review& review, QWidget* parent)
 }
 
 void ReviewList::makeFilters() {
-    auto* row = makeInnerRow(filters_, 6);
-    filters_->setObjectName(QStringLiteral("reviewFilters")); // For the style sheet.
-    for (int category = 0; category < ReviewModel::CategoryCount; ++category) {
-        auto* button = new QToolButton(filters_);
-        button->setCheckable(true);
-        button->setChecked(category == ReviewModel::All);
-        categories_->addButton(button, category);
-        row->addWidget(button);
-    }
-
     filter_ = new QLineEdit(filters_);
     filter_->setObjectName(QStringLiteral("reviewFilter"));
     filter_->setPlaceholderText(tr("Filter by path"));
     filter_->setAccessibleName(filter_->placeholderText());
-    filter_->setMaximumWidth(zoomed(260));
-    row->addWidget(filter_, 1);
-    row->addStretch();
 
-    connect(categories_, &QButtonGroup::idClicked, this, &ReviewList::applyFilter);
+    categories_ = new QComboBox(filters_);
+    categories_->setObjectName(QStringLiteral("reviewCategory"));
+    categories_->setAccessibleName(tr("Kind of difference"));
+    categories_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+
+    auto* row = makeInnerRow(filters_, 8);
+    row->addWidget(filter_, 1);
+    row->addWidget(categories_);
+
+    connect(categories_, &QComboBox::activated, this, [this](int item) {
+        category_ = ReviewModel::Category(categories_->itemData(item).toInt());
+        applyFilter();
+    });
     connect(filter_, &QLineEdit::textChanged, this, &ReviewList::applyFilter);
 }
 
+void ReviewList::addBelowTable(QWidget& widget) {
+    rows_->layout()->addWidget(&widget);
+}
+
+QWidget& ReviewList::differences() const {
+    return *lines_->focusProxy();
+}
+
 void ReviewList::makeTable() {
-    table_ = new CheckTable(tr("Affected znodes"), {ReviewModel::PathColumn}, model_, splitter_);
+    table_ = new CheckTable(tr("Affected znodes"), {ReviewModel::PathColumn}, model_, rows_);
     table_->setObjectName(QStringLiteral("first"));
     table_->setItemDelegateForColumn(ReviewModel::WarningColumn, new WarningIconDelegate(this));
     table_->viewport()->installEventFilter(this);
@@ -107,7 +113,7 @@ void ReviewList::makeTable() {
 
     QHeaderView* header = table_->header();
     header->setSectionResizeMode(ReviewModel::PathColumn, QHeaderView::Stretch);
-    header->resizeSection(ReviewModel::ActionColumn, zoomed(110));
+    header->resizeSection(ReviewModel::ActionColumn, zoomed(request_.isComparison ? 80 : 110));
     header->resizeSection(ReviewModel::WarningColumn, zoomed(kRowHeight));
 
     all_ = new QCheckBox(header);
@@ -123,26 +129,35 @@ void ReviewList::makeTable() {
     });
 }
 
-void ReviewList::makeDetails() {
+void ReviewList::makeDetails(Review& review) {
     auto* pane = new QWidget(splitter_);
-    path_ = new QLabel(pane);
+    path_ = new ElidedLabel(pane);
     path_->setFont(inBold(fixedFont()));
-    lines_ = new CodeEditor(tr("Changes, line by line"), pane);
-    lines_->setReadOnly(true);
+    lines_ = new ReviewDifferences(review, *values_, pane);
     note_ = new QLabel(pane);
     note_->setObjectName(QStringLiteral("rowNote"));
-    for (QLabel* label : {path_, note_}) {
-        label->setWordWrap(true);
-        label->setMinimumWidth(zoomed(200));
-        label->setAlignment(Qt::AlignTop);
-        label->setMaximumHeight(6 * label->fontMetrics().lineSpacing());
-    }
+    note_->setWordWrap(true);
+    note_->setMinimumWidth(zoomed(200));
+    note_->setAlignment(Qt::AlignTop);
+    note_->setMaximumHeight(6 * note_->fontMetrics().lineSpacing());
 
-    auto* column = makeInnerColumn(pane, 6);
-    column->setContentsMargins(8, 4, 0, 0);
+    auto* column = makeInnerColumn(pane, 8);
+    column->setContentsMargins(8, 0, 0, 0);
     auto* title = new QHBoxLayout;
     column->addLayout(title);
-    title->addWidget(path_, 1);
+    title->setSpacing(16);
+    title->addWidget(path_);
+    for (const auto& [label, name] :
+         {std::pair(&destination_, "destinationName"), {&source_, "sourceName"}}) {
+        *label = new ElidedLabel(pane);
+        (*label)->setObjectName(QLatin1String(name));
+        title->addWidget(*label);
+    }
+    destination_->setText(QStringLiteral("− ") + request_.destinationName);
+    source_->setText(QStringLiteral("+ ") + request_.sourceName);
+    colourSides();
+    title->addStretch();
+
     open_ = appendButton(*title, tr("Open"), "openZnode");
     makeLink(*open_);
     setTabOrder(all_, open_);
@@ -163,29 +178,36 @@ void ReviewList::setCompact(bool compact) {
     table_->setMinimumHeight(zoomed(kRowHeight));
     table_->setMaximumHeight(compact ? zoomed(kRowHeight) : QWIDGETSIZE_MAX);
     splitter_->setOrientation(compact ? Qt::Vertical : Qt::Horizontal);
-    splitter_->setSizes({1300, 1000});
+    path_->setVisible(!compact); // The heading and the only row have the path.
+
+    const int rowsShare = request_.isComparison ? 650 : 1300;
+    splitter_->setSizes({compact ? 1 : rowsShare, 1000});
 }
 
 void ReviewList::showCategory(ReviewModel::Category category) {
-    categories_->button(category)->setChecked(true);
+    category_ = category;
     filter_->clear();
     applyFilter();
 }
 
 void ReviewList::applyFilter() {
-    model_.setFilter(ReviewModel::Category(categories_->checkedId()), filter_->text());
+    model_.setFilter(category_, filter_->text());
 }
 
-void ReviewList::showTotals() {
+void ReviewList::colourSides() {
+    setTextColour(*destination_, themeOf(*this).crashed);
+    setTextColour(*source_, themeOf(*this).leading);
+}
+
+void ReviewList::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange && source_ != nullptr) colourSides();
+}
+
+void ReviewList::listCategories() {
     const ReviewModel::Totals& totals = model_.totals();
     const QString deleted =
         model_.plan().summary.extras > 0 ? tr("Only at the destination %1") : tr("To delete %1");
-
-    // Once the user has chosen to copy the ACLs, these znodes are among the ordinary changes.
-    const bool hasLeftCategory = categories_->checkedId() == ReviewModel::OtherAcl && !model_.isFiltering() &&
-                                 totals.listed[ReviewModel::OtherAcl] == 0;
-    if (hasLeftCategory) return showCategory(ReviewModel::All);
-
     const QStringList labels{tr("All %1"),
                              tr("Changed %1"),
                              tr("New %1"),
@@ -193,14 +215,26 @@ void ReviewList::showTotals() {
                              tr("Skipped %1"),
                              tr("Warnings %1"),
                              tr("Only the ACL differs %1")};
+
+    categories_->clear();
     for (int category = 0; category < ReviewModel::CategoryCount; ++category) {
         const std::size_t count = totals.listed[std::size_t(category)];
         const bool narrows =
             count > 0 && (count < totals.listed[ReviewModel::All] || category == ReviewModel::OtherAcl);
-        QAbstractButton* button = categories_->button(category);
-        button->setText(labels[category].arg(countText(count)));
-        button->setVisible(category == ReviewModel::All || narrows || button->isChecked());
+        if (category == ReviewModel::All || category == category_ || narrows)
+            categories_->addItem(labels[category].arg(countText(count)), category);
     }
+    categories_->setCurrentIndex(categories_->findData(int(category_)));
+}
+
+void ReviewList::showTotals() {
+    const ReviewModel::Totals& totals = model_.totals();
+
+    // Once the user has chosen to copy the ACLs, these znodes are among the ordinary changes.
+    const bool hasLeftCategory = category_ == ReviewModel::OtherAcl && !model_.isFiltering() &&
+                                 totals.listed[ReviewModel::OtherAcl] == 0;
+    if (hasLeftCategory) return showCategory(ReviewModel::All);
+    listCategories();
 
     const Qt::CheckState some =
         totals.shownSelected == totals.shownSelectable ? Qt::Checked : Qt::PartiallyChecked;
@@ -213,12 +247,13 @@ void ReviewList::showTotals() {
 
 bool ReviewList::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize) {
-        // The path gets the larger share. The whole value appears next to the table.
+        // The path gets at least half. The whole value appears next to the table.
         int shared = table_->viewport()->width();
         for (const int fixed :
              {ReviewModel::CheckColumn, ReviewModel::ActionColumn, ReviewModel::WarningColumn})
             shared -= table_->columnWidth(fixed);
-        table_->header()->resizeSection(ReviewModel::ValueColumn, std::max(0, shared) * 2 / 5);
+        table_->header()->resizeSection(ReviewModel::ValueColumn,
+                                        std::max(0, shared) * (request_.isComparison ? 50 : 40) / 100);
         watchVisibleRows();
     }
     return QWidget::eventFilter(watched, event);
@@ -238,13 +273,26 @@ void ReviewList::showCurrentRow() {
     const std::optional<std::size_t> index = model_.planIndex(current.row());
     const bool hasAction = index && model_.plan().rows[*index].action != plan::Action::None;
 
-    QStringList lines{hasAction ? text(ReviewModel::WarningColumn) : QString()};
+    const plan::Row* const row = index ? &model_.plan().rows[*index] : nullptr;
+
+    // The banner states that the only znode cannot be restored.
+    const bool repeatsBanner = isCompact() && hasAction && row->isApplied() &&
+                               row->action == plan::Action::Delete &&
+                               row->seen.owner == plan::SeenState::Owner::OtherSession;
+    const bool keepsAcl =
+        request_.isComparison && hasAction && row->action == plan::Action::Change && !row->setsAcl();
+
+    QStringList lines{hasAction && !repeatsBanner ? text(ReviewModel::WarningColumn) : QString()};
     if (!hasAction && !text(ReviewModel::ValueColumn).isEmpty())
         lines += tr("%1: %2").arg(text(ReviewModel::ActionColumn), text(ReviewModel::ValueColumn));
-    if (index) lines += rowAclText(model_.plan().rows[*index]);
+    if (row != nullptr && !keepsAcl) lines += rowAclText(*row);
     lines.removeAll(QString());
 
-    path_->setText(breakableText(displayedName(text(ReviewModel::PathColumn, kCopyRole).toStdString())));
+    path_->setText(request_.isComparison
+                       ? text(ReviewModel::PathColumn)
+                       : displayedName(text(ReviewModel::PathColumn, kCopyRole).toStdString()));
+    for (QLabel* side : {destination_, source_})
+        side->setVisible(request_.isComparison && hasAction);
     open_->setVisible(index && model_.plan().isComparison &&
                       model_.plan().rows[*index].seen.presence != plan::Presence::Missing);
     note_->setText(breakableText(lines.join(u'\n')));
@@ -254,33 +302,7 @@ void ReviewList::showCurrentRow() {
 }
 
 void ReviewList::showValues() {
-    comparison_ = std::make_unique<QObject>();
-    showDifferences(*lines_, {});
-    const std::optional<std::size_t> index = model_.planIndex(table_->currentIndex().row());
-    if (!index || !session_) return;
-
-    const auto compare = [this](const DisplayText& before, const DisplayText& after) {
-        BackgroundTask::run(
-            before.revealed.size() + after.revealed.size(), comparison_.get(),
-            [before, after] { return differencesOf(before, after); },
-            [this](const Differences& found) { showDifferences(*lines_, found); });
-    };
-
-    const plan::Row& row = model_.plan().rows[*index];
-    if (row.action == plan::Action::None) return;
-    if (row.action == plan::Action::Create)
-        return decodeChange(*session_, row.path, {}, row.value(), comparison_.get(), compare);
-    if (row.setsAcl() && !row.seen.valueDiffers)
-        return compare(row.seen.acl != nullptr ? aclLines(*row.seen.acl) : std::string(), aclLines(*row.acl));
-
-    const zk::Result<Image>* now = values_->find(*index);
-    if (now == nullptr || !*now) {
-        const QString text =
-            now == nullptr ? tr("Reading…") : failureSentence(OperationType::Read, row.path, now->error());
-        return lines_->setText(text.toStdString());
-    }
-    decodeChange(*session_, row.path, (*now)->bytes,
-                 row.action == plan::Action::Delete ? zk::Buffer() : row.value(), comparison_.get(), compare);
+    lines_->showRow(model_.planIndex(table_->currentIndex().row()));
 }
 
 } // namespace viv

@@ -5,8 +5,8 @@
 
 #include <QWidget>
 
-class QButtonGroup;
 class QCheckBox;
+class QComboBox;
 class QLabel;
 class QLineEdit;
 class QPushButton;
@@ -14,7 +14,7 @@ class QSplitter;
 
 namespace viv {
 
-class CodeEditor;
+class ReviewDifferences;
 class Table;
 
 class ReviewList : public QWidget {
@@ -24,6 +24,10 @@ class ReviewList : public QWidget {
     ReviewList(Review& review, QWidget* parent);
 
     Table& table() const { return *table_; }
+    // Returns the widget that has the focus while the user reads the differences.
+    QWidget& differences() const;
+    // Places a widget below the table, and takes ownership of it.
+    void addBelowTable(QWidget& widget);
     // The compact form has no filters, and shows its one row above the differences.
     void setCompact(bool compact);
     bool isCompact() const { return filters_->isHidden(); }
@@ -35,31 +39,34 @@ class ReviewList : public QWidget {
     void znodeRequested(const std::string& path);
 
   protected:
+    void changeEvent(QEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
     void makeFilters();
     void makeTable();
-    void makeDetails();
+    void makeDetails(Review& review);
+    void colourSides();
+    void listCategories();
     void applyFilter();
     void showTotals();
     void watchVisibleRows();
     void showCurrentRow();
     void showValues();
 
-    const QPointer<Session> session_;
+    const ReviewRequest& request_;
     ReviewModel& model_;
     ReviewValues* values_;
-    QWidget* filters_;
-    QButtonGroup* categories_;
-    QLineEdit* filter_ = nullptr;
     QSplitter* splitter_;
+    QWidget *rows_, *filters_; // rows_ is the pane with the filters and the table.
+    QComboBox* categories_ = nullptr;
+    ReviewModel::Category category_ = ReviewModel::All;
+    QLineEdit* filter_ = nullptr;
     Table* table_ = nullptr;
     QCheckBox* all_ = nullptr;
-    QLabel *path_ = nullptr, *note_ = nullptr;
+    QLabel *path_ = nullptr, *destination_ = nullptr, *source_ = nullptr, *note_ = nullptr;
     QPushButton* open_ = nullptr;
-    CodeEditor* lines_ = nullptr;
-    std::unique_ptr<QObject> comparison_; // It receives the differences of the current row.
+    ReviewDifferences* lines_ = nullptr;
 };
 
 } // namespace viv

@@ -7,6 +7,7 @@
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/file_field.h"
+#include "ui/value/views/scintilla.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -49,6 +50,17 @@ class CompareWindow : public TreeWindow {
         setByOther("/b/config", "hotfix");
         ASSERT_TRUE(reviewShows("was changed by another client"));
         clickInReview("write");
+    }
+    // Clicks the check box beside the line of the differences that starts with this text.
+    static void toggleLine(const QString& start) {
+        const auto* lines = settledReview().findChild<CodeEditor*>();
+        ASSERT_TRUE(wait([&] { return lines->toPlainText().contains(start); })) << lines->text();
+        const QString text = lines->toPlainText();
+        const auto line = int(text.left(text.indexOf(start)).count(u'\n'));
+
+        const auto* view = static_cast<QsciScintilla*>(lines->focusProxy());
+        QTest::mouseClick(view->viewport(), Qt::LeftButton, {},
+                          {view->marginWidth(0) + view->marginWidth(1) / 2, line * view->textHeight(0) + 4});
     }
     static void chooseSource(const char* kind, const char* field, const QString& path) {
         auto& sources = reviewPart<QComboBox>("compareFrom");
@@ -105,6 +117,98 @@ TEST_F(CompareWindow, PromotesThreeSettingsToLockedProductionInSixActions) {
     EXPECT_EQ(console->window().findChildren<QDialog*>().size(), 1);
     for (const std::string name : {"a", "b", "c", "password"})
         EXPECT_EQ(bytesOf("/prod/app/" + name), name == "password" ? "/prod" : "/staging");
+}
+
+TEST_F(CompareWindow, PromotesOneLineToLockedProductionInFourActionsAndUndoesIt) {
+    const std::string before = "url: prod\r\npassword: secret1\r\npool: 10\r\n";
+    for (const std::string name : {"prod", "staging"}) {
+        make("/" + name);
+        make("/" + name + "/app.yml",
+             name == "prod" ? before : "url: staging\npassword: secret2\npool: 25\n");
+        zk::client::Options below = options();
+        below.connect.chroot = "/" + name;
+        below.readOnly = name == "prod";
+        Connection connection;
+        connection.name = fromUtf8(name);
+        if (name == "prod") connection.kind = Connection::Kind::Production;
+        console->connectTo(below, connection);
+        ASSERT_TRUE(connected());
+    }
+    tabs().moveToEnd(tabs().browsers().front()->session());
+
+    ASSERT_TRUE(go("/app.yml"));              // Action 1 is the right click.
+    CompareDialog::showFor(tabs());           // Action 2.
+    toggleLine(QStringLiteral("- pool: 10")); // Action 3.
+    EXPECT_EQ(goToReviewRow("/app.yml").data().toString(), u"1 of 3 changes");
+    EXPECT_EQ(reviewPart<QLabel>("destinationName").text(), u"− prod");
+    EXPECT_EQ(reviewPart<QLabel>("sourceName").text(), u"+ staging");
+    EXPECT_EQ(reviewPart<QLabel>("assurance").text(), u"You can undo this.");
+    EXPECT_GT(settledReview().findChild<CodeEditor*>()->width(), settledReview().width() / 2);
+
+    unlockInReview();
+    QTest::keyClicks(settledReview().findChild<CodeEditor*>()->focusProxy(), QStringLiteral("1"));
+    clickInReview("write"); // Action 4.
+    ASSERT_TRUE(reviewShows("Applied 1 change."));
+    EXPECT_EQ(bytesOf("/prod/app.yml"), "url: prod\r\npassword: secret1\r\npool: 25\r\n");
+
+    clickInReview("undoApplied");
+    reviewPart<QLineEdit>("name").setText(QStringLiteral("1"));
+    ASSERT_TRUE(applyReview("undo"));
+    EXPECT_EQ(bytesOf("/prod/app.yml"), before);
+}
+
+TEST_F(CompareWindow, AMaskedLineIsChosenWithTheKeyboardWithoutRevealingIt) {
+    setByOther("/a/config", "password=one\nhost=db1\n");
+    setByOther("/b/config", "password=two\nhost=db2\n");
+    open();
+    auto* const lines = settledReview().findChild<CodeEditor*>();
+    ASSERT_TRUE(wait([&] { return lines->text().starts_with("- password=***\n+ password=***\n"); }));
+
+    lines->goTo(2, 1);
+    QTest::keyClick(lines->focusProxy(), Qt::Key_Space);
+    clickInReview("write");
+    ASSERT_TRUE(reviewShows("Applied 1 change."));
+    EXPECT_EQ(bytesOf("/b/config"), "password=one\nhost=db2\n");
+}
+
+TEST_F(CompareWindow, ChosenLinesAreCheckedAndNeverReplaceALaterVersion) {
+    setByOther("/a/config", "{\n\"a\": 2,\n\"b\": 2\n}");
+    setByOther("/b/config", "{\n\"a\": 1\n}");
+    open();
+    toggleLine(QStringLiteral("+ \"b\""));
+    EXPECT_TRUE(reviewShows("not valid JSON"));
+    toggleLine(QStringLiteral("+ \"a\""));
+    EXPECT_EQ(settledReview().review().plan().summary.invalidValues, 0U);
+
+    toggleReviewRow("/b/new");
+    setByOther("/b/config", "hotfix");
+    ASSERT_TRUE(reviewShows("was changed by another client"));
+    EXPECT_FALSE(reviewPart<QCheckBox>("evenIfChanged").isVisible());
+    clickInReview("write");
+    ASSERT_TRUE(lists("Skipped /b/config"));
+    EXPECT_EQ(bytesOf("/b/config"), "hotfix");
+}
+
+TEST_F(CompareWindow, AnUndoThatOnlyDeletesDoesNotOfferToRestore) {
+    open();
+    toggleReviewRow("/b/new");
+    clickInReview("write");
+    clickInReview("undoApplied");
+    clickInReview("selectAll");
+    EXPECT_EQ(reviewPart<QPushButton>("undo").text(), u"&Delete 0 znodes");
+    EXPECT_EQ(reviewPart<QLabel>("assurance").text(), u"Select the changes to apply.");
+    clickInReview("cancel");
+}
+
+TEST_F(CompareWindow, HiddenDigestsMakeAComparisonIncomplete) {
+    const plan::Acl hidden{{zk::jute::kPermRead, {"world", "anyone"}},
+                           {zk::jute::kPermAll, {"digest", "joe:hash"}}};
+    make("/c", "", zk::jute::CreateMode::Persistent, hidden);
+    const QString file = folder.filePath(QStringLiteral("export.txt"));
+    writeFile(file, "vivarium-branch 1\n/c\n  acl world:anyone:r\n  acl digest:joe:other:cdrwa\n  |\n");
+    open("/c", "/c");
+    chooseSource("Export file", "compareFile", file);
+    EXPECT_TRUE(reviewShows("1 znode could not be fully compared."));
 }
 
 TEST_F(CompareWindow, AppliesTheSelectionToAnotherConnectionAndUndoesIt) {
@@ -397,16 +501,15 @@ TEST_F(CompareWindow, RevealingSecretsKeepsTheFocusAndTheSelection) {
     EXPECT_EQ(settledReview().review().count(), 1);
 }
 
-TEST_F(CompareWindow, TheOptionToDeleteShowsAPartialSelection) {
+TEST_F(CompareWindow, TheOptionToDeleteCompletesAPartialSelection) {
     open();
-    const auto& extras = reviewPart<QCheckBox>("extras");
     toggleReviewRow("/b/old/one");
-    EXPECT_EQ(extras.checkState(), Qt::PartiallyChecked);
+    EXPECT_FALSE(comparisonOptions().front()->isChecked());
 
     for (const int selected : {3, 0, 3}) {
-        clickInReview("extras");
+        comparisonOptions().front()->trigger();
         EXPECT_EQ(settledReview().review().count(), selected);
-        EXPECT_EQ(extras.checkState(), selected == 0 ? Qt::Unchecked : Qt::Checked);
+        EXPECT_EQ(comparisonOptions().front()->isChecked(), selected > 0);
     }
 }
 
@@ -504,7 +607,7 @@ TEST_F(CompareWindow, StatesWhatItDidNotExamine) {
     for (const char* path : {"/c", "/c/one", "/c/two"})
         make(path);
     open("/b/old", "/c");
-    EXPECT_TRUE(reviewShows("The two subtrees have the same znodes, values and ACLs. Compared at "));
+    EXPECT_TRUE(reviewShows("The two subtrees have the same znodes, values and ACLs."));
 
     giveToJoe("/c/one");
     for (const char* button : {"runComparison", "swapEnds"}) {

@@ -113,7 +113,8 @@ TEST_F(ReviewJobs, PromotingThreeSettingsKeepsProductionProtected) {
                   [&] { ASSERT_TRUE(go("/prod")); }, [&] { tree().paste(); },
                   [&] { toggleReviewRow("/prod/orders/db.password"); },
                   [&] {
-                      EXPECT_TRUE(reviewShows("You can undo this. Nobody gains access."));
+                      EXPECT_TRUE(reviewShows("Nobody gains access."));
+                      EXPECT_EQ(reviewPart<QLabel>("assurance").text(), u"You can undo this.");
                       EXPECT_EQ(reviewPart<QPushButton>("write").text(), u"Change 2, create 1");
                       EXPECT_FALSE(reviewPart<QPushButton>("write").isEnabled());
                       typeInReview("3");
@@ -136,7 +137,7 @@ TEST_F(ReviewJobs, ValuesAreShownWithoutSecretsAndWideningIsAnnounced) {
 
     chooseAclRule(plan::AclRule::Reproduce);
     EXPECT_TRUE(reviewShows("Somebody may gain access through 5"));
-    EXPECT_EQ(reviewPart<QLabel>("assurance").text(), u"You can undo this.");
+    EXPECT_EQ(reviewText().find("Nobody gains access."), std::string::npos);
 
     reviewPart<QLineEdit>("reviewFilter").setText(QStringLiteral("LEG"));
     EXPECT_EQ(reviewRows(), "(Delete /prod/orders/legacy)");

@@ -23,7 +23,8 @@ std::string withChosenChanges(const std::string& destination, const std::string&
 // The way in which a text is stored. Its lines may be empty, and a last empty one is a final line end.
 struct StoredForm {
     explicit StoredForm(std::mt19937& random)
-        : lineEnd(random() % 2 == 0 ? "\n" : "\r\n"), isUtf16(random() % 3 == 0), isCompressed(random() % 3 == 0) {}
+        : lineEnd(random() % 2 == 0 ? "\n" : "\r\n"), isUtf16(random() % 3 == 0),
+          isCompressed(random() % 3 == 0) {}
 
     std::string bytesOf(const std::vector<std::string>& lines) const {
         std::string text = "# settings";
@@ -50,8 +51,10 @@ std::vector<std::string> randomSettings(std::mt19937& random) {
 }
 
 // Applies the chosen changes to plain lists of lines. The changes also count the heading of the text.
-std::vector<std::string> expectedSettings(std::vector<std::string> lines, const std::vector<std::string>& source,
-                                          const std::vector<Change>& changes, const std::vector<bool>& chosen) {
+std::vector<std::string> expectedSettings(std::vector<std::string> lines,
+                                          const std::vector<std::string>& source,
+                                          const std::vector<Change>& changes,
+                                          const std::vector<bool>& chosen) {
     const auto at = [](auto& list, std::size_t line) { return list.begin() + std::ptrdiff_t(line) - 1; };
     for (std::size_t index = changes.size(); index-- > 0;) {
         if (!chosen[index]) continue;
@@ -68,7 +71,8 @@ TEST(LineChanges, RandomChoicesChangeOnlyTheChosenLinesAndKeepTheStoredForm) {
         const StoredForm form(random), sourceForm(random);
         const std::vector<std::string> before = randomSettings(random), after = randomSettings(random);
 
-        const std::optional<LineChanges> found = changesOfValues(form.bytesOf(before), sourceForm.bytesOf(after));
+        const std::optional<LineChanges> found =
+            changesOfValues(form.bytesOf(before), sourceForm.bytesOf(after));
         ASSERT_EQ(found.has_value(), before != after);
         if (!found) continue;
 
@@ -99,7 +103,8 @@ TEST(LineChanges, JsonOnOneLineStaysOnOneLine) {
     const auto json = [](const std::string& host, const std::string& size) {
         return R"({"host":")" + host + R"(","note":")" + std::string(300, 'x') + R"(","size":)" + size + "}";
     };
-    EXPECT_EQ(withChosenChanges(json("prod", "10"), json("staging", "25"), {false, true}), json("prod", "25"));
+    EXPECT_EQ(withChosenChanges(json("prod", "10"), json("staging", "25"), {false, true}),
+              json("prod", "25"));
 }
 
 TEST(LineChanges, AValueThatCannotBeRebuiltIsOfferedOnlyWhole) {

@@ -64,7 +64,8 @@ TEST_F(ValueHistoryWindow, ListsReadAndWrittenVersionsAndNamesTheOthers) {
     EXPECT_TRUE(lists(QStringLiteral("5 Another client 2 lines differ\n4 Another client\n"
                                      "The console has no record of versions 2 to 3.\n"
                                      "1 You size: 8 → 10\n0 created\n")));
-    EXPECT_EQ(child<CodeEditor>("historyLines")->text(), "- size: 20\n- level: WARN\n+ size: 25\n+ level: INFO\n");
+    EXPECT_EQ(child<CodeEditor>("historyLines")->text(),
+              "- size: 20\n- level: WARN\n+ size: 25\n+ level: INFO\n");
 }
 
 TEST_F(ValueHistoryWindow, TakesVersionsFromTheUndoHistoryWithTheirOriginalNumbers) {

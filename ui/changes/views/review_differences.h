@@ -1,0 +1,43 @@
+// ReviewDifferences shows what one row of a review would change. In a comparison, the user can also choose
+// single changes of a text value there, and the row then writes only those. GUI thread only.
+#pragma once
+
+#include "ui/changes/models/review_values.h"
+#include "ui/value/views/code_editor.h"
+
+namespace viv {
+
+class LineChanges;
+
+class ReviewDifferences : public CodeEditor {
+    Q_OBJECT
+
+  public:
+    // The review and the values must outlive this object.
+    ReviewDifferences(Review& review, const ReviewValues& values, QWidget* parent);
+
+    // Shows the row with this index in the plan, or nothing.
+    void showRow(std::optional<std::size_t> index);
+
+  private:
+    // A row whose changes can be chosen one by one.
+    struct Divisible {
+        std::size_t index;
+        zk::acts::Image current; // The destination's znode, from which the changes were derived.
+        std::shared_ptr<const LineChanges> changes;
+        std::vector<std::pair<int, int>> lines; // See Differences::changeLines.
+    };
+
+    void compareValues(std::size_t index, const zk::acts::Image& current);
+    std::vector<bool> chosenChanges() const;
+    void showChosenChanges();
+    void toggleChange(std::size_t change);
+
+    const QPointer<Session> session_;
+    ReviewModel& model_;
+    const ReviewValues& values_;
+    std::unique_ptr<QObject> comparison_; // It receives the differences of the current row.
+    std::optional<Divisible> divisible_;
+};
+
+} // namespace viv
