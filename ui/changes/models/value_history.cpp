@@ -25,7 +25,9 @@ class VersionCollector {
 
     // Call this after addRead(), for the newest change first.
     void addChange(const zk::undo::Change& change) {
-        const auto containsZnode = [this](const std::string& root) { return zk::tree::isAtOrBelow(path_, root); };
+        const auto containsZnode = [this](const std::string& root) {
+            return zk::tree::isAtOrBelow(path_, root);
+        };
         if (std::ranges::none_of(change.roots, containsZnode)) return;
 
         const bool isOfZnode = change.roots.front() == path_;

@@ -24,7 +24,8 @@ class ValueHistory : public QObject {
 
   public:
     // The limits for the values that were read. The oldest ones are dropped first.
-    static constexpr std::size_t kMaxVersionsPerZnode = 100, kMaxVersions = 2000, kMaxBytes = 32 * 1024 * 1024;
+    static constexpr std::size_t kMaxVersionsPerZnode = 100, kMaxVersions = 2000,
+                                 kMaxBytes = 32 * 1024 * 1024;
 
     ValueHistory(Session& session, QObject* parent);
     // Returns the session's instance, which is created on first use.

@@ -7,6 +7,7 @@
 #include "ui/changes/models/journal.h"
 #include "ui/changes/models/recording_client.h"
 #include "ui/changes/models/seen_versions.h"
+#include "ui/changes/models/value_history.h"
 #include "ui/value/models/hex_text.h"
 #include "ui/value/models/value_merge.h"
 #include "ui/value/models/view_choices.h"
@@ -106,6 +107,7 @@ void ZnodeEdit::noticeChange() {
 
 void ZnodeEdit::receiveData(zk::client::Data read) {
     const zk::jute::Stat now = read.stat;
+    ValueHistory::of(session_).record(path_, read.bytes, now);
     const bool comparing = read_ == ReadState::Comparing;
     if (comparing) read_ = ReadState::Normal;
     if (isDeleted()) server_ = ServerState::Changed;
@@ -443,6 +445,7 @@ void ZnodeEdit::onWriteResponse(const zk::Result<zk::jute::Stat>& result) {
     SeenVersions::of(session_).record(SeenVersions::Part::Value, path_, *result);
     renewWatch();
     if (!recreates) Journal::of(session_).wrote(path_, writing->before.bytes, *result, writing->before.acl);
+    ValueHistory::of(session_).record(path_, base_.bytes, *result);
 
     if (hitNewZnode)
         Q_EMIT refused(tr("%1 was saved, but another client had just recreated it. That client's value was "

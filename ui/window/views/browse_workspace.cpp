@@ -66,8 +66,11 @@ static void addZnodeTabCommands(NodePage& page) {
     }
 
     for (int index = 0; index < tabs.count(); ++index) {
-        const QString name = QLatin1String(tabs.widget(index)->metaObject()->className());
-        const QString id = QStringLiteral("znode.tab.") + name.section(u':', -1);
+        // Users' shortcuts refer to the History tab by the ID with which it was released.
+        QString name = QString::fromLatin1(tabs.widget(index)->metaObject()->className()).section(u':', -1);
+        if (name == u"HistoryTab") name = QStringLiteral("LabHistoryTab");
+
+        const QString id = QStringLiteral("znode.tab.") + name;
         const int digit = index == 0 ? 0 : index + 4;
         if (findCommand(tabs, id) == nullptr)
             set.add(id, tabs.tabText(index), nullptr,

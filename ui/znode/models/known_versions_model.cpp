@@ -65,7 +65,8 @@ void KnownVersionsModel::summarise(const std::string& path, const Transition& tr
     };
 
     summaries_[transition].clear();
-    BackgroundTask::run(decodingCostOf(transition.first->value_or("")) + decodingCostOf(transition.second->value_or("")),
+    BackgroundTask::run(decodingCostOf(transition.first->value_or("")) +
+                            decodingCostOf(transition.second->value_or("")),
                         this, describe, show);
 }
 
@@ -95,7 +96,8 @@ QVariant KnownVersionsModel::data(const QModelIndex& cell, int role) const {
     const KnownVersion* const version = versionAt(cell.row());
     if (role == Qt::ForegroundRole && version == nullptr) return themeOf(QGuiApplication::palette()).quiet;
     if (role != Qt::DisplayRole) return {};
-    if (version == nullptr) return cell.column() == Number ? rows_[std::size_t(cell.row())].missing : QString();
+    if (version == nullptr)
+        return cell.column() == Number ? rows_[std::size_t(cell.row())].missing : QString();
 
     switch (cell.column()) {
     case Number: return QString::number(version->number);

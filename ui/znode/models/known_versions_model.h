@@ -19,7 +19,8 @@ class KnownVersionsModel : public TableModel {
     explicit KnownVersionsModel(QObject* parent) : TableModel(ColumnCount, parent) {}
 
     // Shows a result of ValueHistory::versionsOf(). Large values are compared in the background.
-    void setVersions(const std::string& path, const std::vector<KnownVersion>& versions, const ValueDecoder& decode);
+    void setVersions(const std::string& path, const std::vector<KnownVersion>& versions,
+                     const ValueDecoder& decode);
     // Returns the version in a row, or null if the row names missing versions or does not exist.
     const KnownVersion* versionAt(int row) const;
 

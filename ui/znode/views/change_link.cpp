@@ -28,7 +28,8 @@ void ChangeLink::follow(Session* session, const std::string& path) {
 }
 
 void ChangeLink::compareVersions() {
-    const auto versions = session_ ? ValueHistory::of(*session_).versionsOf(path_) : std::vector<KnownVersion>();
+    const auto versions =
+        session_ ? ValueHistory::of(*session_).versionsOf(path_) : std::vector<KnownVersion>();
     if (!versions.empty() && versions.front().value) current_ = versions.front();
     if (!seen_.value || current_.author == KnownVersion::Author::User) seen_ = current_;
 
@@ -41,8 +42,10 @@ void ChangeLink::compareVersions() {
 void ChangeLink::showDifference() {
     if (!session_ || !seen_.value) return;
 
-    const QString title = tr("Changes to %1 since version %2").arg(fromUtf8(path_), QString::number(seen_.number));
-    decodeChange(*session_, path_, *seen_.value, *current_.value, this, differenceViewer(title, parentWidget()));
+    const QString title =
+        tr("Changes to %1 since version %2").arg(fromUtf8(path_), QString::number(seen_.number));
+    decodeChange(*session_, path_, *seen_.value, *current_.value, this,
+                 differenceViewer(title, parentWidget()));
     seen_ = current_;
     compareVersions();
 }

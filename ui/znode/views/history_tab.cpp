@@ -40,10 +40,11 @@ HistoryTab::HistoryTab(QWidget* parent)
     update_.setInterval(kUpdateMs);
     connect(&update_, &QTimer::timeout, this, &HistoryTab::listVersions);
     connect(edit_, &QPushButton::clicked, this, &HistoryTab::requestEdit);
-    connect(list_->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& row) {
-        if (const KnownVersion* version = model_->versionAt(row.row())) chosen_ = version->number;
-        compare();
-    });
+    connect(list_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
+            [this](const QModelIndex& row) {
+                if (const KnownVersion* version = model_->versionAt(row.row())) chosen_ = version->number;
+                compare();
+            });
 }
 
 void HistoryTab::makeDifference() {
@@ -113,14 +114,16 @@ void HistoryTab::listVersions() {
 int HistoryTab::rowToSelect() const {
     for (int row = chosen_ ? 0 : 1; row < model_->rowCount(); ++row) {
         const KnownVersion* const version = model_->versionAt(row);
-        if (version != nullptr && (chosen_ ? version->number == *chosen_ : version->value != nullptr)) return row;
+        if (version != nullptr && (chosen_ ? version->number == *chosen_ : version->value != nullptr))
+            return row;
     }
     return 0;
 }
 
 void HistoryTab::compare() {
     comparison_ = std::make_unique<QObject>();
-    const KnownVersion *selected = model_->versionAt(list_->currentIndex().row()), *current = model_->versionAt(0);
+    const KnownVersion *selected = model_->versionAt(list_->currentIndex().row()),
+                       *current = model_->versionAt(0);
     const bool hasValue = session_ && selected != nullptr && selected->value && current->value;
     edit_->setEnabled(hasValue && selected != current);
     title_->clear();
@@ -130,10 +133,12 @@ void HistoryTab::compare() {
     title_->setText(selected == current ? tr("Current value")
                                         : tr("From version %1 to the current value").arg(selected->number));
     BackgroundTask::run(
-        decodingCostOf(selected->value->value_or("")) + decodingCostOf(current->value->value_or("")), comparison_.get(),
+        decodingCostOf(selected->value->value_or("")) + decodingCostOf(current->value->value_or("")),
+        comparison_.get(),
         [before = selected->value, after = current->value, path = path_,
          decode = decoderFor(ZnodeEdits::of(*session_).choices())] {
-            const PerSide<DisplayText> texts = textsForComparison({decode(*before, path), decode(*after, path)});
+            const PerSide<DisplayText> texts =
+                textsForComparison({decode(*before, path), decode(*after, path)});
             return before == after ? Differences{0, texts.right, {}} : differencesOf(texts.left, texts.right);
         },
         [this](const Differences& found) { showDifferences(*lines_, found); });

@@ -52,7 +52,7 @@ class HistoryTab : public QWidget {
     QLabel* title_ = nullptr;
     QPushButton* edit_ = nullptr;
     CodeEditor* lines_ = nullptr;
-    QTimer update_; // It combines the changes of a busy znode.
+    QTimer update_;                       // It combines the changes of a busy znode.
     std::unique_ptr<QObject> comparison_; // It receives the differences of the selected version.
 };
 
