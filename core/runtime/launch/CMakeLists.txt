@@ -1,6 +1,6 @@
 # Child processes. Boost.Process and Boost.DLL use the standard library's paths, so that nothing of Boost's has to be linked.
 zk_module(launch
-  SOURCES askpass.cpp process_server.cpp serve_for_parent.cpp ssh_words.cpp tunnel.cpp value_decoder.cpp
+  SOURCES askpass.cpp process_server.cpp serve_for_parent.cpp shared_route.cpp ssh_words.cpp tunnel.cpp value_decoder.cpp
           containers_finder.cpp containers_route.cpp listings.cpp login_shell.cpp program.cpp
           process_group_$<IF:$<BOOL:${WIN32}>,windows,posix>.cpp user_command_$<IF:$<BOOL:${WIN32}>,windows,posix>.cpp
   DEPENDS local

@@ -9,6 +9,7 @@
 #include "lab/pass.h"
 #include "launch/askpass.h"
 #include "launch/program.h"
+#include "launch/shared_route.h"
 #include "launch/ssh_words.h"
 #include "storage/disk.h"
 
@@ -41,10 +42,10 @@ std::vector<std::uint16_t> freePorts(asio::io_context& context, std::size_t coun
 
 // The systems' limits for a socket's path begin at 104 bytes.
 std::string placeForSockets() {
-    constexpr std::size_t kLongest = 70;
+    constexpr std::size_t kLongest = 54; // ssh appends 17 characters to the path of its control socket.
     std::error_code error;
     const std::string usual = std::filesystem::temp_directory_path(error).generic_string();
-    return error || usual.size() > kLongest ? "/tmp" : usual;
+    return error || usual.size() > kLongest || usual.find('%') != std::string::npos ? "/tmp" : usual;
 }
 
 // Runs "ssh -V", which takes a few milliseconds and reads no configuration.
@@ -53,15 +54,17 @@ int askVersion(const std::string& program) {
     return output ? sshVersionOf(output->err) : 0;
 }
 
-class Tunnel : public net::Route {
+class Tunnel : public SshTunnel {
   public:
-    Tunnel(net::Loop& loop, Ssh ssh, TunnelOptions options, std::vector<client::Address> servers)
-        : loop_(loop), ssh_(std::move(ssh)), options_(std::move(options)), servers_(std::move(servers)) {
-        if (servers_.size() > kForwardsMax) servers_.resize(kForwardsMax);
-    }
+    // `troubled` is null unless the tunnel is shared.
+    Tunnel(net::Loop& loop, Ssh ssh, TunnelOptions options, ensemble::TunnelEvents events,
+           std::function<void(const Sentence&)> troubled)
+        : loop_(loop), ssh_(std::move(ssh)), options_(std::move(options)), events_(std::move(events)),
+          troubled_(std::move(troubled)) {}
     ~Tunnel() override {
         *alive_ = false;
         run_.reset();
+        replaced_.clear();
         std::error_code ignored;
         if (!directory_.empty()) std::filesystem::remove_all(pathOf(directory_), ignored);
     }
@@ -75,14 +78,60 @@ class Tunnel : public net::Route {
         if (!final_.empty()) return found(net::noAccess(final_));
         const auto index = std::size_t(at - servers_.begin());
         if (open_) return found(ends_[index]);
-        if (waiting_.size() >= kWaitingMax) waiting_.pop_front(); // its session has given it up long ago
+        if (!isShared() && waiting_.size() >= kWaitingMax)
+            waiting_.pop_front(); // its session has given it up long ago
         waiting_.emplace_back(index, std::move(found));
         if (!run_) start(kPortAttempts);
     }
 
     Sentence trouble(const client::Address&) override { return std::exchange(trouble_, {}); }
 
+    void forward(const std::vector<client::Address>& servers) override {
+        for (const client::Address& server : servers)
+            if (servers_.size() < kForwardsMax && std::ranges::count(servers_, server) == 0)
+                servers_.push_back(server);
+        if (open_) addForwards();
+    }
+
+    void retry() override { final_ = {}; }
+
   private:
+    bool isShared() const { return troubled_ != nullptr; }
+    bool hasControlSocket() const { return isShared() && net::kLocalSockets; }
+    std::string controlSocket() const { return directory_ + "/c"; }
+
+    void setTrouble(const Sentence& trouble) {
+        trouble_ = trouble;
+        if (troubled_) troubled_(trouble);
+    }
+
+    // Returns the argument of ssh's -L option for a server.
+    std::string forwardOf(std::size_t index) const {
+        const client::Address& end = ends_[index];
+        return (net::isLocalSocket(end.host) ? end.host : client::toString(end)) + ":" +
+               hostAndPort(servers_[index].host, servers_[index].port);
+    }
+
+    // Makes the running ssh forward the servers that were added after its start. If that is not possible,
+    // the next find() starts another ssh, and this one continues to carry its connections.
+    void addForwards() {
+        if (ends_.size() == servers_.size()) return;
+        if (hasControlSocket()) {
+            std::vector<std::string> request{"-F", "/dev/null", "-S", controlSocket(), "-O", "forward"};
+            while (ends_.size() < servers_.size()) {
+                ends_.push_back({directory_ + "/" + std::to_string(ends_.size()), 0});
+                request.insert(request.end(), {"-L", forwardOf(ends_.size() - 1)});
+            }
+            request.insert(request.end(), {"--", options_.host});
+            const auto output = runProgram(ssh_.program, request, std::chrono::seconds(5));
+            if (output && output->status == 0) return;
+        }
+
+        replaced_.push_back(std::exchange(run_, nullptr));
+        ++runs_;
+        open_ = false;
+    }
+
     // Where our end is a port, every user of this machine has the way to the servers: so it is a socket in a
     // directory of this user's alone, where the system has such.
     Result<void> makeEnds() {
@@ -112,7 +161,7 @@ class Tunnel : public net::Route {
         all.insert(all.end(), {"-N", "-T", "-a", "-x"});
         option(asks ? "StrictHostKeyChecking=ask" : "StrictHostKeyChecking=yes");
         option(asks ? "BatchMode=no" : "BatchMode=yes");
-        option("NumberOfPasswordPrompts=2");
+        option("NumberOfPasswordPrompts=" + std::to_string(ensemble::kSshAttempts));
         // It counts the forwards of the user's own configuration too. Only a port can be taken by others.
         if (!net::kLocalSockets) option("ExitOnForwardFailure=yes");
         option("StreamLocalBindUnlink=yes"); // an ssh that was killed leaves its sockets behind
@@ -120,8 +169,9 @@ class Tunnel : public net::Route {
         option("ServerAliveInterval=10");
         option("ServerAliveCountMax=3");
         option("UpdateHostKeys=no");
-        option("ControlMaster=no");
-        option("ControlPath=none");
+        option(hasControlSocket() ? "ControlMaster=yes" : "ControlMaster=no");
+        option("ControlPersist=no");
+        all.insert(all.end(), {"-S", hasControlSocket() ? controlSocket() : "none"});
         // Older versions reject this option. IgnoreUnknown is no way out, because it would replace the user's
         // own.
         if (version_ >= 807) option("ForkAfterAuthentication=no");
@@ -136,16 +186,13 @@ class Tunnel : public net::Route {
         if (options_.port != 0) all.insert(all.end(), {"-p", std::to_string(options_.port)});
         if (!options_.user.empty()) all.insert(all.end(), {"-l", options_.user});
         for (std::size_t each = 0; each < servers_.size(); ++each)
-            all.insert(all.end(),
-                       {"-L", (net::isLocalSocket(ends_[each].host) ? ends_[each].host
-                                                                    : client::toString(ends_[each])) +
-                                  ":" + hostAndPort(servers_[each].host, servers_[each].port)});
+            all.insert(all.end(), {"-L", forwardOf(each)});
         all.insert(all.end(), {"--", options_.host});
         return all;
     }
 
     void openDesk() {
-        if (desk_ || ssh_.self.empty() || !options_.ask) return;
+        if (desk_ || ssh_.self.empty() || !events_.ask) return;
         auto desk = AskpassDesk::open(loop_, [this](const std::string& prompt, AskpassDesk::Answer answer) {
             asked(prompt, std::move(answer));
         });
@@ -153,32 +200,56 @@ class Tunnel : public net::Route {
     }
 
     void asked(const std::string& prompt, AskpassDesk::Answer answer) {
-        options_.ask(questionOf(prompt, destination(options_), version_),
-                     [&loop = loop_, alive = std::weak_ptr(alive_), this,
-                      answer = std::move(answer)](std::optional<std::string> text) {
-                         if (alive.expired()) return;
-                         loop.post([alive, this, answer, text = std::move(text)] {
-                             if (const auto held = alive.lock(); !held || !*held) return;
-                             if (!text) refused_ = true;
-                             answer(text);
-                         });
-                     });
+        const TunnelQuestion question = questionOf(prompt, destination(options_), version_);
+        const auto reply = [this, run = runs_, isSecret = question.kind == TunnelQuestion::Kind::Secret,
+                            answer = std::move(answer)](const std::optional<std::string>& text) {
+            if (!text && run == runs_) {
+                refused_ = true;
+                // ssh would submit an empty password instead, and then ask again.
+                if (isSecret) cancel();
+            }
+            answer(text);
+        };
+        events_.ask(question, ++prompts_[prompt],
+                    [&loop = loop_, alive = std::weak_ptr(alive_), reply](std::optional<std::string> text) {
+                        if (alive.expired()) return;
+                        loop.post([alive, reply, text = std::move(text)] {
+                            if (const auto held = alive.lock(); held && *held) reply(text);
+                        });
+                    });
+    }
+
+    void cancel() {
+        run_.reset();
+        ++runs_;
+        final_ = Core::tr("the SSH login to %1 was cancelled", destination(options_));
+        fail(final_);
+    }
+
+    // Returns a callback that ignores an ssh that has been replaced.
+    template <class Value>
+    std::function<void(Value)> ofThisRun(void (Tunnel::*handler)(Value)) {
+        return [this, run = runs_, handler](Value value) {
+            if (run == runs_) (this->*handler)(value);
+        };
     }
 
     void start(int attempts) {
         attempts_ = attempts;
         refused_ = false;
+        prompts_.clear();
+        ++runs_;
         openDesk();
         if (const auto made = makeEnds(); !made) return fail(made.error().sentence());
         if (version_ == 0) version_ = askVersion(ssh_.program);
         auto variables = desk_ ? desk_->environment(ssh_.self) : std::map<std::string, std::string>();
         variables["LC_ALL"] = "C";
         out_ = err_ = partialLine_ = {};
-        auto run =
-            Program::start(loop_, ssh_.program, arguments(),
-                           {[this](std::string_view bytes) { readOut(bytes); },
-                            [this](std::string_view bytes) { readErr(bytes); }, [this](int) { ended(); }},
-                           variables);
+        std::error_code ignored; // An ssh that was killed leaves its control socket behind.
+        if (hasControlSocket()) std::filesystem::remove(pathOf(controlSocket()), ignored);
+        auto run = Program::start(
+            loop_, ssh_.program, arguments(),
+            {ofThisRun(&Tunnel::readOut), ofThisRun(&Tunnel::readErr), ofThisRun(&Tunnel::ended)}, variables);
         if (run)
             run_ = std::move(*run);
         else if (run.error().code == boost::system::errc::no_such_file_or_directory &&
@@ -200,32 +271,37 @@ class Tunnel : public net::Route {
         appendTail(err_, bytes);
         appendTail(partialLine_, bytes);
         for (auto at = partialLine_.find('\n'); at != std::string::npos; at = partialLine_.find('\n')) {
-            if (Sentence why = refusedForward(partialLine_.substr(0, at), options_))
-                trouble_ = std::move(why);
+            if (Sentence why = refusedForward(partialLine_.substr(0, at), options_)) setTrouble(why);
             partialLine_.erase(0, at + 1);
         }
     }
 
     void opened() {
         open_ = true;
-        trouble_ = {};
+        err_.clear(); // A password that was rejected earlier is not the reason why this ssh will end.
+        setTrouble({});
+        if (events_.opened) events_.opened();
+        addForwards();
+        if (!open_) return start(kPortAttempts);
+
         auto waiting = std::exchange(waiting_, {});
         const auto ends = ends_;
         for (auto& [index, found] : waiting)
             found(ends[index]); // one of them may destroy this
     }
 
-    void ended() {
+    void ended(int) {
         run_.reset();
         const Ending ending = endingOf(err_, options_);
         if (ending.kind == Ending::Kind::Port && !open_ && attempts_ > 1) return start(attempts_ - 1);
         if (refused_ || ending.isFinal()) final_ = ending.sentence;
-        if (open_) trouble_ = ending.sentence;
+        if (open_) setTrouble(ending.sentence);
         open_ = false;
         fail(ending.sentence);
     }
 
     void fail(const Sentence& why) {
+        if (events_.failed) events_.failed(why, !final_.empty());
         auto waiting = std::exchange(waiting_, {});
         for (auto& [index, found] : waiting)
             found(net::noAccess(why)); // one of them may destroy this
@@ -234,14 +310,18 @@ class Tunnel : public net::Route {
     net::Loop& loop_;
     const Ssh ssh_;
     const TunnelOptions options_;
+    const ensemble::TunnelEvents events_;
+    const std::function<void(const Sentence&)> troubled_;
     std::vector<client::Address> servers_;
     std::vector<client::Address> ends_; // ours, in the order of servers_
     std::string directory_;             // of the sockets among them
     std::unique_ptr<AskpassDesk> desk_;
     std::shared_ptr<Program> run_;
+    std::vector<std::shared_ptr<Program>> replaced_; // See addForwards().
+    std::map<std::string, int> prompts_;             // How often this login has shown each prompt.
     std::string out_, err_, partialLine_;
     bool open_ = false, refused_ = false;
-    int attempts_ = 0, version_ = 0;
+    int attempts_ = 0, version_ = 0, runs_ = 0;
     Sentence trouble_, final_;
     std::deque<std::pair<std::size_t, Found>> waiting_;
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
@@ -249,11 +329,30 @@ class Tunnel : public net::Route {
 
 } // namespace
 
+std::unique_ptr<SshTunnel> makeSshTunnel(net::Loop& loop, Ssh ssh, TunnelOptions options,
+                                         ensemble::TunnelEvents events,
+                                         std::function<void(const Sentence&)> troubled) {
+    return std::make_unique<Tunnel>(loop, std::move(ssh), std::move(options), std::move(events),
+                                    std::move(troubled));
+}
+
 net::Tunnels makeTunnels(Ssh ssh) {
-    return [ssh = std::move(ssh)](net::Loop& loop, const TunnelOptions& options,
-                                  const std::vector<client::Address>& servers) {
-        return std::make_shared<Tunnel>(loop, ssh, options, servers);
-    };
+    return
+        [ssh = std::move(ssh)](net::Loop& loop, const TunnelOptions& options,
+                               const std::vector<client::Address>& servers) -> std::shared_ptr<net::Route> {
+            if (const auto shared = ensemble::sharedTunnelOf(options))
+                return makeSharedRoute(loop, ssh, options, servers, shared);
+
+            ensemble::TunnelEvents events;
+            if (options.ask)
+                events.ask = [ask = options.ask](const TunnelQuestion& question, int,
+                                                 TunnelOptions::Answer answer) {
+                    ask(question, std::move(answer));
+                };
+            auto tunnel = makeSshTunnel(loop, ssh, options, std::move(events), nullptr);
+            tunnel->forward(servers);
+            return tunnel;
+        };
 }
 
 } // namespace zk::launch

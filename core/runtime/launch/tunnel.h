@@ -7,6 +7,7 @@
 // tunnel.
 #pragma once
 
+#include "ensemble/shared_tunnel.h"
 #include "net/route.h"
 
 #include <string>
@@ -19,7 +20,21 @@ struct Ssh {
     std::vector<std::string> arguments; // more of them, before those of ours: "-F", "none"
 };
 
+// If the options have a SharedTunnel, the routes use its ssh. Otherwise each route has its own.
 net::Tunnels makeTunnels(Ssh ssh);
+
+// The tunnel behind a SharedTunnel. Use it on the loop's thread.
+class SshTunnel : public net::Route {
+  public:
+    // Adds forwards for these servers, up to kForwardsMax in all. Existing connections are not interrupted.
+    virtual void forward(const std::vector<client::Address>& servers) = 0;
+    // Allows another login after a final failure.
+    virtual void retry() = 0;
+};
+// `troubled` receives each message that trouble() would return, and an empty one after a login.
+std::unique_ptr<SshTunnel> makeSshTunnel(net::Loop& loop, Ssh ssh, TunnelOptions options,
+                                         ensemble::TunnelEvents events,
+                                         std::function<void(const Sentence&)> troubled);
 
 inline constexpr std::size_t kForwardsMax = 64; // servers of one connection
 inline constexpr std::size_t kWaitingMax = 64;  // calls of find() that wait for a tunnel

@@ -1,5 +1,6 @@
 // TlsSession: OpenSSL on a Wire, and its errors as sentences.
 #include "base/bytes.h"
+#include "base/time_format.h"
 #include "net/tls_impl.h"
 
 #include <boost/asio/error.hpp>
@@ -265,6 +266,13 @@ Sentence TlsSession::sentence() const {
         reason == SSL_R_CERTIFICATE_VERIFY_FAILED && code != X509_V_OK)
         return unaccepted(code, withoutControls(shortened(impl_->refused, kSubjectBytesShown)),
                           *impl_->context, impl_->host);
+    // Java reports only "certificate unknown", so the date must come from the certificate itself.
+    if (const X509* const own = SSL_get_certificate(ssl); own != nullptr &&
+                                                          classifyTlsError(ssl) == TlsFault::OwnCertificate &&
+                                                          X509_cmp_time(X509_get0_notAfter(own), nullptr) < 0)
+        return Core::tr("the peer rejected our certificate because the certificate has expired (it was valid "
+                        "until %1 UTC); renew it",
+                        utcText({describe(own).notAfter * 1000}, "%Y-%m-%d %H:%M"));
     if (ERR_GET_LIB(error) == ERR_LIB_SSL && reason > SSL_AD_REASON_OFFSET)
         return alerted(reason - SSL_AD_REASON_OFFSET, impl_->context->side(), keyPrefix);
     switch (reason) {

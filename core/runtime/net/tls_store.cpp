@@ -22,6 +22,12 @@ Error refusal(const std::string& purpose, const std::string& file, const Sentenc
     return {Errc::Malformed, Core::tr("cannot load %1.location %2: %3", purpose, file, what)};
 }
 
+// Gives an error the code by which callers recognise a missing or wrong password.
+Error asPasswordError(Error error) {
+    error.code = make_error_code(boost::system::errc::permission_denied);
+    return error;
+}
+
 Result<std::string> content(const std::string& file, const std::string& purpose, const char* suffix) {
     auto bytes = readBytes(file, kKeyStoreLimit);
     if (bytes) return bytes;
@@ -140,9 +146,11 @@ Result<Store> readPem(const KeyStore& from, const std::string& bytes, std::strin
     *apart = pemText(*apart);
     const Owned<BIO> in = reader(*apart);
     store.key.reset(PEM_read_bio_PrivateKey(in.get(), nullptr, givePassword, &password));
-    if (!store.key && apart->find("PRIVATE KEY-----") != std::string::npos)
-        return refusal(purpose, from.keyLocation.empty() ? from.location : from.keyLocation,
-                       unreadableKey(purpose));
+    if (!store.key && apart->find("PRIVATE KEY-----") != std::string::npos) {
+        const Error error = refusal(purpose, from.keyLocation.empty() ? from.location : from.keyLocation,
+                                    unreadableKey(purpose));
+        return apart->find("ENCRYPTED") != std::string::npos ? asPasswordError(error) : error;
+    }
     ERR_clear_error();
     return store;
 }
@@ -235,7 +243,7 @@ Result<Store> readPkcs12(const KeyStore& from, const std::string& bytes, const s
     if (hasPassword &&
         PKCS12_verify_mac(file.get(), password.c_str(), static_cast<int>(password.size())) != 1) {
         ERR_clear_error();
-        return refusal(purpose, from.location, wrongStorePassword(password, purpose));
+        return asPasswordError(refusal(purpose, from.location, wrongStorePassword(password, purpose)));
     }
     auto contents = unpackPkcs12(*file, password);
     if (!contents) return refusal(purpose, from.location, contents.error().sentence());
@@ -299,7 +307,7 @@ Result<Store> readJks(const std::string& bytes, const std::string& password, con
     const bool needsKey = purpose.ends_with("keyStore");
     // Certificates are not encrypted. Like keytool, this reads them unchecked if there is no password.
     if ((needsKey || !password.empty()) && !jksChecksumMatches(*file, password))
-        return Error{Errc::Malformed, wrongStorePassword(password, purpose)};
+        return asPasswordError({Errc::Malformed, wrongStorePassword(password, purpose)});
     if (needsKey) return chooseJksKey(*file, password, side);
     Store store;
     // Java's default trust manager trusts a key's own certificate, but not the authorities in its chain.
@@ -446,8 +454,8 @@ Result<Store> readStore(const KeyStore& from, const std::string& purpose, TlsCon
         case Format::Jks: break;
         }
         auto read = readJks(*bytes, *password, purpose, side);
-        if (!read) return refusal(purpose, from.location, read.error().sentence());
-        return read;
+        if (read) return read;
+        return Error{read.error().code, refusal(purpose, from.location, read.error().sentence()).sentence()};
     }();
     if (store) ownFirst(*store);
     return store;

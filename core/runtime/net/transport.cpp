@@ -66,6 +66,11 @@ void Transport::received(std::string_view bytes) {
     pump();
 }
 
+// The next attempt reads the key and trust stores again, because the user may have replaced them.
+void Transport::handshakeFailed(TlsFault fault) {
+    if (fault != TlsFault::Other && fault != TlsFault::Closed) tls_.reset();
+}
+
 void Transport::lost(const Sentence& why) {
     const Sentence trouble = route_ && server_ ? route_->trouble(*server_) : Sentence();
     session_->disconnected(now(), trouble.empty() ? why : trouble);

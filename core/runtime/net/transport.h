@@ -49,6 +49,7 @@ class Transport : private StreamUser {
     void sendHandshake();
     void received(std::string_view bytes) override;
     void secured(const TlsPeer& peer) override;
+    void handshakeFailed(TlsFault fault) override;
     void lost(const Sentence& why) override;
     void pump();
     void runStep(client::LoginStep step);

@@ -50,6 +50,11 @@ void Probe::secured(const net::TlsPeer& peer) {
     ask();
 }
 
+void Probe::handshakeFailed(net::TlsFault fault) {
+    outcome_.tlsFault = fault;
+    outcome_.secured.reset(); // With TLS 1.3, the rejection of a certificate follows secured().
+}
+
 void Probe::received(std::string_view bytes) {
     outcome_.answer.append(bytes.substr(0, kLongestAnswer - outcome_.answer.size()));
     if (outcome_.answer.size() == kLongestAnswer)

@@ -36,7 +36,7 @@ class Probe : private net::StreamUser {
   private:
     void received(std::string_view bytes) override;
     void secured(const net::TlsPeer& peer) override;
-    void handshakeFailed(net::TlsFault fault) override { outcome_.tlsFault = fault; }
+    void handshakeFailed(net::TlsFault fault) override;
     void lost(const Sentence& why) override;
     void connectFailed(const Error& error);
     void ask();

@@ -3,8 +3,6 @@
 #include "base/address.h"
 
 #include <algorithm>
-#include <mutex>
-#include <set>
 #include <tuple>
 
 namespace zk::monitor {
@@ -19,15 +17,9 @@ void addOnce(std::vector<client::Address>& addresses, const client::Address& add
 
 } // namespace
 
-// The user's answers to ssh, by prompt. An answer may arrive on any thread.
-struct Access::Secrets {
-    std::mutex mutex;
-    std::map<std::string, std::string> byPrompt;
-};
-
 Access::Access(net::Loop& loop, client::Options connection, net::Tunnels tunnels)
-    : loop_(loop), connection_(std::move(connection)), tunnels_(std::move(tunnels)),
-      secrets_(std::make_shared<Secrets>()) {
+    : loop_(loop), connection_(std::move(connection)), tunnels_(std::move(tunnels)) {
+    connection_.acceptReadOnly = false; // See OwnSession::open().
     if (isTarget()) route_ = net::routeFor(loop_, connection_, tunnels_);
 }
 
@@ -65,35 +57,8 @@ bool Access::setServers(const std::vector<client::Address>& members,
     for (const client::Address& address : forwarded_)
         if (wanted.size() < kForwardsKept) addOnce(wanted, address);
     forwarded_ = std::move(wanted);
-    route_ = tunnels_(loop_, tunnelOptions(), forwarded_);
+    route_ = tunnels_(loop_, *connection_.tunnel, forwarded_);
     return true;
-}
-
-// A stored secret is used once per tunnel. If ssh asks again, it was wrong, and the user is asked.
-TunnelOptions Access::tunnelOptions() const {
-    TunnelOptions options = connection_.tunnel.value();
-    if (!options.ask) return options;
-
-    options.ask = [ask = options.ask, secrets = secrets_, seen = std::make_shared<std::set<std::string>>()](
-                      const TunnelQuestion& question, TunnelOptions::Answer answer) {
-        if (question.keyFile.empty() && question.account.empty()) return ask(question, std::move(answer));
-
-        std::unique_lock lock(secrets->mutex);
-        const auto known = secrets->byPrompt.find(question.prompt);
-        const bool reuse = seen->insert(question.prompt).second && known != secrets->byPrompt.end();
-        const std::string secret = reuse ? known->second : std::string();
-        lock.unlock();
-        if (reuse) return answer(secret);
-
-        ask(question, [secrets, prompt = question.prompt, answer](const std::optional<std::string>& text) {
-            if (text) {
-                const std::lock_guard storing(secrets->mutex);
-                secrets->byPrompt[prompt] = *text;
-            }
-            answer(text);
-        });
-    };
-    return options;
 }
 
 bool Access::sharesHost(const client::Address& member) const {

@@ -20,9 +20,8 @@ class Access {
     // Returns true if `other` has the same servers, chroot, identities, SASL login, TLS settings and tunnel.
     bool isFor(const client::Options& other) const;
 
-    // Sets the addresses that will be contacted. A running ssh cannot forward further ports, so the tunnel is
-    // replaced if it lacks one. The function then returns true. The old ssh ends with its last user. The new
-    // one receives the password or passphrase that the user has already given.
+    // Sets the addresses that will be contacted. If the route lacks one, it is replaced, and the function
+    // returns true. With an ensemble::SharedTunnel, the new route uses the same SSH login.
     bool setServers(const std::vector<client::Address>& members, const std::vector<client::Address>& probes,
                     std::optional<std::uint16_t> adminPort);
     // Returns true if another member runs on the same host.
@@ -40,6 +39,8 @@ class Access {
     // Returns the TLS context for an AdminServer, or for a client port if `admin` is null. The context is
     // null for a plain connection. Fails if the key or trust store cannot be read.
     Result<std::shared_ptr<const net::TlsContext>> tls(const health::AdminTransport* admin);
+    // Makes tls() read the files again, which the user may have replaced.
+    void reloadTls() { tls_.clear(); }
 
     Duration timeout{};       // A request fails if the server sends nothing for this long.
     Duration handshakeWait{}; // Closing a session that is still being opened waits this long for the server.
@@ -50,13 +51,9 @@ class Access {
     std::function<net::ProxySettings()> proxies = net::systemProxies;
 
   private:
-    struct Secrets;
-    TunnelOptions tunnelOptions() const;
-
     net::Loop& loop_;
-    const client::Options connection_;
+    client::Options connection_;
     const net::Tunnels tunnels_;
-    const std::shared_ptr<Secrets> secrets_;
     std::vector<client::Address> members_, forwarded_;
     std::shared_ptr<net::Route> route_;
     std::map<std::string, std::unique_ptr<net::TlsSource>> tls_; // The key is AdminTransport::trustFile.

@@ -81,6 +81,7 @@ bool Exchange::retry() {
 void Exchange::handshakeFailed(net::TlsFault fault) {
     response_.noAccess = fault != net::TlsFault::Other && fault != net::TlsFault::Closed;
     response_.certificate.isOutOfDate = fault == net::TlsFault::OutsideValidity;
+    if (response_.noAccess) access_.reloadTls();
 }
 
 // The dial and the handshake get a longer timeout than timer_, so that timedOut() reports every silence.

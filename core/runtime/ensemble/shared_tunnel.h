@@ -1,0 +1,72 @@
+// A SharedTunnel makes all sessions, monitors and downloads of one connection use the same ssh, so that the
+// user logs in once. It is passed to them in TunnelOptions, and runtime/launch runs the ssh.
+//
+// Every function may be called on any thread.
+#pragma once
+
+#include "base/sentence.h"
+#include "base/tunnel_options.h"
+
+#include <atomic>
+#include <functional>
+#include <memory>
+#include <mutex>
+
+namespace zk::ensemble {
+
+// The number of times that one login asks for the same password or passphrase.
+inline constexpr int kSshAttempts = 3;
+
+// The functions are called on the tunnel's thread, and must not block.
+struct TunnelEvents {
+    // `attempt` is 1 when a login first asks this question. It is higher if ssh has rejected the answer.
+    // Answering with nothing cancels the login.
+    std::function<void(const TunnelQuestion&, int attempt, TunnelOptions::Answer)> ask;
+    std::function<void()> opened; // The login has succeeded.
+    // The login has failed. If `isFinal` is true, only the user can correct the cause, so the tunnel does not
+    // try again until SharedTunnel::retry() is called.
+    std::function<void(const Sentence& cause, bool isFinal)> failed;
+};
+
+class SharedTunnel {
+  public:
+    explicit SharedTunnel(TunnelEvents events) : events_(std::move(events)) {}
+
+    const TunnelEvents& events() const { return events_; }
+    // Lets a tunnel that has failed for good log in again when it is next used.
+    void retry() { ++retries_; }
+    int retries() const { return retries_; }
+
+    // The thread that runs ssh. It exists while the tunnel has a user.
+    struct Worker;
+    // Returns the worker, and calls `start` to create it if there is none.
+    std::shared_ptr<Worker> worker(const std::function<std::shared_ptr<Worker>()>& start) {
+        const std::lock_guard lock(mutex_);
+        std::shared_ptr<Worker> running = worker_.lock();
+        if (!running) worker_ = running = start();
+        return running;
+    }
+
+  private:
+    const TunnelEvents events_;
+    std::atomic<int> retries_ = 0;
+    std::mutex mutex_;
+    std::weak_ptr<Worker> worker_;
+};
+
+// Assign this to TunnelOptions::ask. All copies of those options then share the tunnel.
+struct AskSharedTunnel {
+    std::shared_ptr<SharedTunnel> tunnel;
+
+    void operator()(const TunnelQuestion& question, TunnelOptions::Answer answer) const {
+        tunnel->events().ask(question, 1, std::move(answer));
+    }
+};
+
+// Returns the tunnel that these options share, or null.
+inline std::shared_ptr<SharedTunnel> sharedTunnelOf(const TunnelOptions& options) {
+    const auto* const ask = options.ask.target<AskSharedTunnel>();
+    return ask != nullptr ? ask->tunnel : nullptr;
+}
+
+} // namespace zk::ensemble
