@@ -5,6 +5,7 @@
 #include "ui/changes/models/drafts.h"
 #include "ui/common/models/shared_file.h"
 #include "ui/common/views/notice_bar.h"
+#include "ui/connections/views/login.h"
 #include "vivarium/console.h"
 #include "vivarium/production_check.h"
 
@@ -17,6 +18,8 @@ void OpenSessions::attachTo(ConsoleWindow& window) {
     window_ = &window;
     window.browse().setRecent(console_.settings().file().value(kRecentKey).toStringList());
     connect(&window.connector(), &Connector::ready, this, &OpenSessions::onEntered);
+    for (const auto& session : all_)
+        if (Login* const login = Login::of(*session)) window.connector().adopt(*login);
 }
 
 Connection OpenSessions::newConnection(const QString& hosts) const {
@@ -26,7 +29,7 @@ Connection OpenSessions::newConnection(const QString& hosts) const {
     return one;
 }
 
-void OpenSessions::onEntered(const zk::client::Options& options, const Connection& connection) {
+void OpenSessions::onEntered(const zk::client::Options& options, const Connection& connection, Login* login) {
     QStringList recent;
     changeShared(console_.settings().file(), [&] {
         recent = console_.settings().file().value(kRecentKey).toStringList();
@@ -37,13 +40,18 @@ void OpenSessions::onEntered(const zk::client::Options& options, const Connectio
     window_->browse().setRecent(recent);
 
     Connection named = connection;
-    if (named.name.isEmpty()) named.name = console_.saved().recognised(connection).name;
+    if (named.name.isEmpty()) {
+        named.namedAfter.clear();
+        const Connection recognised = console_.saved().recognised(named);
+        named.name = recognised.name;
+        named.namedAfter = recognised.namedAfter;
+    }
 
     // The user may turn off the lock of a production ensemble, but cannot open it as another kind.
     const Care known = console_.saved().careOf(connection);
     const bool hidesProduction =
         known.first == Connection::Kind::Production && connection.kind != known.first;
-    connectWithCare(options, named, hidesProduction ? Care() : known);
+    connectWithCare(options, named, hidesProduction ? Care() : known, login);
 }
 
 void OpenSessions::connectToHosts(const QString& hosts, const std::optional<zk::SaslOptions>& sasl) {
@@ -59,18 +67,18 @@ void OpenSessions::connectToHosts(const QString& hosts, const std::optional<zk::
 // `shown` is the protection that the user knew about. Resolving the host names may reveal that the servers
 // belong to a saved connection with stricter settings.
 void OpenSessions::connectWithCare(const zk::client::Options& options, const Connection& connection,
-                                   Care shown) {
-    console_.saved().lookUp(connection, [=, this] {
+                                   Care shown, Login* login) {
+    console_.saved().lookUp(connection, [=, this, alive = QPointer(login)] {
         if (console_.isClosing()) return;
-        if (console_.saved().careOf(connection) <= shown) return connectTo(options, connection);
+        if (console_.saved().careOf(connection) <= shown) return connectTo(options, connection, alive);
 
         const Connection* known = console_.saved().sharingServers(connection);
         Connection careful = connection;
         careful.kind = known->kind;
         careful.readOnly = known->readOnly || connection.readOnly;
         zk::client::Options locked = options;
-        locked.readOnly = careful.readOnly;
-        connectTo(locked, careful);
+        locked.readOnly = locked.acceptReadOnly = careful.readOnly;
+        connectTo(locked, careful, alive);
 
         window_->notices().say(tr("These servers belong to the saved connection “%1” (%2), so its safety "
                                   "settings also apply here.")
@@ -79,8 +87,9 @@ void OpenSessions::connectWithCare(const zk::client::Options& options, const Con
     });
 }
 
-void OpenSessions::connectTo(const zk::client::Options& options, const Connection& connection) {
+void OpenSessions::connectTo(const zk::client::Options& options, const Connection& connection, Login* login) {
     Session* const session = add(std::make_unique<Session>(dialer_, options));
+    if (login != nullptr) login->attach(*session);
     console_.histories().store(*session, connection);
     window_->browse().addSession(session, connection);
     new ProductionCheck(console_, *session);

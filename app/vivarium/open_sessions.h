@@ -17,7 +17,7 @@ class OpenSessions : public QObject {
     // Returns an unsaved connection with the default settings.
     Connection newConnection(const QString& hosts) const;
     // These two open a connection in a new tab. The window reports an invalid connect string.
-    void connectTo(const zk::client::Options& options, const Connection& connection);
+    void connectTo(const zk::client::Options& options, const Connection& connection, Login* login = nullptr);
     void connectToHosts(const QString& hosts, const std::optional<zk::SaslOptions>& sasl);
     // Takes ownership of a session. The caller adds its tab.
     Session* add(std::unique_ptr<Session> session) { return all_.emplace_back(std::move(session)).get(); }
@@ -36,8 +36,9 @@ class OpenSessions : public QObject {
     void opened(viv::Session* session, const viv::Connection& connection);
 
   private:
-    void onEntered(const zk::client::Options& options, const Connection& connection);
-    void connectWithCare(const zk::client::Options& options, const Connection& connection, Care shown);
+    void onEntered(const zk::client::Options& options, const Connection& connection, Login* login);
+    void connectWithCare(const zk::client::Options& options, const Connection& connection, Care shown,
+                         Login* login = nullptr);
 
     Console& console_;
     zk::ensemble::Dialer& dialer_;

@@ -24,6 +24,7 @@ PreviousTabs::PreviousTabs(Console& console) : console_(console) {
         file.setArrayIndex(index);
         Tab tab;
         tab.lab = value("lab").toString();
+        tab.id = value("id").toString();
         tab.name = value("name").toString();
         tab.hosts = value("servers").toString();
         tab.path = value("path").toString();
@@ -84,6 +85,7 @@ void PreviousTabs::remember() {
         }
 
         const zk::client::Options& options = browser->session()->options();
+        put("id", browser->connection().id);
         put("servers", browser->connection().hosts);
         put("production", browser->isProduction());
         put("locked", browser->connection().readOnly);
@@ -111,17 +113,25 @@ void PreviousTabs::reopen() {
     }
 }
 
-void PreviousTabs::reopenConnection(const Tab& tab) {
+void PreviousTabs::reopenConnection(Tab& tab) {
     const Connections& saved = console_.saved();
     Connector& connector = console_.window().connector();
-    if (const int row = saved.rowOf(tab.name); row >= 0 && saved.at(row).hosts == tab.hosts)
-        return connector.open(saved.at(row));
+    for (int row = 0; row < saved.rowCount(); ++row) {
+        const Connection& one = saved.at(row);
+        // An earlier version stored only the name, which has since become the connection's ID.
+        const bool isNamedAfterIt =
+            one.hosts == tab.hosts && (saved.labelOf(one) == tab.name || one.id == tab.name);
+        if (tab.id.isEmpty() ? !isNamedAfterIt : one.id != tab.id) continue;
+        tab.hosts = one.hosts;
+        return connector.openSaved(one.id);
+    }
+
     Connection unsaved = saved.recognised(console_.sessions().newConnection(tab.hosts));
     unsaved.name.clear(); // A name would save the connection.
     if (tab.isProduction) unsaved.kind = Connection::Kind::Production;
     unsaved.readOnly = tab.isLocked || unsaved.isProtected();
     if (!tab.isSecured) return connector.open(unsaved);
-    connector.ask(unsaved, {},
+    connector.ask(unsaved,
                   tr("This connection was not saved. Enter its TLS, tunnel and login settings again."));
 }
 

@@ -21,6 +21,7 @@ class PreviousTabs : public QObject {
   private:
     struct Tab {
         QString lab; // The value of OpenLab::place(), or empty for a connection.
+        QString id;  // The ID of the saved connection. It is empty in the tabs of an earlier version.
         QString name, hosts, path;
         bool isProduction = false, isLocked = false, isFront = false;
         bool isSecured = false; // True if it used TLS, a tunnel or a login.
@@ -30,7 +31,7 @@ class PreviousTabs : public QObject {
 
     void showOffer();
     void reopen();
-    void reopenConnection(const Tab& tab);
+    void reopenConnection(Tab& tab);
     void onOpened(Session* session, QString Tab::* key, const QString& value);
 
     Console& console_;

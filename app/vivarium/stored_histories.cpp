@@ -50,10 +50,10 @@ void StoredHistories::store(Session& session, const Connection& connection) {
     const std::string key =
         zk::undo::historyKey(options.connect, options.tunnel ? options.tunnel->host : std::string());
 
-    const int own = saved_.rowOf(connection.name);
+    const Connection* own = saved_.find(connection.labelId());
     const Connection* sharing = saved_.sharingServers(connection);
     bool keeps =
-        (own < 0 ? connection : saved_.at(own)).keepHistory && (sharing == nullptr || sharing->keepHistory);
+        (own == nullptr ? connection : *own).keepHistory && (sharing == nullptr || sharing->keepHistory);
     for (int row = 0; row < saved_.rowCount(); ++row)
         if (!saved_.at(row).keepHistory && historyKeyOf(saved_.at(row)) == key) keeps = false;
 

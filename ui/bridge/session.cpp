@@ -142,7 +142,7 @@ void Session::setAbsence(const Absence& absence) {
 void Session::take(const Status& status) {
     if (facts(status) == facts(status_)) return; // a session at rest wakes nobody
     const bool back = status.state == SessionState::Connected && status_.state == SessionState::Connecting &&
-                      status.session == status_.session;
+                      status_.session != 0; // The ID changes after a read-only server.
     status_ = status;
     // Its watches that stay are set again, but no server tells them what has happened in between.
     if (back && !followed_.empty()) Q_EMIT told({followed_.begin(), followed_.end()});

@@ -57,7 +57,16 @@ SystemKeychain::SystemKeychain(int patienceMs)
 }
 
 SystemKeychain::~SystemKeychain() {
-    thread_->quit();
+    // Passwords that were given up just before the console quits must still be deleted.
+    QMetaObject::invokeMethod(place_, [place = place_] {
+        const auto quitIfIdle = [place] {
+            if (place->children().isEmpty()) place->thread()->quit();
+        };
+        for (QObject* job : place->children())
+            QObject::connect(job, &QObject::destroyed, place, quitIfIdle, Qt::QueuedConnection);
+        QTimer::singleShot(kEndPatienceMs / 2, place, [place] { place->thread()->quit(); });
+        quitIfIdle();
+    });
     if (thread_->wait(kEndPatienceMs)) delete thread_;
 }
 
@@ -89,8 +98,8 @@ void SystemKeychain::write(const QString& name, const QString& secret, QObject* 
 }
 
 void SystemKeychain::erase(const QString& name) {
-    QMetaObject::invokeMethod(place_, [name] {
-        auto* job = new QKeychain::DeletePasswordJob(service());
+    QMetaObject::invokeMethod(place_, [name, place = place_] {
+        auto* job = new QKeychain::DeletePasswordJob(service(), place);
         job->setInsecureFallback(false);
         job->setKey(name);
         job->start();

@@ -252,12 +252,6 @@ QString kindWord(Connection::Kind kind) {
 Connections::Connections(QSettings& settings, QObject* parent)
     : QAbstractListModel(parent), settings_(settings), all_(readAll(settings)) {}
 
-int Connections::rowOf(const QString& name) const {
-    const auto at =
-        std::find_if(all_.begin(), all_.end(), [&](const Connection& one) { return one.name == name; });
-    return at == all_.end() ? -1 : int(at - all_.begin());
-}
-
 const Connection* Connections::find(const QString& id) const {
     const auto found = std::ranges::find(all_, id, &Connection::id);
     return found == all_.end() ? nullptr : &*found;
@@ -266,6 +260,7 @@ const Connection* Connections::find(const QString& id) const {
 QString Connections::put(Connection connection) {
     if (connection.id.isEmpty()) connection.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
     connection.learned = {};
+    connection.namedAfter.clear();
 
     change([&connection](std::vector<Connection>& all) {
         const auto former = std::ranges::find(all, connection.id, &Connection::id);
@@ -346,6 +341,46 @@ QStringList Connections::groups() const {
     return groups;
 }
 
+bool Connections::isNameTaken(const Connection& connection) const {
+    return std::ranges::any_of(all_, [&](const Connection& other) {
+        return other.id != connection.id && other.name == connection.name && other.group == connection.group;
+    });
+}
+
+Connection Connections::copyOf(Connection saved) const {
+    const QString name = saved.name;
+    saved.id.clear();
+    saved.name = tr("%1 (copy)").arg(name);
+    for (int number = 2; isNameTaken(saved); ++number)
+        saved.name = tr("%1 (copy %2)").arg(name, QString::number(number));
+    return saved;
+}
+
+QString Connections::labelOf(const Connection& saved) const {
+    if (isNameTaken(saved)) return QStringLiteral("%1 (%2)").arg(saved.name, saved.hosts);
+    const bool isAmbiguous = std::ranges::count(all_, saved.name, &Connection::name) > 1;
+    return isAmbiguous && !saved.group.isEmpty() ? tr("%1 / %2").arg(saved.group, saved.name) : saved.name;
+}
+
+Connection Connections::relabelled(Connection open) const {
+    const Connection* const saved = find(open.labelId());
+    if (saved == nullptr) return open;
+
+    const auto sshHostOf = [](const Connection& one) { return one.tunnel.on ? one.tunnel.host : QString(); };
+    const Place own = placeOf(open, names_), other = placeOf(*saved, names_);
+    const bool sharesServer = std::ranges::any_of(
+        own.servers, [&other](const QString& server) { return other.servers.contains(server); });
+    const bool hasSameRoute = open.id.isEmpty() || sshHostOf(open) == sshHostOf(*saved);
+    if (sharesServer && hasSameRoute && own.chroot == other.chroot) {
+        open.name = labelOf(*saved);
+    } else {
+        open.id.clear();
+        open.namedAfter.clear();
+        open.name.clear();
+    }
+    return open;
+}
+
 Care Connections::strictestCare() const {
     Care strictest;
     for (const Connection& one : all_)
@@ -416,7 +451,9 @@ Connection Connections::recognised(Connection unsaved) const {
     unsaved.colour = known->colour;
     if (known->hosts.isEmpty()) return unsaved;
     unsaved.keepHistory = unsaved.keepHistory && known->keepHistory;
-    if (placeOf(*known, names_).chroot == placeOf(unsaved, names_).chroot) unsaved.name = known->name;
+    if (placeOf(*known, names_).chroot != placeOf(unsaved, names_).chroot) return unsaved;
+    unsaved.name = known->name;
+    unsaved.namedAfter = known->id;
     return unsaved;
 }
 

@@ -66,6 +66,11 @@ struct Connection {
         bool operator==(const Learned&) const = default;
     };
     Learned learned = {};
+    // If an unsaved connection shows the name of a saved one with the same servers, this is that one's ID.
+    QString namedAfter = {};
+
+    // Returns the ID of the saved connection whose name and bookmarks this one has, or an empty string.
+    const QString& labelId() const { return id.isEmpty() ? namedAfter : id; }
 
     // Returns true for a production or read-only connection.
     bool isProtected() const { return kind == Kind::Production || readOnly; }
@@ -84,8 +89,6 @@ class Connections : public QAbstractListModel {
 
     // The rows are in the user's order. Each group is contiguous, and connections without a group are first.
     const Connection& at(int row) const { return all_[std::size_t(row)]; }
-    // -1 where nothing is saved under this name.
-    int rowOf(const QString& name) const;
     // Returns the connection with this ID, or null. The pointer is valid until the next change.
     const Connection* find(const QString& id) const;
     // Replaces the connection with the same ID. If there is none, or if its group has changed, the connection
@@ -97,6 +100,15 @@ class Connections : public QAbstractListModel {
     // Moves a connection into `group`, before `beforeId`, or to the end if that is not in the group.
     void move(const QString& id, const QString& group, const QString& beforeId);
     QStringList groups() const;
+    // Returns true if a connection with another ID has the same name and group.
+    bool isNameTaken(const Connection& connection) const;
+    // Returns an unsaved copy with a name that is not taken.
+    Connection copyOf(Connection saved) const;
+    // Returns the name of a saved connection, with its group or its hosts if the name alone is ambiguous.
+    QString labelOf(const Connection& saved) const;
+    // Returns the connection of an open tab with the current label of the saved connection that it is named
+    // after. If that one now leads to other servers, the result has no name and no ID.
+    Connection relabelled(Connection open) const;
     // Takes over what another window has saved meanwhile.
     void readAgain();
     // The saved one that has a server in common with this one, saved or not: both lead to the same ensemble.

@@ -28,7 +28,6 @@ QString authProblemTitle(AuthProblem problem) {
 
 QString authProblemAction(AuthProblem problem) {
     if (problem == AuthProblem::Required) return Connections::tr("&Log in\u2026");
-    if (problem == AuthProblem::WrongPassword) return Connections::tr("Enter pass&word\u2026");
     return Connections::tr("Edit &login\u2026");
 }
 

@@ -109,15 +109,18 @@ bool isEncrypted(const QString& file) {
     return QFileInfo(file).isFile() && store.open(QIODevice::ReadOnly) && store.read(4) == "\xFE\xED\xFE\xED";
 }
 
-bool Secrets::suffice(const Connection& connection) const {
+QStringList Secrets::missingFor(const Connection& connection) const {
+    QStringList names;
     for (const QString& user : connection.users)
-        if (of(passwordOf(user)).isEmpty()) return false;
-    if (connection.sasl.method == Connection::Sasl::Method::Password &&
-        of(saslPasswordOf(connection.sasl.user)).isEmpty())
-        return false;
+        names += passwordOf(user);
+    if (connection.sasl.method == Connection::Sasl::Method::Password)
+        names += saslPasswordOf(connection.sasl.user);
     const Connection::Tls& tls = connection.tls;
-    return !tls.on || !of(keyPassword()).isEmpty() ||
-           !isEncrypted(tls.key.isEmpty() ? tls.certificate : tls.key);
+    if (tls.on && of(keyPassword()).isEmpty() && isEncrypted(tls.key.isEmpty() ? tls.certificate : tls.key))
+        names += keyPassword();
+
+    names.removeIf([this](const QString& name) { return !of(name).isEmpty(); });
+    return names;
 }
 
 Connection::Sasl saslSettingsOf(const zk::SaslOptions& options) {
@@ -166,7 +169,7 @@ zk::Result<zk::client::Options> optionsOf(const Connection& connection, const Se
     options.connect = *parsed;
     options.seed = QRandomGenerator::global()->generate64();
     options.sessionTimeout = std::chrono::seconds(connection.timeoutSeconds);
-    options.readOnly = connection.readOnly;
+    options.readOnly = options.acceptReadOnly = connection.readOnly;
     for (const QString& user : connection.users)
         options.identities.push_back(
             {"digest", (user + QLatin1Char(':') + secrets.of(passwordOf(user))).toStdString()});

@@ -14,8 +14,10 @@ struct Secrets {
     QMap<QString, QString> byName; // names as below
 
     QString of(const QString& name) const { return byName.value(name); }
-    // Everything that must be known before it can be opened is here.
-    bool suffice(const Connection& connection) const;
+    // Returns the names of the secrets that the connection needs before it can be opened, and that are not
+    // here.
+    QStringList missingFor(const Connection& connection) const;
+    bool suffice(const Connection& connection) const { return missingFor(connection).isEmpty(); }
 };
 
 // Names of secrets, which begin with the connection's ID in the keychain.

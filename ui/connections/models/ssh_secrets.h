@@ -11,8 +11,8 @@
 
 namespace viv {
 
-// The names of the keychain items; see inKeychain(). The two kOld items were written by earlier versions of
-// the console, and do not record which account or key file their secret belongs to.
+// The names of the keychain items; see inKeychain(). The two kOld items come from an import or from an
+// earlier version of the console, and do not record which account or key file their secret belongs to.
 inline constexpr QLatin1String kSshSecretsItem("ssh-secrets"), kOldSshPassphraseItem("ssh-passphrase"),
     kOldSshPasswordItem("ssh-password");
 

@@ -2,7 +2,9 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
+#include "ui/connections/views/login.h"
 
+#include <QCheckBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -13,8 +15,10 @@
 namespace viv {
 
 AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QWidget* parent)
-    : QDialog(parent), session_(&session), user_(new QLineEdit(this)), password_(new QLineEdit(this)),
-      problem_(new QLabel(this)), yes_(new QPushButton(tr("&Authenticate"), this)) {
+    : QDialog(parent), session_(&session), path_(path.toStdString()),
+      remember_(new QCheckBox(tr("&Remember"), this)), user_(new QLineEdit(this)),
+      password_(new QLineEdit(this)), problem_(new QLabel(this)),
+      yes_(new QPushButton(tr("&Authenticate"), this)) {
     setWindowTitle(tr("Authenticate"));
     setObjectName(QStringLiteral("authenticate"));
     setAttribute(Qt::WA_DeleteOnClose);
@@ -46,15 +50,25 @@ AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QW
     connect(yes_, &QPushButton::clicked, this, &AuthenticateDialog::authenticate);
     connect(no, &QPushButton::clicked, this, &QDialog::reject);
     auto* buttons = new QHBoxLayout;
+    buttons->addWidget(remember_);
     buttons->addStretch(1);
     buttons->addWidget(no);
     buttons->addWidget(yes_);
+    setTabOrder(password_, remember_);
+    setTabOrder(remember_, no);
     setTabOrder(no, yes_);
     auto* column = makeDialogColumn(*this);
     column->addWidget(why);
     column->addLayout(form);
     column->addWidget(problem_);
     column->addLayout(buttons);
+
+    const Login* const login = Login::of(session);
+    remember_->setObjectName(QStringLiteral("remember"));
+    remember_->setToolTip(tr("Add this user to the saved connection, and store or replace the password in "
+                             "the system keychain"));
+    remember_->setVisible(login != nullptr && login->canRemember());
+    user_->setFocus();
 }
 
 void AuthenticateDialog::authenticate() {
@@ -62,13 +76,33 @@ void AuthenticateDialog::authenticate() {
     yes_->setEnabled(false);
     const zk::client::Identity identity{"digest",
                                         (user_->text() + QLatin1Char(':') + password_->text()).toStdString()};
-    session_->authenticate(identity, this, [this](const zk::Result<void>& result) {
-        if (result) return accept();
-        problem_->setText(
-            tr("The server rejected these credentials: %1").arg(fromCore(result.error().sentence())));
-        problem_->show();
-        yes_->setEnabled(true);
+    const auto done = [this, user = user_->text(),
+                       password = password_->text()](const zk::Result<void>& result) {
+        if (!result)
+            return showProblem(
+                tr("The server rejected these credentials: %1").arg(fromCore(result.error().sentence())));
+        if (remember_->isChecked() && session_) return rememberIfItWorks(user, password);
+        accept();
+    };
+    session_->authenticate(identity, this, done);
+}
+
+// A server accepts any digest password. Only access to the znode shows that it is the right one.
+void AuthenticateDialog::rememberIfItWorks(const QString& user, const QString& password) {
+    session_->data(path_, false, this, [=, this](const zk::Result<zk::client::Data>& data) {
+        if (!data)
+            return showProblem(tr("The password was not stored, because %1 cannot be read: %2")
+                                   .arg(fromUtf8(path_), fromCore(data.error().sentence())));
+        if (Login* const login = session_ ? Login::of(*session_) : nullptr)
+            login->rememberIdentity(user, password);
+        accept();
     });
+}
+
+void AuthenticateDialog::showProblem(const QString& text) {
+    problem_->setText(text);
+    problem_->show();
+    yes_->setEnabled(true);
 }
 
 } // namespace viv

@@ -7,6 +7,7 @@
 
 #include "ui/bridge/session.h"
 
+class QCheckBox;
 class QLabel;
 class QLineEdit;
 class QPushButton;
@@ -21,8 +22,12 @@ class AuthenticateDialog : public QDialog {
 
   private:
     void authenticate();
+    void rememberIfItWorks(const QString& user, const QString& password);
+    void showProblem(const QString& text);
 
     QPointer<Session> session_;
+    const std::string path_;
+    QCheckBox* remember_;
     QLineEdit *user_, *password_;
     QLabel* problem_;
     QPushButton* yes_;

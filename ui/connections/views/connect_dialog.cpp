@@ -8,6 +8,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/file_choice.h"
+#include "ui/common/views/question.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/containers_page.h"
 #include "ui/connections/views/identities_page.h"
@@ -50,6 +51,18 @@ QString typedConnectString(const QComboBox& field) {
 
 bool hasChroot(const QString& hosts) {
     return hosts.contains(QLatin1Char('/'));
+}
+
+// Returns true if `after` has a server that `before` lacks, or reaches its servers through another SSH host.
+bool reachesOtherHosts(const Connection& before, const Connection& after) {
+    if (before.tunnel.on != after.tunnel.on) return true;
+    if (after.tunnel.on && before.tunnel.host != after.tunnel.host) return true;
+
+    const auto former = zk::client::parseServers(before.hosts.toStdString()),
+               current = zk::client::parseServers(after.hosts.toStdString());
+    return !former || !current || std::ranges::any_of(current->servers, [&former](const auto& server) {
+        return std::ranges::count(former->servers, server) == 0;
+    });
 }
 
 // A scroll area that takes the size of the other pages instead of asking for its own.
@@ -141,6 +154,8 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
     column->addLayout(kept);
     column->addWidget(note_);
     column->addWidget(problem_);
+    question_ = new Question(this);
+    column->addWidget(question_);
     makeButtons();
     listen();
     judge();
@@ -172,18 +187,50 @@ void ConnectDialog::makeButtons() {
     save_->setToolTip(tr("Save the connection without connecting"));
     save_->setAutoDefault(false);
     connect(save_, &QPushButton::clicked, this, [this] {
-        savesOnly_ = true;
-        accept();
+        confirmHosts([this] {
+            savesOnly_ = true;
+            QDialog::accept();
+        });
     });
     diagnose_ = buttons->addButton(tr("&Diagnose\u2026"), QDialogButtonBox::HelpRole);
     diagnose_->setObjectName(QStringLiteral("diagnose"));
     diagnose_->setToolTip(tr("Test the connection step by step to find the cause of a failure"));
-    connect(diagnose_, &QPushButton::clicked, this, &ConnectDialog::diagnosisAsked);
+    connect(diagnose_, &QPushButton::clicked, this,
+            [this] { confirmHosts([this] { Q_EMIT diagnosisAsked(); }); });
     connect(tls_, &TlsPage::filesAsked, this, &ConnectDialog::filesAsked);
-    connect(tls_, &TlsPage::serverAsked, this, &ConnectDialog::serverAsked);
+    connect(tls_, &TlsPage::serverAsked, this, [this] { confirmHosts([this] { Q_EMIT serverAsked(); }); });
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     layout()->addWidget(buttons);
+}
+
+void ConnectDialog::accept() {
+    confirmHosts([this] { QDialog::accept(); });
+}
+
+// Calls `then`, but asks first if that could send a password to hosts for which it was not entered.
+void ConnectDialog::confirmHosts(const std::function<void()>& then) {
+    const Connection entered = connection();
+    const Secrets current = secrets();
+    const bool reusesPassword = std::ranges::any_of(current.byName.keys(), [&](const QString& name) {
+        const bool isSent = name != keyPassword() && name != trustStorePassword();
+        return isSent && !current.of(name).isEmpty() && current.of(name) == given_.of(name);
+    });
+    if (!reusesPassword || !reachesOtherHosts(givenFor_, entered)) return then();
+
+    const auto route = [](const Connection& one) {
+        return one.tunnel.on ? tr("%1 through %2").arg(one.hosts, one.tunnel.host) : one.hosts;
+    };
+    question_->ask(
+        tr("The passwords were entered for %1. Use them for %2 too? If not, replace them on the Identities "
+           "or SASL/Kerberos tab.")
+            .arg(route(givenFor_), route(entered)),
+        tr("Use the same passwords"),
+        [this, entered, then] {
+            givenFor_ = entered;
+            then();
+        },
+        Question::Focus::Takes);
 }
 
 QWidget* ConnectDialog::makeGeneral(const QStringList& recent) {
@@ -205,7 +252,7 @@ QWidget* ConnectDialog::makeGeneral(const QStringList& recent) {
     addTwoFields(*form_, tr("E&nvironment"), kind_, tr("Session time&out"), timeout_);
     form_->addRow(QString(), readOnly_);
     form_->addRow(QString(), care_);
-    form_->addRow(tr("Sa&ve as"), name_);
+    form_->addRow(tr("Na&me"), name_);
     addTwoFields(*form_, tr("Grou&p"), group_, tr("Co&lour"), colour_);
     form_->addRow(tr("Not&es"), notes_);
     auto* column = new QVBoxLayout(page);
@@ -243,7 +290,7 @@ void ConnectDialog::makeFields(const QStringList& recent) {
     care_->setWordWrap(true);
     name_->setObjectName(QStringLiteral("saveAs"));
     name_->setPlaceholderText(tr("enter a name to save this connection"));
-    name_->setAccessibleName(tr("Save as"));
+    name_->setAccessibleName(tr("Name"));
     group_->setEditable(true);
     if (saved_ != nullptr) group_->addItems(saved_->groups());
     group_->setCurrentText({});
@@ -310,7 +357,7 @@ Connection ConnectDialog::connection() const {
     one.sasl = sasl_->login();
     one.tls = tls_->tls();
     one.tunnel = tunnel_->tunnel();
-    one.keepSecrets = keep_->isChecked() && !one.name.isEmpty() && !secretNames(one).isEmpty();
+    one.keepSecrets = keep_->isChecked() && !one.name.isEmpty();
     return one;
 }
 
@@ -324,6 +371,8 @@ Secrets ConnectDialog::secrets() const {
 
 void ConnectDialog::setConnection(const Connection& connection, const Secrets& secrets) {
     id_ = connection.id;
+    given_ = secrets;
+    givenFor_ = connection;
     hosts_->setCurrentText(connection.hosts);
     chroot_->clear();
     name_->setText(connection.name);
@@ -363,9 +412,9 @@ void ConnectDialog::recognise() {
     const Connection entered = connection();
     if (saved_ == nullptr || !zk::client::parseServers(entered.hosts.toStdString())) return;
     const Connection* found = saved_->sharingServers(entered);
-    const QString name = found != nullptr ? found->name : QString();
-    if (name == known_.name) return;
-    known_ = found != nullptr ? *found : Connection();
+    const Connection now = found != nullptr ? *found : Connection();
+    if (now.id == known_.id && now.name == known_.name) return;
+    known_ = now;
     if (found != nullptr) {
         if (!before_) before_ = entered;
         known_.keepHistory = known_.keepHistory && before_->keepHistory;
@@ -376,7 +425,7 @@ void ConnectDialog::recognise() {
 }
 
 QString ConnectDialog::careText() const {
-    if (known_.name.isEmpty() || known_.name == name_->text().trimmed()) return {};
+    if (known_.name.isEmpty() || (!id_.isEmpty() && known_.id == id_)) return {};
     if (known_.hosts.isEmpty())
         return tr("The saved connections cannot be read, so these may be production servers.");
     const QString text = readOnly_->isChecked() ? tr("These servers belong to the saved connection “%1” "
@@ -423,7 +472,17 @@ void ConnectDialog::readZooCfg(const QString& path) {
                                                    : QString()}));
 }
 
+// A connection may keep a name that it already shares, for example after it was dragged into a group.
+bool ConnectDialog::hasTakenName(const Connection& entered) const {
+    if (saved_ == nullptr || !saved_->isNameTaken(entered)) return false;
+    const Connection* const before = saved_->find(id_);
+    return before == nullptr || before->name != entered.name || before->group != entered.group;
+}
+
 QString ConnectDialog::problemOf(const Connection& entered) {
+    if (hasTakenName(entered))
+        return tr("A connection named “%1” already exists. Choose another name or another group.")
+            .arg(entered.name);
     const std::string chroot = chroot_->text().trimmed().toStdString();
     if (const zk::Sentence fault = chroot.empty() ? zk::Sentence() : zk::tree::pathFault(chroot); fault)
         return tr("The chroot is not a valid path: %1").arg(fromCore(fault));
@@ -448,6 +507,7 @@ void ConnectDialog::showTarget(const Connection& entered) {
 
 void ConnectDialog::judge() {
     if (connect_ == nullptr) return; // not made yet
+    question_->end();
     recognise();
     // One that is typed behind the hosts is the whole of it.
     const bool withHosts = hasChroot(typedConnectString(*hosts_));
@@ -480,7 +540,7 @@ void ConnectDialog::judge() {
     connect_->setEnabled(problem.isEmpty() && hostsShown);
     // Passwords may be given when it is opened.
     const std::string chroot = chroot_->text().trimmed().toStdString();
-    save_->setEnabled(!entered.name.isEmpty() && !sasl_->lacksKeyTab() &&
+    save_->setEnabled(!entered.name.isEmpty() && !hasTakenName(entered) && !sasl_->lacksKeyTab() &&
                       (chroot.empty() || zk::tree::isValidPath(chroot)) &&
                       zk::client::parseServers(entered.hosts.toStdString()));
     diagnose_->setEnabled(connect_->isEnabled());

@@ -26,6 +26,7 @@ namespace viv {
 
 class ContainersPage;
 class IdentitiesPage;
+class Question;
 class SaslPage;
 class TlsPage;
 class TunnelPage;
@@ -52,6 +53,7 @@ class ConnectDialog : public QDialog {
     bool savesOnly() const { return savesOnly_; }
     // A sentence above the buttons: why it is asked for, say.
     void say(const QString& sentence);
+    void accept() override;
 
   Q_SIGNALS:
     void diagnosisAsked();
@@ -73,9 +75,14 @@ class ConnectDialog : public QDialog {
     void chooseZooCfg();
     void readZooCfg(const QString& path);
     QString problemOf(const Connection& entered);
+    bool hasTakenName(const Connection& entered) const;
+    void confirmHosts(const std::function<void()>& then);
 
     const Connections* saved_;
     QString id_; // The ID of the saved connection that is edited, if any.
+    Secrets given_;       // The passwords that the user did not type into this dialog.
+    Connection givenFor_; // The connection to whose hosts they may be sent.
+    Question* question_ = nullptr;
     QComboBox *hosts_, *kind_, *group_, *colour_;
     QFormLayout* form_;
     QLineEdit *chroot_, *name_, *notes_;

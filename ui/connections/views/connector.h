@@ -1,12 +1,11 @@
-// Connector: how a Connection becomes the Options of a session. What it needs to know comes from the keychain
-// or from a person; passwords go nowhere but into the Options and, where that is wanted, the keychain.
+// Connector turns a Connection into the Options of a session, and edits, duplicates and removes saved
+// connections. Passwords come from the keychain or from the user. Use it on the GUI thread.
 #pragma once
 
 #include "ensemble/deployment.h"
 #include "ensemble/examiner.h"
 #include "ui/bridge/keychain.h"
-#include "ui/connections/models/secrets.h"
-#include "ui/connections/models/ssh_asker.h"
+#include "ui/connections/models/stored_secrets.h"
 
 #include <QObject>
 #include <QPointer>
@@ -24,6 +23,7 @@ class MonitorService;
 namespace viv {
 
 class ConnectDialog;
+class Login;
 class Session;
 
 class Connector : public QObject {
@@ -39,24 +39,27 @@ class Connector : public QObject {
     };
 
     explicit Connector(QWidget& window);
+    ~Connector() override;
 
     void setPorts(Ports ports) { ports_ = ports; }
     void setSaved(Connections* saved) { saved_ = saved; }
     void setRecent(const QStringList& connectStrings) { recent_ = connectStrings; }
     const QStringList& recent() const { return recent_; }
 
-    // At once where nothing has to be asked, otherwise by the dialog.
+    // Asks for any password that is missing, and then emits ready(). Invalid settings open the dialog.
     void open(const Connection& connection);
     // Opens the dialog with these fields. If the connection has an ID, saving replaces that connection.
-    ConnectDialog* ask(const Connection& connection, const Secrets& secrets = {}, const QString& note = {});
+    ConnectDialog* ask(const Connection& connection, const QString& note = {});
 
     // These act on the saved connection with this ID, and do nothing if there is none.
     void openSaved(const QString& id);
     void edit(const QString& id);
     // Opens the dialog for a copy, with the same passwords and an unused name.
     void duplicate(const QString& id);
-    // Emits removed(), for which the workspace offers Restore.
+    // Emits removed(). The passwords remain until forget() is called, or this object is destroyed.
     void remove(const QString& id);
+    // Deletes the passwords of a removed connection, unless it has been restored.
+    void forget(const QString& id);
 
     // Returns null if the system has no keychain.
     Keychain* keychain() const { return ports_.keychain; }
@@ -65,36 +68,39 @@ class Connector : public QObject {
     void change(const Connection& connection, const Session& session, std::function<void()> replaced);
     // Of a saved connection, which may need passwords first; and of one whose Options are known.
     void diagnose(const Connection& connection);
-    void diagnose(const zk::client::Options& options, const QString& name);
+    QObject* diagnose(const zk::client::Options& options,
+                      const QString& name); // Returns the dialog, or null.
     // Looks at the certificates that the first server shows.
     void showServerCertificate(const zk::client::Options& options);
-    // It is not saved any more: neither are its passwords.
-    void forget(const Connection& connection);
+    // Makes a login show its prompts and messages in this connector's window.
+    void adopt(Login& login);
 
   Q_SIGNALS:
-    void ready(const zk::client::Options& options, const viv::Connection& connection);
+    // The receiver attaches `login` to the session that it opens.
+    void ready(const zk::client::Options& options, const viv::Connection& connection, viv::Login* login);
+    void duplicated(const QString& originalId, const QString& copyId);
     void removed(const viv::Connection& connection);
     void said(const QString& sentence);
 
   private:
-    using Then = std::function<void(const Secrets&, const QString& problem)>;
-    struct SshMemory;
+    using Then = std::function<void(const zk::client::Options&, Login&)>;
 
-    void withSecrets(const Connection& connection, Then then);
-    void keep(const Connection& connection, const Secrets& secrets);
-    void forgetUnused(const Connection& connection, const Secrets& secrets);
-    void finish(zk::client::Options options, const Connection& connection);
-    void letAsk(zk::client::Options& options, const Connection& connection);
-    void answerSsh(const Connection& connection, const std::shared_ptr<SshMemory>& memory, SshUser user,
-                   const zk::TunnelQuestion& question, const zk::TunnelOptions::Answer& answer);
-    void askPerson(const Connection& connection, const std::shared_ptr<SshMemory>& memory, SshUser user,
-                   const zk::TunnelQuestion& question, const zk::TunnelOptions::Answer& answer);
+    Login& makeLogin(const Connection& connection, QObject* parent);
+    void logIn(const Connection& connection, const Then& then);
+    void completeSecrets(const Connection& connection, const Secrets& secrets, const QString& note,
+                         Login& login, const Then& then);
+    QStringList lockedStores(const Connection& connection, const Secrets& secrets) const;
+    ConnectDialog* showDialog(const Connection& connection, const StoredSecrets& stored,
+                              const Secrets& used = {});
+    void finishDialog(const ConnectDialog& dialog, const StoredSecrets& stored);
+    void reportNotStored(const QString& problem);
     void showFiles(const Connection& connection, const Secrets& secrets, QWidget* above);
 
     QWidget& window_;
     Ports ports_;
     Connections* saved_ = nullptr;
     QStringList recent_;
+    QMap<QString, Connection> removed_; // The connections that can still be restored, by ID.
     std::unique_ptr<zk::ensemble::Examiner::Examination> looking_; // at a server's certificates
 };
 

@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/icons.h"
 #include "ui/connections/models/login_text.h"
+#include "ui/connections/views/login.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -37,9 +38,9 @@ QString spanText(zk::Duration span) {
 
 LinkStrip::LinkStrip(Session* session, QWidget* parent)
     : QFrame(parent), session_(session), text_(new QLabel(this)), remedy_(new QPushButton(this)),
-      retry_(new QPushButton(tr("Tr&y again"), this)),
-      renew_(new QPushButton(tr("Open a new session"), this)), change_(new QPushButton(this)),
-      diagnose_(new QPushButton(tr("&Diagnose\u2026"), this)), close_(new QToolButton(this)) {
+      retry_(new QPushButton(tr("Reconnect"), this)), renew_(new QPushButton(tr("Open a new session"), this)),
+      change_(new QPushButton(this)), diagnose_(new QPushButton(tr("&Diagnose\u2026"), this)),
+      close_(new QToolButton(this)) {
     setObjectName(QStringLiteral("notice"));
     setAccessibleName(tr("Connection status"));
     text_->setObjectName(QStringLiteral("linkState"));
@@ -115,7 +116,7 @@ void LinkStrip::refresh() {
     if (!expiry_.isEmpty() && status.failedAttempts == 0 && status.session == 0) return;
     if (const auto& known = session_->absence(); !known.sentence.isEmpty()) {
         if (known.remedy.isEmpty() && known.advice.isEmpty()) return hide(); // it passes by itself
-        say(oneAfterTheOther({known.sentence, known.advice}), false, false);
+        say(oneAfterTheOther({known.sentence, known.advice}), session_->options().tunnel.has_value(), false);
         remedy_->setText(known.remedy);
         return remedy_->setVisible(!known.remedy.isEmpty());
     }
@@ -150,6 +151,9 @@ void LinkStrip::showAuthFailure(const Status& status) {
     say(authProblemTitle(status.authProblem) + QLatin1Char('\n') + fromCore(status.lastError), true, false);
     change_->setText(authProblemAction(status.authProblem));
     retry_->setVisible(isWorthRetrying(status.authProblem));
+    remedy_->setText(tr("Enter pass&word\u2026"));
+    remedy_->setVisible(status.authProblem == zk::client::AuthProblem::WrongPassword &&
+                        Login::of(*session_) != nullptr);
 }
 
 void LinkStrip::expired() {

@@ -1,12 +1,9 @@
-// TunnelDialog: a question of ssh's, put to a person: is this the machine's key, or what is the password.
-// Cancel is the answer that changes nothing.
+// TunnelDialog asks whether to trust the key of an unknown SSH host. It deletes itself when it is closed.
 #pragma once
 
 #include "base/tunnel_options.h"
 
 #include <QDialog>
-
-class QLineEdit;
 
 namespace viv {
 
@@ -15,11 +12,6 @@ class TunnelDialog : public QDialog {
 
   public:
     TunnelDialog(const zk::TunnelQuestion& question, QWidget* parent);
-    // After it was accepted: "yes", or what was typed.
-    QString answer() const;
-
-  private:
-    QLineEdit* secret_ = nullptr; // null: it asks about a key
 };
 
 } // namespace viv

@@ -3,7 +3,6 @@
 #include "ui/bridge/text.h"
 #include "ui/common/models/zoom.h"
 #include "ui/common/views/file_field.h"
-#include "ui/connections/models/ssh_asker.h"
 #include "ui/monitoring/views/monitor_settings_dialog.h"
 
 #include <QComboBox>
@@ -156,7 +155,6 @@ void DownloadDialog::submit() {
 
     zk::health::SnapshotRequest request;
     request.connection = chosenConnection()->options().connection;
-    if (request.connection.tunnel) setSshUser(*request.connection.tunnel, SshUser::Download);
     request.server = {host_->currentText().toStdString(), std::uint16_t(port_->value())};
     request.transport = adminTransport();
 

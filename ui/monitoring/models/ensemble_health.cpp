@@ -4,7 +4,6 @@
 #include "client/target.h"
 #include "storage/disk.h"
 #include "ui/bridge/error_text.h"
-#include "ui/connections/models/ssh_asker.h"
 #include "ui/labs/models/open_lab.h"
 #include "ui/monitoring/models/health_summary.h"
 #include "ui/monitoring/models/lab_findings.h"
@@ -178,7 +177,6 @@ void EnsembleHealth::setSettings(const MonitorSettings& settings) {
 
 void EnsembleHealth::configure() {
     options_.connection = session_.options();
-    if (options_.connection.tunnel) setSshUser(*options_.connection.tunnel, SshUser::Monitor);
     if (options_.membership) {
         options_.connection.connect.servers.clear();
         for (const zk::health::MemberInfo& member : options_.membership->members)

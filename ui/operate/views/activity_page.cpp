@@ -9,7 +9,6 @@
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
-#include "ui/connections/models/ssh_asker.h"
 #include "ui/operate/models/activity_tables.h"
 #include "ui/operate/views/activity_details.h"
 #include "ui/operate/views/session_notice.h"
@@ -26,18 +25,6 @@
 #include <QVBoxLayout>
 
 namespace viv {
-namespace {
-
-// Each feed runs its own ssh. It counts as a new user, so that its question for the password is not mistaken
-// for the repeated question after a wrong password.
-zk::client::Options activityFeedOptions(const Session& connection) {
-    static int feeds = 0;
-    zk::client::Options options = connection.options();
-    if (options.tunnel) setSshUser(*options.tunnel, SshUser(int(SshUser::Monitor) + ++feeds));
-    return options;
-}
-
-} // namespace
 
 // The feed and its results belong to the connection, so they survive when the window is recreated.
 struct ActivityPage::State : QObject {
@@ -212,8 +199,8 @@ void ActivityPage::start() {
     notice_->setText({});
     state_.root = std::move(root);
 
-    state_.feed = new ActivityFeed(health_.session(), health_.dialer(),
-                                   activityFeedOptions(health_.session()), state_.root, &state_);
+    state_.feed = new ActivityFeed(health_.session(), health_.dialer(), health_.session().options(),
+                                   state_.root, &state_);
     connect(state_.feed, &ActivityFeed::updated, &state_,
             [&state = state_](const zk::queries::Activity::Update& update) {
                 if (state.page)

@@ -271,12 +271,12 @@ std::vector<EnsembleList::Row> OperateWorkspace::connectionRows() {
     for (int index = 0; index < saved_.rowCount(); ++index) {
         const Connection& connection = saved_.at(index);
         const auto isItsTab = [&connection](const Browser* browser) {
-            return browser->name() == connection.name;
+            return browser->connection().labelId() == connection.id;
         };
         for (const Browser* browser : open)
             if (isItsTab(browser)) rows.push_back(rowOf(*browser));
         if (std::erase_if(open, isItsTab) == 0)
-            rows.push_back({EnsembleList::Row::Kind::Closed, connection.name, tr("not connected"),
+            rows.push_back({EnsembleList::Row::Kind::Closed, saved_.labelOf(connection), tr("not connected"),
                             HealthLevel::Unknown, false,
                             [this, connection] { Q_EMIT openRequested(connection); }});
     }

@@ -70,14 +70,15 @@ void Bookmarks::toggle(const QString& connection, const std::string& path) {
     if (!kept) Q_EMIT notKept();
 }
 
-void Bookmarks::rename(const QString& connection, const QString& to) {
+void Bookmarks::transfer(const QString& connection, const QString& to, bool keeps) {
     if (of(connection).empty() || connection == to) return;
     const bool kept = changeShared(settings_, [&] {
         all_ = readAll(settings_);
         auto& paths = all_[to];
-        for (const std::string& path : std::exchange(all_[connection], {}))
+        for (const std::string& path : all_[connection])
             if (std::ranges::find(paths, path) == paths.end() && paths.size() < kAtMost)
                 paths.push_back(path);
+        if (!keeps) all_.erase(connection);
         writeAll(settings_, all_);
     });
     Q_EMIT changed();

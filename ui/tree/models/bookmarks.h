@@ -1,5 +1,5 @@
-// Bookmarks: the paths that the user keeps of each connection, by the connection's name (or its hosts, where
-// it has none), in the settings from one start to the next.
+// Bookmarks stores the paths that the user has marked, in the settings. The key of a connection is its ID. A
+// lab uses its name instead, and an unsaved connection its hosts.
 #pragma once
 
 #include <QObject>
@@ -24,8 +24,9 @@ class Bookmarks : public QObject {
     bool has(const QString& connection, const std::string& path) const;
     // Sets it, or takes it away where it is.
     void toggle(const QString& connection, const std::string& path);
-    // The connection has another name now.
-    void rename(const QString& connection, const QString& to);
+    // These add the bookmarks of one key to those of another. rename() removes them from the first.
+    void rename(const QString& connection, const QString& to) { transfer(connection, to, false); }
+    void copy(const QString& connection, const QString& to) { transfer(connection, to, true); }
     // Takes over what another window has changed meanwhile.
     void readAgain();
 
@@ -35,6 +36,7 @@ class Bookmarks : public QObject {
 
   private:
     using All = std::map<QString, std::vector<std::string>>;
+    void transfer(const QString& connection, const QString& to, bool keeps);
     static All readAll(QSettings& settings);
     static void writeAll(QSettings& settings, const All& all);
 

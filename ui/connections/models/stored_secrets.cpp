@@ -1,0 +1,121 @@
+#include "ui/connections/models/stored_secrets.h"
+
+#include <utility>
+
+namespace viv {
+namespace {
+
+// Includes the secrets of TLS and of the tunnel while those are turned off, which does not give them up.
+QStringList retainedSecretNames(Connection connection) {
+    if (!connection.keepSecrets) return {};
+    connection.tls.on = true;
+    connection.tunnel.on = !connection.tunnel.host.isEmpty();
+    return secretNames(connection);
+}
+
+void readRemainingSecrets(Keychain& keychain, StoredSecrets found, QStringList names, QObject* receiver,
+                          const std::function<void(const StoredSecrets&)>& done) {
+    if (names.isEmpty() || !found.problem.isEmpty()) return done(found);
+
+    const QString name = names.takeFirst();
+    const QString current = inKeychain(found.owner, name), former = formerlyInKeychain(found.owner, name);
+    const auto take = [=, &keychain](const QString& item, const Keychain::Reading& reading) {
+        StoredSecrets next = found;
+        next.problem = reading.problem;
+        if (reading.found) {
+            next.secrets.byName[name] = reading.secret;
+            next.items[name] = item;
+            next.lacksHosts = next.lacksHosts || item == former;
+        }
+        readRemainingSecrets(keychain, next, names, receiver, done);
+    };
+
+    keychain.read(current, receiver, [=, &keychain](const Keychain::Reading& reading) {
+        if (reading.found || !reading.problem.isEmpty()) return take(current, reading);
+        keychain.read(former, receiver, [=](const Keychain::Reading& older) { take(former, older); });
+    });
+}
+
+// Writes the item `to`. Deletes the item `replaced`, if one is named, once the new one has been read back.
+void copyKeychainItem(Keychain& keychain, const QString& secret, const QString& to, const QString& replaced,
+                      QObject* receiver, const OnKeychainFailure& failed) {
+    keychain.write(to, secret, receiver, [=, &keychain](const QString& problem) {
+        if (!problem.isEmpty()) return failed(problem);
+        if (replaced.isEmpty()) return;
+        keychain.read(to, receiver, [=, &keychain](const Keychain::Reading& copy) {
+            if (copy.found && copy.secret == secret) keychain.erase(replaced);
+        });
+    });
+}
+
+void copyTunnelSecrets(Keychain& keychain, const Connection& from, const Connection& to, QObject* receiver,
+                       const OnKeychainFailure& failed) {
+    if (!from.keepSecrets || from.tunnel.host != to.tunnel.host) return;
+    for (const QString& name : retainedSecretNames(to)) {
+        if (!isOfTunnel(name)) continue;
+        keychain.read(inKeychain(from, name), receiver, [=, &keychain](const Keychain::Reading& reading) {
+            if (reading.found)
+                copyKeychainItem(keychain, reading.secret, inKeychain(to, name), {}, receiver, failed);
+        });
+    }
+}
+
+void eraseSecret(Keychain& keychain, const Connection& saved, const QString& name) {
+    keychain.erase(inKeychain(saved, name));
+    keychain.erase(formerlyInKeychain(saved, name));
+}
+
+} // namespace
+
+void readSecrets(Keychain* keychain, const Connection& connection, QObject* receiver,
+                 std::function<void(const StoredSecrets&)> done) {
+    StoredSecrets none;
+    none.owner = connection;
+    if (keychain == nullptr || !connection.keepSecrets || connection.id.isEmpty()) return done(none);
+
+    QStringList names = secretNames(connection);
+    names.removeIf(isOfTunnel); // These are read when ssh asks for them.
+    readRemainingSecrets(*keychain, none, names, receiver, done);
+}
+
+void writeSecrets(Keychain& keychain, const Connection& saved, const Secrets& secrets, QObject* receiver,
+                  const OnKeychainFailure& failed) {
+    for (const auto& [name, secret] : secrets.byName.asKeyValueRange())
+        copyKeychainItem(keychain, secret, inKeychain(saved, name), formerlyInKeychain(saved, name), receiver,
+                         failed);
+}
+
+void updateSecrets(Keychain& keychain, const Connection* before, const Connection& after,
+                   const StoredSecrets& shown, const Secrets& entered, QObject* receiver,
+                   const OnKeychainFailure& failed) {
+    const QStringList retained = retainedSecretNames(after);
+    if (before == nullptr) {
+        copyTunnelSecrets(keychain, shown.owner, after, receiver, failed);
+    } else {
+        const bool hasOtherSshHost = before->tunnel.host != after.tunnel.host;
+        for (const QString& name : retainedSecretNames(*before))
+            if (!retained.contains(name) || (isOfTunnel(name) && hasOtherSshHost))
+                eraseSecret(keychain, *before, name);
+    }
+
+    const QStringList inDialog = secretNames(after);
+    for (const auto& [name, item] : shown.items.asKeyValueRange()) {
+        if (!retained.contains(name)) continue;
+        const QString secret = shown.secrets.of(name), target = inKeychain(after, name);
+        const QString replaced = before != nullptr ? item : QString();
+
+        if (entered.of(name) == secret || !inDialog.contains(name)) {
+            if (item != target) copyKeychainItem(keychain, secret, target, replaced, receiver, failed);
+        } else if (before != nullptr && (entered.of(name).isEmpty() || item != target)) {
+            keychain.erase(item);
+        }
+    }
+}
+
+void eraseSecrets(Keychain& keychain, const Connection& saved) {
+    for (const QString& name : retainedSecretNames(saved))
+        eraseSecret(keychain, saved, name);
+    if (saved.keepSecrets) keychain.erase(formerlyInKeychain(saved, QStringLiteral("ssh")));
+}
+
+} // namespace viv

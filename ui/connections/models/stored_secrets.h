@@ -1,0 +1,45 @@
+// Reads, moves and deletes the passwords of saved connections in the keychain. A password is deleted only if
+// the user has given it up, or after its copy has been read back.
+//
+// Use the functions on the GUI thread. Callbacks run there while `receiver` exists.
+#pragma once
+
+#include "ui/bridge/keychain.h"
+#include "ui/connections/models/secrets.h"
+
+#include <QMap>
+
+#include <functional>
+
+namespace viv {
+
+// The passwords that were read for a connection, except those of its tunnel.
+struct StoredSecrets {
+    Connection owner;
+    Secrets secrets;
+    QMap<QString, QString> items; // The keychain item from which each of the secrets was read.
+    QString problem;              // Why the keychain could not be read, if it could not.
+    bool lacksHosts = false;      // Version 0.1 stored one of them, without the hosts that it is for.
+};
+
+// Receives the cause of a failed write. It is not called after a success.
+using OnKeychainFailure = std::function<void(const QString& problem)>;
+
+// Calls `done` at once, with no passwords, if `keychain` is null or the connection does not store any.
+void readSecrets(Keychain* keychain, const Connection& connection, QObject* receiver,
+                 std::function<void(const StoredSecrets&)> done);
+
+void writeSecrets(Keychain& keychain, const Connection& saved, const Secrets& secrets, QObject* receiver,
+                  const OnKeychainFailure& failed);
+
+// Updates the keychain after the connection dialog has saved `after`. The dialog showed the passwords
+// `shown`, and ended with `entered`. `before` is the previous version of the connection, or null if it is new
+// or a duplicate. Passwords that differ from those shown are not stored.
+void updateSecrets(Keychain& keychain, const Connection* before, const Connection& after,
+                   const StoredSecrets& shown, const Secrets& entered, QObject* receiver,
+                   const OnKeychainFailure& failed);
+
+// Deletes all passwords of a connection.
+void eraseSecrets(Keychain& keychain, const Connection& saved);
+
+} // namespace viv

@@ -1,0 +1,233 @@
+#include "ui/connections/views/login.h"
+
+#include "ui/bridge/guarded.h"
+#include "ui/bridge/session.h"
+#include "ui/bridge/text.h"
+#include "ui/connections/models/ssh_secrets.h"
+#include "ui/connections/models/stored_secrets.h"
+#include "ui/connections/views/diagnosis_dialog.h"
+#include "ui/connections/views/tunnel_dialog.h"
+
+#include <utility>
+
+namespace viv {
+namespace {
+
+QString sshPromptReason(const zk::TunnelQuestion& question, bool wasRejected) {
+    const QString host = fromUtf8(question.host), key = fromUtf8(question.keyFile);
+    if (!key.isEmpty())
+        return wasRejected ? Login::tr("The passphrase of the SSH key %1 is wrong. Enter it again.").arg(key)
+                           : Login::tr("The SSH key %1 is encrypted.").arg(key);
+    if (!question.account.empty())
+        return wasRejected ? Login::tr("The SSH password of %1 was rejected. Enter it again.").arg(host)
+                           : Login::tr("The SSH tunnel needs the password of %1.").arg(host);
+    return Login::tr("The SSH login to %1 asks:").arg(host) + u'\n' + fromUtf8(question.prompt).trimmed();
+}
+
+LoginPrompt::Field sshPromptField(const zk::TunnelQuestion& question) {
+    if (!question.account.empty()) return {{}, Login::tr("Password")};
+    // An empty passphrase makes ssh skip the key.
+    return {{}, question.keyFile.empty() ? Login::tr("Response") : Login::tr("Passphrase"), true};
+}
+
+} // namespace
+
+Login::Login(Connection connection, Keychain* keychain, Connections* saved, QObject* parent)
+    : QObject(parent), connection_(std::move(connection)), keychain_(keychain), saved_(saved),
+      tunnel_(std::make_shared<zk::ensemble::SharedTunnel>(zk::ensemble::TunnelEvents{
+          guarded(this, [this](const zk::TunnelQuestion& question, int attempt,
+                               const zk::TunnelOptions::Answer& answer) { answerSsh(question, attempt, answer); }),
+          guarded(this, [this] { tunnelOpened(); }),
+          guarded(this, [this](const zk::Sentence& cause, bool isFinal) { tunnelFailed(cause, isFinal); })})) {}
+
+Login::~Login() {
+    if (prompt_) prompt_->deleteLater();
+}
+
+Login* Login::of(const Session& session) {
+    return session.findChild<Login*>(Qt::FindDirectChildrenOnly);
+}
+
+void Login::shareTunnel(zk::client::Options& options) const {
+    if (options.tunnel) options.tunnel->ask = zk::ensemble::AskSharedTunnel{tunnel_};
+}
+
+void Login::attach(Session& session) {
+    setParent(&session);
+    session_ = &session;
+    connect(&session, &Session::statusChanged, this, &Login::followStatus);
+    connect(&session, &Session::remedyAsked, this, &Login::recover);
+}
+
+// Returns null if the connection has been removed, or edited to lead to other hosts.
+const Connection* Login::savedConnection() const {
+    const Connection* const now = saved_ != nullptr ? saved_->find(connection_.id) : nullptr;
+    const bool hasSameHosts =
+        now != nullptr && inKeychain(*now, keyPassword()) == inKeychain(connection_, keyPassword());
+    return hasSameHosts ? now : nullptr;
+}
+
+bool Login::canRemember() const {
+    return keychain_ != nullptr && savedConnection() != nullptr;
+}
+
+bool Login::keepsSecrets() const {
+    return canRemember() && savedConnection()->keepSecrets;
+}
+
+QWidget* Login::front() const {
+    if (!window_) return nullptr;
+    for (auto* diagnosis : window_->findChildren<DiagnosisDialog*>())
+        if (diagnosis->isVisible()) return diagnosis;
+    return window_;
+}
+
+LoginPrompt* Login::prompt(const QString& reason, const std::vector<LoginPrompt::Field>& fields,
+                           bool mayBeStored) {
+    if (prompt_ && prompt_->isVisible()) prompt_->reject();
+
+    auto* const dialog = new LoginPrompt(savedConnection() != nullptr ? *savedConnection() : connection_,
+                                         reason, fields, mayBeStored && canRemember(), front());
+    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        if (!dialog->remembers() || !canRemember() || keepsSecrets()) return;
+        Connection keeping = *savedConnection();
+        keeping.keepSecrets = true;
+        saved_->put(keeping);
+    });
+    prompt_ = dialog;
+    dialog->open();
+    return dialog;
+}
+
+void Login::storeWhenConnected(const Secrets& secrets, bool remembers) {
+    for (const QString& name : secrets.byName.keys())
+        unverified_.byName.remove(name);
+    if (remembers) unverified_.byName.insert(secrets.byName);
+}
+
+void Login::store(const Secrets& secrets) {
+    if (!keepsSecrets()) return;
+    writeSecrets(*keychain_, connection_, secrets, this,
+                 [this](const QString& problem) { Q_EMIT storingFailed(problem); });
+}
+
+void Login::rememberIdentity(const QString& user, const QString& password) {
+    if (!canRemember()) return;
+    Connection keeping = *savedConnection();
+    keeping.keepSecrets = true;
+    if (!keeping.users.contains(user)) keeping.users += user;
+    saved_->put(keeping);
+    store({{{passwordOf(user), password}}});
+}
+
+void Login::followStatus() {
+    if (session_->connected()) {
+        asksIfRejected_ = false;
+        if (!unverified_.byName.isEmpty()) store(std::exchange(unverified_, {}));
+    } else if (session_->status().authProblem == zk::client::AuthProblem::WrongPassword) {
+        unverified_.byName.remove(saslPasswordOf(connection_.sasl.user));
+        if (std::exchange(asksIfRejected_, false)) askForSaslPassword();
+    }
+}
+
+// Responds to the button of the banner.
+void Login::recover() {
+    if (session_->status().authProblem == zk::client::AuthProblem::WrongPassword) return askForSaslPassword();
+
+    tunnel_->retry();
+    session_->setAbsence({});
+    if (session_->status().session == 0) session_->retry(); // An existing session may still be resumed.
+}
+
+void Login::askForSaslPassword() {
+    if (connection_.sasl.method != Connection::Sasl::Method::Password) return;
+
+    const QString name = saslPasswordOf(connection_.sasl.user);
+    LoginPrompt* const dialog = prompt(tr("The server rejected the user name or the password."),
+                                       {LoginPrompt::fieldFor(name)});
+    connect(dialog, &QDialog::accepted, this, [this, dialog, name] {
+        storeWhenConnected(dialog->secrets(), dialog->remembers());
+        asksIfRejected_ = true;
+
+        zk::SaslOptions sasl = session_->options().sasl.value_or(zk::SaslOptions());
+        sasl.login.password = dialog->secrets().of(name).toStdString();
+        if (sasl == session_->options().sasl) return session_->retry();
+        session_->setCredentials(session_->options().tls, sasl);
+    });
+}
+
+void Login::answerSsh(const zk::TunnelQuestion& question, int attempt,
+                      const zk::TunnelOptions::Answer& answer) {
+    const QString owner = sshSecretOwner(connection_, question);
+    if (attempt > 1) ssh_.remove(owner);
+    if (ssh_.contains(owner)) return answer(ssh_[owner].text.toStdString());
+
+    const Connection* const saved = saved_ != nullptr ? saved_->find(connection_.id) : nullptr;
+    if (attempt > 1 || keychain_ == nullptr || saved == nullptr || !saved->keepSecrets)
+        return askUser(question, attempt, answer);
+
+    readSshSecret(*keychain_, connection_, question, this, [=, this](const std::optional<QString>& secret) {
+        if (!secret) return askUser(question, attempt, answer);
+        ssh_[owner] = {*secret};
+        answer(secret->toStdString());
+    });
+}
+
+void Login::askUser(const zk::TunnelQuestion& question, int attempt, const zk::TunnelOptions::Answer& answer) {
+    if (session_ != nullptr) session_->setAbsence({tr("Waiting for the SSH login\u2026"), {}});
+
+    // The dialog may also be destroyed with its parent, which cancels the login.
+    const auto once = [pending = std::make_shared<zk::TunnelOptions::Answer>(answer)](
+                          std::optional<std::string> text) {
+        if (const auto reply = std::exchange(*pending, nullptr)) reply(std::move(text));
+    };
+
+    if (question.kind == zk::TunnelQuestion::Kind::UnknownHost) {
+        prompt_ = new TunnelDialog(question, front());
+        connect(prompt_, &QDialog::accepted, this, [once] { once("yes"); });
+        prompt_->open();
+    } else {
+        const QString owner = sshSecretOwner(connection_, question);
+        LoginPrompt* const dialog =
+            prompt(sshPromptReason(question, attempt > 1), {sshPromptField(question)}, !owner.isEmpty());
+
+        // After the last wrong passphrase, ssh may log in by other means, so success proves nothing.
+        const bool isVerifiable = question.keyFile.empty() || attempt < zk::ensemble::kSshAttempts;
+        connect(dialog, &QDialog::accepted, this, [=, this] {
+            const QString text = dialog->secrets().of({});
+            if (!owner.isEmpty() && !text.isEmpty()) ssh_[owner] = {text, dialog->remembers() && isVerifiable};
+            once(text.toStdString());
+        });
+    }
+    connect(prompt_, &QDialog::rejected, this, [once] { once(std::nullopt); });
+    connect(prompt_, &QObject::destroyed, this, [once] { once(std::nullopt); });
+}
+
+void Login::tunnelOpened() {
+    if (session_ != nullptr) session_->setAbsence({});
+
+    QMap<QString, QString> verified;
+    for (auto&& [owner, secret] : ssh_.asKeyValueRange())
+        if (!std::exchange(secret.hasWorked, true) && secret.remembers) verified[owner] = secret.text;
+    if (verified.isEmpty() || !keepsSecrets()) return;
+
+    keychain_->read(inKeychain(connection_, kSshSecretsItem), this, [=, this](const Keychain::Reading& item) {
+        // Writing the item without having read it would delete its other secrets.
+        if (!item.problem.isEmpty()) return Q_EMIT storingFailed(item.problem);
+        QString all = item.secret;
+        for (const auto& [owner, secret] : verified.asKeyValueRange())
+            all = withSshSecret(all, owner, secret);
+        store({{{kSshSecretsItem, all}}});
+    });
+}
+
+void Login::tunnelFailed(const zk::Sentence& cause, bool isFinal) {
+    if (isFinal) ssh_.removeIf([](QMap<QString, SshSecret>::iterator each) { return !each->hasWorked; });
+    if (session_ == nullptr) return;
+
+    if (!isFinal) return session_->setAbsence({});
+    session_->setAbsence({tr("The SSH tunnel is not open, and the console has stopped trying."),
+                          tr("Reconnect"), tr("Cause: %1.").arg(fromCore(cause))});
+}
+
+} // namespace viv

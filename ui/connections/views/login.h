@@ -1,0 +1,83 @@
+// A Login belongs to one open connection. It owns the tunnel that the connection's sessions and monitor share,
+// answers ssh's questions, asks again for a rejected password, and stores passwords after they have worked.
+// Use it on the GUI thread.
+#pragma once
+
+#include "ensemble/shared_tunnel.h"
+#include "ui/bridge/keychain.h"
+#include "ui/connections/models/secrets.h"
+#include "ui/connections/views/login_prompt.h"
+
+#include <QMap>
+#include <QObject>
+#include <QPointer>
+
+#include <memory>
+
+namespace viv {
+
+class Session;
+
+class Login : public QObject {
+    Q_OBJECT
+
+  public:
+    // `keychain` and `saved` may be null, and must outlive the login.
+    Login(Connection connection, Keychain* keychain, Connections* saved, QObject* parent);
+    ~Login() override;
+    // Returns the login of a tab's session, or null if it has none, as in a lab.
+    static Login* of(const Session& session);
+
+    // Sets the window above which the prompts appear.
+    void setWindow(QWidget& window) { window_ = &window; }
+    // Makes the options use this login's tunnel, if they have one.
+    void shareTunnel(zk::client::Options& options) const;
+    // Makes the login a child of the session, which it follows from now on.
+    void attach(Session& session);
+
+    // Returns true if the connection is saved, and the system has a keychain.
+    bool canRemember() const;
+    // Opens a prompt for this connection. If the user selects Remember, the connection keeps secrets.
+    LoginPrompt* prompt(const QString& reason, const std::vector<LoginPrompt::Field>& fields,
+                        bool mayBeStored = true);
+    // If `remembers` is true, stores these passwords when the session is next connected. In any case, they
+    // replace earlier ones with the same names that are still waiting for that.
+    void storeWhenConnected(const Secrets& secrets, bool remembers);
+    // Stores a digest password that has worked, and adds its user to the saved connection.
+    void rememberIdentity(const QString& user, const QString& password);
+
+  Q_SIGNALS:
+    void storingFailed(const QString& problem);
+
+  private:
+    struct SshSecret {
+        QString text;
+        bool remembers = false, hasWorked = false;
+    };
+
+    const Connection* savedConnection() const;
+    bool keepsSecrets() const;
+    void store(const Secrets& secrets);
+    void followStatus();
+    void recover();
+    void askForSaslPassword();
+
+    void answerSsh(const zk::TunnelQuestion& question, int attempt, const zk::TunnelOptions::Answer& answer);
+    void askUser(const zk::TunnelQuestion& question, int attempt, const zk::TunnelOptions::Answer& answer);
+    void tunnelOpened();
+    void tunnelFailed(const zk::Sentence& cause, bool isFinal);
+    QWidget* front() const;
+
+    const Connection connection_;
+    Keychain* const keychain_;
+    Connections* const saved_;
+    const std::shared_ptr<zk::ensemble::SharedTunnel> tunnel_;
+    QPointer<QWidget> window_;
+    QPointer<QDialog> prompt_;
+    Session* session_ = nullptr;
+    Secrets unverified_;
+    QMap<QString, SshSecret> ssh_; // The key is sshSecretOwner().
+    bool asksIfRejected_ = true;   // A prompt opens by itself only in response to the user's own attempt.
+};
+
+} // namespace viv
