@@ -35,10 +35,12 @@ LoginPrompt::Field sshPromptField(const zk::TunnelQuestion& question) {
 Login::Login(Connection connection, Keychain* keychain, Connections* saved, QObject* parent)
     : QObject(parent), connection_(std::move(connection)), keychain_(keychain), saved_(saved),
       tunnel_(std::make_shared<zk::ensemble::SharedTunnel>(zk::ensemble::TunnelEvents{
-          guarded(this, [this](const zk::TunnelQuestion& question, int attempt,
-                               const zk::TunnelOptions::Answer& answer) { answerSsh(question, attempt, answer); }),
+          guarded(this,
+                  [this](const zk::TunnelQuestion& question, int attempt,
+                         const zk::TunnelOptions::Answer& answer) { answerSsh(question, attempt, answer); }),
           guarded(this, [this] { tunnelOpened(); }),
-          guarded(this, [this](const zk::Sentence& cause, bool isFinal) { tunnelFailed(cause, isFinal); })})) {}
+          guarded(this,
+                  [this](const zk::Sentence& cause, bool isFinal) { tunnelFailed(cause, isFinal); })})) {}
 
 Login::~Login() {
     if (prompt_) prompt_->deleteLater();
@@ -143,8 +145,8 @@ void Login::askForSaslPassword() {
     if (connection_.sasl.method != Connection::Sasl::Method::Password) return;
 
     const QString name = saslPasswordOf(connection_.sasl.user);
-    LoginPrompt* const dialog = prompt(tr("The server rejected the user name or the password."),
-                                       {LoginPrompt::fieldFor(name)});
+    LoginPrompt* const dialog =
+        prompt(tr("The server rejected the user name or the password."), {LoginPrompt::fieldFor(name)});
     connect(dialog, &QDialog::accepted, this, [this, dialog, name] {
         storeWhenConnected(dialog->secrets(), dialog->remembers());
         asksIfRejected_ = true;
@@ -173,14 +175,15 @@ void Login::answerSsh(const zk::TunnelQuestion& question, int attempt,
     });
 }
 
-void Login::askUser(const zk::TunnelQuestion& question, int attempt, const zk::TunnelOptions::Answer& answer) {
+void Login::askUser(const zk::TunnelQuestion& question, int attempt,
+                    const zk::TunnelOptions::Answer& answer) {
     if (session_ != nullptr) session_->setAbsence({tr("Waiting for the SSH login\u2026"), {}});
 
     // The dialog may also be destroyed with its parent, which cancels the login.
-    const auto once = [pending = std::make_shared<zk::TunnelOptions::Answer>(answer)](
-                          std::optional<std::string> text) {
-        if (const auto reply = std::exchange(*pending, nullptr)) reply(std::move(text));
-    };
+    const auto once =
+        [pending = std::make_shared<zk::TunnelOptions::Answer>(answer)](std::optional<std::string> text) {
+            if (const auto reply = std::exchange(*pending, nullptr)) reply(std::move(text));
+        };
 
     if (question.kind == zk::TunnelQuestion::Kind::UnknownHost) {
         prompt_ = new TunnelDialog(question, front());
@@ -195,7 +198,8 @@ void Login::askUser(const zk::TunnelQuestion& question, int attempt, const zk::T
         const bool isVerifiable = question.keyFile.empty() || attempt < zk::ensemble::kSshAttempts;
         connect(dialog, &QDialog::accepted, this, [=, this] {
             const QString text = dialog->secrets().of({});
-            if (!owner.isEmpty() && !text.isEmpty()) ssh_[owner] = {text, dialog->remembers() && isVerifiable};
+            if (!owner.isEmpty() && !text.isEmpty())
+                ssh_[owner] = {text, dialog->remembers() && isVerifiable};
             once(text.toStdString());
         });
     }

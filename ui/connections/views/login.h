@@ -1,6 +1,6 @@
-// A Login belongs to one open connection. It owns the tunnel that the connection's sessions and monitor share,
-// answers ssh's questions, asks again for a rejected password, and stores passwords after they have worked.
-// Use it on the GUI thread.
+// A Login belongs to one open connection. It owns the tunnel that the connection's sessions and monitor
+// share, answers ssh's questions, asks again for a rejected password, and stores passwords after they have
+// worked. Use it on the GUI thread.
 #pragma once
 
 #include "ensemble/shared_tunnel.h"

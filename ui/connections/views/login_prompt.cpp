@@ -34,9 +34,10 @@ LoginPrompt::LoginPrompt(const Connection& connection, const QString& reason,
 
     // A server accepts any digest password, so the user would not notice one that went to the wrong server.
     const QString hosts = QString(connection.hosts).replace(u',', QStringLiteral(", "));
-    auto* target = new QLabel(connection.name.isEmpty()
-                                  ? hosts
-                                  : tr("%1 (%2) at %3").arg(connection.name, kindWord(connection.kind), hosts));
+    auto* target =
+        new QLabel(connection.name.isEmpty()
+                       ? hosts
+                       : tr("%1 (%2) at %3").arg(connection.name, kindWord(connection.kind), hosts));
     target->setObjectName(QStringLiteral("loginTarget"));
     makeQuiet(*target);
     auto* why = new QLabel(reason);

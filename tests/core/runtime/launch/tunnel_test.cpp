@@ -219,6 +219,60 @@ TEST_F(TunnelTest, APassphraseIsAskedForAndAWrongOneIsSaid) {
     EXPECT_EQ(asked(), all) << "it does not ask for ever";
 }
 
+// Counts the logins of a shared tunnel whose key needs a passphrase.
+class SharedTunnelTest : public TunnelTest {
+  protected:
+    ~SharedTunnelTest() override {
+        connection.reset();
+        dialer.reset();
+    }
+    client::Options sharedOptions(std::vector<std::uint16_t> ports = {}) {
+        if (key.empty()) sshd.letIn(key = sshd.makeKey("locked", "swordfish"));
+        client::Options made = options(std::move(ports));
+        made.tunnel->keyFile = key;
+        made.tunnel->ask = ensemble::AskSharedTunnel{shared};
+        return made;
+    }
+
+    std::string key;
+    std::atomic<bool> cancels = false;
+    std::atomic<int> prompts = 0, logins = 0, finalFailures = 0;
+    const std::shared_ptr<ensemble::SharedTunnel> shared =
+        std::make_shared<ensemble::SharedTunnel>(ensemble::TunnelEvents{
+            [this](const TunnelQuestion&, int attempt, const TunnelOptions::Answer& answer) {
+                ++prompts;
+                if (cancels) return answer(std::nullopt);
+                answer(attempt == 1 ? "trout" : "swordfish");
+            },
+            [this] { ++logins; },
+            [this](const Sentence&, bool isFinal) { finalFailures += isFinal ? 1 : 0; }});
+};
+
+TEST_F(SharedTunnelTest, UsersOnOtherThreadsAddServersWithoutAnotherLogin) {
+    const auto other = net::makeDialer(makeTunnels(ssh));
+    const auto first = other->dial(sharedOptions({1}), [](const client::Status&) {});
+    ASSERT_TRUE(host::eventually([this] { return logins == 1; }, kPatience));
+
+    dial(sharedOptions());
+    ASSERT_TRUE(connects()) << last().lastError;
+    EXPECT_TRUE(writes("/through"));
+    EXPECT_EQ(logins, 1);
+    EXPECT_EQ(prompts, 2) << "the first passphrase was rejected";
+}
+
+TEST_F(SharedTunnelTest, ACancelledLoginIsRepeatedOnlyOnRequest) {
+    cancels = true;
+    dial(sharedOptions());
+    expectTrouble("was cancelled");
+    EXPECT_TRUE(host::eventually([this] { return last().failedAttempts >= 3; }));
+    EXPECT_EQ(prompts, 1);
+    EXPECT_EQ(finalFailures, 1);
+
+    cancels = false;
+    shared->retry();
+    EXPECT_TRUE(connects()) << last().lastError;
+}
+
 TEST_F(TunnelTest, WhatStandsInTheWayIsASentence) {
     client::Options one = options();
     one.tunnel->host = "no-such-host.invalid";

@@ -126,7 +126,7 @@ class MonitorTest : public testing::Test {
     std::deque<host::Host> hosts;
     health::MonitorOptions options;
     Report report;
-    std::atomic<int> mostLeaders = 0, tunnelsRunning = 0, passwordPrompts = 0;
+    std::atomic<int> mostLeaders = 0, tunnelsRunning = 0;
     std::unique_ptr<health::MonitorService> service;
     std::unique_ptr<health::Monitor> monitor;
 };
@@ -353,11 +353,9 @@ TEST_F(MonitorTest, PollsThroughTheSocksProxy) {
     thread.finish();
 }
 
-TEST_F(MonitorTest, DiscoveredMembersShareOneTunnelAndOnePassword) {
+TEST_F(MonitorTest, DiscoveredMembersShareOneTunnel) {
     const auto servers = startEnsemble();
-    options.connection.tunnel.emplace().ask = [this](const TunnelQuestion&,
-                                                     const TunnelOptions::Answer& answer) {
-        ++passwordPrompts;
+    options.connection.tunnel.emplace().ask = [](const TunnelQuestion&, const TunnelOptions::Answer& answer) {
         answer("secret");
     };
 
@@ -370,7 +368,6 @@ TEST_F(MonitorTest, DiscoveredMembersShareOneTunnelAndOnePassword) {
         return has(1, State::Leading) && has(2, State::Following) && report.surveyed && tunnelsRunning == 1;
     }));
     EXPECT_EQ(report.members.size(), 3u);
-    EXPECT_EQ(passwordPrompts, 1);
 
     monitor.reset();
     service.reset();

@@ -165,7 +165,7 @@ TEST_F(EditedSettings, AFileThatMayHideAConnectionLocksAllAndIsNotOverwritten) {
         {"[connections\n", "line 1: expected a section name"},
         {shop + "1\\hosts=zk2:2181\n", "line 8: hosts is set twice"},
         {"schema=three\n", "line 1: schema is \"three\""},
-        {"schema=5\n", "newer version"},
+        {"schema=6\n", "newer version"},
         {QByteArray(100, '\0'), "is not a text file"},
     };
 
@@ -240,7 +240,7 @@ TEST_F(EditedSettings, AFileThatIsDamagedWhileItIsOpenIsNotOverwritten) {
     ASSERT_TRUE(QTest::qWaitFor([&] { return reported > 0; }, test::kPatienceMs));
     EXPECT_TRUE(settings->notKeptSentence().contains(QStringLiteral("line 4")));
     EXPECT_EQ(settings->value(Choice::TypedName), QStringLiteral("always"));
-    EXPECT_EQ(saved->rowOf(QStringLiteral("shop")), 0);
+    EXPECT_NE(saved->find(QStringLiteral("shop")), nullptr);
     EXPECT_TRUE(isLocked("other:2181"));
 
     saved->remove(QStringLiteral("shop"));

@@ -56,7 +56,7 @@ TEST_F(SettingsTest, WhatAnotherWindowChoosesHoldsHereToo) {
     bool elsewhere = false;
     QObject::connect(&settings, &Settings::changed, [&](Choice choice) { told += choice; });
     QObject::connect(&settings, &Settings::changedElsewhere, [&] { elsewhere = true; });
-    write("[General]\nschema=4\n\n[choices]\nlargeValue=64\ntheme=dark\n");
+    write("[General]\nschema=5\n\n[choices]\nlargeValue=64\ntheme=dark\n");
     EXPECT_TRUE(QTest::qWaitFor([&] { return elsewhere && !told.isEmpty(); }, test::kPatienceMs));
     EXPECT_EQ(told, QList<Choice>{Choice::Theme});
     EXPECT_EQ(settings.value(Choice::Theme), QStringLiteral("dark"));
@@ -93,7 +93,7 @@ TEST_F(SettingsTest, OlderSchemasAreBroughtUpToDate) {
         EXPECT_TRUE(connections.at(0).tls.verifyHost)
             << "what an older version did not know is on the safe side";
     }
-    EXPECT_TRUE(bytes().contains("schema=4"));
+    EXPECT_TRUE(bytes().contains("schema=5"));
     EXPECT_FALSE(bytes().contains("connectionsSchema"));
     {
         QSettings second(file, QSettings::IniFormat);
@@ -109,7 +109,7 @@ TEST_F(SettingsTest, OlderSchemasAreBroughtUpToDate) {
 }
 
 TEST_F(SettingsTest, ANewerSchemaIsReadAndNeverWrittenOver) {
-    write("[General]\nschema=5\nunheard=of\n\n[choices]\ntheme=dark\n\n"
+    write("[General]\nschema=6\nunheard=of\n\n[choices]\ntheme=dark\n\n"
           "[connections]\n1\\name=kept\n1\\hosts=zk:2181\nsize=1\n");
     const QByteArray before = bytes();
     {

@@ -1,5 +1,7 @@
 #include "ui/connections/models/connections.h"
 
+#include "ui/connections/models/secrets.h"
+
 #include <gtest/gtest.h>
 
 #include <QAbstractItemModelTester>
@@ -44,13 +46,13 @@ TEST_F(ConnectionsTest, LiveFromOneStartToTheNext) {
     {
         QSettings settings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
         Connections connections(settings);
-        connections.put(whole);
+        whole.id = connections.put(whole);
         connections.put(named("another"));
     }
     QSettings settings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
     const Connections again(settings);
     ASSERT_EQ(again.rowCount(), 2);
-    EXPECT_EQ(again.at(again.rowOf(QStringLiteral("payments"))), whole);
+    EXPECT_EQ(*again.find(whole.id), whole);
 }
 
 // What another process writes, written by hand: within one process all QSettings of a file share what they
@@ -68,9 +70,7 @@ TEST_F(ConnectionsTest, WhatAnotherWindowSavedStays) {
     writeElsewhere(file, "[connections]\n1\\name=Prod\n1\\hosts=10.0.0.1:2181\n1\\kind=production\n"
                          "1\\readOnly=true\n2\\name=first\n2\\hosts=changed:2181\nsize=2\n");
     connections.put(named("Dev"));
-    const auto saved = [&](const char* name) {
-        return connections.at(connections.rowOf(QString::fromLatin1(name)));
-    };
+    const auto saved = [&](const char* name) { return *connections.find(QString::fromLatin1(name)); };
     ASSERT_EQ(connections.rowCount(), 3);
     EXPECT_EQ(saved("first").hosts, QStringLiteral("changed:2181")) << "only one's own entry is written";
     EXPECT_TRUE(saved("Prod").readOnly);
@@ -100,9 +100,9 @@ TEST_F(ConnectionsTest, SaysWhenTheDiskDoesNotTakeThem) {
     EXPECT_EQ(refused, 0);
     ASSERT_TRUE(QDir(folder.filePath(QStringLiteral("gone"))).removeRecursively());
     writeElsewhere(folder.filePath(QStringLiteral("gone")), "no folder any more");
-    connections.put(named("lost"));
+    const QString lost = connections.put(named("lost"));
     EXPECT_EQ(refused, 1);
-    EXPECT_GE(connections.rowOf(QStringLiteral("lost")), 0) << "until the end it is there";
+    EXPECT_NE(connections.find(lost), nullptr) << "until the end it is there";
     ASSERT_TRUE(QFile::remove(folder.filePath(QStringLiteral("gone"))));
     connections.put(named("later"));
     EXPECT_EQ(refused, 1) << "there is room again";
@@ -135,23 +135,66 @@ TEST_F(ConnectionsTest, AServerIsKnownByEachOfItsNames) {
     EXPECT_EQ(connections.sharingServers(other), nullptr);
 }
 
-TEST_F(ConnectionsTest, StandInGroupsByNameAndANameOnce) {
+TEST_F(ConnectionsTest, KeepTheUsersOrderWithContiguousGroups) {
     QSettings settings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
     Connections connections(settings);
     const QAbstractItemModelTester tester(&connections,
                                           QAbstractItemModelTester::FailureReportingMode::Fatal);
-    connections.put(named("b", "shop"));
-    connections.put(named("z"));
-    connections.put(named("a", "shop"));
-    EXPECT_EQ(names(connections),
-              (QStringList{QStringLiteral("z"), QStringLiteral("a"), QStringLiteral("b")}));
-    connections.put(named("b"));
-    EXPECT_EQ(names(connections),
-              (QStringList{QStringLiteral("b"), QStringLiteral("z"), QStringLiteral("a")}));
-    EXPECT_EQ(connections.groups(), QStringList{QStringLiteral("shop")});
+    const auto order = [&] { return names(Connections(settings)).join(u' ').toStdString(); };
+
+    const QString b = connections.put(named("b", "shop")), y = connections.put(named("y", "bank")),
+                  z = connections.put(named("z")), a = connections.put(named("a", "shop"));
+    EXPECT_EQ(order(), "z b a y");
+    connections.move(a, QStringLiteral("shop"), b);
+    EXPECT_EQ(order(), "z a b y");
+    connections.move(z, QStringLiteral("shop"), {});
+    EXPECT_EQ(order(), "a b z y");
+
+    connections.put(named("b", "bank"));
+    EXPECT_EQ(order(), "a b z y b") << "a name replaces nothing";
+    EXPECT_EQ(connections.labelOf(*connections.find(b)), u"shop / b");
+    connections.remove(y);
     connections.remove(QStringLiteral("z"));
-    connections.remove(QStringLiteral("nobody"));
-    EXPECT_EQ(names(connections), (QStringList{QStringLiteral("b"), QStringLiteral("a")}));
+    EXPECT_EQ(order(), "a b z b");
+}
+
+TEST_F(ConnectionsTest, ThoseOfAnEarlierVersionKeepTheirOrderLocksAndKeychainItems) {
+    const QString file = folder.filePath(QStringLiteral("settings.ini"));
+    writeElsewhere(file, "[connections]\n1\\name=shop\n1\\hosts=a:2181\n1\\kind=production\n"
+                         "2\\name=bank\n2\\hosts=b:2181\n3\\name=shop\n3\\hosts=c:2181\nsize=3\n");
+    QSettings settings(file, QSettings::IniFormat);
+    Connections first(settings), second(settings);
+    EXPECT_EQ(names(first).join(u' '), u"bank shop shop");
+
+    Connection renamed = first.at(1);
+    renamed.name = QStringLiteral("store");
+    first.put(renamed);
+    second.remove(second.at(2).id); // This console has not yet seen the IDs in the file.
+
+    first.readAgain();
+    ASSERT_EQ(names(first).join(u' '), u"bank store");
+    EXPECT_TRUE(first.at(1).readOnly);
+    EXPECT_EQ(inKeychain(first.at(1), passwordOf(QStringLiteral("jo"))), u"shop (a:2181)/digest/jo");
+}
+
+TEST_F(ConnectionsTest, ATabKeepsItsLabelOnlyWhileItLeadsToTheSameTree) {
+    QSettings settings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
+    Connections connections(settings);
+    const Connection tab = *connections.find(connections.put(named("staging")));
+    const auto labelAfterEdit = [&](const char* hosts, const char* sshHost = "") {
+        Connection edited = tab;
+        edited.name = QStringLiteral("sandbox");
+        edited.hosts = QLatin1String(hosts);
+        edited.tunnel.host = QLatin1String(sshHost);
+        edited.tunnel.on = !edited.tunnel.host.isEmpty();
+        connections.put(edited);
+        return connections.relabelled(tab).name.toStdString();
+    };
+
+    EXPECT_EQ(labelAfterEdit("zk1:2181,zk2:2181,zk3:2181/app"), "sandbox");
+    EXPECT_EQ(labelAfterEdit("other:2181/app"), "");
+    EXPECT_EQ(labelAfterEdit("zk1:2181,zk2:2181/other"), "");
+    EXPECT_EQ(labelAfterEdit("zk1:2181,zk2:2181/app", "jump"), "");
 }
 
 // How one comes to the same servers: hosts as they are typed.

@@ -55,9 +55,9 @@ TEST_F(SaslSettings, AnOlderFileIsUpgradedToASchemaThatOlderVersionsDoNotOverwri
     EXPECT_EQ(settings.problem().toStdString(), "");
     const Connections saved(settings.file());
     ASSERT_EQ(saved.rowCount(), 3);
-    EXPECT_TRUE(saved.at(0).sasl == password);
-    EXPECT_TRUE(saved.at(1).sasl == kerberos);
-    EXPECT_TRUE(saved.at(2).sasl == Connection::Sasl());
+    EXPECT_TRUE(saved.at(1).sasl == password);
+    EXPECT_TRUE(saved.at(2).sasl == kerberos);
+    EXPECT_TRUE(saved.at(0).sasl == Connection::Sasl());
 }
 
 TEST_F(SaslSettings, AMistakeInTheFileNeverTurnsSaslOff) {

@@ -14,7 +14,7 @@ namespace {
 class SshSecrets : public testing::Test {
   protected:
     SshSecrets() {
-        connection.name = QStringLiteral("far");
+        connection.id = connection.name = QStringLiteral("far");
         connection.tunnel = {true, QStringLiteral("target"), QStringLiteral("jo"), {}, 0};
     }
     static zk::TunnelQuestion question(const char* account, const char* keyFile = "") {

@@ -11,12 +11,12 @@
 #include "ui/connections/views/certificate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/identities_page.h"
-#include "ui/connections/views/tunnel_dialog.h"
+#include "ui/connections/views/login_prompt.h"
 #include "ui/window/views/welcome.h"
 
-#include <algorithm>
 #include <gtest/gtest.h>
 
+#include <QApplication>
 #include <QCheckBox>
 #include <QDirIterator>
 #include <QFile>
@@ -82,6 +82,10 @@ class Connecting : public testing::Test {
         for (ConnectDialog* each : console->window().findChildren<ConnectDialog*>())
             if (each->isVisible()) return each;
         return nullptr;
+    }
+    LoginPrompt* prompt() {
+        const auto shown = [] { return qobject_cast<LoginPrompt*>(QApplication::activeModalWidget()); };
+        return wait([&] { return shown() != nullptr; }) ? shown() : nullptr;
     }
     // Two identities under a name, typed into the dialog.
     void enter(bool keep) {
@@ -187,13 +191,9 @@ TEST_F(Connecting, WithoutAKeychainTheyAreAskedForEachTime) {
     }));
     console->closeSession(console->session());
     openSaved();
-    ASSERT_TRUE(wait([this] { return dialog() != nullptr; }));
-    EXPECT_FALSE(child<QPushButton>(dialog(), "connect")->isEnabled());
-    const auto labels = dialog()->findChildren<QLabel*>();
-    EXPECT_TRUE(std::any_of(labels.begin(), labels.end(), [](const QLabel* label) {
-        return label->isVisible() && label->text().contains(QStringLiteral("no keychain service"));
-    }));
-    dialog()->reject();
+    ASSERT_NE(prompt(), nullptr);
+    EXPECT_TRUE(child<QLabel>(prompt(), "loginReason")->text().contains(u"no keychain service"));
+    prompt()->reject();
     close();
     console.reset();
     EXPECT_FALSE(isWritten(kSecret));
@@ -206,9 +206,9 @@ TEST_F(Connecting, WhatIsNotToBeKeptIsNotAskedOfTheKeychain) {
     EXPECT_TRUE(keychain.secrets.isEmpty());
     console->closeSession(console->session());
     openSaved();
-    ASSERT_TRUE(wait([this] { return dialog() != nullptr; }));
+    ASSERT_NE(prompt(), nullptr);
     EXPECT_EQ(keychain.reads, 0);
-    dialog()->reject();
+    prompt()->reject();
 }
 
 TEST_F(Connecting, PasswordsGoToTheHostsOnlyThatTheyWereGivenFor) {
@@ -218,10 +218,9 @@ TEST_F(Connecting, PasswordsGoToTheHostsOnlyThatTheyWereGivenFor) {
     same.hosts = QStringLiteral("elsewhere:2181");
     console->saved().put(same);
     openSaved();
-    ASSERT_TRUE(wait([this] { return dialog() != nullptr; }));
+    ASSERT_NE(prompt(), nullptr);
     EXPECT_EQ(console->session(), nullptr);
-    EXPECT_FALSE(child<QPushButton>(dialog(), "connect")->isEnabled()) << "the passwords are not known";
-    dialog()->reject();
+    prompt()->reject();
 }
 
 TEST_F(Connecting, PasswordsKeptForANameAloneAreLookedAtOnce) {
@@ -241,7 +240,7 @@ TEST_F(Connecting, PasswordsKeptForANameAloneAreLookedAtOnce) {
     child<QPushButton>(dialog(), "connect")->click();
     ASSERT_TRUE(wait([this] { return console->session() != nullptr && console->session()->connected(); }));
     EXPECT_EQ(console->session()->options().identities[0].auth, "jo:" + kSecret.toStdString());
-    EXPECT_EQ(keychain.secrets.size(), 2);
+    EXPECT_TRUE(wait([this] { return keychain.secrets.size() == 2; }));
     EXPECT_EQ(keychain.secrets.value(inKeychain(saved, passwordOf(QStringLiteral("jo")))), kSecret);
 }
 
@@ -255,7 +254,9 @@ TEST_F(Connecting, ARemovedConnectionTakesItsPasswordsAlong) {
     ASSERT_TRUE(wait([&] { return QApplication::focusWidget() == list; }));
     QTest::keyClick(list, Qt::Key_Delete);
     EXPECT_EQ(console->saved().rowCount(), 0);
-    EXPECT_TRUE(keychain.secrets.isEmpty());
+    EXPECT_EQ(keychain.secrets.size(), 2) << "the connection can still be restored";
+    console->window().notices().dismiss(nullptr);
+    EXPECT_TRUE(wait([this] { return keychain.secrets.isEmpty(); }));
 }
 
 TEST_F(Connecting, AnIdentityCanBeRemovedAgain) {
@@ -413,77 +414,6 @@ TEST_F(Connecting, ACertificateIsShownWithItsChain) {
     for (const char* part : {"Subject=CN=Example authority", "(self-signed)", "expires in", "can sign"})
         EXPECT_TRUE(text().contains(QLatin1String(part))) << part << " in\n" << text().toStdString();
     shown->accept();
-}
-
-// ssh asks on the dialer's thread; the answer is a person's, or the keychain's the next time.
-TEST_F(Connecting, WhatSshAsksIsAskedOfAPersonOnce) {
-    Connection one;
-    one.name = QStringLiteral("far");
-    one.hosts = QStringLiteral("zk:2181");
-    one.keepSecrets = true;
-    one.tunnel = {true, QStringLiteral("jump"), {}, {}, 0};
-    console->window().connector().open(one);
-    ASSERT_TRUE(wait([this] { return console->session() != nullptr; }));
-    const auto ask = console->session()->options().tunnel->ask;
-    ASSERT_TRUE(ask);
-    const auto question = [&](zk::TunnelQuestion::Kind kind) {
-        return zk::TunnelQuestion{kind, "jo@jump", "jo@jump's password: ", "ED25519", "SHA256:abc",
-                                  {},   "jo@jump"};
-    };
-    const auto shown = [this]() -> TunnelDialog* {
-        for (auto* each : console->window().findChildren<TunnelDialog*>())
-            if (each->isVisible()) return each;
-        return nullptr;
-    };
-    QStringList answers;
-    const auto answer = [&](std::optional<std::string> text) {
-        answers += text ? QString::fromStdString(*text) : QStringLiteral("(refused)");
-    };
-
-    ask(question(zk::TunnelQuestion::Kind::UnknownHost), answer);
-    ASSERT_TRUE(wait([&] { return shown() != nullptr; }));
-    EXPECT_TRUE(child<QLabel>(shown(), "fingerprint")->text().contains(QStringLiteral("SHA256:abc")));
-    shown()->reject();
-    EXPECT_EQ(answers.takeLast(), QStringLiteral("(refused)"));
-
-    ask(question(zk::TunnelQuestion::Kind::Secret), answer);
-    ASSERT_TRUE(wait([&] { return shown() != nullptr; }));
-    child<QLineEdit>(shown(), "secret")->setText(kSecret);
-    child<QPushButton>(shown(), "accept")->click();
-    EXPECT_EQ(answers.takeLast(), kSecret);
-    ASSERT_TRUE(wait([&] { return !keychain.secrets.isEmpty(); }));
-    EXPECT_TRUE(keychain.secrets.value(QStringLiteral("far (jump)/ssh-secrets")).contains(kSecret));
-
-    // The password is not given for another account, or for a prompt that a server wrote.
-    for (const char* account : {"jo@other", ""}) {
-        zk::TunnelQuestion other = question(zk::TunnelQuestion::Kind::Secret);
-        other.account = account;
-        ask(other, answer);
-        ASSERT_TRUE(wait([&] { return shown() != nullptr; }));
-        shown()->reject();
-        EXPECT_EQ(answers.takeLast(), QStringLiteral("(refused)"));
-    }
-
-    // The monitor's own ssh gets the password without a second prompt.
-    zk::TunnelOptions ofMonitor = *console->session()->options().tunnel;
-    setSshUser(ofMonitor, SshUser::Monitor);
-    ofMonitor.ask(question(zk::TunnelQuestion::Kind::Secret), answer);
-    ASSERT_TRUE(wait([&] { return answers.contains(kSecret); }));
-    EXPECT_EQ(shown(), nullptr);
-
-    // Asked again at once: what was given is wrong.
-    ask(question(zk::TunnelQuestion::Kind::Secret), answer);
-    ASSERT_TRUE(wait([&] { return shown() != nullptr; }));
-    shown()->reject();
-
-    // Another start: the keychain knows it.
-    console->closeSession(console->session());
-    console->window().connector().open(one);
-    ASSERT_TRUE(wait([this] { return console->session() != nullptr; }));
-    const int before = int(answers.size());
-    console->session()->options().tunnel->ask(question(zk::TunnelQuestion::Kind::Secret), answer);
-    ASSERT_TRUE(wait([&] { return answers.size() > before; }));
-    EXPECT_EQ(answers.takeLast(), kSecret);
 }
 
 } // namespace

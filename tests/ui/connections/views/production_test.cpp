@@ -189,7 +189,7 @@ TEST_F(Production, WhatIsOpenWhenItBecomesProductionIsMarkedAndLocked) {
     console->window().connector().open(open);
     ASSERT_TRUE(connected());
     ASSERT_TRUE(wait([this] { return !console->session()->readOnly(); }));
-    open.name = QStringLiteral("shop & co");
+    open.id = open.name = QStringLiteral("shop & co");
     open.kind = Connection::Kind::Production;
     open.readOnly = true;
     console->saved().put(open);
@@ -233,7 +233,7 @@ TEST_F(Production, ASavedConnectionThatBecomesProductionIsLocked) {
     Connection staging;
     staging.name = QStringLiteral("staging");
     staging.hosts = QStringLiteral("10.0.1.1:2181");
-    console->saved().put(staging);
+    staging.id = console->saved().put(staging);
     console->window().askToConnectTo(staging);
     auto* at = console->window().findChild<ConnectDialog*>();
     ASSERT_NE(at, nullptr);
@@ -253,7 +253,7 @@ TEST_F(Production, WhatIsSavedOfAConnectionHoldsForItself) {
     unlocked.readOnly = false;
     console->saved().put(unlocked);
     Connection rehearsal = unlocked;
-    rehearsal.name = QStringLiteral("rehearsal");
+    rehearsal.id = rehearsal.name = QStringLiteral("rehearsal");
     rehearsal.kind = Connection::Kind::Test;
     console->saved().put(rehearsal);
     for (const Connection& each : {unlocked, rehearsal}) {

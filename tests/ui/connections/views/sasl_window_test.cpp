@@ -9,6 +9,7 @@
 #include "ui/common/views/command.h"
 #include "ui/common/views/table.h"
 #include "ui/connections/views/connect_dialog.h"
+#include "ui/connections/views/login_prompt.h"
 #include "ui/connections/views/sasl_page.h"
 #include "ui/labs/views/client_settings_dialog.h"
 #include "ui/labs/views/lab_dialog.h"
@@ -161,12 +162,14 @@ TEST_F(SaslWindow, AWrongPasswordIsAskedForAgainAndOnlyTheKeychainStoresIt) {
     logIn(QStringLiteral("wrong"), "shop");
     ASSERT_TRUE(failsWith(Problem::WrongPassword));
     EXPECT_EQ(visible<QPushButton>("retryLogin"), nullptr);
-    press("changeLink");
-    EXPECT_EQ(field<QLineEdit>("saslUser")->text(), QStringLiteral("jo"));
-    EXPECT_TRUE(field<QLineEdit>("saslPassword")->isVisible());
-    EXPECT_TRUE(field<QLineEdit>("saslPassword")->text().isEmpty());
-    typeLogin(secret);
-    press("connect");
+    ASSERT_NE(shown<LoginPrompt>(), nullptr);
+    EXPECT_TRUE(textOf("loginReason").starts_with("The server rejected"));
+    EXPECT_TRUE(keychain.secrets.isEmpty());
+    shown<LoginPrompt>()->reject();
+
+    press("remedy");
+    visible<QLineEdit>("secret")->setText(secret);
+    press("accept");
     ASSERT_TRUE(connected()) << whyNot();
     EXPECT_EQ(console->sessions().all().size(), 1U);
     const Connection saved = console->saved().at(0);
@@ -183,8 +186,8 @@ TEST_F(SaslWindow, AWrongPasswordIsAskedForAgainAndOnlyTheKeychainStoresIt) {
     Connection moved = saved;
     moved.hosts = QStringLiteral("127.0.0.1:%1").arg(zk::host::freePort());
     console->window().connector().open(moved);
-    EXPECT_TRUE(field<QLineEdit>("saslPassword")->text().isEmpty()) << "it was stored for other hosts";
-    shown<ConnectDialog>()->reject();
+    ASSERT_TRUE(wait([this] { return shown<LoginPrompt>() != nullptr; })) << "it was stored for other hosts";
+    shown<LoginPrompt>()->reject();
 
     console->window().connector().edit(saved.id);
     field<QComboBox>("saslMethod")->setCurrentText(QStringLiteral("Kerberos with the ticket cache"));
@@ -192,7 +195,7 @@ TEST_F(SaslWindow, AWrongPasswordIsAskedForAgainAndOnlyTheKeychainStoresIt) {
     EXPECT_TRUE(keychain.secrets.isEmpty()) << "the connection no longer uses the password";
 }
 
-TEST_F(SaslWindow, TryAgainRepeatsTheLoginOfTheTabAndOfItsMonitor) {
+TEST_F(SaslWindow, ReconnectRepeatsTheLoginOfTheTabAndOfItsMonitor) {
     startServer(false);
     logIn(secret);
     ASSERT_TRUE(failsWith(Problem::ServerWithoutSasl));
@@ -215,6 +218,7 @@ TEST_F(SaslWindow, OperateShowsARejectedLoginAndItsRemedy) {
     startServer();
     logIn(QStringLiteral("wrong"));
     ASSERT_TRUE(failsWith(Problem::WrongPassword));
+    shown<LoginPrompt>()->reject();
 
     showOperatePage(OperatePage::Health);
     ASSERT_TRUE(wait([this] { return health().report()->quorum.exists; }));
@@ -250,7 +254,7 @@ TEST_F(SaslWindow, ChangingASavedConnectionThatNeverWorkedReplacesItsTab) {
     Connection wrong = plain();
     wrong.name = QStringLiteral("shop");
     wrong.tls.on = true;
-    console->saved().put(wrong);
+    wrong.id = console->saved().put(wrong);
     console->window().connector().open(wrong);
     ASSERT_TRUE(wait([this] { return visible<QPushButton>("changeLink") != nullptr; }));
     press("changeLink");

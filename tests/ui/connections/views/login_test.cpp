@@ -1,0 +1,346 @@
+// The passwords of saved connections, with fakes of the servers, of the keychain and of ssh.
+#include "tests/ui/support/fake_keychain.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
+#include "vivarium/console.h"
+
+#include "ensemble/shared_tunnel.h"
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/connections/views/connect_dialog.h"
+#include "ui/connections/views/login_prompt.h"
+#include "ui/connections/views/tunnel_dialog.h"
+#include "ui/tree/models/bookmarks.h"
+
+#include <gtest/gtest.h>
+
+#include <QCheckBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <map>
+#include <random>
+
+namespace viv::test {
+namespace {
+
+class SavedLogin : public testing::Test {
+  protected:
+    SavedLogin() {
+        Console::Choices choices;
+        choices.theme = QStringLiteral("light");
+        choices.settingsFile = folder.filePath(QStringLiteral("vivarium.ini"));
+        console = std::make_unique<Console>(stage, dialer, choices, Connector::Ports{&keychain, nullptr});
+        console->open();
+    }
+    ~SavedLogin() override {
+        console->close();
+        EXPECT_TRUE(wait([this] { return !console->window().isVisible(); }));
+    }
+
+    static bool wait(const std::function<bool()>& condition) { return QTest::qWaitFor(condition, kPatienceMs); }
+    // Runs the longest chain of keychain callbacks, each of which takes one turn of the event loop.
+    static void settle() {
+        for (int turn = 0; turn < 8; ++turn) {
+            QCoreApplication::processEvents();
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        }
+    }
+    template <class T>
+    T* find(const char* name = "") {
+        settle();
+        const QString wanted = *name == '\0' ? QString() : QLatin1String(name);
+        for (T* each : console->window().findChildren<T*>(wanted))
+            if (each->isVisible()) return each;
+        return nullptr;
+    }
+    void click(const char* name) {
+        auto* const button = find<QAbstractButton>(name);
+        ASSERT_TRUE(button != nullptr && button->isEnabled()) << name;
+        button->click();
+        settle();
+    }
+    void type(const char* accessibleName, const QString& text) {
+        for (auto* field : find<ConnectDialog>()->findChildren<QLineEdit*>())
+            if (field->accessibleName() == QLatin1String(accessibleName)) field->setText(text);
+    }
+    Connector& connector() { return console->window().connector(); }
+    QString stored(const Connection& of) { return keychain.secrets.value(inKeychain(of, passwordOf(user))); }
+
+    // Saves a connection with one identity, and stores its password unless that is empty.
+    Connection save(const QString& name, const QString& password) {
+        Connection made;
+        made.name = name;
+        made.hosts = QStringLiteral("10.0.0.1:2181");
+        made.users = {user};
+        made.keepSecrets = !password.isEmpty();
+        made.id = console->saved().put(made);
+        if (made.keepSecrets) keychain.secrets[inKeychain(made, passwordOf(user))] = password;
+        return made;
+    }
+
+    const QString user = QStringLiteral("jo");
+    QTemporaryDir folder;
+    FakeDialer dialer, labsDialer;
+    FakeStage stage{labsDialer};
+    FakeKeychain keychain;
+    std::unique_ptr<Console> console;
+};
+
+TEST_F(SavedLogin, ThePromptNamesTheConnectionHasTheFocusAndRemembers) {
+    const Connection shop = save(QStringLiteral("shop"), {});
+    connector().openSaved(shop.id);
+    ASSERT_NE(find<LoginPrompt>(), nullptr);
+    EXPECT_EQ(find<QLabel>("loginTarget")->text(), u"shop (Development) at 10.0.0.1:2181");
+    EXPECT_EQ(find<LoginPrompt>()->focusWidget(), find<QLineEdit>("secret"));
+    EXPECT_FALSE(find<QPushButton>("accept")->isEnabled());
+
+    find<QLineEdit>("secret")->setText(QStringLiteral("typed"));
+    click("remember");
+    click("accept");
+    EXPECT_TRUE(wait([&] { return stored(shop) == u"typed"; }));
+    EXPECT_TRUE(console->saved().find(shop.id)->keepSecrets);
+}
+
+TEST_F(SavedLogin, APasswordGoesToOtherHostsOnlyAfterAQuestion) {
+    const Connection shop = save(QStringLiteral("shop"), QStringLiteral("kept"));
+    connector().openSaved(shop.id);
+    connector().edit(shop.id);
+    type("Hosts", QStringLiteral("10.0.0.2:2181"));
+    for (const char* button : {"diagnose", "saveOnly", "connect"}) {
+        click(button);
+        click("questionNo");
+    }
+    EXPECT_EQ(console->sessions().all().size(), 1U);
+    EXPECT_EQ(*console->saved().find(shop.id), shop);
+
+    click("saveOnly");
+    click("questionYes");
+    EXPECT_EQ(stored(*console->saved().find(shop.id)), u"kept");
+    EXPECT_EQ(keychain.secrets.size(), 1);
+    EXPECT_EQ(console->window().connections().current().name(), shop.hosts) << "the tab has not moved";
+}
+
+TEST_F(SavedLogin, AKeychainThatStopsRespondingLosesNothing) {
+    const Connection shop = save(QStringLiteral("shop"), QStringLiteral("kept"));
+    const auto before = keychain.secrets;
+
+    keychain.problem = QStringLiteral("locked");
+    connector().edit(shop.id);
+    type("Name", QStringLiteral("store"));
+    click("saveOnly");
+    EXPECT_EQ(keychain.secrets, before);
+
+    keychain.problem.clear();
+    connector().edit(shop.id);
+    type("Hosts", QStringLiteral("10.0.0.2:2181"));
+    keychain.problem = QStringLiteral("locked");
+    click("saveOnly");
+    click("questionYes");
+    EXPECT_EQ(keychain.secrets, before) << "the copy was not written";
+}
+
+TEST_F(SavedLogin, ANameMayRepeatOnlyInAnotherGroup) {
+    save(QStringLiteral("kafka"), {});
+    console->window().askToConnect();
+    type("Name", QStringLiteral("kafka"));
+    EXPECT_FALSE(find<QPushButton>("saveOnly")->isEnabled());
+    type("Group", QStringLiteral("Staging"));
+    click("saveOnly");
+    EXPECT_EQ(console->saved().rowCount(), 2);
+}
+
+class SshLogin : public SavedLogin {
+  protected:
+    void open() {
+        Connection far;
+        far.id = far.name = QStringLiteral("far");
+        far.hosts = QStringLiteral("zk:2181");
+        far.keepSecrets = true;
+        far.tunnel = {true, QStringLiteral("jump"), {}, {}, 0};
+        connector().openSaved(console->saved().put(far));
+        ASSERT_TRUE(wait([this] { return console->session() != nullptr; }));
+        tunnel = zk::ensemble::sharedTunnelOf(console->session()->options().tunnel.value());
+        ASSERT_NE(tunnel, nullptr);
+    }
+    void ask(int attempt, const char* account = "jo@jump",
+             zk::TunnelQuestion::Kind kind = zk::TunnelQuestion::Kind::Secret) {
+        reply = "(none)";
+        tunnel->events().ask({kind, "jo@jump", "prompt", "ED25519", "SHA256:abc", {}, account}, attempt,
+                             [this](const std::optional<std::string>& text) { reply = text.value_or("(refused)"); });
+        settle();
+    }
+    void enter(const char* password) {
+        ASSERT_NE(find<LoginPrompt>(), nullptr);
+        find<QLineEdit>("secret")->setText(QLatin1String(password));
+        click("accept");
+        EXPECT_EQ(reply, password);
+    }
+
+    std::shared_ptr<zk::ensemble::SharedTunnel> tunnel;
+    std::string reply;
+};
+
+TEST_F(SshLogin, APasswordIsStoredOnlyAfterItHasWorked) {
+    open();
+    ask(1);
+    enter("wrong");
+    ask(2);
+    EXPECT_TRUE(find<QLabel>("loginReason")->text().contains(u"rejected"));
+    enter("right");
+    EXPECT_TRUE(keychain.secrets.isEmpty());
+
+    tunnel->events().opened();
+    settle();
+    EXPECT_TRUE(keychain.secrets.value(QStringLiteral("far (jump)/ssh-secrets")).contains(u"right"));
+    ask(1);
+    EXPECT_EQ(reply, "right") << "a later ssh, for example after a sleep";
+
+    console->closeSession(console->session());
+    open();
+    ask(1);
+    EXPECT_EQ(reply, "right") << "from the keychain";
+
+    // It is not given for another account, or for a prompt that a server wrote.
+    for (const char* account : {"jo@other", ""}) {
+        ask(1, account);
+        ASSERT_NE(find<LoginPrompt>(), nullptr);
+        find<LoginPrompt>()->reject();
+        EXPECT_EQ(reply, "(refused)");
+    }
+}
+
+TEST_F(SshLogin, AfterAFinalFailureTheBannerOffersReconnect) {
+    open();
+    ask(1, "", zk::TunnelQuestion::Kind::UnknownHost);
+    EXPECT_TRUE(find<QLabel>("fingerprint")->text().contains(u"SHA256:abc"));
+    find<TunnelDialog>()->reject();
+    EXPECT_EQ(reply, "(refused)");
+
+    tunnel->events().failed(zk::Sentence::data("the cause"), true);
+    settle();
+    const Session::Absence absence = console->session()->absence();
+    EXPECT_TRUE(absence.sentence.contains(u"stopped trying") && absence.advice.contains(u"the cause"));
+    EXPECT_EQ(absence.remedy, u"Reconnect");
+
+    Q_EMIT console->session()->remedyAsked();
+    EXPECT_EQ(tunnel->retries(), 1);
+    EXPECT_EQ(console->session()->absence(), Session::Absence());
+}
+
+// Applies random operations through the dialogs, and compares everything with a model after each one.
+class RandomEdits : public SavedLogin, public testing::WithParamInterface<int> {
+  protected:
+    struct Expected {
+        Connection connection;
+        QString password;
+        std::string bookmark;
+    };
+
+    int below(std::size_t count) { return int(random() % count); }
+    QString anyName() { return QStringLiteral("kafka%1").arg(below(3)); }
+    QString anyGroup() { return QStringList{{}, QStringLiteral("a"), QStringLiteral("b")}[below(3)]; }
+    Bookmarks& bookmarks() { return *console->window().findChild<Bookmarks*>(); }
+    Expected anyExpected() { return std::next(expected.begin(), below(expected.size()))->second; }
+    Expected invent() {
+        Expected made{{}, QStringLiteral("password %1").arg(++serial), {}};
+        made.connection.name = anyName();
+        made.connection.group = anyGroup();
+        made.connection.hosts = QStringLiteral("10.0.0.%1:2181").arg(serial);
+        made.connection.users = {user};
+        made.connection.keepSecrets = true;
+        made.connection.readOnly = below(2) == 0;
+        if (made.connection.readOnly) made.connection.kind = Connection::Kind::Production;
+        return made;
+    }
+
+    // Clicks Save only, unless the dialog refuses the name.
+    void finishDialog(Expected entry) {
+        if (!find<QPushButton>("saveOnly")->isEnabled()) {
+            EXPECT_TRUE(console->saved().isNameTaken(entry.connection));
+            return find<ConnectDialog>()->reject();
+        }
+        click("saveOnly");
+        for (int row = 0; row < console->saved().rowCount(); ++row)
+            if (!expected.contains(console->saved().at(row).id)) entry.connection.id = console->saved().at(row).id;
+        expected[entry.connection.id] = entry;
+    }
+    void saveNew() {
+        const Expected entry = invent();
+        connector().ask(entry.connection);
+        type("Password for identity 1", entry.password);
+        finishDialog(entry);
+    }
+    void rename(Expected entry) {
+        connector().edit(entry.connection.id);
+        type("Name", entry.connection.name = anyName());
+        type("Group", entry.connection.group = anyGroup());
+        finishDialog(entry);
+    }
+    void duplicate(Expected entry) {
+        connector().duplicate(std::exchange(entry.connection.id, {}));
+        entry.connection.name = find<ConnectDialog>()->connection().name;
+        EXPECT_FALSE(console->saved().isNameTaken(entry.connection));
+        finishDialog(entry);
+    }
+    void remove(const Expected& entry, bool restores) {
+        connector().remove(entry.connection.id);
+        settle();
+        if (restores) return console->window().notices().findChild<QPushButton*>()->click();
+        console->window().notices().dismiss(nullptr);
+        expected.erase(entry.connection.id);
+    }
+    void import() {
+        Expected entry = invent();
+        entry.connection.id = console->saved().put(entry.connection);
+        storeDigestPassword(keychain, entry.connection, user, entry.password, console.get(), [](const QString&) {});
+        entry.bookmark = "/" + std::to_string(serial);
+        bookmarks().toggle(entry.connection.id, entry.bookmark);
+        expected[entry.connection.id] = entry;
+    }
+
+    void compare() {
+        settle();
+        const Connections onDisk(console->settings().file());
+        ASSERT_EQ(std::size_t(onDisk.rowCount()), expected.size());
+        ASSERT_EQ(std::size_t(keychain.secrets.size()), expected.size());
+        for (const auto& [id, entry] : expected) {
+            ASSERT_TRUE(onDisk.find(id) != nullptr && *onDisk.find(id) == entry.connection);
+            ASSERT_EQ(stored(entry.connection), entry.password);
+            ASSERT_EQ(bookmarks().of(id).empty() ? "" : bookmarks().of(id).back(), entry.bookmark);
+
+            Connection typed;
+            typed.hosts = entry.connection.hosts;
+            ASSERT_EQ(onDisk.careOf(typed), viv::Care(entry.connection.kind, entry.connection.readOnly));
+        }
+    }
+
+    std::mt19937 random{unsigned(GetParam())};
+    std::map<QString, Expected> expected;
+    int serial = 0;
+};
+
+TEST_P(RandomEdits, ChangeNoOtherConnectionSecretOrSafeguard) {
+    for (int step = 0; step < 30 && !HasFailure(); ++step) {
+        const int operation = below(expected.empty() ? 2 : 7);
+        SCOPED_TRACE(testing::Message() << "step " << step << ", operation " << operation);
+        switch (operation) {
+        case 0: saveNew(); break;
+        case 1: import(); break;
+        case 2:
+        case 3: rename(anyExpected()); break;
+        case 4: duplicate(anyExpected()); break;
+        default: remove(anyExpected(), operation == 5);
+        }
+        compare();
+    }
+}
+
+INSTANTIATE_TEST_SUITE_P(Seeds, RandomEdits, testing::Range(1, 4));
+
+} // namespace
+} // namespace viv::test
