@@ -15,11 +15,16 @@ void addOnce(std::vector<client::Address>& addresses, const client::Address& add
     if (std::ranges::find(addresses, address) == addresses.end()) addresses.push_back(address);
 }
 
+// OwnSession::open() has the reason.
+client::Options refusingReadOnlyServers(client::Options options) {
+    options.acceptReadOnly = false;
+    return options;
+}
+
 } // namespace
 
 Access::Access(net::Loop& loop, client::Options connection, net::Tunnels tunnels)
-    : loop_(loop), connection_(std::move(connection)), tunnels_(std::move(tunnels)) {
-    connection_.acceptReadOnly = false; // See OwnSession::open().
+    : loop_(loop), connection_(refusingReadOnlyServers(std::move(connection))), tunnels_(std::move(tunnels)) {
     if (isTarget()) route_ = net::routeFor(loop_, connection_, tunnels_);
 }
 

@@ -52,7 +52,7 @@ class Access {
 
   private:
     net::Loop& loop_;
-    client::Options connection_;
+    const client::Options connection_;
     const net::Tunnels tunnels_;
     std::vector<client::Address> members_, forwarded_;
     std::shared_ptr<net::Route> route_;

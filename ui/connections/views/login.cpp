@@ -47,7 +47,7 @@ Login::~Login() {
 }
 
 Login* Login::of(const Session& session) {
-    return session.findChild<Login*>(Qt::FindDirectChildrenOnly);
+    return session.findChild<Login*>(QString(), Qt::FindDirectChildrenOnly);
 }
 
 void Login::shareTunnel(zk::client::Options& options) const {

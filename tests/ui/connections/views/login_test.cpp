@@ -42,7 +42,9 @@ class SavedLogin : public testing::Test {
         EXPECT_TRUE(wait([this] { return !console->window().isVisible(); }));
     }
 
-    static bool wait(const std::function<bool()>& condition) { return QTest::qWaitFor(condition, kPatienceMs); }
+    static bool wait(const std::function<bool()>& condition) {
+        return QTest::qWaitFor(condition, kPatienceMs);
+    }
     // Runs the longest chain of keychain callbacks, each of which takes one turn of the event loop.
     static void settle() {
         for (int turn = 0; turn < 8; ++turn) {
@@ -170,8 +172,9 @@ class SshLogin : public SavedLogin {
     void ask(int attempt, const char* account = "jo@jump",
              zk::TunnelQuestion::Kind kind = zk::TunnelQuestion::Kind::Secret) {
         reply = "(none)";
-        tunnel->events().ask({kind, "jo@jump", "prompt", "ED25519", "SHA256:abc", {}, account}, attempt,
-                             [this](const std::optional<std::string>& text) { reply = text.value_or("(refused)"); });
+        tunnel->events().ask(
+            {kind, "jo@jump", "prompt", "ED25519", "SHA256:abc", {}, account}, attempt,
+            [this](const std::optional<std::string>& text) { reply = text.value_or("(refused)"); });
         settle();
     }
     void enter(const char* password) {
@@ -266,7 +269,8 @@ class RandomEdits : public SavedLogin, public testing::WithParamInterface<int> {
         }
         click("saveOnly");
         for (int row = 0; row < console->saved().rowCount(); ++row)
-            if (!expected.contains(console->saved().at(row).id)) entry.connection.id = console->saved().at(row).id;
+            if (!expected.contains(console->saved().at(row).id))
+                entry.connection.id = console->saved().at(row).id;
         expected[entry.connection.id] = entry;
     }
     void saveNew() {
@@ -297,7 +301,8 @@ class RandomEdits : public SavedLogin, public testing::WithParamInterface<int> {
     void import() {
         Expected entry = invent();
         entry.connection.id = console->saved().put(entry.connection);
-        storeDigestPassword(keychain, entry.connection, user, entry.password, console.get(), [](const QString&) {});
+        storeDigestPassword(keychain, entry.connection, user, entry.password, console.get(),
+                            [](const QString&) {});
         entry.bookmark = "/" + std::to_string(serial);
         bookmarks().toggle(entry.connection.id, entry.bookmark);
         expected[entry.connection.id] = entry;
