@@ -141,17 +141,27 @@ void Connector::duplicate(const QString& id) {
 }
 
 void Connector::remove(const QString& id) {
-    const Connection* found = saved_->find(id);
-    if (found == nullptr) return;
-    const Connection former = *found;
-    saved_->remove(former.id);
-    removed_[former.id] = former;
-    Q_EMIT removed(former);
+    for (int row = 0; row < saved_->rowCount(); ++row) {
+        if (saved_->at(row).id != id) continue;
+        const Removed former{saved_->at(row),
+                             row + 1 < saved_->rowCount() ? saved_->at(row + 1).id : QString()};
+        saved_->remove(former.connection.id);
+        removed_[former.connection.id] = former;
+        return Q_EMIT removed(former.connection);
+    }
+}
+
+void Connector::restore(const QString& id) {
+    if (!removed_.contains(id)) return;
+    const Removed former = removed_.take(id);
+    saved_->move(saved_->put(former.connection), former.connection.group, former.nextId);
 }
 
 void Connector::forget(const QString& id) {
-    const Connection former = removed_.take(id);
-    if (ports_.keychain != nullptr && saved_->find(id) == nullptr) eraseSecrets(*ports_.keychain, former);
+    if (!removed_.contains(id)) return;
+    const Removed former = removed_.take(id);
+    if (ports_.keychain != nullptr && saved_->find(id) == nullptr)
+        eraseSecrets(*ports_.keychain, former.connection);
 }
 
 void Connector::change(const Connection& connection, const Session& session, std::function<void()> replaced) {

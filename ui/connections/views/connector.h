@@ -58,6 +58,8 @@ class Connector : public QObject {
     void duplicate(const QString& id);
     // Emits removed(). The passwords remain until forget() is called, or this object is destroyed.
     void remove(const QString& id);
+    // Puts a removed connection back in its place.
+    void restore(const QString& id);
     // Deletes the passwords of a removed connection, unless it has been restored.
     void forget(const QString& id);
 
@@ -83,6 +85,10 @@ class Connector : public QObject {
     void said(const QString& sentence);
 
   private:
+    struct Removed {
+        Connection connection;
+        QString nextId; // The connection that followed it in the list.
+    };
     using Then = std::function<void(const zk::client::Options&, Login&)>;
 
     Login& makeLogin(const Connection& connection, QObject* parent);
@@ -100,7 +106,7 @@ class Connector : public QObject {
     Ports ports_;
     Connections* saved_ = nullptr;
     QStringList recent_;
-    QMap<QString, Connection> removed_; // The connections that can still be restored, by ID.
+    QMap<QString, Removed> removed_; // The connections that can still be restored, by ID.
     std::unique_ptr<zk::ensemble::Examiner::Examination> looking_; // at a server's certificates
 };
 
