@@ -270,7 +270,7 @@ void OpenLabs::browse(OpenLab& lab) {
     // Version 0.1.0 stored the bookmarks of such a lab under the translated title of its tab.
     if (lab.isSaved() && (lab.options().name.empty() || lab.options().name == "lab"))
         for (const QString& former : {QStringLiteral("Local lab"), tr("Local lab")})
-            if (console_.saved().rowOf(former) < 0) window_->browse().rename(former, lab.name(), {});
+            if (console_.saved().find(former) == nullptr) window_->browse().rename(former, lab.name(), {});
 
     lab.setSession(
         console_.sessions().add(std::make_unique<Session>(lab.dialer(), options, Session::Begins::WhenLed)));

@@ -14,6 +14,7 @@
 #include "ui/connections/views/certificate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/diagnosis_dialog.h"
+#include "ui/connections/views/login_prompt.h"
 #include "ui/connections/views/tunnel_dialog.h"
 #include "ui/labs/views/client_settings_dialog.h"
 #include "ui/labs/views/ensemble_panel.h"
@@ -147,10 +148,16 @@ void tunnels(Tour& tour) {
     (new TunnelDialog(question, &tour.window()))->open();
     tour.look("tunnel-key", *tour.dialog<TunnelDialog>());
     tour.closeDialogs();
-    question.kind = zk::TunnelQuestion::Kind::Secret;
-    question.prompt = tour.word("jo@jump.example's password:"); // ssh's own words
-    (new TunnelDialog(question, &tour.window()))->open();
-    tour.look("tunnel-password", *tour.dialog<TunnelDialog>());
+
+    Connection shop;
+    shop.name = tour.text("payments");
+    shop.hosts = QStringLiteral("10.0.0.7:2181");
+    (new LoginPrompt(
+         shop, Connector::tr("This connection needs a password."),
+         {LoginPrompt::fieldFor(passwordOf(tour.text("jo"))), LoginPrompt::fieldFor(keyPassword())}, true,
+         &tour.window()))
+        ->open();
+    tour.look("login", *tour.dialog<LoginPrompt>());
 }
 
 void znodes(Tour& tour) {

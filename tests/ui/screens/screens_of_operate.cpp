@@ -127,7 +127,9 @@ class InventedEnsemble {
 void openAs(Tour& tour, const char* name, const zk::ensemble::Ensemble& servers) {
     zk::client::Options options;
     options.connect = *zk::client::parseConnectString(servers.view().connectString);
-    tour.console->connectTo(options, tour.console->saved().at(tour.console->saved().rowOf(tour.text(name))));
+    const Connections& saved = tour.console->saved();
+    for (int row = 0; row < saved.rowCount(); ++row)
+        if (saved.at(row).name == tour.text(name)) tour.console->connectTo(options, saved.at(row));
     ASSERT_TRUE(tour.wait([&] { return tour.session().connected(); }));
     for (const char* path : {"/app", "/app/config", "/jobs", "/jobs/queue"})
         tour.create(path);

@@ -23,7 +23,7 @@ namespace viv::test {
 
 inline Connection production() {
     Connection made;
-    made.name = QStringLiteral("payments");
+    made.id = made.name = QStringLiteral("payments");
     made.hosts = QStringLiteral("10.0.0.1:2181");
     made.kind = Connection::Kind::Production;
     return made;

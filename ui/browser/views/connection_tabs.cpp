@@ -117,7 +117,7 @@ std::vector<Session*> ConnectionTabs::sessionsOf(const Connection& saved) const 
     std::vector<Session*> all;
     for (int tab = 0; tab < bar_->count(); ++tab)
         if (const Connection& one = browserOf(tab)->connection();
-            one.name == saved.name && one.hosts == saved.hosts)
+            one.id == saved.id && one.hosts == saved.hosts)
             all.push_back(browserOf(tab)->session());
     return all;
 }
@@ -152,7 +152,7 @@ void ConnectionTabs::add(Session* session, const Connection& connection) {
     browser->page().setViewChoices(viewChoices_);
     if (settings_ != nullptr) browser->follow(*settings_);
     browser->setSession(session);
-    browser->setConnection(connection);
+    browser->setConnection(saved_ != nullptr ? saved_->relabelled(connection) : connection);
     if (saved_ != nullptr) cares_[browser] = saved_->careOf(connection);
     auto* column = makeInnerColumn(page, 0);
     column->addWidget(makeBanner(session, page));
@@ -188,6 +188,12 @@ void ConnectionTabs::setSaved(Connections* saved) {
 void ConnectionTabs::treatAsSaved() {
     for (int tab = 0; tab < bar_->count(); ++tab) {
         Browser* browser = browserOf(tab);
+        if (const Connection now = saved_->relabelled(browser->connection()); now != browser->connection()) {
+            browser->setConnection(now);
+            showTitle(tab);
+            showState(tab);
+        }
+
         const Care care = saved_->careOf(browser->connection());
         const bool isNew = std::exchange(cares_[browser], care) != care;
         if (isNew && saved_->sharingServers(browser->connection()) != nullptr) treat(tab, care);
@@ -313,7 +319,7 @@ void ConnectionTabs::showMenu(const QPoint& where) {
     if (session.isNull()) return;
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    const bool isSaved = saved_ != nullptr && saved_->rowOf(browserOf(tab)->connection().name) >= 0;
+    const bool isSaved = saved_ != nullptr && saved_->find(browserOf(tab)->connection().labelId()) != nullptr;
     menu->addAction(isSaved ? tr("&Edit\u2026") : tr("&Edit or save\u2026"), this, [this, session] {
         if (session) Q_EMIT changeAsked(session);
     });

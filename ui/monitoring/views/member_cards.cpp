@@ -135,7 +135,11 @@ void MemberCards::refresh() {
     const HealthSummary summary = summarizeHealth(report);
 
     title_->setText(tr("ENSEMBLE · %1").arg(health_->session().name()));
-    responding_->setText(respondingText(report));
+    // A poll that waits for the SSH login has not reached its server.
+    const bool isLoggingIn =
+        health_->session().options().tunnel && !health_->session().connected() &&
+        std::ranges::count(report.members, zk::health::State::Unknown, &zk::health::Member::state) > 0;
+    responding_->setText(respondingText(isLoggingIn ? zk::health::Report() : report));
     // If no server responds, the worst finding already reports that.
     responding_->setVisible(summary.responding > 0 || summary.problems == 0);
 

@@ -186,12 +186,15 @@ void BrowseWorkspace::connectLabs() {
 
 void BrowseWorkspace::connectConnections() {
     connect(connector_, &Connector::said, &window_, &MainWindow::say);
+    connect(connector_, &Connector::duplicated, bookmarks_, &Bookmarks::copy);
     connect(connector_, &Connector::removed, this, [this](const Connection& connection) {
-        window_.notices()
-            .offer(tr("The saved connection “%1” was removed.").arg(connection.name), tr("Restore"),
-                   [this, connection] { saved_->put(connection); })
-            ->until(saved_, &Connections::changed,
-                    [this, connection] { return saved_->find(connection.id) != nullptr; });
+        const QString id = connection.id;
+        Notice* const offer =
+            window_.notices().offer(tr("The saved connection “%1” was removed.").arg(connection.name),
+                                    tr("Restore"), [this, id] { connector_->restore(id); });
+        offer->until(saved_, &Connections::changed, [this, id] { return saved_->find(id) != nullptr; });
+        connect(offer, &QObject::destroyed, connector_,
+                [connector = connector_, id] { connector->forget(id); });
     });
 
     connect(connections_, &ConnectionTabs::done, this, [this](const QString& sentence, bool undoable) {
@@ -310,7 +313,8 @@ void BrowseWorkspace::showConnection() {
     window_.notices().setFront(session());
     const QString& name = connections_->current().name();
     window_.setWindowTitle(name.isEmpty() ? tr("Vivarium") : tr("%1 \u2013 Vivarium").arg(name));
-    addressBar_->setTree(&tree(), connections_->current().name());
+    const QString& id = connections_->current().connection().labelId();
+    addressBar_->setTree(&tree(), id.isEmpty() ? name : id);
     status_->setSession(session());
     nameConnection();
     showWelcomeOrWork();
@@ -368,7 +372,7 @@ void BrowseWorkspace::diagnose(Session* session) {
 void BrowseWorkspace::change(Session* session) {
     connections_->bringToFront(session);
     const Connection& one = connections_->current().connection();
-    const bool isSaved = saved_->rowOf(one.name) >= 0;
+    const bool isSaved = saved_->find(one.labelId()) != nullptr;
     connector_->change(one, *session, [this, isSaved, former = QPointer<Session>(session)] {
         if (!former || former->connected() || connections_->unsaved(former) > 0) return;
         const zk::client::Status& status = former->status();

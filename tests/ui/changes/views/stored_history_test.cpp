@@ -150,7 +150,7 @@ TEST_F(StoredHistory, TurningItOffErasesTheFilesAndClosingAsks) {
 }
 
 TEST_F(StoredHistory, ASavedConnectionTurnsItOffWhileOpen) {
-    console->saved().put(shop);
+    shop.id = console->saved().put(shop);
     connectTo(shop);
     save("new");
     ASSERT_EQ(files(), 1);

@@ -62,7 +62,7 @@ class OperateWindow : protected WithFakeMonitors, public FakeWindow {
     }
     static Connection staging() {
         Connection made;
-        made.name = QStringLiteral("staging");
+        made.id = made.name = QStringLiteral("staging");
         made.hosts = QStringLiteral("10.0.1.1:2181");
         return made;
     }

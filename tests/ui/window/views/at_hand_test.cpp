@@ -97,7 +97,8 @@ TEST_F(AtHand, AnOpenConnectionIsSavedFromItsTab) {
 
     child<QLineEdit>(dialog, "saveAs")->setText(QStringLiteral("mine"));
     child<QPushButton>(dialog, "saveOnly")->click();
-    EXPECT_GE(console->saved().rowOf(QStringLiteral("mine")), 0);
+    ASSERT_EQ(console->saved().rowCount(), 1);
+    EXPECT_EQ(console->saved().at(0).name, u"mine");
 }
 
 TEST_F(AtHand, ThePaletteShowsAHintIfNothingMatches) {

@@ -13,6 +13,7 @@ TEST_F(ReopenedTabs, KeepTheirOrderPathsAndLocks) {
     make("/b, c");
     Connection saved = production(), unsaved = production();
     saved.readOnly = true;
+    unsaved.id.clear();
     unsaved.name.clear();
     unsaved.hosts = QStringLiteral("10.0.1.1:2181,10.0.1.2:2181");
     console->saved().put(saved);
