@@ -67,4 +67,4 @@ add_custom_target(pictures
 # `cmake --build --preset package --target benchmarks` builds these.
 add_subdirectory(bench EXCLUDE_FROM_ALL)
 add_subdirectory(soak EXCLUDE_FROM_ALL)
-add_custom_target(benchmarks DEPENDS connections_bench election_bench history_bench idle_bench inspect_bench link_bench recording_bench review_bench soak tree_bench value_bench watch_bench)
+add_custom_target(benchmarks DEPENDS connections_bench election_bench find_bench history_bench idle_bench inspect_bench link_bench recording_bench review_bench soak tree_bench value_bench watch_bench)
