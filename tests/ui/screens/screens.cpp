@@ -15,6 +15,7 @@
 #include "ui/lessons/views/lesson_problems_dialog.h"
 #include "ui/slides/views/diagram_view.h"
 #include "ui/slides/views/gif_writer.h"
+#include "ui/tree/models/znode_finder.h"
 #include "ui/tree/views/address_bar.h"
 #include "ui/tree/views/search_panel.h"
 #include "ui/tree/views/tree_bar.h"
@@ -71,6 +72,14 @@ void browsing(Tour& tour) {
     }
     tour.makeHistory(qEnvironmentVariableIsSet("VIV_PICTURES") ? 90 : 6);
     tour.look("browse", tour.window());
+
+    QLineEdit& address = tour.window().findChild<AddressBar*>()->line();
+    address.selectAll();
+    address.insert(QStringLiteral("0"));
+    const ZnodeFinder& finder = *tour.tree().finder();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return finder.state() == ZnodeFinder::State::Listed; }, kPatienceMs));
+    tour.look("find", tour.window());
+    QTest::keyClick(&address, Qt::Key_Escape);
 }
 
 void tree(Tour& tour) {
