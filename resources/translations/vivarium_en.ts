@@ -27,6 +27,13 @@
             <numerusform>… %Ln identical lines</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln lines differ</source>
+        <translation>
+            <numerusform>%Ln line differs</numerusform>
+            <numerusform>%Ln lines differ</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>HealthSummary</name>
@@ -560,6 +567,13 @@
             <numerusform>%Ln changes are now pending. Commit or discard them in the Changes panel.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>changed %Ln minutes ago</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::NodeTree</name>
@@ -607,16 +621,16 @@
     </message>
     <message numerus="yes">
         <source>%Ln znodes were not expanded, because the limit is %1 rows.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%Ln znode was not expanded, because the limit is %1 rows.</numerusform>
+            <numerusform>%Ln znodes were not expanded, because the limit is %1 rows.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%Ln znodes could not be read.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%Ln znode could not be read.</numerusform>
+            <numerusform>%Ln znodes could not be read.</numerusform>
         </translation>
     </message>
 </context>
@@ -1015,6 +1029,13 @@
             <numerusform>%Ln znodes stay at %1, because parts of the source have been deleted since the move, and exist only there.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The source and the destination have different ACLs. Choose the ACL for %Ln new znodes under Options.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewDialog</name>
@@ -1034,12 +1055,12 @@
     </message>
 </context>
 <context>
-    <name>viv::ReviewValues</name>
+    <name>viv::ReviewModel</name>
     <message numerus="yes">
-        <source>%Ln lines differ</source>
-        <translation>
-            <numerusform>%Ln line differs</numerusform>
-            <numerusform>%Ln lines differ</numerusform>
+        <source>%1 of %Ln changes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
         </translation>
     </message>
 </context>
@@ -1213,23 +1234,23 @@
     <name>viv::ZnodeFinder</name>
     <message numerus="yes">
         <source>%Ln matches in %1 loaded names. The other names have not been listed.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%Ln match in %1 loaded names. The other names have not been listed.</numerusform>
+            <numerusform>%Ln matches in %1 loaded names. The other names have not been listed.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%Ln matches in %1 names so far. Listing the names…</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%Ln match in %1 names so far. Listing the names…</numerusform>
+            <numerusform>%Ln matches in %1 names so far. Listing the names…</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%Ln matches in %1 names, listed %2.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%Ln match in %1 names, listed %2.</numerusform>
+            <numerusform>%Ln matches in %1 names, listed %2.</numerusform>
         </translation>
     </message>
 </context>

@@ -344,6 +344,20 @@
             <numerusform>… %Ln 行相同内容</numerusform>
         </translation>
     </message>
+    <message>
+        <source>masked text differs</source>
+        <translation>被遮盖的文本不同</translation>
+    </message>
+    <message>
+        <source>masked and other text differ</source>
+        <translation>被遮盖的文本和其他文本都不同</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln lines differ</source>
+        <translation>
+            <numerusform>%Ln 行不同</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ConnectionFileText</name>
@@ -12590,7 +12604,15 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     </message>
     <message>
         <source>The format of this JSON file is unknown. The supported formats are the export files of Vivarium, zkui and ZooNavigator.</source>
-        <translation type="unfinished"></translation>
+        <translation>无法识别此 JSON 文件的格式。支持的格式是 Vivarium、zkui 和 ZooNavigator 的导出文件。</translation>
+    </message>
+    <message>
+        <source>the SSH login to %1 was cancelled</source>
+        <translation>已取消到 %1 的 SSH 登录</translation>
+    </message>
+    <message>
+        <source>the peer rejected our certificate because the certificate has expired (it was valid until %1 UTC); renew it</source>
+        <translation>对方拒绝了我们的证书，因为证书已过期（有效期至 %1 UTC）；请续期</translation>
     </message>
 </context>
 <context>
@@ -14191,7 +14213,7 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
     <message>
         <source>Expand the subtree</source>
-        <translation type="unfinished"></translation>
+        <translation>展开子树</translation>
     </message>
 </context>
 <context>
@@ -16379,7 +16401,7 @@ The rest of the value cannot be shown. %1</source>
     <name>viv::AddressField</name>
     <message>
         <source>Enter a path, or words to find a znode</source>
-        <translation type="unfinished"></translation>
+        <translation>输入路径，或输入关键词查找节点</translation>
     </message>
     <message>
         <source>Path of the current znode</source>
@@ -16454,6 +16476,18 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>If the ACL of %1 restricts access, enter the name and password of a user that it lists. The credentials are valid for this session.</source>
         <translation>如果 %1 的 ACL 限制了访问，请输入其中某个用户的用户名和密码。凭据在本次会话中有效。</translation>
+    </message>
+    <message>
+        <source>&amp;Remember</source>
+        <translation>记住(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Add this user to the saved connection, and store or replace the password in the system keychain</source>
+        <translation>把该用户添加到已保存的连接，并在系统钥匙串中保存或替换其密码</translation>
+    </message>
+    <message>
+        <source>The password was not stored, because %1 cannot be read: %2</source>
+        <translation>密码未保存，因为无法读取 %1：%2</translation>
     </message>
 </context>
 <context>
@@ -16810,6 +16844,21 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>the Common Name only (no Subject Alternative Names)</source>
         <translation>仅通用名称 (CN)，没有主体备用名称 (SAN)</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ChangeLink</name>
+    <message>
+        <source>Show difference</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show what another client has changed since you opened this znode</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changes to %1 since version %2</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17629,6 +17678,10 @@ The rest of the value cannot be shown. %1</source>
         <source>Tab indents. Press Esc to leave the editor.</source>
         <translation>Tab 用于缩进。按 Esc 可离开编辑器。</translation>
     </message>
+    <message>
+        <source>Press Space to select or deselect the change at the cursor.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>viv::CodecRules</name>
@@ -17823,11 +17876,11 @@ The rest of the value cannot be shown. %1</source>
     </message>
     <message>
         <source>Search for an action, connection or bookmark</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索操作、连接或书签</translation>
     </message>
     <message>
         <source>Nothing matches “%1”. To find a znode, press Ctrl+L and type in the address bar.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有与“%1”匹配的内容。要查找节点，请按 Ctrl+L，然后在地址栏中输入。</translation>
     </message>
 </context>
 <context>
@@ -17962,6 +18015,10 @@ The rest of the value cannot be shown. %1</source>
         <translation>
             <numerusform>已应用 %Ln 项更改。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Opt&amp;ions</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -18197,10 +18254,6 @@ The rest of the value cannot be shown. %1</source>
         <translation> s</translation>
     </message>
     <message>
-        <source>Save as</source>
-        <translation>保存为</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>无</translation>
     </message>
@@ -18333,10 +18386,6 @@ The rest of the value cannot be shown. %1</source>
         <translation>&amp;Chroot</translation>
     </message>
     <message>
-        <source>Sa&amp;ve as</source>
-        <translation>保存为(&amp;V)</translation>
-    </message>
-    <message>
         <source>Keep histor&amp;y on disk</source>
         <translation>在磁盘上保留历史(&amp;Y)</translation>
     </message>
@@ -18383,6 +18432,30 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>%1 (%2) at %3</source>
         <translation>%1（%2），地址 %3</translation>
+    </message>
+    <message>
+        <source>%1 through %2</source>
+        <translation>%1（经由 %2）</translation>
+    </message>
+    <message>
+        <source>The passwords were entered for %1. Use them for %2 too? If not, replace them on the Identities or SASL/Kerberos tab.</source>
+        <translation>这些密码是为 %1 输入的。是否也用于 %2？如果不是，请在“身份”或“SASL/Kerberos”标签页中更换密码。</translation>
+    </message>
+    <message>
+        <source>Use the same passwords</source>
+        <translation>使用相同的密码</translation>
+    </message>
+    <message>
+        <source>Na&amp;me</source>
+        <translation>名称(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>A connection named “%1” already exists. Choose another name or another group.</source>
+        <translation>名为“%1”的连接已存在。请换一个名称或分组。</translation>
     </message>
 </context>
 <context>
@@ -18835,10 +18908,6 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <translation>登录(&amp;L)…</translation>
     </message>
     <message>
-        <source>Enter pass&amp;word…</source>
-        <translation>输入密码(&amp;W)…</translation>
-    </message>
-    <message>
         <source>Edit &amp;login…</source>
         <translation>编辑登录(&amp;L)…</translation>
     </message>
@@ -18861,6 +18930,14 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>digest: %1</source>
         <translation>digest：%1</translation>
+    </message>
+    <message>
+        <source>%1 (copy)</source>
+        <translation>%1（副本）</translation>
+    </message>
+    <message>
+        <source>%1 (copy %2)</source>
+        <translation>%1（副本 %2）</translation>
     </message>
 </context>
 <context>
@@ -18905,8 +18982,12 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <translation>“%1”的密码由旧版 Vivarium 保存，没有记录对应的主机。请在连接前核对主机。</translation>
     </message>
     <message>
-        <source>%1 (copy)</source>
-        <translation>%1 的副本</translation>
+        <source>This connection needs a password.</source>
+        <translation>此连接需要密码。</translation>
+    </message>
+    <message>
+        <source>The password of %1 is wrong. Enter it again.</source>
+        <translation>%1 的密码不正确，请重新输入。</translation>
     </message>
 </context>
 <context>
@@ -19175,43 +19256,43 @@ Missing parents are created as persistent znodes with this ACL.</source>
     </message>
     <message>
         <source>The name contains an invisible character, whose code is shown above. Applications will find the znode only if they include that character.</source>
-        <translation type="unfinished"></translation>
+        <translation>名称中含有不可见字符，其编码显示在上方。应用程序必须带上该字符才能找到此节点。</translation>
     </message>
     <message>
         <source>A name, or a path such as a/b or /app/a</source>
-        <translation type="unfinished"></translation>
+        <translation>名称，或 a/b、/app/a 这样的路径</translation>
     </message>
     <message>
         <source>M&amp;ode</source>
-        <translation type="unfinished"></translation>
+        <translation>模式(&amp;O)</translation>
     </message>
     <message>
         <source>Persistent</source>
-        <translation type="unfinished"></translation>
+        <translation>持久</translation>
     </message>
     <message>
         <source>Persistent sequential</source>
-        <translation type="unfinished"></translation>
+        <translation>持久顺序</translation>
     </message>
     <message>
         <source>Ephemeral: deleted with this session</source>
-        <translation type="unfinished"></translation>
+        <translation>临时：随此会话删除</translation>
     </message>
     <message>
         <source>Ephemeral sequential</source>
-        <translation type="unfinished"></translation>
+        <translation>临时顺序</translation>
     </message>
     <message>
         <source>Container: deleted when it becomes empty</source>
-        <translation type="unfinished"></translation>
+        <translation>容器：变空后删除</translation>
     </message>
     <message>
         <source>Persistent with TTL</source>
-        <translation type="unfinished"></translation>
+        <translation>持久，带 TTL</translation>
     </message>
     <message>
         <source>Sequential with TTL</source>
-        <translation type="unfinished"></translation>
+        <translation>顺序，带 TTL</translation>
     </message>
 </context>
 <context>
@@ -19536,6 +19617,10 @@ What to do: %2</source>
     <message>
         <source>Masked text differs too.</source>
         <translation>被遮盖的文本也不同。</translation>
+    </message>
+    <message>
+        <source>The line endings differ too. They are copied only if you select the whole znode.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -20776,6 +20861,29 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     </message>
 </context>
 <context>
+    <name>viv::HistoryTab</name>
+    <message>
+        <source>Known versions of the value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Edit this version</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changes since the selected version</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Current value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>From version %1 to the current value</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>viv::IdentitiesPage</name>
     <message>
         <source>Without TLS or a tunnel, others on the network can read these passwords.</source>
@@ -21199,6 +21307,53 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     </message>
 </context>
 <context>
+    <name>viv::KnownVersionsModel</name>
+    <message>
+        <source>The console has no record of version %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The console has no record of versions %1 to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>You</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Another client</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>same value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>value unknown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>created</source>
+        <translation>已创建</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>已更改</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>更改</translation>
+    </message>
+</context>
+<context>
     <name>viv::LabDesk</name>
     <message>
         <source>The lab “%1” is still running.</source>
@@ -21463,10 +21618,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
 </context>
 <context>
     <name>viv::LabHistoryTab</name>
-    <message>
-        <source>History</source>
-        <translation>历史</translation>
-    </message>
     <message>
         <source>Reading the lab&apos;s transaction logs…</source>
         <translation>正在读取实验集群的事务日志…</translation>
@@ -22303,10 +22454,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>会话可能已过期，重新连接后才能确定。</translation>
     </message>
     <message>
-        <source>Tr&amp;y again</source>
-        <translation>重试(&amp;Y)</translation>
-    </message>
-    <message>
         <source>Waiting for the SASL login.</source>
         <translation>正在等待 SASL 登录。</translation>
     </message>
@@ -22325,6 +22472,14 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Connecting to %1 (attempt %2).</source>
         <translation>正在连接 %1（第 %2 次尝试）。</translation>
+    </message>
+    <message>
+        <source>Reconnect</source>
+        <translation>重新连接</translation>
+    </message>
+    <message>
+        <source>Enter pass&amp;word…</source>
+        <translation>输入密码(&amp;W)…</translation>
     </message>
 </context>
 <context>
@@ -22486,6 +22641,100 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Filter the log</source>
         <translation>筛选日志</translation>
+    </message>
+</context>
+<context>
+    <name>viv::Login</name>
+    <message>
+        <source>The passphrase of the SSH key %1 is wrong. Enter it again.</source>
+        <translation>SSH 私钥 %1 的口令不正确，请重新输入。</translation>
+    </message>
+    <message>
+        <source>The SSH key %1 is encrypted.</source>
+        <translation>SSH 私钥 %1 已加密。</translation>
+    </message>
+    <message>
+        <source>The SSH password of %1 was rejected. Enter it again.</source>
+        <translation>%1 的 SSH 密码被拒绝，请重新输入。</translation>
+    </message>
+    <message>
+        <source>The SSH tunnel needs the password of %1.</source>
+        <translation>SSH 隧道需要 %1 的密码。</translation>
+    </message>
+    <message>
+        <source>The SSH login to %1 asks:</source>
+        <translation>登录 %1 时 SSH 提示：</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>Response</source>
+        <translation>响应</translation>
+    </message>
+    <message>
+        <source>Passphrase</source>
+        <translation>口令</translation>
+    </message>
+    <message>
+        <source>The server rejected the user name or the password.</source>
+        <translation>服务器拒绝了用户名或密码。</translation>
+    </message>
+    <message>
+        <source>Waiting for the SSH login…</source>
+        <translation>正在等待 SSH 登录…</translation>
+    </message>
+    <message>
+        <source>The SSH tunnel is not open, and the console has stopped trying.</source>
+        <translation>SSH 隧道未建立，控制台已停止尝试。</translation>
+    </message>
+    <message>
+        <source>Reconnect</source>
+        <translation>重新连接</translation>
+    </message>
+    <message>
+        <source>Cause: %1.</source>
+        <translation>原因：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::LoginPrompt</name>
+    <message>
+        <source>Key password</source>
+        <translation>私钥密码</translation>
+    </message>
+    <message>
+        <source>Trust store password</source>
+        <translation>信任库密码</translation>
+    </message>
+    <message>
+        <source>SASL password of %1</source>
+        <translation>%1 的 SASL 密码</translation>
+    </message>
+    <message>
+        <source>Password of %1</source>
+        <translation>%1 的密码</translation>
+    </message>
+    <message>
+        <source>&amp;Remember</source>
+        <translation>记住(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Log in to %1</source>
+        <translation>登录 %1</translation>
+    </message>
+    <message>
+        <source>%1 (%2) at %3</source>
+        <translation>%1（%2），位于 %3</translation>
+    </message>
+    <message>
+        <source>Store the password in the system keychain after it has worked</source>
+        <translation>登录成功后把密码保存到系统钥匙串</translation>
+    </message>
+    <message>
+        <source>Log in</source>
+        <translation>登录</translation>
     </message>
 </context>
 <context>
@@ -22708,15 +22957,15 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>List all names (F5)</source>
-        <translation type="unfinished"></translation>
+        <translation>列出所有名称 (F5)</translation>
     </message>
     <message>
         <source>Stop listing (F5)</source>
-        <translation type="unfinished"></translation>
+        <translation>停止列出 (F5)</translation>
     </message>
     <message>
         <source>List again (F5)</source>
-        <translation type="unfinished"></translation>
+        <translation>重新列出 (F5)</translation>
     </message>
     <message>
         <source>Matching znodes</source>
@@ -22724,7 +22973,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Search the values too (Ctrl+Enter)</source>
-        <translation type="unfinished"></translation>
+        <translation>同时搜索值 (Ctrl+Enter)</translation>
     </message>
 </context>
 <context>
@@ -23595,6 +23844,32 @@ Uses Qt %1.</source>
         <source>The chroot %1 does not exist on this ensemble.</source>
         <translation>此集群中不存在 chroot %1。</translation>
     </message>
+    <message>
+        <source>changed %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>changed just now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>changed %Ln minutes ago</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has an unsaved edit. Save or discard it before you edit another version.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>viv::NodeTree</name>
@@ -23908,18 +24183,18 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Expanding %1…</source>
-        <translation type="unfinished"></translation>
+        <translation>正在展开 %1…</translation>
     </message>
     <message numerus="yes">
         <source>%Ln znodes were not expanded, because the limit is %1 rows.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>由于最多显示 %1 行，有 %Ln 个节点未展开。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%Ln znodes could not be read.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>有 %Ln 个节点无法读取。</numerusform>
         </translation>
     </message>
 </context>
@@ -25599,10 +25874,6 @@ You see a preview before anything is written.</source>
         <translation>未勾选 %1：%2。</translation>
     </message>
     <message>
-        <source>Selected znodes: %1 of %2. Total size: %3.</source>
-        <translation>已勾选 %1 个节点，共 %2 个。总大小：%3。</translation>
-    </message>
-    <message>
         <source>There is nothing to change.</source>
         <translation>没有需要更改的内容。</translation>
     </message>
@@ -25611,10 +25882,6 @@ You see a preview before anything is written.</source>
         <translation>
             <numerusform>%Ln 个节点相同。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Skipped: %1.</source>
-        <translation>跳过：%1。</translation>
     </message>
     <message numerus="yes">
         <source>The filter hides %Ln selected znodes.</source>
@@ -26188,6 +26455,36 @@ You see a preview before anything is written.</source>
             <numerusform>%Ln 个节点将保留在 %1，因为部分源节点在移动之后已被删除，只有那里还有这些数据。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Source</source>
+        <translation>源</translation>
+    </message>
+    <message>
+        <source>Destination</source>
+        <translation>目标</translation>
+    </message>
+    <message>
+        <source>&amp;Keep a copy for undo</source>
+        <translation>保留副本以便撤销(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Selected znodes: %1 of %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Total size: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select the changes to apply.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The source and the destination have different ACLs. Choose the ACL for %Ln new znodes under Options.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewDialog</name>
@@ -26307,6 +26604,21 @@ You see a preview before anything is written.</source>
         <source>De&amp;tails</source>
         <translation>详情(&amp;T)</translation>
     </message>
+    <message>
+        <source>ACLs: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>viv::ReviewDifferences</name>
+    <message>
+        <source>Changes, line by line</source>
+        <translation>逐行差异</translation>
+    </message>
+    <message>
+        <source>Reading…</source>
+        <translation>正在读取…</translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewList</name>
@@ -26321,10 +26633,6 @@ You see a preview before anything is written.</source>
     <message>
         <source>Select or deselect the listed znodes</source>
         <translation>勾选或取消勾选列出的节点</translation>
-    </message>
-    <message>
-        <source>Changes, line by line</source>
-        <translation>逐行差异</translation>
     </message>
     <message>
         <source>To delete %1</source>
@@ -26359,10 +26667,6 @@ You see a preview before anything is written.</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Reading…</source>
-        <translation>正在读取…</translation>
-    </message>
-    <message>
         <source>Open</source>
         <translation>打开</translation>
     </message>
@@ -26373,6 +26677,10 @@ You see a preview before anything is written.</source>
     <message>
         <source>Only at the destination %1</source>
         <translation>仅目标有 %1</translation>
+    </message>
+    <message>
+        <source>Kind of difference</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -26441,26 +26749,18 @@ You see a preview before anything is written.</source>
         <source>This ephemeral znode belongs to another session, and cannot be restored.</source>
         <translation>此临时节点属于另一个会话，删除后无法恢复。</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 of %Ln changes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewValues</name>
-    <message numerus="yes">
-        <source>%Ln lines differ</source>
-        <translation>
-            <numerusform>%Ln 行不同</numerusform>
-        </translation>
-    </message>
     <message>
         <source>ACL: %1</source>
         <translation>ACL：%1</translation>
-    </message>
-    <message>
-        <source>masked text differs</source>
-        <translation>被遮盖的文本不同</translation>
-    </message>
-    <message>
-        <source>masked and other text differ</source>
-        <translation>被遮盖的文本和其他文本都不同</translation>
     </message>
 </context>
 <context>
@@ -26805,7 +27105,7 @@ A text that contains / or @ is the principal of all servers.</source>
     </message>
     <message>
         <source>path matches</source>
-        <translation type="unfinished"></translation>
+        <translation>路径匹配</translation>
     </message>
 </context>
 <context>
@@ -29201,10 +29501,6 @@ An address appears if Operate has recorded the session.</source>
 <context>
     <name>viv::TunnelDialog</name>
     <message>
-        <source>SSH to %1</source>
-        <translation>通过 SSH 连接 %1</translation>
-    </message>
-    <message>
         <source>&amp;Trust this key</source>
         <translation>信任此密钥(&amp;T)</translation>
     </message>
@@ -29215,10 +29511,6 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>The host key of %1 is not in known_hosts. Ask the host&apos;s administrator for the key&apos;s fingerprint, and trust the key only if it matches the one below. Trusting the key adds it to known_hosts.</source>
         <translation>%1 的主机密钥不在 known_hosts 中。请向该主机的管理员索取密钥指纹，只有与下方指纹一致时才信任该密钥。信任后，密钥会加入 known_hosts。</translation>
-    </message>
-    <message>
-        <source>Submit</source>
-        <translation>提交</translation>
     </message>
     <message>
         <source>Host key fingerprint</source>
@@ -29465,6 +29757,14 @@ An address appears if Operate has recorded the session.</source>
         <source>Decoded from %1</source>
         <translation>已从 %1 解码</translation>
     </message>
+    <message>
+        <source>&amp;Fold or unfold this block</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Base&amp;64</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>viv::VersionsModel</name>
@@ -29580,6 +29880,10 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>Show tree before deletion</source>
         <translation>显示删除前的节点树</translation>
+    </message>
+    <message>
+        <source>Edit this version</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -29867,20 +30171,20 @@ Click to see the tree just before.</source>
     <name>viv::ZnodeFinder</name>
     <message numerus="yes">
         <source>%Ln matches in %1 loaded names. The other names have not been listed.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>在已加载的 %1 个名称中找到 %Ln 个匹配项。其余名称尚未列出。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%Ln matches in %1 names so far. Listing the names…</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>目前在 %1 个名称中找到 %Ln 个匹配项。正在列出名称…</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%Ln matches in %1 names, listed %2.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>在 %1 个名称中找到 %Ln 个匹配项，列出时间：%2。</numerusform>
         </translation>
     </message>
 </context>
