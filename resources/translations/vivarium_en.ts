@@ -569,9 +569,9 @@
     </message>
     <message numerus="yes">
         <source>changed %Ln minutes ago</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>changed %Ln minute ago</numerusform>
+            <numerusform>changed %Ln minutes ago</numerusform>
         </translation>
     </message>
 </context>
@@ -1031,9 +1031,9 @@
     </message>
     <message numerus="yes">
         <source>The source and the destination have different ACLs. Choose the ACL for %Ln new znodes under Options.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>The source and the destination have different ACLs. Choose the ACL for %Ln new znode under Options.</numerusform>
+            <numerusform>The source and the destination have different ACLs. Choose the ACL for %Ln new znodes under Options.</numerusform>
         </translation>
     </message>
 </context>
@@ -1058,9 +1058,9 @@
     <name>viv::ReviewModel</name>
     <message numerus="yes">
         <source>%1 of %Ln changes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%1 of %Ln change</numerusform>
+            <numerusform>%1 of %Ln changes</numerusform>
         </translation>
     </message>
 </context>

@@ -12596,11 +12596,11 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     </message>
     <message>
         <source>The text is not valid Base64.</source>
-        <translation type="unfinished"></translation>
+        <translation>该文本不是有效的 Base64。</translation>
     </message>
     <message>
         <source>Base64</source>
-        <translation type="unfinished"></translation>
+        <translation>Base64</translation>
     </message>
     <message>
         <source>The format of this JSON file is unknown. The supported formats are the export files of Vivarium, zkui and ZooNavigator.</source>
@@ -16850,15 +16850,15 @@ The rest of the value cannot be shown. %1</source>
     <name>viv::ChangeLink</name>
     <message>
         <source>Show difference</source>
-        <translation type="unfinished"></translation>
+        <translation>显示差异</translation>
     </message>
     <message>
         <source>Show what another client has changed since you opened this znode</source>
-        <translation type="unfinished"></translation>
+        <translation>显示打开此节点以来其他客户端所做的更改</translation>
     </message>
     <message>
         <source>Changes to %1 since version %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 在版本 %2 之后的更改</translation>
     </message>
 </context>
 <context>
@@ -17680,7 +17680,7 @@ The rest of the value cannot be shown. %1</source>
     </message>
     <message>
         <source>Press Space to select or deselect the change at the cursor.</source>
-        <translation type="unfinished"></translation>
+        <translation>按空格键可勾选或取消勾选光标处的更改。</translation>
     </message>
 </context>
 <context>
@@ -18018,7 +18018,7 @@ The rest of the value cannot be shown. %1</source>
     </message>
     <message>
         <source>Opt&amp;ions</source>
-        <translation type="unfinished"></translation>
+        <translation>选项(&amp;I)</translation>
     </message>
 </context>
 <context>
@@ -19620,7 +19620,7 @@ What to do: %2</source>
     </message>
     <message>
         <source>The line endings differ too. They are copied only if you select the whole znode.</source>
-        <translation type="unfinished"></translation>
+        <translation>换行符也不同。只有勾选整个节点时才会复制换行符。</translation>
     </message>
 </context>
 <context>
@@ -20864,23 +20864,23 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <name>viv::HistoryTab</name>
     <message>
         <source>Known versions of the value</source>
-        <translation type="unfinished"></translation>
+        <translation>该值的已知版本</translation>
     </message>
     <message>
         <source>Edit this version</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑此版本</translation>
     </message>
     <message>
         <source>Changes since the selected version</source>
-        <translation type="unfinished"></translation>
+        <translation>所选版本之后的更改</translation>
     </message>
     <message>
         <source>Current value</source>
-        <translation type="unfinished"></translation>
+        <translation>当前值</translation>
     </message>
     <message>
         <source>From version %1 to the current value</source>
-        <translation type="unfinished"></translation>
+        <translation>从版本 %1 到当前值</translation>
     </message>
 </context>
 <context>
@@ -21310,27 +21310,27 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <name>viv::KnownVersionsModel</name>
     <message>
         <source>The console has no record of version %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>控制台没有版本 %1 的记录。</translation>
     </message>
     <message>
         <source>The console has no record of versions %1 to %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>控制台没有版本 %1 到 %2 的记录。</translation>
     </message>
     <message>
         <source>You</source>
-        <translation type="unfinished"></translation>
+        <translation>您</translation>
     </message>
     <message>
         <source>Another client</source>
-        <translation type="unfinished"></translation>
+        <translation>其他客户端</translation>
     </message>
     <message>
         <source>same value</source>
-        <translation type="unfinished"></translation>
+        <translation>值相同</translation>
     </message>
     <message>
         <source>value unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>值未知</translation>
     </message>
     <message>
         <source>created</source>
@@ -21346,7 +21346,7 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     </message>
     <message>
         <source>By</source>
-        <translation type="unfinished"></translation>
+        <translation>修改者</translation>
     </message>
     <message>
         <source>Change</source>
@@ -23846,16 +23846,16 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>changed %1</source>
-        <translation type="unfinished"></translation>
+        <translation>修改于 %1</translation>
     </message>
     <message>
         <source>changed just now</source>
-        <translation type="unfinished"></translation>
+        <translation>刚刚修改</translation>
     </message>
     <message numerus="yes">
         <source>changed %Ln minutes ago</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%Ln 分钟前修改</numerusform>
         </translation>
     </message>
     <message>
@@ -23864,11 +23864,11 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Version %1</source>
-        <translation type="unfinished"></translation>
+        <translation>版本 %1</translation>
     </message>
     <message>
         <source>%1 has an unsaved edit. Save or discard it before you edit another version.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 有未保存的编辑。请先保存或放弃，再编辑其他版本。</translation>
     </message>
 </context>
 <context>
@@ -26469,20 +26469,20 @@ You see a preview before anything is written.</source>
     </message>
     <message>
         <source>Selected znodes: %1 of %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>已勾选的节点：%1 个，共 %2 个。</translation>
     </message>
     <message>
         <source>Total size: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>总大小：%1。</translation>
     </message>
     <message>
         <source>Select the changes to apply.</source>
-        <translation type="unfinished"></translation>
+        <translation>请勾选要应用的更改。</translation>
     </message>
     <message numerus="yes">
         <source>The source and the destination have different ACLs. Choose the ACL for %Ln new znodes under Options.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>源和目标的 ACL 不同。请在“选项”中为 %Ln 个新节点选择 ACL。</numerusform>
         </translation>
     </message>
 </context>
@@ -26606,7 +26606,7 @@ You see a preview before anything is written.</source>
     </message>
     <message>
         <source>ACLs: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>ACL：%1</translation>
     </message>
 </context>
 <context>
@@ -26680,7 +26680,7 @@ You see a preview before anything is written.</source>
     </message>
     <message>
         <source>Kind of difference</source>
-        <translation type="unfinished"></translation>
+        <translation>差异类型</translation>
     </message>
 </context>
 <context>
@@ -26751,8 +26751,8 @@ You see a preview before anything is written.</source>
     </message>
     <message numerus="yes">
         <source>%1 of %Ln changes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%Ln 处更改中的 %1 处</numerusform>
         </translation>
     </message>
 </context>
@@ -29759,11 +29759,11 @@ An address appears if Operate has recorded the session.</source>
     </message>
     <message>
         <source>&amp;Fold or unfold this block</source>
-        <translation type="unfinished"></translation>
+        <translation>折叠或展开此块(&amp;F)</translation>
     </message>
     <message>
         <source>Base&amp;64</source>
-        <translation type="unfinished"></translation>
+        <translation>Base&amp;64</translation>
     </message>
 </context>
 <context>
@@ -29883,7 +29883,7 @@ An address appears if Operate has recorded the session.</source>
     </message>
     <message>
         <source>Edit this version</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑此版本</translation>
     </message>
 </context>
 <context>
