@@ -10,7 +10,9 @@
  * of texts, for each language and view.
  * @typedef {{ms: number, at: number, frames: number[][], status: number[], description: number[]}} Sample
  * @typedef {{ask: string, why: string, answers: string[], keys: string[], right: number}} Question
- * @typedef {{title: string, caption: string, question?: Question}} StepTexts
+ *
+ * `playing` replaces the caption until the step is over, so that the caption does not reveal the result.
+ * @typedef {{title: string, caption: string, playing?: string, isSentence?: boolean, question?: Question}} StepTexts
  *
  * `texts` has an entry for each language.
  * @typedef {{texts: StepTexts[], samples: Sample[]}} Step
@@ -103,8 +105,9 @@ function answerButton(question, index) {
 }
 
 function renderBand() {
-  const {caption} = stepTexts(), question = state.asks ? stepTexts().question : undefined;
-  setText('caption', question ? '' : caption);
+  const {caption, playing = caption, isSentence} = stepTexts(), question = state.asks ? stepTexts().question : undefined;
+  setText('caption', question ? '' : isOver() ? caption : playing);
+  byId('caption').className = isSentence && !question ? 'sentence' : '';
   setText('ask', question ? question.ask : '');
   setText('why', question && isRevealed() ? question.why : '');
   setButtons('answers', question ? question.answers.map((_, index) => answerButton(question, index)) : []);

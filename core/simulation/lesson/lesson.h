@@ -36,8 +36,9 @@ enum class View { Votes, Logs, Timeline, Clients, Overview };
 inline constexpr std::size_t kMaxOverviewServers = 3;
 
 // The optional parts of a slide, which a lesson can introduce one at a time. Versions belongs to
-// View::Clients, and the others belong to View::Overview.
-enum class Part { Clients, Values, States, Zxids, Epochs, Heartbeats, Versions };
+// View::Clients, and the others belong to View::Overview. Heartbeats are those of the leader, and Sessions
+// are those of the clients.
+enum class Part { Clients, Values, States, Zxids, Epochs, Heartbeats, Sessions, Versions };
 struct Drawing {
     std::set<Part> parts{Part::Clients, Part::Values, Part::States};
     std::set<Sid> servers{}; // If this is not empty, the overview has only these servers.

@@ -28,8 +28,8 @@ constexpr std::size_t kCaptionWidth = 250, kAskWidth = 96, kWhyWidth = 180, kAns
 constexpr std::string_view kElections[] = {"fast", "older"};
 // These names are in the order of View and of Part.
 constexpr std::string_view kViewNames[] = {"votes", "logs", "timeline", "clients", "overview"};
-constexpr std::string_view kPartNames[] = {"clients", "values",     "states",  "zxids",
-                                           "epochs",  "heartbeats", "versions"};
+constexpr std::string_view kPartNames[] = {"clients", "values",     "states",   "zxids",
+                                           "epochs",  "heartbeats", "sessions", "versions"};
 
 // Returns true if the item of a list in brackets cannot be a line of its own, so that a comma probably cut it
 // from its neighbour: "2 and 3", or a few ordinary words.

@@ -380,7 +380,8 @@ void ClassroomPage::makeLessonBar() {
     lessonBar_ = new LessonBar(*this, *view_);
     connect(lessonBar_, &LessonBar::nextLessonRequested, lessons_, &LessonMenu::openNext);
     connect(lessonBar_, &LessonBar::galleryRequested, lessons_, &QPushButton::click);
-    connect(lessonBar_, &LessonBar::experimentRequested, this, [this] { ensemble()->takeOver(); });
+    connect(lessonBar_, &LessonBar::playRequested, time_, &TimeBar::playOrPause);
+    actions_->addExperimentButtons(lessonBar_->experimentRow());
     connect(lessonBar_, &LessonBar::returnRequested, this, [this] {
         replaceEnsemble([this] {
             if (lesson() != nullptr) model_.teach(lesson()->lesson(), model_.lessonLabel(), lesson()->step());
@@ -503,12 +504,17 @@ void ClassroomPage::showCurrent() {
     }
 }
 
-// Calls `replace`, after a confirmation if unsaved notes would be lost. Only the recording of a simulation is
-// discarded.
+// Calls `replace`, after a confirmation if unsaved notes or an experiment in a lesson would be lost. Only the
+// recording of a simulation is discarded.
 void ClassroomPage::replaceEnsemble(const std::function<void()>& replace) {
-    if (ensemble() == nullptr || !ensemble()->isSimulated() || !ensemble()->hasNewNotes()) return replace();
+    const bool losesNotes = ensemble() != nullptr && ensemble()->isSimulated() && ensemble()->hasNewNotes();
+    if (!losesNotes && (lesson() == nullptr || !lesson()->hasExperiment())) return replace();
+
     showCurrent(); // The toolbar must not show the new choice if the user declines.
-    recordingMenu_->confirmDiscard(replace);
+    if (losesNotes) return recordingMenu_->confirmDiscard(replace);
+    question().ask(
+        tr("Discard your experiment? To keep it, first save it as a recording from the More menu."),
+        tr("&Discard the experiment"), replace, Question::Focus::Takes);
 }
 
 void ClassroomPage::showEnsemble() {
@@ -531,6 +537,9 @@ void ClassroomPage::showLesson() {
     if (lesson() != nullptr) {
         wantsMessages_.reset();
         connect(lesson(), &LessonPlayback::changed, viewBar_, &ViewBar::refresh);
+        connect(lesson(), &LessonPlayback::changed, lessons_, [this, shown = lesson()] {
+            if (shown->isFinished()) lessons_->markAsDone();
+        });
         connect(ensemble(), &ClassroomEnsemble::userTookOver, this, &ClassroomPage::arrange);
     }
     lessons_->setCurrent(lesson() != nullptr ? &lesson()->lesson() : nullptr);
@@ -552,12 +561,15 @@ void ClassroomPage::arrange() {
 
     // The ensemble of a lesson appears a moment before the lesson does.
     const bool teaches = ensemble() != nullptr && ensemble()->isDrivenExternally();
-    const bool showsControls = !presenting_ && (!teaches || lessonBar_->allControls().isChecked());
+    const bool isInLesson = teaches || lesson() != nullptr;
+    const bool showsControls = !presenting_ && (!isInLesson || lessonBar_->allControls().isChecked());
 
     bannerArea_->setVisible(!presenting_);
     head_->setVisible(showsControls);
     time_->setVisible(showsControls);
     viewBar_->setVisible(!presenting_ || teaches);
+    viewBar_->setShowsAllControls(showsControls);
+    lessonBar_->setExperimentRowNeeded(!presenting_ && !showsControls);
     lessonBar_->allControls().setEnabled(!presenting_);
     faultArea_->setVisible(presenting_ && hasUndrawnFaults());
     presenterBar_->present(presenting_ && !teaches ? ensemble() : nullptr);
@@ -649,15 +661,14 @@ void ClassroomPage::present(ClassroomEnsemble* ensemble) {
 }
 
 // If there is a lesson, the step keys move through it, so that a remote can drive it. While it is suspended,
-// they move through the replays, and going forward outside a replay returns to the lesson.
+// they move through the experiment.
 void ClassroomPage::step(bool forwards) {
-    const bool showsReplay = ensemble() != nullptr && ensemble()->playback().replayStep() != nullptr;
-    if (lesson() != nullptr && forwards && !showsReplay)
-        lessonBar_->goForward();
-    else if (view_->followsLesson() && !forwards)
-        lesson()->goBack();
-    else
+    if (!view_->followsLesson())
         time_->step(forwards);
+    else if (forwards)
+        lessonBar_->goForward();
+    else
+        lesson()->goBack();
 }
 
 // Both recordings are aligned at their first LOOKING.

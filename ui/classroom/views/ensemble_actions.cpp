@@ -142,6 +142,11 @@ void EnsembleActions::addPresenterButtons(QHBoxLayout& row) {
         addButton(row, action)->setObjectName(QLatin1String("presented.") + action->objectName());
 }
 
+void EnsembleActions::addExperimentButtons(QHBoxLayout& row) {
+    for (QAction* action : {crashLeader_, partition_, heal_, startAll_, writeTargets_->menuAction()})
+        addButton(row, action)->setObjectName(QLatin1String("experiment.") + action->objectName());
+}
+
 void EnsembleActions::addButtons() {
     for (QAction* action : {crashLeader_, partition_, heal_, startAll_, writeTargets_->menuAction(), load_})
         addButton(*row_, action)->setObjectName(action->objectName());

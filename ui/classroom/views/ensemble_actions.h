@@ -35,8 +35,9 @@ class EnsembleActions : public QWidget {
     void openMenu(const QPoint& at);
     // Replaces the entries of a menu with the actions. The first entry names the selected server.
     void fill(QMenu& menu);
-    // Adds buttons for the most common actions to the row of another widget on the same page.
+    // These add buttons for the most common actions to the row of another widget on the same page.
     void addPresenterButtons(QHBoxLayout& row);
+    void addExperimentButtons(QHBoxLayout& row);
     // Returns the widget that asks for confirmation before a disk is wiped.
     Question& question() { return *question_; }
 

@@ -32,6 +32,8 @@ PanelButtons::PanelButtons(DiagramView& view, QWidget* parent)
     add(int(View::Logs), "view-logs", tr("Logs"), tr("Show each server's transaction log"));
     add(int(View::Timeline), "view-timeline", tr("Timeline"), tr("Show the latest messages in order"));
     add(int(View::Clients), "view-clients", tr("Clients"), tr("Show the clients and znodes of a lesson"));
+    add(int(View::Overview), "view-overview", tr("Overview"),
+        tr("Show the clients, the servers and their values"));
 
     connect(views_, &QButtonGroup::idClicked, this, [this](int id) {
         if (id == views_->id(chart_))
@@ -45,10 +47,10 @@ PanelButtons::PanelButtons(DiagramView& view, QWidget* parent)
 }
 
 void PanelButtons::refresh() {
-    // These two have a button only while they are on the slide, or if the lesson uses them.
-    for (const View each : {View::Timeline, View::Clients}) {
+    // These have a button only while they are on the slide, or if the lesson uses them.
+    for (const View each : {View::Timeline, View::Clients, View::Overview}) {
         const bool isInLesson =
-            view_.followsLesson() &&
+            view_.lesson() != nullptr && view_.offers(each) &&
             std::ranges::count(view_.lesson()->lesson().steps, each, &zk::lesson::Step::view) > 0;
         views_->button(int(each))->setVisible(isInLesson || view_.view() == each);
     }

@@ -60,12 +60,20 @@ void ViewBar::setLessonTitle(const QString& title) {
     refresh();
 }
 
+void ViewBar::setShowsAllControls(bool shows) {
+    showsAllControls_ = shows;
+    refresh();
+}
+
 void ViewBar::refresh() {
     constexpr int kTipWidth = 380;
-    const bool teaches = view_.followsLesson();
+    const bool teaches = view_.lesson() != nullptr;
     title_->setVisible(teaches);
     status_->setAlignment((teaches ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     panels_->refresh();
+    const bool isPlain =
+        view_.lesson() != nullptr && view_.lesson()->shown().isSentence() && view_.view() == View::Overview;
+    panels_->setVisible(showsAllControls_ || !isPlain);
 
     const auto set = [](QLabel& label, const QString& text, const QString& explanation) {
         if (text == label.text()) return;

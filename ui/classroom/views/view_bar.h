@@ -20,6 +20,8 @@ class ViewBar : public QWidget {
     ViewBar(DiagramView& view, QWidget* parent);
     // Sets the title that the bar shows while the view follows a lesson.
     void setLessonTitle(const QString& title);
+    // A step that is one sentence has no buttons for the other views, unless this is set.
+    void setShowsAllControls(bool shows);
     void refresh();
     // Includes the height of the banner, so that the diagram does not move when the banner appears.
     QSize sizeHint() const override;
@@ -29,6 +31,7 @@ class ViewBar : public QWidget {
     QLabel *title_, *status_, *playback_;
     ReplayBanner* banner_;
     PanelButtons* panels_;
+    bool showsAllControls_ = false;
 };
 
 } // namespace viv

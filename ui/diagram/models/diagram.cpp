@@ -2,6 +2,7 @@
 
 #include "ui/diagram/models/classroom_tooltips.h"
 #include "ui/diagram/models/diagram_caption.h"
+#include "ui/diagram/models/diagram_overview.h"
 #include "ui/diagram/models/diagram_panels.h"
 #include "ui/replay/models/replay_text.h"
 
@@ -177,6 +178,10 @@ Frame layOutDiagram(const DiagramInput& input, QSizeF size) {
     const double caption = captionHeight(input, size.width() - 2 * side, isStackedDiagram(size));
     const QRectF area = QRectF({}, size).adjusted(side, kDiagramMargin, -side, -kDiagramMargin - caption);
     if (input.captioned) drawCaption(canvas, input, {area.bottomLeft(), QSizeF(area.width(), caption)});
+    if (input.view == View::Overview) {
+        drawOverview(canvas, input, area);
+        return canvas.releaseFrame();
+    }
     if (input.view == View::Clients) {
         const Frame question = questionBelowPanel(input, area.width());
         const QRectF panel = area.adjusted(0, 0, 0, -question.size.height());
@@ -204,6 +209,7 @@ QSizeF minimumDiagramSize(const DiagramInput& input, QSizeF available) {
     const QSizeF margins(2 * kNarrowSideMargin,
                          2 * kDiagramMargin + captionHeight(input, area.width(), stacked));
     const QSizeF usual = stacked ? QSizeF(540, 760) : QSizeF(900, 400);
+    if (input.view == View::Overview) return usual.expandedTo(minimumOverviewSize(stacked) + margins);
     if (input.view == View::Clients) {
         const QSizeF question(0, questionBelowPanel(input, area.width()).size.height());
         return usual.expandedTo(minimumClientsSize(stacked, input.hasQuestion()) + question + margins);
@@ -245,6 +251,7 @@ Phase phaseOf(const ElectionScene& scene) {
 }
 
 QString statusOf(const DiagramInput& input) {
+    if (input.view == View::Overview) return {}; // It shows no term that its lesson has not introduced.
     const ElectionScene scene = input.scene();
     const std::size_t shown = scene.servers.size();
     if (const std::size_t missing = input.recording.coverage().missing; missing > 0)

@@ -5,6 +5,7 @@
 
 #include "lesson/clients.h"
 #include "ui/diagram/models/canvas.h"
+#include "ui/diagram/models/overview_input.h"
 #include "ui/replay/models/protocol_text.h"
 #include "ui/replay/models/recording.h"
 
@@ -46,6 +47,7 @@ struct SlideStep {
     QString title{}, text{};
     QString problem{}; // The reason why the step failed, or an empty string.
     std::optional<SlideQuestion> question{};
+    bool isSentence = false; // See Step::isSentence().
 };
 
 // The input fully determines what a diagram shows.
@@ -62,6 +64,7 @@ struct DiagramInput {
     bool predicts = true;                // If false, the diagram does not predict the next leader.
     std::optional<ServerKey> selected{};
     zk::lesson::ClientScene clients{};
+    OverviewInput overview{};
     QString caption{}; // If space is short, paths and zxids that occur in it are dropped last.
     // During a lesson, the caption has this step's text, and the panel has its question.
     std::optional<SlideStep> lesson{};

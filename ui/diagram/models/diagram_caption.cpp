@@ -1,6 +1,7 @@
 #include "ui/diagram/models/diagram_caption.h"
 
 #include "ui/bridge/text.h"
+#include "ui/diagram/models/diagram_overview.h"
 #include "ui/diagram/models/diagram_panels.h"
 #include "ui/replay/models/live_caption.h"
 #include "ui/replay/models/replay_text.h"
@@ -120,6 +121,7 @@ void drawCaption(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
 
     canvas.begin(FrameItem::Role::Background, QStringLiteral("card"));
     canvas.box(card, {Hue::Raised}, {{Hue::Line, 60}, 1}, 10);
+    if (hasSentenceCaption(input)) return drawSentenceCaption(canvas, caption.title, inner);
     if (asksInCaption(input)) {
         const Frame question = layOutQuestion(input.lesson.value().question.value(), inner.width(), true);
         const double spare = problem.isEmpty() ? inner.height() - question.size.height() : 0;

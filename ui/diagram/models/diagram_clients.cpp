@@ -107,8 +107,7 @@ std::vector<LegendEntry> ClientsPanel::legend() const {
     std::vector<LegendEntry> entries{{Shape::Kind::Line, {}, strokeOf(false), tr("watch")},
                                      {Shape::Kind::Line, {}, strokeOf(true), tr("notification")}};
     const auto isExpiring = [this](const ClientCard& card) {
-        return card.client.state == zk::lesson::SceneClient::State::Disconnected &&
-               card.expiry.runsAt(input_.moment);
+        return card.client.state == zk::lesson::SceneClient::State::Disconnected && card.mayExpire;
     };
     if (std::ranges::any_of(clients_, isExpiring))
         entries.push_back({Shape::Kind::Arc, {}, {{Hue::Crashed}, 3}, tr("session timeout")});

@@ -34,9 +34,6 @@ class ClientCardPainter {
 
     double drawName();
     std::vector<Line> exchange(double width, qsizetype room) const;
-    bool isExpiring() const {
-        return client_.state == State::Disconnected && card_.expiry.runsAt(input_.moment);
-    }
     Hue hue() const;
     QString stateText() const;
     QString sessionText(bool showsState) const;
@@ -87,38 +84,27 @@ void ClientCardPainter::draw() {
     canvas_.describe(tr("Client %1: %2.").arg(clientNameText(client_.name), listed(facts)));
 }
 
-// Draws the name, on a padlock if the client holds a lock, or inside a countdown ring if the session is
-// about to expire. Returns where the text starts.
+// Draws the name, on a padlock if the client holds a lock. Returns where the text starts.
 double ClientCardPainter::drawName() {
     const QRectF& box = card_.box;
     const QString name = fromUtf8(client_.name);
     if (name.isEmpty()) return box.left() + 16;
 
     const double diameter = std::min(box.width() < 400 ? 36.0 : 54.0, box.height() - 8);
-    TextStyle style{std::max(kSmallestText, int(diameter * (isExpiring() ? 0.58 : 0.72))), {Hue::Text}, true};
+    TextStyle style{std::max(kSmallestText, int(diameter * 0.72)), {Hue::Text}, true};
     const bool isLetter = name.size() == 1;
     if (!isLetter) style.size = kSmallestText;
     const QString text = elideText(name, style, box.width() / 4);
     const double width = isLetter ? diameter : std::max(diameter, widthOfText(text, style));
     const QPointF centre(box.left() + 8 + width / 2, box.center().y());
 
-    if (client_.holdsLock && !isExpiring()) {
+    if (client_.holdsLock) {
         const QRectF body(centre.x() - width / 2, centre.y() - 8, width, 30);
         canvas_.box({centre.x() - 11, body.top() - 14, 22, 30}, {}, {{Hue::Leading}, 5}, 11);
         canvas_.box(isLetter ? body.adjusted(width / 8, 0, -width / 8, 0) : body, {Hue::Leading}, {}, 5);
         canvas_.text(text, {std::min(style.size, 24), {Hue::Ground}, true}, body.center(), Qt::AlignCenter);
     } else {
         canvas_.text(text, style, centre, Qt::AlignCenter);
-    }
-
-    if (isExpiring() && isLetter) {
-        const TimerInterval& wait = card_.expiry;
-        QRectF ring(0, 0, diameter - 4, diameter - 4);
-        ring.moveCenter(centre);
-        canvas_.ellipse(ring, {}, {{Hue::Line}, 4});
-        canvas_.arc(ring,
-                    double((wait.until - input_.moment).count()) / double((wait.until - wait.from).count()),
-                    {{Hue::Crashed}, 4});
     }
 
     return box.left() + width + (box.width() < 400 ? 12 : 18);
@@ -167,6 +153,7 @@ Hue ClientCardPainter::hue() const {
 }
 
 QString ClientCardPainter::stateText() const {
+    if (client_.paused) return tr("frozen");
     switch (client_.state) {
     case State::Connecting: return tr("connecting");
     case State::Connected:
@@ -182,9 +169,9 @@ QString ClientCardPainter::stateText() const {
 QString ClientCardPainter::sessionText(bool showsState) const {
     if (client_.state == State::Connected)
         return client_.server == 0 ? QString() : tr("on server %1").arg(client_.server);
-    if (!isExpiring()) return showsState ? stateText() : QString();
-    const double seconds = std::chrono::duration<double>(card_.expiry.until - input_.moment).count();
-    return tr("session expires in %1 s").arg(seconds, 0, 'f', 1);
+    // The timeout runs from the last heartbeat that reached the leader, and no server reports that time.
+    if (card_.mayExpire) return tr("session may expire");
+    return showsState ? stateText() : QString();
 }
 
 // Returns the field of a Stat that the caption names, or else the first line unless it belongs to a Stat.
@@ -295,7 +282,7 @@ void ZnodeCardPainter::drawTexts(const QString& value) {
     if (firstLineWidth() > inner.width()) nameStyle.size = kSmallestText;
 
     // "persistent" is the default, so it gives way to a long value.
-    const bool ordinary = znode_.exists && !znode_.ephemeral && !card_.deleted;
+    const bool ordinary = znode_.exists && !znode_.ephemeral && !card_.deleted && !card_.showsVersion;
     const bool valueBelow = twoLines && ordinary && !value.isEmpty() && firstLineWidth() > inner.width();
     const QString kind = kindText();
     const double kindWidth = widthOfText(kind, kindStyle);
@@ -321,6 +308,7 @@ void ZnodeCardPainter::drawTexts(const QString& value) {
 QString ZnodeCardPainter::kindText() const {
     if (card_.deleted) return tr("deleted");
     if (!znode_.exists) return tr("does not exist");
+    if (card_.showsVersion) return tr("version %1").arg(znode_.version);
     if (!znode_.ephemeral) return tr("persistent");
     return znode_.owner.empty() ? tr("ephemeral") : tr("ephemeral, owned by %1").arg(fromUtf8(znode_.owner));
 }

@@ -15,7 +15,7 @@ struct ClientCard {
     zk::lesson::SceneClient client{};
     bool notified = false; // A notification has reached it during the step.
     bool watching = false;
-    TimerInterval expiry{}; // Runs while the client is disconnected and its session is still valid.
+    bool mayExpire = false; // The client is disconnected and its session is still valid.
     QRectF box{};
 };
 
@@ -25,6 +25,7 @@ struct ZnodeCard {
     int depth = 0;        // The number of its ancestors that have a card.
     QString name{};       // Its path, relative to the nearest of those ancestors.
     bool heading = false; // It only holds other cards' znodes, so it is drawn as a line of text.
+    bool showsVersion = false;
     QRectF box{};
 };
 

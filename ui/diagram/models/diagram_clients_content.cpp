@@ -112,8 +112,8 @@ std::vector<ClientCard> clientCardsOf(const DiagramInput& input) {
                 return each.client == client.name && each.received <= input.moment &&
                        notificationProgress(input, each) == 1;
             });
-        if (const auto session = sessions.find(client.session); session != sessions.end())
-            card.expiry = session->second.left;
+        card.mayExpire =
+            client.state == zk::lesson::SceneClient::State::Disconnected && sessions.contains(client.session);
 
         // The unnamed client only prepares znodes, so it has a card only while it does something.
         if (!client.name.empty() || !client.command.empty() || card.watching)
@@ -138,8 +138,10 @@ std::vector<ZnodeCard> znodeCardsOf(const DiagramInput& input) {
     }
 
     std::vector<ZnodeCard> cards;
-    for (auto& [path, card] : byPath)
+    for (auto& [path, card] : byPath) {
+        card.showsVersion = input.overview.drawing.has(zk::lesson::Part::Versions);
         cards.push_back(std::move(card));
+    }
     return cards;
 }
 

@@ -53,6 +53,7 @@ class LogsPanel {
     void drawRow(const LogRow& row, double top);
     void drawServer(const LogRow& row, double middle);
     void drawCell(const LogRow& row, const LogCell& cell, const QRectF& box);
+    void drawSnapshot(const LogRow& row, zk::Zxid last, const QRectF& box);
     void drawEllipsis(const LogRow& row, const Slot& slot, double middle);
     void drawNotes(const LogRow& row, const std::map<Mark, QRectF>& marked, double y);
     void describe(const LogRow& row);
@@ -253,6 +254,7 @@ void LogsPanel::drawRow(const LogRow& row, double top) {
     drawServer(row, middle);
 
     std::map<Mark, QRectF> marked;
+    QRectF snapshot;
     for (const Slot& slot : slots_) {
         if (slot.ellipsis) {
             drawEllipsis(row, slot, middle);
@@ -262,7 +264,10 @@ void LogsPanel::drawRow(const LogRow& row, double top) {
         const auto cell = std::ranges::find(row.cells, slot.first, &LogCell::column);
         if (cell == row.cells.end()) continue;
         const QRectF box(slot.left, cellTop, slot.width, cellHeight_);
-        drawCell(row, *cell, box);
+        if (row.snapshot && cell->entry.zxid <= *row.snapshot && !cell->isDiscarded())
+            snapshot |= box;
+        else
+            drawCell(row, *cell, box);
         if (cell->mark != Mark::None) marked[cell->mark] |= box;
 
         const bool isFirstDiscarded = cell == std::ranges::find_if(row.cells, &LogCell::isDiscarded);
@@ -275,6 +280,7 @@ void LogsPanel::drawRow(const LogRow& row, double top) {
                     {Hue::Crashed}, {}, 0);
     }
 
+    if (!snapshot.isNull()) drawSnapshot(row, row.snapshot.value(), snapshot);
     if (row.cells.empty() && !row.hasEarlier) {
         canvas_.begin(Role::Label, QStringLiteral("log:%1:empty").arg(input_.nameOf(row.key)));
         canvas_.text(row.polled ? tr("log not reported") : tr("empty log"), kQuietText,
@@ -340,6 +346,22 @@ void LogsPanel::drawCell(const LogRow& row, const LogCell& cell, const QRectF& b
     const double y = extent.center().y();
     canvas_.line(QPolygonF({QPointF(extent.left() - 4, y), QPointF(extent.right() + 4, y)}),
                  {{Hue::Crashed}, 2});
+}
+
+// A snapshot has the result of its transactions, but the server's log does not have them.
+void LogsPanel::drawSnapshot(const LogRow& row, zk::Zxid last, const QRectF& box) {
+    canvas_.begin(
+        Role::Entry, QStringLiteral("entry:%1:%2").arg(input_.nameOf(row.key)).arg(last.value),
+        tr("The server received a snapshot of the leader's data up to zxid %1 (SNAP), instead of the "
+           "individual transactions.")
+            .arg(zxidText(last)));
+    canvas_.box(box, {Hue::Quiet, 14}, {{Hue::Quiet}, 2});
+
+    const TextStyle style{.bold = true};
+    QString text = tr("snapshot up to %1").arg(zxidText(last));
+    if (widthOfText(text, style) > box.width() - kPadding) text = QStringLiteral("SNAP ") + zxidText(last);
+    if (widthOfText(text, style) > box.width() - kPadding) text = zxidText(last);
+    canvas_.text(text, style, box.center(), Qt::AlignCenter);
 }
 
 // The dots are shapes, because an ellipsis character is too small on a projector.

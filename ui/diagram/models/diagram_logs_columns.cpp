@@ -57,6 +57,9 @@ LogRow logRowOf(ServerKey key, const SceneServer& server, Instant since, const L
     if (row.polled) return row;
     for (const zk::ensemble::LogEntry& entry : server.log.entries)
         row.cells.push_back({entry, LogCell::Mark::None, fresh.contains({key, entry.zxid})});
+    const auto& sync = server.log.sync;
+    if (sync && sync->method == zk::jute::PacketType::Snap && sync->applied != zk::kNever)
+        row.snapshot = sync->zxid;
     if (server.log.sync && server.log.sync->applied > since) {
         row.sync = server.log.sync;
         markSynchronisation(row, *row.sync);

@@ -29,6 +29,7 @@ struct LogRow {
     bool polled = false;          // The server does not report its log.
     bool hasEarlier = false;      // See SceneLog::hasEarlier.
     std::vector<LogCell> cells{}; // The cells are in zxid order, and include just removed ones.
+    std::optional<zk::Zxid> snapshot{}; // The server received the entries up to this one as a snapshot.
     std::optional<zk::ensemble::LogSync> sync{}; // This is set if it is in progress or part of the step.
 };
 

@@ -129,7 +129,7 @@ Frame layOutQuestion(const SlideQuestion& question, double width, bool explains)
 // The decision assumes a projector, so that a question does not change its place with the window's size.
 const SlideQuestion* questionInPanel(const DiagramInput& input) {
     constexpr QSizeF kPanelOnProjector(500, 360), kClientsOnProjector(1000, 390);
-    if (!input.hasQuestion()) return nullptr;
+    if (!input.hasQuestion() || input.view == View::Overview) return nullptr;
 
     const bool showsClients = input.view == View::Clients;
     const QSizeF room = showsClients ? kClientsOnProjector : kPanelOnProjector;

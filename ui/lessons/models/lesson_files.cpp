@@ -9,6 +9,7 @@
 namespace viv {
 
 static const QString kLessonFilesKey = QStringLiteral("lessonFiles");
+static const QString kFinishedLessonsKey = QStringLiteral("finishedLessons");
 
 // Returns nothing if the file cannot be read. A pipe is not read, because that could block.
 static std::optional<QByteArray> lessonFileContents(const QString& path) {
@@ -32,6 +33,19 @@ LessonFiles::LessonFiles(QObject* parent) : QObject(parent) {
 void LessonFiles::storeIn(QSettings& settings) {
     settings_ = &settings;
     recent_ = settings.value(kLessonFilesKey).toStringList().mid(0, kMaxFiles);
+    finished_ = settings.value(kFinishedLessonsKey).toStringList();
+}
+
+void LessonFiles::addFinished(const QString& name) {
+    if (finished_.contains(name)) return;
+    finished_ += name;
+    if (!settings_) return;
+
+    changeShared(*settings_, [this] {
+        finished_ += settings_->value(kFinishedLessonsKey).toStringList();
+        finished_.removeDuplicates();
+        settings_->setValue(kFinishedLessonsKey, finished_);
+    });
 }
 
 void LessonFiles::add(const QString& path) {

@@ -26,6 +26,10 @@ class LessonFiles : public QObject {
     void add(const QString& path);
     void remove(const QString& path);
 
+    // Returns the names of the built-in lessons that the user has played to the end.
+    const QStringList& finished() const { return finished_; }
+    void addFinished(const QString& name);
+
   Q_SIGNALS:
     // Emitted shortly after a file that was passed to add() has been modified or replaced.
     void changed(const QString& path);
@@ -35,6 +39,7 @@ class LessonFiles : public QObject {
     void findChanges();
 
     QPointer<QSettings> settings_;
+    QStringList finished_;
     QStringList recent_;
     QHash<QString, QByteArray> contents_; // The last known contents of each watched file.
     QFileSystemWatcher watcher_;

@@ -6,6 +6,7 @@
 #include <QPointer>
 
 #include <algorithm>
+#include <chrono>
 #include <iterator>
 #include <utility>
 
@@ -27,9 +28,14 @@ LessonPlayback::LessonPlayback(Lesson lesson, ClassroomEnsemble& ensemble, zk::e
       answered_(lesson_.steps.size()), from_(from) {
     connect(&ensemble_, &ClassroomEnsemble::userTookOver, this, [this] {
         player_->cancel();
+        suspendedAt_ = ensemble_.playback().moment();
+        if (shown().view == zk::lesson::View::Overview) ensemble_.playback().setSlowness(shown().slower);
         ensemble_.playback().setPace(Playback::Pace::Reading);
-        ensemble_.playback().play();
         Q_EMIT changed();
+    });
+    connect(&ensemble_, &ClassroomEnsemble::aboutToAct, this, [this] {
+        hasExperiment_ = true;
+        ensemble_.playback().play();
     });
     connect(&ensemble_.playback(), &Playback::moved, this, &LessonPlayback::follow);
     enter(0);
@@ -37,6 +43,13 @@ LessonPlayback::LessonPlayback(Lesson lesson, ClassroomEnsemble& ensemble, zk::e
 
 LessonPlayback::~LessonPlayback() {
     player_->cancel();
+}
+
+void LessonPlayback::startExperiment() {
+    if (isSuspended()) return;
+    ensemble_.takeOver();
+    ensemble_.playback().pause();
+    hasExperiment_ = false;
 }
 
 // --- Steps ---
@@ -82,11 +95,27 @@ void LessonPlayback::receiveStepResult(StepResult played) {
     });
 }
 
-// Plays the current step from its start, at the step's speed.
+// The overview gives each movement the same time on screen, however long it really took.
+double LessonPlayback::slownessOfStep() const {
+    using Seconds = std::chrono::duration<double>;
+    const StepResult& step = played_[step_];
+    const Seconds length = step.until - step.from;
+    if (shown().view != zk::lesson::View::Overview || length == Seconds::zero()) return shown().slower;
+
+    const bool travels = !shown().messages.empty() || !step.transcript.empty() || length >= Seconds(1);
+    return Seconds(travels ? 2.4 : 0.8) / length;
+}
+
+// Plays the current step from its start, at the step's speed. A set-up is shown finished.
 void LessonPlayback::play() {
     Playback& playback = ensemble_.playback();
+    if (played_[step_].isSetUp) {
+        showEnd(step_);
+        return Q_EMIT changed();
+    }
+
     playback.seek(played_[step_].from); // Seeks first, because each of these calls triggers follow().
-    playback.setSlowness(shown().slower);
+    playback.setSlowness(slownessOfStep());
     playback.play();
     follow();
     Q_EMIT changed();
@@ -196,7 +225,7 @@ void LessonPlayback::showEnd(std::size_t step) {
     playback.pause();
     step_ = step;
     playback.seek(played_[step].until);
-    playback.setSlowness(shown().slower);
+    playback.setSlowness(slownessOfStep());
     follow();
 }
 

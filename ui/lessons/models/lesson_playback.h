@@ -29,6 +29,7 @@ class LessonPlayback : public QObject {
     ~LessonPlayback() override;
 
     const zk::lesson::Lesson& lesson() const { return lesson_; }
+    Playback& playback() const { return ensemble_.playback(); }
     std::size_t step() const { return step_; }
     const zk::lesson::Step& shown() const { return lesson_.steps[step_]; }
     // Returns the results of the steps that have run so far.
@@ -47,6 +48,12 @@ class LessonPlayback : public QObject {
     bool isFinished() const;
     // Returns true if the user has left the lesson by acting on the ensemble.
     bool isSuspended() const { return !ensemble_.isDrivenExternally(); }
+    // Returns the playback position at which that happened.
+    Instant suspendedAt() const { return suspendedAt_; }
+    // Returns true if the user has changed the ensemble since then, so that leaving would discard something.
+    bool hasExperiment() const { return hasExperiment_; }
+    // Suspends the lesson without changing anything. Playback stays paused until the user acts.
+    void startExperiment();
     // Returns the error of the current step, or an empty message if it succeeded.
     zk::Sentence problem() const;
     // Returns the clients' commands and output in this step, up to the playback position.
@@ -106,6 +113,7 @@ class LessonPlayback : public QObject {
     bool defer(bool forwards);
     void runDeferred();
     void follow();
+    double slownessOfStep() const;
 
     const zk::lesson::Lesson lesson_;
     ClassroomEnsemble& ensemble_;
@@ -114,6 +122,8 @@ class LessonPlayback : public QObject {
     std::vector<Answered> answered_;
     const std::size_t from_;
     std::size_t step_ = 0, done_ = 0;
+    Instant suspendedAt_{};
+    bool hasExperiment_ = false;
     bool stepRunning_ = false;  // A step is running in the background.
     std::deque<bool> deferred_; // The calls of goForward() (true) and goBack() that wait for that step.
     bool questionShown_ = false, countsHands_ = false;

@@ -24,7 +24,8 @@
 namespace viv {
 
 LessonBar::LessonBar(QWidget& page, QWidget& view)
-    : QWidget(&page), view_(view), status_(new ElidedLabel(this)), answers_(new QActionGroup(this)) {
+    : QWidget(&page), view_(view), status_(new ElidedLabel(this)), experimentBar_(new QWidget(this)),
+      answers_(new QActionGroup(this)) {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(20, 2, 20, 8);
     row->setSpacing(6);
@@ -39,17 +40,24 @@ LessonBar::LessonBar(QWidget& page, QWidget& view)
     row->addSpacing(8);
     row->addWidget(status_, 1);
 
+    auto* actions = new QHBoxLayout(experimentBar_);
+    actions->setContentsMargins(0, 0, 0, 0);
+    actions->setSpacing(row->spacing());
+    play_ = appendButton(*actions, {}, "experimentPlay");
+    row->addWidget(experimentBar_);
+
     experiment_ = appendButton(*row, tr("Try it yourself"), "tryItYourself");
     experiment_->setToolTip(
         tr("Crash servers, cut links and write. You can return to this step afterwards."));
     gallery_ = appendButton(*row, tr("&Lessons…"), "otherLessons");
     more_ = appendButton(*row, tr("More"), "lessonMore");
-    for (QPushButton* each : {back_, forward_, experiment_, gallery_, more_})
+    for (QPushButton* each : {back_, forward_, play_, experiment_, gallery_, more_})
         each->setFocusPolicy(Qt::TabFocus); // A click must not take the keyboard away from the slide.
 
     connect(back_, &QPushButton::clicked, this, [this] { lesson_->goBack(); });
-    connect(forward_, &QPushButton::clicked, this, &LessonBar::goForward);
-    connect(experiment_, &QPushButton::clicked, this, &LessonBar::experimentRequested);
+    connect(forward_, &QPushButton::clicked, this, &LessonBar::pressMainButton);
+    connect(play_, &QPushButton::clicked, this, &LessonBar::playRequested);
+    connect(experiment_, &QPushButton::clicked, this, [this] { lesson_->startExperiment(); });
     connect(gallery_, &QPushButton::clicked, this, &LessonBar::galleryRequested);
 
     addShortcuts(page);
@@ -61,7 +69,7 @@ LessonBar::LessonBar(QWidget& page, QWidget& view)
 
 void LessonBar::addShortcuts(QWidget& page) {
     const CommandSet set{page, MenuSection::ViewPages, CommandContext::Visible, tr("Classroom")};
-    continue_ = set.add("lesson.continue", tr("Continue"), nullptr, "Alt+C", [this] { goForward(); });
+    continue_ = set.add("lesson.continue", tr("Continue"), nullptr, "Alt+C", [this] { pressMainButton(); });
 
     countHands_ = set.add("lesson.countHands", tr("Count hands"), nullptr, "Alt+H", nullptr);
     countHands_->setCheckable(true);
@@ -103,6 +111,15 @@ QMenu& LessonBar::moreMenu() const {
     return *more_->menu();
 }
 
+QHBoxLayout& LessonBar::experimentRow() const {
+    return *static_cast<QHBoxLayout*>(experimentBar_->layout());
+}
+
+void LessonBar::setExperimentRowNeeded(bool needed) {
+    needsExperimentRow_ = needed;
+    refresh();
+}
+
 // Choosing a step plays it again, so only the steps that have run are enabled.
 void LessonBar::listSteps(QMenu& menu) {
     menu.clear();
@@ -115,7 +132,7 @@ void LessonBar::listSteps(QMenu& menu) {
         });
         item->setCheckable(true);
         item->setChecked(step == lesson_->step());
-        item->setEnabled(step < lesson_->played().size());
+        item->setEnabled(step < lesson_->played().size() && !lesson_->isSuspended());
     }
 }
 
@@ -156,7 +173,9 @@ void LessonBar::showStepText() {
 
 void LessonBar::follow(LessonPlayback* lesson) {
     if (lesson_) lesson_->disconnect(this);
+    if (playback_) playback_->disconnect(this);
     lesson_ = lesson;
+    playback_ = lesson != nullptr ? &lesson->playback() : nullptr;
     wasCounting_ = false;
 
     answers_->setEnabled(false);
@@ -170,12 +189,17 @@ void LessonBar::follow(LessonPlayback* lesson) {
     lesson->setCountsHands(countHands_->isChecked());
 
     connect(lesson, &LessonPlayback::changed, this, &LessonBar::refresh);
+    connect(playback_, &Playback::changed, this, &LessonBar::refreshPlayButton);
     refresh();
+}
+
+void LessonBar::pressMainButton() {
+    if (lesson_ && lesson_->isSuspended()) return Q_EMIT returnRequested();
+    goForward();
 }
 
 void LessonBar::goForward() {
     if (!lesson_) return;
-    if (lesson_->isSuspended()) return Q_EMIT returnRequested();
     if (lesson_->isFinished()) return Q_EMIT nextLessonRequested();
     lesson_->goForward();
 }
@@ -197,8 +221,11 @@ void LessonBar::refresh() {
     if (!canGoBack && back_->hasFocus()) forward_->setFocus();
 
     back_->setEnabled(canGoBack);
-    for (QPushButton* each : {back_, experiment_, more_})
+    for (QPushButton* each : {back_, experiment_})
         each->setVisible(!isSuspended);
+    more_->setVisible(!isSuspended || needsExperimentRow_ || allControls_->isChecked());
+    experimentBar_->setVisible(isSuspended && needsExperimentRow_);
+    refreshPlayButton();
     gallery_->setVisible(!isSuspended && !allControls_->isChecked()); // The toolbar has the same button.
     forward_->setText(forwardText());
     status_->setText(statusText());
@@ -207,8 +234,12 @@ void LessonBar::refresh() {
     if (!std::exchange(wasCounting_, lesson_->isCounting()) && wasCounting_) view_.setFocus();
 }
 
+void LessonBar::refreshPlayButton() {
+    play_->setText(playback_ && playback_->isPlaying() ? tr("Pause") : tr("Play"));
+}
+
 QString LessonBar::statusText() const {
-    if (lesson_->isSuspended()) return tr("You control the servers. Returning discards your changes.");
+    if (lesson_->isSuspended()) return tr("Right-click a server for more actions.");
     if (lesson_->isCounting()) return tr("Type each count, and press Tab to move to the next answer.");
     return tr("Step %1 of %2").arg(lesson_->step() + 1).arg(lesson_->lesson().steps.size());
 }

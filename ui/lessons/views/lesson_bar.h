@@ -10,6 +10,7 @@
 
 class QAction;
 class QActionGroup;
+class QHBoxLayout;
 class QLabel;
 class QMenu;
 class QPushButton;
@@ -24,7 +25,8 @@ class LessonBar : public QWidget {
     LessonBar(QWidget& page, QWidget& view);
     // Shows the controls for a lesson. Null hides the bar.
     void follow(LessonPlayback* lesson);
-    // Moves to the lesson's next stop. At its end, or if it is suspended, emits one of the signals instead.
+    // Moves to the lesson's next stop. At its end, emits nextLessonRequested() instead. It does nothing while
+    // the lesson is suspended.
     void goForward();
     // Moves the keyboard focus to the slide if counts of hands can be typed, or else to the main button.
     void takeFocus();
@@ -32,10 +34,13 @@ class LessonBar : public QWidget {
     QMenu& moreMenu() const;
     // Returns the checkable action with which the user asks for the page's toolbar and playback controls.
     QAction& allControls() const { return *allControls_; }
+    // Returns the row for the actions on the ensemble, which is shown while the lesson is suspended.
+    QHBoxLayout& experimentRow() const;
+    // Sets whether that row is needed. It is not if the page shows another bar with the same actions.
+    void setExperimentRowNeeded(bool needed);
 
   Q_SIGNALS:
-    // The user wants to act on the ensemble, which suspends the lesson.
-    void experimentRequested();
+    void playRequested();
     // The user has suspended the lesson and wants to return to the current step.
     void returnRequested();
     void nextLessonRequested();
@@ -49,7 +54,9 @@ class LessonBar : public QWidget {
     void makeMoreMenu();
     void listSteps(QMenu& menu);
     void showStepText();
+    void pressMainButton();
     void refresh();
+    void refreshPlayButton();
     void refreshAnswerKeys();
     QString statusText() const;
     QString forwardText() const;
@@ -57,9 +64,13 @@ class LessonBar : public QWidget {
 
     QWidget& view_;
     QPointer<LessonPlayback> lesson_;
+    QPointer<Playback> playback_;
     QPushButton *back_ = nullptr, *forward_ = nullptr, *experiment_ = nullptr, *gallery_ = nullptr,
                 *more_ = nullptr;
+    QPushButton* play_ = nullptr;
     QLabel* status_;
+    QWidget* experimentBar_;
+    bool needsExperimentRow_ = true;
     QAction *continue_ = nullptr, *countHands_ = nullptr, *allControls_ = nullptr;
     QActionGroup* answers_; // These actions are enabled while a question is open.
     bool wasCounting_ = false;

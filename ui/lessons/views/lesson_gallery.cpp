@@ -40,6 +40,9 @@ class LessonGallery::Card : public QAbstractButton {
         : Card(new QLabel(textOf(lesson.title)), new QLabel(textOf(lesson.about)), QString::number(index + 1),
                isCurrent, parent) {
         searched_ += u'\n' + textOf(lesson.group);
+        for (const zk::lesson::Step& step : lesson.steps)
+            content_ += textOf(step.title) + u'\n' + textOf(step.text) + u'\n';
+        content_.remove(QChar(0x2060));
     }
     // Shows the name and the directory of a lesson file. The file is not read.
     Card(const QFileInfo& file, QWidget* parent)
@@ -80,10 +83,18 @@ class LessonGallery::Card : public QAbstractButton {
         searched_.remove(QChar(0x2060)); // The word joiner that textOf() puts into paths.
     }
 
-    // Returns true if each word occurs in the card's texts. A number matches only the lesson's number.
+    void markAsDone() {
+        isDone_ = true;
+        setAccessibleName(LessonGallery::tr("%1 (finished)").arg(accessibleName()));
+    }
+
+    // Returns true if each word occurs in the card's texts or in the lesson's steps. A number matches only
+    // the lesson's number.
     bool matches(const QStringList& words) const {
         return std::ranges::all_of(words, [this](const QString& word) {
-            return word.toInt() > 0 ? word == number_ : searched_.contains(word, Qt::CaseInsensitive);
+            if (word.toInt() > 0) return word == number_;
+            return searched_.contains(word, Qt::CaseInsensitive) ||
+                   content_.contains(word, Qt::CaseInsensitive);
         });
     }
 
@@ -113,16 +124,23 @@ class LessonGallery::Card : public QAbstractButton {
         painter.drawText(badge, Qt::AlignCenter, number_);
         if (number_.isEmpty())
             viv::icon(QStringLiteral("folder")).paint(&painter, badge.toRect().adjusted(6, 6, -6, -6));
+
+        if (!isDone_) return;
+        painter.setPen(QPen(theme.leading, 2.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+        painter.drawPolyline(
+            QPolygonF({{-6, 0}, {-2, 4}, {6, -5}}).translated(badge.center() + QPointF(0, kCardBadge)));
     }
 
   private:
     const QString number_;
     const bool isCurrent_;
-    QString searched_;
+    bool isDone_ = false;
+    QString searched_, content_;
 };
 
 LessonGallery::LessonGallery(const std::vector<zk::lesson::Lesson>& lessons,
-                             std::optional<std::size_t> current, const QStringList& files, QWidget& parent)
+                             std::optional<std::size_t> current, const std::set<std::size_t>& done,
+                             const QStringList& files, QWidget& parent)
     : QDialog(&parent), filter_(new QLineEdit(this)), scroll_(new QScrollArea(this)), sheet_(new QWidget),
       grid_(new QGridLayout), empty_(new QLabel(sheet_)) {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -149,7 +167,7 @@ LessonGallery::LessonGallery(const std::vector<zk::lesson::Lesson>& lessons,
     column->addLayout(makeHeader());
     column->addWidget(scroll_, 1);
     addFileCards(files);
-    addCards(lessons, current);
+    addCards(lessons, current, done);
     column->addLayout(makeButtons());
 
     resize((parent.window()->size() - kGalleryInset).boundedTo(kLargestGallery));
@@ -230,12 +248,13 @@ void LessonGallery::addFileCards(const QStringList& files) {
 }
 
 void LessonGallery::addCards(const std::vector<zk::lesson::Lesson>& lessons,
-                             std::optional<std::size_t> current) {
+                             std::optional<std::size_t> current, const std::set<std::size_t>& done) {
     for (std::size_t index = 0; index < lessons.size(); ++index) {
         const zk::lesson::Lesson& lesson = lessons[index];
         if (index == 0 || lesson.group != lessons[index - 1].group) addGroup(textOf(lesson.group));
         auto* card = new Card(lesson, index, index == current, sheet_);
         addCard(card, [this, index] { Q_EMIT lessonChosen(index); });
+        if (done.contains(index)) card->markAsDone();
         if (index == current) cursor_ = card;
     }
 }

@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <functional>
 #include <optional>
+#include <set>
 #include <vector>
 
 class QGridLayout;
@@ -25,10 +26,11 @@ class LessonGallery : public QDialog {
     Q_OBJECT
 
   public:
-    // `current` is the index of the lesson to mark. `files` are the paths of the user's own lessons, which
-    // are listed first. The dialog is sized to fit into the parent's window.
+    // `current` is the index of the lesson to mark, and `done` has those of the finished ones. `files` are
+    // the paths of the user's own lessons, which are listed first. The dialog is sized to fit into the
+    // parent's window.
     LessonGallery(const std::vector<zk::lesson::Lesson>& lessons, std::optional<std::size_t> current,
-                  const QStringList& files, QWidget& parent);
+                  const std::set<std::size_t>& done, const QStringList& files, QWidget& parent);
 
   Q_SIGNALS:
     void lessonChosen(std::size_t index);
@@ -53,7 +55,8 @@ class LessonGallery : public QDialog {
     void addGroup(const QString& title);
     void addCard(Card* card, const std::function<void()>& choose);
     void addFileCards(const QStringList& files);
-    void addCards(const std::vector<zk::lesson::Lesson>& lessons, std::optional<std::size_t> current);
+    void addCards(const std::vector<zk::lesson::Lesson>& lessons, std::optional<std::size_t> current,
+                  const std::set<std::size_t>& done);
     QLayout* makeHeader();
     QLayout* makeButtons();
     void arrange();

@@ -1,5 +1,6 @@
 #include "ui/lessons/views/lesson_menu.h"
 
+#include "lesson/shipped.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
 #include "ui/bridge/write_file.h"
@@ -10,6 +11,8 @@
 
 #include <QFileDialog>
 #include <QFileInfo>
+
+#include <set>
 
 namespace viv {
 
@@ -25,8 +28,14 @@ LessonMenu::LessonMenu(QWidget* parent) : QPushButton(parent) {
 }
 
 void LessonMenu::showGallery() {
-    auto* gallery = new LessonGallery(
-        builtInLessons(), isLatestPlaying_ ? std::optional(latest_) : std::nullopt, files_.recent(), *this);
+    std::set<std::size_t> done;
+    const QStringList finished = files_.finished();
+    for (std::size_t index = 0; index < builtInLessons().size(); ++index)
+        if (finished.contains(fromUtf8(zk::lesson::shipped()[index].name))) done.insert(index);
+
+    auto* gallery =
+        new LessonGallery(builtInLessons(), isLatestPlaying_ ? std::optional(latest_) : std::nullopt, done,
+                          files_.recent(), *this);
     connect(gallery, &LessonGallery::fileChosen, this, &LessonMenu::openFile);
     connect(gallery, &LessonGallery::newFileRequested, this, &LessonMenu::askForNewFile);
     connect(gallery, &LessonGallery::lessonChosen, this, &LessonMenu::open);
@@ -37,9 +46,17 @@ void LessonMenu::showGallery() {
 }
 
 // The position changes in setCurrent(), because the user may still cancel the choice to keep unsaved notes.
-void LessonMenu::open(std::size_t number) {
-    const std::size_t index = number % builtInLessons().size();
+void LessonMenu::open(std::size_t index) {
     Q_EMIT chosen(builtInLessons()[index], builtInLessonLabel(index));
+}
+
+void LessonMenu::openNext() {
+    if (latest_ + 1 == builtInLessons().size()) return showGallery();
+    open(latest_ + 1);
+}
+
+void LessonMenu::markAsDone() {
+    if (isLatestPlaying_) files_.addFinished(fromUtf8(zk::lesson::shipped()[latest_].name));
 }
 
 void LessonMenu::setCurrent(const zk::lesson::Lesson* lesson) {

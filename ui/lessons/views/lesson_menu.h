@@ -21,9 +21,12 @@ class LessonMenu : public QPushButton {
 
   public:
     explicit LessonMenu(QWidget* parent);
-    // Opens a built-in lesson by its zero-based index. The index wraps around after the last lesson.
-    void open(std::size_t number);
-    void openNext() { open(latest_ + 1); }
+    // Opens a built-in lesson by its zero-based index.
+    void open(std::size_t index);
+    // Opens the next built-in lesson. After the last one, it opens the gallery.
+    void openNext();
+    // Marks the current lesson as finished in the gallery, if it is built in.
+    void markAsDone();
     // Sets the lesson that is being played, or null for none. The gallery marks it, and if it is built in,
     // openNext() continues from it.
     void setCurrent(const zk::lesson::Lesson* lesson);

@@ -291,6 +291,7 @@ void ClassroomEnsemble::runAction(std::function<void(Instant)> act, bool alwaysF
 
     const bool leavesLesson = std::exchange(isDrivenExternally_, false);
     if (leavesLesson) Q_EMIT userTookOver();
+    Q_EMIT aboutToAct();
     ++awaitedRewinds_;
     // The rewind expires the client's session. Reconnecting would advance the time before the action.
     cancelWrites();

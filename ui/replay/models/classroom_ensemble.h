@@ -126,6 +126,7 @@ class ClassroomEnsemble : public QObject {
     void forked(int previous, int removed);
     void endingChanged();                       // Emitted after a fork and after switchToEnding().
     void actionFailed(const QString& sentence); // An action failed.
+    void aboutToAct();                          // The user is about to act on a simulation.
     void userTookOver();                        // A user action has ended TimeSource::External.
 
   private:

@@ -27,6 +27,55 @@ struct LessonText {
 
 constexpr Duration kMinMessageScreenTime = std::chrono::milliseconds(250);
 
+// Returns the overview of a step, without its movements.
+OverviewInput stillOverviewOf(const LessonPlayback& lesson, std::size_t index) {
+    OverviewInput overview{lesson.lesson().steps[index].drawing};
+    for (const zk::lesson::StepResult& step : lesson.played())
+        overview.writes.insert(overview.writes.end(), step.writes.begin(), step.writes.end());
+    return overview;
+}
+
+OverviewInput::Step overviewStepOf(const LessonPlayback& lesson, std::size_t index) {
+    const std::vector<zk::lesson::Step>& steps = lesson.lesson().steps;
+    std::size_t cause = index;
+    while (cause > 0 && steps[cause].actions.empty())
+        --cause;
+
+    const Instant until = lesson.played()[index].until;
+    OverviewInput::Step step{until, lesson.played()[cause].from};
+    step.clientsAtEnd = zk::lesson::clientsAt(lesson.lesson(), lesson.played(), index, until);
+    for (const zk::lesson::Action& action : steps[index].actions)
+        if (const auto* const request = std::get_if<zk::lesson::Action::ByClient>(&action.what))
+            step.requests.push_back(*request);
+    return step;
+}
+
+// An experiment keeps the lesson's view and its clients. A replay needs the servers, and that of a write
+// needs their logs.
+void addExperiment(DiagramInput& input, const LessonPlayback& lesson) {
+    const Instant moment = std::min(input.moment, lesson.suspendedAt());
+    const auto& played = lesson.played();
+    if (played.empty()) return;
+    std::size_t index = std::min(lesson.step(), played.size() - 1);
+    while (index > 0 && played[index].from > moment)
+        --index;
+
+    input.clients = zk::lesson::clientsAt(lesson.lesson(), played, index, moment);
+    if (input.moment > moment)
+        input.clients = zk::lesson::withSessionsOf(input.clients, input.recording.sceneAt(input.moment));
+
+    input.overview = stillOverviewOf(lesson, index);
+    input.overview.drawing.servers.clear();
+    input.overview.drawing.parts.insert({zk::lesson::Part::Clients, zk::lesson::Part::States});
+
+    input.view = lesson.shown().view == View::Timeline ? View::Votes : lesson.shown().view;
+    if (input.step == nullptr) return;
+    if (input.view == View::Clients) input.overview.drawing.parts.erase(zk::lesson::Part::Values);
+    const bool showsClients = input.view == View::Clients || input.view == View::Overview;
+    const bool fits = lesson.lesson().seats.all().size() <= zk::lesson::kMaxOverviewServers;
+    if (showsClients) input.view = fits && !input.replay->write ? View::Overview : View::Votes;
+}
+
 } // namespace
 
 QString latestNoteOf(const Recording& recording, Instant moment) {
@@ -58,9 +107,10 @@ DiagramInput diagramInputOf(const ClassroomEnsemble& ensemble, const LessonPlayb
         input.predicts = playback.pace() != Playback::Pace::Manual;
         if (playback.isFollowing()) input.now = LiveEnsemble::now();
         input.step = playback.replayStep();
+        input.replay = input.step != nullptr ? playback.replay() : nullptr;
+        if (lesson != nullptr) addExperiment(input, *lesson);
         if (input.step == nullptr) return input;
 
-        input.replay = playback.replay();
         input.since = input.replay->from();
         if (playback.isPlaying() && playback.stepProgress() < 1) input.stepProgress = playback.stepProgress();
         return input;
@@ -79,7 +129,13 @@ DiagramInput diagramInputOf(const ClassroomEnsemble& ensemble, const LessonPlayb
     if (hasRun)
         input.clients = zk::lesson::clientsAt(lesson->lesson(), lesson->played(), index, input.moment);
 
-    SlideStep& shown = input.lesson.emplace(SlideStep{plainTextOf(step.title), input.caption});
+    input.overview = stillOverviewOf(*lesson, index);
+    if (hasRun && !lesson->played()[index].isSetUp) input.overview.step = overviewStepOf(*lesson, index);
+
+    // A step's text describes its result, so only its title is shown until the step is over.
+    SlideStep& shown = input.lesson.emplace(SlideStep{plainTextOf(step.title)});
+    if (input.clean) shown.text = input.caption;
+    shown.isSentence = step.isSentence();
     if (lesson->showsQuestion()) shown.question = questionOf(*lesson);
     if (lesson->isOver() && lesson->problem())
         shown.problem = LessonText::failed(fromCore(lesson->problem()));

@@ -120,7 +120,7 @@ void SlideWalk::planLessonStep() {
         return finish(translatedError(tr("Cannot export the lesson “%1” because step %2 failed. %3")
                                           .arg(slide().title, countText(step_ + 1), fromCore(problem))));
     const zk::lesson::StepResult& played = play()->played()[step_];
-    plan(played.from, played.until, sampling_.mostPerStep);
+    plan(played.isSetUp ? played.until : played.from, played.until, sampling_.mostPerStep);
 }
 
 void SlideWalk::planRecordingStep() {

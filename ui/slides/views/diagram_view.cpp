@@ -144,7 +144,9 @@ void DiagramView::chooseNext(int step) {
 
 bool DiagramView::offers(View view) const {
     if (view == View::Timeline) return followsLesson() || presenting_;
-    return view != View::Clients || followsLesson();
+    if (view == View::Overview)
+        return lesson_ && std::ranges::count(lesson_->lesson().steps, view, &zk::lesson::Step::view) > 0;
+    return view != View::Clients || lesson_;
 }
 
 void DiagramView::setView(View view) {
@@ -156,7 +158,7 @@ void DiagramView::setView(View view) {
 
 void DiagramView::showNextView() {
     if (showsChart_) return setView(View::Votes);
-    const View next = view_ == View::Clients ? View::Votes : View(int(view_) + 1);
+    const View next = view_ == View::Overview ? View::Votes : View(int(view_) + 1);
     if (!offers(next) && offersChart() && ensemble_->isLive()) return showChart(true);
     setView(offers(next) ? next : View::Votes);
 }
@@ -298,6 +300,7 @@ void DiagramView::placeChildren() {
 QString DiagramView::playbackText() const {
     const Playback& playback = ensemble_->playback();
     if (ensemble_->isPolled()) return tr("Polled every second; votes and messages not visible");
+    if (view_ == View::Overview) return {};
     if (followsLesson() && playback.isSkipping())
         return tr("Skipping idle time"); // Otherwise the time bar shows it.
     if (followsLesson()) return {};

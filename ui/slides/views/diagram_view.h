@@ -42,7 +42,8 @@ class DiagramView : public PaintedWidget {
     void chooseNext(int step);
 
     View view() const { return view_; }
-    // Returns false for View::Clients outside a lesson, because only lessons have named clients. Outside
+    // Returns false for View::Clients outside a lesson, because only lessons have named clients, and for
+    // View::Overview unless the lesson uses it. Outside
     // lessons and presentations, TimelineView replaces View::Timeline.
     bool offers(View view) const;
     // Switches the view. In a lesson, the next step selects its own view again.

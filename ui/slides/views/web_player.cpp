@@ -110,6 +110,11 @@ QJsonArray WebPlayer::stepTexts() const {
             walk_->diagramInput().lesson.value_or(SlideStep{part, slide.note.value_or(QString())});
 
         QJsonObject texts{{QStringLiteral("title"), step.title}, {QStringLiteral("caption"), step.text}};
+        if (walk_->isLesson()) texts[QStringLiteral("playing")] = step.title;
+        if (step.isSentence)
+            texts = {{QStringLiteral("title"), QString()},
+                     {QStringLiteral("caption"), step.title},
+                     {QStringLiteral("isSentence"), true}};
         if (step.question) texts[QStringLiteral("question")] = questionAsJson(*step.question);
         all.append(texts);
     });

@@ -115,7 +115,7 @@ TEST(ClientsPanel, ShowsAMissingZnodeAndASessionThatIsAboutToExpire) {
     EXPECT_TRUE(before.shows("exists watch") && before.shows("ephemeralOwner = 0x"));
 
     const DrawnPanel after(drawClients, lesson.endOf(1), kWideClients);
-    EXPECT_TRUE(after.textOf("client:A").starts_with("A|disconnected|session expires in"))
+    EXPECT_TRUE(after.textOf("client:A").starts_with("A|disconnected|session may expire"))
         << after.textOf("client:A");
     EXPECT_TRUE(after.shows("session timeout") && after.shows("server 1 CRASHED"));
 }
