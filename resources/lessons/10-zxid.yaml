@@ -16,7 +16,6 @@ steps:
     show: logs
     do: [start all, "A@1: create /one", "A: stat /one"]
     until: [A receives cZxid 0x100000002, all have committed /one]
-    slower: 30
     question:
       ask:
         en: The leader crashes, and another is elected. What is the zxid of the next transaction?

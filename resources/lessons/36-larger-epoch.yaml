@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: FastLeaderElection (totalOrderPredicate, getPeerEpoch); LearnerHandler (syncFollower).
 title: {en: "Epoch or zxid?", zh: 纪元还是 zxid？}
-group: {en: Recovery, zh: 故障恢复}
+group: {en: Advanced, zh: 进阶}
 about:
   en: An election in which one server has the larger zxid and the other has the larger current epoch.
   zh: 一台服务器的 zxid 更大，另一台的当前纪元更大，看看谁会当选。
@@ -10,12 +10,11 @@ steps:
   - title: {en: Three equal logs, zh: 三份相同的日志}
     text:
       en: >-
-        Once more, server 3 is the leader in epoch 1. A client has created /a, and all three logs end at 1·2.
-      zh: 服务器 3 仍然是纪元 1 的 Leader。客户端创建了 /a，三份日志都以 1·2 结尾。
+        Server 3 is the leader in epoch 1. A client has created /a, and all three logs end at 1·2.
+      zh: 服务器 3 是纪元 1 的 Leader。客户端创建了 /a，三份日志都以 1·2 结尾。
     show: logs
     do: [start all, "A@3: create /a"]
     until: [3 is LEADING, all serve, all have committed /a, A receives Created]
-    slower: 30
   - title: {en: The leader is cut off, zh: Leader 被隔离}
     text:
       en: >-

@@ -14,9 +14,8 @@ steps:
         The manager, client M, reads that znode and watches it.
       zh: 客户端 W 是负责备份的工作进程，它把进度保存在临时节点 /jobs/backup 中。管理进程（客户端 M）读取并监听这个节点。
     show: clients
-    do: [start all, "W@2: create /jobs", "W: create -e /jobs/backup 10%", "M@1: get -w /jobs/backup"]
+    do: [start all, "W@2: create /jobs", "W: create -e /jobs/backup 10%", "M@3: get -w /jobs/backup"]
     until: M receives 10%
-    slower: 30
     labels:
       M: {en: sees 10%, zh: 看到 10%}
       W: {en: worker, zh: 工作进程}
@@ -27,9 +26,8 @@ steps:
         watch.
       zh: 客户端 W 写入新的值。客户端 M 收到 NodeDataChanged，读取当前的值，并重新设置监听。
     show: clients
-    do: ["W: set /jobs/backup 60%", "M: sync /jobs/backup", "M: get -w /jobs/backup"]
+    do: ["W: set /jobs/backup 60%", "M: get -w /jobs/backup"]
     until: [M receives NodeDataChanged, M receives 60%]
-    slower: 300
     labels:
       M: {en: sees 60%, zh: 看到 60%}
     question:
@@ -52,7 +50,6 @@ steps:
     show: clients
     do: "W: quit"
     until: M receives NodeDeleted /jobs/backup
-    slower: 300
     labels:
       M: {en: reassigns the job, zh: 重新分配任务}
       W: {en: has left, zh: 已退出}

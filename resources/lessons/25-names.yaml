@@ -14,9 +14,8 @@ steps:
         name to look up the address.
       zh: 客户端 A 是一个支付服务，它把自己的地址保存在 /services/pay 中。客户端 B 只需知道这个名称，就能查到地址。
     show: clients
-    do: [start all, "A@1: create /services", "A: create /services/pay 10.0.0.1:80", "B@2: get /services/pay"]
+    do: [start all, "A@1: create /services", "A: create /services/pay 10.0.0.1:80", "B@3: get /services/pay"]
     until: B receives 10.0.0.1:80
-    slower: 30
     labels:
       A: {en: payment service, zh: 支付服务}
       B: {en: looks up the service, zh: 查找服务}
@@ -41,7 +40,6 @@ steps:
     show: clients
     do: "C@3: create /services/pay 10.0.0.9:80"
     until: C receives already exists
-    slower: 300
     labels:
       C: {en: rejected, zh: 被拒绝}
   - title: {en: The service moves, zh: 服务迁移}
@@ -51,9 +49,8 @@ steps:
         client B finds the service without any change to its own configuration.
       zh: 服务迁移到另一台机器，客户端 A 写入新的地址。名称没有变，所以客户端 B 不必修改自己的配置，仍能找到这个服务。
     show: clients
-    do: ["A: set /services/pay 10.0.0.2:80", "B: sync /services/pay", "B: get /services/pay"]
+    do: ["A: set /services/pay 10.0.0.2:80", "B: get /services/pay"]
     until: B receives 10.0.0.2:80
-    slower: 300
     labels:
       C: {en: connected, zh: 已连接}
   - title: {en: Unique IDs, zh: 唯一的 ID}
@@ -65,7 +62,6 @@ steps:
     show: clients
     do: ["B: create /orders", "B: create -s /orders/id-", "C: create -s /orders/id-"]
     until: [B receives id-0000000000, C receives id-0000000001]
-    slower: 300
     labels:
       B: {en: has order 0, zh: 得到 0 号订单}
       C: {en: has order 1, zh: 得到 1 号订单}

@@ -21,7 +21,6 @@ steps:
       - "B@2: create -e -s /lock/n-"
       - "C@3: create -e -s /lock/n-"
     until: [A receives n-0000000000, B receives n-0000000001, C receives n-0000000002]
-    slower: 30
   - title: {en: The lowest number holds the lock, zh: 序号最小者持有锁}
     text:
       en: >-
@@ -34,7 +33,7 @@ steps:
       - A receives n-0000000000
       - B receives n-0000000000 n-0000000001
       - C receives n-0000000000 n-0000000001 n-0000000002
-    slower: 1000
+    slower: 300
     holders: [A]
     labels:
       A: {en: holds the lock, zh: 持有锁}
@@ -63,7 +62,7 @@ steps:
     show: clients
     do: ["B: stat -w /lock/n-0000000000", "C: stat -w /lock/n-0000000001"]
     until: [B receives cZxid, C receives cZxid]
-    slower: 1000
+    slower: 300
     labels:
       B: {en: waiting for A, zh: 等待 A}
       C: {en: waiting for B, zh: 等待 B}
@@ -76,7 +75,6 @@ steps:
     show: clients
     do: "A: delete /lock/n-0000000000"
     until: [B receives NodeDeleted /lock/n-0000000000, C receives nothing, 15 ms have passed]
-    slower: 300
     holders: []
     labels:
       A: {en: released the lock, zh: 已释放锁}
@@ -91,7 +89,7 @@ steps:
     show: clients
     do: "B: ls /lock"
     until: B receives [n-0000000001, n-0000000002]
-    slower: 1000
+    slower: 300
     holders: [B]
     labels:
       B: {en: holds the lock, zh: 持有锁}

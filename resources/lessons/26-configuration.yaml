@@ -16,7 +16,6 @@ steps:
     show: clients
     do: [start all, "C@3: create /config pool=10", "A@1: get -w /config", "B@2: get -w /config"]
     until: [A receives pool=10, B receives pool=10]
-    slower: 30
     labels:
       A: {en: uses pool=10, zh: 使用 pool=10}
       B: {en: uses pool=10, zh: 使用 pool=10}
@@ -29,9 +28,9 @@ steps:
         0.
       zh: 另一位运维人员（客户端 D）读取 /config，准备修改。每个节点都有版本号 (dataVersion)，从 0 开始，值每修改一次就加 1。客户端 D 读到的是版本 0。
     show: clients
+    draw: [versions]
     do: "D@1: get -s /config"
     until: D receives dataVersion = 0
-    slower: 300
     labels:
       D: {en: has read version 0, zh: 读到版本 0}
   - title: {en: The configuration changes, zh: 配置被修改}
@@ -43,7 +42,6 @@ steps:
     show: clients
     do: "C: set -v 0 /config pool=20"
     until: [A receives NodeDataChanged /config, B receives NodeDataChanged /config]
-    slower: 300
     labels:
       A: {en: notified, zh: 收到通知}
       B: {en: notified, zh: 收到通知}
@@ -56,7 +54,7 @@ steps:
     show: clients
     do: ["A: get -w /config", "B: get -w /config"]
     until: [A receives pool=20, B receives pool=20]
-    slower: 1000
+    slower: 300
     labels:
       A: {en: uses pool=20, zh: 使用 pool=20}
       B: {en: uses pool=20, zh: 使用 pool=20}
@@ -83,7 +81,6 @@ steps:
     show: clients
     do: "D: set -v 0 /config pool=15"
     until: D receives version No is not valid
-    slower: 300
     labels:
       D: {en: must read again, zh: 需要重新读取}
 end: all serve

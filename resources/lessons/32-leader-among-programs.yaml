@@ -21,7 +21,6 @@ steps:
       - "B@2: create -e -s /election/n-"
       - "C@3: create -e -s /election/n-"
     until: [A receives n-0000000000, B receives n-0000000001, C receives n-0000000002]
-    slower: 30
   - title: {en: The lowest number leads, zh: 序号最小者当选}
     text:
       en: >-
@@ -36,7 +35,7 @@ steps:
       - "C: ls /election"
       - "C: stat -w /election/n-0000000001"
     until: [A receives n-0000000000, B receives cZxid, C receives cZxid]
-    slower: 1000
+    slower: 300
     labels:
       A: {en: leader, zh: Leader}
       B: {en: standby, zh: 备用}
@@ -49,7 +48,6 @@ steps:
     show: clients
     do: "A: quit"
     until: [B receives NodeDeleted /election/n-0000000000, C receives nothing]
-    slower: 300
     labels:
       A: {en: has left, zh: 已退出}
       B: {en: notified, zh: 收到通知}
@@ -62,7 +60,7 @@ steps:
     show: clients
     do: "B: ls /election"
     until: B receives [n-0000000001, n-0000000002]
-    slower: 1000
+    slower: 300
     labels:
       B: {en: leader, zh: Leader}
     question:
@@ -81,13 +79,12 @@ steps:
   - title: {en: The leader is disconnected, zh: Leader 断线}
     text:
       en: >-
-        The server of client B crashes, so client B pauses its work. Its znode remains until the session times
-        out, so client C is not notified yet. For now, no instance does the job.
-      zh: 客户端 B 连接的服务器崩溃了，于是它暂停工作。会话超时之前，它的节点仍然存在，所以客户端 C 还不会收到通知。这段时间没有实例在工作。
+        Client B knows only one server, which crashes, so it pauses its work. Normally it would move to another
+        server. Its znode remains until the session times out, so client C is not notified yet.
+      zh: 客户端 B 只配置了一台服务器（通常它会改连另一台），这台服务器崩溃了，于是它暂停工作。会话超时之前，它的节点仍然存在，所以客户端 C 还不会收到通知。
     show: clients
     do: crash 2
     until: [B receives Disconnected, C receives nothing, 15 ms have passed]
-    slower: 300
     labels:
       B: {en: work paused, zh: 暂停工作}
   - title: {en: The leader reconnects, zh: Leader 重新连接}

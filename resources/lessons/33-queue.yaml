@@ -16,7 +16,6 @@ steps:
     show: clients
     do: [start all, "P@3: create /queue", "P: create -s /queue/job- wash", "P: create -s /queue/job- dry"]
     until: P receives job-0000000001
-    slower: 30
     labels:
       P: {en: producer, zh: 生产者}
   - title: {en: Two consumers list the jobs, zh: 两个消费者列出任务}
@@ -26,9 +25,8 @@ steps:
         lowest number. Both therefore choose the same job.
       zh: 客户端 A 和客户端 B 是消费者。它们各自列出 /queue 的子节点并设置监听，然后从序号最小的任务开始处理，所以选中了同一个任务。
     show: clients
-    do: ["A@1: ls -w /queue", "B@2: ls -w /queue"]
+    do: ["A@3: ls -w /queue", "B@2: ls -w /queue"]
     until: ["A receives [job-0000000000, job-0000000001]", "B receives [job-0000000000, job-0000000001]"]
-    slower: 300
     labels:
       A: {en: wants job 0, zh: 想取 0 号任务}
       B: {en: wants job 0, zh: 想取 0 号任务}
@@ -59,7 +57,6 @@ steps:
       - "A: delete /queue/job-0000000000"
       - "B: delete /queue/job-0000000000"
     until: [A receives wash, B receives wash, B receives does not exist]
-    slower: 300
     labels:
       A: {en: runs job 0, zh: 执行 0 号任务}
       B: {en: too late, zh: 晚了一步}
@@ -72,7 +69,6 @@ steps:
     show: clients
     do: ["B: get /queue/job-0000000001", "B: delete /queue/job-0000000001"]
     until: B receives dry
-    slower: 300
     labels:
       B: {en: runs job 1, zh: 执行 1 号任务}
   - title: {en: The queue is empty, zh: 队列已空}
@@ -82,9 +78,8 @@ steps:
         it waits for its watch to fire instead of polling.
       zh: 消费者处理完手中的列表后，会重新列出子节点。客户端 A 发现队列已空，于是等待监听触发，而不是反复轮询。
     show: clients
-    do: ["A: sync /queue", "A: ls -w /queue"]
+    do: "A: ls -w /queue"
     until: A receives []
-    slower: 300
     labels:
       A: {en: waiting, zh: 等待中}
   - title: {en: A new job arrives, zh: 新任务到达}
@@ -94,9 +89,8 @@ steps:
         the new job.
       zh: 客户端 P 又添加了一个任务。客户端 A 收到 NodeChildrenChanged，重新列出子节点，找到了新任务。
     show: clients
-    do: ["P: create -s /queue/job- iron", "A: sync /queue", "A: ls -w /queue"]
+    do: ["P: create -s /queue/job- iron", "A: ls -w /queue"]
     until: [A receives NodeChildrenChanged /queue, "A receives [job-0000000002]"]
-    slower: 300
     labels:
       A: {en: wants job 2, zh: 想取 2 号任务}
 end: all serve

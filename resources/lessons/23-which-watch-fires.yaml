@@ -17,7 +17,6 @@ steps:
     show: clients
     do: [start all, "A@1: create /app", "B@2: ls -w /app", "C@3: stat -w /app/db"]
     until: ["B receives []", C receives does not exist]
-    slower: 30
   - title: {en: The znode is created, zh: 创建节点}
     text:
       en: >-
@@ -27,7 +26,6 @@ steps:
     show: clients
     do: "A: create /app/db old"
     until: [B receives NodeChildrenChanged /app, C receives NodeCreated /app/db]
-    slower: 300
   - title: {en: Both clients watch again, zh: 重新设置监听}
     text:
       en: >-
@@ -37,7 +35,7 @@ steps:
     show: clients
     do: ["B: ls -w /app", "C: get -w /app/db"]
     until: ["B receives [db]", C receives old]
-    slower: 1000
+    slower: 300
     question:
       ask:
         en: Client A changes the value of /app/db. Who is notified?
@@ -70,5 +68,4 @@ steps:
     show: clients
     do: ["C: get -w /app/db", "A: delete /app/db"]
     until: [C receives NodeDeleted /app/db, B receives NodeChildrenChanged /app]
-    slower: 300
 end: all serve

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: QuorumPeer (run); Follower (followLeader); Leader (getEpochToPropose).
-title: {en: The leader crashes, zh: Leader 崩溃}
+title: {en: The leader's process is killed, zh: Leader 进程被杀死}
 group: {en: Leader election, zh: Leader 选举}
 about:
   en: What the other servers do when the leader fails, and what happens when it restarts.
@@ -45,9 +45,9 @@ steps:
     text:
       en: >-
         Server 2 wins the election and starts epoch 2. The ensemble was unavailable for little more than the
-        final wait of 200 ms. Apache ZooKeeper always waits, and so do simulated servers. A lab's
-        servers skip the wait once all reachable servers agree.
-      zh: 服务器 2 当选，并开启纪元 2。集群不可用的时间，只比最后等待的 200 ms 略长。Apache ZooKeeper 和模拟的服务器总是等满这段时间；实验集群的服务器只要与能连通的服务器意见一致，就不再等待。
+        final wait of 200 ms. If the leader had gone silent instead, its followers would first have missed its
+        heartbeats for ten seconds.
+      zh: 服务器 2 当选，并开启纪元 2。集群不可用的时间，只比最后等待的 200 ms 略长。如果 Leader 只是没了动静，连接并未断开，Follower 就要先空等十秒的心跳。
     show: votes
     until: [2 is LEADING, 1 and 2 serve, epoch is 2]
   - title: {en: The old leader restarts, zh: 原来的 Leader 重启}

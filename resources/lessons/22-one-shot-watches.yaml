@@ -14,9 +14,8 @@ steps:
         Client B reads /config with the option -w, which also sets a watch on it.
       zh: 监听 (watch) 就是请求服务器在节点变化时发来通知，这样客户端就不必轮询。客户端 B 读取 /config 时加上 -w 选项，同时设置了监听。
     show: clients
-    do: [start all, "A@1: create /config red", "B@2: get -w /config"]
+    do: [start all, "A@1: create /config red", "B@3: get -w /config"]
     until: B receives red
-    slower: 30
     labels:
       B: {en: has read red, zh: 读到 red}
   - title: {en: The watch fires, zh: 监听触发}
@@ -28,7 +27,6 @@ steps:
     show: clients
     do: "A: set /config green"
     until: B receives NodeDataChanged /config
-    slower: 300
     labels:
       B: {en: notified, zh: 收到通知}
     question:
@@ -61,9 +59,9 @@ steps:
         gets blue and never sees green. Watches lead a client to the current value, not through every value.
       zh: 客户端 B 在同一次调用中读取 /config 并重新设置监听，所以不会漏掉此后的变化。它读到 blue，却从未见过 green。监听能让客户端得到当前的值，但不保证看到每一个值。
     show: clients
-    do: ["B: sync /config", "B: get -w /config"]
+    do: "B: get -w /config"
     until: B receives blue
-    slower: 1000
+    slower: 300
     labels:
       B: {en: has read blue, zh: 读到 blue}
   - title: {en: A persistent watch, zh: 持久监听}
@@ -74,9 +72,8 @@ steps:
         watch.
       zh: ZooKeeper 3.6 新增了持久监听，触发之后仍然有效。客户端 C 用 addWatch 设置持久监听，然后客户端 A 修改值。两个监听者都收到 NodeDataChanged，但只有客户端 C 的监听还在。
     show: clients
-    do: ["C@3: addWatch -m PERSISTENT /config", "A: set /config white"]
+    do: ["C@2: addWatch -m PERSISTENT /config", "A: set /config white"]
     until: [B receives NodeDataChanged /config, C receives NodeDataChanged /config]
-    slower: 300
     labels:
       B: {en: notified, zh: 收到通知}
       C: {en: still watching, zh: 仍在监听}

@@ -16,7 +16,6 @@ steps:
     show: logs
     do: [start 1 2, "A@2: create /a", "A: create /b"]
     until: [2 is LEADING, 1 and 2 have committed /b]
-    slower: 30
     question:
       ask:
         en: Server 3 starts. What does the leader send it?

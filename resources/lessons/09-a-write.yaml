@@ -16,7 +16,6 @@ steps:
     show: logs
     do: start all
     until: [3 is LEADING, all serve]
-    slower: 30
   - title: {en: A client opens a session, zh: 客户端建立会话}
     text:
       en: >-
@@ -36,7 +35,6 @@ steps:
     show: clients
     do: "A: create /app hello"
     until: [A receives Created /app, all have committed /app]
-    slower: 300
   - title: {en: The leader proposes, zh: Leader 发出提议}
     text:
       en: >-

@@ -46,10 +46,18 @@ steps:
     do: start 3
     until: ["1, 2 and 3 vote for 3", 3 has a majority, 6 ms have passed]
     slower: 1000
+  - title: {en: The election ends, zh: 选举结束}
+    text:
+      en: >-
+        No better vote has arrived, so server 3 is LEADING, and servers 1 and 2 are FOLLOWING. Three of the
+        five servers are enough to serve clients.
+      zh: 没有出现更优的选票，于是服务器 3 进入 LEADING 状态，服务器 1 和服务器 2 进入 FOLLOWING 状态。五台中有三台，就足以提供服务。
+    show: votes
+    until: [3 is LEADING, "1, 2 and 3 serve"]
     question:
       ask:
-        en: Servers 4 and 5 start a little later. Which server is the leader then?
-        zh: 稍后再启动服务器 4 和服务器 5，那时谁是 Leader？
+        en: Servers 4 and 5 start now. Which server is the leader afterwards?
+        zh: 现在再启动服务器 4 和服务器 5，之后谁是 Leader？
       answers:
         - {en: Server 1, zh: 服务器 1}
         - {en: Server 2, zh: 服务器 2}
@@ -62,14 +70,6 @@ steps:
           A leader keeps its role for as long as a quorum follows it. Server IDs are compared only during an
           election.
         zh: 只要跟随者达到法定人数，Leader 就不会更换。只有在选举期间才比较服务器 ID。
-  - title: {en: The election ends, zh: 选举结束}
-    text:
-      en: >-
-        No better vote has arrived, so server 3 is LEADING, and servers 1 and 2 are FOLLOWING. Three of the
-        five servers are enough to serve clients.
-      zh: 没有出现更优的选票，于是服务器 3 进入 LEADING 状态，服务器 1 和服务器 2 进入 FOLLOWING 状态。五台中有三台，就足以提供服务。
-    show: votes
-    until: [3 is LEADING, "1, 2 and 3 serve"]
   - title: {en: Server 4 joins, zh: 服务器 4 加入}
     text:
       en: >-

@@ -16,7 +16,6 @@ steps:
     show: logs
     do: [start all, "A@3: create /a"]
     until: [3 is LEADING, all serve, all have committed /a, A receives Created]
-    slower: 30
   - title: {en: The leader is cut off, zh: Leader 被隔离}
     text:
       en: >-
@@ -84,7 +83,7 @@ steps:
     show: clients
     do: "A: ls /"
     until: A receives half
-    slower: 1000
+    slower: 300
     labels:
       A: {en: checks the result, zh: 检查写入结果}
 end: [3 is LEADING, 1 and 3 have committed /half]

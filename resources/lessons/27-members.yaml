@@ -20,7 +20,6 @@ steps:
       - "A: create -e /members/a 10.0.0.1"
       - "B@2: create -e /members/b 10.0.0.2"
     until: B receives Created /members/b
-    slower: 30
     labels:
       A: {en: worker, zh: 工作进程}
       B: {en: worker, zh: 工作进程}
@@ -33,7 +32,6 @@ steps:
     show: clients
     do: "M@3: ls -w /members"
     until: M receives [a, b]
-    slower: 300
     labels:
       M: {en: knows two workers, zh: 已知两个工作进程}
     question:
@@ -59,7 +57,6 @@ steps:
     show: clients
     do: "A: quit"
     until: M receives NodeChildrenChanged /members
-    slower: 300
     labels:
       A: {en: has left, zh: 已退出}
       M: {en: notified, zh: 收到通知}
@@ -72,7 +69,7 @@ steps:
     show: clients
     do: "M: ls -w /members"
     until: M receives [b]
-    slower: 1000
+    slower: 300
     labels:
       M: {en: knows one worker, zh: 已知一个工作进程}
 end: all serve

@@ -16,7 +16,6 @@ steps:
     show: clients
     do: [start all, "A@1: create -e /lock"]
     until: A receives Created /lock
-    slower: 30
     holders: [A]
     labels:
       A: {en: holds the lock, zh: 持有锁}
@@ -57,7 +56,6 @@ steps:
     show: clients
     do: "A: delete /lock"
     until: [B receives NodeDeleted, C receives NodeDeleted, D receives NodeDeleted]
-    slower: 300
     holders: []
     labels:
       A: {en: released the lock, zh: 已释放锁}

@@ -14,7 +14,6 @@ steps:
     show: logs
     do: [start all, "A@3: create /early"]
     until: [3 is LEADING, all serve, all have committed /early, A receives Created]
-    slower: 30
   - title: {en: Server 2 misses a write, zh: 服务器 2 错过一次写入}
     text:
       en: >-

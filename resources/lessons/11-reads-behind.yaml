@@ -16,7 +16,6 @@ steps:
     show: clients
     do: [start all, "A@1: create /price 10", "A: get /price", "B@2: get /price"]
     until: [A receives 10, B receives 10]
-    slower: 30
   - title: {en: A follower falls behind, zh: 一个 Follower 落后了}
     text:
       en: >-
@@ -48,13 +47,12 @@ steps:
         ZooKeeper guarantees that all clients see changes in the same order, not that they see them at the
         same time.
       zh: 客户端 B 读到 20，客户端 A 却仍然读到旧值 10。这是允许的：ZooKeeper 保证所有客户端按相同的顺序看到更改，但不保证在同一时刻看到。
-    show: clients
+    show: overview
     do: ["B: get /price", "A: get /price"]
     until: [B receives 20, A receives 10]
-    slower: 1000
     labels:
-      A: {en: reads the old value, zh: 读到旧值}
-      B: {en: reads the new value, zh: 读到新值}
+      A: {en: old value, zh: 读到旧值}
+      B: {en: new value, zh: 读到新值}
   - title: {en: Call sync first, zh: 先调用 sync}
     text:
       en: >-
@@ -64,9 +62,9 @@ steps:
     show: clients
     do: [heal all, "A: sync /price", "A: get /price"]
     until: A receives 20
-    slower: 300
     labels:
       A: {en: "calls sync, then reads", zh: 先 sync，再读取}
+      B: ""
   - title: {en: The limit of sync, zh: sync 的局限}
     text:
       en: >-
@@ -77,7 +75,6 @@ steps:
     show: clients
     do: ["A: create /marker", "A: get /price"]
     until: [A receives Created /marker, A receives 20, all have the same log]
-    slower: 300
     labels:
       A: {en: "writes, then reads", zh: 先写入，再读取}
 end: all have the same log

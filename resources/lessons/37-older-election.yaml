@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: LeaderElection (removed by ZOOKEEPER-1932); Administrator's Guide, "electionAlg".
 title: {en: The older election algorithm, zh: 旧的选举算法}
-group: {en: Leader election, zh: Leader 选举}
+group: {en: Advanced, zh: 进阶}
 about:
   en: The polling algorithm that some textbooks still describe, and that ZooKeeper 3.6 removed.
   zh: 一些教材仍在介绍的轮询算法，ZooKeeper 3.6 已将其移除。
@@ -11,9 +11,9 @@ steps:
   - title: {en: Servers poll each other, zh: 服务器互相询问}
     text:
       en: >-
-        The previous lessons showed Fast Leader Election. In the older algorithm, a server does not announce
+        The other lessons show Fast Leader Election. In the older algorithm, a server does not announce
         its vote. It votes for itself, and then asks each of the other servers in turn for its vote.
-      zh: 前面几课演示的是快速选举算法 (Fast Leader Election)。在旧算法中，服务器不会主动发出选票。它先投自己，然后逐一询问其他服务器投给了谁。
+      zh: 其他课程演示的是快速选举算法 (Fast Leader Election)。在旧算法中，服务器不会主动发出选票。它先投自己，然后逐一询问其他服务器投给了谁。
     show: timeline
     do: [start 3, start 2, start 1]
     until: 10 ms have passed

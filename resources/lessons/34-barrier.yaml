@@ -22,7 +22,6 @@ steps:
       - "A: create -e /barrier/a"
       - "A: ls /barrier"
     until: A receives [a]
-    slower: 30
     labels:
       A: {en: waiting, zh: 等待中}
   - title: {en: The second client arrives, zh: 第二个客户端到达}
@@ -34,7 +33,6 @@ steps:
     show: clients
     do: ["B@2: stat -w /barrier/ready", "B: create -e /barrier/b", "B: ls /barrier"]
     until: ["B receives [a, b]", A receives nothing]
-    slower: 300
     labels:
       B: {en: waiting, zh: 等待中}
   - title: {en: The last client arrives, zh: 最后一个客户端到达}
@@ -46,7 +44,6 @@ steps:
     show: clients
     do: ["C@3: stat -w /barrier/ready", "C: create -e /barrier/c", "C: ls /barrier"]
     until: C receives [a, b, c]
-    slower: 300
     labels:
       C: {en: counts three, zh: 数到三个}
     question:
@@ -72,7 +69,7 @@ steps:
       - A receives NodeCreated /barrier/ready
       - B receives NodeCreated /barrier/ready
       - C receives NodeCreated /barrier/ready
-    slower: 1000
+    slower: 300
     labels:
       A: {en: working, zh: 开始工作}
       B: {en: working, zh: 开始工作}

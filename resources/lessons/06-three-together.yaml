@@ -3,8 +3,8 @@
 title: {en: Three servers elect a leader, zh: 三台服务器选举 Leader}
 group: {en: Leader election, zh: Leader 选举}
 about:
-  en: The first election of a new ensemble, and the terms that the other lessons use.
-  zh: 新集群的第一次选举，以及后续课程要用到的术语。
+  en: The first election of a new ensemble in detail, with the contents of each vote.
+  zh: 详解新集群的第一次选举，以及每张选票的内容。
 servers: 3
 steps:
   - title: {en: An ensemble, zh: 集群}

@@ -14,7 +14,6 @@ steps:
     show: logs
     do: [start all, "A@3: create /a"]
     until: [3 is LEADING, all serve, all have committed /a, A receives Created]
-    slower: 30
   - title: {en: Server 1 misses two writes, zh: 服务器 1 错过两次写入}
     text:
       en: Server 1 is stopped. The client creates /b and /c, and the other two servers commit them.

@@ -26,7 +26,6 @@ steps:
       - "C: ls /lock"
       - "C: stat -w /lock/n-0000000001"
     until: ["A receives [n-0000000000]", B receives cZxid, C receives cZxid]
-    slower: 30
     holders: [A]
     labels:
       A: {en: holds the lock, zh: 持有锁}
@@ -53,7 +52,7 @@ steps:
     show: clients
     do: "B: quit"
     until: [C receives NodeDeleted /lock/n-0000000001, A receives nothing]
-    slower: 1000
+    slower: 300
     holders: [A, C]
     labels:
       B: {en: has left, zh: 已退出}
@@ -68,7 +67,7 @@ steps:
     show: clients
     do: ["C: ls /lock", "C: stat -w /lock/n-0000000000"]
     until: ["C receives [n-0000000000, n-0000000002]", C receives cZxid]
-    slower: 1000
+    slower: 300
     holders: [A]
     labels:
       C: {en: waiting for A, zh: 等待 A}
@@ -79,9 +78,8 @@ steps:
         time its own znode has the lowest number, so it really holds the lock.
       zh: 客户端 A 释放锁，客户端 C 收到 NodeDeleted。它再次列出子节点，这一次自己的节点序号最小，所以真正获得了锁。
     show: clients
-    do: ["A: delete /lock/n-0000000000", "C: sync /lock", "C: ls /lock"]
+    do: ["A: delete /lock/n-0000000000", "C: ls /lock"]
     until: [C receives NodeDeleted /lock/n-0000000000, "C receives [n-0000000002]"]
-    slower: 300
     holders: [C]
     labels:
       A: {en: released the lock, zh: 已释放锁}

@@ -16,7 +16,6 @@ steps:
     show: clients
     do: [start all, "A@2: create /config old", "B@1: get -w /config", "B: stat -w /alarm"]
     until: [B receives old, B receives does not exist]
-    slower: 30
   - title: {en: Client B is disconnected, zh: 客户端 B 断线}
     text:
       en: >-
@@ -26,7 +25,7 @@ steps:
     show: clients
     do: crash 1
     until: B receives Disconnected
-    slower: 1000
+    slower: 300
   - title: {en: Changes in the meantime, zh: 断线期间的变化}
     text:
       en: Meanwhile, client A changes /config. It also creates /alarm and deletes it again.

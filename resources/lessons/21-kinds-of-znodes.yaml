@@ -16,7 +16,6 @@ steps:
     show: clients
     do: [start all, "A@1: create /work"]
     until: A receives Created /work
-    slower: 30
   - title: {en: Sequential znodes, zh: 顺序节点}
     text:
       en: >-
@@ -26,7 +25,6 @@ steps:
     show: clients
     do: ["A: create -s /work/task-", "A: create -s /work/task-"]
     until: A receives /work/task-0000000001
-    slower: 300
   - title: {en: An ephemeral znode, zh: 临时节点}
     text:
       en: >-
@@ -36,7 +34,6 @@ steps:
     show: clients
     do: "A: create -e /work/worker"
     until: A receives Created /work/worker
-    slower: 300
     question:
       ask:
         en: Client A closes its session. How many children of /work remain?
@@ -53,9 +50,8 @@ steps:
         the znode would have been deleted when the session timed out.
       zh: 客户端 A 关闭会话，ZooKeeper 随即删除 /work/worker。如果客户端是宕机而不是正常退出，这个节点要等到会话超时才会被删除。
     show: clients
-    do: ["A: quit", "B@2: sync /work", "B: ls /work"]
+    do: ["A: quit", "B@3: ls /work"]
     until: B receives [task-0000000000, task-0000000001]
-    slower: 300
   - title: {en: Ephemeral znodes have no children, zh: 临时节点不能有子节点}
     text:
       en: >-
@@ -65,5 +61,4 @@ steps:
     show: clients
     do: ["B: create -e /work/temp", "B: create /work/temp/child"]
     until: B receives Ephemerals cannot have children
-    slower: 300
 end: all serve

@@ -16,7 +16,6 @@ steps:
     show: logs
     do: [start all, "A@3: create /a"]
     until: [3 is LEADING, all serve, all have committed /a, A receives Created]
-    slower: 30
   - title: {en: The leader is cut off, zh: Leader 被隔离}
     text:
       en: >-

@@ -1,0 +1,95 @@
+# yaml-language-server: $schema=lesson.schema.json
+# Source: Programmer's Guide, "ZooKeeper Sessions" and "Ephemeral Nodes"; Recipes, "Locks".
+title: {en: A lock and an expired session, zh: 锁与会话过期}
+group: {en: Start here, zh: 从这里开始}
+about:
+  en: How programs take turns with a lock, and how a holder can lose it without knowing.
+  zh: 程序如何用锁轮流工作，持有者又为什么会不知不觉丢了锁。
+servers: 3
+steps:
+  - title:
+      en: Two clients must never edit a file at once, so they need a lock.
+      zh: 两个客户端不能同时修改一个文件，所以需要一把锁。
+    show: overview
+    draw: [clients, states]
+    do: [start all, "A@3: ls /", "B@2: ls /"]
+    until: [3 is LEADING, all have the same log, B receives zookeeper, 10 ms have passed]
+  - title:
+      en: Each client has a session, which lasts while its heartbeats keep arriving.
+      zh: 每个客户端都有一个会话，只要心跳不断，会话就一直有效。
+    show: overview
+    draw: [clients, states, sessions]
+    until: 1000 ms have passed
+  - title:
+      en: Client A takes the lock by creating an entry, which ZooKeeper calls a znode.
+      zh: 客户端 A 创建一条记录来占住锁，这样的记录叫做节点 (znode)。
+    show: overview
+    draw: [clients, values, states]
+    do: "A: create -e /lock A"
+    until: [A receives Created, all have committed /lock]
+    holders: [A]
+  - title:
+      en: "This znode is ephemeral: it is deleted when the session of its creator ends."
+      zh: 这是一个临时节点：创建者的会话一结束，它就会被删除。
+    show: overview
+  - title:
+      en: Client B tries the same, and fails because the znode already exists.
+      zh: 客户端 B 也来创建，但节点已经存在，所以失败了。
+    show: overview
+    do: "B: create -e /lock B"
+    until: B receives already exists
+  - title:
+      en: Client B sets a watch, which asks for a notification when the znode changes.
+      zh: 客户端 B 设置监听 (watch)：节点一有变化，就请通知我。
+    show: overview
+    do: "B: stat -w /lock"
+    until: B receives cZxid
+  - title:
+      en: Client A freezes, perhaps in a long garbage collection, and its heartbeats stop.
+      zh: 客户端 A 卡住了（比如长时间的垃圾回收），心跳也停了。
+    show: overview
+    draw: [clients, values, states, sessions]
+    do: pause A
+    until: 1000 ms have passed
+    question:
+      ask: {en: "What happens to the lock if client A stays silent?", zh: 如果客户端 A 一直没有动静，这把锁会怎样？}
+      answers: [{en: It is released after a timeout, zh: 超时后自动释放}, {en: It stays with client A, zh: 一直归客户端 A}]
+      right: 1
+      why:
+        en: The servers cannot tell a frozen client from a dead one. A dead client must not block the others forever.
+        zh: 服务器分不清客户端是卡住了还是宕机了，总不能让其他客户端永远等下去。
+  - title:
+      en: After a timeout, the session expires, and the watch notifies client B.
+      zh: 超时之后，会话过期，节点被删除，客户端 B 收到了通知。
+    show: overview
+    draw: [clients, values, states]
+    until: [B receives NodeDeleted, all have the same log]
+    within: 60 s
+    holders: []
+  - title:
+      en: Client B tries again, and now gets the lock.
+      zh: 客户端 B 再试一次，这回拿到了锁。
+    show: overview
+    do: "B: create -e /lock B"
+    until: [B receives Created, all have committed /lock]
+    holders: [B]
+  - title:
+      en: Client A wakes up, and may still edit the file as the lock's holder.
+      zh: 客户端 A 醒了过来，还以为锁在自己手里，可能会接着改文件。
+    show: overview
+    do: resume A
+    labels:
+      A: {en: believes it has it, zh: 以为还有锁}
+  - title:
+      en: Only when it reconnects does client A learn that its session has expired.
+      zh: 直到重新连上服务器，客户端 A 才知道会话早已过期。
+    show: overview
+    until: A receives Expired
+    labels:
+      A: ""
+  - title:
+      en: So the file's storage should check the lock's zxid, and reject older holders.
+      zh: 所以，存文件的一方应当核对锁的 zxid，拒绝旧的持有者。
+    show: overview
+    draw: [clients, values, states, zxids]
+end: [A receives Expired, B receives Created /lock, all have the same log]
