@@ -104,15 +104,8 @@ void ClientsPanel::draw() {
 }
 
 std::vector<LegendEntry> ClientsPanel::legend() const {
-    std::vector<LegendEntry> entries{{Shape::Kind::Line, {}, strokeOf(false), tr("watch")},
-                                     {Shape::Kind::Line, {}, strokeOf(true), tr("notification")}};
-    const auto isExpiring = [this](const ClientCard& card) {
-        return card.client.state == zk::lesson::SceneClient::State::Disconnected && card.mayExpire;
-    };
-    if (std::ranges::any_of(clients_, isExpiring))
-        entries.push_back({Shape::Kind::Arc, {}, {{Hue::Crashed}, 3}, tr("session timeout")});
-
-    return entries;
+    return {{Shape::Kind::Line, {}, strokeOf(false), tr("watch")},
+            {Shape::Kind::Line, {}, strokeOf(true), tr("notification")}};
 }
 
 // --- Layout ---

@@ -117,7 +117,7 @@ TEST(ClientsPanel, ShowsAMissingZnodeAndASessionThatIsAboutToExpire) {
     const DrawnPanel after(drawClients, lesson.endOf(1), kWideClients);
     EXPECT_TRUE(after.textOf("client:A").starts_with("A|disconnected|session may expire"))
         << after.textOf("client:A");
-    EXPECT_TRUE(after.shows("session timeout") && after.shows("server 1 CRASHED"));
+    EXPECT_TRUE(after.shows("server 1 CRASHED"));
 }
 
 TEST(ClientsPanel, ExplainsWhyItIsEmptyAndShortensLongTexts) {
