@@ -119,13 +119,33 @@ QString transitionText(QString from, QString to) {
     return QStringLiteral("%1 → %2").arg(from, to);
 }
 
+// Splits a line after each character that usually ends a field, as in a URL or a JSON object.
+std::vector<std::string_view> fieldsOfLine(std::string_view line) {
+    std::vector<std::string_view> fields;
+    while (!line.empty()) {
+        const std::size_t separator = line.find_first_of(",;&?/{[");
+        fields.push_back(line.substr(0, separator == std::string_view::npos ? separator : separator + 1));
+        line.remove_prefix(fields.back().size());
+    }
+    return fields;
+}
+
+// A cell has room only for the first difference of two lines, so it must state that there are others.
+QString withDifferenceCount(const QString& summary, std::string_view before, std::string_view after) {
+    std::size_t fields = 0;
+    for (const Change& change : changesBetween(fieldsOfLine(before), fieldsOfLine(after)))
+        fields += std::max(change.aTo - change.aFrom, change.bTo - change.bFrom);
+    return fields > 1 ? CompareText::tr("%Ln parts differ: %1", nullptr, int(fields)).arg(summary) : summary;
+}
+
 // Returns "name: old → new" if two lines set the same setting, and otherwise an empty string.
 QString settingTransitionText(std::string_view before, std::string_view after) {
     const QString from = fromUtf8(before).trimmed(), to = fromUtf8(after).trimmed();
     const qsizetype nameLength = qsizetype(from.indexOf(QRegularExpression(QStringLiteral("[:=]")))) + 1;
     const bool isShort = std::max(from.size(), to.size()) <= kPreviewCharacters;
     if (nameLength == 0 || !isShort || from == to || !to.startsWith(from.left(nameLength))) return {};
-    return QStringLiteral("%1 → %2").arg(from, to.mid(nameLength).trimmed());
+    return withDifferenceCount(QStringLiteral("%1 → %2").arg(from, to.mid(nameLength).trimmed()), before,
+                               after);
 }
 
 } // namespace
@@ -173,7 +193,8 @@ QString changeSummary(const PerSide<ValueDocument>& values) {
     const QString from = valueLine(values.left, kPreviewCharacters);
     QString to = valueLine(values.right, kPreviewCharacters);
     if (!readableText(values.right)) return to;
-    if (before.size() <= 1 && after.size() <= 1 && from != to) return transitionText(from, to);
+    if (before.size() <= 1 && after.size() <= 1 && from != to)
+        return withDifferenceCount(transitionText(from, to), texts.left.masked, texts.right.masked);
 
     const std::vector<Change> changes = changesBetween(before, after);
     std::size_t lines = 0;

@@ -515,6 +515,13 @@ TEST_F(ShellAndWindow, CopyAndImportTheSameTree) {
     }
 }
 
+TEST_F(ReviewJobs, APreviewCountsTheDifferencesOfALine) {
+    make("/staging", "jdbc:mysql://db-staging:3306/shop?charset=utf8&ssl=false");
+    make("/prod", "jdbc:mysql://db-prod:3306/shop?charset=utf8&ssl=true");
+    reviewTransfer(tree(), tree(), {{"/staging", "/prod"}}, false);
+    EXPECT_TRUE(preview("/prod").starts_with("2 parts differ: ")) << preview("/prod");
+}
+
 TEST_F(ReviewJobs, APreviewShowsTheChangedFieldOrASyntaxError) {
     make("/staging", R"({"min":1,"max":32,"user":"shop"})");
     make("/prod", R"({"min":1,"max":12,"user":"shop"})");
