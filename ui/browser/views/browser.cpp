@@ -31,6 +31,15 @@
 
 namespace viv {
 
+// Returns true if an undo could restore nothing, because each znode belonged to another session.
+static bool deletesOnlyForeignEphemerals(const zk::undo::Change& change, zk::SessionId session) {
+    const auto isForeign = [session](const Image& znode) {
+        return isEphemeral(znode.stat) && znode.stat.ephemeralOwner != session;
+    };
+    return change.kind == Journal::Kind::Delete && change.before &&
+           std::ranges::all_of(*change.before, isForeign);
+}
+
 Browser::Browser(NoticeBar& notices, QWidget* parent)
     : QWidget(parent), notices_(notices), band_(new ElidedLabel(this)) {
     // Both are made where they are to stand: what comes to another parent is styled anew, with all that is in
@@ -123,7 +132,10 @@ void Browser::setSession(Session* session) {
     static_cast<QVBoxLayout*>(layout())->insertWidget(1, new UnknownWritesBar(*session, this));
     followDrafts();
     Journal& journal = Journal::of(*session);
-    connect(&journal, &Journal::entered, this, [this](const QString& what) { Q_EMIT done(what, true); });
+    connect(&journal, &Journal::entered, this, [this, &journal](const QString& what) {
+        Q_EMIT done(what,
+                    !deletesOnlyForeignEphemerals(journal.changeAt(0), journal.session().status().session));
+    });
     connect(&journal, &Journal::undone, this,
             [this](const QString& sentence, const std::vector<std::string>& roots) {
                 if (std::any_of(roots.begin(), roots.end(), [this](const std::string& root) {

@@ -255,6 +255,15 @@ TEST_F(JournalWindow, EphemeralsOfOthersAreAnnouncedAndReported) {
     EXPECT_EQ(journal().newest(), -1) << "there is nothing left that could come back";
 }
 
+TEST_F(JournalWindow, DeletingAnEphemeralOfAnotherSessionOffersNoUndo) {
+    create("/lock", "", zk::jute::openAcl(), CreateMode::Ephemeral);
+    ASSERT_TRUE(go("/lock"));
+    tree().remove();
+    ASSERT_TRUE(applyReview("delete"));
+    ASSERT_TRUE(wait([this] { return console->window().done().sentence().contains(u"/lock"); }));
+    EXPECT_TRUE(console->window().done().findChild<QPushButton*>(QStringLiteral("undoThis"))->isHidden());
+}
+
 TEST_F(JournalWindow, WhatIsTooLargeToBeKeptIsSaidAndCanGoAllTheSame) {
     create("/app", std::string(5000, 'x'), zk::jute::openAcl());
     journal().setBudget(4000);
