@@ -26,6 +26,7 @@ constexpr KeywordRow kKeywordRows[] = {
     {"lab.generateLoad", QT_TRANSLATE_NOOP("SearchKeywords", "generate stop the load traffic writes")},
     {"fault.partition", QT_TRANSLATE_NOOP("SearchKeywords", "network partition split brain")},
     {"fault.clear", QT_TRANSLATE_NOOP("SearchKeywords", "heal end partition restore links")},
+    {"tree.path", QT_TRANSLATE_NOOP("SearchKeywords", "find search znode name address quick open")},
     {"lesson.first", QT_TRANSLATE_NOOP("SearchKeywords", "tutorial course learn")},
     {"workspace.classroom", QT_TRANSLATE_NOOP("SearchKeywords", "election votes simulation")},
     {"workspace.operate", QT_TRANSLATE_NOOP("SearchKeywords", "monitor health metrics")},

@@ -41,7 +41,7 @@ Welcome::Welcome(Connections& saved, QSettings& settings, QWidget* parent) : QWi
     column_->addWidget(importOffer_ = makeImportOffer());
     column_->addStretch();
 
-    CommandSet{*this, MenuSection::FileOpen, CommandContext::Page}.add(
+    CommandSet{*this, MenuSection::Help, CommandContext::Page}.add(
         "lesson.first", tr("Take a lesson"), nullptr, "Alt+W", [this] { Q_EMIT classroomAsked(); });
     showLastLab({});
     offerTabs({});
