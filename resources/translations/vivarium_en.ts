@@ -34,6 +34,13 @@
             <numerusform>%Ln lines differ</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln parts differ: %1</source>
+        <translation>
+            <numerusform>%Ln part differs: %1</numerusform>
+            <numerusform>%Ln parts differ: %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>HealthSummary</name>

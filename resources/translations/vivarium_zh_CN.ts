@@ -241,10 +241,6 @@
         <translation>连接服务器 %1</translation>
     </message>
     <message>
-        <source>session expires in %1 s</source>
-        <translation>会话将在 %1 秒后过期</translation>
-    </message>
-    <message>
         <source>waiting for the response</source>
         <translation>正在等待响应</translation>
     </message>
@@ -284,6 +280,14 @@
         <source>holds the lock</source>
         <translation>持有锁</translation>
     </message>
+    <message>
+        <source>frozen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>session may expire</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ClientsPanel</name>
@@ -302,10 +306,6 @@
     <message>
         <source>notification</source>
         <translation>通知</translation>
-    </message>
-    <message>
-        <source>session timeout</source>
-        <translation>会话超时</translation>
     </message>
     <message numerus="yes">
         <source>%Ln arrows not shown</source>
@@ -356,6 +356,12 @@
         <source>%Ln lines differ</source>
         <translation>
             <numerusform>%Ln 行不同</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln parts differ: %1</source>
+        <translation>
+            <numerusform>%Ln 处不同：%1</numerusform>
         </translation>
     </message>
 </context>
@@ -13428,6 +13434,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>commit unknown</source>
         <translation>是否提交未知</translation>
     </message>
+    <message>
+        <source>The server received a snapshot of the leader&apos;s data up to zxid %1 (SNAP), instead of the individual transactions.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>snapshot up to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>Loss</name>
@@ -13503,6 +13517,57 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>The monitoring settings in %1 cannot be read. Repair or delete that file, and reconnect.</source>
         <translation>无法读取 %1 中的监控设置。请修复或删除该文件，然后重新连接。</translation>
+    </message>
+</context>
+<context>
+    <name>MovementText</name>
+    <message>
+        <source>Watch %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Command: %1</source>
+        <translation>命令：%1</translation>
+    </message>
+    <message>
+        <source>OK</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Notification</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Vote: %1</source>
+        <translation>投给 %1</translation>
+    </message>
+    <message>
+        <source>Stored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Commit</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Heartbeat</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>删除 %1</translation>
     </message>
 </context>
 <context>
@@ -13648,6 +13713,101 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>None</source>
         <translation>无</translation>
+    </message>
+</context>
+<context>
+    <name>OverviewPainter</name>
+    <message>
+        <source>The link between servers %1 and %2 is cut.</source>
+        <translation>服务器 %1 与服务器 %2 之间的连接已切断。</translation>
+    </message>
+    <message>
+        <source>Server %1 is %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Server %1 is running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>zxid %1</source>
+        <translation>zxid %1</translation>
+    </message>
+    <message>
+        <source>epoch %1</source>
+        <translation>纪元 %1</translation>
+    </message>
+    <message>
+        <source>Server %1: %2.</source>
+        <translation>服务器 %1：%2。</translation>
+    </message>
+    <message>
+        <source>Server %1 has committed %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Server %1 has stored %2, but has not committed it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>frozen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>connecting</source>
+        <translation>正在连接</translation>
+    </message>
+    <message>
+        <source>disconnected</source>
+        <translation>连接已断开</translation>
+    </message>
+    <message>
+        <source>session expired</source>
+        <translation>会话已过期</translation>
+    </message>
+    <message>
+        <source>session closed</source>
+        <translation>会话已关闭</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>holds the lock</source>
+        <translation>持有锁</translation>
+    </message>
+    <message>
+        <source>watching</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Client %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation type="unfinished">%1：%2. {1:?}</translation>
+    </message>
+    <message>
+        <source>on server %1</source>
+        <translation>连接服务器 %1</translation>
+    </message>
+    <message>
+        <source>Message: %1.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15173,6 +15333,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <source>stale old unused age</source>
         <translation>过期 陈旧 闲置 清理</translation>
     </message>
+    <message>
+        <source>find search znode name address quick open</source>
+        <translation>查找 搜索 节点 名称 地址</translation>
+    </message>
 </context>
 <context>
     <name>ServerCommands</name>
@@ -15842,6 +16006,10 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>This persistent znode remains until a client deletes it, even if its creator&apos;s session ends.</source>
         <translation>即使创建者的会话结束，此持久节点也会保留，直到有客户端删除它。</translation>
+    </message>
+    <message>
+        <source>version %1</source>
+        <translation>版本 %1</translation>
     </message>
 </context>
 <context>
@@ -17575,6 +17743,14 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Timeline of messages</source>
         <translation>消息时间线</translation>
+    </message>
+    <message>
+        <source>Discard your experiment? To keep it, first save it as a recording from the More menu.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Discard the experiment</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -22124,10 +22300,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>关闭</translation>
     </message>
     <message>
-        <source>You control the servers. Returning discards your changes.</source>
-        <translation>现在由你控制服务器。返回课程会丢弃你的改动。</translation>
-    </message>
-    <message>
         <source>Type each count, and press Tab to move to the next answer.</source>
         <translation>输入举手人数，按 Tab 移到下一个答案。</translation>
     </message>
@@ -22150,6 +22322,18 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Next</source>
         <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>暂停</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>播放</translation>
+    </message>
+    <message>
+        <source>Right-click a server for more actions.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -22260,6 +22444,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Your lesson files</source>
         <translation>我的课程文件</translation>
+    </message>
+    <message>
+        <source>%1 (finished)</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -24650,6 +24838,14 @@ Uses Qt %1.</source>
     <message>
         <source>Show the clients and znodes of a lesson</source>
         <translation>显示课程中的客户端和节点</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show the clients, the servers and their values</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
