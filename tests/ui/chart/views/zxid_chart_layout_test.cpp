@@ -230,6 +230,13 @@ TEST_F(InventedChart, EachSideOfAPartitionHasItsLeadersColour) {
     ASSERT_EQ(ends.size(), 2U);
     EXPECT_TRUE(ends.begin()->second == lightTheme().lineOf(3));
     EXPECT_TRUE(ends.rbegin()->second == lightTheme().lineOf(5));
+
+    std::vector<QColor> present;
+    for (const HistoryPlotLayout::Lane& lane : plot().marks().lanes)
+        if (lane.box.right() + 2 >= plot().marks().grid[0].x2()) present.push_back(lane.fill);
+    const Theme& theme = lightTheme();
+    EXPECT_TRUE(present ==
+                (std::vector{theme.softOf(3), theme.softOf(3), theme.lineOf(3), theme.ground, theme.ground}));
 }
 
 // Server 3 was paused, and still leads epoch 1 when it resumes.

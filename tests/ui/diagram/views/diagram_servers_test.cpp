@@ -6,6 +6,7 @@
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/diagram.h"
 #include "ui/diagram/models/frame_painter.h"
+#include "ui/diagram/models/pulses.h"
 #include "ui/replay/models/protocol_text.h"
 
 #include <QImage>
@@ -31,7 +32,7 @@ struct VotesDiagram {
             for (const Shape& shape : item.shapes)
                 if (shape.kind == Shape::Kind::Text && item.key.toStdString().starts_with(prefix))
                     all += shape.text + QLatin1Char('|');
-        return all.toStdString();
+        return all.replace(QStringLiteral("→|"), QStringLiteral("→ ")).toStdString();
     }
     testing::AssertionResult shows(const std::string& part, const char* prefix = "") const {
         return testing::AssertionResult(texts(prefix).find(part) != std::string::npos) << texts(prefix);
@@ -236,6 +237,49 @@ TEST(ServersDiagram, ReducedMotionKeepsMessagesStill) {
     };
     EXPECT_NE(dotAt(0.2, false), dotAt(0.6, false));
     EXPECT_EQ(dotAt(0.2, true), dotAt(0.6, true));
+}
+
+TEST(ServersDiagram, HeartbeatsTravelOnWorkingLinksUnlessMotionIsReduced) {
+    SimulatedClassroom three(3);
+    startEveryServer(three);
+    three.go(1000);
+    three.ensemble.act(ClassroomEnsemble::Verb::Crash, 1);
+    three.settle();
+    three.go(5000);
+
+    DiagramInput input = votesInputAt(three, 5000);
+    input.now = input.moment;
+    VotesDiagram live(input);
+    EXPECT_EQ(live.save("live").count("heartbeat:"), 1);
+    EXPECT_EQ(live.count("broken:3:1"), 1);
+    const auto dotAt = [&live](double ms) {
+        movePulses(live.frame, SimulatedClassroom::at(ms));
+        return live.item("heartbeat:2").shapes.back().box;
+    };
+    EXPECT_NE(dotAt(300), dotAt(600));
+    EXPECT_TRUE(dotAt(1900).isEmpty()) << "It rests between two beats.";
+
+    input.reducedMotion = true;
+    EXPECT_EQ(VotesDiagram(input).count("heartbeat:"), 0);
+}
+
+TEST(ServersDiagram, AReplayBreaksTheLinksOfACrashedLeader) {
+    SimulatedClassroom three(3);
+    startEveryServer(three);
+    three.go(2000);
+    three.ensemble.act(ClassroomEnsemble::Verb::Crash, 3);
+    three.settle();
+    three.go(5000);
+
+    const Replay& election = three.ensemble.recording().elections().back();
+    const auto diagramOf = [&](const ReplayStep& step) {
+        return VotesDiagram({.recording = three.ensemble.recording(),
+                             .moment = step.until,
+                             .replay = &election,
+                             .step = &step});
+    };
+    EXPECT_EQ(diagramOf(election.steps.front()).count("broken:"), 2);
+    EXPECT_EQ(diagramOf(election.steps.back()).count("broken:2:3"), 1);
 }
 
 TEST(ServersDiagram, APartitionDoesNotMoveTheServersEvenIfItsSidesAlternate) {
@@ -489,7 +533,8 @@ TEST(VoteTable, PolledServersHaveNoPrediction) {
     Recording recording;
     beginWithLookingServers(recording, seats);
     const VotesDiagram diagram({.recording = recording, .selected = 2});
-    EXPECT_TRUE(diagram.save("polled").shows("|polled server|") && diagram.shows("|No leader is visible|"));
+    EXPECT_TRUE(diagram.save("polled").shows("|No leader is visible|"));
+    EXPECT_EQ(diagram.item("server:1").shapes.at(0).fill, softTintOf(Hue::Quiet));
 }
 
 } // namespace

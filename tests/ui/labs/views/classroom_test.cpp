@@ -20,6 +20,7 @@
 #include <QDir>
 #include <QFile>
 #include <QLabel>
+#include <QMenu>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -336,7 +337,9 @@ TEST_F(Classroom, PartitionsTheLabInOneStep) {
     ASSERT_TRUE(wait([&] { return partition().cuts.size() == 4; }));
     EXPECT_EQ(std::ranges::count(partition().sides, std::set{isolated}), 1);
     click("classroom.heal");
-    EXPECT_TRUE(wait([this] { return classroom->ensemble()->cuts().empty(); }));
+    ASSERT_TRUE(wait([this] { return classroom->ensemble()->recording().links().size() == 8; }));
+    const auto& links = classroom->ensemble()->recording().links();
+    EXPECT_EQ(links[4].at, links[7].at) << "A replay must show all links as restored in one step.";
 }
 
 // Real servers run on their own threads, in real time.
@@ -407,6 +410,25 @@ TEST_F(Classroom, KeepsItsStateAfterAPresentation) {
     EXPECT_FALSE(classroom->isWindow());
     EXPECT_EQ(picture.chosen(), 2);
     EXPECT_TRUE(classroom->ensemble()->playback().isPlaying());
+}
+
+TEST_F(Classroom, APresentationHasThePanelsAndTheLoadAndNamesTheSelectedServer) {
+    DiagramView& view = classroom->view();
+    view.choose(1);
+    QTest::keyClick(&view, Qt::Key_F5);
+    EXPECT_TRUE(child<QPushButton>("presented.classroom.load", classroom)->isVisible());
+    EXPECT_TRUE(classroom->findChild<QWidget*>(QStringLiteral("panelButtons"), Qt::FindDirectChildrenOnly)->isVisible());
+    for (int presses = 0; presses < 4; ++presses)
+        view.showNextView();
+    ASSERT_TRUE(view.showsChart());
+
+    click("presented.classroom.crashLeader");
+    ASSERT_TRUE(wait([this] { return playback().replayStep() != nullptr; }));
+    EXPECT_EQ(view.view(), View::Votes);
+    QMenu& more = *child<QPushButton>("presented.more", classroom)->menu();
+    Q_EMIT more.aboutToShow();
+    EXPECT_EQ(more.actions().front()->text().toStdString(), "Selected: server 1");
+    QTest::keyClick(&view, Qt::Key_Escape);
 }
 
 TEST_F(Classroom, PausesWhileItIsHidden) {

@@ -4,6 +4,7 @@
 #include "recording/file.h"
 #include "tests/seeds.h"
 #include "tests/ui/diagram/models/drawn_texts.h"
+#include "tests/ui/replay/models/live_slide_truth.h"
 #include "tests/ui/support/fake_monitor.h"
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"
@@ -285,6 +286,66 @@ TEST(ClassroomTruth, APolledLeaderWithoutAQuorumIsExplained) {
         }
         EXPECT_TRUE(reasonAfter(report).contains(QLatin1String("Fewer servers than a quorum respond.")));
     }
+}
+
+// Each seed polls servers in random states. Only one that serves has a zxid, and a follower has the colour of
+// the leader only if that one is visible.
+TEST(ClassroomTruth, APolledServerHasOnlyTheZxidAndTheLeaderThatItsPollsReveal) {
+    using zk::health::State;
+    for (const std::uint64_t seed : zk::test::SeedRange(20)) {
+        zk::Rng rng(seed);
+        FakeMonitorService monitors;
+        ClassroomEnsemble ensemble(monitors, {});
+        for (int poll = 0; poll < 4; ++poll) {
+            zk::health::Report report = healthyThreeMembers();
+            const Sid leader = Sid(rng.below(4));
+            for (zk::health::Member& member : report.members) {
+                member.state = rng.chance(0.5) ? State::Following : State::Looking;
+                if (member.id == leader) member.state = State::Leading;
+                member.zxid = member.state == State::Looking ? std::nullopt : std::optional(zk::Zxid(3, 7));
+            }
+            monitors.publish(report);
+
+            const Frame frame = layOutDiagram(diagramInputOf(ensemble, nullptr), {1300, 520});
+            const auto history = RecordedZxids(ensemble.recording())
+                                     .history(ensemble.recording().end(), std::chrono::minutes(1));
+            for (std::size_t index = 0; index < report.members.size(); ++index) {
+                const zk::health::Member& member = report.members[index];
+                EXPECT_EQ(history.members.at(index).points.back().zxid, member.zxid) << seed;
+
+                const Sid sid = member.id.value();
+                const auto supported = leader != 0 && member.zxid ? std::optional(leader) : std::nullopt;
+                EXPECT_EQ(checkDisc(frame, sid, ensemble.scene().servers.at(sid).state, supported), "")
+                    << seed;
+            }
+        }
+    }
+}
+
+TEST(ClassroomEnsemble, ThePolledCaptionNamesASilentFollowerAndAMissingQuorum) {
+    FakeMonitorService monitors;
+    ClassroomEnsemble ensemble(monitors, {});
+    zk::health::Report report = healthyThreeMembers();
+    const auto titleAfterPoll = [&] {
+        monitors.publish(report);
+        const Frame frame = layOutDiagram(diagramInputOf(ensemble, nullptr), {1300, 520});
+        return drawnTexts(frame, QStringLiteral("caption")).value(0);
+    };
+    const auto silence = [&report](zk::health::State state) {
+        zk::health::Member& member = *std::ranges::find(report.members, state, &zk::health::Member::state);
+        member.state = zk::health::State::Down;
+        member.reachable = false;
+        return member.id.value();
+    };
+
+    EXPECT_TRUE(titleAfterPoll().contains(u"epoch"));
+    const Sid follower = silence(zk::health::State::Following);
+    EXPECT_TRUE(titleAfterPoll().startsWith(QStringLiteral("Server %1 stopped responding").arg(follower)));
+
+    silence(zk::health::State::Leading);
+    std::ranges::find(report.members, true, &zk::health::Member::reachable)->state =
+        zk::health::State::Looking;
+    EXPECT_EQ(titleAfterPoll().toStdString(), "The quorum is missing");
 }
 
 // Otherwise the countdown rings would not move.

@@ -11,11 +11,13 @@
 #include "tests/seeds.h"
 #include "tests/ui/diagram/models/drawn_texts.h"
 #include "tests/ui/replay/models/continued_votes.h"
+#include "tests/ui/replay/models/live_slide_truth.h"
 #include "tests/ui/replay/models/server_history.h"
 #include "tests/ui/support/random_faults.h"
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/diagram.h"
 #include "ui/diagram/models/diagram_logs_columns.h"
+#include "ui/labs/models/open_lab.h"
 #include "ui/replay/models/classroom_ensemble.h"
 #include "ui/replay/models/live_caption.h"
 #include "ui/replay/models/recorded_zxids.h"
@@ -89,7 +91,7 @@ void expectNoCommitBeforeTheLeader(const Recording& recording, Instant moment) {
 
 struct TruthCounts {
     int faults = 0, elections = 0, steps = 0, followers = 0, comparisons = 0, quorums = 0;
-    int votes = 0, tallies = 0, predictions = 0, writes = 0, lanes = 0, handovers = 0;
+    int votes = 0, tallies = 0, predictions = 0, writes = 0, lanes = 0, handovers = 0, followerFaults = 0;
 };
 
 // One ensemble with its recording, as the classroom keeps them.
@@ -108,6 +110,7 @@ class WatchedEnsemble {
             const Instant from = now();
             const int votersBefore = voters();
             reconfiguringSince_ = step.kind >= FaultStep::Kind::AddVoter ? from : zk::kNever;
+            const zk::ensemble::EnsembleView before = opened_.ensemble->view();
             apply(step);
             ++counts_.faults;
 
@@ -117,6 +120,7 @@ class WatchedEnsemble {
                 const FaultDriver::Statuses statuses = driver_.statuses();
                 checked = now();
                 problem = driver_.isSettled(statuses) ? checkPresent(statuses) : "The servers do not settle.";
+                if (problem.empty()) problem = checkLiveSlide(statuses, before);
                 return problem.empty();
             });
             ASSERT_TRUE(agrees) << problem << "\n" << driver_.description();
@@ -236,12 +240,6 @@ class WatchedEnsemble {
                 : QStringLiteral("%1 of %2 running, quorum %3").arg(running).arg(all).arg(all / 2 + 1);
         if (!status.endsWith(count)) return "The status line is wrong: " + status.toStdString();
 
-        const LiveCaption live = liveCaptionOf(recording(), moment, moment);
-        const bool isTrue =
-            leader == 0 ? live.text.title == QLatin1String("No leader possible") : namesLeader(live, leader);
-        if (!isTrue || (live.election != nullptr) != (leader != 0))
-            return "The live caption is wrong: " + live.text.title.toStdString();
-
         const QString tally = drawnTexts(frame, QStringLiteral("tally")).value(0);
         const QString card = drawnTexts(frame, QStringLiteral("caption")).value(0);
         const bool isRight = leader == 0 ? card == QLatin1String("No leader possible")
@@ -251,6 +249,71 @@ class WatchedEnsemble {
                                                             .arg(supporters)
                                                             .arg(all);
         return isRight ? std::string() : "The summary is wrong: " + (tally + u' ' + card).toStdString();
+    }
+
+    // Returns how the live slide differs from the servers' status, or an empty string. `before` is the view
+    // before the latest fault.
+    std::string checkLiveSlide(const FaultDriver::Statuses& statuses,
+                               const zk::ensemble::EnsembleView& before) {
+        const Instant moment = recording().end();
+        const zk::ensemble::EnsembleView view = opened_.ensemble->view();
+        const Frame frame =
+            layOutDiagram({.recording = recording(), .moment = moment, .now = moment}, {1300, 520});
+        if (std::string problem = checkLiveColours(frame, view, statuses); !problem.empty()) return problem;
+        if (voters() < 2) return {};
+
+        const LiveCaption live = liveCaptionOf(recording(), moment, moment);
+        const std::string caption = (live.text.title + u'\n' + live.text.reason + u'\n').toStdString();
+        const zk::ensemble::ServerView* const leader = findLeader(view.servers);
+        if (live.election == nullptr) {
+            const std::string problem =
+                checkTitleOfChange(live.text.title, view, driver_.quorumSide(statuses));
+            if (!problem.empty()) return caption + problem;
+        } else if (leader == nullptr || !namesLeader(live, leader->sid)) {
+            return caption + "It names the wrong election.";
+        }
+        if (leader == nullptr)
+            return live.text.reason.startsWith(u"No leader possible.") ? "" : caption + "There is no leader.";
+
+        const auto serving = std::ranges::count_if(view.servers, [](const zk::ensemble::ServerView& server) {
+            return server.serving && !server.observer && zk::ensemble::isAwake(server.state);
+        });
+        const QString support =
+            QStringLiteral(
+                R"(\b%1 of %2 \w+ (support server %3,|remain, so writes continue. Server %3 still))")
+                .arg(serving)
+                .arg(voters())
+                .arg(leader->sid);
+        if (!live.text.reason.contains(QRegularExpression(support))) return caption + "The count is wrong.";
+
+        const zk::ensemble::ServerView* const former = findLeader(before.servers);
+        const QString expected = titleAfter(before, view);
+        if (former == nullptr || former->epoch != leader->epoch || expected.isEmpty() ||
+            reconfiguringSince_ != zk::kNever)
+            return {};
+        if (!live.text.title.contains(QRegularExpression(expected))) return caption + "It ignores the fault.";
+        ++counts_.followerFaults;
+        return {};
+    }
+
+    // A learner has the colour of the leader to which it connects, and a LOOKING server that of its badge.
+    void checkColours(const Frame& frame, const Replay& election, const ReplayStep& step) {
+        const DiagramInput input{
+            .recording = recording(), .moment = step.until, .replay = &election, .step = &step};
+        for (const zk::ensemble::ServerView& server : input.scene().views()) {
+            const ServerHistory truth(recording().events(), server.sid, step.until);
+            std::optional<Sid> supported;
+            if (server.state == ServerState::Looking)
+                supported = candidateOnBadge(frame, server.sid);
+            else if (truth.state == ServerState::Leading || truth.state == ServerState::Standalone)
+                supported = server.sid;
+            else if (zk::ensemble::isAwake(truth.state) && truth.leader)
+                supported = truth.leader;
+            else if (zk::ensemble::isAwake(truth.state))
+                continue; // It never reached the leader that it had chosen.
+            EXPECT_EQ(checkDisc(frame, server.sid, server.state, supported), "")
+                << eventsOf(server.sid, step.until);
+        }
     }
 
     // Returns the server's last events up to the moment, for the message of a failure.
@@ -284,6 +347,7 @@ class WatchedEnsemble {
         for (const zk::ensemble::ServerView& server : scene.views())
             checkRow(server.sid, drawnTexts(taught, QStringLiteral("vote:%1").arg(server.sid)), step.until);
         checkComparison(caption.reason, frame);
+        checkColours(frame, election, step);
         if (step.kind == ReplayStep::Kind::Decided) checkDecision(step, caption.title, frame);
         if (step.kind == ReplayStep::Kind::VoteChange) checkChanges(step, caption.reason, frame);
         if (step.kind == ReplayStep::Kind::Serving && caption.reason.contains(QLatin1String(" leads epoch ")))
@@ -330,6 +394,10 @@ class WatchedEnsemble {
         if (!voted.empty() || recording().sceneAt(step.until).voters() == 1) return;
 
         ++counts_.handovers;
+        const ElectionScene scene = recording().sceneAt(step.until);
+        EXPECT_TRUE(std::ranges::none_of(scene.running(), [&](ServerKey key) {
+            return key != step.leader && scene.servers.at(key).state == ServerState::Leading;
+        })) << "The removed leader still counts as a voter.";
         EXPECT_TRUE(title.startsWith(QLatin1String("The leader hands over")));
         for (const auto& [sid, part] : step.servers) {
             const QString disc = drawnTexts(frame, QStringLiteral("server:%1").arg(sid)).join(u' ');
@@ -421,8 +489,7 @@ class WatchedEnsemble {
 
         const Frame live = layOutDiagram(
             {.recording = recording(), .moment = moment, .predicts = false, .now = moment}, {1300, 520});
-        EXPECT_EQ(drawnTexts(live, QStringLiteral("caption")).value(0).toStdString(),
-                  "Which server will lead next?");
+        EXPECT_TRUE(live.description.contains(u"Which server will lead next?"));
     }
 
     // A vote from an older round must change neither the receiver's vote nor what it has counted.
@@ -654,10 +721,11 @@ void checkRandomFaults(bool isReal, unsigned defaultSeeds) {
     std::cout << counts.faults << " faults, " << counts.elections << " elections, " << counts.steps
               << " steps, " << counts.followers << " followers, " << counts.comparisons << " comparisons, "
               << counts.quorums << " counts of voters, " << counts.votes << " old votes, " << counts.tallies
-              << " tallies, " << counts.predictions << " predictions, " << counts.writes << " writes\n";
+              << " tallies, " << counts.predictions << " predictions, " << counts.writes << " writes, "
+              << counts.followerFaults << " faults without an election\n";
     if (zk::test::usesDefaultSeeds() && defaultSeeds > 2) {
         EXPECT_GT(std::min({counts.followers, counts.comparisons, counts.quorums, counts.tallies,
-                            counts.predictions, counts.writes, counts.lanes}),
+                            counts.predictions, counts.writes, counts.lanes, counts.followerFaults}),
                   0);
     }
 }
@@ -724,6 +792,9 @@ TEST(ClassroomTruth, SampledLogsShowNoCommitOnAMinorityAndDoNotGrowAcrossACut) {
             return logGridOf({.recording = recording, .moment = cut}).rows.at(3).cells.back().entry.committed;
         };
         EXPECT_FALSE(isDrawnCommitted()) << seed;
+        const Frame sampled = layOutDiagram({.recording = recording, .moment = cut}, {1300, 520});
+        EXPECT_EQ(drawnTexts(sampled, QStringLiteral("vote:4")).value(2).startsWith(u'≈'),
+                  committed.counter() >= 10);
 
         const std::vector<Event> looking{
             {timeout, {}, fastest, zk::trace::StateChanged{ServerState::Looking, logged, 1, {}}}};

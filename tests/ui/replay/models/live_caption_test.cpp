@@ -27,13 +27,31 @@ TEST(LiveCaptions, StateWhoLeadsSinceWhenAndWhy) {
     five.ensemble.act(ClassroomEnsemble::Verb::Crash, 5);
     EXPECT_EQ(five.captionAfter(13'900),
               "Server 4 was elected 13 s ago. The previous leader, server 5, crashed. "
-              "A quorum supports server 4.");
+              "4 of 5 servers support server 4, and a quorum needs 3.");
 
     five.ensemble.partition({4});
     const std::string partitioned = five.captionAfter(20'000);
     EXPECT_TRUE(partitioned.starts_with("Server 3 was elected")) << partitioned;
     EXPECT_NE(partitioned.find("A partition cut off the previous leader, server 4."), std::string::npos)
         << partitioned;
+}
+
+TEST(LiveCaptions, DescribeAFollowerThatCrashesReturnsOrIsCutOff) {
+    CaptionedEnsemble five(5, 0);
+    five.captionAfter(3000);
+    five.ensemble.act(ClassroomEnsemble::Verb::Crash, 2);
+    EXPECT_EQ(five.captionAfter(5500),
+              "Server 2 crashed 5 s ago. 4 of 5 servers remain, so writes continue. Server 5 still leads.");
+    five.ensemble.isolate(1, true);
+    EXPECT_EQ(
+        five.captionAfter(5500),
+        "Server 1 was cut off 5 s ago. 3 of 5 servers remain, so writes continue. Server 5 still leads.");
+    five.ensemble.healAll();
+    EXPECT_EQ(five.captionAfter(5500),
+              "Server 1 was reconnected 5 s ago. 4 of 5 servers support server 5, and a quorum needs 3.");
+    five.ensemble.act(ClassroomEnsemble::Verb::Start, 2);
+    EXPECT_EQ(five.captionAfter(5500),
+              "Server 2 started 5 s ago. 5 of 5 servers support server 5, and a quorum needs 3.");
 }
 
 TEST(LiveCaptions, NameAServerThatRefusesTheLeader) {
@@ -66,7 +84,8 @@ TEST(LiveCaptions, AShortPauseOfTheLeaderIsNotAnElection) {
     three.ensemble.act(ClassroomEnsemble::Verb::Pause, 3);
     three.captionAfter(900);
     three.ensemble.act(ClassroomEnsemble::Verb::Resume, 3);
-    EXPECT_EQ(three.captionAfter(1000), "Server 3 was elected 6 s ago. A quorum supports server 3.");
+    EXPECT_EQ(three.captionAfter(1500),
+              "Server 3 resumed 1 s ago. 3 of 3 servers support server 3, and a quorum needs 2.");
 }
 
 TEST(LiveCaptions, StateWhatAQuorumLacksAndThatObserversDoNotCount) {
@@ -76,9 +95,10 @@ TEST(LiveCaptions, StateWhatAQuorumLacksAndThatObserversDoNotCount) {
         three.ensemble.act(ClassroomEnsemble::Verb::Crash, sid);
         three.settle();
     }
-    EXPECT_EQ(three.captionAfter(3000),
-              "No leader possible. Running voters: 1 of 3. A quorum needs 1 more. Servers 2 and 3 are "
-              "down. Servers 4 and 5 are observers and do not vote.");
+    EXPECT_EQ(
+        three.captionAfter(3500),
+        "Servers 2 and 3 crashed 3 s ago. No leader possible. Running voters: 1 of 3. A quorum needs 2, "
+        "so no write can commit. Servers 4 and 5 are observers and do not vote.");
 }
 
 } // namespace
