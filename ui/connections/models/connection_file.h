@@ -1,5 +1,5 @@
 // Reads and writes files of connections. The console writes its own JSON format, which contains no secrets,
-// and also reads the files of PrettyZoo and ZooInspector. The format is described in connect.md.
+// and also reads the files of PrettyZoo and ZooInspector. The format is described in formats.md.
 //
 // A file is untrusted input: reading it opens no other file and no connection. The functions may be called on
 // any thread, and those that take a path block.

@@ -47,6 +47,7 @@ ConnectionImport::ConnectionImport(ConnectionFile file, Connections& saved, QObj
         rows_.push_back({std::move(entry), isValid});
     }
     skipDuplicates();
+    numberTakenNames();
 
     const bool isAnyProtected = saved.strictestCare() != Care();
     for (Row& row : rows_) {
@@ -82,6 +83,22 @@ void ConnectionImport::skipDuplicates() {
 
         earlier.insert(inFile);
         row.isChosen = row.entry.problem.isEmpty();
+    }
+}
+
+void ConnectionImport::numberTakenNames() {
+    QSet<QString> taken;
+    for (int row = 0; row < saved_.rowCount(); ++row)
+        taken.insert(qualifiedName(saved_.at(row)));
+
+    for (Row& row : rows_) {
+        if (!row.isChosen) continue;
+
+        Connection& connection = row.entry.connection;
+        const QString name = connection.name;
+        for (int number = 2; taken.contains(qualifiedName(connection)); ++number)
+            connection.name = QStringLiteral("%1 (%2)").arg(name, QString::number(number));
+        taken.insert(qualifiedName(connection));
     }
 }
 

@@ -17,7 +17,7 @@ class ConnectionImport : public TableModel {
     enum Column { kChosen, kName, kHosts, kProduction, kDetails, kColumns };
 
     // Chooses all entries that are valid and not duplicates. An entry gets the safeguards of any saved
-    // connection that shares its servers. `saved` must outlive the import.
+    // connection that shares its servers, and a number if its name is taken. `saved` must outlive the import.
     ConnectionImport(ConnectionFile file, Connections& saved, QObject* parent = nullptr);
 
     int chosenCount() const;
@@ -41,6 +41,7 @@ class ConnectionImport : public TableModel {
     int countRows() const override { return int(rows_.size()); }
     QStringList titles() const override;
     void skipDuplicates();
+    void numberTakenNames();
 
     Connections& saved_;
     std::vector<Row> rows_;

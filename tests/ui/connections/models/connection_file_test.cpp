@@ -204,6 +204,8 @@ TEST(ConnectionImports, ChangeNoOtherConnectionSecretOrSafeguard) {
                 ASSERT_NE(reloaded.find(connection.id), nullptr);
                 EXPECT_EQ(*reloaded.find(connection.id), connection);
                 EXPECT_GE(reloaded.careOf(connection), care);
+                if (!connection.group.isEmpty())
+                    EXPECT_EQ(connectionsNamed(reloaded, qualifiedName(connection)).size(), 1U);
             }
             for (auto each = secrets.cbegin(); each != secrets.cend(); ++each)
                 EXPECT_EQ(keychain.secrets.value(each.key()), each.value());
