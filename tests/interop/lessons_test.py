@@ -1,7 +1,8 @@
 """Runs built-in lessons on Apache ZooKeeper servers, and checks the conditions of every step.
 
 By default, only the two lessons about TRUNC run. LESSONS is a pattern for the file names: LESSONS='*' runs every lesson except the
-one about the older election, which Apache has removed. Real servers do not stop at the end of a step, so each condition is awaited
+introductory ones, which need exact timing, and the one about the older election, which Apache has removed.
+Real servers do not stop at the end of a step, so each condition is awaited
 separately, and a message, a vote or the LOOKING state counts if it occurred after the latest step with actions began.
 """
 import itertools
@@ -20,6 +21,7 @@ import peers
 import proxy
 
 LESSONS = pathlib.Path(__file__).resolve().parents[2] / "resources/lessons"
+TRUNC_LESSONS = [*LESSONS.glob("*-old-leader-returns.yaml"), *LESSONS.glob("*-larger-epoch.yaml")]
 PACKETS = {"REQUEST": 1, "PROPOSAL": 2, "ACK": 3, "COMMIT": 4, "INFORM": 8, "NEWLEADER": 10, "FOLLOWERINFO": 11, "UPTODATE": 12,
            "DIFF": 13, "TRUNC": 14, "SNAP": 15, "LEADERINFO": 17, "ACKEPOCH": 18}
 MODES = {"LEADING": "leader", "FOLLOWING": "follower", "OBSERVING": "observer"}
@@ -239,11 +241,11 @@ class OnApache(unittest.TestCase):
             player.play([], as_list(lesson["end"]))
 
     def test_the_conditions_of_every_step_hold(self):
-        files = sorted(LESSONS.glob(os.environ.get("LESSONS", "1[68]-*") + ".yaml"))
+        files = sorted(LESSONS.glob(os.environ["LESSONS"] + ".yaml")) if "LESSONS" in os.environ else TRUNC_LESSONS
         self.assertTrue(files)
         for file in files:
             lesson = yaml.safe_load(file.read_text(encoding="utf-8"))
-            if lesson.get("election") != "older":
+            if lesson.get("election") != "older" and lesson["group"]["en"] != "Start here":
                 with self.subTest(file.name):
                     self.play(lesson)
                     print(file.name, "passed on Apache ZooKeeper", ".".join(map(str, peers.APACHE)), flush=True)

@@ -71,7 +71,7 @@ TEST_F(LessonCommand, AWarningDoesNotChangeTheExitStatus) {
 }
 
 TEST_F(LessonCommand, ListsTheLessons) {
-    EXPECT_TRUE(runViv({"lesson", "list"}).out.starts_with("three-together               "));
+    EXPECT_TRUE(runViv({"lesson", "list"}).out.starts_with("first-write                  "));
     EXPECT_NE(runViv({"lesson", "list", "--long"}).out.find("  three-together: "), std::string::npos);
 }
 

@@ -267,12 +267,12 @@ void classroom(Tour& tour) {
     tour.closeDialogs();
     presentation(tour, *classroom, "classroom-presented");
     auto* lessons = classroom->findChild<LessonMenu*>();
-    lessons->open(1);
+    lessons->open(6);
     ASSERT_TRUE(tour.wait([&] { return classroom->lesson() != nullptr; }));
     LessonPlayback& lesson = *classroom->lesson();
     ASSERT_TRUE(tour.wait([&] { // to its second question, and what is right
-        if (!lesson.isBusy() && (lesson.step() < 2 || !lesson.answered().revealed)) lesson.goForward();
-        return lesson.step() == 2 && lesson.answered().revealed;
+        if (!lesson.isBusy() && (lesson.step() < 3 || !lesson.answered().revealed)) lesson.goForward();
+        return lesson.step() == 3 && lesson.answered().revealed;
     }));
     tour.look("lesson", tour.window());
     tour.look("menu-lesson", *tour.child<QPushButton>("lessonMore", classroom)->menu());

@@ -15,8 +15,10 @@
 #include <atomic>
 #include <cctype>
 #include <filesystem>
+#include <iterator>
 #include <map>
 #include <set>
+#include <span>
 #include <sstream>
 
 namespace zk::lesson {
@@ -83,10 +85,10 @@ TEST_P(Lessons, FitOnASlideInBothLanguages) {
     expectTextFits(lesson.about, 110);
 
     for (const Step& step : lesson.steps) {
-        expectTextFits(step.title, 48);
-        expectTextFits(step.text, 250);
+        expectTextFits(step.title, step.isSentence() ? 90 : 48);
+        if (!step.isSentence()) expectTextFits(step.text, 250);
         for (const auto& [client, label] : step.labels)
-            expectTextFits(label, 22);
+            if (!label.empty()) expectTextFits(label, 22);
 
         if (!step.question) continue;
         expectTextFits(step.question->ask, 95);
@@ -133,8 +135,8 @@ std::string inLowerCase(std::string text) {
 
 // A bare digit, as in "3 leads", could be a server ID or a count.
 TEST_P(Lessons, SayWhatEachDigitMeans) {
-    const std::set<std::string> before = {"server", "servers", "and", "epoch", "round",   "version",
-                                          "of",     "is",      "at",  "here",  "becomes", "+"};
+    const std::set<std::string> before = {"server", "servers", "and",  "epoch",   "round", "version", "of",
+                                          "is",     "at",      "here", "becomes", "+",     "=",       "to"};
     for (const Text& text : textsInOrder(lessonOf(GetParam()))) {
         std::istringstream words(inLowerCase(text.en));
         for (std::string previous, word; words >> word; previous = word) {
@@ -201,12 +203,14 @@ std::vector<CourseTerm> courseTerms() {
     };
 }
 
-TEST(BuiltInCourse, DefinesEachTermBeforeUsingIt) {
+constexpr std::size_t kIntroductoryLessons = 5;
+
+void expectDefinedBeforeUse(const std::vector<CourseTerm>& terms, std::span<const Shipped> lessons) {
     std::vector<Text> texts;
-    for (const Shipped& each : shipped())
+    for (const Shipped& each : lessons)
         for (Text& text : textsInOrder(lessonOf(each)))
             texts.push_back(std::move(text));
-    for (const CourseTerm& term : courseTerms()) {
+    for (const CourseTerm& term : terms) {
         for (const bool chinese : {false, true}) {
             const std::string& word = term.word.in(chinese);
             const auto first = std::ranges::find_if(texts, [&](const Text& text) {
@@ -215,6 +219,38 @@ TEST(BuiltInCourse, DefinesEachTermBeforeUsingIt) {
             ASSERT_NE(first, texts.end()) << word;
             EXPECT_NE(first->in(chinese).find(term.definition.in(chinese)), std::string::npos)
                 << word << " is used before its definition: " << first->in(chinese);
+        }
+    }
+}
+
+// A teacher may skip the introduction, so the other lessons define their terms again.
+TEST(BuiltInCourse, DefinesEachTermBeforeUsingIt) {
+    expectDefinedBeforeUse(courseTerms(), shipped().subspan(kIntroductoryLessons));
+    expectDefinedBeforeUse({{{"client", "客户端"}, {"which is its client", "叫做客户端"}},
+                            {{"leader", "leader"}, {"puts all writes in order", "排定顺序"}},
+                            {{"quorum", "法定人数"}, {"is called a quorum", "(quorum)"}},
+                            {{"commit", "提交"}, {"makes it final", "正式生效"}},
+                            {{"zxid", "zxid"}, {"has a number", "都有一个编号"}},
+                            {{"zab", "zab"}, {"is called Zab", "就叫 Zab"}},
+                            {{"epoch", "纪元"}, {"is called an epoch", "叫做纪元"}},
+                            {{"heartbeat", "心跳"}, {"regular messages", "定时发出"}},
+                            {{"partition", "分区"}, {"called a partition", "这叫网络分区"}},
+                            {{"session", "会话"}, {"which lasts while", "一直有效"}},
+                            {{"znode", "节点"}, {"calls a znode", "叫做节点"}},
+                            {{"ephemeral", "临时"}, {"is deleted when", "就会被删除"}},
+                            {{"watch", "监听"}, {"asks for a notification", "(watch)"}}},
+                           shipped().first(kIntroductoryLessons));
+}
+
+TEST(BuiltInCourse, StartsWithOneShortSentenceForEachStep) {
+    for (const Shipped& each : shipped().first(kIntroductoryLessons)) {
+        for (const Step& step : lessonOf(each).steps) {
+            const std::string& sentence = step.title.en;
+            std::istringstream words(sentence);
+            const auto isWord = [](const std::string& word) { return word != "="; };
+            EXPECT_TRUE(step.isSentence()) << sentence;
+            EXPECT_LE(std::count_if(std::istream_iterator<std::string>(words), {}, isWord), 15) << sentence;
+            EXPECT_EQ(sentence.find('.'), sentence.size() - 1) << sentence;
         }
     }
 }
@@ -275,7 +311,6 @@ TEST(BuiltInCourse, KeepsTheReleasedNames) {
 
     for (const std::string_view name : released)
         EXPECT_EQ(std::ranges::count(shipped(), name, &Shipped::name), 1) << name;
-    EXPECT_EQ(shipped().front().name, "three-together");
 }
 
 TEST(BuiltInCourse, VariesThePositionOfTheCorrectAnswer) {
@@ -297,6 +332,8 @@ class LiveLessons : public testing::TestWithParam<Shipped> {};
 
 TEST_P(LiveLessons, AreTrueOfRealServers) {
     const Lesson lesson = lessonOf(GetParam());
+    if (GetParam().text.find("do: pause A") != std::string_view::npos)
+        GTEST_SKIP() << "Only a simulated client can be paused.";
     struct Questions : ensemble::Observer {
         void event(const trace::Event& event) override {
             const auto* const sent = event.as<trace::VoteSent>();

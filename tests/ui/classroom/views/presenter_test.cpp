@@ -5,6 +5,7 @@
 #include "ui/classroom/views/ensemble_actions.h"
 #include "ui/common/views/question.h"
 #include "ui/common/views/success_message.h"
+#include "ui/lessons/views/lesson_gallery.h"
 
 #include <QAction>
 #include <QLabel>
@@ -41,8 +42,10 @@ class Presentation : public ClassroomFixture {
                 }
             }
             press("PgDown");
+            if (&shipped == &zk::lesson::shipped().back()) break;
             ASSERT_TRUE(wait([&] { return current.isNull() && isReady(); }));
         }
+        EXPECT_NE(classroom->findChild<LessonGallery*>(), nullptr) << "The gallery follows the last lesson.";
     }
 };
 

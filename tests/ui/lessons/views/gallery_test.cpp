@@ -14,6 +14,7 @@
 #include <QLineEdit>
 #include <QPointer>
 #include <QScrollArea>
+#include <QSettings>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -93,7 +94,9 @@ TEST_F(Gallery, TypingFiltersAndEnterOpensTheFirstMatch) {
         press(key);
     EXPECT_EQ(filter->text().toStdString(), "lock");
     EXPECT_GT(visibleCards().size(), 1);
-    EXPECT_LT(visibleCards().size(), 12);
+    EXPECT_LT(visibleCards().size(), 14);
+    filter->setText(QStringLiteral("garbage collection"));
+    EXPECT_EQ(visibleCards().size(), 1) << "Only a step has these words.";
     filter->setText(QStringLiteral("no such topic at all xyz"));
     EXPECT_TRUE(visibleCards().isEmpty());
     press(Qt::Key_Return);
@@ -110,6 +113,21 @@ TEST_F(Gallery, MarksTheCurrentLessonAndScrollsToIt) {
     for (const QAbstractButton* card : cards)
         EXPECT_EQ(card->accessibleName().endsWith(QLatin1String("(current lesson)")), card == cards.back());
     EXPECT_TRUE(QTest::qWaitFor([&] { return isInView(*cards.back()); }, kPatienceMs));
+}
+
+TEST_F(Gallery, MarksTheFinishedLessonsAfterARestart) {
+    const QTemporaryDir folder;
+    QSettings settings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
+    LessonMenu earlier(nullptr);
+    earlier.files().storeIn(settings);
+    earlier.setCurrent(&builtInLessons()[1]);
+    earlier.markAsDone();
+
+    menu->files().storeIn(settings);
+    open();
+    const auto cards = visibleCards();
+    for (const QAbstractButton* card : cards)
+        EXPECT_EQ(card->accessibleName().endsWith(QLatin1String("(finished)")), card == cards[1]);
 }
 
 TEST_F(Gallery, OffersFreePlayAndTheExport) {

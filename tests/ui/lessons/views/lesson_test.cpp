@@ -3,6 +3,7 @@
 
 #include "ui/classroom/views/timeline_view.h"
 #include "ui/common/views/command.h"
+#include "ui/common/views/question.h"
 #include "ui/lessons/models/lesson_question.h"
 
 #include <QAction>
@@ -15,6 +16,7 @@
 #include <QSplitter>
 #include <QToolButton>
 
+#include <chrono>
 #include <map>
 
 namespace viv::test {
@@ -87,12 +89,12 @@ TEST_F(LessonWindow, TryItYourselfAnnouncesNoEnding) {
 
 TEST_F(LessonWindow, TryItYourselfOffersTheLabsButtonsAndReplaysTheirResult) {
     teach("title: T\nsteps: [{title: Three servers, do: start all, until: [3 is LEADING, all serve]}]");
-    press("PgDown");
+    EXPECT_TRUE(lesson().isOver()) << "A lesson opens on its finished set-up.";
     child<QPushButton>("tryItYourself").click();
     EXPECT_TRUE(lesson().isSuspended());
     ASSERT_TRUE(wait([&] { return says("caption", "Leader: server 3"); }));
 
-    auto& crash = child<QPushButton>("classroom.crashLeader");
+    auto& crash = child<QPushButton>("experiment.classroom.crashLeader");
     ASSERT_TRUE(wait([&] { return crash.isVisible() && crash.isEnabled(); }));
     crash.click();
     ASSERT_TRUE(wait([&] { return says("caption", "Server 3 crashes"); }));
@@ -102,10 +104,42 @@ TEST_F(LessonWindow, TryItYourselfOffersTheLabsButtonsAndReplaysTheirResult) {
         press("PgDown");
     }
 
+    press("PgDown PgDown PgDown PgDown PgDown PgDown PgDown PgDown");
     mainButton().click();
+    EXPECT_TRUE(lesson().isSuspended() && classroom->question().isVisible());
+    press("Alt+D");
     ASSERT_TRUE(wait([&] { return isReady() && !lesson().isSuspended(); }));
     EXPECT_TRUE(says("caption", "Three servers"));
     EXPECT_FALSE(crash.isVisible());
+}
+
+TEST_F(LessonWindow, AnExperimentStartsPausedAndKeepsTheClients) {
+    teach("title: T\nsteps: [{title: S, show: overview, do: [start all, 'A@3+: create -e /lock A']}]");
+    EXPECT_EQ(visibleControls(), "&Lessons…|More|Next lesson|Previous|Try it yourself");
+    child<QPushButton>("tryItYourself").click();
+    Playback& playback = classroom->ensemble()->playback();
+    EXPECT_FALSE(playback.isPlaying());
+    EXPECT_EQ(visibleControls(),
+              "&Back to the lesson|Crash the leader|More|Partition…|Play|Start all|Write at…");
+
+    const Instant later = playback.moment() + std::chrono::seconds(60);
+    child<QPushButton>("experiment.classroom.crashLeader").click();
+    EXPECT_TRUE(playback.isPlaying());
+    ASSERT_TRUE(wait([&] { return says("server:3", "CRASHED"); }));
+    ASSERT_TRUE(wait([&] {
+        playback.pause();
+        playback.seek(later);
+        return playback.moment() == later;
+    }));
+    EXPECT_EQ(textWithKey(view, "client:A"), "Client") << "The client has moved to another server.";
+    EXPECT_EQ(textWithKey(view, "value:2:0"), "lock = A");
+}
+
+TEST_F(LessonWindow, AStepShowsItsTextOnlyWhenItIsOver) {
+    teach(kTwoQuestions);
+    EXPECT_EQ(textWithKey(view, "caption"), "Server 1 starts");
+    press("PgDown");
+    EXPECT_TRUE(says("caption", "it stays LOOKING"));
 }
 
 TEST_F(LessonWindow, TheCommandsOfTheHiddenControlsStillWork) {

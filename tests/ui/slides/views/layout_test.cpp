@@ -190,7 +190,8 @@ class SlideLayout : public ClassroomFixture, public testing::WithParamInterface<
             invisibleReferences(frame, input.lesson && !input.lesson->question ? input.caption : QString()) +
             missingServerFacts(frame, input.scene(), view.view());
         if (!input.lesson && input.step == nullptr) faults += summaryConflicts(frame, input.scene());
-        if (input.hasQuestion() && layoutTextOf(frame, QStringLiteral("caption")).isEmpty())
+        if (input.hasQuestion() && view.view() != View::Overview &&
+            layoutTextOf(frame, QStringLiteral("caption")).isEmpty())
             faults += QStringLiteral("the question replaces the caption");
         if (!faults.empty()) ADD_FAILURE() << name.toStdString() << ": " << faults.join(u"; ").toStdString();
         const QString folder = qEnvironmentVariable("VIV_PICTURES");

@@ -405,10 +405,10 @@ TEST_F(Registry, TheSearchFindsWriteAtInTheClassroom) {
 TEST_F(Registry, TheSearchOpensLessons) {
     EXPECT_GT(matches("election").filter(QStringLiteral("Lesson ")).size(), 1);
     const QSignalSpy chosen(window().findChild<LessonMenu*>(), &LessonMenu::chosen);
-    EXPECT_EQ(search("herd"), "Lesson 28: A lock without a herd");
+    EXPECT_EQ(search("herd"), "Lesson 30: A lock without a herd");
     EXPECT_TRUE(window().classroom().isVisible());
     ASSERT_EQ(chosen.size(), 1);
-    EXPECT_TRUE(chosen.front().back().toString().startsWith(u"Lesson 28 "));
+    EXPECT_TRUE(chosen.front().back().toString().startsWith(u"Lesson 30 "));
 }
 
 TEST_F(Registry, MenusShowOnlyShortcutsThatWorkOnThePage) {
