@@ -282,11 +282,11 @@
     </message>
     <message>
         <source>frozen</source>
-        <translation type="unfinished"></translation>
+        <translation>卡住了</translation>
     </message>
     <message>
         <source>session may expire</source>
-        <translation type="unfinished"></translation>
+        <translation>会话可能过期</translation>
     </message>
 </context>
 <context>
@@ -12574,19 +12574,19 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     </message>
     <message>
         <source>Client %1 has already quit.</source>
-        <translation type="unfinished"></translation>
+        <translation>客户端 %1 已经退出。</translation>
     </message>
     <message>
         <source>Only a simulated client can be paused. Run the lesson without --live.</source>
-        <translation type="unfinished"></translation>
+        <translation>只有模拟的客户端才能暂停。运行这节课时请不要使用 --live。</translation>
     </message>
     <message>
         <source>The value of “draw” must list server IDs or these parts: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>“draw”的值只能列出服务器 ID 或以下部分：%1。</translation>
     </message>
     <message>
         <source>The overview has room for %1 servers. Choose another view, or use fewer servers.</source>
-        <translation type="unfinished"></translation>
+        <translation>总览最多容纳 %1 台服务器。请改用其他视图，或减少服务器。</translation>
     </message>
     <message>
         <source>Specify the server&apos;s dataLogDir, and check that its volume is mounted.</source>
@@ -13436,11 +13436,11 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     </message>
     <message>
         <source>The server received a snapshot of the leader&apos;s data up to zxid %1 (SNAP), instead of the individual transactions.</source>
-        <translation type="unfinished"></translation>
+        <translation>这台服务器收到的是 Leader 截至 zxid %1 的数据快照 (SNAP)，而不是逐个事务。</translation>
     </message>
     <message>
         <source>snapshot up to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>截至 %1 的快照</translation>
     </message>
 </context>
 <context>
@@ -13523,11 +13523,11 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <name>MovementText</name>
     <message>
         <source>Watch %1</source>
-        <translation type="unfinished"></translation>
+        <translation>监听 %1</translation>
     </message>
     <message>
         <source>Read %1</source>
-        <translation type="unfinished"></translation>
+        <translation>读取 %1</translation>
     </message>
     <message>
         <source>Command: %1</source>
@@ -13535,11 +13535,11 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
     <message>
         <source>OK</source>
-        <translation type="unfinished"></translation>
+        <translation>成功</translation>
     </message>
     <message>
         <source>Notification</source>
-        <translation type="unfinished"></translation>
+        <translation>通知</translation>
     </message>
     <message>
         <source>Failed</source>
@@ -13551,7 +13551,7 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
     <message>
         <source>Stored</source>
-        <translation type="unfinished"></translation>
+        <translation>存好了</translation>
     </message>
     <message>
         <source>Commit</source>
@@ -13559,7 +13559,7 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
     <message>
         <source>Discard</source>
-        <translation type="unfinished"></translation>
+        <translation>丢弃</translation>
     </message>
     <message>
         <source>Heartbeat</source>
@@ -13723,7 +13723,7 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
     <message>
         <source>Server %1 is %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器 %1 处于 %2 状态。</translation>
     </message>
     <message>
         <source>Server</source>
@@ -13731,11 +13731,11 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
     <message>
         <source>Server %1 is running.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器 %1 正在运行。</translation>
     </message>
     <message>
         <source>no data</source>
-        <translation type="unfinished"></translation>
+        <translation>没有数据</translation>
     </message>
     <message>
         <source>zxid %1</source>
@@ -13751,15 +13751,15 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
     <message>
         <source>Server %1 has committed %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器 %1 已提交 %2。</translation>
     </message>
     <message>
         <source>Server %1 has stored %2, but has not committed it.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器 %1 已存下 %2，但尚未提交。</translation>
     </message>
     <message>
         <source>frozen</source>
-        <translation type="unfinished"></translation>
+        <translation>卡住了</translation>
     </message>
     <message>
         <source>connecting</source>
@@ -13787,7 +13787,7 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
     <message>
         <source>watching</source>
-        <translation type="unfinished"></translation>
+        <translation>正在监听</translation>
     </message>
     <message>
         <source>Client</source>
@@ -13795,11 +13795,11 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
     <message>
         <source>Client %1</source>
-        <translation type="unfinished"></translation>
+        <translation>客户端 %1</translation>
     </message>
     <message>
         <source>%1: %2.</source>
-        <translation type="unfinished">%1：%2. {1:?}</translation>
+        <translation>%1：%2。</translation>
     </message>
     <message>
         <source>on server %1</source>
@@ -13807,7 +13807,7 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
     <message>
         <source>Message: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>消息：%1。</translation>
     </message>
 </context>
 <context>
@@ -17746,11 +17746,11 @@ The rest of the value cannot be shown. %1</source>
     </message>
     <message>
         <source>Discard your experiment? To keep it, first save it as a recording from the More menu.</source>
-        <translation type="unfinished"></translation>
+        <translation>要放弃这次实验吗？如需保留，请先在“更多”菜单中将其保存为录制文件。</translation>
     </message>
     <message>
         <source>&amp;Discard the experiment</source>
-        <translation type="unfinished"></translation>
+        <translation>放弃实验(&amp;D)</translation>
     </message>
 </context>
 <context>
@@ -22333,7 +22333,7 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     </message>
     <message>
         <source>Right-click a server for more actions.</source>
-        <translation type="unfinished"></translation>
+        <translation>右键单击服务器可进行更多操作。</translation>
     </message>
 </context>
 <context>
@@ -22447,7 +22447,7 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     </message>
     <message>
         <source>%1 (finished)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1（已学完）</translation>
     </message>
 </context>
 <context>
@@ -24841,11 +24841,11 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Overview</source>
-        <translation type="unfinished"></translation>
+        <translation>总览</translation>
     </message>
     <message>
         <source>Show the clients, the servers and their values</source>
-        <translation type="unfinished"></translation>
+        <translation>显示客户端、服务器及其保存的值</translation>
     </message>
 </context>
 <context>
