@@ -1,6 +1,7 @@
 #include "server/recovery.h"
 
 #include "server/store_queue.h"
+#include "storage/txn_log.h"
 
 namespace zk::server {
 
@@ -49,6 +50,13 @@ void checkDigest(const std::optional<storage::StoredSnapshot>& snapshot, Recover
         snapshot->file, hex(snapshot->digestZxid)));
 }
 
+// Returns true if the transaction, which has just been applied, recorded another digest than the tree has.
+bool contradictsDigest(const jute::Txn& txn, const tree::DataTree& tree, const config::ServerConfig& config) {
+    constexpr std::int32_t kDigestVersion = 2;
+    return config.digestEnabled && txn.digest && txn.digest->version == kDigestVersion &&
+           static_cast<std::uint64_t>(txn.digest->digest) != tree.digest();
+}
+
 Result<void> replayLog(storage::Store& store, const std::optional<storage::StoredSnapshot>& snapshot,
                        Recovered& recovered, const config::ServerConfig& config) {
     checkDigest(snapshot, recovered);
@@ -66,7 +74,11 @@ Result<void> replayLog(storage::Store& store, const std::optional<storage::Store
             change.reset(); // what an epoch begins with is committed
         }
         recovered.tree->apply(txn, false);
-        ++recovered.replayed;
+        if (++recovered.replayed == 1 && !snapshot && contradictsDigest(txn, *recovered.tree, config))
+            return Error{storage::Errc::Missing,
+                         Core::tr("there is no snapshot, and the digest of transaction %1 shows that earlier "
+                                  "data is missing, so snapshot.trust.empty does not apply; %2",
+                                  hex(zxid), storage::damageRemedy())};
         checkDigest(snapshot, recovered);
         recovered.committedLog.add({zxid, std::make_shared<const std::string>(bytes)}, config);
         return {};

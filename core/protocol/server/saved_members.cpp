@@ -2,6 +2,7 @@
 
 #include "base/parse.h"
 #include "config/dynamic_files.h"
+#include "storage/txn_log.h"
 
 #include <algorithm>
 
@@ -74,7 +75,7 @@ Result<std::optional<SavedMembers>> readSavedMembers(storage::Disk& disk,
         committed->servers.empty())
         return Error{storage::Errc::Corrupt,
                      Core::tr("%1 is damaged, or was written by a newer version of Vivarium; %2", file,
-                              storage::remedy())};
+                              storage::damageRemedy())};
 
     SavedMembers saved{std::move(*configured), std::move(*committed), {}, {}};
     if (!pending->servers.empty()) saved.pending = std::move(*pending);

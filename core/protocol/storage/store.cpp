@@ -79,7 +79,7 @@ class DiskStore : public Store {
 
     Result<std::size_t> purge(int keep) override {
         if (broken_) return *broken_;
-        return files_.purge(keep);
+        return files_.purge(keep, wholeSnapshot_);
     }
     std::uint64_t logBytes() const override { return log_.bytes(); }
     std::vector<Sentence> takeWarnings() override { return std::exchange(warnings_, {}); }

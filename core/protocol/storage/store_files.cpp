@@ -136,18 +136,23 @@ Result<void> StoreFiles::remove(const std::vector<NamedFile>& files, const std::
     return disk_.syncDirectory(directory);
 }
 
-Result<std::size_t> StoreFiles::purge(int keep) {
+Result<std::size_t> StoreFiles::purge(int keep, std::optional<Zxid> intact) {
     const auto snapshots = filesNamed(disk_, snapDir_, "snapshot");
     if (!snapshots) return snapshots.error();
 
     std::size_t oldest = snapshots->size();
     int kept = 0;
-    for (; kept < std::max(keep, 1) && oldest > 0; --oldest) {
-        const auto whole = looksWhole(disk_, (*snapshots)[oldest - 1].path);
+    bool keepsIntact = false;
+    for (; (kept < keep || !keepsIntact) && oldest > 0; --oldest) {
+        const NamedFile& file = (*snapshots)[oldest - 1];
+        const auto whole = looksWhole(disk_, file.path);
         if (!whole) return whole.error();
-        if (*whole) ++kept;
+        if (!*whole) continue;
+
+        ++kept;
+        keepsIntact = keepsIntact || file.zxid == intact || checkSnapshot(disk_, file.path);
     }
-    if (kept < std::max(keep, 1)) return std::size_t(0);
+    if (kept < keep || !keepsIntact) return std::size_t(0);
 
     auto logs = filesNamed(disk_, logDir_, "log");
     if (!logs) return logs.error();

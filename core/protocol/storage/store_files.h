@@ -19,7 +19,8 @@ class StoreFiles {
     Result<void> syncExisting();
     // These implement Store::wipe() and Store::purge().
     Result<void> wipe();
-    Result<std::size_t> purge(int keep);
+    // It keeps older snapshots too until one is intact. The snapshot `intact` is not read to verify that.
+    Result<std::size_t> purge(int keep, std::optional<Zxid> intact = {});
     // Deletes the files, which are in `directory`, and makes the deletion durable.
     Result<void> remove(const std::vector<NamedFile>& files, const std::string& directory);
 

@@ -490,6 +490,32 @@ TEST_F(StoreTest, PurgeDoesNotCountASnapshotThatIsNotWhole) {
     EXPECT_EQ(snapshots(), (std::vector<std::string>{"snapshot.2", "snapshot.3", "snapshot.4"}));
 }
 
+TEST_F(StoreTest, PurgeKeepsAnIntactSnapshotWhicheverAreDamaged) {
+    constexpr int kSnapshots = 5;
+    for (unsigned damaged = 0; damaged + 1 < 1U << kSnapshots; ++damaged) {
+        MemoryDisk disk;
+        const StoreOptions options{.dataDir = "data", .dataLogDir = "", .preallocateBytes = 1024};
+        {
+            const auto store = *Store::open(disk, options);
+            for (int index = 0; index < kSnapshots; ++index) {
+                appendAll(*store, index + 1, index + 1);
+                writeSnapshot(*store, Zxid(index + 1));
+                store->rollLog();
+                if ((damaged >> index & 1U) != 0)
+                    (*disk.open("data/version-2/snapshot." + std::to_string(index + 1)))
+                        ->write(20, "?!")
+                        .value();
+            }
+        }
+
+        const auto store = *Store::open(disk, options);
+        const Zxid loaded = readNewest(*store).value().value().zxid;
+        store->purge(2).value();
+        ASSERT_EQ(readNewest(*store).value().value().zxid, loaded) << damaged;
+        EXPECT_EQ(replayed(*store, loaded).size(), std::size_t(kSnapshots - loaded.value)) << damaged;
+    }
+}
+
 TEST_F(StoreTest, EpochsAreDurable) {
     const auto store = opened();
     ASSERT_TRUE(store->setAcceptedEpoch(7));
