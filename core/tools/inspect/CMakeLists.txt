@@ -9,5 +9,5 @@ zk_module(inspect
 
     check.cpp check_defects.cpp check_epochs.cpp check_logs.cpp check_snapshots.cpp repair.cpp
     diverge.cpp diverge_states.cpp diverge_trees.cpp
-  DEPENDS ensemble formats shell
+  DEPENDS ensemble formats server shell
   EXTERNAL Boost::json fmt::fmt)

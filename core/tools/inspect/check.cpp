@@ -226,7 +226,10 @@ Result<CheckReport> check(const DataDirectory& directory, CheckOptions options, 
     if (wholeDirectory) checkLayout(run);
     if (const auto done = checkSnapshots(run); !done) return done.error();
     if (const auto done = checkLogs(run); !done) return done.error();
-    if (wholeDirectory) checkEpochs(run);
+    if (wholeDirectory) {
+        checkEpochs(run);
+        checkMembership(run);
+    }
 
     run.report.omittedFindings += directory.unlistedDamage();
     std::ranges::stable_sort(run.report.findings, std::greater(), &Finding::severity);

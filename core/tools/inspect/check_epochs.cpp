@@ -1,8 +1,9 @@
-// Checks the epoch files, and that the other files are where servers look for them.
+// Checks the epoch and membership files, and that the other files are where servers look for them.
 #include "base/parse.h"
 #include "base/path.h"
 #include "inspect/check_run.h"
 
+#include "server/saved_members.h"
 #include "storage/epochs.h"
 #include "storage/txn_log.h"
 
@@ -33,12 +34,14 @@ EpochFile readEpochLikeVivarium(storage::Disk& disk, const std::string& path) {
     return epoch ? EpochFile{epoch->has_value(), *epoch} : EpochFile{true};
 }
 
-Finding epochFinding(const std::string& file, Sentence problem, std::int64_t correct, const char* error) {
+// The files do not show which of their numbers is wrong. A current epoch that is too high lets a member with
+// old data win an election, so the remedy names no number.
+Finding epochFinding(const std::string& file, Sentence problem, const char* error) {
     return {.kind = Finding::Kind::Epoch,
             .file = file,
             .problem = std::move(problem),
-            .remedy = Core::tr("Write the number %1 into %2, or repair the directory into a copy.", correct,
-                               fileNameIn(file)),
+            .remedy = recoverFromOtherMembers(
+                Core::tr("Otherwise repair the directory into a copy, which gets valid epoch files.")),
             .apacheError = error};
 }
 
@@ -56,16 +59,14 @@ std::optional<Finding> epochObjection(const CheckRun& run, bool apache) {
     std::int64_t current = files.current.epoch.value_or(logged);
     const std::int64_t accepted = files.accepted.epoch.value_or(logged);
 
-    const auto invalid = [&](const std::string& file, std::int64_t correct) {
-        return epochFinding(folder + file, Core::tr("%1 does not contain a valid epoch.", file), correct, "");
+    const auto invalid = [&](const std::string& file) {
+        return epochFinding(folder + file, Core::tr("%1 does not contain a valid epoch.", file), "");
     };
-    if (files.current.exists && !files.current.epoch) return invalid("currentEpoch", logged);
-    if (files.accepted.exists && !files.accepted.epoch)
-        return invalid("acceptedEpoch", std::max(current, logged));
+    if (files.current.exists && !files.current.epoch) return invalid("currentEpoch");
+    if (files.accepted.exists && !files.accepted.epoch) return invalid("acceptedEpoch");
 
     if (logged > current) {
-        if (apache && files.temporary.exists && !files.temporary.epoch)
-            return invalid("currentEpoch.tmp", logged);
+        if (apache && files.temporary.exists && !files.temporary.epoch) return invalid("currentEpoch.tmp");
         if (apache && files.temporary.epoch)
             current = *files.temporary.epoch;
         else if (!apache && (files.temporary.epoch == logged || logged <= accepted))
@@ -75,20 +76,24 @@ std::optional<Finding> epochObjection(const CheckRun& run, bool apache) {
                                 Core::tr("The current epoch (%1) is older than the last zxid, %2, whose "
                                          "epoch is %3.",
                                          current, hex(last), logged),
-                                logged, "is older than the last zxid");
+                                "is older than the last zxid");
     }
 
     if (accepted >= current) return std::nullopt;
     return epochFinding(
         folder + "acceptedEpoch",
-        Core::tr("The accepted epoch (%1) is less than the current epoch (%2).", accepted, current), current,
+        Core::tr("The accepted epoch (%1) is less than the current epoch (%2).", accepted, current),
         "is less than the current epoch");
 }
 
 // Apache's Util.getZxidFromName ignores everything after a second dot.
-bool isStrayCopy(std::string_view prefix, std::string_view file) {
+std::string_view withoutSuffix(std::string_view prefix, std::string_view file) {
+    return file.substr(0, file.find('.', prefix.size() + 1));
+}
+
+bool hasStraySuffix(std::string_view prefix, std::string_view file) {
     if (storage::zxidOfName(prefix, file) || file.ends_with(".tmp")) return false;
-    return storage::zxidOfName(prefix, file.substr(0, file.find('.', prefix.size() + 1))).has_value();
+    return storage::zxidOfName(prefix, withoutSuffix(prefix, file)).has_value();
 }
 
 // Checks the directory in which the files with `prefix` belong, and those with `foreignPrefix` do not.
@@ -98,14 +103,17 @@ void checkFolderLayout(CheckRun& run, const std::string& folder, std::string_vie
     if (!names) return;
 
     for (const std::string& file : *names) {
-        if (isStrayCopy(prefix, file))
+        if (hasStraySuffix(prefix, file))
             run.add({.severity = Finding::Severity::Warning,
                      .kind = Finding::Kind::Layout,
                      .file = folder + "/" + file,
-                     .problem = Core::tr("%1 looks like a renamed copy of a data file.", file),
+                     .problem = Core::tr("%1 has the name of a data file, followed by a suffix.", file),
                      .consequence = Core::tr("Apache ZooKeeper reads it despite the suffix. This check and "
                                              "Vivarium ignore it, so the result may not apply to Apache."),
-                     .remedy = Core::tr("Move the file out of the directory.")});
+                     .remedy = Core::tr(
+                         "If the directory has no %1, this may be its only copy. Decompress it if necessary, "
+                         "and give it that name. Otherwise move it out of the directory.",
+                         std::string(withoutSuffix(prefix, file)))});
 
         if (folder == otherFolder || !file.starts_with(std::string(foreignPrefix) + ".")) continue;
         run.report.misplacedFiles = true;
@@ -143,6 +151,22 @@ void checkLayout(CheckRun& run) {
 
     checkFolderLayout(run, files.snapshotDirectory, "snapshot", "log", files.logDirectory);
     checkFolderLayout(run, files.logDirectory, "log", "snapshot", files.snapshotDirectory);
+}
+
+void checkMembership(CheckRun& run) {
+    const std::string& folder = run.directory.files().snapshotDirectory;
+    config::ServerConfig config;
+    config.dataDir = storage::parentOf(folder);
+    const auto saved = server::readSavedMembers(*run.disk, config);
+    if (saved) return;
+
+    run.add({.kind = Finding::Kind::Layout,
+             .file = folder + "/membership",
+             .problem =
+                 Core::tr("The file membership is damaged, or was written by a newer version of Vivarium."),
+             .remedy = recoverFromOtherMembers(
+                 Core::tr("Otherwise list the current members in zoo.cfg, and delete the file."))},
+            {kMemberServers & kVivariumServers});
 }
 
 void checkEpochs(CheckRun& run) {

@@ -60,6 +60,7 @@ void checkLayout(CheckRun& run);
 Result<void> checkSnapshots(CheckRun& run);
 Result<void> checkLogs(CheckRun& run);
 void checkEpochs(CheckRun& run);
+void checkMembership(CheckRun& run);
 
 // Returns true if the damaged bytes may have held a transaction that follows the zxid `after`.
 bool mayHideTransactions(const DataDirectory& directory, const Damage& damage, Zxid after);

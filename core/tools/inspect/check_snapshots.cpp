@@ -210,14 +210,22 @@ Result<void> SnapshotChecker::replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, R
 
     if (loaded.digest && loaded.digestZxid == fuzzyUntil && fuzzyUntil == tree.lastZxid())
         compare(*loaded.digest, std::nullopt);
+
+    // A snapshot does not store the zxid in its name. If no transaction follows it, the last one that it
+    // contains verifies that name.
+    const bool endsAtSnapshot =
+        state.first > 0 && state.first == state.end && directory_.zxidAt(state.first - 1) == tree.lastZxid();
+    const Position first = endsAtSnapshot ? state.first - 1 : state.first;
     const auto apply = [&](Position position, const jute::Txn& txn) {
-        defects.checkTransaction(position, txn);
-        tree.apply(txn, false);
+        if (position >= state.first) {
+            defects.checkTransaction(position, txn);
+            tree.apply(txn, false);
+        }
         if (txn.digest && txn.digest->version == 2 && txn.header.zxid >= fuzzyUntil)
             compare(static_cast<std::uint64_t>(txn.digest->digest), position);
         return true;
     };
-    if (const auto done = directory_.scan(state.first, state.end, apply, run_.progress); !done) return done;
+    if (const auto done = directory_.scan(first, state.end, apply, run_.progress); !done) return done;
     if (!mismatch) return {};
 
     mismatch->problem = Core::tr(

@@ -93,8 +93,10 @@ class LogIndexer {
                  Core::tr("%1 is empty or has an incomplete header.", file().path));
             return {};
         }
+
+        constexpr std::size_t kMagicAndVersionBytes = 8;
         index_.headers[file().zxid] = *header;
-        if (loadBigEndian<std::int32_t>(header->data()) != storage::kLogMagic)
+        if (!header->starts_with(storage::logHeader().substr(0, kMagicAndVersionBytes)))
             list(Damage::Kind::BadHeader, 0, storage::kLogHeader,
                  Core::tr("%1 does not start with the header of a transaction log.", file().path));
 

@@ -137,9 +137,9 @@ void concludeRepair(RepairPlan& plan) {
         Core::tr("The copy ends at zxid %1, and may lack data.", last));
 }
 
-// A copy that lacks transactions must not claim a later current epoch than its data has, because it would
-// then win an election against members with more data. The accepted epoch never decreases, so that no zxid
-// is used twice.
+// A copy that lacks transactions, or whose epoch files contradict each other, must not claim a later current
+// epoch than its data has, because it would then win an election against members with more data. The accepted
+// epoch never decreases, so that no zxid is used twice.
 void planRepairedEpochs(const DataDirectory& directory, RepairPlan& plan) {
     const auto disk = storage::systemDisk();
     const auto current = storage::readEpoch(*disk, directory.files().snapshotDirectory + "/currentEpoch");
@@ -148,9 +148,9 @@ void planRepairedEpochs(const DataDirectory& directory, RepairPlan& plan) {
 
     const std::int64_t oldCurrent = current ? current->value_or(0) : 0;
     const std::int64_t oldAccepted = accepted ? accepted->value_or(0) : 0;
-    const bool complete = plan.verdict.isClean();
+    const bool keepsCurrent = plan.verdict.isClean() && oldCurrent <= oldAccepted;
     RepairPlan::Epochs epochs;
-    epochs.current = std::max(plan.state.zxid.epoch(), complete ? oldCurrent : 0);
+    epochs.current = std::max(plan.state.zxid.epoch(), keepsCurrent ? oldCurrent : 0);
     epochs.accepted = std::max({epochs.current, oldCurrent, oldAccepted, directory.lastZxid().epoch()});
 
     plan.epochs = epochs;

@@ -264,6 +264,23 @@ TEST_F(DirectoryCheck, EpochFilesMatterOnlyToMembers) {
     EXPECT_TRUE(repaired().hasOnlyNotes());
 }
 
+TEST_F(DirectoryCheck, NeitherAdviceNorRepairConfirmsAnEpochThatIsTooHigh) {
+    DirectoryBuilder::writeFile(builder.snapshots() + "/currentEpoch", "6");
+    EXPECT_TRUE(report().findings.at(0).remedy.english().starts_with("If the server is in an ensemble"));
+    EXPECT_EQ(plan().epochs.value().current, 2);
+}
+
+TEST_F(DirectoryCheck, TheRemedyForARenamedLogNamesTheOriginal) {
+    fs::rename(lastLog, lastLog + ".bak");
+    EXPECT_NE(report().findings.at(0).remedy.english().find("no " + fileNameIn(lastLog) + ","),
+              std::string::npos);
+}
+
+TEST_F(DirectoryCheck, DigestsRevealAnOldSnapshotWithALaterName) {
+    fs::copy(snapshot, builder.snapshots() + "/snapshot.200000005");
+    EXPECT_EQ(report().findings.at(0).kind, Finding::Kind::Digest);
+}
+
 TEST_F(DirectoryCheck, DigestsRevealALogThatIsMissingBetweenEpochs) {
     builder.overwrite(lastLog, 0, storage::logHeader()); // Apache ZooKeeper records no preceding zxid.
     fs::remove(middleLog);
@@ -410,6 +427,7 @@ bool serverLoadsCopyOf(const std::string& original, const std::string& scratch, 
     fs::remove_all(scratch);
     fs::copy(original, scratch, fs::copy_options::recursive);
     config::ServerConfig config;
+    config.dataDir = scratch;
     if (member) config.servers[1];
     storage::StoreOptions options;
     options.dataDir = scratch;
@@ -417,6 +435,22 @@ bool serverLoadsCopyOf(const std::string& original, const std::string& scratch, 
     const auto disk = storage::systemDisk();
     const auto store = storage::Store::open(*disk, options);
     return store && server::recover(**store, config);
+}
+
+TEST_F(DirectoryCheck, TheServerTrustsLogsWithoutASnapshotOnlyIfTheyStartAtAnEmptyTree) {
+    builder.close();
+    config::ServerConfig config;
+    config.trustEmptySnapshot = true;
+    const auto disk = storage::systemDisk();
+    storage::StoreOptions options;
+    options.dataDir = builder.path();
+
+    builder.overwrite(lastLog, 0, storage::logHeader()); // The log follows a snapshot from a leader.
+    for (const std::string& file : {snapshot, builder.snapshots() + "/snapshot.0", oldLog, middleLog})
+        fs::remove(file);
+    const auto recovered = server::recover(*storage::Store::open(*disk, options).value(), config);
+    ASSERT_FALSE(recovered);
+    EXPECT_NE(recovered.error().sentence().english().find("does not apply"), std::string::npos);
 }
 
 TEST_F(DirectoryCheck, TheSyncMarkRevealsThatTheEndOfTheLogIsLost) {
@@ -480,8 +514,11 @@ TEST_F(DirectoryCheck, TheVerdictMatchesOurServerAfterRandomDamage) {
     for (int index = 0; index < 10; ++index)
         builder.create("/large" + std::to_string(index), std::string(200, 'x'));
     builder.close();
+    const std::string membership = builder.snapshots() + "/membership";
+    DirectoryBuilder::writeFile(membership, "format=1\ncommitted.server.2=127.0.0.1:2888:3888\n");
     fs::copy(builder.path(), pristine, fs::copy_options::recursive);
-    const std::vector<std::string> files{oldLog,
+    const std::vector<std::string> files{membership,
+                                         oldLog,
                                          middleLog,
                                          lastLog,
                                          snapshot,
@@ -489,7 +526,7 @@ TEST_F(DirectoryCheck, TheVerdictMatchesOurServerAfterRandomDamage) {
                                          builder.snapshots() + "/currentEpoch",
                                          builder.snapshots() + "/acceptedEpoch"};
 
-    for (const unsigned seed : zk::test::SeedRange(60, 0)) {
+    for (const unsigned seed : zk::test::SeedRange(100, 0)) {
         std::mt19937 random(seed);
         fs::remove_all(builder.path());
         fs::copy(pristine, builder.path(), fs::copy_options::recursive);
@@ -502,7 +539,10 @@ TEST_F(DirectoryCheck, TheVerdictMatchesOurServerAfterRandomDamage) {
         for (unsigned count = 1 + seed % 3; count > 0; --count) {
             const std::string& file = files[random() % files.size()];
             if (!fs::exists(file)) continue;
-            const std::uint64_t offset = random() % (fs::file_size(file) + 1);
+            const bool hitsHeader = random() % 3 == 0;
+            const std::uint64_t size = fs::file_size(file);
+            const std::uint64_t offset =
+                random() % ((hitsHeader ? std::min<std::uint64_t>(size, 8) : size) + 1);
             switch (random() % 6) {
             case 5: builder.overwrite(file, offset / 512 * 512, std::string(512, '\0')); break;
             case 0: fs::remove(file); break;
