@@ -7013,10 +7013,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>无法启动</translation>
     </message>
     <message>
-        <source>Write the number %1 into %2, or repair the directory into a copy.</source>
-        <translation>请将数字 %1 写入 %2，或将目录修复到副本。</translation>
-    </message>
-    <message>
         <source>%1 does not contain a valid epoch.</source>
         <translation>%1 中没有有效的纪元。</translation>
     </message>
@@ -7029,16 +7025,8 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>已接受的纪元（%1）小于当前纪元（%2）。</translation>
     </message>
     <message>
-        <source>%1 looks like a renamed copy of a data file.</source>
-        <translation>%1 看起来是某个数据文件改名后的副本。</translation>
-    </message>
-    <message>
         <source>Apache ZooKeeper reads it despite the suffix. This check and Vivarium ignore it, so the result may not apply to Apache.</source>
         <translation>尽管带有后缀，Apache ZooKeeper 仍会读取它。本检查和 Vivarium 会忽略它，因此结果可能不适用于 Apache。</translation>
-    </message>
-    <message>
-        <source>Move the file out of the directory.</source>
-        <translation>请将该文件移出目录。</translation>
     </message>
     <message>
         <source>%1 is not in %2, where the server expects it.</source>
@@ -12619,6 +12607,30 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>the peer rejected our certificate because the certificate has expired (it was valid until %1 UTC); renew it</source>
         <translation>对方拒绝了我们的证书，因为证书已过期（有效期至 %1 UTC）；请续期</translation>
+    </message>
+    <message>
+        <source>there is no snapshot, and the digest of transaction %1 shows that earlier data is missing, so snapshot.trust.empty does not apply; %2</source>
+        <translation>没有快照，而事务 %1 的摘要表明缺少更早的数据，因此 snapshot.trust.empty 不适用；%2</translation>
+    </message>
+    <message>
+        <source>Otherwise repair the directory into a copy, which gets valid epoch files.</source>
+        <translation>否则，请把目录修复到副本中，副本会得到有效的纪元文件。</translation>
+    </message>
+    <message>
+        <source>%1 has the name of a data file, followed by a suffix.</source>
+        <translation>%1 的名称是数据文件名加上一个后缀。</translation>
+    </message>
+    <message>
+        <source>If the directory has no %1, this may be its only copy. Decompress it if necessary, and give it that name. Otherwise move it out of the directory.</source>
+        <translation>如果目录中没有 %1，这可能是它唯一的副本。请在必要时解压，并改回该名称。否则，请把它移出目录。</translation>
+    </message>
+    <message>
+        <source>The file membership is damaged, or was written by a newer version of Vivarium.</source>
+        <translation>文件 membership 已损坏，或者由更新版本的 Vivarium 写入。</translation>
+    </message>
+    <message>
+        <source>Otherwise list the current members in zoo.cfg, and delete the file.</source>
+        <translation>否则，请在 zoo.cfg 中列出当前的成员，并删除该文件。</translation>
     </message>
 </context>
 <context>
