@@ -86,8 +86,9 @@ class NameIndex::Ranking {
         std::size_t parent = 0, depth = 0;
         std::uint64_t found = 0; // It has a bit for each word that occurs in the path.
     };
-    // The better kinds are first. The phrase consists of all words, without spaces.
-    enum class Kind { Exact, Completion, NameIsPhrase, NameHasPhrase, Words };
+    // The better kinds are first. The phrase consists of all words, without spaces. The descendants of a
+    // match are last, because Dubbo, for example, repeats a service's name in each of its providers.
+    enum class Kind { Exact, Completion, NameIsPhrase, NameHasPhrase, Words, BelowMatch };
     struct Candidate {
         std::size_t visit = 0;
         Kind kind = Kind::Words;
@@ -108,8 +109,7 @@ class NameIndex::Ranking {
         } else if (above.node == completedParent_ && node.name.starts_with(prefix_)) {
             candidates_.push_back({index, Kind::Completion});
         } else if (hasAllWords(above.found | inName)) {
-            candidates_.push_back(
-                {index, hasAllWords(inName) ? kindOfName(node.folded) : Kind::Words, std::popcount(inName)});
+            candidates_.push_back({index, kindOfMatch(node, above), std::popcount(inName)});
         }
     }
 
@@ -117,9 +117,10 @@ class NameIndex::Ranking {
         return !words_.empty() && std::size_t(std::popcount(found)) == words_.size();
     }
 
-    Kind kindOfName(const std::string& folded) const {
-        if (folded == phrase_) return Kind::NameIsPhrase;
-        return folded.find(phrase_) != std::string::npos ? Kind::NameHasPhrase : Kind::Words;
+    Kind kindOfMatch(const Node& node, const Visit& parent) const {
+        if (node.folded == phrase_) return Kind::NameIsPhrase;
+        if (hasAllWords(parent.found)) return Kind::BelowMatch;
+        return node.folded.find(phrase_) != std::string::npos ? Kind::NameHasPhrase : Kind::Words;
     }
 
     bool precedes(const Candidate& one, const Candidate& other) const {

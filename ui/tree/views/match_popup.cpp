@@ -97,7 +97,8 @@ QString listingButtonText(ZnodeFinder::State state) {
 } // namespace
 
 MatchPopup::MatchPopup(QWidget& field)
-    : QFrame(field.window()), field_(field), list_(new QListWidget(this)), status_(new QLabel(this)) {
+    : QFrame(field.window()), field_(field), list_(new QListWidget(this)), separator_(new QFrame(this)),
+      status_(new QLabel(this)) {
     setObjectName(QStringLiteral("matchPopup"));
     hide();
 
@@ -110,6 +111,9 @@ MatchPopup::MatchPopup(QWidget& field)
     list_->setItemDelegate(new MatchDelegate(list_));
     connect(list_, &QListWidget::itemClicked, this, [this] { Q_EMIT clicked(currentPath()); });
 
+    separator_->setObjectName(QStringLiteral("hairline")); // For the style sheet.
+    separator_->setFixedHeight(1);
+
     status_->setObjectName(QStringLiteral("matchStatus"));
     status_->setWordWrap(true);
     status_->setContentsMargins(12, 0, 12, 4);
@@ -119,6 +123,7 @@ MatchPopup::MatchPopup(QWidget& field)
     auto* column = makeInnerColumn(this, 2);
     column->setContentsMargins(6, 6, 6, 6);
     column->addWidget(list_);
+    column->addWidget(separator_);
     column->addLayout(buttons);
     column->addWidget(status_);
 
@@ -173,6 +178,7 @@ void MatchPopup::place() {
     const int fitting = std::max(1, (window.height() - corner.y()) / zoomed(kMatchHeight) - 2);
     list_->setFixedHeight(std::min({list_->count(), kVisibleMatches, fitting}) * zoomed(kMatchHeight));
     list_->setVisible(list_->count() > 0);
+    separator_->setVisible(list_->count() > 0);
 
     ensurePolished();
     layout()->invalidate();

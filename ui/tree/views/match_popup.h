@@ -47,6 +47,7 @@ class MatchPopup : public QFrame {
 
     QWidget& field_;
     QListWidget* list_;
+    QFrame* separator_;
     QLabel* status_;
     QPushButton* listing_ = nullptr;
     QString text_;

@@ -28,6 +28,7 @@
 #include <QLocale>
 #include <QMenu>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QSpinBox>
 #include <QVBoxLayout>
 #include <QWidgetAction>
@@ -250,10 +251,21 @@ void SearchPanel::prepare(Session* session, const std::string& root) {
 }
 
 void SearchPanel::searchEverywhere(const QString& text) {
-    text_->setText(text);
+    // Several words become a regular expression, so that "pool size" also finds "pool-size".
+    const bool hasSeveralWords = text.contains(u' ');
+    QString pattern = text;
+    if (hasSeveralWords) {
+        pattern.replace(QRegularExpression(QStringLiteral(R"(([][\\^$.|?*+(){}]))")),
+                        QStringLiteral(R"(\\1)"));
+        pattern = pattern.split(u' ', Qt::SkipEmptyParts).join(QStringLiteral(".*"));
+    }
+
+    text_->setText(pattern);
     root_->setText(QStringLiteral("/"));
-    for (QCheckBox* box : {names_, values_, expression_, capitals_})
-        box->setChecked(box == names_ || box == values_);
+    names_->setChecked(true);
+    values_->setChecked(true);
+    expression_->setChecked(hasSeveralWords);
+    capitals_->setChecked(false);
 
     if (isSearching()) results_[session_].search->cancel();
     startOrStop();

@@ -35,7 +35,7 @@ class SearchPanel : public QWidget {
     void setSession(Session* session);
     // Prepares a search of the subtree at `root`. If `root` is empty, the previous subtree is kept.
     void prepare(Session* session, const std::string& root);
-    // Searches the names and values of the whole tree for a literal text, in any case.
+    // Searches the names and values of the whole tree for these words, in this order and in any case.
     void searchEverywhere(const QString& text);
     // Returns true if the znode is among the displayed results.
     bool hasResult(const std::string& path) const;

@@ -39,6 +39,11 @@ TEST(NameIndexTest, MatchesInTheNameComeFirst) {
     EXPECT_EQ(bestPaths(index, " "), "");
 }
 
+TEST(NameIndexTest, TheProvidersOfOneServiceDoNotHideAnotherService) {
+    const NameIndex index = indexOfPaths({"/PaymentQuery/host1-PaymentQuery", "/payment.RefundQuery"});
+    EXPECT_EQ(bestPaths(index, "payment query", 2), "/PaymentQuery /payment.RefundQuery");
+}
+
 TEST(NameIndexTest, APathIsCompletedInNaturalOrder) {
     const NameIndex index = indexOfPaths({"/app/node-10", "/app/node-2", "/app/a-node", "/app/other"});
     EXPECT_EQ(bestPaths(index, "/app/no"), "/app/node-2 /app/node-10 /app/a-node");

@@ -130,8 +130,8 @@ TEST_F(Finding, TheLastLineCountsProtectedSubtrees) {
 }
 
 TEST_F(Finding, CtrlEnterSearchesTheValuesOfTheWholeTree) {
-    setByOther(kService, "timeout=3000");
-    find("timeout");
+    setByOther(kService, "read[timeout]=3000");
+    find("[timeout 3000");
     send("Ctrl+Return");
     const auto* panel = console->window().findChild<SearchPanel*>();
     ASSERT_NE(panel, nullptr);
