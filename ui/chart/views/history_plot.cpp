@@ -85,7 +85,7 @@ QPen historyPen(const zk::health::ChartKey& key, const Theme& theme) {
 }
 
 QColor historyElectionColour(const Theme& theme) {
-    return mixed(theme.ground, theme.quiet, 0.16);
+    return mixed(theme.ground, theme.quiet, 0.13);
 }
 
 // The axes only scale the series. Their labels and grid are painted here, because the labels of Qt Charts

@@ -397,10 +397,11 @@ void HistoryPlotLayout::placeElections() {
     for (std::size_t note = data_.notes.size(); note-- > 0;)
         if (!data_.notes[note].member) order.push_back(note);
 
+    const double bottom = data_.compact ? area_.bottom() + 3 : laneArea_.bottom();
     for (const std::size_t note : order) {
         const double from = xOf(data_.notes[note].from), to = xOf(data_.notes[note].to);
         const double band = std::max(std::round(row * (data_.activatable ? 0.5 : 0.35)), to - from);
-        marks_.bands.push_back({{(from + to - band) / 2, row + 1, band, laneArea_.bottom() - row - 1}, note});
+        marks_.bands.push_back({{(from + to - band) / 2, row + 1, band, bottom - row - 1}, note});
     }
 
     std::map<std::size_t, Label> placed;

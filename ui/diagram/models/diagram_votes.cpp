@@ -296,7 +296,7 @@ void VoteTable::drawReason(ServerKey key, double middle) const {
     if (!reason.brief.isEmpty())
         lines.emplace_back(fitsReason(reason.compared, mainStyle) ? reason.compared : reason.brief,
                            mainStyle);
-    if (!warning.isEmpty()) lines.emplace_back(warning, TextStyle{.bold = true});
+    if (!warning.isEmpty()) lines.emplace_back(warning, TextStyle());
     lines.emplace_back(whyNoVote(key), kQuietText);
     if (input_.step == nullptr) lines.emplace_back(reason.detail, kQuietText);
 
@@ -357,12 +357,14 @@ void VoteTable::drawRow(ServerKey key, double top, bool selected) const {
     canvas_.describe(shownReason(key).sentence);
 }
 
-// Returns the colours of a tally's bar. A voter that supports another candidate has that one's colour.
+// Returns the colours of a tally's bar. A voter that supports another candidate has that one's colour, unless
+// it has lost that leader.
 std::map<ServerKey, Hue> huesOfTally(const ElectionScene& scene, const ProtocolText::Tally& tally) {
     std::map<ServerKey, Hue> hues;
     for (const ServerKey key : scene.running()) {
         const auto supported = supportedBy(scene, key);
-        const bool isRival = supported && supported != tally.candidate;
+        const bool isRival = supported && supported != tally.candidate &&
+                             (supported == key || voteWarning(scene, key, scene.servers.at(key)).isEmpty());
         if (tally.votes.contains(key) || isRival) hues[key] = supportedHueOf(scene, key);
     }
     return hues;
