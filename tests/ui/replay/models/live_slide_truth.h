@@ -85,6 +85,9 @@ inline QString titleAfter(const zk::ensemble::EnsembleView& before, const zk::en
         if (server.state == Paused) titles += named + QLatin1String("(was|were) paused");
         if (was->state == Paused && zk::ensemble::isAwake(server.state))
             titles += named + QLatin1String("resumed");
+        // A start within a second of an election counts as a part of that election.
+        if (!zk::ensemble::isRunning(was->state) && zk::ensemble::isRunning(server.state))
+            titles += named + QLatin1String("started|was elected|became the leader");
     }
     return titles.join(u'|');
 }
