@@ -174,6 +174,11 @@ void ElectionScene::applyEvent(const Event& event) {
 
     SceneServer& server = found->second;
     server.isSampled = isSampledAfter(event, server);
+    // A learner's sample also extends its leader's log.
+    if (server.isSampled && isSample(event) && server.vote)
+        if (const auto leader = servers.find(server.vote->leader);
+            leader != servers.end() && leader->second.state == ServerState::Leading)
+            leader->second.isSampled = true;
     trackLog(server, event);
     if (event.is<Started>()) { // Only what is on the server's disk remains.
         SceneServer restarted;

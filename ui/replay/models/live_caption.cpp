@@ -229,7 +229,7 @@ QString supportText(const ElectionScene& scene, ServerKey leader, bool isAfterLo
         //: %1 is "4 of 5 servers" or "4 of 5 voters".
         return LiveText::tr("%1 remain, so writes continue. Server %2 still leads.").arg(count, name);
     //: %1 is "4 of 5 servers" or "4 of 5 voters".
-    return LiveText::tr("%1 support server %2, and a quorum needs %3.")
+    return LiveText::tr("Server %2 is supported by %1, and a quorum needs %3.")
         .arg(count, name, QString::number(scene.needed()));
 }
 
@@ -243,7 +243,12 @@ ProtocolText::Caption leaderlessCaption(const Recording& recording, const Electi
                              .arg(scene.running().size())
                              .arg(scene.voters())
                              .arg(scene.needed());
-    return change ? ProtocolText::Caption{titleOfChange(*change, scene, now), asSentences(caption)} : caption;
+    if (!change) return caption;
+
+    // Without a prediction, the summary is a question, which does not mention a deposed leader.
+    const bool asks = !predicts && scene.predict().kind == Prediction::Kind::WillLead;
+    return {titleOfChange(*change, scene, now),
+            oneAfterTheOther({asks ? ProtocolText::deposedLeader(scene) : QString(), asSentences(caption)})};
 }
 
 // Describes an ensemble that has a leader. The election is the latest event, unless a change has followed it.

@@ -280,7 +280,7 @@ class WatchedEnsemble {
         });
         const QString support =
             QStringLiteral(
-                R"(\b%1 of %2 \w+ (support server %3,|remain, so writes continue. Server %3 still))")
+                R"(%3 is supported by %1 of %2 |\b%1 of %2 \w+ remain, .*\. Server %3 still leads)")
                 .arg(serving)
                 .arg(voters())
                 .arg(leader->sid);

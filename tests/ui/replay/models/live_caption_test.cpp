@@ -27,7 +27,7 @@ TEST(LiveCaptions, StateWhoLeadsSinceWhenAndWhy) {
     five.ensemble.act(ClassroomEnsemble::Verb::Crash, 5);
     EXPECT_EQ(five.captionAfter(13'900),
               "Server 4 was elected 13 s ago. The previous leader, server 5, crashed. "
-              "4 of 5 servers support server 4, and a quorum needs 3.");
+              "Server 4 is supported by 4 of 5 servers, and a quorum needs 3.");
 
     five.ensemble.partition({4});
     const std::string partitioned = five.captionAfter(20'000);
@@ -47,11 +47,12 @@ TEST(LiveCaptions, DescribeAFollowerThatCrashesReturnsOrIsCutOff) {
         five.captionAfter(5500),
         "Server 1 was cut off 5 s ago. 3 of 5 servers remain, so writes continue. Server 5 still leads.");
     five.ensemble.healAll();
-    EXPECT_EQ(five.captionAfter(5500),
-              "Server 1 was reconnected 5 s ago. 4 of 5 servers support server 5, and a quorum needs 3.");
+    EXPECT_EQ(
+        five.captionAfter(5500),
+        "Server 1 was reconnected 5 s ago. Server 5 is supported by 4 of 5 servers, and a quorum needs 3.");
     five.ensemble.act(ClassroomEnsemble::Verb::Start, 2);
     EXPECT_EQ(five.captionAfter(5500),
-              "Server 2 started 5 s ago. 5 of 5 servers support server 5, and a quorum needs 3.");
+              "Server 2 started 5 s ago. Server 5 is supported by 5 of 5 servers, and a quorum needs 3.");
 }
 
 TEST(LiveCaptions, NameAServerThatRefusesTheLeader) {
@@ -85,7 +86,7 @@ TEST(LiveCaptions, AShortPauseOfTheLeaderIsNotAnElection) {
     three.captionAfter(900);
     three.ensemble.act(ClassroomEnsemble::Verb::Resume, 3);
     EXPECT_EQ(three.captionAfter(1500),
-              "Server 3 resumed 1 s ago. 3 of 3 servers support server 3, and a quorum needs 2.");
+              "Server 3 resumed 1 s ago. Server 3 is supported by 3 of 3 servers, and a quorum needs 2.");
 }
 
 TEST(LiveCaptions, StateWhatAQuorumLacksAndThatObserversDoNotCount) {
