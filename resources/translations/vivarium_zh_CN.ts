@@ -13291,13 +13291,13 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1仍在工作，写入照常进行。Leader 仍是服务器 %2。</translation>
     </message>
     <message>
-        <source>%1 support server %2, and a quorum needs %3.</source>
-        <extracomment>%1 is &quot;4 of 5 servers&quot; or &quot;4 of 5 voters&quot;.</extracomment>
-        <translation>%1支持服务器 %2，法定人数为 %3。</translation>
-    </message>
-    <message>
         <source>Running voters: %1 of %2. A quorum needs %3, so no write can commit.</source>
         <translation>%2 个投票成员中有 %1 个在运行，而法定人数为 %3，因此无法提交写入。</translation>
+    </message>
+    <message>
+        <source>Server %2 is supported by %1, and a quorum needs %3.</source>
+        <extracomment>%1 is &quot;4 of 5 servers&quot; or &quot;4 of 5 voters&quot;.</extracomment>
+        <translation>%1支持服务器 %2，法定人数为 %3。</translation>
     </message>
 </context>
 <context>
