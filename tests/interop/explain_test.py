@@ -262,11 +262,14 @@ class WithheldEvidence(IncidentChecks):
                     self.assertEqual(assessment["outcome"], "found")
                     self.assertEqual(result["findings"][0]["id"], (TRUTH | EXCERPT_TRUTH)[incident][0])
 
-    def test_one_cause_is_one_diagnosis(self):
+    def test_a_server_that_leaves_its_quorum_has_an_outage_until_it_serves(self):
         for release, incident, text in recorded(RECORDED + EXCERPTS):
-            if incident not in HEALTHY | {"leader-killed", "duplicate-myid", "server-lists-differ"}:  # In these, a server is also down.
-                with self.subTest(release=release, incident=incident):
-                    self.assertEqual({each["diagnosis"] for each in explain(text)["findings"] if each["severity"] != "info"}, {0})
+            with self.subTest(release=release, incident=incident):
+                result = explain(text)
+                ends = {(each["id"], each["to"]) for each in result["servers"]}
+                times = lambda kind: {(each["server"], each["time"]) for each in result["events"] if each["id"] == kind}
+                self.assertLessEqual(times("looking") - ends, {(each["server"], each["from"]) for each in result["outages"]})
+                self.assertLessEqual({(each["server"], each["to"]) for each in result["outages"] if each["ended"]}, times("serving"))
 
     def test_a_missing_part_never_gives_a_false_result(self):
         for release, incident, text in recorded(RECORDED + EXCERPTS):

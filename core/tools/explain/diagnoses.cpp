@@ -35,61 +35,6 @@ bool hasSameCause(const RankedFinding& one, const RankedFinding& other) {
            (hasSameWording || first.id == "tls-failed");
 }
 
-// Returns true if the two problems concern the same servers in a way that lets the first cause the second.
-bool reaches(const RankedFinding& cause, const RankedFinding& symptom) {
-    const Finding &first = cause.finding, &second = symptom.finding;
-    const bool isAtWriter = cause.writer == symptom.writer;
-    const bool isAtPeer = second.peer && first.server == second.peer;
-    if (cause.writer->isClient || symptom.writer->isClient) return isAtWriter && !isSymptom(cause);
-    if (cause.weight >= Weight::ClientFault || symptom.weight >= Weight::ClientFault) return false;
-
-    // A follower's timeout explains why its leader stepped down, but not the follower's other problems.
-    if (cause.rank == Rank::Consequence && cause.weight != Weight::Fatal)
-        return first.peer && first.peer == second.server && !second.peer && symptom.weight != Weight::Fatal;
-
-    // An exit results only from the server's own trouble, such as a full disk.
-    if (symptom.weight == Weight::Fatal) return isAtWriter && cause.rank == Rank::OwnSetup;
-
-    // A refused connection results only from that peer, or from the path to it. A peer that does not call
-    // back may also be unable to reach this server.
-    const bool isOnPath = isAtWriter && first.peer == second.peer;
-    const bool preventsCallback = isAtWriter && cause.rank == Rank::OwnSetup && second.id == "no-callback";
-    if (isVague(symptom)) return !isVague(cause) && (isAtPeer || isOnPath || preventsCallback);
-
-    const bool concernsQuorum = !second.peer && first.severity == health::Severity::Critical;
-    return isAtPeer || isAtWriter || concernsQuorum;
-}
-
-// Returns true if the entry was logged during an occurrence of the cause, or immediately after one.
-bool coincides(const RankedFinding& cause, const Entry& entry) {
-    if (!entry.time) return false;
-
-    const auto hasBegun = [&entry](const Entry* each) {
-        const bool hasDuration = each->kind == Kind::SlowDisk || each->kind == Kind::Paused;
-        return each->time && *each->time - LogTime(hasDuration ? each->ms : 0) <= entry.time;
-    };
-    const auto notOver = std::ranges::lower_bound(cause.occurrences, std::optional(*entry.time - kClockError),
-                                                  {}, &Entry::time);
-    return std::any_of(notOver, cause.occurrences.end(), hasBegun);
-}
-
-// Returns true if the logs show that the cause was present whenever the symptom occurred.
-bool accompanies(const RankedFinding& cause, const RankedFinding& symptom) {
-    if (cause.finding.clearing != symptom.finding.clearing) return false;
-    return cause.persists || std::ranges::all_of(symptom.occurrences, [&cause](const Entry* each) {
-               return coincides(cause, *each);
-           });
-}
-
-bool canExplain(const RankedFinding& cause, const RankedFinding& symptom) {
-    const Finding &first = cause.finding, &second = symptom.finding;
-    if (second.id == kUnknownError) return false; // A related finding is shown without its lines.
-
-    if (isLossOfHistory(cause) && (second.id == "digest-mismatch" || second.id == "log-rolled-back"))
-        return std::abs(first.since.ms - second.since.ms) <= kLongRestart.count();
-    return isSymptom(symptom) && reaches(cause, symptom) && accompanies(cause, symptom);
-}
-
 // Returns the title with `subject` in the place of the finding's own server.
 Sentence titleAbout(const RankedFinding& each, const Sentence& subject) {
     std::vector<Sentence> values = each.finding.title.values();
@@ -121,7 +66,7 @@ Finding merged(const Group& same) {
     }
 
     all.title = titleAbout(example, Core::tr("Each of servers %1", idListText(servers)));
-    all.extent = Core::tr("%1 times", health::rules::grouped(static_cast<double>(all.count)));
+    all.extent = Core::tr("logged %1 times in total", health::rules::grouped(static_cast<double>(all.count)));
     if (all.since.ms != 0)
         all.extent = Core::tr("%1, first at %2", all.extent, timeText(LogTime(all.since.ms)));
     return all;
@@ -160,6 +105,7 @@ Diagnosis diagnosisOf(Group group) {
 } // namespace
 
 void groupByCause(std::vector<RankedFinding> findings, Explanation& result) {
+    // The order puts each cause before its symptoms.
     std::ranges::stable_sort(findings, {}, [](const RankedFinding& each) {
         const bool isAboutClients = each.weight >= Weight::ClientFault;
         const bool isSecondary = isSymptom(each) && each.weight != Weight::Fatal;
@@ -167,14 +113,9 @@ void groupByCause(std::vector<RankedFinding> findings, Explanation& result) {
                           !isLossOfHistory(each), isSecondary, each.rank, isVague(each), each.weight);
     });
 
-    // The order puts each cause before its symptoms, so that a group's first finding is its most serious one.
     std::vector<Group> groups;
-    for (const RankedFinding& each : findings) {
-        const auto explainsIt = [&each](const RankedFinding* other) { return canExplain(*other, each); };
-        addToGroup(groups, each, [&](const Group& group) {
-            return hasSameCause(*group.front(), each) || std::ranges::any_of(group, explainsIt);
-        });
-    }
+    for (const RankedFinding& each : findings)
+        addToGroup(groups, each, [&each](const Group& group) { return hasSameCause(*group.front(), each); });
 
     for (const Group& group : groups) {
         for (const RankedFinding* const each : group)

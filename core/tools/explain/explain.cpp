@@ -121,11 +121,7 @@ std::vector<Outage> outagesOf(const std::vector<Server>& servers) {
         if (server.status().state != trace::ServerState::Standalone)
             std::ranges::copy(server.outages, std::back_inserter(outages));
 
-    std::erase_if(outages, [](const Outage& each) {
-        constexpr LogTime kUnnoticed = std::chrono::milliseconds(100);
-        return each.from == each.to ||
-               (each.end == Outage::End::Recovery && each.to.value() - each.from.value() < kUnnoticed);
-    });
+    std::erase_if(outages, [](const Outage& each) { return each.from == each.to; });
     std::ranges::stable_sort(outages, {}, &Outage::from);
     return outages;
 }

@@ -35,7 +35,7 @@ inline constexpr std::size_t kMostRelated = 8;
 // names them all, and whose lines and remedy are those of one of them.
 struct Diagnosis {
     Finding cause;
-    // These are its consequences, and the same problem with other servers. If there are more than
+    // These are the same problem with other servers or other measurements. If there are more than
     // kMostRelated, the last one has only a title, which counts the rest.
     std::vector<Finding> related = {};
 };

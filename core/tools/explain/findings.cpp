@@ -18,11 +18,10 @@ namespace {
 // Without timestamps, this many repetitions show that a problem lasts. Retries have reached 10 s by then.
 constexpr std::uint64_t kManyAttempts = 8;
 
-// Returns true for a delay that is over when it is logged. Its finding stays current only because it may
-// recur.
-bool isMomentary(const Entry& entry) {
-    return (entry.kind == Kind::SlowDisk && entry.stage != Stage::Writing) || entry.kind == Kind::Paused ||
-           (entry.kind == Kind::LearnerLost && entry.failure == Failure::Silent);
+// A delay is logged at its end, which is after its consequences.
+std::optional<LogTime> beginningOf(const Entry& entry) {
+    const bool isDelay = entry.kind == Kind::SlowDisk || entry.kind == Kind::Paused;
+    return entry.time && isDelay ? *entry.time - LogTime(entry.ms) : entry.time;
 }
 
 // Produces the findings of one server.
@@ -111,10 +110,11 @@ class Examination {
     }
 
     Sentence extentOf(const Problem& problem, const Finding& finding) const {
-        const auto last = entries_[problem.entries.back()].time;
+        const auto last = beginningOf(entries_[problem.entries.back()]);
         const std::string count = health::rules::grouped(static_cast<double>(finding.count));
         if (finding.count == 1) return last ? Core::tr("at %1", timeText(*last)) : Core::tr("once");
-        return last ? Core::tr("%1 times, last at %2", count, timeText(*last)) : Core::tr("%1 times", count);
+        return last ? Core::tr("logged %1 times, last at %2", count, timeText(*last))
+                    : Core::tr("logged %1 times", count);
     }
 
     void judge(const Problem& problem) {
@@ -138,12 +138,8 @@ class Examination {
 
         if (!finding.clearing && example.kind == Kind::ElectionDialFailed) checkServerList(problem);
 
-        RankedFinding ranked{std::move(finding), &server_,   cause.rank,
-                             cause.weight,       example.ms, example.wording};
-        for (const std::size_t index : problem.entries)
-            ranked.occurrences.push_back(&entries_[index]);
-        ranked.persists = !ranked.finding.clearing && !isMomentary(*ranked.occurrences.back());
-        found_.push_back(std::move(ranked));
+        found_.push_back(
+            {std::move(finding), &server_, cause.rank, cause.weight, example.ms, example.wording});
     }
 
     // The reason for an exit is often in an unknown error just before it. A restart is quoted with the
@@ -164,9 +160,6 @@ class Examination {
     }
 
     Sentence evidenceOf(const Problem& problem, const Finding& finding) const {
-        if (entries_[problem.example].kind == Kind::LeaderLost)
-            return followedBy(problem.cause.evidence, leadersSide(problem));
-
         const bool isUndecided = problem.cause.weight == Weight::Transient &&
                                  finding.severity == Severity::Info && !finding.clearing &&
                                  spanOf(server_, problem) < kLongElection;
@@ -176,35 +169,13 @@ class Examination {
                                    "log ends too soon to show whether it lasted."));
     }
 
-    // Returns what the log of a silent leader adds.
-    Sentence leadersSide(const Problem& problem) const {
-        const Server* const leader = findServer(all_, problem.peer);
-        const Entry& loss = entries_[problem.entries.back()];
-        if (problem.cause.id != "leader-silent" || leader == nullptr || leader->clock != server_.clock ||
-            !loss.time)
-            return {};
-
-        const auto next = std::ranges::find_if(leader->entries, [&](const Entry& each) {
-            return each.time >= *loss.time - 1s &&
-                   (changesState(each.kind) || each.failure == Failure::Silent) &&
-                   each.kind != Kind::Established && each.kind != Kind::Serving &&
-                   each.state != trace::ServerState::Leading;
-        });
-        const bool noticedLate =
-            next != leader->entries.end() && next->kind == Kind::QuorumLost && next->time > *loss.time + 1s;
-        return noticedLate ? Core::tr("%1 logged no timeout of its own and stepped down only later, so it "
-                                      "was probably paused.",
-                                      leader->subject)
-                           : Sentence();
-    }
-
     Finding findingAt(std::string_view id, Severity severity, Sentence title, const Entry& entry) const {
         Finding finding;
         finding.id = id;
         finding.severity = severity;
         finding.title = std::move(title);
         finding.server = server_.id;
-        finding.since.ms = entry.time.value_or(0ms).count();
+        finding.since.ms = beginningOf(entry).value_or(0ms).count();
         finding.count = 1;
         finding.lines = entry.lines;
         return finding;
@@ -212,7 +183,6 @@ class Examination {
 
     Finding& add(std::string_view id, Severity severity, Rank rank, Sentence title, const Entry& entry) {
         found_.push_back({findingAt(id, severity, std::move(title), entry), &server_, rank});
-        found_.back().occurrences = {&entry};
         return found_.back().finding;
     }
 

@@ -47,8 +47,6 @@ struct RankedFinding {
     Weight weight = Weight::Fault;
     std::int64_t amount = 0;                    // The duration or size in the quoted message, or 0.
     std::string_view wording = {};              // See Message::wording.
-    std::vector<const Entry*> occurrences = {}; // The entries that show the problem, in order.
-    bool persists = true; // True if the problem is also present between and after its occurrences.
 };
 
 // Sorts the findings, and sets the findings and the diagnoses of the result.

@@ -88,14 +88,9 @@ class StateTracker {
                *lastElection_ + (entry.kind == Kind::SessionOpened ? 2 * kStartupTime : kQuietTime);
     }
 
-    // Keeps the part of a lasting outage that precedes the gap.
+    // Other messages than those of an election do not show that an outage has continued.
     void skipGap() {
-        if (status_.hasJoined == false && lastElection_ &&
-            *lastElection_ - server_.outages.back().from.value() >= kLongElection) {
-            Outage& outage = server_.outages.back();
-            outage.to = lastElection_;
-            outage.end = Outage::End::Gap;
-        }
+        if (isInOutage()) server_.outages.back().to = std::max(server_.outages.back().from, lastElection_);
         forget();
     }
 
@@ -105,7 +100,7 @@ class StateTracker {
 
     // Call this if the log does not show what has happened, or whether an outage has ended.
     void forget() {
-        if (isInOutage()) server_.outages.pop_back();
+        if (isInOutage()) server_.outages.back().end = Outage::End::Gap;
         status_ = {};
         votes_.clear();
         ownVote_.reset();
@@ -121,6 +116,8 @@ class StateTracker {
         const bool isSettled = entry.time && changedAt_ && *entry.time - *changedAt_ > kStaleStateTime;
         const bool endsElection = status_.state == ServerState::Looking;
         if (isHint && (status_.state || status_.hasJoined) && !isSettled) return;
+        // A server that has left its quorum logs its former role in votes until it has shut that role down.
+        if (isHint && endsElection && !ownVote_) return;
 
         const bool wasUnknown = !status_.state && !status_.hasJoined;
         status_ = {entry.state, entry.state == ServerState::Standalone};
@@ -361,11 +358,12 @@ class StateTracker {
         if (epoch > 0 && epoch != assumedFrom_) server_.leaders.push_back({leader, epoch, since});
     }
 
+    // An outage begins and ends with the same changes of the status as the events, and is never discarded.
     void updateOutage(const Entry& entry) {
         std::vector<Outage>& outages = server_.outages;
         const bool isOpen = isInOutage();
         if (isOpen && !status_.hasJoined) {
-            outages.pop_back(); // The log does not show whether it has ended.
+            outages.back().end = Outage::End::Gap; // The log does not show whether it has ended.
         } else if (isOpen) {
             outages.back().to = entry.time;
             if (*status_.hasJoined) outages.back().end = Outage::End::Recovery;

@@ -23,15 +23,18 @@ std::string loggedByClient(int second, const std::string& message) {
            " (org.apache.zookeeper.ClientCnxn)\n";
 }
 
-TEST(LogDiagnoses, ServersAreMergedAndConsequencesAreNested) {
+TEST(LogDiagnoses, ServersAreMergedAndConsequencesFollowTheCause) {
     std::string log;
     for (const Sid server : {1, 2, 3})
         log += logged(0, "LOOKING", server) +
                logged(1, "java.io.IOException: Unreasonable length = 2700048", server);
     log += logged(20, kRefused) + logged(30, "Timeout while waiting for epoch", 3);
 
-    EXPECT_EQ(diagnosesIn(log), "Each of servers 1, 2 and 3 read a record that exceeds jute.maxbuffer or is "
-                                "invalid [election-port-refused no-followers]");
+    const std::vector<Diagnosis> diagnoses = explained(log).diagnoses;
+    ASSERT_EQ(diagnoses.size(), 3U);
+    EXPECT_EQ(diagnoses[0].cause.title,
+              "Each of servers 1, 2 and 3 read a record that exceeds jute.maxbuffer or is invalid");
+    EXPECT_EQ(diagnoses[0].cause.extent, "logged 3 times in total, first at 2026-03-01 10:00:01");
     EXPECT_EQ(explained(log).findings.size(), 5U);
 }
 
@@ -59,27 +62,11 @@ std::string slowSync(std::int64_t ms) {
     return "fsync-ing the write ahead log in SyncThread:1 took " + std::to_string(ms) + "ms";
 }
 
-TEST(LogDiagnoses, AFailureIsRelatedOnlyToADelayDuringWhichItOccurred) {
-    for (const unsigned seed : test::SeedRange(300)) {
-        std::mt19937 random(seed);
-        const std::int64_t end = 100, length = 1 + static_cast<std::int64_t>(random() % 20);
-        const std::int64_t failure = 70 + static_cast<std::int64_t>(random() % 60);
-        const std::string pause =
-            "Detected pause in JVM: pause of approximately " + std::to_string(length * 1000) + "ms";
-        std::multimap<std::int64_t, std::string> lines{
-            {0, kJoined}, {end, random() % 2 == 0 ? slowSync(length * 1000) : pause}, {failure, kSilence}};
-
-        // Both problems are either current or past. A past one may have recurred without the delay.
-        const bool isPast = random() % 2 == 0, recurs = isPast && random() % 2 == 0;
-        if (recurs) lines.insert({{140, kJoined}, {150, kSilence}});
-        if (isPast) lines.insert({{160, kStarted}, {161, kJoined}});
-
-        std::string log;
-        for (const auto& [second, message] : lines)
-            log += logged(second, message);
-        const bool isRelated = failure >= end - length && failure <= end + 2 && !recurs;
-        EXPECT_EQ(explained(log).diagnoses.size(), isRelated ? 1U : 2U) << log;
-    }
+TEST(LogDiagnoses, ADelayIsRoundedUpAndDatedAtItsBeginning) {
+    const Finding finding = explained(logged(0, kJoined) + logged(30, slowSync(2599))).findings.at(0);
+    EXPECT_EQ(finding.title, "Server 1 waited up to 2.6 s for its disk");
+    EXPECT_EQ(finding.since.ms, kLogStartMs + 30'000 - 2599);
+    EXPECT_EQ(finding.extent, "at 2026-03-01 10:00:27");
 }
 
 TEST(LogDiagnoses, TheLossesOfTwoLeadersAreSeparateIncidents) {

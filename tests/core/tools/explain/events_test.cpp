@@ -58,6 +58,40 @@ TEST(LogEvents, EachDowntimeBeginsWithALossOrWithSilence) {
     }
 }
 
+TEST(LogEvents, EachOutageLastsFromLeavingAQuorumToServing) {
+    using Periods = std::vector<std::pair<std::int64_t, std::int64_t>>;
+    const std::string staleVote = "Notification: my state:FOLLOWING; n.sid:3, n.state:LOOKING, n.leader:3, "
+                                  "n.round:0x6, n.peerEpoch:0x5, "
+                                  "n.zxid:0x500000010, message format version:0x2, n.config version:0x0";
+    for (const unsigned seed : zk::test::SeedRange(100)) {
+        std::mt19937 random(seed);
+        std::string log = logged(0, kJoined);
+        Periods truth, outages, events;
+        std::int64_t now = 0;
+        for (auto losses = 1 + random() % 4; losses > 0; --losses) {
+            const std::int64_t from = now += 30;
+            log += logged(now, kSilence);
+            // A stalled disk delays the shutdown of the follower's role.
+            for (auto votes = random() % 6; votes > 0; --votes)
+                log += logged(now += static_cast<std::int64_t>(1 + random() % 9), staleVote);
+            log += logged(++now, "LOOKING");
+            log += logged(++now, kJoined);
+            truth.emplace_back(from, now);
+        }
+
+        const Explanation result = explained(log);
+        for (const Outage& each : result.outages)
+            outages.emplace_back((each.from.value().count() - kLogStartMs) / 1000,
+                                 (each.to.value().count() - kLogStartMs) / 1000);
+        for (const Event& event : result.events) {
+            if (event.id == "looking") events.emplace_back(secondOf(event), 0);
+            if (event.id == "serving" && !events.empty()) events.back().second = secondOf(event);
+        }
+        EXPECT_EQ(outages, truth) << log;
+        EXPECT_EQ(events, truth) << log;
+    }
+}
+
 TEST(LogEvents, ALoggedStopIsNotFollowedBySilence) {
     EXPECT_EQ(eventsIn(logged(0, kLeads) + logged(5, "Exiting JVM with code 0") + logged(60, kStarted) +
                        logged(61, kJoined) + logged(70, kSilence)),
