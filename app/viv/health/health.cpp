@@ -123,7 +123,7 @@ int checkStatus(const health::Report& report) {
         if (denied != report.members.end())
             std::cerr << "No server is reachable: " << withoutControls(denied->problem.english()) << ".\n";
         else
-            std::cerr << "No server is reachable. Check the addresses in -server, and that the servers are "
+            std::cerr << "No server is reachable. Check the addresses in --server, and that the servers are "
                          "running.\n";
         return kHealthUnreachable;
     }

@@ -117,6 +117,15 @@ boost::json::value metricJson(std::optional<double> value) {
     return std::round(*value * 1000) / 1000;
 }
 
+boost::json::value timingJson(const std::optional<health::Timing>& timing) {
+    if (!timing) return nullptr;
+    return boost::json::object{
+        {"request", timing->request == health::Timing::Request::Sync ? "sync" : "open-session"},
+        {"server", client::toString(timing->server)},
+        {"ms", metricJson(std::chrono::duration<double, std::milli>(timing->took).count())},
+        {"complete", timing->isComplete}};
+}
+
 boost::json::object memberJson(const health::Member& member) {
     boost::json::object object;
     object["address"] = client::toString(member.address);
@@ -127,6 +136,7 @@ boost::json::object memberJson(const health::Member& member) {
     object["product"] = textOrNull(productName(member.product));
     object["version"] = textOrNull(member.version);
     object["problem"] = textOrNull(member.problem.english());
+    object["timing"] = timingJson(member.timing);
 
     if (const auto& pod = member.pod)
         object["pod"] = boost::json::object{{"name", pod->name},
@@ -233,13 +243,7 @@ std::string healthJson(const health::Report& report) {
         {"tolerated", report.quorum.tolerated},
         {"tolerance_proven", report.quorum.tolerated > 0 && report.quorum.areVotersExamined},
         {"message", report.quorum.summary.english()}};
-    object["timing"] = nullptr;
-    if (const auto& timing = report.timing)
-        object["timing"] = boost::json::object{
-            {"request", timing->request == health::Timing::Request::Sync ? "sync" : "open-session"},
-            {"server", client::toString(timing->server)},
-            {"ms", metricJson(std::chrono::duration<double, std::milli>(timing->took).count())},
-            {"complete", timing->isComplete}};
+    object["timing"] = timingJson(report.timing);
     object["members"] = std::move(members);
     object["findings"] = std::move(findings);
     object["missing"] = std::move(missing);

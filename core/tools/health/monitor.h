@@ -13,7 +13,7 @@ namespace zk::health {
 
 struct MonitorOptions {
     // The connection's servers, chroot, identities, SASL login, TLS and tunnel. The monitor opens its own
-    // read-only session with them, to read the membership, to time requests and to survey the tree.
+    // read-only sessions with them, to read the membership, to time requests and to survey the tree.
     client::Options connection;
     std::vector<client::Address> addedMembers; // Further client ports to poll.
     // The complete membership, if the caller knows it. It is then not discovered.

@@ -80,14 +80,6 @@ Verdict Report::verdict() const {
     if (!quorum.exists) return made;
 
     omitUnseenVoters(*this, made);
-    const auto isTimedLeader = [this](const Member& each) {
-        return each.address == timing.value().server && each.state == State::Leading &&
-               each.product == Product::Apache && !each.shared;
-    };
-    if (timing && timing->request == Timing::Request::Sync && std::ranges::any_of(members, isTimedLeader))
-        made.omit({"sync-on-leader",
-                   Core::tr("The sync was sent to the leader, where it does not wait for writes."),
-                   Core::tr("Add the client address of every server to the connect string.")});
 
     // A member that times out has fewer polls than the others, and already has its omission.
     if (rounds < kRoundsOfACheck && problems == 0 && !made.hasOmission("state-unknown"))

@@ -15,7 +15,7 @@ namespace zk::health {
 enum class Metric {
     Zxid,        // The counter of the zxid, which restarts with each epoch.
     Lag,         // The transactions by which the member is behind the leader.
-    Latency,     // The mean request latency since the previous poll, in milliseconds.
+    Latency,     // The mean latency of its clients' writes since the previous poll, in milliseconds.
     Fsync,       // The mean time of a log sync since the previous poll, in milliseconds.
     Outstanding, // The requests that are waiting for a response.
     Connections,
@@ -40,6 +40,22 @@ struct Pod {
     std::optional<std::int64_t> restarts;
 };
 
+// How long a request of the monitor took. Opening a session is a write. A sync writes nothing,
+// but waits for the writes in flight.
+struct Timing {
+    enum class Request { OpenSession, Sync };
+    // A request is slow if it takes this much longer than the round trip.
+    static constexpr std::chrono::seconds kSlow{1};
+
+    Request request = Request::OpenSession;
+    client::Address server;
+    Duration took{};
+    bool isComplete = true; // If it is false, `took` is the time for which the request has been waiting.
+
+    // Returns a sentence such as "Opening a session took 12 ms."
+    Sentence text() const;
+};
+
 struct Member : MemberInfo {
     // The polls of all members decide the state. For example, a leader with leaderServes=no is Leading.
     State state = State::Unknown;
@@ -55,6 +71,7 @@ struct Member : MemberInfo {
     Sources sources;
     std::optional<Zxid> zxid; // Empty unless the latest poll reported it.
     std::optional<Duration> uptime;
+    std::optional<Timing> timing; // Empty if no recent request was timed on this member.
     std::array<std::optional<double>, kMetrics> values; // A value is empty if it is unknown.
 
     std::optional<double> value(Metric metric) const { return values[static_cast<std::size_t>(metric)]; }
@@ -137,33 +154,16 @@ struct Quorum {
     std::size_t duplicates = 0;
 };
 
-// How long a request of the monitor's own session took. Opening a session is a write. A sync writes nothing,
-// but waits for the writes in flight.
-struct Timing {
-    enum class Request { OpenSession, Sync };
-    // A request is slow if it takes this much longer than the round trip.
-    static constexpr std::chrono::seconds kSlow{1};
-
-    Request request = Request::OpenSession;
-    client::Address server;
-    Duration took{};
-    bool isComplete = true; // If it is false, `took` is the time for which the request has been waiting.
-
-    // Returns a sentence such as "Opening a session took 12 ms."
-    Sentence text() const;
-};
-
 struct Report {
     WallTime time;
     Duration interval{}; // The time between polls.
     // The number of polls that every member has completed, successfully or not. Rates need two.
     std::size_t rounds = 0;
     bool surveyed = false; // True once the first survey of the tree has ended, or if there will be none.
-    bool awaitsSession =
-        false; // True while the first session is being opened, or a server list is being read.
+    bool awaitsSession = false;  // True while a session of the monitor is being opened.
     std::vector<Member> members; // The members are sorted by id, then by address.
     Quorum quorum;
-    std::optional<Timing> timing;  // Empty if no recent request was timed.
+    std::optional<Timing> timing;  // The longest of the members' timings, if there is one.
     std::vector<Finding> findings; // The most severe finding is first.
     std::vector<Event> events;     // The events since the previous report, oldest first.
     std::vector<Gap> gaps;

@@ -14,9 +14,7 @@ namespace {
 
 // The metrics that a sample keeps. A server reports more than 500, and some names contain znode paths.
 constexpr std::string_view kSampledMetrics[] = {"approximate_data_size",
-                                                "avg_latency",
                                                 "cnt_fsynctime",
-                                                "cnt_readlatency",
                                                 "cnt_sync_processor_batch_size",
                                                 "cnt_sync_processor_queue_flush_time_ms",
                                                 "cnt_updatelatency",
@@ -29,16 +27,13 @@ constexpr std::string_view kSampledMetrics[] = {"approximate_data_size",
                                                 "fsync_threshold_exceed_count",
                                                 "logdir_size",
                                                 "max_file_descriptor_count",
-                                                "max_latency",
                                                 "num_alive_connections",
                                                 "open_file_descriptor_count",
                                                 "outstanding_requests",
                                                 "packets_received",
-                                                "packets_sent",
                                                 "quorum_size",
                                                 "stale_sessions_expired",
                                                 "sum_fsynctime",
-                                                "sum_readlatency",
                                                 "sum_updatelatency",
                                                 "sync_processor_request_queued",
                                                 "synced_followers",
@@ -56,7 +51,6 @@ constexpr NameAlias kMetricAliases[] = {
     {"Node count", "znode_count"},
     {"Outstanding", "outstanding_requests"},
     {"Received", "packets_received"},
-    {"Sent", "packets_sent"},
     // The AdminServer's server_stats, and Keeper's dirs
     {"data_dir_size", "datadir_size"},
     {"log_dir_size", "logdir_size"},
@@ -66,8 +60,6 @@ constexpr NameAlias kMetricAliases[] = {
     // mntr with Apache's Prometheus metrics provider
     {"fsynctime_count", "cnt_fsynctime"},
     {"fsynctime_sum", "sum_fsynctime"},
-    {"readlatency_count", "cnt_readlatency"},
-    {"readlatency_sum", "sum_readlatency"},
     {"updatelatency_count", "cnt_updatelatency"},
     {"updatelatency_sum", "sum_updatelatency"},
 };
@@ -181,10 +173,6 @@ bool parseSrvrLines(std::string_view text, Sample& sample) {
             hasMode = sampleMode(value, sample);
         } else if (key == "Zxid") {
             if (const auto zxid = responseInteger(value); zxid && *zxid >= 0) sample.zxid = Zxid(*zxid);
-        } else if (key == "Latency min/avg/max") {
-            takeUntil(value, '/');
-            sampleText("avg_latency", takeUntil(value, '/'), sample);
-            sampleText("max_latency", value, sample);
         } else {
             sampleText(key, value, sample);
         }

@@ -94,9 +94,12 @@ const std::vector<Rule> kRules{
      Core::tr("Check the server's disk, CPU and garbage collection, and its network connection to the "
               "leader. Clients that must not read stale data should call sync first.")},
     {"slow-requests", Severity::Warning, 3, Page::Logs, checkRequests, "A session, `srvr`",
-     "Opening a session or a `sync` takes a second longer than the fastest four-letter word, or a server's "
-     "mean latency is a second or more. It is critical if requests wait and nothing is committed for 3 s.",
-     Core::tr("Check any server that does not respond first, then the leader. Typical causes are a slow "
+     "On any server, opening a session or a `sync` takes a second longer than the fastest four-letter word, "
+     "or "
+     "the mean write latency is a second or more. It is critical if requests wait and nothing is committed "
+     "for 3 s.",
+     Core::tr("Check any server that does not respond first, then the slowest server and the leader. Typical "
+              "causes are a slow "
               "disk, long garbage collections, an overloaded machine and a slow network. Run \"viv explain\" "
               "on the servers' logs, which record slow disk writes.")},
     {"write-flood", Severity::Warning, 6, Page::Sessions, checkWrites, "`srvr`, `cons` for the client",

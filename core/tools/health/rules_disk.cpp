@@ -13,6 +13,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr int kSyncHistoryPolls = 60;
+constexpr double kCriticalSyncMs = 500; // A disk is critical if none of its recent syncs was faster.
 constexpr auto kShortestStall = 1500ms;
 // The monitor's session may be written just after the first of a check's three polls, which are 1 s apart.
 constexpr auto kShortestWaitForLog = 800ms;
@@ -49,18 +50,16 @@ struct SlowDisk {
 
 // Finds syncs that were slow in each of the latest polls. `leniency` scales the limits.
 SlowDisk findSteadilySlowSyncs(const Situation& situation, const MemberTrend& trend, double leniency) {
-    constexpr double kSlowMs = 100, kSlowAloneMs = 250, kCriticalMs = 500, kFactor = 5;
+    constexpr double kSlowMs = 100, kSlowAloneMs = 250, kFactor = 5;
     const std::vector<double> times = recentSyncTimes(situation, trend);
     if (times.size() < trend.lastingPolls() || times.front() < kSlowMs * leniency) return {};
 
     const double lowest = times.front();
     const Sentence typical = latencyText(times[times.size() / 2] * 1ms);
-    const Severity severity = lowest >= kCriticalMs ? Severity::Critical : Severity::Warning;
     if (const auto best = bestOtherSyncTime(situation, trend); best && lowest >= kFactor * *best)
         return {Core::tr("fsync takes %1 there and %2 on the fastest other server.", typical,
-                         latencyText(*best * 1ms)),
-                severity};
-    if (lowest >= kSlowAloneMs * leniency) return {Core::tr("fsync takes %1 there.", typical), severity};
+                         latencyText(*best * 1ms))};
+    if (lowest >= kSlowAloneMs * leniency) return {Core::tr("fsync takes %1 there.", typical)};
     return {};
 }
 
@@ -155,9 +154,10 @@ void checkDisk(const Situation& situation, Alarm& alarm) {
         if (!slow.evidence) slow = findUnfinishedSync(each);
         if (!slow.evidence) slow = findWaitingWrite(each);
         if (!slow.evidence) slow = findVerySlowSync(each);
+        const std::vector<double> times = recentSyncTimes(situation, each);
         if (!slow.evidence) {
             // Only a completed sync can show that the disk has recovered.
-            if (recentSyncTimes(situation, each).empty()) alarm.withdraw(subjectOf(each));
+            if (times.empty()) alarm.withdraw(subjectOf(each));
             continue;
         }
 
@@ -167,7 +167,8 @@ void checkDisk(const Situation& situation, Alarm& alarm) {
         Finding& finding =
             alarm.raise(each, Core::tr("Server %1 has a slow disk", shortName(each.member)), slow.evidence);
         finding.metric = Metric::Fsync;
-        finding.severity = slow.severity;
+        finding.severity =
+            !times.empty() && times.front() >= kCriticalSyncMs ? Severity::Critical : slow.severity;
     }
 }
 

@@ -106,8 +106,8 @@ std::string fastestGrowingParent(const Situation& situation, const WriteLoad& lo
 
 // This rule tests the symptom, so it also covers the causes that no other rule knows.
 void checkRequests(const Situation& situation, Alarm& alarm) {
-    const std::optional<Timing> timing = situation.currentTiming();
-    if (!situation.voting.quorum.exists || (situation.timing && !timing)) alarm.withdraw(kEnsemble);
+    const std::optional<Timing> timing = situation.longestTiming();
+    if (!situation.voting.quorum.exists) alarm.withdraw(kEnsemble);
 
     Sentence evidence;
     if (timing && situation.isSlow(*timing))
@@ -125,8 +125,9 @@ void checkRequests(const Situation& situation, Alarm& alarm) {
                 latency = mean;
             }
     if (slowest)
-        evidence = followedBy(evidence, Core::tr("In a recent poll, the mean latency of server %1 was %2.",
-                                                 shortName(*slowest), latencyText(latency)));
+        evidence =
+            followedBy(evidence, Core::tr("In a recent poll, writes through server %1 took %2 on average.",
+                                          shortName(*slowest), latencyText(latency)));
     if (!evidence) return;
 
     Finding& finding = alarm.raise(kEnsemble, Core::tr("Requests are slow"), evidence);

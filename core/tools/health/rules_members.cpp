@@ -176,11 +176,13 @@ void checkQuorum(const Situation& situation, Alarm& alarm) {
 
     const Sentence title = isCertain ? Core::tr("The ensemble has no quorum")
                                      : Core::tr("No quorum among the reachable servers");
-    const Sentence effect = isCertain ? Core::tr("It accepts no writes and no new sessions.")
-                                      : Core::tr("The ensemble accepts no writes, unless servers that cannot "
-                                                 "be reached from this machine still form a quorum.");
+    const bool hasUnreachable = std::ranges::any_of(situation.members, &MemberTrend::fails);
+    const Sentence effect = isCertain || !hasUnreachable
+                                ? Core::tr("It accepts no writes and no new sessions.")
+                                : Core::tr("The ensemble accepts no writes, unless servers that cannot "
+                                           "be reached from this machine still form a quorum.");
     Finding& finding = alarm.raise(kEnsemble, title, followedBy(effect, describeFailures(situation)));
-    if (std::ranges::any_of(situation.members, &MemberTrend::fails))
+    if (hasUnreachable)
         finding.remedy = followedBy(
             Core::tr("If the unreachable voters are stopped, start them with their existing data."),
             finding.remedy);

@@ -91,8 +91,8 @@ struct Sample {
     // True if the previous poll may have reached another server. A restart or an election looks the same.
     bool otherServer = false;
     // The metrics that responses.cpp lists, under the names that `mntr` uses, without the prefix "zk_". The
-    // figures of `srvr` and `dirs` are stored under these names too: avg_latency, packets_received,
-    // packets_sent, num_alive_connections, outstanding_requests, znode_count, datadir_size and logdir_size.
+    // figures of `srvr` and `dirs` are stored under these names too: packets_received,
+    // num_alive_connections, outstanding_requests, znode_count, datadir_size and logdir_size.
     // If two responses have a figure, that of `srvr` is kept, so that it matches `zxid` and `at`.
     std::map<std::string, double, std::less<>> metrics;
     // The settings that `conf` last reported, such as serverId, tickTime and maxClientCnxns. May be empty.

@@ -50,7 +50,11 @@ void SessionTracker::remove(const client::Address& member) {
 }
 
 void SessionTracker::setMonitorSession(SessionId id) {
-    if (std::exchange(monitor_, id) == id) return;
+    constexpr std::size_t kKept = 64;
+    if (std::ranges::count(monitors_, id) > 0) return;
+    if (monitors_.size() == kKept) monitors_.pop_front();
+    monitors_.push_back(id);
+
     if (const auto found = entries_.find(id); found != entries_.end()) found->second.info.isMonitor = true;
     list_.reset();
 }
@@ -109,7 +113,7 @@ void SessionTracker::recordConnection(const client::Address& member, const Sampl
     info.lastOperation = connection.lastOperation;
     info.lastSeen = sample.time;
     info.status = SessionInfo::Status::Connected;
-    info.isMonitor = info.isMonitor || info.id == monitor_;
+    if (isNew) info.isMonitor = std::ranges::count(monitors_, info.id) > 0;
 
     entry.sample = samples_;
     entry.seen = sample.at;

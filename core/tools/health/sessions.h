@@ -4,6 +4,7 @@
 
 #include "health/sample.h"
 
+#include <deque>
 #include <memory>
 
 namespace zk::health {
@@ -77,7 +78,7 @@ class SessionTracker {
     std::map<SessionId, Entry> entries_;
     std::map<std::uint64_t, SessionId> ended_; // The keys increase in the order in which the sessions ended.
     std::uint64_t samples_ = 0, endings_ = 0;
-    SessionId monitor_ = 0;
+    std::deque<SessionId> monitors_; // The latest sessions of the monitor.
     SessionList list_; // Null if the entries have changed since the last call of list().
 };
 

@@ -157,6 +157,10 @@ class Tracker::Impl {
         applyRules();
     }
 
+    void excludeOwnRequests(Metric metric, Instant now) {
+        situation.ownRequestsAt[metric] = now + suspended_.total();
+    }
+
     void applyRules() {
         situation.countVotes();
         if (!started_) return; // Findings need the time, which the first sample or report provides.
@@ -190,7 +194,7 @@ class Tracker::Impl {
         });
 
         made.quorum = situation.describeQuorum(made.findings);
-        made.timing = situation.currentTiming();
+        made.timing = situation.longestTiming();
         made.events = std::exchange(events_, {});
         made.gaps = situation.gaps();
         made.sessions = situation.sessions.list();
@@ -337,22 +341,27 @@ void Tracker::setLoginProblem(Sentence problem) {
     impl_->applyRules();
 }
 
+void Tracker::excludeOwnRequests(std::initializer_list<Metric> metrics, Instant now) {
+    for (const Metric metric : metrics)
+        impl_->excludeOwnRequests(metric, now);
+}
+
 void Tracker::addTiming(const Timing& timing, bool isSingleCheck) {
-    rules::Situation& situation = impl_->situation;
-    const std::optional<Timing> current = situation.currentTiming();
+    MemberTrend* const trend = impl_->find(timing.server);
+    if (!trend) return;
+
+    const rules::Situation& situation = impl_->situation;
+    const std::optional<Timing> current = situation.timingOf(*trend);
     const bool isWorse = situation.isSlow(timing) && (!current || timing.took > current->took);
 
     const bool isFinal = isSingleCheck && current && current->isComplete;
     if (isWorse || (timing.isComplete && !isFinal))
-        situation.timing = timing;
+        trend->timing = timing;
     else if (!current)
         return;
 
-    // No sync is sent during a survey, which takes many polls on a slow ensemble.
-    const Timing& kept = situation.timing.value();
-    const int polls = kept.isComplete && situation.isSlow(kept) ? 12 : 3;
-    situation.timingExpiresAt =
-        isSingleCheck && kept.isComplete ? kNever : situation.now + polls * situation.interval;
+    const bool isKept = isSingleCheck && trend->timing.value().isComplete;
+    trend->timingExpiresAt = isKept ? kNever : situation.now + 3 * situation.interval;
     impl_->applyRules();
 }
 

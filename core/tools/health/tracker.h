@@ -28,12 +28,16 @@ class Tracker {
     void addSample(const client::Address& member, Sample sample);
     // Records the result of a survey. Pass an empty list if the tree cannot or must not be surveyed.
     void addSurvey(std::vector<ZnodeSize> znodes, Instant now);
+    // Marks a session as one of the monitor's own.
     void setMonitorSession(SessionId id);
+    // Leaves these metrics empty for each poll whose period includes `now`, because the monitor's own
+    // requests have changed them.
+    void excludeOwnRequests(std::initializer_list<Metric> metrics, Instant now);
     // Records why the servers rejected the monitor's credentials. Pass an empty message if they did not.
     void setLoginProblem(Sentence problem);
-    // Records the time of a request, which expires after a few polls. A request that is still waiting
-    // counts only if it is slow. A single check keeps its first timing, unless a later one is slow and
-    // longer.
+    // Records the time of a request on a member, which expires after a few polls. A request that is still
+    // waiting counts only if it is slow. A single check keeps its first timing, unless a later one is slow
+    // and longer.
     void addTiming(const Timing& timing, bool isSingleCheck);
     // Returns the report. The rules are applied whenever data arrives, so the findings do not depend on how
     // often this is called. Each event is returned once.

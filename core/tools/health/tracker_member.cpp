@@ -138,7 +138,12 @@ Reading MemberTrend::read(const Sample& sample) {
         reading.writesPerSecond = transactionsBetween(*previous.zxid, *sample.zxid, member.product) / seconds;
     if (const auto packets = increase(sample, "packets_received"))
         reading.requestsPerSecond = *packets / seconds;
-    reading.latencyMs = currentLatency(sample);
+
+    // The other latencies include reads, and therefore the monitor's own survey, syncs and heartbeats.
+    const auto writes = increase(sample, "cnt_updatelatency");
+    if (const auto writeMs = increase(sample, "sum_updatelatency"); writes > 0 && writeMs)
+        reading.latencyMs = *writeMs / writes.value();
+
     reading.syncs = increase(sample, "cnt_fsynctime");
     if (const auto syncMs = increase(sample, "sum_fsynctime"); reading.syncs > 0 && syncMs)
         reading.fsyncMs = *syncMs / reading.syncs.value();
@@ -170,31 +175,6 @@ bool MemberTrend::awaitsFlush(const Sample& sample) const {
     const bool mayHaveFailed = *begun - *completed <= sample.metric("unrecoverable_error_count").value_or(0);
     const bool wasWaiting = metrics.contains(kCompleted) && readings.back().awaitsFlush;
     return !mayHaveFailed || wasWaiting || increase(sample, "sync_processor_request_queued") > 0;
-}
-
-std::optional<double> MemberTrend::currentLatency(const Sample& sample) const {
-    if (sample.metric("cnt_readlatency")) {
-        const auto reads = increase(sample, "cnt_readlatency"), readMs = increase(sample, "sum_readlatency");
-        const auto writes = increase(sample, "cnt_updatelatency");
-        const auto writeMs = increase(sample, "sum_updatelatency");
-        if (!reads || !readMs || !writes || !writeMs || *reads + *writes == 0) return std::nullopt;
-        return (*readMs + *writeMs) / (*reads + *writes);
-    }
-
-    // Otherwise the server reports only the mean since its start. The change of that mean reveals the recent
-    // requests, unless rounding hides it or most of the new packets are four-letter words.
-    constexpr double kFewestPackets = 20;
-    const auto mean = sample.metric("avg_latency"), earlierMean = metric("avg_latency");
-    const auto packets = increase(sample, "packets_sent"); // Requests in progress are not in the mean yet.
-    if (!mean || !earlierMean || !packets || *packets < kFewestPackets) return std::nullopt;
-
-    const double weight = metric("packets_sent").value() / *packets;
-    const double estimate = *mean + (*mean - *earlierMean) * weight;
-    const bool integers = *mean == std::floor(*mean) && *earlierMean == std::floor(*earlierMean);
-    const double error = (integers ? 1 : 0.0001) * (weight + 1);
-    if (estimate < -error || error > std::max(0.5, estimate / 4)) return std::nullopt;
-    if (estimate > sample.metric("max_latency").value_or(estimate) + 1) return std::nullopt;
-    return std::max(estimate, 0.0);
 }
 
 // The count of mismatches never decreases, so only a transaction that leaves it unchanged shows a match. The

@@ -71,6 +71,8 @@ class MemberTrend {
         false; // True if the address is shared, or seems to lead to the same server as another one.
     std::optional<admin::NotServing> notServing; // From the latest poll; see Sample::notServing.
     std::optional<Duration> stuckWrite; // The age of a disk write that the latest poll reported as stuck.
+    std::optional<Timing> timing;       // See Situation::timingOf().
+    Instant timingExpiresAt;
     std::size_t polls = 0;
     Instant polledAt, stateSince;
     std::deque<Reading> readings; // The oldest is first. There is at least one if serves() is true.
@@ -94,7 +96,6 @@ class MemberTrend {
     Reading read(const Sample& sample);
     std::optional<double> increase(const Sample& sample, std::string_view key) const;
     bool awaitsFlush(const Sample& sample) const;
-    std::optional<double> currentLatency(const Sample& sample) const;
     void takeDigests(const Sample& sample, const Reading& reading);
     void takeClients(const Sample& sample, Reading& reading);
     void takeMetrics(Sample& sample);

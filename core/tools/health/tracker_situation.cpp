@@ -277,17 +277,23 @@ bool Situation::hasMoved(const MemberTrend& member) const {
     });
 }
 
-std::optional<Timing> Situation::currentTiming() const {
-    if (!timing || now > timingExpiresAt || !voting.quorum.exists) return std::nullopt;
-    const auto server =
-        std::ranges::find(members, timing->server, [](const auto& each) { return each.member.address; });
-    return server != members.end() && server->fails() ? std::nullopt : timing;
+std::optional<Timing> Situation::timingOf(const MemberTrend& member) const {
+    return member.serves() && now <= member.timingExpiresAt && voting.quorum.exists ? member.timing
+                                                                                    : std::nullopt;
+}
+
+std::optional<Timing> Situation::longestTiming() const {
+    std::optional<Timing> longest;
+    for (const MemberTrend& each : members)
+        if (const auto timing = timingOf(each); timing && (!longest || timing->took > longest->took))
+            longest = timing;
+    return longest;
 }
 
 // An ensemble that commits nothing looks idle, so only a request that is known to be waiting reveals a stall.
 bool Situation::areWritesStalled() const {
     static constexpr std::chrono::seconds kShortestWait{3};
-    const std::optional<Timing> request = currentTiming();
+    const std::optional<Timing> request = longestTiming();
     if (!request || request->isComplete || request->took < kShortestWait) return false;
 
     const auto hadSameZxid = [&latest = reference()->before(0)](const Reading& each) {
@@ -313,6 +319,10 @@ Member Situation::describe(const MemberTrend& member) const {
     Member described = member.member;
     if (member.serves()) {
         described.values[static_cast<std::size_t>(Metric::Lag)] = lag(member, member.before(0));
+        described.timing = timingOf(member);
+        for (const auto& [metric, at] : ownRequestsAt)
+            if (member.readings.size() > 1 && member.before(1).at <= at)
+                described.values[static_cast<std::size_t>(metric)].reset();
     } else if (voting.silentLeader == described.address) {
         described.state = State::Leading;
     } else if (mayLeadSilently(member)) {

@@ -95,8 +95,10 @@ struct Situation {
     bool hasDoubtfulServerList(const MemberTrend& member) const;
     // Returns true if another member lists this one at an address that differs from its own server.N line.
     bool hasMoved(const MemberTrend& member) const;
-    // Returns the timing, unless it has expired, there is no quorum, or its server has failed since.
-    std::optional<Timing> currentTiming() const;
+    // Returns the member's timing, unless it has expired, there is no quorum, or the member is not serving.
+    std::optional<Timing> timingOf(const MemberTrend& member) const;
+    // Returns the longest of the members' timings.
+    std::optional<Timing> longestTiming() const;
     bool isSlow(const Timing& request) const { return request.took - Timing::kSlow >= roundTrip; }
     // Returns true if requests are waiting, including the monitor's own, and nothing is being committed.
     bool areWritesStalled() const;
@@ -121,8 +123,7 @@ struct Situation {
     Instant votersSettleAt;
     Voting voting;
     Sentence loginProblem; // Explains why the servers rejected the monitor's credentials, if they did.
-    std::optional<Timing> timing;
-    Instant timingExpiresAt;
+    std::map<Metric, Instant> ownRequestsAt; // The monitor's own requests last changed each metric then.
     Duration roundTrip = Duration::max(); // The shortest Sample::roundTrip of any member.
     std::deque<Instant> elections;        // Holds the times of the latest elections, oldest first.
     Series writes, watches;               // Transactions per second, and the watches on all members.

@@ -1,6 +1,8 @@
 #include "monitor/ensemble_monitor.h"
 
 #include "base/error_message.h"
+#include "health/rules_wording.h"
+#include "health/server_list.h"
 #include "net/clock.h"
 
 #include <algorithm>
@@ -15,6 +17,10 @@ constexpr Duration kStragglerWait = std::chrono::seconds(1);
 // A client waits for each server for its share of the session timeout. That share must cover a slow write, or
 // the client would abandon the session. Without polls, nothing else notices a silent server, so it is short.
 constexpr std::chrono::seconds kLongSessionTimeout{40}, kShortSessionTimeout{10};
+
+bool hasCredentials(const client::Options& connection) {
+    return connection.sasl || !connection.identities.empty();
+}
 
 Sentence notAMember(const client::Address& address, const health::Membership& membership) {
     std::string known;
@@ -45,7 +51,7 @@ void EnsembleMonitor::configure(health::MonitorOptions options) {
 
     targets_.clear();
     if (!access_ || !access_->isFor(options_.connection)) {
-        session_.reset();
+        closeSessions();
         access_ = std::make_shared<Access>(loop_, options_.connection, tunnels_);
         roster_ = {};
         reported_.clear();
@@ -61,6 +67,7 @@ void EnsembleMonitor::configure(health::MonitorOptions options) {
 
     // The same options may work now, for example after kinit.
     if (session_ && session_->hasFailedAuthentication()) session_.reset();
+    std::erase_if(memberSessions_, [](const auto& each) { return each.second.hasFailedAuthentication(); });
     access_->timeout = options_.timeout;
     access_->handshakeWait = std::chrono::seconds(options_.isSingleCheck ? 10 : 2);
     access_->adminTransport = options_.adminTransport;
@@ -139,8 +146,8 @@ void EnsembleMonitor::updateAccess(std::optional<std::uint16_t> adminPort) {
     for (const health::MemberInfo& member : plan_.membership.members)
         members.push_back(member.address);
     access_->identities = plan_.membership.members;
-    // The session moves to the new tunnel, so that the old ssh can end.
-    if (access_->setServers(members, plan_.probes, adminPort)) session_.reset();
+    // The sessions move to the new tunnel, so that the old ssh can end.
+    if (access_->setServers(members, plan_.probes, adminPort)) closeSessions();
     updateSession();
 }
 
@@ -157,11 +164,9 @@ void EnsembleMonitor::updateTargets() {
         if (targets_.contains(name)) return;
 
         Target& target = targets_[name] = std::move(old[name]);
-        if (!target.poller) {
+        if (!target.poller)
             target.poller =
                 std::make_unique<Poller>(access_, address, options_.adminPort, mayBeShared(address));
-            target.serverList = std::make_unique<ServerListReader>(access_, closing_, address);
-        }
 
         target.address = address;
         target.isMember = isMember;
@@ -173,11 +178,15 @@ void EnsembleMonitor::updateTargets() {
         keep(member.address, true);
     for (const client::Address& probe : plan_.probes)
         keep(probe, false);
+
+    std::erase_if(memberSessions_, [this](const auto& each) {
+        return !isPolling() || !targets_.contains(each.first) || !targets_.at(each.first).isMember;
+    });
 }
 
 void EnsembleMonitor::updateSession() {
     const bool needed = !options_.membership || (options_.survey && isPolling());
-    if (!needed || options_.connection.connect.servers.empty()) return session_.reset();
+    if (!needed || options_.connection.connect.servers.empty()) return closeSessions();
     if (session_) return;
 
     OwnSession::Events events;
@@ -186,7 +195,7 @@ void EnsembleMonitor::updateSession() {
         roster_.setConfiguration(std::move(servers), source, creator);
         applyPlan();
         configurationKnown();
-        readServerLists();
+        openMemberSessions();
         survey();
     };
     events.unavailable = [this] {
@@ -195,16 +204,47 @@ void EnsembleMonitor::updateSession() {
         if (isLoginRejected()) reportBy(net::now());
     };
     events.surveyed = [this](std::vector<health::ZnodeSize> znodes) {
+        tracker_->excludeOwnRequests({health::Metric::Requests}, net::now());
         if (options_.survey) takeSurvey(std::move(znodes));
     };
-    events.timed = [this](const health::Timing& timing) {
-        tracker_->addTiming(timing, options_.isSingleCheck);
-        if (timing.took >= health::Timing::kSlow) reportBy(net::now());
-    };
+    events.timed = [this](const health::Timing& timing) { takeTiming(timing); };
 
     // For a target, the share also has to cover the start of kubectl.
     const auto timeout = isPolling() || access_->isTarget() ? kLongSessionTimeout : kShortSessionTimeout;
     session_ = std::make_unique<OwnSession>(*access_, closing_, timeout, std::move(events));
+}
+
+void EnsembleMonitor::closeSessions() {
+    memberSessions_.clear();
+    session_.reset();
+}
+
+// Requests can be slow on a single member, so each one that serves gets its own session.
+void EnsembleMonitor::openMemberSessions() {
+    if (!session_ || options_.statusOnly) return;
+
+    // The main session must have worked first, so that wrong credentials are not tried on every member.
+    if (hasCredentials(options_.connection) && (session_->isOpening() || session_->problem())) return;
+
+    OwnSession::Events events;
+    events.connected = [](const auto&...) {};
+    events.unavailable = [] {};
+    events.timed = [this](const health::Timing& timing) { takeTiming(timing); };
+    for (auto& [name, target] : targets_) {
+        if (!target.state || !health::isServing(*target.state) || memberSessions_.contains(name)) continue;
+
+        memberSessions_.try_emplace(name, *access_, closing_, kLongSessionTimeout, events, target.address);
+        target.awaitsSession = true;
+    }
+}
+
+void EnsembleMonitor::takeTiming(const health::Timing& timing) {
+    using enum health::Metric;
+    if (timing.request == health::Timing::Request::OpenSession)
+        tracker_->excludeOwnRequests({Latency, Writes, Requests}, net::now());
+
+    tracker_->addTiming(timing, options_.isSingleCheck);
+    if (timing.isComplete && timing.took >= health::Timing::kSlow) reportBy(net::now());
 }
 
 // All members are polled at the same moment, so that their zxids can be compared.
@@ -222,8 +262,11 @@ void EnsembleMonitor::tick() {
     if (ticks_ % kSurveyPeriod == 0) survey();
     ++ticks_;
 
-    // The sync is sent between two polls, so that they do not count it as an outstanding request.
-    exercise_.at(now + options_.interval / 2, [this] { exerciseSession(); });
+    // The syncs are sent between two polls, so that those do not count them as outstanding requests.
+    exercise_.at(now + options_.interval / 2, [this] {
+        sendSyncs();
+        leaveSilentServer();
+    });
 
     roundOpen_ = true;
     reportBy(now + std::min(options_.interval / 2, kStragglerWait));
@@ -233,14 +276,19 @@ void EnsembleMonitor::tick() {
     tick_.at(nextTick_, [this] { tick(); });
 }
 
-// Times a sync, or moves the session to a follower on which a sync is meaningful. An Apache leader responds
-// to one without waiting for any write, and Keeper would append it to its log.
-void EnsembleMonitor::exerciseSession() {
-    using health::Member, health::Product, health::State;
-    if (!session_) return;
+// Keeper would append a sync to its log.
+void EnsembleMonitor::sendSyncs() {
+    if (reported_.empty() ||
+        std::ranges::count(reported_, health::Product::Keeper, &health::Member::product) != 0)
+        return;
 
-    const auto current = std::ranges::find(reported_, session_->server(), &Member::address);
-    const bool isListed = current != reported_.end();
+    for (auto& [name, session] : memberSessions_)
+        session.sync();
+}
+
+void EnsembleMonitor::leaveSilentServer() {
+    using health::Member, health::State;
+    if (!session_ || ticks_ < nextMoveTick_) return;
 
     // A Kerberos principal may exist only for the names that the user has given.
     const auto follower = std::ranges::find_if(reported_, [this](const Member& each) {
@@ -248,17 +296,12 @@ void EnsembleMonitor::exerciseSession() {
                (!options_.connection.sasl ||
                 std::ranges::count(options_.connection.connect.servers, each.address) != 0);
     });
-    const bool isSilent = isListed && current->state == State::NotResponding;
-    const bool mayBeOnLeader =
-        (!isListed || current->state == State::Leading) && session_->isIdle() && !options_.isSingleCheck;
-    const bool canMove = follower != reported_.end() && ticks_ >= nextMoveTick_;
-    if (canMove && (isSilent || (mayBeOnLeader && follower->product == Product::Apache))) {
-        nextMoveTick_ = ticks_ + kProbePeriod;
-        return session_->moveTo(follower->address);
-    }
+    const auto current = std::ranges::find(reported_, session_->server(), &Member::address);
+    const bool isSilent = current != reported_.end() && current->state == State::NotResponding;
+    if (!isSilent || follower == reported_.end()) return;
 
-    const bool isKeeper = std::ranges::count(reported_, Product::Keeper, &Member::product) != 0;
-    if (!reported_.empty() && !isKeeper && !options_.statusOnly) session_->sync();
+    nextMoveTick_ = ticks_ + kProbePeriod;
+    session_->moveTo(follower->address);
 }
 
 void EnsembleMonitor::poll(Target& target) {
@@ -276,7 +319,7 @@ void EnsembleMonitor::polled(const client::Address& address, bool full, health::
     const std::string name = client::toString(address);
     Target& source = targets_.at(name);
     source.polled = true;
-    if (full) source.serverList->complete(sample);
+    if (full) completeFromSession(source, sample);
     const bool changed = full && std::exchange(source.state, sample.state) != sample.state;
     const bool confirmsProbe = !isPolling() && !source.isMember && sample.zxid;
 
@@ -297,20 +340,27 @@ void EnsembleMonitor::polled(const client::Address& address, bool full, health::
                 poll(target);
             }
 
-    readServerLists();
+    openMemberSessions();
     if (plan_.configured > 0) configurationKnown();
     endDiscoveryIfComplete();
     if (roundOpen_ ? !awaitsMember() : changed) reportBy(net::now());
 }
 
-// The main session must have worked first, so that wrong credentials are not tried on every member.
-void EnsembleMonitor::readServerLists() {
-    const bool hasSession = session_ && session_->id() != 0 && !session_->problem();
-    if (!hasSession || options_.statusOnly || plan_.configured == 0 || plan_.membership.members.size() < 2)
-        return;
+// Supplies the server list of a member that does not allow `conf`, which is Apache's default.
+void EnsembleMonitor::completeFromSession(Target& member, health::Sample& sample) {
+    const std::optional<double> packets = std::exchange(member.packets, sample.metric("packets_received"));
+    const bool serves = health::isServing(sample.state);
+    const auto found = memberSessions_.find(client::toString(member.address));
+    member.awaitsSession = serves && found != memberSessions_.end() && found->second.isOpening();
+    if (found == memberSessions_.end()) return;
 
-    for (const health::MemberInfo& member : plan_.membership.members)
-        if (!member.shared) targets_.at(client::toString(member.address)).serverList->readIfNeeded();
+    const bool isInEnsemble = serves && sample.state != health::State::Standalone && plan_.configured > 0;
+    if (isInEnsemble && health::ServerList(sample.settings).empty())
+        sample.configuration = found->second.serverList();
+
+    // After a restart, the member may accept the login.
+    const bool hasRestarted = !serves || member.packets < packets;
+    if (hasRestarted && found->second.hasFailedAuthentication()) memberSessions_.erase(found);
 }
 
 bool EnsembleMonitor::awaitsMember() const {
@@ -320,15 +370,14 @@ bool EnsembleMonitor::awaitsMember() const {
 
 // A server that requires a login also refuses a session without credentials, which is only a gap.
 bool EnsembleMonitor::isLoginRejected() const {
-    return session_ && session_->hasFailedAuthentication() &&
-           (options_.connection.sasl || !options_.connection.identities.empty());
+    return session_ && session_->hasFailedAuthentication() && hasCredentials(options_.connection);
 }
 
 Sentence EnsembleMonitor::loginProblem() const {
     if (isLoginRejected()) return session_->problem();
 
-    for (const auto& [name, target] : targets_)
-        if (target.isMember && target.serverList->loginProblem()) return target.serverList->loginProblem();
+    for (const auto& [name, session] : memberSessions_)
+        if (session.hasWrongPassword()) return session.problem();
     return {};
 }
 
@@ -381,23 +430,41 @@ void EnsembleMonitor::reportBy(Instant when) {
 void EnsembleMonitor::publish() {
     reportAt_ = kNever;
     roundOpen_ = false;
-    if (session_ && session_->id() != 0) tracker_->setMonitorSession(session_->id());
+    const auto takeSession = [this](const OwnSession& session) {
+        if (session.id() != 0) tracker_->setMonitorSession(session.id());
+        if (session.isSurveying()) tracker_->excludeOwnRequests({health::Metric::Requests}, net::now());
+        if (const auto waiting = session.waitingRequest()) takeTiming(*waiting);
+    };
+    if (session_) takeSession(*session_);
+    for (const auto& [name, session] : memberSessions_)
+        takeSession(session);
     tracker_->setLoginProblem(loginProblem());
-    if (const auto waiting = session_ ? session_->waitingRequest() : std::nullopt)
-        tracker_->addTiming(*waiting, options_.isSingleCheck);
 
     health::Report report = tracker_->report(net::now(), net::wallNow());
     reported_ = report.members;
-    const auto isReading = [](const auto& each) {
-        return each.second.isMember && each.second.serverList->isReading();
-    };
     report.awaitsSession =
-        (session_ && session_->id() == 0 && !session_->problem()) || std::ranges::any_of(targets_, isReading);
+        (session_ && session_->isOpening()) || std::ranges::any_of(targets_, [](const auto& each) {
+            return each.second.isMember && each.second.awaitsSession;
+        });
     report.adminPort = options_.adminPort;
     if (followsPods()) describePods(report);
     if (isPolling() && discovered_) addGaps(report);
+    addUntimedMembers(report);
     if (isPolling() && options_.survey) describeSurvey(report);
     onReport_(std::make_shared<const health::Report>(std::move(report)));
+}
+
+void EnsembleMonitor::addUntimedMembers(health::Report& report) const {
+    std::vector<std::string> names;
+    for (const health::Member& member : report.members)
+        if (health::isServing(member.state) && !member.timing)
+            names.push_back(health::rules::shortName(member));
+    if (names.empty() || !session_ || !report.quorum.exists || report.rounds < health::kRoundsOfACheck)
+        return;
+
+    const Sentence missing =
+        Core::tr("No request was timed on these servers: %1.", health::rules::listText(names));
+    report.gaps.insert(report.gaps.begin(), health::gapInChecks("not-timed", missing, {}));
 }
 
 void EnsembleMonitor::describeSurvey(health::Report& report) const {

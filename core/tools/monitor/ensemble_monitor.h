@@ -5,7 +5,6 @@
 #include "monitor/broadcast.h"
 #include "monitor/own_session.h"
 #include "monitor/poller.h"
-#include "monitor/server_list_reader.h"
 
 namespace zk::monitor {
 
@@ -29,9 +28,10 @@ class EnsembleMonitor {
     struct Target {
         client::Address address;
         std::unique_ptr<Poller> poller;
-        std::unique_ptr<ServerListReader> serverList;
         bool isMember = false;
         bool polled = false;
+        bool awaitsSession = false; // True from the opening of its session until the first poll after that.
+        std::optional<double> packets;      // Its count of received packets, which a restart resets.
         std::optional<health::State> state; // This is the state in the last sample sent to the tracker.
     };
 
@@ -47,11 +47,15 @@ class EnsembleMonitor {
     bool mayBeShared(const client::Address& address) const;
     void updateTargets();
     void updateSession();
+    void closeSessions();
+    void openMemberSessions();
+    void takeTiming(const health::Timing& timing);
     void tick();
-    void exerciseSession();
+    void sendSyncs();
+    void leaveSilentServer();
     void poll(Target& target);
     void polled(const client::Address& address, bool full, health::Sample sample, const std::string& ip);
-    void readServerLists();
+    void completeFromSession(Target& member, health::Sample& sample);
     bool awaitsMember() const;
     bool isLoginRejected() const;
     Sentence loginProblem() const;
@@ -62,6 +66,7 @@ class EnsembleMonitor {
     void endDiscovery();
     void reportBy(Instant when);
     void publish();
+    void addUntimedMembers(health::Report& report) const;
     void describeSurvey(health::Report& report) const;
     void addGaps(health::Report& report) const;
 
@@ -76,6 +81,7 @@ class EnsembleMonitor {
     std::unique_ptr<health::Tracker> tracker_;
     std::map<std::string, Target> targets_; // The key is the address.
     std::unique_ptr<OwnSession> session_;
+    std::map<std::string, OwnSession> memberSessions_; // The key is the address.
     std::vector<health::Member> reported_; // The members in the latest report.
     std::vector<std::string> included_;
 

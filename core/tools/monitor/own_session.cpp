@@ -43,9 +43,10 @@ auto OwnSession::deferred(Work work) {
     };
 }
 
-OwnSession::OwnSession(Access& access, ClosingSessions& closing, std::chrono::seconds timeout, Events events)
+OwnSession::OwnSession(Access& access, ClosingSessions& closing, std::chrono::seconds timeout, Events events,
+                       std::optional<client::Address> member)
     : access_(access), closing_(closing), timeout_(timeout), events_(std::move(events)),
-      reopenDelay_(kFirstReopenDelay), reopen_(access.loop()) {
+      member_(std::move(member)), reopenDelay_(kFirstReopenDelay), reopen_(access.loop()) {
     open();
 }
 
@@ -56,6 +57,12 @@ OwnSession::~OwnSession() {
 void OwnSession::open() {
     client::Options options = access_.connection();
     survey_ = std::make_unique<health::Survey>(std::exchange(options.connect.chroot, {}));
+    if (member_) options.connect.servers = {*member_};
+    if (member_ && access_.isTarget()) {
+        options.tunnel.emplace(); // A transport uses the route for a single pod only if it has a tunnel.
+        if (options.sasl) options.sasl->canonicalizeHost = false;
+    }
+
     options.sessionTimeout = timeout_;
     // Read-only servers are not accepted. Apache keeps counting each connection whose session it then
     // refuses, so the retries would exhaust maxClientCnxns.
@@ -92,14 +99,16 @@ void OwnSession::statusChanged(const client::Status& status) {
     }
 
     if (surveyState_ == SurveyState::Running) surveyState_ = SurveyState::Interrupted;
+    serverList_.clear();
     creator_ = {}; // Behind a load balancer, the same address may lead to another server next time.
     if (status.state == client::SessionState::Connecting) {
-        if (status.failedAttempts < access_.connection().connect.servers.size()) return;
+        if (status.failedAttempts < (member_ ? 1 : access_.connection().connect.servers.size())) return;
     } else {
         close();
         if (status.state == client::SessionState::AuthFailed) {
             hasWorked_ = false;
             authFailed_ = true;
+            hasWrongPassword_ = status.authProblem == client::AuthProblem::WrongPassword;
         } else {
             reopen_.at(net::now() + reopenDelay_, [this] { open(); });
             reopenDelay_ = std::min(2 * reopenDelay_, kLongestReopenDelay);
@@ -114,7 +123,7 @@ void OwnSession::statusChanged(const client::Status& status) {
 // The znode is read after every connection, because a restart with another zoo.cfg triggers no watch.
 void OwnSession::readConfiguration() {
     client::Watcher watcher;
-    if (!watching_)
+    if (!watching_ && !member_)
         watcher = deferred([this](const client::WatchEvent&) {
             watching_ = false;
             readConfiguration();
@@ -144,17 +153,22 @@ void OwnSession::configurationRead(const Result<client::Data>& data, bool fromKe
     problem_ = {};
     reopenDelay_ = kFirstReopenDelay;
 
-    std::optional<Sid> creator;
-    if (!fromKeeper && *server_ == creator_)
-        creator = static_cast<Sid>(static_cast<std::uint64_t>(id_) >> 56);
-    const std::string text = data ? data->bytes.value_or("") : "";
+    const auto lines = health::parseSettings(data ? data->bytes.value_or("") : "");
+    // The top byte of a session's ID is the ID of the server that created it.
+    const auto serverId = static_cast<Sid>(static_cast<std::uint64_t>(id_) >> 56);
+    if (data && !fromKeeper) {
+        serverList_ = lines;
+        serverList_["serverId"] = std::to_string(serverId);
+    }
+
+    const auto creator = !fromKeeper && *server_ == creator_ ? std::optional(serverId) : std::nullopt;
     const client::Address source = *server_;
     const auto notify = events_.connected;
-    notify(health::configuredServers(health::parseSettings(text)), source, creator);
+    notify(health::configuredServers(lines), source, creator);
 }
 
 void OwnSession::sync() {
-    if (!isIdle()) return;
+    if (!server_ || syncSentAt_) return;
     syncSentAt_ = net::now();
     const auto ended = deferred([this, server = server_.value()](const Result<void>& result) {
         const Duration took = net::now() - std::exchange(syncSentAt_, std::nullopt).value();

@@ -1,5 +1,6 @@
-// OwnSession is the monitor's read-only session. It reads and watches the ensemble's configuration, times
-// requests, surveys the tree, and opens a new session after an expiry. Use it on the loop's thread.
+// OwnSession is a read-only session of the monitor. The main one watches the ensemble's configuration and
+// surveys the tree. Each member has another one, which times requests there and reads that member's own
+// server list. A new session is opened after an expiry. Use it on the loop's thread.
 #pragma once
 
 #include "health/report.h"
@@ -43,14 +44,16 @@ class OwnSession {
         std::function<void(const health::Timing&)> timed;
     };
 
-    // `access` and `closing` must outlive the session. The connect string must have at least one server.
-    OwnSession(Access& access, ClosingSessions& closing, std::chrono::seconds timeout, Events events);
+    // `access` and `closing` must outlive the session. The session connects only to `member` if that is set,
+    // and otherwise to the connect string, which must have at least one server.
+    OwnSession(Access& access, ClosingSessions& closing, std::chrono::seconds timeout, Events events,
+               std::optional<client::Address> member = {});
     ~OwnSession();
 
     // Starts a survey that includes these znodes, unless the session is disconnected or a survey is in
     // progress.
     void survey(const std::vector<std::string>& paths);
-    // Times a sync, if the session is idle. Otherwise the time would include that of its other requests.
+    // Times a sync, unless the session is disconnected or the previous sync is still waiting.
     void sync();
     // Returns the opening or the sync that is waiting for its response, if there is one.
     std::optional<health::Timing> waitingRequest() const;
@@ -58,7 +61,11 @@ class OwnSession {
     std::optional<client::Address> server() const { return server_ ? server_ : status().trying; }
     // Continues the session on another server, which needs no write. Precondition: server() is not empty.
     void moveTo(const client::Address& server) { transport_->moveTo(server); }
-    bool isIdle() const { return server_ && surveyState_ == SurveyState::Idle && !syncSentAt_; }
+    bool isSurveying() const { return surveyState_ != SurveyState::Idle; }
+    // Returns true until the session has either read the configuration or been refused.
+    bool isOpening() const { return !hasWorked_ && !problem_; }
+    // Returns the lines of the connected server's own /zookeeper/config, which may be empty.
+    const health::ServerSettings& serverList() const { return serverList_; }
     // Returns what the latest survey has left out.
     const health::SurveyCoverage& surveyCoverage() const { return coverage_; }
     SessionId id() const { return id_; } // Returns 0 until a server has accepted the session.
@@ -66,6 +73,7 @@ class OwnSession {
     const Sentence& problem() const { return problem_; }
     // Returns true if authentication has failed. The session is then not opened again.
     bool hasFailedAuthentication() const { return authFailed_; }
+    bool hasWrongPassword() const { return hasWrongPassword_; }
 
   private:
     enum class SurveyState {
@@ -87,15 +95,17 @@ class OwnSession {
     ClosingSessions& closing_;
     const std::chrono::seconds timeout_;
     const Events events_;
+    const std::optional<client::Address> member_;
     std::unique_ptr<net::Transport> transport_;
     std::unique_ptr<health::Survey> survey_;
     health::SurveyCoverage coverage_;
+    health::ServerSettings serverList_;
     std::optional<client::Address> server_; // Empty while the session is disconnected.
     client::Address creator_;               // The server that created the session.
     SessionId id_ = 0;
     SurveyState surveyState_ = SurveyState::Idle;
     bool watching_ = false, hasWorked_ = false;
-    bool authFailed_ = false;
+    bool authFailed_ = false, hasWrongPassword_ = false;
     std::optional<Instant> syncSentAt_;
     Sentence problem_;
     Duration reopenDelay_;

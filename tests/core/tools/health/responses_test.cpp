@@ -33,7 +33,6 @@ TEST(Responses, ApachesWordsFillOneSample) {
     EXPECT_EQ(sample.zxid, Zxid(1, 6));
     EXPECT_EQ(sample.sources, (Sources{true, true, true, false}));
 
-    EXPECT_EQ(sample.metric("avg_latency"), 3.0);
     EXPECT_EQ(sample.metric("packets_received"), 7.0) << "srvr's figure is kept; mntr reports 9";
     EXPECT_EQ(sample.metric("num_alive_connections"), 1.0) << "the poll itself is not counted";
     EXPECT_EQ(sample.metric("watch_count"), 2.0);
@@ -82,8 +81,7 @@ TEST(Responses, OtherVersionsAndProducts) {
     const Sample old =
         sampleOfWord(Topic::Status, "Zookeeper version: 3.4.14-4c25d480, built on 03/06/2019 16:18 GMT\r\n"
                                     "Latency min/avg/max: 0/2/9\r\nZxid: 0x5\r\nMode: observer\r\n");
-    EXPECT_EQ(std::tuple(old.version, old.state, old.metric("avg_latency")),
-              std::tuple("3.4.14", State::Observing, 2.0));
+    EXPECT_EQ(std::tuple(old.version, old.state), std::tuple("3.4.14", State::Observing));
     const Sample ours =
         sampleOfWord(Topic::Status, "Zookeeper version: 3.9.5-vivarium-0.1.0, built on today\n"
                                     "READ-ONLY mode; serving only read-only clients\nMode: read-only\n");
@@ -102,7 +100,6 @@ TEST(Responses, ClickHouseKeeper) {
                                  "Mode: follower\nNode count: 4\n");
     EXPECT_EQ(std::tuple(sample.product, sample.version), std::tuple(Product::Keeper, "22.3.1.1"));
     EXPECT_EQ(sample.zxid, Zxid(100));
-    EXPECT_EQ(sample.metric("packets_sent"), 5.0);
     EXPECT_EQ(sample.metric("num_alive_connections"), 1.0) << "Keeper counts only sessions";
 
     EXPECT_EQ(sampleOfWord(Topic::Settings, "server_id=2\ntcp_port=9181\n").settings["serverId"], "2");

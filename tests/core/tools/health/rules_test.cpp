@@ -158,10 +158,9 @@ const ModelledIncident kModelledIncidents[] = {
      "Requests are slow. A sync took 4.9 s. It was sent to zk1:2181. The fastest four-letter word took 1.0 ms."},
     {"slow-requests", Severity::Warning, 2,
      [](Model& m) {
-         m.servers[2].metrics.insert({{"cnt_readlatency", 0}, {"sum_readlatency", 0}});
          m.eachRound = [&m] { m.servers[2].metrics["cnt_updatelatency"] += 1, m.servers[2].metrics["sum_updatelatency"] += 2296; };
      },
-     restoreServers, "In a recent poll, the mean latency of server 3 was 2296 ms."},
+     restoreServers, "In a recent poll, writes through server 3 took 2296 ms on average."},
     {"watch-flood", Severity::Warning, 2,
      [](Model& m) { m.connect(1, "10.0.0.9", "EXIS", 10'000), m.poll(), m.servers[1].metrics["watch_count"] = 50'000; },
      restoreServers,

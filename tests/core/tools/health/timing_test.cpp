@@ -28,13 +28,68 @@ TEST(Timings, TheHeadlineStatesTheLatestOneUntilItExpires) {
     EXPECT_EQ(model.poll(3).headline(), "Quorum: 3 of 3 voters are serving.");
 }
 
-TEST(Timings, ASyncOnAnApacheLeaderIsInconclusive) {
-    for (const std::size_t server : {0, 2}) {
+TEST(Timings, ASlowMemberIsReportedWhicheverMembersAreTimedAfterIt) {
+    for (const unsigned seed : test::SeedRange(60)) {
+        std::mt19937 random(seed);
+        const std::size_t slow = random() % 3, untimed = (slow + 1 + random() % 2) % 3;
+        const bool isSingleCheck = random() % 2 == 0;
         ModelledEnsemble model;
-        model.poll(3);
-        model.tracker.addTiming({TimedRequest::Sync, ModelledEnsemble::address(server), milliseconds(2)},
-                                false);
-        EXPECT_EQ(model.poll().verdict().hasOmission("sync-on-leader"), server == 2);
+        model.poll();
+
+        std::vector<std::size_t> order{0, 1, 2};
+        std::erase(order, untimed);
+        for (int round = 0; round < 5; ++round) {
+            std::ranges::shuffle(order, random);
+            for (const std::size_t each : order) {
+                const milliseconds took(each == slow ? 2600 : 3);
+                model.tracker.addTiming({TimedRequest::Sync, ModelledEnsemble::address(each), took},
+                                        isSingleCheck);
+            }
+
+            EXPECT_EQ(model.poll().timing.value().server, ModelledEnsemble::address(slow));
+            EXPECT_FALSE(model.report.members[untimed].timing);
+            ASSERT_NE(model.finding("slow-requests"), nullptr);
+            EXPECT_FALSE(model.finding("slow-requests")->clearing);
+        }
+    }
+}
+
+TEST(Timings, TheMonitorsOwnRequestsChangeNeitherTheLatencyNorTheWriteRate) {
+    for (const unsigned seed : test::SeedRange(40)) {
+        std::mt19937 random(seed);
+        ModelledEnsemble model;
+        model.writesPerSecond = 2;
+        auto& metrics = model.servers[0].metrics;
+        for (int round = 0; round < 10; ++round) {
+            const auto writeMs = static_cast<double>(1 + random() % 4000);
+            metrics["cnt_updatelatency"] += 10;
+            metrics["sum_updatelatency"] += 10 * writeMs;
+            metrics["cnt_readlatency"] += static_cast<double>(random() % 400);
+            metrics["sum_readlatency"] += 1;
+
+            const bool opensSession = round == 0 || random() % 3 == 0;
+            if (opensSession) {
+                metrics["cnt_updatelatency"] += 1;
+                model.zxid = Zxid(model.zxid.value + 1);
+                model.tracker.excludeOwnRequests({Metric::Latency, Metric::Writes},
+                                                 model.now + milliseconds(5));
+            }
+
+            const Member& member = model.poll().members[0];
+            EXPECT_EQ(member.value(Metric::Latency), opensSession ? std::nullopt : std::optional(writeMs));
+            EXPECT_EQ(member.value(Metric::Writes), opensSession ? std::nullopt : std::optional(2.0));
+        }
+    }
+}
+
+TEST(Timings, ASlowerDiskIsNeverLessSevere) {
+    for (const double fsyncMs : {850, 4000}) {
+        ModelledEnsemble model;
+        model.writesPerSecond = 1;
+        model.servers[0].fsyncMs = fsyncMs;
+        model.poll(fsyncMs < 1000 ? 3 : 2);
+        ASSERT_NE(model.finding("slow-disk"), nullptr);
+        EXPECT_EQ(model.finding("slow-disk")->severity, Severity::Critical);
     }
 }
 
@@ -99,7 +154,6 @@ TEST(Timings, AFrozenLeaderIsNamedInsteadOfADisk) {
 
 TEST(Timings, ARequestToAFrozenServerDoesNotDescribeTheEnsemble) {
     ModelledEnsemble model;
-    model.poll();
     model.tracker.addTiming(timingOf(TimedRequest::OpenSession, 3000, false), true);
     model.servers[0].state = State::NotResponding;
 

@@ -24,10 +24,7 @@ std::optional<double> metricAfter(Metric figure, decltype(Sample::metrics) first
 
 TEST(Tracker, LatencyCoversOnlyTheLatestPoll) {
     const auto sums = [](double count, double sum) {
-        return decltype(Sample::metrics){{"cnt_readlatency", count},
-                                         {"sum_readlatency", sum},
-                                         {"cnt_updatelatency", 50},
-                                         {"sum_updatelatency", 500}};
+        return decltype(Sample::metrics){{"cnt_updatelatency", count}, {"sum_updatelatency", sum}};
     };
     EXPECT_EQ(metricAfter(Metric::Latency, sums(1e6, 1e6), sums(1e6 + 10, 1e6 + 9120)), 912);
     EXPECT_EQ(metricAfter(Metric::Latency, sums(10, 10), sums(10, 10)), std::nullopt) << "no request";
@@ -48,22 +45,6 @@ TEST(Tracker, AddingAVoterDoesNotWarnThatNoFailureIsTolerated) {
     model.servers[3].state = State::Down;
     model.poll(3);
     EXPECT_TRUE(model.finding("no-failure-tolerated"));
-}
-
-TEST(Tracker, LatencyIsEstimatedFromTheLifetimeAverageIfThatIsPreciseEnough) {
-    const auto estimate = [](double packets, double mean, double laterPackets, double laterMean) {
-        return metricAfter(Metric::Latency, {{"packets_sent", packets}, {"avg_latency", mean}},
-                           {{"packets_sent", laterPackets}, {"avg_latency", laterMean}});
-    };
-    EXPECT_NEAR(estimate(1e6, 0.5, 1e6 + 1000, 1.2987).value_or(0), 800, 1);
-    EXPECT_EQ(estimate(1e6, 1, 1e6 + 1000, 2), std::nullopt) << "the integers of old versions";
-    EXPECT_EQ(estimate(1e10, 0.5, 1e10 + 1000, 0.5001), std::nullopt) << "a long uptime";
-    EXPECT_EQ(estimate(100, 0.5, 103, 0.5), std::nullopt) << "only the polls themselves";
-    EXPECT_EQ(estimate(1e6, 0.5, 1000, 3.5), std::nullopt) << "srst";
-    EXPECT_EQ(metricAfter(Metric::Latency, {{"packets_sent", 1e5}, {"avg_latency", 0.5}},
-                          {{"packets_sent", 1e5 + 20}, {"avg_latency", 3.5}, {"max_latency", 12}}),
-              std::nullopt)
-        << "most packets were four-letter words";
 }
 
 TEST(Tracker, ARestartLeavesRatesEmptyEvenIfTheCountersAreHigher) {

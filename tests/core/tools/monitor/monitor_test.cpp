@@ -142,7 +142,7 @@ TEST_F(MonitorTest, DiscoversAnEnsembleAndFollowsItsMembers) {
     start({{"localhost", port}, {"127.0.0.1", port}});
     ASSERT_TRUE(reports([&] {
         return has(1, State::Leading) && has(2, State::Following) && report.surveyed &&
-               report.sessions->size() == 1 && report.sessions->front().isMonitor;
+               std::ranges::count(*report.sessions, true, &health::SessionInfo::isMonitor) == 4;
     }));
 
     ASSERT_EQ(report.members.size(), 3u);
@@ -159,18 +159,27 @@ TEST_F(MonitorTest, DiscoversAnEnsembleAndFollowsItsMembers) {
     ASSERT_TRUE(reports([&] { return has(2, State::Down) && has(1, State::Looking); }));
 }
 
-TEST_F(MonitorTest, TimesASyncInEachPollWithoutAddingWrites) {
-    host::Server server(host::standalone(directory));
-    ASSERT_EQ(server.start(), "");
-    start({{"127.0.0.1", server.port()}});
+TEST_F(MonitorTest, TimesASyncOnEachMemberWithoutAddingWrites) {
+    start(startEnsemble());
     const auto hasSynced = [&] {
-        return report.timing && report.timing->request == health::Timing::Request::Sync;
+        return has(2, State::Following) &&
+               std::ranges::all_of(report.members, [](const health::Member& each) {
+                   return each.timing && each.timing->request == health::Timing::Request::Sync &&
+                          each.timing->server == each.address;
+               });
     };
-    ASSERT_TRUE(reports(hasSynced));
+    ASSERT_TRUE(reports([&] { return hasSynced() && report.surveyed; }));
 
     const std::size_t first = report.rounds;
     ASSERT_TRUE(reports([&] { return report.rounds > first + 10 && hasSynced(); }));
-    EXPECT_EQ(report.members.at(0).zxid, Zxid(1)) << "the only write has opened the session";
+    EXPECT_EQ(report.members.at(0).zxid.value().counter(), 4U) << "the only writes have opened the sessions";
+    EXPECT_FALSE(report.verdict().hasOmission("not-timed"));
+}
+
+TEST_F(MonitorTest, AMemberThatRefusesSessionsIsReportedAsNotTimed) {
+    const FakeServer server(onlySrvr);
+    start({server.address});
+    EXPECT_TRUE(reports([&] { return report.verdict().hasOmission("not-timed") && !report.awaitsSession; }));
 }
 
 TEST(MonitorAccess, AnotherSaslLoginNeedsAnotherSession) {
@@ -268,7 +277,7 @@ TEST_F(MonitorTest, UsesTheAdminServerOnlyForItsOwnMember) {
     monitor->configure(options);
     ASSERT_TRUE(reports([&] { return has(1, State::Standalone); }));
     start({address});
-    ASSERT_TRUE(reports([&] { return has(1, State::Standalone) && report.sessions->size() == 1; }));
+    ASSERT_TRUE(reports([&] { return has(1, State::Standalone) && report.sessions->size() == 2; }));
     EXPECT_EQ(report.members[0].sources, (health::Sources{true, false, false, true}));
     EXPECT_TRUE(report.members[0].value(health::Metric::Watches));
     EXPECT_TRUE(send({Command::Kind::AdminServer, "stmk?traceMask=7"}).at(0).text.find("\"tracemask\" : 7") !=
@@ -457,19 +466,18 @@ TEST_F(MonitorTest, OpensANewSessionAfterTheServerLostItsData) {
     ASSERT_EQ(server.start(), "");
 
     start({{"127.0.0.1", server.port()}});
-    SessionId first = 0, current = 0;
-    const auto hasNewSession = [&] {
+    std::set<SessionId> seen;
+    const auto hasOpened = [&](std::size_t count) {
         for (const health::SessionInfo& session : *report.sessions)
-            if (session.isMonitor && session.id != first) current = session.id;
-        return current != first;
+            if (session.isMonitor) seen.insert(session.id);
+        return seen.size() >= count;
     };
-    ASSERT_TRUE(reports(hasNewSession));
-    first = current;
+    ASSERT_TRUE(reports([&] { return hasOpened(2); }));
 
     ASSERT_EQ(server.stop(), "");
     server.config.dataDir = directory / "empty";
     ASSERT_EQ(server.start(), "");
-    EXPECT_TRUE(reports(hasNewSession));
+    EXPECT_TRUE(reports([&] { return hasOpened(4); }));
 }
 
 TEST_F(MonitorTest, WithoutAnIntervalCommandsReachAllDiscoveredMembers) {
