@@ -2,6 +2,7 @@
 
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/check_table.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/models/connection_text.h"
 
@@ -41,10 +42,10 @@ ConnectionExportDialog::ConnectionExportDialog(const Connections& saved, const Q
     table->header()->setStretchLastSection(true);
 
     auto* footer = new QHBoxLayout;
-    connect(appendButton(*footer, tr("Select &all"), "exportAll"), &QPushButton::clicked, this,
-            [this] { chooseAll(true); });
-    connect(appendButton(*footer, tr("Select &none"), "exportNone"), &QPushButton::clicked, this,
-            [this] { chooseAll(false); });
+    QPushButton* const all = appendButton(*footer, tr("Select &all"), "exportAll");
+    QPushButton* const none = appendButton(*footer, tr("Select &none"), "exportNone");
+    connect(all, &QPushButton::clicked, this, [this] { chooseAll(true); });
+    connect(none, &QPushButton::clicked, this, [this] { chooseAll(false); });
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     QPushButton* const accept = addAcceptButton(*buttons, {}, "exportConnections");
     footer->addWidget(buttons, 1);
@@ -55,6 +56,7 @@ ConnectionExportDialog::ConnectionExportDialog(const Connections& saved, const Q
     column->addWidget(hint);
     column->addWidget(table, 1);
     column->addLayout(footer);
+    chainTabOrder({table, all, none});
 
     const auto showCount = [this, accept] {
         const int count = int(chosen().size());

@@ -2,6 +2,7 @@
 
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/check_table.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 
 #include <QCheckBox>
@@ -53,6 +54,7 @@ ConnectionImportDialog::ConnectionImportDialog(const ConnectionFile& file, Conne
     column->addWidget(table_, 1);
     column->addLayout(options);
     column->addWidget(buttons);
+    chainTabOrder({table_, mark_, passwords_});
 
     connect(mark_, &QPushButton::clicked, this, &ConnectionImportDialog::markSelected);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);

@@ -194,6 +194,14 @@ void ConnectionListView::mousePressEvent(QMouseEvent* event) {
     drag_ = Drag{connection != nullptr ? connection->id : QString(), event->pos()};
 }
 
+// The first click has already acted on a heading or a link.
+void ConnectionListView::mouseDoubleClickEvent(QMouseEvent* event) {
+    const QModelIndex index = indexAt(event->pos());
+    const bool isEntry = index.isValid() && rows_->at(index.row()).kind != ListRowKind::Heading;
+    if (isEntry && linkAt(event->pos()) == ConnectionRowDelegate::Link::None)
+        QListView::mouseDoubleClickEvent(event);
+}
+
 void ConnectionListView::mouseMoveEvent(QMouseEvent* event) {
     if (!event->buttons().testFlag(Qt::LeftButton)) return QListView::mouseMoveEvent(event);
     if (!drag_ || drag_->id.isEmpty()) return;
@@ -214,12 +222,14 @@ void ConnectionListView::mouseReleaseEvent(QMouseEvent* event) {
     if (drag && drag->position) return moveConnection(drag->id, dropPlace(event->pos()));
 
     // Some styles open a row with a single click, which must not happen on a link.
-    const QModelIndex index = indexAt(event->pos());
-    const bool isOnLink =
-        rows_->connectionAt(index.row()) != nullptr &&
-        delegate_->linkAt(visualRect(index), event->pos()) != ConnectionRowDelegate::Link::None;
-    if (!isOnLink) QListView::mouseReleaseEvent(event);
-    if (drag && indexAt(drag->start) == index) click(event->pos());
+    if (linkAt(event->pos()) == ConnectionRowDelegate::Link::None) QListView::mouseReleaseEvent(event);
+    if (drag && indexAt(drag->start) == indexAt(event->pos())) click(event->pos());
+}
+
+ConnectionRowDelegate::Link ConnectionListView::linkAt(const QPoint& point) const {
+    const QModelIndex index = indexAt(point);
+    if (rows_->connectionAt(index.row()) == nullptr) return ConnectionRowDelegate::Link::None;
+    return delegate_->linkAt(visualRect(index), point);
 }
 
 void ConnectionListView::click(const QPoint& point) {
@@ -228,9 +238,8 @@ void ConnectionListView::click(const QPoint& point) {
 
     const ConnectionList::Row row = rows_->at(index.row());
     if (row.kind == ListRowKind::Heading) return rows_->setFolded(index.row(), !row.isFolded);
-    if (row.kind != ListRowKind::Saved) return;
 
-    switch (delegate_->linkAt(visualRect(index), point)) {
+    switch (linkAt(point)) {
     case ConnectionRowDelegate::Link::Edit: Q_EMIT editRequested(row.key); break;
     case ConnectionRowDelegate::Link::Menu: showMenu(point); break;
     case ConnectionRowDelegate::Link::None: break;

@@ -48,6 +48,7 @@ class ConnectionListView : public QListView {
     void showEvent(QShowEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
+    void mouseDoubleClickEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
     void mouseReleaseEvent(QMouseEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
@@ -66,6 +67,7 @@ class ConnectionListView : public QListView {
     void open(const QModelIndex& index);
     void foldCurrent(bool isFolded);
     void showMenu(const QPoint& point);
+    ConnectionRowDelegate::Link linkAt(const QPoint& point) const;
     void click(const QPoint& point);
     std::optional<ConnectionList::Place> dropPlace(const QPoint& point) const;
     void moveConnection(const QString& id, const std::optional<ConnectionList::Place>& place);

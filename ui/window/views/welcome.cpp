@@ -34,7 +34,7 @@ Welcome::Welcome(Connections& saved, QSettings& settings, QWidget* parent) : QWi
     column_ = makeInnerColumn(content, 6);
     column_->setContentsMargins(8, 24, 8, 12);
     column_->addStretch();
-    column_->addLayout(makeHeading());
+    addHeading();
     column_->addWidget(cards_ = makeCards());
     column_->addWidget(listPage_ = makeListPage(saved, settings));
     column_->addSpacing(6);
@@ -49,10 +49,11 @@ Welcome::Welcome(Connections& saved, QSettings& settings, QWidget* parent) : QWi
     showListOrCards();
 }
 
-QBoxLayout* Welcome::makeHeading() {
+void Welcome::addHeading() {
     auto* title = new QLabel(tr("Vivarium"), this);
     title->setFont(inBold(scaled(title->font(), 2)));
     auto* heading = new QHBoxLayout;
+    column_->addLayout(heading);
     heading->setSpacing(12);
     heading->addWidget(title, 1);
     reopen_ = appendButton(*heading, {}, "reopenTabs");
@@ -84,7 +85,6 @@ QBoxLayout* Welcome::makeHeading() {
             [this, menu] { menu->actions().back()->setEnabled(list_->rows().saved().rowCount() > 0); });
     more->setMenu(menu);
     makeMenuButton(*more);
-    return heading;
 }
 
 QWidget* Welcome::makeCards() {
@@ -161,7 +161,8 @@ QWidget* Welcome::makeListPage(Connections& saved, QSettings& settings) {
     column->setContentsMargins(0, 12, 0, 0);
     column->addWidget(filter_);
     column->addWidget(noMatch_);
-    column->addWidget(list_);
+    column->addWidget(list_, 1);
+    column->addStretch();
 
     connect(filter_, &QLineEdit::textChanged, this, &Welcome::applyFilter);
     connect(filter_, &QLineEdit::returnPressed, this, [this] {

@@ -74,7 +74,7 @@ class Welcome : public QWidget {
         void (Welcome::*signal)();
     };
 
-    QBoxLayout* makeHeading();
+    void addHeading();
     QWidget* makeCards();
     QWidget* makeCard(const char* picture, QLabel* sentence, const Choice& main, const QList<Choice>& others);
     QWidget* makeListPage(Connections& saved, QSettings& settings);

@@ -58,8 +58,8 @@ class SavedList : public ListKeychain, public FakeWindow {
         return names.join(u',').toStdString();
     }
 
-    static void run(ConnectionListView& list, const char* id) {
-        CommandAction* const command = findCommand(list, id);
+    static void run(QWidget& owner, const char* id) {
+        CommandAction* const command = findCommand(owner, id);
         command->refresh();
         command->trigger();
     }
@@ -89,9 +89,12 @@ TEST_F(SavedList, TypingFiltersAndEnterOpensTheFirstEntry) {
     saveThree();
     EXPECT_EQ(namesIn(start()), "Production,kafka,orders,Staging,kafka");
 
+    const int filterTop = filter()->y();
     QTest::keyClicks(&start(), QStringLiteral("K"));
     QTest::keyClicks(filter(), QStringLiteral("af stag"));
     EXPECT_EQ(namesIn(start()), "Staging,kafka");
+    QCoreApplication::processEvents();
+    EXPECT_EQ(filter()->y(), filterTop);
     QTest::keyClick(filter(), Qt::Key_Return);
     ASSERT_TRUE(connected());
     EXPECT_EQ(tabs().current().connection().id, ids[2]);
@@ -166,7 +169,7 @@ TEST_F(SavedList, CompareOpensASavedConnection) {
     saveThree();
     console->window().browse().openSaved(ids[0]);
     ASSERT_TRUE(connected());
-    findCommand(console->window().browse(), "znode.compare")->trigger();
+    run(console->window().browse(), "znode.compare");
 
     auto* to = child<QComboBox>(&console->window(), "compareTo");
     ASSERT_NE(to, nullptr);
@@ -179,9 +182,10 @@ TEST_F(SavedList, CompareOpensASavedConnection) {
 }
 
 TEST_F(SavedList, ThePrettyZooFileIsOfferedOnceAndExportedWithoutPasswords) {
-    const char* const variable = qEnvironmentVariableIsSet("USERPROFILE") ? "USERPROFILE" : "HOME";
-    const auto restore = qScopeGuard([variable, home = qgetenv(variable)] { qputenv(variable, home); });
-    qputenv(variable, folder.path().toLocal8Bit());
+    const auto restore = qScopeGuard([home = qgetenv("HOME")] { qputenv("HOME", home); });
+    qputenv("HOME", folder.path().toLocal8Bit());
+    if (QDir::homePath() != folder.path()) GTEST_SKIP() << "This system ignores HOME.";
+
     QDir(folder.path()).mkdir(QStringLiteral(".prettyZoo"));
     QFile file(folder.filePath(QStringLiteral(".prettyZoo/prettyZoo.cfg")));
     ASSERT_TRUE(file.open(QIODevice::WriteOnly));
