@@ -10801,20 +10801,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>1 次</translation>
     </message>
     <message>
-        <source>%1 times</source>
-        <translation>%1 次</translation>
-    </message>
-    <message>
-        <source>%1 times, last at %2</source>
-        <translation>%1 次，最后一次在 %2</translation>
-    </message>
-    <message>
         <source>This is normal while servers start or restart. The log ends too soon to show whether it lasted.</source>
         <translation>这在服务器启动或重启期间是正常的。日志结束得太早，无法判断是否持续。</translation>
-    </message>
-    <message>
-        <source>%1 logged no timeout of its own and stepped down only later, so it was probably paused.</source>
-        <translation>%1 自己没有记录超时，而且较晚才退位，因此它很可能曾被暂停。</translation>
     </message>
     <message>
         <source>%1 probably has a different server list than %2</source>
@@ -12357,14 +12345,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>建立会话在 %1 后仍未完成。</translation>
     </message>
     <message>
-        <source>The sync was sent to the leader, where it does not wait for writes.</source>
-        <translation>sync 发往了 Leader，而它在 Leader 上不会等待写入。</translation>
-    </message>
-    <message>
-        <source>Check any server that does not respond first, then the leader. Typical causes are a slow disk, long garbage collections, an overloaded machine and a slow network. Run &quot;viv explain&quot; on the servers&apos; logs, which record slow disk writes.</source>
-        <translation>请先检查没有响应的服务器，再检查 Leader。常见原因有磁盘缓慢、长时间的垃圾回收、机器过载和网络缓慢。服务器日志会记录缓慢的磁盘写入，请对日志运行“viv explain”。</translation>
-    </message>
-    <message>
         <source>Identify the application by its session or by the znodes that it changes. If the load is not intended, throttle or stop that application, and let it delete the znodes that it no longer needs.</source>
         <translation>请根据会话或被修改的节点确定是哪个应用。如果这些负载不在预期之内，请限制其速率或停止它，并让它删除不再需要的节点。</translation>
     </message>
@@ -12375,10 +12355,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 It was sent to %2. The fastest four-letter word took %3.</source>
         <translation>%1该请求发往 %2。最快的四字命令耗时 %3。</translation>
-    </message>
-    <message>
-        <source>In a recent poll, the mean latency of server %1 was %2.</source>
-        <translation>在最近的一次轮询中，服务器 %1 的平均延迟为 %2。</translation>
     </message>
     <message>
         <source>Requests are slow</source>
@@ -12631,6 +12607,30 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Otherwise list the current members in zoo.cfg, and delete the file.</source>
         <translation>否则，请在 zoo.cfg 中列出当前的成员，并删除该文件。</translation>
+    </message>
+    <message>
+        <source>logged %1 times in total</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>logged %1 times, last at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>logged %1 times</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check any server that does not respond first, then the slowest server and the leader. Typical causes are a slow disk, long garbage collections, an overloaded machine and a slow network. Run &quot;viv explain&quot; on the servers&apos; logs, which record slow disk writes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In a recent poll, writes through server %1 took %2 on average.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No request was timed on these servers: %1.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
