@@ -157,7 +157,7 @@ TEST_F(TreeLive, MarkedZnodesGoThroughThePreview) {
     tree().removeMarked();
     auto* dialog = tree().findChild<ReviewDialog*>();
     ASSERT_NE(dialog, nullptr);
-    auto* detail = child<QLabel>("detail", dialog);
+    auto* detail = child<QLabel>("foldedNotes", dialog);
     ASSERT_TRUE(reviewShows("1 ephemeral znode"));
     EXPECT_TRUE(detail->text().contains(QStringLiteral("5 B")));
     EXPECT_EQ(dialog->review().script(), QStringLiteral("deleteall /a/x\ndeleteall /a/y\n"));

@@ -42,6 +42,7 @@ TEST(Texts, AnElidedCellHasAFullTooltip) {
     Table table(QStringLiteral("Rows"), {0});
     table.setModel(&rows);
     table.resize(400, 200);
+    table.header()->setSectionResizeMode(0, QHeaderView::Fixed);
     table.header()->resizeSection(0, 150);
     table.show();
     const auto told = [&](int column) {
