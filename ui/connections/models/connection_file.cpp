@@ -59,12 +59,14 @@ class JsonFieldReader {
         }
     }
 
+    // The number may be in quotes.
     void number(const char* key, int& value, int least, int most) {
-        const QJsonValue found = take(key, QJsonValue::Double);
-        if (found.isNull()) return;
+        const QJsonValue found = unread_.take(QLatin1String(key));
+        if (found.isUndefined() || found.isNull()) return;
 
-        const int read = found.toInt(least - 1);
-        if (read < least || read > most) return reject(key);
+        bool isNumber = false;
+        const int read = found.toVariant().toString().toInt(&isNumber);
+        if (!isNumber || read < least || read > most) return reject(key);
         value = read;
     }
 
@@ -303,7 +305,7 @@ zk::Result<ConnectionFile> parseJsonConnections(std::string_view text, const QSt
                                        .arg(name, QString::number(bytes.left(error.offset).count('\n') + 1)));
 
     const bool isOwn = root.value(u"format") == kConnectionFileFormat;
-    if (isOwn && root.value(u"version") != kConnectionFileVersion)
+    if (isOwn && root.value(u"version").toVariant().toString().toInt() != kConnectionFileVersion)
         return connectionFileError(
             ConnectionFileText::tr("%1 does not have version %2 of the file format. Import it with the "
                                    "version of Vivarium that exported it.")
@@ -374,10 +376,9 @@ QString importProblemOf(const Connection& connection) {
 
 // Returns one short line without control characters, which could make a name look like another.
 QString importedLabel(QString text) {
-    text.removeIf([](QChar each) {
-        return !each.isSpace() &&
-               (each.category() == QChar::Other_Control || each.category() == QChar::Other_Format);
-    });
+    // Emoji and some scripts need the two zero-width joiners.
+    static const QRegularExpression kInvisible(QStringLiteral(R"((?![\s\x{200C}\x{200D}])[\p{Cc}\p{Cf}])"));
+    text.remove(kInvisible);
     return text.simplified().left(kMaxLabelLength);
 }
 
@@ -398,8 +399,9 @@ void finishFileEntry(FileEntry& entry) {
 } // namespace
 
 zk::Result<ConnectionFile> parseConnectionFile(std::string_view text, const QString& name) {
-    const std::size_t start = text.find_first_not_of(" \t\r\n");
-    const bool isJson = start != std::string_view::npos && text[start] == '{';
+    // JSON that follows a comment is still recognised, so that the error names that line.
+    const auto contains = [text](std::string_view part) { return text.find(part) != std::string_view::npos; };
+    const bool isJson = text.starts_with('{') || contains("\"servers\"") || contains("\"connections\"");
     auto file = isJson ? parseJsonConnections(text, name) : parseZooInspector(text, name);
     if (!file) return file;
     if (file->entries.empty())

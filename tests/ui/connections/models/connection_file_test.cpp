@@ -67,7 +67,7 @@ TEST(ConnectionFiles, AnExportIsReadBackWithoutItsId) {
 TEST(ConnectionFiles, PrettyZooHasOldEntriesAndTunnels) {
     const ConnectionFile file = parsedConnections(R"({"fontConfig": {"fontSize": 14}, "servers": [
         {"host": "old:2182", "aclList": ["", "digest:jo:a:b", "nonsense"]},
-        {"host": "::1", "port": 2183, "alias": " six ", "connectionConfig": {"sessionTimeout": 6500},
+        {"host": "::1", "port": "2183", "alias": " six ", "connectionConfig": {"sessionTimeout": 6500},
          "sshTunnelEnabled": false, "sshTunnelConfig": {"sshHost": "unused", "password": "unused"}},
         {"host": "localhost", "port": 12181, "sshTunnelEnabled": true, "sshTunnelConfig": {"sshHost": "bastion",
          "sshPort": 2222, "sshUsername": "ops", "password": "pw", "remoteHost": "10.0.0.7", "remotePort": 2181}},
@@ -136,6 +136,7 @@ TEST(ConnectionFiles, AnUnusableFileIsRejectedWithItsCause) {
         {"", "is not a file of connections"},
         {"clientPort=2181", "is not a file of connections"},
         {"{\n\"servers\": [\n}", "line 3"},
+        {"// Comment\n{\"servers\": []}", "line 1"},
         {R"({"servers": []})", "no connections"},
         {R"({"format": "vivarium-connections", "version": 2, "connections": []})", "version 1"},
         {many + "]}", "more than"}};
