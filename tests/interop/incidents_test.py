@@ -393,9 +393,9 @@ class Replicated(Incidents):
             watch.clears("slow-disk")
 
     @covers("slow-requests")
-    def test_slow_writes_show_in_a_sync_although_the_session_began_on_the_leader(self):
-        watch = self.watch(*[self.leader] * 30, *self.followers)  # The client picks one of these at random.
-        watch.until("a request to a follower", lambda report: report["timing"] and report["timing"]["server"] != self.leader.address)
+    def test_slow_writes_show_in_a_sync(self):
+        watch = self.watch()
+        watch.until("a request to each member", lambda report: all(each["timing"] for each in report["members"]))
         with self.repeating(self.connect(self.leader), [set_data("/")], pause=0.01), self.slow_disks(self.ensemble.servers, 2000):
             watch.appears("slow-requests", "A sync took")
         watch.clears("slow-requests")

@@ -131,7 +131,7 @@ class Examination {
         finding.lines = quotedLines(problem.example);
         finding.peer = problem.peer;
         finding.extent = extentOf(problem, finding);
-        finding.evidence = evidenceOf(problem, finding);
+        finding.evidence = cause.evidence;
         finding.remedy = cause.remedy;
         if (example.kind == Kind::AddressLimitReached || example.kind == Kind::RequestTooLarge)
             finding.client = example.address;
@@ -157,16 +157,6 @@ class Examination {
 
         std::ranges::copy(entry.lines, std::back_inserter(lines));
         return lines;
-    }
-
-    Sentence evidenceOf(const Problem& problem, const Finding& finding) const {
-        const bool isUndecided = problem.cause.weight == Weight::Transient &&
-                                 finding.severity == Severity::Info && !finding.clearing &&
-                                 spanOf(server_, problem) < kLongElection;
-        if (!isUndecided) return problem.cause.evidence;
-        return followedBy(problem.cause.evidence,
-                          Core::tr("This is normal while servers start or restart. The "
-                                   "log ends too soon to show whether it lasted."));
     }
 
     Finding findingAt(std::string_view id, Severity severity, Sentence title, const Entry& entry) const {

@@ -42,14 +42,10 @@ std::optional<double> bestOtherSyncTime(const Situation& situation, const Member
     return best;
 }
 
-// The evidence that one member's disk is slow. It is empty if there is none.
-struct SlowDisk {
-    Sentence evidence = {};
-    Severity severity = Severity::Warning;
-};
+// Each of the next four functions returns the evidence for a slow disk, or an empty message.
 
 // Finds syncs that were slow in each of the latest polls. `leniency` scales the limits.
-SlowDisk findSteadilySlowSyncs(const Situation& situation, const MemberTrend& trend, double leniency) {
+Sentence findSteadilySlowSyncs(const Situation& situation, const MemberTrend& trend, double leniency) {
     constexpr double kSlowMs = 100, kSlowAloneMs = 250, kFactor = 5;
     const std::vector<double> times = recentSyncTimes(situation, trend);
     if (times.size() < trend.lastingPolls() || times.front() < kSlowMs * leniency) return {};
@@ -57,15 +53,15 @@ SlowDisk findSteadilySlowSyncs(const Situation& situation, const MemberTrend& tr
     const double lowest = times.front();
     const Sentence typical = latencyText(times[times.size() / 2] * 1ms);
     if (const auto best = bestOtherSyncTime(situation, trend); best && lowest >= kFactor * *best)
-        return {Core::tr("fsync takes %1 there and %2 on the fastest other server.", typical,
-                         latencyText(*best * 1ms))};
-    if (lowest >= kSlowAloneMs * leniency) return {Core::tr("fsync takes %1 there.", typical)};
+        return Core::tr("fsync takes %1 there and %2 on the fastest other server.", typical,
+                        latencyText(*best * 1ms));
+    if (lowest >= kSlowAloneMs * leniency) return Core::tr("fsync takes %1 there.", typical);
     return {};
 }
 
 // Finds a member that applies what the others have committed, while its own sync does not complete. One poll
 // with writes is not enough, because their sync may have been counted just before it.
-SlowDisk findUnfinishedSync(const MemberTrend& trend) {
+Sentence findUnfinishedSync(const MemberTrend& trend) {
     // With forceSync=no, or syncEnabled=false on an observer, a server never syncs.
     if (trend.member.observer || trend.metric("cnt_fsynctime").value_or(0) == 0) return {};
 
@@ -82,28 +78,27 @@ SlowDisk findUnfinishedSync(const MemberTrend& trend) {
 
     const Duration stalled = trend.before(0).at - since;
     if (pollsWithWrites < 2 || stalled < kShortestStall) return {};
-    return {Core::tr("No fsync has completed there for %1, although the ensemble has committed writes.",
-                     durationText(stalled)),
-            Severity::Critical};
+    return Core::tr("No fsync has completed there for %1, although the ensemble has committed writes.",
+                    durationText(stalled));
 }
 
 // Finds a write that the member itself reports as unfinished. On a quiet ensemble, it is the only sign of a
 // hung volume, and it may be the monitor's own session.
-SlowDisk findWaitingWrite(const MemberTrend& trend) {
+Sentence findWaitingWrite(const MemberTrend& trend) {
     if (const auto age = trend.metric("disk_write_age_ms"); age && *age * 1ms >= kShortestStall)
-        return {Core::tr("A disk write has been in progress there for %1.", durationText(*age * 1ms))};
+        return Core::tr("A disk write has been in progress there for %1.", durationText(*age * 1ms));
 
     const Reading& latest = trend.before(0);
     const auto isIdle = [](const Reading& reading) { return !reading.awaitsFlush; };
     const auto firstWaiting = std::find_if(trend.readings.rbegin(), trend.readings.rend(), isIdle).base();
     if (firstWaiting == trend.readings.end() || latest.at - firstWaiting->at < kShortestWaitForLog) return {};
-    return {Core::tr("A write to its transaction log has been in progress for at least %1.",
-                     durationText(latest.at - firstWaiting->at))};
+    return Core::tr("A write to its transaction log has been in progress for at least %1.",
+                    durationText(latest.at - firstWaiting->at));
 }
 
 // Finds a single sync that took a second or more, or that exceeded the server's own threshold. The latest
 // sync counts until another one completes, which on a slow disk can take many polls.
-SlowDisk findVerySlowSync(const MemberTrend& trend) {
+Sentence findVerySlowSync(const MemberTrend& trend) {
     constexpr double kVerySlowMs = 1000;
     double longestMs = 0, overThreshold = 0;
     bool areOlderOutdated = false;
@@ -120,10 +115,10 @@ SlowDisk findVerySlowSync(const MemberTrend& trend) {
     }
 
     if (longestMs >= kVerySlowMs)
-        return {Core::tr("A recent fsync took %1 there.", latencyText(longestMs * 1ms))};
+        return Core::tr("A recent fsync took %1 there.", latencyText(longestMs * 1ms));
     if (overThreshold > 0)
-        return {Core::tr("%1 recent {fsync|fsyncs} exceeded the server's warning threshold.",
-                         grouped(overThreshold))};
+        return Core::tr("%1 recent {fsync|fsyncs} exceeded the server's warning threshold.",
+                        grouped(overThreshold));
     return {};
 }
 
@@ -150,25 +145,24 @@ void checkDisk(const Situation& situation, Alarm& alarm) {
             continue;
         }
 
-        SlowDisk slow = findSteadilySlowSyncs(situation, each, alarm.active(subjectOf(each)) ? 0.5 : 1);
-        if (!slow.evidence) slow = findUnfinishedSync(each);
-        if (!slow.evidence) slow = findWaitingWrite(each);
-        if (!slow.evidence) slow = findVerySlowSync(each);
+        const Sentence unfinished = findUnfinishedSync(each);
+        Sentence evidence = findSteadilySlowSyncs(situation, each, alarm.active(subjectOf(each)) ? 0.5 : 1);
+        if (!evidence) evidence = unfinished;
+        if (!evidence) evidence = findWaitingWrite(each);
+        if (!evidence) evidence = findVerySlowSync(each);
+
         const std::vector<double> times = recentSyncTimes(situation, each);
-        if (!slow.evidence) {
+        if (!evidence) {
             // Only a completed sync can show that the disk has recovered.
             if (times.empty()) alarm.withdraw(subjectOf(each));
             continue;
         }
 
-        if (const auto lag = situation.lag(each, each.before(0)); lag > 1)
-            slow.evidence =
-                followedBy(slow.evidence, Core::tr("It is %1 transactions behind.", grouped(lag.value())));
         Finding& finding =
-            alarm.raise(each, Core::tr("Server %1 has a slow disk", shortName(each.member)), slow.evidence);
+            alarm.raise(each, Core::tr("Server %1 has a slow disk", shortName(each.member)), evidence);
         finding.metric = Metric::Fsync;
-        finding.severity =
-            !times.empty() && times.front() >= kCriticalSyncMs ? Severity::Critical : slow.severity;
+        if (unfinished || (!times.empty() && times.front() >= kCriticalSyncMs))
+            finding.severity = Severity::Critical;
     }
 }
 

@@ -168,9 +168,10 @@ void addRefusedCommands(const Situation& situation, std::vector<Gap>& gaps) {
 
     if (const auto who =
             servingThat([&](const auto& each) { return always(each, each.pollsWithoutMetrics); }))
-        add(Core::tr("Disk, watch and expiry metrics are missing for %1, and digests were not checked, "
-                     "because mntr is not allowed.",
-                     who),
+        add(Core::tr(
+                "Latency, disk, watch and expiry metrics are missing for %1, and digests were not checked, "
+                "because mntr is not allowed.",
+                who),
             Core::tr("disks, digests, watches"), "mntr");
 
     if (const auto who =

@@ -113,7 +113,7 @@ const ModelledIncident kModelledIncidents[] = {
     {"slow-disk", Severity::Critical, 4,
      [](Model& m) { m.writesPerSecond = 50, m.servers[1].fsyncMs = 840, m.servers[1].behind = 52; },
      [](Model& m) { m.servers[1].fsyncMs = 2, m.servers[1].behind = 0; },
-     "Server 2 has a slow disk. fsync takes 840 ms there and 2.0 ms on the fastest other server. It is 50 transactions behind."},
+     "Server 2 has a slow disk. fsync takes 840 ms there and 2.0 ms on the fastest other server."},
     {"slow-disk", Severity::Warning, 4,
      [](Model& m) { m.writesPerSecond = 5; for (auto& each : m.servers) each.fsyncMs = 300; },
      [](Model& m) { for (auto& each : m.servers) each.fsyncMs = 2; }, "fsync takes 300 ms there."},
