@@ -89,7 +89,7 @@ class Watch:
         self.reader.start()
 
     def close(self):
-        self.process.kill()
+        self.process.terminate()  # The sessions of a killed monitor would expire during a later test.
         self.process.wait()
         self.reader.join()
         self.process.stdout.close()
@@ -502,6 +502,18 @@ class Proxied(Incidents):
         watch.appears("member-looking", member=follower.address)
         self.gates[follower].set()
         watch.clears("member-looking")
+
+    def test_a_follower_with_a_slow_link_is_named_on_an_idle_ensemble(self):
+        self.ensemble.wait_serving()
+        follower, watch = self.ensemble.follower(), self.watch()
+        watch.until("a request to each member", lambda report: all(each["timing"] for each in report["members"]))
+        self.hold_back(follower)
+        watch.appears("slow-requests", f"It was sent to {follower.address}")
+        status, findings = self.check_once(*self.ensemble.servers, timeout=2)
+        self.assertEqual(status, 4)
+        self.assertIn(f"It was sent to {follower.address}", findings["slow-requests"]["evidence"])
+        self.gates[follower].set()
+        watch.clears("slow-requests")
 
     @covers("repeated-elections")
     def test_links_that_keep_breaking(self):

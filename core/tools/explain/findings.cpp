@@ -243,8 +243,6 @@ class Examination {
                                    Core::tr("%1 and %2 both became the leader of epoch %3", server_.subject,
                                             other.name, other.leaders.back().epoch),
                                    lastQuoted(Kind::Established));
-            finding.evidence = Core::tr("Their server lists probably differ, unless the logs belong to "
-                                        "different ensembles or the data was reset.");
             finding.remedy = Core::tr("Compare the server.N lines and the myid files of all servers.");
         }
     }

@@ -101,7 +101,7 @@ class Tracker::Impl {
     void addSample(MemberTrend& trend, Sample sample) {
         start(sample.time);
         // What the servers have counted during a suspend is not recent.
-        if (suspended_.correct(sample))
+        if (suspended.correct(sample))
             for (MemberTrend& each : situation.members)
                 each.interrupt();
 
@@ -137,7 +137,7 @@ class Tracker::Impl {
     }
 
     void addSurvey(std::vector<ZnodeSize> sizes, Instant now) {
-        now += suspended_.total();
+        now += suspended.total();
         std::map<std::string, rules::ZnodeTrend> znodes;
         for (ZnodeSize& size : sizes) {
             auto known = situation.znodes.extract(size.path);
@@ -155,10 +155,6 @@ class Tracker::Impl {
         situation.znodes = std::move(znodes);
         surveyedAt_ = now;
         applyRules();
-    }
-
-    void excludeOwnRequests(Metric metric, Instant now) {
-        situation.ownRequestsAt[metric] = now + suspended_.total();
     }
 
     void applyRules() {
@@ -202,6 +198,7 @@ class Tracker::Impl {
     }
 
     rules::Situation situation;
+    SuspendedTime suspended;
 
   private:
     void record(Event event) {
@@ -300,7 +297,6 @@ class Tracker::Impl {
     std::vector<rules::Alarm> alarms_;
     std::vector<Event> events_;
     bool started_ = false;
-    SuspendedTime suspended_;
     std::optional<Instant> surveyedAt_;
     std::optional<std::int64_t> epoch_; // The current epoch, and its leader if that is known.
     std::optional<MemberInfo> leader_;
@@ -343,7 +339,7 @@ void Tracker::setLoginProblem(Sentence problem) {
 
 void Tracker::excludeOwnRequests(std::initializer_list<Metric> metrics, Instant now) {
     for (const Metric metric : metrics)
-        impl_->excludeOwnRequests(metric, now);
+        impl_->situation.ownRequestsAt[metric] = now + impl_->suspended.total();
 }
 
 void Tracker::addTiming(const Timing& timing, bool isSingleCheck) {
