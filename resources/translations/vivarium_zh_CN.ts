@@ -4981,10 +4981,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>该服务器的 fsync 耗时 %1。</translation>
     </message>
     <message>
-        <source>It is %1 transactions behind.</source>
-        <translation>它落后 %1 个事务。</translation>
-    </message>
-    <message>
         <source>Server %1 has a slow disk</source>
         <translation>服务器 %1 的磁盘缓慢</translation>
     </message>
@@ -9705,10 +9701,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>请把这些命令加入 keeper_server 部分的 four_letter_word_white_list。请保留目前已允许的命令，因为探针可能需要它们。请逐台重启服务器，并等待每台重新加入集群。</translation>
     </message>
     <message>
-        <source>Disk, watch and expiry metrics are missing for %1, and digests were not checked, because mntr is not allowed.</source>
-        <translation>%1 不允许 mntr，因此缺少磁盘、监听和会话过期指标，也未检查摘要。</translation>
-    </message>
-    <message>
         <source>Digests were not checked for %1, because mntr does not count mismatches there. Different data on the servers can go unnoticed.</source>
         <translation>%1 的 mntr 不统计摘要不一致的次数，因此未检查摘要。服务器之间的数据差异可能无法被发现。</translation>
     </message>
@@ -10801,10 +10793,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>1 次</translation>
     </message>
     <message>
-        <source>This is normal while servers start or restart. The log ends too soon to show whether it lasted.</source>
-        <translation>这在服务器启动或重启期间是正常的。日志结束得太早，无法判断是否持续。</translation>
-    </message>
-    <message>
         <source>%1 probably has a different server list than %2</source>
         <translation>%1 的服务器列表很可能与%2 的不同</translation>
     </message>
@@ -10831,10 +10819,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 and %2 both became the leader of epoch %3</source>
         <translation>%1 和%2 都成为了纪元 %3 的 Leader</translation>
-    </message>
-    <message>
-        <source>Their server lists probably differ, unless the logs belong to different ensembles or the data was reset.</source>
-        <translation>除非这些日志属于不同的集群或数据被重置过，否则它们的服务器列表很可能不一致。</translation>
     </message>
     <message>
         <source>%1 is not serving, and its log does not show the cause</source>
@@ -12610,27 +12594,31 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     </message>
     <message>
         <source>logged %1 times in total</source>
-        <translation type="unfinished"></translation>
+        <translation>共记录了 %1 次</translation>
     </message>
     <message>
         <source>logged %1 times, last at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>记录了 %1 次，最后一次在 %2</translation>
     </message>
     <message>
         <source>logged %1 times</source>
-        <translation type="unfinished"></translation>
+        <translation>记录了 %1 次</translation>
     </message>
     <message>
         <source>Check any server that does not respond first, then the slowest server and the leader. Typical causes are a slow disk, long garbage collections, an overloaded machine and a slow network. Run &quot;viv explain&quot; on the servers&apos; logs, which record slow disk writes.</source>
-        <translation type="unfinished"></translation>
+        <translation>请先检查没有响应的服务器，再检查最慢的服务器和 Leader。常见原因有磁盘缓慢、长时间的垃圾回收、机器过载和网络缓慢。服务器日志会记录缓慢的磁盘写入，请对日志运行“viv explain”。</translation>
     </message>
     <message>
         <source>In a recent poll, writes through server %1 took %2 on average.</source>
-        <translation type="unfinished"></translation>
+        <translation>在最近的一次轮询中，经服务器 %1 的写入平均耗时 %2。</translation>
     </message>
     <message>
         <source>No request was timed on these servers: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有在这些服务器上测量请求耗时：%1。</translation>
+    </message>
+    <message>
+        <source>Latency, disk, watch and expiry metrics are missing for %1, and digests were not checked, because mntr is not allowed.</source>
+        <translation>%1 不允许 mntr，因此缺少延迟、磁盘、监听和会话过期指标，也未检查摘要。</translation>
     </message>
 </context>
 <context>
