@@ -97,7 +97,7 @@ QString ClassroomTooltips::of(InDiagram thing) {
     case InDiagram::Time:
         return tr("This is the playback speed. At 1:100, 10 ms in the ensemble takes one second on screen.");
     case InDiagram::Inferred:
-        return tr("The console can only poll the status of servers drawn with a dashed outline. "
+        return tr("The console can only poll the status of these servers. "
                   "A server that does not respond may be down "
                   "or unreachable.");
     }

@@ -5,6 +5,7 @@
 #include "ui/common/models/state_look.h"
 #include "ui/diagram/models/classroom_tooltips.h"
 #include "ui/diagram/models/diagram_panels.h"
+#include "ui/diagram/models/server_style.h"
 #include "ui/replay/models/write_client.h"
 
 #include <QCoreApplication>
@@ -12,7 +13,6 @@
 #include <QStringList>
 
 #include <algorithm>
-#include <array>
 #include <map>
 
 namespace viv {
@@ -69,11 +69,12 @@ class LogsPanel {
     Label labelOf(const zk::ensemble::LogEntry& entry) const;
     QString explanationOf(const LogRow& row, const LogCell& cell) const;
     static QString noteOf(const LogRow& row, Mark mark);
-    static Hue hueOfEpoch(std::int64_t epoch);
+    Hue hueOfEpoch(std::int64_t epoch) const;
 
     Canvas& canvas_;
     const DiagramInput& input_;
     const QRectF area_;
+    mutable std::map<std::int64_t, Hue> epochHues_;
     const LogGrid grid_;
     double pitch_ = 0, rowMargin_ = 0, cellHeight_ = 0, idWidth_ = 0, cellsLeft_ = 0;
     bool hasNotes_ =
@@ -202,15 +203,15 @@ double LogsPanel::widthOf(const LogCell& cell) const {
 
 // --- Drawing ---
 
-Hue LogsPanel::hueOfEpoch(std::int64_t epoch) {
-    constexpr std::array kHues{Hue::Looking, Hue::Following, Hue::Leading, Hue::Observing};
-    return kHues[std::size_t(epoch) % kHues.size()];
+Hue LogsPanel::hueOfEpoch(std::int64_t epoch) const {
+    if (!epochHues_.contains(epoch)) epochHues_[epoch] = viv::hueOfEpoch(input_.recording, epoch);
+    return epochHues_.at(epoch);
 }
 
 std::vector<LegendEntry> LogsPanel::legend() const {
     using Dash = Stroke::Dash;
     constexpr Shape::Kind kBox = Shape::Kind::Box;
-    // Each epoch has its own colour. The legend has that of the newest committed entry.
+    // Each epoch has its leader's colour. The legend has that of the newest committed entry.
     std::int64_t epoch = 1;
     bool hasUnknown = false;
     for (const LogRow& row : grid_.rows)
@@ -393,10 +394,10 @@ void LogsPanel::drawNotes(const LogRow& row, const std::map<Mark, QRectF>& marke
     };
 
     for (const auto& [mark, box] : marked)
-        add(noteOf(row, mark), mark >= Mark::ToBeRemoved ? Hue::Crashed : Hue::Observing, box.center().x());
+        add(noteOf(row, mark), mark >= Mark::ToBeRemoved ? Hue::Crashed : Hue::Text, box.center().x());
     if (notes.empty() && row.sync && row.sync->method == Method::Snap)
         add(row.sync->applied == zk::kNever ? tr("to be replaced by SNAP") : tr("replaced by SNAP"),
-            Hue::Observing, cellsLeft_);
+            Hue::Text, cellsLeft_);
 
     std::ranges::sort(notes, {}, [](const Note& note) { return note.left + note.width / 2; });
     double left = cellsLeft_, right = area_.right();
@@ -468,7 +469,7 @@ QString LogsPanel::noteOf(const LogRow& row, Mark mark) {
 
 QString LogsPanel::explanationOf(const LogRow& row, const LogCell& cell) const {
     const zk::ensemble::LogEntry& entry = cell.entry;
-    QStringList lines{tr("Zxid %1 (%2) is transaction %3 of epoch %4. Each epoch has its own colour.")
+    QStringList lines{tr("Zxid %1 (%2) is transaction %3 of epoch %4. Each epoch has its leader's colour.")
                           .arg(zxidText(entry.zxid), fromUtf8(zk::hex(entry.zxid)))
                           .arg(entry.zxid.counter())
                           .arg(entry.zxid.epoch())};

@@ -71,6 +71,30 @@ Hue supportedHueOf(const ElectionScene& scene, ServerKey key) {
     return supported ? ownHueOf(scene, *supported) : Hue::Quiet;
 }
 
+Hue hueOfEpoch(const Recording& recording, std::int64_t epoch) {
+    const ElectionScene& first = recording.firstScene();
+    for (const auto& [key, server] : first.servers)
+        if (leadsOrIsStandalone(server) && server.phase == Phase::Broadcast && server.epoch == epoch)
+            return ownHueOf(first, key);
+
+    // A leader reports its new epoch when it starts to serve, which is before its next change of state.
+    const auto& events = recording.events();
+    for (const auto& [key, changes] : recording.changes())
+        for (const std::size_t index : changes) {
+            const auto& changed = *events[index].as<zk::trace::StateChanged>();
+            if (changed.state != ServerState::Leading || changed.epoch > epoch) continue;
+
+            const auto next = std::find_if(
+                events.begin() + std::ptrdiff_t(index) + 1, events.end(), [&](const auto& event) {
+                    return event.server == events[index].server &&
+                           event.template is<zk::trace::Serving, zk::trace::StateChanged>();
+                });
+            const auto* const serving = next != events.end() ? next->as<zk::trace::Serving>() : nullptr;
+            if (serving != nullptr && serving->epoch == epoch) return ownHueOf(first, key);
+        }
+    return Hue::Quiet;
+}
+
 void drawServerDisc(Canvas& canvas, const ElectionScene& scene, ServerKey key, const QRectF& disc) {
     const SceneServer& server = scene.servers.at(key);
     const Hue hue = supportedHueOf(scene, key);

@@ -17,6 +17,8 @@ std::optional<ServerKey> supportedBy(const ElectionScene& scene, ServerKey key);
 Hue ownHueOf(const ElectionScene& scene, ServerKey key);
 // Returns the colour of the server that this one supports, or Hue::Quiet if there is none.
 Hue supportedHueOf(const ElectionScene& scene, ServerKey key);
+// Returns the colour of the server that led this epoch, or Hue::Quiet if the recording does not reveal it.
+Hue hueOfEpoch(const Recording& recording, std::int64_t epoch);
 
 // Adds a server's disc with its name and its state to the current item. The disc is solid for LEADING, soft
 // for FOLLOWING, and grey for a server that is down. Its edge is dashed for LOOKING, and double for
