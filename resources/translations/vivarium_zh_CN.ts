@@ -147,8 +147,8 @@
         <translation>这个集群使用分组和加权投票，×2 表示权重为 2。只有在超过一半的组中都获得过半权重，才算达到法定人数。</translation>
     </message>
     <message>
-        <source>The console can only poll the status of servers drawn with a dashed outline. A server that does not respond may be down or unreachable.</source>
-        <translation>对于虚线轮廓的服务器，控制台只能轮询其状态。没有响应的服务器可能已宕机，也可能只是网络不通。</translation>
+        <source>The console can only poll the status of these servers. A server that does not respond may be down or unreachable.</source>
+        <translation>控制台只能轮询这些服务器的状态。没有响应的服务器可能已宕机，也可能只是网络不通。</translation>
     </message>
 </context>
 <context>
@@ -13383,10 +13383,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>已补齐</translation>
     </message>
     <message>
-        <source>Zxid %1 (%2) is transaction %3 of epoch %4. Each epoch has its own colour.</source>
-        <translation>zxid %1（%2）是纪元 %4 的第 %3 个事务。不同的纪元用不同的颜色表示。</translation>
-    </message>
-    <message>
         <source>Operation: %1</source>
         <translation>操作：%1</translation>
     </message>
@@ -13441,6 +13437,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>snapshot up to %1</source>
         <translation>截至 %1 的快照</translation>
+    </message>
+    <message>
+        <source>Zxid %1 (%2) is transaction %3 of epoch %4. Each epoch has its leader&apos;s colour.</source>
+        <translation>zxid %1（%2）是纪元 %4 的第 %3 个事务。每个纪元使用其 Leader 的颜色。</translation>
     </message>
 </context>
 <context>
