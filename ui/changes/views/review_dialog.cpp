@@ -295,6 +295,7 @@ void ReviewDialog::addNotes(QBoxLayout& column) {
     lines->addLayout(aclRow);
     lines->addWidget(details_);
     aclRow->addWidget(otherAcls_, 1);
+    otherAcls_->setAlignment(Qt::AlignVCenter);
     showOtherAcls_ = appendButton(*aclRow, tr("Show"), "showOtherAcls");
     makeLink(*showOtherAcls_);
     connect(showOtherAcls_, &QPushButton::clicked, this,

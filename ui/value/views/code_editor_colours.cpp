@@ -103,7 +103,9 @@ void CodeEditor::colour() {
     sci_->setMarginsBackgroundColor(theme.raised);
 
     sci_->setCaretForegroundColor(theme.text);
-    sci_->setCaretLineBackgroundColor(mixed(theme.ground, theme.raised, 0.7));
+    QColor caretLine = theme.text;
+    caretLine.setAlpha(8); // An opaque colour would cover the mark of a changed line.
+    sci_->setCaretLineBackgroundColor(caretLine);
     sci_->setSelectionBackgroundColor(theme.selection);
     sci_->setSelectionForegroundColor(theme.text);
     sci_->setMatchedBraceBackgroundColor(theme.selection);

@@ -59,8 +59,10 @@ void CodeEditor::colourMargins() {
          {std::pair(QsciScintilla::SC_MARKNUM_FOLDER, QsciScintilla::SC_MARK_ARROW),
           {QsciScintilla::SC_MARKNUM_FOLDEROPEN, QsciScintilla::SC_MARK_ARROWDOWN}}) {
         sci_->SendScintilla(QsciScintilla::SCI_MARKERDEFINE, ulong(marker), long(arrow));
-        sci_->SendScintilla(QsciScintilla::SCI_MARKERSETFORE, ulong(marker), theme.quiet);
-        sci_->SendScintilla(QsciScintilla::SCI_MARKERSETBACK, ulong(marker), theme.quiet);
+        const QColor colour =
+            marker == QsciScintilla::SC_MARKNUM_FOLDER ? theme.accent : mixed(theme.raised, theme.quiet, 0.4);
+        sci_->SendScintilla(QsciScintilla::SCI_MARKERSETFORE, ulong(marker), colour);
+        sci_->SendScintilla(QsciScintilla::SCI_MARKERSETBACK, ulong(marker), colour);
     }
 }
 

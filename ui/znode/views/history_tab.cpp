@@ -28,6 +28,8 @@ HistoryTab::HistoryTab(QWidget* parent)
                                         {KnownVersionsModel::Time, 160},
                                         {KnownVersionsModel::Author, 130}})
         list_->header()->resizeSection(column, zoomed(width));
+    // Otherwise the column would grow to fit the rows that name missing versions.
+    list_->header()->setSectionResizeMode(KnownVersionsModel::Number, QHeaderView::Fixed);
 
     makeDifference();
     splitter_->setHandleWidth(1);

@@ -279,7 +279,7 @@ bool ValueEditor::eventFilter(QObject*, QEvent* event) {
 }
 
 void ValueEditor::setLock(const QString& lock) {
-    if (modified()) return;
+    if (modified() && !lock.isEmpty()) return;
     lock_ = lock;
     arrange();
 }

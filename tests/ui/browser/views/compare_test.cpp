@@ -55,12 +55,12 @@ class CompareWindow : public TreeWindow {
     static void toggleLine(const QString& start) {
         const auto* lines = settledReview().findChild<CodeEditor*>();
         ASSERT_TRUE(wait([&] { return lines->toPlainText().contains(start); })) << lines->text();
-        const QString text = lines->toPlainText();
-        const auto line = int(text.left(text.indexOf(start)).count(u'\n'));
+        const auto position = long(lines->text().find(start.toStdString()));
 
         const auto* view = static_cast<QsciScintilla*>(lines->focusProxy());
+        const auto top = int(view->SendScintilla(QsciScintilla::SCI_POINTYFROMPOSITION, 0UL, position));
         QTest::mouseClick(view->viewport(), Qt::LeftButton, {},
-                          {view->marginWidth(0) + view->marginWidth(1) / 2, line * view->textHeight(0) + 4});
+                          {view->marginWidth(0) + view->marginWidth(1) / 2, top + 4});
     }
     static void chooseSource(const char* kind, const char* field, const QString& path) {
         auto& sources = reviewPart<QComboBox>("compareFrom");
@@ -555,7 +555,8 @@ TEST_F(CompareWindow, ALongConnectionNameIsNotCutOff) {
 
     const auto& sources = reviewPart<QComboBox>("compareFrom");
     ASSERT_EQ(sources.currentText(), connection.name);
-    EXPECT_GT(sources.width(), sources.fontMetrics().horizontalAdvance(connection.name) + 30);
+    const int needed = sources.fontMetrics().horizontalAdvance(connection.name) + 30;
+    EXPECT_TRUE(wait([&] { return sources.width() > needed; })) << sources.width();
 }
 
 TEST_F(CompareWindow, NamesTheConnectionThatItWaitsFor) {

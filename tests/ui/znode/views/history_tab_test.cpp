@@ -15,10 +15,15 @@ namespace {
 
 class ValueHistoryWindow : public LabWindow {
   protected:
+    // A lab with files would show the history in its logs.
+    ValueHistoryWindow() {
+        ours.directory.clear();
+        ours.data = zk::ensemble::LabOptions::Data::Memory;
+    }
+
     void openValue(const std::string& bytes) {
         make("/config", bytes);
         make("/other", "other");
-        connectAgain(false);
         ASSERT_TRUE(go("/config"));
     }
     void changeByOther(const std::string& bytes) {
