@@ -348,6 +348,7 @@ std::span<const HelpTopic> HelpWindow::topics() {
         {"viv::StatPage", "browse.md#values"},
         {"viv::ChildrenPage", "browse.md#children"},
         {"viv::SummaryView", "browse.md#summaries"},
+        {"viv::HistoryTab", "browse.md#earlier-versions"},
         {"viv::AclPage", "browse.md#acls"},
         {"viv::QuotaPage", "browse.md#quotas"},
         {"viv::CompareDialog", "browse.md#comparing-subtrees"},
