@@ -231,6 +231,7 @@ void treeScreens(Tour& tour) {
     compare->review().model().selectShown(true);
     ASSERT_TRUE(tour.wait([&] { return compare->findChild<CodeEditor*>()->toPlainText().contains(u'+'); }));
     tour.look("compare", *compare);
+    tour.look("menu-compare-options", *tour.child<QPushButton>("compareOptions", compare)->menu());
 
     tour.session().setReadOnly(true);
     tour.look("compare-locked", *compare);
