@@ -63,7 +63,7 @@ steps:
       zh: 超时之后，会话过期，节点被删除，客户端 B 收到了通知。
     show: overview
     draw: [clients, values, states]
-    until: [B receives NodeDeleted, all have the same log]
+    until: [B receives NodeDeleted, 1 and 2 have received COMMIT, all have the same log]
     within: 60 s
     holders: []
   - title:
