@@ -241,8 +241,8 @@ TlsSession::Step TlsSession::outcome(int result) {
     default:
         // The wire's own end says enough; OpenSSL's errors are what the protocol found wrong.
         if (ERR_peek_error() != 0) {
-            fault_ = sentence();
             faultKind_ = classifyTlsError(ssl);
+            fault_ = sentence();
             ERR_clear_error();
             impl_->open = false;
             return Step::Failed;
@@ -267,9 +267,9 @@ Sentence TlsSession::sentence() const {
         return unaccepted(code, withoutControls(shortened(impl_->refused, kSubjectBytesShown)),
                           *impl_->context, impl_->host);
     // Java reports only "certificate unknown", so the date must come from the certificate itself.
-    if (const X509* const own = SSL_get_certificate(ssl); own != nullptr &&
-                                                          classifyTlsError(ssl) == TlsFault::OwnCertificate &&
-                                                          X509_cmp_time(X509_get0_notAfter(own), nullptr) < 0)
+    const X509* const own = SSL_get_certificate(ssl);
+    const bool hasExpired = own != nullptr && X509_cmp_current_time(X509_get0_notAfter(own)) < 0;
+    if (hasExpired && faultKind_ == TlsFault::OwnCertificate)
         return Core::tr("the peer rejected our certificate because the certificate has expired (it was valid "
                         "until %1 UTC); renew it",
                         utcText({describe(own).notAfter * 1000}, "%Y-%m-%d %H:%M"));

@@ -119,7 +119,8 @@ void Exchange::received(std::string_view bytes) {
 void Exchange::lost(const Sentence& why) {
     if (responded_) return finish(Response::Outcome::Received);
 
-    const auto outcome = securing_ ? Response::Outcome::Failed : Response::Outcome::Closed;
+    const auto outcome =
+        securing_ || response_.noAccess ? Response::Outcome::Failed : Response::Outcome::Closed;
     const std::string name = client::toString(server_);
     // With TLS 1.3, a server rejects the client's certificate only after the handshake.
     const Sentence cause = tls_ ? Core::tr("the TLS connection to %1 failed: %2", name, why)
