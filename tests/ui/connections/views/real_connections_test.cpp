@@ -12,6 +12,7 @@
 #include "ui/bridge/text.h"
 #include "ui/connections/views/certificate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
+#include "ui/connections/views/login_prompt.h"
 #include "ui/connections/views/tunnel_dialog.h"
 #include "ui/monitoring/models/health_summary.h"
 #include "ui/znode/views/value_editor.h"
@@ -182,6 +183,36 @@ TEST_F(RealConnection, AnUntrustedCertificateIsNotReportedAsAServerThatIsDown) {
     const zk::Sentence problem = health().report()->members.at(0).problem;
     EXPECT_TRUE(fromCore(problem).contains(u"Trusted CAs"));
     EXPECT_NE(problem.english().find("set ssl.trustStore.location to"), std::string::npos);
+}
+
+TEST_F(RealConnection, AnExpiredClientCertificateIsNamedAndItsRenewalIsRead) {
+    const zk::net::Authority authority;
+    server.secureClient = {"127.0.0.1", 0};
+    server.tls.keyStore.location = file("server.pem", authority.issue({}).both());
+    server.tls.trustStore.location = file("trust.pem", authority.certificate());
+    zk::net::CertificateWishes expired;
+    expired.until = std::chrono::seconds(-60);
+    start({}, monitors.get());
+    typeHost(host.view().secureClientPort);
+    click("tlsOn");
+    type("Trusted CA certificates", server.tls.trustStore.location);
+    type("Client certificate", file("jo.p12", zk::net::pkcs12(authority.issue(expired), "swordfish")));
+    click("connect");
+
+    for (const char* password : {"trout", "swordfish"}) {
+        ASSERT_NE(shown<LoginPrompt>(), nullptr) << password;
+        child<QLineEdit>("secret", shown<LoginPrompt>())->setText(QLatin1String(password));
+        shown<LoginPrompt>()->accept();
+    }
+    ASSERT_TRUE(
+        wait([this] { return console->session() != nullptr && !health().report()->findings.empty(); }));
+    const zk::health::Member member = health().report()->members.at(0);
+    EXPECT_TRUE(member.noAccess);
+    EXPECT_TRUE(fromCore(member.problem).contains(u"it was valid until")) << member.problem;
+
+    file("jo.p12", zk::net::pkcs12(authority.issue({}), "swordfish"));
+    EXPECT_TRUE(connected()) << console->session()->status().lastError;
+    EXPECT_TRUE(wait([this] { return !health().report()->members.at(0).noAccess; }));
 }
 
 TEST_F(RealConnection, AnSshTunnelIsOpenedOnceItsMachinesKeyIsTrusted) {

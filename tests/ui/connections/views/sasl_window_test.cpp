@@ -5,9 +5,11 @@
 #include "tests/ui/support/shown_child.h"
 
 #include "ensemble/lab_clients.h"
+#include "tree/acl.h"
 #include "ui/bridge/activity.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/table.h"
+#include "ui/connections/views/authenticate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/login_prompt.h"
 #include "ui/connections/views/sasl_page.h"
@@ -281,6 +283,36 @@ TEST_F(SaslWindow, ChangeKeepsAPasswordThatIsNotInTheKeychain) {
     press("connect");
     ASSERT_TRUE(connected()) << whyNot();
     EXPECT_TRUE(keychain.secrets.isEmpty());
+}
+
+TEST_F(SaslWindow, AuthenticateReplacesAStoredDigestPasswordOnlyIfTheNewOneWorks) {
+    startServer(false);
+    Connection shop = plain();
+    shop.name = QStringLiteral("shop");
+    shop.users = {QStringLiteral("jo")};
+    shop.keepSecrets = true;
+    shop.id = console->saved().put(shop);
+    const QString item = inKeychain(shop, passwordOf(shop.users.first()));
+    keychain.secrets[item] = QStringLiteral("old");
+    console->window().connector().open(shop);
+    ASSERT_TRUE(connected()) << whyNot();
+    console->session()->use([](zk::client::Client& client) {
+        const zk::jute::Acl only{zk::jute::kPermAll, {"digest", zk::tree::digestId("jo:new")}};
+        client.create("/jo", "", {only}, zk::jute::CreateMode::Persistent, [](const auto&) {});
+    });
+
+    auto* const dialog =
+        new AuthenticateDialog(*console->session(), QStringLiteral("/jo"), &console->window());
+    dialog->open();
+    child<QLineEdit>("user", dialog)->setText(QStringLiteral("jo"));
+    child<QCheckBox>("remember", dialog)->click();
+    for (const char* password : {"typo", "new"}) {
+        ASSERT_TRUE(wait([&] { return child<QPushButton>("yes", dialog)->isEnabled(); }));
+        EXPECT_EQ(keychain.secrets.value(item), u"old");
+        child<QLineEdit>("password", dialog)->setText(QLatin1String(password));
+        child<QPushButton>("yes", dialog)->click();
+    }
+    EXPECT_TRUE(wait([&] { return keychain.secrets.value(item) == u"new"; }));
 }
 
 class RecreatedServer : public SaslWindow {
