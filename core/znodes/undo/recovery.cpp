@@ -59,14 +59,21 @@ struct Comparison {
 
     // `now` is null if the znode does not exist.
     void add(const Image& was, const Image* now) {
+        const auto found = wanted.find(was.path);
+        const Image* const planned = found == wanted.end() ? nullptr : found->second;
         if (was.deleted) {
-            if (now == nullptr || now->stat.czxid != was.stat.czxid) done.push_back(was);
+            if (now != nullptr && now->stat.czxid == was.stat.czxid) return;
+
+            // A commit can delete a znode and create it again.
+            const bool plansCreation =
+                planned != nullptr && !subtrees::isPlaceholder(*planned) && planned->stat.czxid == Zxid();
+            if (now == nullptr || !plansCreation || !wasCreated(*now, *planned)) return done.push_back(was);
+        } else if (now == nullptr || !wasWritten(was, *now, planned)) {
             return;
         }
-        const auto planned = wanted.find(was.path);
-        if (now == nullptr || !wasWritten(was, *now, planned == wanted.end() ? nullptr : planned->second))
-            return;
+
         done.push_back(was);
+        done.back().deleted = false;
         done.back().stat = now->stat;
     }
 };
@@ -90,7 +97,7 @@ void findAppliedChange(client::Client& client, const Operation& operation, Opera
     const auto state = std::make_shared<Comparison>();
     state->contents = std::move(contents);
     for (const Image& image : state->contents.wanted)
-        state->wanted.emplace(image.path, &image);
+        state->wanted[image.path] = &image;
 
     std::vector<std::string> paths;
     // A retry announces a znode again. The first announcement has its original state.
