@@ -81,7 +81,7 @@ steps:
     labels:
       A: {en: believes it has it, zh: 以为还有锁}
   - title:
-      en: Only when it reconnects does client A learn that its session has expired.
+      en: Client A learns that its session has expired only when it reconnects.
       zh: 直到重新连上服务器，客户端 A 才知道会话早已过期。
     show: overview
     until: A receives Expired

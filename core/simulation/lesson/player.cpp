@@ -86,14 +86,19 @@ void Player::advance() {
     advanceUntil(now() + kTimeSlice, precise_ ? kPreciseTimeSlice : kTimeSlice);
 }
 
-// A simulation stops before `end` if the step's conditions are met after a slice. Real time just passes.
-void Player::advanceUntil(Instant end, Duration slice) {
+// A simulation stops before `end` if the step's conditions are met after a slice. From `earliest` on, it also
+// stops if a server has reported anything, because the znodes may have changed. Real time just passes.
+void Player::advanceUntil(Instant end, Duration slice, Instant earliest) {
     Timeline* const timeline = on_.ensemble->timeline();
     if (timeline == nullptr) return monitor_->waitBriefly();
+
+    const auto stops = [watch = monitor_, earliest, events = monitor_->eventCount.load()] {
+        return watch->cancelled || watch->isMet() ||
+               (watch->now() >= earliest && watch->eventCount != events);
+    };
     const auto tree = waitFor<ensemble::Scriptable::Znodes>([&](const auto& done) {
-        runInSlices(
-            *timeline, end, slice, [watch = monitor_] { return watch->cancelled || watch->isMet(); },
-            [simulation = simulation_, done] { simulation->readTree({}, done); });
+        runInSlices(*timeline, end, slice, stops,
+                    [simulation = simulation_, done] { simulation->readTree({}, done); });
     });
     if (!tree) return;
     auto [seen, at] = monitor_->track([&](ClientTracker& tracker) { return tracker.sample(*tree, now()); });
@@ -309,7 +314,7 @@ Result<void> Player::await(const Step& step) {
     const Instant since = now();
     monitor_->await(step.until);
     while (!monitor_->isMet() && now() - since < step.within && !monitor_->cancelled)
-        advance();
+        advanceUntil(since + step.within, precise_ ? kPreciseTimeSlice : kTimeSlice, now() + kTimeSlice);
     const bool met = monitor_->isMet();
     const std::string open = monitor_->unmetNow(step.until);
     if (met) return {};

@@ -58,7 +58,7 @@ class Player {
 
     Instant now() const;
     void advance();
-    void advanceUntil(Instant end, Duration slice);
+    void advanceUntil(Instant end, Duration slice, Instant earliest = kNever);
     Result<void> perform(const Action::OnServers& action, StepResult& played);
     Result<void> perform(const Action::OnLinks& action, StepResult& played);
     Result<void> perform(const Action::ByClient& action, StepResult& played);

@@ -63,6 +63,7 @@ class Player::StepMonitor : public ensemble::Observer {
     void event(const trace::Event& event) override {
         if (cancelled) return; // Further events would never be read.
         const std::lock_guard lock(mutex_);
+        ++eventCount;
         tracker_.receiveEvent(event);
         unread_.emplace_back(event);
         checkConditions();
@@ -163,6 +164,7 @@ class Player::StepMonitor : public ensemble::Observer {
     }
 
     std::atomic<bool> cancelled = false;
+    std::atomic<std::size_t> eventCount = 0;
 
   private:
     std::size_t transcriptEnd() const { return queuesOutput_ ? transcriptRead_ : transcript_.size(); }

@@ -16,6 +16,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <optional>
 #include <span>
 #include <utility>
 #include <vector>
@@ -249,9 +250,15 @@ void OverviewPainter::drawClient(std::size_t index) {
     const zk::lesson::SceneClient& client = clients_[index];
     const QString id = fromUtf8(client.name);
     const bool isActive = client.state == ClientState::Connected && !client.paused;
-    if (client.state == ClientState::Connected && isDrawn(client.server)) {
+
+    // A first request travels before the client's session exists.
+    std::optional<Sid> server;
+    if (client.state == ClientState::Connected) server = client.server;
+    for (const TravellingMessage& message : movement_.messages)
+        if (message.client == client.name) server = std::max(message.from, message.to);
+    if (server && isDrawn(*server)) {
         canvas_.begin(Role::Link, QStringLiteral("connection:") + id);
-        canvas_.line(layout_.connection(index, client.server),
+        canvas_.line(layout_.connection(index, *server),
                      {{Hue::Quiet, 35}, 3, isActive ? Stroke::Dash::Solid : Stroke::Dash::Dotted});
     }
 

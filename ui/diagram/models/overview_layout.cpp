@@ -87,9 +87,12 @@ QPolygonF OverviewLayout::connection(std::size_t index, ServerKey server) const 
     const QRectF box = client(index);
     QPolygonF route;
     route << (isTall_ ? QPointF(box.center().x(), box.bottom()) : QPointF(box.right(), box.center().y()));
-    if (const double side = sideOf(server); side != 0)
-        route << at(length_ * 0.4, side * (breadth_ / 2 - 2 * kOverviewMargin));
-    return route << edgeOf(server, route.back());
+    const double side = sideOf(server);
+    if (side == 0) return route << edgeOf(server, route.back());
+
+    const QPointF diagonal = at(-1, side) - at(0, 0);
+    const QPointF end = edgeOf(server, disc(server).center() + diagonal), bend = at(length_ * 0.33, 0);
+    return route << (isTall_ ? QPointF(end.x(), bend.y()) : QPointF(bend.x(), end.y())) << end;
 }
 
 QPointF centreOnRoute(const QPolygonF& route, QSizeF label, double way) {
