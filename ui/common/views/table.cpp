@@ -14,6 +14,7 @@
 #include <QHelpEvent>
 #include <QMenu>
 #include <QPainter>
+#include <QScrollBar>
 #include <QStyledItemDelegate>
 #include <QToolTip>
 
@@ -138,6 +139,7 @@ Table::Table(const QString& accessibleName, std::vector<int> monospaced, QWidget
 
     shareLater_.setSingleShot(true);
     connect(&shareLater_, &QTimer::timeout, this, &Table::shareSpareWidth);
+    connect(verticalScrollBar(), &QScrollBar::valueChanged, &shareLater_, qOverload<>(&QTimer::start));
     connect(header(), &QHeaderView::sectionResized, this, [this](int column) {
         addedWidths_.erase(column);
         const bool isDragged = header()->underMouse() && QGuiApplication::mouseButtons() != Qt::NoButton;
@@ -148,8 +150,10 @@ Table::Table(const QString& accessibleName, std::vector<int> monospaced, QWidget
 void Table::setModel(QAbstractItemModel* model) {
     if (this->model() != nullptr) this->model()->disconnect(&shareLater_);
     QTreeView::setModel(model);
+    neededWidths_.clear();
     if (model == nullptr) return;
 
+    connect(model, &QAbstractItemModel::modelReset, &shareLater_, [this] { neededWidths_.clear(); });
     const auto start = qOverload<>(&QTimer::start);
     connect(model, &QAbstractItemModel::modelReset, &shareLater_, start);
     connect(model, &QAbstractItemModel::rowsInserted, &shareLater_, start);
@@ -160,13 +164,15 @@ void Table::setModel(QAbstractItemModel* model) {
 
 void Table::resizeEvent(QResizeEvent* event) {
     QTreeView::resizeEvent(event);
+    neededWidths_.clear();
     shareLater_.start();
 }
 
-// Returns the width that the title and the visible cells of a column need.
-int Table::neededWidth(int column) const {
+// Returns the width that the title and the cells seen so far need, so that scrolling back moves no column.
+int Table::neededWidth(int column) {
     constexpr int kRounding = 2; // A text that fits exactly is still shortened.
-    int width = header()->sectionSizeHint(column);
+    int& width = neededWidths_[column];
+    width = std::max(width, header()->sectionSizeHint(column));
     QModelIndex row = indexAt({0, 0});
     for (int left = viewport()->height() / zoomed(kRowHeight) + 1; left > 0 && row.isValid(); --left) {
         width = std::max(width, sizeHintForIndex(row.siblingAtColumn(column)).width() + kRounding);

@@ -53,11 +53,12 @@ class Table : public QTreeView {
 
   private:
     void copyRows();
-    int neededWidth(int column) const;
+    int neededWidth(int column);
     void shareSpareWidth();
 
     QTimer shareLater_;
     std::map<int, int> addedWidths_; // The part of each column's width that shareSpareWidth() has added.
+    std::map<int, int> neededWidths_; // The most that each column has needed since a reset or a resize.
     std::set<int> draggedColumns_;   // The user has chosen the widths of these columns.
     QString emptyText_;
     MenuEntries menuEntries_;
