@@ -18,8 +18,13 @@ SlideWalk::ScreenTime gifDuration(const SlideWalk::Stop& stop, const DiagramInpu
     using enum SlideWalk::Stop::Kind;
     if (stop.kind == Playing) return stop.duration;
     if (input.step != nullptr) return ReplayText::readingTime(input.recording, *input.replay, *input.step);
-    if (!input.lesson || !input.lesson->question)
+    if (!input.lesson)
         return std::max(kShortestFilmPause, ReplayText::readingTime(input.caption) - stop.start);
+    if (!input.lesson->question) // A step's text appears only at its end.
+        return std::max(
+            kShortestFilmPause,
+            ReplayText::readingTime(input.lesson->isSentence ? input.lesson->title : input.caption));
+
     const SlideQuestion& question = *input.lesson->question;
     return kFilmThinkingTime +
            ReplayText::readingTime(

@@ -147,7 +147,9 @@ TEST_F(Presentation, ReturnsToASuspendedLesson) {
         ASSERT_TRUE(lesson().isSuspended()) << "The remote first moves through the replay.";
     }
 
-    press("PgDown");
+    press("PgDown Alt+C");
+    EXPECT_TRUE(lesson().isSuspended()) << "The experiment is discarded only after a confirmation.";
+    press("Alt+D");
     EXPECT_TRUE(wait([&] { return isReady() && !lesson().isSuspended(); }));
     EXPECT_EQ(lesson().step(), 1U);
     EXPECT_TRUE(view.hasFocus());

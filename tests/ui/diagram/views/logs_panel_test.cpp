@@ -75,7 +75,7 @@ TEST(LogsPanel, MarksWhatADiffOrASnapshotBrought) {
         made.add(1, zk::trace::SnapshotTaken{{1, 2}});
         const DrawnPanel snap(drawLogs, made.input(), kProjectorPanel);
         EXPECT_TRUE(snap.shows("replaced by SNAP") && !snap.shows("to be"));
-        EXPECT_EQ(snap.textOf(panelEntryKey(1, 1, 2)), "1·2|/b");
+        EXPECT_EQ(snap.textOf(panelEntryKey(1, 1, 2)), "snapshot up to 1·2");
     }
 }
 

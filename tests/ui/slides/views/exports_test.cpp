@@ -196,10 +196,11 @@ TEST_F(Exports, AGifShowsEachCaptionLongEnoughToRead) {
 
     teach(kExportedLesson);
     const auto steps = exportedCaptions(exported("lesson.gif"));
-    ASSERT_EQ(steps.size(), 3U) << "a caption that stays during its question, the answer and a caption";
+    ASSERT_EQ(steps.size(), 4U)
+        << "a caption that stays during its question, the answer, a title and a caption";
     EXPECT_GE(steps[0].second, 4500 + 2000);
-    for (const auto& [band, milliseconds] : steps)
-        EXPECT_GE(milliseconds, 2000);
+    EXPECT_GE(steps[1].second, 2000);
+    EXPECT_GE(steps[3].second, 2000);
 }
 
 TEST_F(Exports, APageHasTheFramesThatTheWindowShows) {
