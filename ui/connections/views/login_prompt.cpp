@@ -84,7 +84,14 @@ LoginPrompt::LoginPrompt(const Connection& connection, const QString& reason,
     for (QLineEdit* edit : std::as_const(fields_))
         connect(edit, &QLineEdit::textChanged, this, check);
     check();
-    fields_[fields.front().name]->setFocus();
+
+    // On some desktops, Enter would toggle the check box instead of logging in.
+    const auto focusField = [=, this] {
+        const auto missing = std::ranges::find_if(fields, isMissing);
+        fields_[missing != fields.end() ? missing->name : fields.back().name]->setFocus();
+    };
+    connect(remember_, &QCheckBox::clicked, this, focusField);
+    focusField();
 }
 
 Secrets LoginPrompt::secrets() const {
