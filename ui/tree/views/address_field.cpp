@@ -8,6 +8,7 @@
 #include "ui/tree/views/match_popup.h"
 #include "ui/tree/views/node_tree.h"
 
+#include <QElapsedTimer>
 #include <QKeyEvent>
 #include <QTreeView>
 
@@ -69,7 +70,7 @@ void AddressField::startQuery() {
         closePopup();
         finder()->begin();
         connect(finder(), &ZnodeFinder::changed, &update_, [this] {
-            if (isPopupOpen()) update_.start();
+            if (isPopupOpen() && !update_.isActive()) update_.start();
         });
     }
     showMatches();
@@ -78,7 +79,14 @@ void AddressField::startQuery() {
 void AddressField::showMatches() {
     update_.stop();
     if (finder() == nullptr) return closePopup();
-    popup_->showMatches(query_, finder()->find(query_), *finder());
+
+    // While names arrive, repeating the query must leave most of the time to the listing and the keyboard.
+    constexpr int kPauseFactor = 4;
+    QElapsedTimer clock;
+    clock.start();
+    const ZnodeFinder::Matches matches = finder()->find(query_);
+    update_.setInterval(matches.best.empty() ? 0 : kPauseFactor * int(clock.elapsed()));
+    popup_->showMatches(query_, matches, *finder());
 
     if (!opensMatch_ || finder()->isUpdating()) return;
     if (const std::string best = popup_->currentPath(); !best.empty()) return open(best);
