@@ -169,7 +169,7 @@ TEST_F(ClassroomButtons, CrashTheLeaderOfASimulation) {
     ASSERT_TRUE(wait([&] { return crash.isEnabled(); }));
     crash.click();
     EXPECT_TRUE(wait([&] { return ensemble.scene().servers.at(5).state == ServerState::Crashed; }));
-    EXPECT_EQ(child<QPushButton>("serverMenu").text().toStdString(), "Server 5");
+    EXPECT_EQ(child<QPushButton>("serverMenu").text().toStdString(), "Server 1") << "The selection stays.";
 }
 
 // Counts how often a widget is painted.

@@ -7,6 +7,7 @@
 #include "ui/classroom/views/timeline_view.h"
 #include "ui/common/models/state_look.h"
 #include "ui/common/views/style.h"
+#include "ui/diagram/models/frame_painter.h"
 #include "ui/slides/views/diagram_view.h"
 
 #include <QApplication>
@@ -76,7 +77,7 @@ class ClassroomPictures : public testing::TestWithParam<std::string> {
             const QRect area(page.diagram.toWidget(item.bounds.topLeft()),
                              page.diagram.toWidget(item.bounds.bottomRight()));
             EXPECT_TRUE(containsColour(screenshot.copy(area.translated(page.diagram.pos())),
-                                       themeOf(page).state(state)));
+                                       colourOf(item.shapes.front().fill, themeOf(page))));
         }
         EXPECT_EQ(servers, states.size());
         page.show(nullptr);
