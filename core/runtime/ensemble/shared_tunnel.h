@@ -10,7 +10,6 @@
 #include <atomic>
 #include <functional>
 #include <memory>
-#include <mutex>
 
 namespace zk::ensemble {
 
@@ -37,21 +36,14 @@ class SharedTunnel {
     void retry() { ++retries_; }
     int retries() const { return retries_; }
 
-    // The thread that runs ssh. It exists while the tunnel has a user.
+    // The thread that runs ssh. It exists while the tunnel has a user. Only runtime/launch uses this member,
+    // under a lock of its own.
     struct Worker;
-    // Returns the worker, and calls `start` to create it if there is none.
-    std::shared_ptr<Worker> worker(const std::function<std::shared_ptr<Worker>()>& start) {
-        const std::lock_guard lock(mutex_);
-        std::shared_ptr<Worker> running = worker_.lock();
-        if (!running) worker_ = running = start();
-        return running;
-    }
+    std::weak_ptr<Worker> worker;
 
   private:
     const TunnelEvents events_;
     std::atomic<int> retries_ = 0;
-    std::mutex mutex_;
-    std::weak_ptr<Worker> worker_;
 };
 
 // Assign this to TunnelOptions::ask. All copies of those options then share the tunnel.

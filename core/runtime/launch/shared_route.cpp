@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <mutex>
 
 struct zk::ensemble::SharedTunnel::Worker {
     ~Worker() {
@@ -101,24 +102,32 @@ class SharedRoute : public net::Route {
     Instant reportedAt_;
 };
 
+// Returns the tunnel's worker, and starts one if there is none.
+std::shared_ptr<TunnelWorker> workerOf(ensemble::SharedTunnel& shared, const Ssh& ssh,
+                                       const TunnelOptions& options) {
+    static std::mutex starting;
+    const std::lock_guard guard(starting);
+    if (auto running = shared.worker.lock()) return running;
+
+    auto started = std::make_shared<TunnelWorker>();
+    started->thread.post([worker = started.get(), ssh, options, events = shared.events()] {
+        const auto troubled = [worker](const Sentence& trouble) {
+            const std::lock_guard lock(worker->mutex);
+            worker->trouble = trouble;
+            worker->troubleAt = net::now();
+        };
+        worker->tunnel = makeSshTunnel(worker->thread.loop(), ssh, options, events, troubled);
+    });
+    shared.worker = started;
+    return started;
+}
+
 } // namespace
 
 std::shared_ptr<net::Route> makeSharedRoute(net::Loop& loop, const Ssh& ssh, const TunnelOptions& options,
                                             const std::vector<client::Address>& servers,
                                             const std::shared_ptr<ensemble::SharedTunnel>& shared) {
-    const auto worker = shared->worker([&] {
-        auto started = std::make_shared<TunnelWorker>();
-        started->thread.post([worker = started.get(), ssh, options, events = shared->events()] {
-            worker->tunnel =
-                makeSshTunnel(worker->thread.loop(), ssh, options, events, [worker](const Sentence& trouble) {
-                    const std::lock_guard lock(worker->mutex);
-                    worker->trouble = trouble;
-                    worker->troubleAt = net::now();
-                });
-        });
-        return started;
-    });
-
+    const auto worker = workerOf(*shared, ssh, options);
     worker->thread.post([worker = worker.get(), servers] { worker->tunnel->forward(servers); });
     return std::make_shared<SharedRoute>(loop, shared, worker);
 }
