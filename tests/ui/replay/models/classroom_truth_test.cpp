@@ -38,6 +38,7 @@
 #include <random>
 #include <set>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 namespace viv::test {
@@ -108,6 +109,7 @@ class WatchedEnsemble {
         std::vector<Instant> settled;
         for (const FaultStep& step : scenario.steps) {
             const Instant from = now();
+            isSimultaneous_ = std::exchange(lastFault_, from) == from;
             const int votersBefore = voters();
             reconfiguringSince_ = step.kind >= FaultStep::Kind::AddVoter ? from : zk::kNever;
             const zk::ensemble::EnsembleView before = opened_.ensemble->view();
@@ -289,7 +291,7 @@ class WatchedEnsemble {
         const zk::ensemble::ServerView* const former = findLeader(before.servers);
         const QString expected = titleAfter(before, view);
         if (former == nullptr || former->epoch != leader->epoch || expected.isEmpty() ||
-            reconfiguringSince_ != zk::kNever)
+            reconfiguringSince_ != zk::kNever || isSimultaneous_)
             return {};
         if (!live.text.title.contains(QRegularExpression(expected))) return caption + "It ignores the fault.";
         ++counts_.followerFaults;
@@ -705,6 +707,8 @@ class WatchedEnsemble {
     FaultDriver driver_;
     TruthCounts& counts_;
     std::vector<Period> periods_;
+    Instant lastFault_ = zk::kNever;
+    bool isSimultaneous_ = false; // True if no simulated time has passed between the last two faults.
     Instant reconfiguringSince_ = zk::kNever; // It is set during a step that changes the members.
 };
 
