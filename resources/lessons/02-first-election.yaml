@@ -60,7 +60,7 @@ steps:
       zh: 现在，客户端连上任何一台服务器都可以写入了。
     show: overview
     draw: [clients, states, values]
-    do: "A@1: create /x 5"
+    do: "A@1+: create /x 5"
     until: [A receives Created, all have committed /x]
   - title:
       en: "A zxid has two parts: the epoch, and a counter within that epoch."

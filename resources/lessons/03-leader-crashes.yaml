@@ -73,7 +73,7 @@ steps:
       en: The client connects to another server by itself.
       zh: 客户端自动连上了另一台服务器。
     show: overview
-    until: A receives SyncConnected
+    until: 500 ms have passed
   - title:
       en: It reads x = 8, because a committed write survives the crash.
       zh: 它读到 x = 8：已提交的写入不会因为宕机而丢失。

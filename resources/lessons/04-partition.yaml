@@ -74,5 +74,5 @@ steps:
       en: Two sides can never both have a quorum, which prevents a split brain.
       zh: 两边不可能同时过半，所以不会各写各的，也就不会“脑裂”。
     show: overview
-    until: A receives SyncConnected
+    until: 1000 ms have passed
 end: [2 is LEADING, all serve, all have the same log]

@@ -12,7 +12,7 @@ steps:
       zh: 两个客户端不能同时修改一个文件，所以需要一把锁。
     show: overview
     draw: [clients, states]
-    do: [start all, "A@3: ls /", "B@2: ls /"]
+    do: [start all, "A@3+: ls /", "B@2+: ls /"]
     until: [3 is LEADING, all have the same log, B receives zookeeper, 10 ms have passed]
   - title:
       en: Each client has a session, which lasts while its heartbeats keep arriving.

@@ -310,7 +310,8 @@ void OverviewPainter::drawMessage(const TravellingMessage& message) {
 
     const QLineF heading(route.front(), route.back());
     const double side = heading.dx() < 0 ? -1 : 1;
-    const QPolygonF head = QTransform().rotate(-heading.angle()).map(QPolygonF({{7, 0}, {-5, -6}, {-5, 6}}));
+    const QPolygonF head =
+        QTransform().rotate(-heading.angle()).map(QPolygonF({{8, 0}, {-7, -6}, {-3, 0}, {-7, 6}}));
     canvas_.polygon(head.translated(pill.center() + QPointF(side * (size.width() / 2 - kArrowRoom), 0)),
                     {Hue::Ground});
     canvas_.text(text, style, pill.center() - QPointF(side * kArrowRoom / 2, 0), Qt::AlignCenter);
