@@ -552,6 +552,7 @@ TEST_F(CompareWindow, ALongConnectionNameIsNotCutOff) {
     console->connectTo(options(), connection);
     ASSERT_TRUE(connected());
     open();
+    settledReview().resize(1000, 600); // The offscreen platform has a screen of only 800 pixels.
 
     const auto& sources = reviewPart<QComboBox>("compareFrom");
     ASSERT_EQ(sources.currentText(), connection.name);
