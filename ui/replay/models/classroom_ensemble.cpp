@@ -89,15 +89,15 @@ void ClassroomEnsemble::recordView(const zk::ensemble::EnsembleView& view, Insta
     std::vector<zk::ensemble::Link> changed;
     std::ranges::set_symmetric_difference(cuts_, view.cuts, std::back_inserter(changed));
     cuts_ = view.cuts;
+    if (changed.empty()) return;
+
+    const bool continues = restoring_.until != zk::kNever && earliest - restoring_.until < kSameRestoration;
+    const Instant restoredAt = continues ? restoring_.from : earliest;
+    restoring_ = {restoredAt, at};
     for (const zk::ensemble::Link& link : changed) {
         const bool cut = cuts_.contains(link);
-        if (cut)
-            restoring_ = {};
-        else if (restoring_.until == zk::kNever || earliest - restoring_.until >= kSameRestoration)
-            restoring_ = {earliest, at};
-        else
-            restoring_.until = at;
-        recording_.setLink({cut ? at : restoring_.from, link.from, link.to, cut});
+        if (cut) restoring_ = {}; // This link must not be restored before it was cut.
+        recording_.setLink({cut ? at : restoredAt, link.from, link.to, cut});
     }
 }
 

@@ -85,8 +85,8 @@ TEST(LiveCaptions, AShortPauseOfTheLeaderIsNotAnElection) {
     three.ensemble.act(ClassroomEnsemble::Verb::Pause, 3);
     three.captionAfter(900);
     three.ensemble.act(ClassroomEnsemble::Verb::Resume, 3);
-    EXPECT_EQ(three.captionAfter(1500),
-              "Server 3 resumed 1 s ago. Server 3 is supported by 3 of 3 servers, and a quorum needs 2.");
+    EXPECT_EQ(three.captionAfter(2500),
+              "Server 3 resumed 2 s ago. Server 3 is supported by 3 of 3 servers, and a quorum needs 2.");
 }
 
 TEST(LiveCaptions, StateWhatAQuorumLacksAndThatObserversDoNotCount) {
