@@ -322,7 +322,11 @@ void BrowseWorkspace::showConnection() {
 
 void BrowseWorkspace::nameConnection() {
     const Browser& front = connections_->current();
-    status_->setConnection(front.connection(), front.name(), front.isProduction());
+    const Connection* const saved = saved_->find(front.connection().id);
+
+    // The status line already names the server, so hosts are not repeated as a name.
+    const QString name = saved != nullptr ? qualifiedName(*saved) : front.name();
+    status_->setConnection(name == front.connection().hosts ? QString() : name, front.isProduction());
 }
 
 void BrowseWorkspace::askToClose(Session* session) {

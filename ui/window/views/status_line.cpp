@@ -9,7 +9,6 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/success_message.h"
-#include "ui/connections/models/connection_text.h"
 #include "ui/connections/views/link_strip.h"
 #include "ui/connections/views/lock_button.h"
 #include "ui/monitoring/models/health_summary.h"
@@ -104,10 +103,9 @@ void StatusLine::setHealth(EnsembleHealth* health) {
     refresh();
 }
 
-void StatusLine::setConnection(const Connection& connection, const QString& name, bool production) {
-    const QString label = connection.id.isEmpty() ? name : qualifiedName(connection);
-    name_->setText(label + QStringLiteral(" ·"));
-    name_->setVisible(!label.isEmpty() && label != connection.hosts); // The state names the server.
+void StatusLine::setConnection(const QString& name, bool production) {
+    name_->setText(name + QStringLiteral(" ·"));
+    name_->setVisible(!name.isEmpty());
     production_->setVisible(production);
     setProperty("production", production);
     style()->polish(this);

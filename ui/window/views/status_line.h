@@ -14,7 +14,6 @@ namespace viv {
 
 class LockButton;
 class SuccessMessage;
-struct Connection;
 
 class StatusLine : public QWidget {
     Q_OBJECT
@@ -22,8 +21,8 @@ class StatusLine : public QWidget {
   public:
     explicit StatusLine(QWidget* parent = nullptr);
     void setSession(Session* session);
-    // Sets the connection of the session. `name` is the name of its tab.
-    void setConnection(const Connection& connection, const QString& name, bool production);
+    // Sets the name of the session's connection, which may be empty, and marks it if it is production.
+    void setConnection(const QString& name, bool production);
     // Sets the health of the session's ensemble, or null. Its problems colour the dot and add a link.
     void setHealth(EnsembleHealth* health);
     // Returns the message that reports completed actions. In the status line it covers no controls.
