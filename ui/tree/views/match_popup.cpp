@@ -105,6 +105,7 @@ MatchPopup::MatchPopup(QWidget& field)
     list_->setAccessibleName(tr("Matching znodes"));
     list_->setFrameShape(QFrame::NoFrame);
     list_->setFocusPolicy(Qt::NoFocus);
+    list_->setFocusProxy(&field);
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     list_->setUniformItemSizes(true);
     list_->setMouseTracking(true);
@@ -136,6 +137,8 @@ MatchPopup::MatchPopup(QWidget& field)
         makeLink(*button);
         button->setFocusPolicy(Qt::NoFocus);
     }
+    values->setShortcut(Qt::CTRL |
+                        Qt::Key_Return); // The field handles the keys. Screen readers announce them.
     connect(values, &QPushButton::clicked, this, &MatchPopup::valuesRequested);
     connect(listing_, &QPushButton::clicked, this, &MatchPopup::listingToggled);
 }
@@ -148,6 +151,7 @@ void MatchPopup::showMatches(const QString& text, const ZnodeFinder::Matches& ma
 
     status_->setText(finder.describe(matches));
     listing_->setText(listingButtonText(finder.state()));
+    listing_->setShortcut(Qt::Key_F5); // setText() has removed it.
     field_.setAccessibleDescription(status_->text());
     place();
     show();
