@@ -135,7 +135,7 @@ void OverviewPainter::drawLink(ServerKey one, ServerKey other) {
     }
 
     const Hue hue = ownHueOf(scene_, follows(one, other) ? other : one);
-    canvas_.line(ends, {isLed && drawing_.has(Part::States) ? Tint{hue} : Tint{Hue::Quiet, 35}, 3});
+    canvas_.line(ends, {isLed && drawing_.has(Part::States) ? Tint{hue} : Tint{Hue::Quiet, 50}, 3});
 }
 
 void OverviewPainter::drawServer(ServerKey key) {
@@ -259,7 +259,7 @@ void OverviewPainter::drawClient(std::size_t index) {
     if (server && isDrawn(*server)) {
         canvas_.begin(Role::Link, QStringLiteral("connection:") + id);
         canvas_.line(layout_.connection(index, *server),
-                     {{Hue::Quiet, 35}, 3, isActive ? Stroke::Dash::Solid : Stroke::Dash::Dotted});
+                     {{Hue::Quiet, 50}, 3, isActive ? Stroke::Dash::Solid : Stroke::Dash::Dotted});
     }
 
     const QRectF box = layout_.client(index);
