@@ -12,6 +12,7 @@ namespace zk::monitor {
 namespace {
 
 constexpr std::uint64_t kSurveyPeriod = 6, kListingPeriod = 6, kProbePeriod = 12; // In ticks.
+constexpr int kPollsOfARate = 2;
 // A report and the discovery wait this long for silent members.
 constexpr Duration kStragglerWait = std::chrono::seconds(1);
 // A client waits for each server for its share of the session timeout. That share must cover a slow write, or
@@ -221,7 +222,9 @@ void EnsembleMonitor::closeSessions() {
 
 // Requests can be slow on a single member, so each one that serves gets its own session.
 void EnsembleMonitor::openMemberSessions() {
-    if (!session_ || options_.statusOnly) return;
+    // The roster compares the zxids of the first two polls, which opening a session would change.
+    const bool areMembersKnown = discovered_ && (plan_.probes.empty() || ticks_ > 1);
+    if (!session_ || options_.statusOnly || !areMembersKnown) return;
 
     // The main session must have worked first, so that wrong credentials are not tried on every member.
     if (hasCredentials(options_.connection) && (session_->isOpening() || session_->problem())) return;
@@ -234,7 +237,7 @@ void EnsembleMonitor::openMemberSessions() {
         if (!target.state || !health::isServing(*target.state) || memberSessions_.contains(name)) continue;
 
         memberSessions_.try_emplace(name, *access_, closing_, kLongSessionTimeout, events, target.address);
-        target.awaitsSession = true;
+        target.awaitedPolls = kPollsOfARate;
     }
 }
 
@@ -351,8 +354,9 @@ void EnsembleMonitor::completeFromSession(Target& member, health::Sample& sample
     const std::optional<double> packets = std::exchange(member.packets, sample.metric("packets_received"));
     const bool serves = health::isServing(sample.state);
     const auto found = memberSessions_.find(client::toString(member.address));
-    member.awaitsSession = serves && found != memberSessions_.end() && found->second.isOpening();
+    member.awaitedPolls = serves ? std::max(member.awaitedPolls - 1, 0) : 0;
     if (found == memberSessions_.end()) return;
+    if (serves && found->second.isOpening()) member.awaitedPolls = kPollsOfARate;
 
     const bool isInEnsemble = serves && sample.state != health::State::Standalone && plan_.configured > 0;
     if (isInEnsemble && health::ServerList(sample.settings).empty())
@@ -414,6 +418,7 @@ void EnsembleMonitor::endDiscoveryIfComplete() {
 void EnsembleMonitor::endDiscovery() {
     if (std::exchange(discovered_, true)) return;
     discovery_.cancel();
+    openMemberSessions();
     if (!roundOpen_ || !awaitsMember()) reportBy(net::now());
     for (const auto& command : std::exchange(afterDiscovery_, {}))
         command();
@@ -444,7 +449,7 @@ void EnsembleMonitor::publish() {
     reported_ = report.members;
     report.awaitsSession =
         (session_ && session_->isOpening()) || std::ranges::any_of(targets_, [](const auto& each) {
-            return each.second.isMember && each.second.awaitsSession;
+            return each.second.isMember && each.second.awaitedPolls > 0;
         });
     report.adminPort = options_.adminPort;
     if (followsPods()) describePods(report);

@@ -30,7 +30,7 @@ class EnsembleMonitor {
         std::unique_ptr<Poller> poller;
         bool isMember = false;
         bool polled = false;
-        bool awaitsSession = false; // True from the opening of its session until the first poll after that.
+        int awaitedPolls = 0;               // The polls until its rates exclude the opening of its session.
         std::optional<double> packets;      // Its count of received packets, which a restart resets.
         std::optional<health::State> state; // This is the state in the last sample sent to the tracker.
     };
