@@ -94,11 +94,6 @@ Diagnosis diagnosisOf(Group group) {
     Diagnosis diagnosis{merged(sentences.front())};
     for (const Group& same : std::span(sentences).subspan(1))
         diagnosis.related.push_back(merged(same));
-
-    if (const std::size_t count = diagnosis.related.size(); count > kMostRelated) {
-        diagnosis.related.resize(kMostRelated - 1);
-        diagnosis.related.emplace_back().title = Core::tr("%1 more findings", count - (kMostRelated - 1));
-    }
     return diagnosis;
 }
 

@@ -29,15 +29,11 @@ struct Finding : health::Finding {
     std::size_t diagnosis = 0; // The index of the Diagnosis that includes this finding.
 };
 
-inline constexpr std::size_t kMostRelated = 8;
-
 // One cause, as it is shown to the user. A finding that several servers share is merged into one, whose title
 // names them all, and whose lines and remedy are those of one of them.
 struct Diagnosis {
     Finding cause;
-    // These are the same problem with other servers or other measurements. If there are more than
-    // kMostRelated, the last one has only a title, which counts the rest.
-    std::vector<Finding> related = {};
+    std::vector<Finding> related = {}; // The same problem with other servers or other measurements.
 };
 
 // A leader that a quorum has accepted.

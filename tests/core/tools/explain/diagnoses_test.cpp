@@ -38,16 +38,6 @@ TEST(LogDiagnoses, ServersAreMergedAndConsequencesFollowTheCause) {
     EXPECT_EQ(explained(log).findings.size(), 5U);
 }
 
-TEST(LogDiagnoses, FurtherRelatedFindingsAreCounted) {
-    std::string log;
-    for (std::size_t client = 0; client < kMostRelated + 2; ++client)
-        log += logged(0, "Too many connections from /10.0.0." + std::to_string(client) + " - max is 60");
-
-    const std::vector<Finding> related = explained(log).diagnoses.at(0).related;
-    ASSERT_EQ(related.size(), kMostRelated);
-    EXPECT_EQ(related.back().title, "2 more findings");
-}
-
 TEST(LogDiagnoses, IndependentProblemsStaySeparate) {
     const std::string log =
         logged(0, "LOOKING") + logged(20, "fsync-ing the write ahead log in SyncThread:1 took 4000ms") +
