@@ -11901,10 +11901,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>检查摘要需要 ZooKeeper 3.6 或更高版本。</translation>
     </message>
     <message>
-        <source>%1 more findings</source>
-        <translation>另有 %1 项诊断结果</translation>
-    </message>
-    <message>
         <source>%1 {match|matches}. %2 {znode was|znodes were} searched.</source>
         <translation>找到 %1 处匹配。共搜索了 %2 个节点。</translation>
     </message>
