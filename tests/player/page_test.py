@@ -38,7 +38,7 @@ steps:
     text: {"A long caption is never lost. " * 30}
     do: crash 3
     until: [2 is LEADING]
-    slower: 10
+    slower: 300
 """
 # Returns what a reader sees.
 SEEN = """(() => {
@@ -284,14 +284,17 @@ class TeachersLesson(BrowserTest):
 
     def test_a_step_plays_smoothly_and_stops_at_its_end(self):
         self.open(self.page)
-        self.assertEqual(self.seen("Home")["clock"], "0.0 ms")
+        self.assertEqual((self.seen()["caption"], self.seen()["plays"]), (MARKUP, False), "A lesson opens on its finished set-up.")
+        self.open(self.page, "step=2")
+        self.assertEqual(self.seen("Home")["caption"], "Secret title", "The text appears only at the end of its step.")
         self.browser.evaluate("""void new MutationObserver(() => { window.hasMoved = true; })
                                  .observe(document.getElementById('diagram'), {subtree: true, attributeFilter: ['transform']})""")
         self.browser.evaluate("document.getElementById('speed').value = '4'")
         self.browser.press(" ")
         self.browser.wait_for("document.getElementById('play').getAttribute('aria-pressed') === 'false'")
         seen = self.seen()
-        self.assertEqual((seen["caption"], "LEADING" in seen["drawn"], self.browser.evaluate("window.hasMoved")), (MARKUP, True, True))
+        self.assertIn("never lost", seen["caption"])
+        self.assertEqual(("LEADING" in seen["drawn"], self.browser.evaluate("window.hasMoved")), (True, True))
 
     def test_a_phone_works_by_touch_in_both_orientations(self):
         browser, tooltip = self.browser, "document.getElementById('tooltip').textContent"
