@@ -168,7 +168,8 @@ TEST(LogDiagnoses, AnExpiredCertificateExplainsWhyItsServerCannotJoin) {
                                          3);
     EXPECT_EQ(diagnosesIn(rejecting + rejected),
               "Server 1 rejected the certificate of server 3, which has expired or is not "
-              "valid yet [election-port-unreachable tls-failed]");
+              "valid yet [tls-failed]\n"
+              "Server 3 could not connect to the election port of server 1");
 }
 
 TEST(LogDiagnoses, AServerThatStaysBehindAClientIsAWarning) {
