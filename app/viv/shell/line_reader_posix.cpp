@@ -10,6 +10,7 @@
 #include <histedit.h>
 #include <langinfo.h>
 #include <pthread.h>
+#include <sys/ioctl.h>
 #include <termios.h>
 #include <unistd.h>
 
@@ -27,6 +28,13 @@ namespace zk::viv {
 namespace {
 
 constexpr int kHistoryLines = 1000;
+// While a command runs, the terminal collects lines itself. Linux then silently cuts them at this length.
+constexpr std::size_t kTypeAheadBytes = 4095;
+
+bool hasPendingInput() {
+    int bytes = 0;
+    return ::ioctl(STDIN_FILENO, FIONREAD, &bytes) == 0 && bytes > 0;
+}
 
 // Selects a UTF-8 locale, because libedit drops the characters that its locale lacks. Returns false if the
 // system has none.
@@ -109,6 +117,7 @@ class TerminalReader : public LineReader {
 
     std::optional<std::string> read(const std::string& text) override {
         prompt_ = text;
+        wasTypedAhead_ = false;
         int count = 0;
         reading_ = true;
         const char* got = nullptr;
@@ -120,6 +129,14 @@ class TerminalReader : public LineReader {
         std::string line(got, static_cast<std::size_t>(count));
         while (!line.empty() && (line.back() == '\n' || line.back() == '\r'))
             line.pop_back();
+        if (wasTypedAhead_ && line.size() == kTypeAheadBytes) {
+            ::tcflush(STDIN_FILENO, TCIFLUSH); // The following lines may depend on this one.
+            std::fputs(
+                "The terminal has cut this line, because it arrived while a command was running. It was "
+                "not run, and any further input was discarded. Paste it again at the prompt.\n",
+                stderr);
+            return std::string();
+        }
         // The invalid input is passed on as an invalid byte, so that the interpreter rejects the line.
         if (const std::size_t at = line.find("\uFFFD"); sawInvalidInput_ && at != std::string::npos)
             return line.replace(at, 1, "\xFF");
@@ -144,6 +161,7 @@ class TerminalReader : public LineReader {
     static char* prompt(EditLine* edit) {
         el_set(edit, EL_PREP_TERM, 1);
         readInterruptAsCharacter();
+        if (hasPendingInput()) of(edit).wasTypedAhead_ = true;
         return of(edit).prompt_.data();
     }
 
@@ -171,7 +189,8 @@ class TerminalReader : public LineReader {
         history(saved, &event, H_SETSIZE, kHistoryLines);
         history(saved, &event, H_SETUNIQUE, 1);
         for (int at = history(history_, &event_, H_LAST); at != -1; at = history(history_, &event_, H_PREV))
-            history(saved, &event, H_ENTER, shell::withoutValues(event_.str).c_str());
+            if (const std::string kept = shell::withoutValues(event_.str); !kept.empty())
+                history(saved, &event, H_ENTER, kept.c_str());
         history(saved, &event, H_SAVE, historyFile_.c_str());
         history_end(saved);
     }
@@ -197,6 +216,7 @@ class TerminalReader : public LineReader {
     std::string historyFile_, prompt_;
     std::string pending_; // The bytes that were read, but not yet passed to libedit.
     bool sawInvalidInput_ = false;
+    bool wasTypedAhead_ = false;                // True if input was waiting when the prompt appeared.
     bool isCancelled_ = false;                  // True from Ctrl+C until libedit has returned that line.
     const pthread_t thread_ = ::pthread_self(); // that reads
     std::atomic<bool> reading_ = false;

@@ -63,6 +63,11 @@ std::string withoutProofs(std::string_view word) {
     return shown;
 }
 
+bool isAuthScheme(std::string_view word) {
+    return std::ranges::any_of(std::initializer_list<const char*>{"digest", "ensemble", "ip", "sasl", "x509"},
+                               [word](const char* scheme) { return isName(word, scheme); });
+}
+
 // Returns a `find` line up to its first test of a value. `at` is the position after the command's name.
 std::string withoutSearchedValue(std::string_view line, std::size_t at) {
     const std::size_t test = std::min(line.find("-value", at), line.find("-grep", at));
@@ -119,7 +124,9 @@ std::string withoutSecrets(std::string_view line) {
         const std::size_t end = std::min(line.find_first_of(kBlanks, start), line.size());
         const std::string_view word = line.substr(start, end - start);
         shown += line.substr(at, start - at);
-        if (nextIsProof && !word.empty()) return shown + "***"; // with whatever follows: it may be quoted
+        const bool lacksScheme = afterAddAuth && !isAuthScheme(word);
+        if ((nextIsProof || lacksScheme) && !word.empty())
+            return shown + "***"; // with whatever follows: it may be quoted
         shown += withoutProofs(word);
         nextIsProof = afterAddAuth || isName(word, "digest");
         afterAddAuth = isName(word, "addauth");
@@ -141,9 +148,9 @@ std::string withoutValues(std::string_view line) {
         const bool closed = readWord(line, at, word);
         if (std::exchange(isName, false)) {
             const Spec* const spec = findSpec(word);
-            if (spec && spec->verb == Verb::Find) return withoutSearchedValue(line, at);
-            if (spec && spec->verb != Verb::Create && spec->verb != Verb::Set && spec->verb != Verb::Replace)
-                break;
+            if (spec == nullptr) return {};
+            if (spec->verb == Verb::Find) return withoutSearchedValue(line, at);
+            if (spec->verb != Verb::Create && spec->verb != Verb::Set && spec->verb != Verb::Replace) break;
         } else if (closed && word.starts_with('/'))
             return std::string(line.substr(0, at + 1));             // with a blank, to be written on
         else if (!closed || word.find_first_of("-0123456789") != 0) // no option, nor its number

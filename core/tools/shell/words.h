@@ -26,8 +26,8 @@ std::string withoutSecrets(std::string_view line);
 bool mayBeKept(std::string_view line);
 
 // The line as a file may hold it: one of create or set ends behind its path, since what follows is a value.
-// So does one that begins with no command's name, which may be a misspelt one. A line of find ends
-// after -value or -grep.
+// A line of find ends after -value or -grep. The result is empty for a line that does not begin with a
+// command, because it may be a part of a value.
 std::string withoutValues(std::string_view line);
 
 // What stands before the cursor: how many words are complete, and the beginning of the one that is being

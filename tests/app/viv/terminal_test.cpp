@@ -65,6 +65,29 @@ std::string showsUntil(int terminal, const std::string& part) {
 
 } // namespace
 
+#ifdef __linux__
+TEST(Terminal, ALineThatTheTerminalHasCutIsNotRun) {
+    const int terminal = ::posix_openpt(O_RDWR | O_NOCTTY);
+    ASSERT_TRUE(terminal >= 0 && ::grantpt(terminal) == 0 && ::unlockpt(terminal) == 0);
+    std::FILE* const end = std::fopen(::ptsname(terminal), "r+");
+    ASSERT_NE(end, nullptr);
+    process::environment environment = boost::this_process::environment();
+    environment["HOME"] = "";
+    environment["TERM"] = "dumb";
+
+    const std::string typed = "set /a " + std::string(5000, 'x') + "\n";
+    ASSERT_EQ(::write(terminal, typed.data(), typed.size()), ssize_t(typed.size()));
+    process::child shell(process::exe = VIV_PROGRAM,
+                         process::args = {"shell", "-server", "127.0.0.1:" + std::to_string(freePort())},
+                         environment, process::std_in<end, process::std_out> end, process::std_err > end);
+    EXPECT_NE(showsUntil(terminal, "It was not run").find("It was not run"), std::string::npos);
+
+    shell.terminate();
+    std::fclose(end);
+    ::close(terminal);
+}
+#endif
+
 TEST(Terminal, ALineThatIsBeingTypedStandsThereAgainBehindAnEvent) {
     const fs::path home = fs::temp_directory_path() / ("viv_terminal_" + std::to_string(freePort()));
     fs::create_directories(home);

@@ -23,7 +23,7 @@ void put(QStringList& lines, const QString& line) {
 QStringList savedLines(const QSettings& settings) {
     QStringList saved;
     for (const QString& line : settings.value(key()).toStringList())
-        saved += withoutValues(line);
+        if (const QString kept = withoutValues(line); !kept.isEmpty()) saved += kept;
     return saved;
 }
 // The shell can ask the user to enter such a line again. An unknown command may be a misspelt addauth.
@@ -42,7 +42,7 @@ void LineHistory::add(const QString& line) {
         put(lines_, line);
         changeShared(settings_, [&] { // another window's lines stay
             QStringList saved = savedLines(settings_);
-            put(saved, withoutValues(line));
+            if (const QString kept = withoutValues(line); !kept.isEmpty()) put(saved, kept);
             settings_.setValue(key(), saved);
         });
     } else if (mayNeedRepeating(line)) {

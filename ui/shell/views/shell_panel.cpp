@@ -19,8 +19,11 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QToolButton>
 #include <QVBoxLayout>
+
+#include <limits>
 
 namespace viv {
 
@@ -37,6 +40,7 @@ ShellPanel::ShellPanel(QSettings& settings, QWidget* parent)
     transcript_->installEventFilter(this);
     line_->installEventFilter(this);
     connect(line_, &QLineEdit::returnPressed, this, &ShellPanel::enter);
+    connect(line_, &QLineEdit::textChanged, this, &ShellPanel::tieLineToSession);
     connect(&shell_, &Shell::printed, transcript_, &Transcript::add);
     connect(&shell_, &Shell::busyChanged, this, &ShellPanel::showBusy);
     connect(&shell_, &Shell::repetitionRequested, this, &ShellPanel::holdPastedLines);
@@ -64,6 +68,7 @@ QWidget* ShellPanel::makeEntry() {
     line_ = new QLineEdit(entry);
     line_->setObjectName(QStringLiteral("line"));
     line_->setFont(fixedFont());
+    line_->setMaxLength(std::numeric_limits<int>::max()); // The default limit would silently cut a value.
     line_->setAccessibleName(tr("Command"));
     moving_ = new MovingBar(entry);
     moving_->setRange(0, 0);
@@ -116,6 +121,17 @@ void ShellPanel::showPrompt() {
     markAsProblem(*prompt_, production);
     line_->setPlaceholderText(session == nullptr ? tr("Type connect HOST:PORT to connect")
                                                  : tr("Type a command, such as ls /"));
+}
+
+// If a tab closes, another one comes to the front. An unfinished command must not run there.
+void ShellPanel::tieLineToSession() {
+    disconnect(discardOnClose_);
+    if (browser_ == nullptr || browser_->session() == nullptr || line_->text().isEmpty()) return;
+
+    discardOnClose_ = connect(browser_->session(), &QObject::destroyed, line_, [this] {
+        pasted_.clear();
+        line_->clear();
+    });
 }
 
 void ShellPanel::focusLine() {
@@ -194,7 +210,27 @@ bool ShellPanel::press(const QKeyEvent& event) {
     }
 }
 
+// As in a terminal, Ctrl+W erases a word. It closes the connection only if the line is empty.
+static bool erasesWord(const QLineEdit& line, const QKeyEvent& key) {
+    const bool isCtrlW = key.keyCombination() == (Qt::ControlModifier | Qt::Key_W);
+    return isCtrlW && (!line.text().isEmpty() || key.isAutoRepeat());
+}
+
+static void eraseWord(QLineEdit& line) {
+    const QString before = line.text().left(line.cursorPosition());
+    const qsizetype start = before.lastIndexOf(QRegularExpression(QStringLiteral("(?<!\\S)\\S+\\s*$")));
+    line.cursorBackward(true, int(before.size() - std::max<qsizetype>(start, 0)));
+    if (line.hasSelectedText()) line.del();
+}
+
 bool ShellPanel::eventFilter(QObject* watched, QEvent* event) {
+    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    if (watched == line_ && isKey && erasesWord(*line_, static_cast<QKeyEvent&>(*event))) {
+        if (event->type() == QEvent::KeyPress) eraseWord(*line_);
+        event->accept();
+        return true;
+    }
+
     if (event->type() != QEvent::KeyPress) return QWidget::eventFilter(watched, event);
     auto& key = static_cast<QKeyEvent&>(*event);
     if (watched == line_) return press(key);

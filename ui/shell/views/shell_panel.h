@@ -48,6 +48,7 @@ class ShellPanel : public QWidget {
   private:
     QWidget* makeEntry();
     void showPrompt();
+    void tieLineToSession();
     void enter();
     bool press(const QKeyEvent& event);
     void recall(const QString& line);
@@ -66,6 +67,7 @@ class ShellPanel : public QWidget {
     LineHistory history_;
     QPointer<Browser> browser_;
     QStringList pasted_; // lines that wait for their turn
+    QMetaObject::Connection discardOnClose_; // Discards the input if the tab for which it was typed closes.
     Transcript* transcript_;
     QLabel* prompt_ = nullptr;
     QLineEdit* line_ = nullptr;

@@ -42,6 +42,7 @@ TEST(ShellWords, SecretsAreNeitherShownNorKept) {
         {"addauth digest ann:secret", "addauth digest ***"},
         {"  AddAuth 'digest' \"ann:two words\"", "  AddAuth 'digest' ***"},
         {"adauth digest ann:secret", "adauth digest ***"},
+        {"addauth ann:secret", "addauth ***"},
         {"addauth sasl ticket", "addauth sasl ***"},
         {"setAcl /a digest:ann:oesAyb=:cdrwa", "setAcl /a digest:ann:***:cdrwa"},
         {"create /a x \"world:anyone:r,auth:ann:secret:cdrwa\"",
@@ -69,7 +70,8 @@ TEST(ShellWords, ValuesAreLeftOutOfWhatAFileHolds) {
         {"set /a /s3cret -v 3", "set /a "},
         {"set \"/a s3cret", "set "},
         {"set s3cret /a", "set "},
-        {"crate /a s3cret", "crate /a "},
+        {"crate /a s3cret", ""},
+        {"password=s3cret", ""},
     };
     for (const auto& [typed, kept] : lines) {
         EXPECT_EQ(withoutValues(typed), kept);

@@ -316,6 +316,27 @@ TEST_F(ShellWindow, WhatIsLeftWhileThereIsNoServerIsNotDoneLater) {
     EXPECT_FALSE(exists("/late"));
 }
 
+TEST_F(ShellWindow, AnUnfinishedCommandDoesNotOutliveItsTab) {
+    connectAgain(false);
+    const QPointer<Session> second = console->session();
+    panel().focusLine();
+    QTest::keyClicks(&line(), QStringLiteral("delete /job-1"));
+    QTest::keyClick(&line(), Qt::Key_W, Qt::ControlModifier);
+    EXPECT_EQ(line().text(), QStringLiteral("delete "));
+    ASSERT_EQ(console->session(), second);
+
+    console->window().closeConnection();
+    EXPECT_TRUE(wait([&] { return !second && line().text().isEmpty(); }));
+}
+
+TEST_F(ShellWindow, ALongValueIsWrittenWhole) {
+    const QString value(50'000, u'x');
+    line().insert(QStringLiteral("create /long ") + value);
+    QTest::keyClick(&line(), Qt::Key_Return);
+    ASSERT_TRUE(ready());
+    EXPECT_TRUE(bytesOf("/long") == value.toStdString());
+}
+
 TEST_F(ShellWindow, SeveralPastedLinesRunOneAtATime) {
     QGuiApplication::clipboard()->setText(QStringLiteral("create /one\ncreate /two\n"));
     QTest::keyClick(&line(), Qt::Key_V, Qt::ControlModifier);
