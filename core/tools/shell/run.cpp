@@ -59,16 +59,58 @@ void printStat(const Task& task, const jute::Stat& stat, bool wanted) {
     task.print(wanted ? statText(stat) : std::string(), {{"path", task.path}, {"stat", statJson(stat)}});
 }
 
+// A protected znode does not end the listing. It is reported after the others, and the command fails.
+static void listRecursively(const Task& task) {
+    struct Listing {
+        std::vector<std::string> found, denied;
+        std::optional<Error> error;
+    };
+    const auto listing = std::make_shared<Listing>();
+
+    subtrees::Walk traversal;
+    traversal.needsStats = false;
+    traversal.stopped = [listing, stopped = task.stopped] {
+        return listing->error || scheduling::isStopped(stopped);
+    };
+    traversal.listed = [listing](const std::string& path, const Result<client::Children>& children) {
+        const bool isRoot = listing->found.empty();
+        if (children) return listing->found.push_back(path);
+        if (!isRoot && client::is(children.error(), jute::ErrorCode::NoNode)) return;
+        if (isRoot || !client::is(children.error(), jute::ErrorCode::NoAuth)) {
+            listing->error = children.error();
+            return;
+        }
+        listing->found.push_back(path);
+        listing->denied.push_back(path);
+    };
+
+    traversal.over = [listing, task](bool isWhole) {
+        auto& [found, denied, error] = *listing;
+        if (error) return task.fail(*error);
+        if (!isWhole && scheduling::isStopped(task.stopped))
+            return task.fail(
+                subtrees::stoppedError(Core::tr("%1 {znode was|znodes were} found", found.size())));
+
+        std::ranges::sort(found, tree::inTreeOrder);
+        std::ranges::sort(denied, tree::inTreeOrder);
+        std::string out;
+        for (const std::string& path : found)
+            out += path + "\n";
+        if (denied.empty())
+            return task.print(out, {{"paths", boost::json::array(found.begin(), found.end())}});
+
+        const Error noAuth{client::toErrorCode(jute::ErrorCode::NoAuth), {}};
+        if (task.json) return task.finish(requestFailed(noAuth, denied.front(), true));
+        Outcome outcome{kStatusFailed, std::move(out), {}};
+        for (const std::string& path : denied)
+            outcome.err += errorText(noAuth, path);
+        task.finish(std::move(outcome));
+    };
+    subtrees::walk(task.client, {task.path}, std::move(traversal));
+}
+
 void Task::ls() const {
-    if (command.has("R"))
-        return subtrees::listSubtree(
-            client, path, stopped,
-            answer<std::vector<std::string>>([](const Task& task, const std::vector<std::string>& paths) {
-                std::string out;
-                for (const std::string& found : paths)
-                    out += found + "\n";
-                task.print(out, {{"paths", boost::json::array(paths.begin(), paths.end())}});
-            }));
+    if (command.has("R")) return listRecursively(*this);
     client.getChildren(path, watcher(),
                        answer<client::Children>([](const Task& task, client::Children children) {
                            std::ranges::sort(children.names);
@@ -171,13 +213,20 @@ void Task::removeAll() const {
     if (batch < 1) return misuse(Core::tr("-b argument must be greater than 0"));
     subtrees::deleteSubtree(
         client, path, static_cast<std::size_t>(batch), stopped,
-        answer<std::size_t>([](const Task& task, std::size_t count) {
+        [task = *this](const acts::OrFailure<std::size_t>& deleted) {
+            if (!deleted) {
+                Task failed = task;
+                failed.path = deleted.error().path;
+                return failed.fail(deleted.error().error);
+            }
+
+            const std::size_t count = *deleted;
             Outcome outcome = done("", {{"path", task.path}, {"deleted", count}}, task.json);
             if (task.path == "/")
                 outcome.err =
                     Core::tr("Deleted %1 {znode|znodes} below the root (/).", count).english() + "\n";
             task.finish(std::move(outcome));
-        }));
+        });
 }
 
 void Task::getAcl() const {

@@ -42,6 +42,7 @@ struct Deletion {
     bool givenUp = false;
     bool hasChroot = false; // If true, /zookeeper is an ordinary znode.
     std::optional<Error> error;
+    std::string failedPath; // The znode that caused the error.
 
     Deletion(std::size_t most, scheduling::Stopped over) : window(most), stopped(std::move(over)) {}
 
@@ -49,7 +50,7 @@ struct Deletion {
     void checked(const std::string& path, Result<client::Children>& children) {
         if (children && path == "/" && !hasChroot) std::erase(children->names, tree::nameOf("/zookeeper"));
         if (children && !children->names.empty()) parents.insert(std::hash<std::string>()(path));
-        if (!children && !is(children.error(), ErrorCode::NoNode)) fail(children.error());
+        if (!children && !is(children.error(), ErrorCode::NoNode)) fail(path, children.error());
     }
 
     bool step(scheduling::BulkClient& client) {
@@ -83,7 +84,7 @@ struct Deletion {
             else if (is(children.error(), ErrorCode::NoNode))
                 gone(parent->above);
             else
-                fail(children.error());
+                fail(parent->path, children.error());
         });
     }
     void listed(const std::shared_ptr<Parent>& parent, std::vector<std::string> names) {
@@ -111,7 +112,7 @@ struct Deletion {
             else if (is(removed.error(), ErrorCode::NotEmpty) && !one.emptied)
                 descend(one);
             else
-                fail(removed.error());
+                fail(one.path, removed.error());
         });
     }
     void descend(const Next& one) {
@@ -122,15 +123,17 @@ struct Deletion {
         if (parent && --parent->left == 0 && parent->path != "/")
             next.push_back({parent->above, parent->path, true});
     }
-    void fail(const Error& why) {
-        if (!error) error = why;
+    void fail(const std::string& path, const Error& why) {
+        if (error) return;
+        error = why;
+        failedPath = path;
     }
 };
 
 } // namespace
 
 void deleteSubtree(Client& client, const std::string& path, std::size_t window,
-                   const scheduling::Stopped& stopped, client::Callback<std::size_t> done) {
+                   const scheduling::Stopped& stopped, acts::OnFinished<std::size_t> done) {
     const auto deletion = std::make_shared<Deletion>(window, stopped);
     deletion->hasChroot = !client.status().chroot.empty();
     if (path == "/")
@@ -138,11 +141,18 @@ void deleteSubtree(Client& client, const std::string& path, std::size_t window,
     else
         deletion->next.push_back({nullptr, path});
 
-    const auto secondPass = [&client, deletion, done = std::move(done)](bool whole) {
-        if (!whole && !deletion->error) return done(stoppedError(Core::tr("nothing was deleted")));
+    // A lost connection concerns the whole operation, and not the znode that happened to be next.
+    const auto finish = [deletion, path, done = std::move(done)](const Result<std::size_t>& result) {
+        if (result) return done(*result);
+        const bool hasCulprit = deletion->error && !writes::isInDoubt(result.error());
+        done(acts::Failure{acts::OperationType::Delete, hasCulprit ? deletion->failedPath : path,
+                           result.error()});
+    };
+    const auto secondPass = [&client, deletion, finish](bool whole) {
+        if (!whole && !deletion->error) return finish(stoppedError(Core::tr("nothing was deleted")));
         scheduling::schedule(client,
                              {[deletion](scheduling::BulkClient& bulk) { return deletion->step(bulk); },
-                              [deletion, done] { done(deletion->result()); }});
+                              [deletion, finish] { finish(deletion->result()); }});
     };
 
     walk(client, {path},

@@ -4,14 +4,15 @@
 // pass deletes each znode. If a znode has children, it is listed again, and they are deleted first.
 #pragma once
 
+#include "acts/failure.h"
 #include "subtrees/walk.h"
 
 namespace zk::subtrees {
 
 // Calls back with the number of deleted znodes. For "/", deletes the descendants except /zookeeper. Stops at
-// the first error. A missing `path` is an error, but a descendant that disappears is not. `window` is the
-// user's limit on the operations in flight, and must be positive.
+// the first error, and names its znode. A missing `path` is an error, but a descendant that disappears is
+// not. `window` is the user's limit on the operations in flight, and must be positive.
 void deleteSubtree(client::Client& client, const std::string& path, std::size_t window,
-                   const scheduling::Stopped& stopped, client::Callback<std::size_t> done);
+                   const scheduling::Stopped& stopped, acts::OnFinished<std::size_t> done);
 
 } // namespace zk::subtrees

@@ -159,6 +159,13 @@ void findQuotas(Client& client, const std::vector<std::string>& roots,
 }
 
 void readQuota(Client& client, const std::string& path, Callback<Quota> done) {
+    if (!client.status().chroot.empty())
+        return done(
+            acts::refusal(ErrorCode::BadArguments,
+                          Core::tr("quotas are stored outside the chroot %1; connect without the chroot "
+                                   "to see or change them",
+                                   client.status().chroot)));
+
     const auto quota = std::make_shared<Quota>();
     // Both requests are sent together, and the responses arrive in this order.
     const auto limits = std::make_shared<Result<void>>();

@@ -34,6 +34,7 @@ struct Quota {
 // Fails with BadArguments if this path cannot have a quota.
 Result<void> checkQuotaPath(std::string_view path);
 
+// Fails with BadArguments if the session has a chroot, because it cannot reach the server's quotas.
 void readQuota(client::Client& client, const std::string& path, client::Callback<Quota> done);
 
 using Quotas = std::map<std::string, Quota>; // The key is the path to which the quota applies.

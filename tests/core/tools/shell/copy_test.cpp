@@ -116,6 +116,23 @@ TEST_F(ShellWrites, OmittedQuotasAreReported) {
         EXPECT_TRUE(mentions(run(line), "Znodes with a quota: /shop."));
 }
 
+TEST_F(ShellWrites, AQuotaIsRefusedBelowAChroot) {
+    run("create -p /shop/jobs");
+    session = connect("/shop");
+    EXPECT_TRUE(mentions(run("setquota -N 2 /jobs", kStatusFailed), "outside the chroot /shop"));
+    EXPECT_EQ(run("ls /"), "[jobs]\n");
+}
+
+TEST_F(ShellWrites, RecursiveCommandsNameTheProtectedZnode) {
+    run("create -p /app/z/open");
+    run("create /app/users x ip:10.0.0.1:cdrwa");
+
+    const std::string listing = run("ls -R /app", kStatusFailed);
+    EXPECT_TRUE(mentions(listing, "/app/z/open\n"));
+    EXPECT_TRUE(mentions(listing, "Insufficient permission : /app/users\n"));
+    EXPECT_TRUE(mentions(run("deleteall /app", kStatusFailed), "Insufficient permission : /app/users\n"));
+}
+
 TEST_F(ShellWrites, CreateDecodesBase64AndKeepsAnExistingZnode) {
     run("create -p -b /a/b eAp5");
     run("create -b /a/b eg==", kStatusFailed);

@@ -10,7 +10,9 @@ void deleteAsTheShell(RemoteUser& user, const std::string& root) {
     std::optional<Result<std::size_t>> result;
     const std::size_t count = user.values(root).size();
     user.session->use([&](client::Client& client) {
-        deleteSubtree(client, root, SIZE_MAX, {}, [&](const Result<std::size_t>& ended) { result = ended; });
+        deleteSubtree(client, root, SIZE_MAX, {}, [&](const auto& ended) {
+            result = ended ? Result<std::size_t>(*ended) : ended.error().error;
+        });
     });
     user.until([&] { return result.has_value(); });
     EXPECT_EQ(result.value().value(), count);

@@ -60,8 +60,7 @@ class LargeClient : public acts::FakeClient {
 TEST(DeleteSubtree, ItsMemoryDoesNotGrowWithTheBranch) {
     LargeClient client;
     std::size_t count = 0;
-    deleteSubtree(client, "/top", 500, {},
-                  [&](const Result<std::size_t>& deleted) { count = deleted.value(); });
+    deleteSubtree(client, "/top", 500, {}, [&](const auto& deleted) { count = deleted.value(); });
     client.answerAll();
     EXPECT_EQ(count, 1 + LargeClient::kParents * (1 + LargeClient::kChildren));
     EXPECT_EQ(client.listings, count + 1 + LargeClient::kParents) << "only parents are listed again";
@@ -73,7 +72,9 @@ TEST(DeleteSubtree, NothingGoesWhereAPartMayNotBeListed) {
     client.znodes["/a"] = client.znodes["/a/b"] = client.znodes["/a/c"] = {};
     client.refusals["/a/b"] = jute::ErrorCode::NoAuth;
     Result<std::size_t> result = 0;
-    deleteSubtree(client, "/a", 10, {}, [&](const Result<std::size_t>& deleted) { result = deleted; });
+    deleteSubtree(client, "/a", 10, {}, [&](const auto& deleted) {
+        result = deleted ? Result<std::size_t>(*deleted) : deleted.error().error;
+    });
     ASSERT_FALSE(result);
     EXPECT_TRUE(client::is(result.error(), jute::ErrorCode::NoAuth));
     EXPECT_TRUE(client.znodes.contains("/a/c"));
@@ -88,7 +89,9 @@ TEST(DeleteSubtree, WhatGetsChildrenMeanwhileStays) {
     } client;
     client.znodes["/a"] = client.znodes["/a/b"] = {};
     Result<std::size_t> result = 0;
-    deleteSubtree(client, "/a", 10, {}, [&](const Result<std::size_t>& deleted) { result = deleted; });
+    deleteSubtree(client, "/a", 10, {}, [&](const auto& deleted) {
+        result = deleted ? Result<std::size_t>(*deleted) : deleted.error().error;
+    });
     ASSERT_FALSE(result);
     EXPECT_TRUE(client::is(result.error(), jute::ErrorCode::NotEmpty));
     EXPECT_TRUE(client.znodes.contains("/a/new"));
@@ -98,7 +101,7 @@ TEST(DeleteSubtree, OfTheRootAllButTheServersOwnGoes) {
     acts::FakeClient client;
     client.znodes["/a"] = client.znodes["/a/b"] = client.znodes["/c"] = {};
     std::size_t count = 0;
-    deleteSubtree(client, "/", 10, {}, [&](const Result<std::size_t>& deleted) { count = deleted.value(); });
+    deleteSubtree(client, "/", 10, {}, [&](const auto& deleted) { count = deleted.value(); });
     EXPECT_EQ(count, 3U);
     EXPECT_EQ(client.childrenOf("/"), std::vector<std::string>{"zookeeper"});
 }
