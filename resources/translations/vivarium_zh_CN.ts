@@ -12616,6 +12616,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>Latency, disk, watch and expiry metrics are missing for %1, and digests were not checked, because mntr is not allowed.</source>
         <translation>%1 不允许 mntr，因此缺少延迟、磁盘、监听和会话过期指标，也未检查摘要。</translation>
     </message>
+    <message>
+        <source>quotas are stored outside the chroot %1; connect without the chroot to see or change them</source>
+        <translation>配额存储在 chroot %1 之外；请在连接时去掉 chroot，再查看或修改配额</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
