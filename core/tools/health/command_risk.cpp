@@ -214,7 +214,7 @@ std::vector<RequestRow> sessionRequestRows() {
          None,
          kSentAutomatically,
          "Waits for the leader's pending proposals, except on an Apache leader. It writes nothing. "
-         "Monitoring sends one per poll, but none to ClickHouse Keeper."},
+         "Monitoring sends one to each member per poll, but none to ClickHouse Keeper."},
         {RequestRoute::Session,
          {"multiRead"},
          {"3.6.0 and later", {3, 6, 0}, kCurrentVersion},
