@@ -554,6 +554,10 @@ void ReviewDialog::showDetails() {
 
 // Long notes scroll, so that they never push the list or the buttons off the screen.
 void ReviewDialog::fitNotes() {
+    // The scroll area lays out its content later, so the label must reserve its lines now.
+    notes_->setMinimumHeight(0);
+    notes_->setMinimumHeight(std::max(0, notes_->heightForWidth(notesArea_->width())));
+
     const int needed = std::max(0, notesArea_->widget()->heightForWidth(notesArea_->width()));
     notesArea_->setFixedHeight(std::min(needed, height() / 4));
     notesArea_->setFocusPolicy(needed > height() / 4 ? Qt::TabFocus : Qt::NoFocus);
