@@ -101,8 +101,10 @@ QPointF centreOnRoute(const QPolygonF& route, QSizeF label, double way) {
     for (qsizetype point = 1; point < route.size(); ++point)
         length += legs.emplace_back(route[point - 1], route[point]).length();
 
-    const double first = std::min(clearanceOf(legs.front(), label), length / 2);
-    const double last = std::max(length - clearanceOf(legs.back(), label), length / 2);
+    // A bent route leaves its client at a steep angle, so a label needs more distance to clear the box.
+    const double extra = legs.size() > 1 ? 26 : 0;
+    const double first = std::min(clearanceOf(legs.front(), label) + extra, length / 2);
+    const double last = std::max(length - clearanceOf(legs.back(), label) - extra, length / 2);
     double distance = first + way * (last - first);
     for (const QLineF& leg : legs) {
         if (distance <= leg.length()) return leg.pointAt(distance / leg.length());
