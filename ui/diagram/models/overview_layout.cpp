@@ -10,6 +10,8 @@
 
 namespace viv {
 
+using zk::ensemble::ServerKey;
+
 namespace {
 
 constexpr QSizeF kOverviewClient(176, 80), kOverviewRow(112, 32);
