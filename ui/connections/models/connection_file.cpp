@@ -24,8 +24,9 @@ namespace viv {
 namespace {
 
 struct ConnectionFileText {
-    Q_DECLARE_TR_FUNCTIONS(viv::ConnectionFileText)
+    Q_DECLARE_TR_FUNCTIONS(ConnectionFileText)
 };
+
 using FileEntry = ConnectionFile::Entry;
 
 constexpr QLatin1String kConnectionFileFormat("vivarium-connections");
