@@ -375,6 +375,62 @@
         <source>%1 has more than %2 connections. Split it into several files.</source>
         <translation>%1 中的连接超过 %2 个。请拆分为多个文件。</translation>
     </message>
+    <message>
+        <source>Unknown key “%1”.</source>
+        <translation>未知的键“%1”。</translation>
+    </message>
+    <message>
+        <source>The value of “%1” is invalid.</source>
+        <translation>“%1”的值无效。</translation>
+    </message>
+    <message>
+        <source>An identity that is not digest:USER:PASSWORD is ignored.</source>
+        <translation>已忽略不是 digest:USER:PASSWORD 形式的身份。</translation>
+    </message>
+    <message>
+        <source>%1 is not valid JSON. Correct line %2.</source>
+        <translation>%1 不是有效的 JSON。请修正第 %2 行。</translation>
+    </message>
+    <message>
+        <source>%1 does not have version %2 of the file format. Import it with the version of Vivarium that exported it.</source>
+        <translation>%1 的文件格式版本不是 %2。请用导出该文件的 Vivarium 版本导入。</translation>
+    </message>
+    <message>
+        <source>The invalid timeout is ignored.</source>
+        <translation>已忽略无效的超时。</translation>
+    </message>
+    <message>
+        <source>The entry has no hosts.</source>
+        <translation>该条目没有主机。</translation>
+    </message>
+    <message>
+        <source>The hosts are invalid.</source>
+        <translation>主机无效。</translation>
+    </message>
+    <message>
+        <source>The SSH host is missing or is not a valid host name.</source>
+        <translation>缺少 SSH 主机，或者它不是有效的主机名。</translation>
+    </message>
+    <message>
+        <source>The SSH user is not a valid user name.</source>
+        <translation>SSH 用户不是有效的用户名。</translation>
+    </message>
+    <message>
+        <source>The entry has more than %1 digest users.</source>
+        <translation>该条目的 digest 用户超过 %1 个。</translation>
+    </message>
+    <message>
+        <source>TLS does not verify the host name.</source>
+        <translation>TLS 不校验主机名。</translation>
+    </message>
+    <message>
+        <source>%1 contains no connections.</source>
+        <translation>%1 中没有连接。</translation>
+    </message>
+    <message>
+        <source>%1 is not valid UTF-8. Save the file as UTF-8.</source>
+        <translation>%1 不是有效的 UTF-8。请把文件另存为 UTF-8。</translation>
+    </message>
 </context>
 <context>
     <name>Core</name>
@@ -18714,65 +18770,6 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <translation>
             <numerusform>导出 %Ln 个连接…</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>viv::ConnectionFileText</name>
-    <message>
-        <source>Unknown key “%1”.</source>
-        <translation>未知的键“%1”。</translation>
-    </message>
-    <message>
-        <source>The value of “%1” is invalid.</source>
-        <translation>“%1”的值无效。</translation>
-    </message>
-    <message>
-        <source>An identity that is not digest:USER:PASSWORD is ignored.</source>
-        <translation>已忽略不是 digest:USER:PASSWORD 形式的身份。</translation>
-    </message>
-    <message>
-        <source>%1 is not valid JSON. Correct line %2.</source>
-        <translation>%1 不是有效的 JSON。请修正第 %2 行。</translation>
-    </message>
-    <message>
-        <source>%1 does not have version %2 of the file format. Import it with the version of Vivarium that exported it.</source>
-        <translation>%1 的文件格式版本不是 %2。请用导出该文件的 Vivarium 版本导入。</translation>
-    </message>
-    <message>
-        <source>The invalid timeout is ignored.</source>
-        <translation>已忽略无效的超时。</translation>
-    </message>
-    <message>
-        <source>The entry has no hosts.</source>
-        <translation>该条目没有主机。</translation>
-    </message>
-    <message>
-        <source>The hosts are invalid.</source>
-        <translation>主机无效。</translation>
-    </message>
-    <message>
-        <source>The SSH host is missing or is not a valid host name.</source>
-        <translation>缺少 SSH 主机，或者它不是有效的主机名。</translation>
-    </message>
-    <message>
-        <source>The SSH user is not a valid user name.</source>
-        <translation>SSH 用户不是有效的用户名。</translation>
-    </message>
-    <message>
-        <source>The entry has more than %1 digest users.</source>
-        <translation>该条目的 digest 用户超过 %1 个。</translation>
-    </message>
-    <message>
-        <source>TLS does not verify the host name.</source>
-        <translation>TLS 不校验主机名。</translation>
-    </message>
-    <message>
-        <source>%1 contains no connections.</source>
-        <translation>%1 中没有连接。</translation>
-    </message>
-    <message>
-        <source>%1 is not valid UTF-8. Save the file as UTF-8.</source>
-        <translation>%1 不是有效的 UTF-8。请把文件另存为 UTF-8。</translation>
     </message>
 </context>
 <context>
