@@ -3,6 +3,7 @@
 #include "client/typed_input.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/drafts.h"
 #include "ui/common/views/style.h"
 #include "ui/tree/models/znode_finder.h"
 #include "ui/tree/views/match_popup.h"
@@ -184,6 +185,7 @@ void AddressField::enterPath(const QString& typed) {
     const std::string path = zk::client::withoutTrailingSlash(typed.toStdString());
     const std::string best = isPopupOpen() ? popup_->currentPath() : std::string();
     if (best.empty() || best == path || !zk::tree::isValidPath(path)) return go();
+    if (Drafts::of(*tree_->session()).paths().contains(path)) return go(); // An edit outlasts its znode.
 
     tree_->session()->stat(path, this, [this, go, typed, best, tree = tree_](const auto& stat) {
         if (!tree_ || tree != tree_ || text() != typed) return;
