@@ -56,7 +56,7 @@ void EnsembleMonitor::configure(health::MonitorOptions options) {
         access_ = std::make_shared<Access>(loop_, options_.connection, tunnels_);
         roster_ = {};
         reported_.clear();
-        configurationKnown_ = discovered_ = podsListed_ = false;
+        configurationKnown_ = discovered_ = polledSinceDiscovery_ = podsListed_ = false;
         beginDiscovery();
     }
 
@@ -222,8 +222,8 @@ void EnsembleMonitor::closeSessions() {
 
 // Requests can be slow on a single member, so each one that serves gets its own session.
 void EnsembleMonitor::openMemberSessions() {
-    // The roster compares the zxids of the first two polls, which opening a session would change.
-    const bool areMembersKnown = discovered_ && (plan_.probes.empty() || ticks_ > 1);
+    // The roster compares the probes' zxids with the next poll. Opening a session would change that zxid.
+    const bool areMembersKnown = discovered_ && (plan_.probes.empty() || polledSinceDiscovery_);
     if (!session_ || options_.statusOnly || !areMembersKnown) return;
 
     // The main session must have worked first, so that wrong credentials are not tried on every member.
@@ -312,7 +312,9 @@ void EnsembleMonitor::poll(Target& target) {
     const bool full = target.isMember && isPolling();
     const Poller::Depth depth = options_.statusOnly ? Poller::Depth::Status : Poller::Depth::Full;
     target.poller->poll(full ? depth : Poller::Depth::Identity,
-                        [this, address = target.address, full](health::Sample sample, const std::string& ip) {
+                        [this, address = target.address, full, isLate = discovered_](health::Sample sample,
+                                                                                     const std::string& ip) {
+                            if (full && isLate) polledSinceDiscovery_ = true;
                             polled(address, full, std::move(sample), ip);
                         });
 }
@@ -447,10 +449,10 @@ void EnsembleMonitor::publish() {
 
     health::Report report = tracker_->report(net::now(), net::wallNow());
     reported_ = report.members;
-    report.awaitsSession =
-        (session_ && session_->isOpening()) || std::ranges::any_of(targets_, [](const auto& each) {
-            return each.second.isMember && each.second.awaitedPolls > 0;
-        });
+    report.awaitsSession = (session_ && (session_->isOpening() || (isPolling() && !polledSinceDiscovery_))) ||
+                           std::ranges::any_of(targets_, [](const auto& each) {
+                               return each.second.isMember && each.second.awaitedPolls > 0;
+                           });
     report.adminPort = options_.adminPort;
     if (followsPods()) describePods(report);
     if (isPolling() && discovered_) addGaps(report);

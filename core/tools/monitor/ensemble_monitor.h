@@ -82,7 +82,7 @@ class EnsembleMonitor {
     std::map<std::string, Target> targets_; // The key is the address.
     std::unique_ptr<OwnSession> session_;
     std::map<std::string, OwnSession> memberSessions_; // The key is the address.
-    std::vector<health::Member> reported_; // The members in the latest report.
+    std::vector<health::Member> reported_;             // The members in the latest report.
     std::vector<std::string> included_;
 
     std::map<std::uint64_t, std::unique_ptr<Broadcast>> broadcasts_;
@@ -91,7 +91,7 @@ class EnsembleMonitor {
 
     // The first discovery ends when the configuration is known and all addresses were polled, or at a
     // deadline.
-    bool configurationKnown_ = false, discovered_ = false;
+    bool configurationKnown_ = false, discovered_ = false, polledSinceDiscovery_ = false;
     bool surveyed_ = false;
     bool podsListed_ = false; // True once the first listing of a target has succeeded or failed.
     Sentence podsProblem_;    // Explains why the latest listing failed.
