@@ -267,9 +267,10 @@ class WithheldEvidence(IncidentChecks):
             with self.subTest(release=release, incident=incident):
                 result = explain(text)
                 ends = {(each["id"], each["to"]) for each in result["servers"]}
-                times = lambda kind: {(each["server"], each["time"]) for each in result["events"] if each["id"] == kind}
-                self.assertLessEqual(times("looking") - ends, {(each["server"], each["from"]) for each in result["outages"]})
-                self.assertLessEqual({(each["server"], each["to"]) for each in result["outages"] if each["ended"]}, times("serving"))
+                looking, serving = ({(each["server"], each["time"]) for each in result["events"] if each["id"] == kind}
+                                    for kind in ("looking", "serving"))
+                self.assertLessEqual(looking - ends, {(each["server"], each["from"]) for each in result["outages"]})
+                self.assertLessEqual({(each["server"], each["to"]) for each in result["outages"] if each["ended"]}, serving)
 
     def test_a_missing_part_never_gives_a_false_result(self):
         for release, incident, text in recorded(RECORDED + EXCERPTS):

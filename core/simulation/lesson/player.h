@@ -26,7 +26,7 @@ struct StepResult {
     std::vector<TranscriptLine> transcript; // The clients' commands and output.
     // The changes since the previous step ended, in order. Only a simulated ensemble reports them.
     std::vector<ZnodeChange> znodeChanges;
-    std::vector<ClientChange> clientChanges; // These cover the same period. See clientsAt().
+    std::vector<ClientChange> clientChanges;   // These cover the same period. See clientsAt().
     std::vector<ensemble::LoggedWrite> writes; // These were logged in that period, on a simulated ensemble.
     bool isSetUp = false; // This is the first step, and it has brought the ensemble into service.
     struct Link {

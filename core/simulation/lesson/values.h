@@ -1,4 +1,5 @@
-// Derives the znodes that one server holds from its log, for the overview of a lesson. The functions are pure.
+// Derives the znodes that one server holds from its log, for the overview of a lesson. The functions are
+// pure.
 #pragma once
 
 #include "ensemble/scene_log.h"

@@ -1,6 +1,6 @@
 // ScriptedSession is a simulated client that can be paused, and that survives a rewind of its world. A client
-// is deterministic, so this class records its inputs, and rewinds by feeding them to a new client whose output
-// is discarded. Use it on the thread of its world, which must outlive it.
+// is deterministic, so this class records its inputs, and rewinds by feeding them to a new client whose
+// output is discarded. Use it on the thread of its world, which must outlive it.
 #pragma once
 
 #include "client/client.h"
@@ -23,7 +23,8 @@ class ScriptedSession : private ClientSide {
         Instant at{};
         std::function<void()> apply;
     };
-    // Everything that the client has received from outside. It is valid only for the session that returned it.
+    // Everything that the client has received from outside. It is valid only for the session that returned
+    // it.
     struct History {
         std::vector<Input> inputs;
         std::vector<ClientId> connections; // The result of each attempt to connect.

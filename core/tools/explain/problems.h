@@ -45,8 +45,8 @@ struct RankedFinding {
     const Server* writer = nullptr;
     Rank rank = Rank::OwnSetup;
     Weight weight = Weight::Fault;
-    std::int64_t amount = 0;                    // The duration or size in the quoted message, or 0.
-    std::string_view wording = {};              // See Message::wording.
+    std::int64_t amount = 0;       // The duration or size in the quoted message, or 0.
+    std::string_view wording = {}; // See Message::wording.
 };
 
 // Sorts the findings, and sets the findings and the diagnoses of the result.

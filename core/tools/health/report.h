@@ -159,8 +159,8 @@ struct Report {
     Duration interval{}; // The time between polls.
     // The number of polls that every member has completed, successfully or not. Rates need two.
     std::size_t rounds = 0;
-    bool surveyed = false; // True once the first survey of the tree has ended, or if there will be none.
-    bool awaitsSession = false;  // True until two polls after the monitor has opened its sessions.
+    bool surveyed = false;      // True once the first survey of the tree has ended, or if there will be none.
+    bool awaitsSession = false; // True until two polls after the monitor has opened its sessions.
     std::vector<Member> members; // The members are sorted by id, then by address.
     Quorum quorum;
     std::optional<Timing> timing;  // The longest of the members' timings, if there is one.

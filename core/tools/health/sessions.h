@@ -79,7 +79,7 @@ class SessionTracker {
     std::map<std::uint64_t, SessionId> ended_; // The keys increase in the order in which the sessions ended.
     std::uint64_t samples_ = 0, endings_ = 0;
     std::deque<SessionId> monitors_; // The latest sessions of the monitor.
-    SessionList list_; // Null if the entries have changed since the last call of list().
+    SessionList list_;               // Null if the entries have changed since the last call of list().
 };
 
 } // namespace zk::health

@@ -124,9 +124,9 @@ struct Situation {
     Voting voting;
     Sentence loginProblem; // Explains why the servers rejected the monitor's credentials, if they did.
     std::map<Metric, Instant> ownRequestsAt; // The monitor's own requests last changed each metric then.
-    Duration roundTrip = Duration::max(); // The shortest Sample::roundTrip of any member.
-    std::deque<Instant> elections;        // Holds the times of the latest elections, oldest first.
-    Series writes, watches;               // Transactions per second, and the watches on all members.
+    Duration roundTrip = Duration::max();    // The shortest Sample::roundTrip of any member.
+    std::deque<Instant> elections;           // Holds the times of the latest elections, oldest first.
+    Series writes, watches;                  // Transactions per second, and the watches on all members.
     Trend znodeCount, dataBytes, zxidCounter;
     std::map<std::string, ZnodeTrend> znodes; // The key is the path.
     mutable SessionTracker sessions;          // This is mutable because listing the sessions updates a cache.

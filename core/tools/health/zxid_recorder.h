@@ -40,9 +40,9 @@ class ZxidRecorder {
     // Each entry of the maps is valid until the next one.
     struct Server {
         std::map<Instant, std::optional<Zxid>> zxids; // An entry is empty if the server reported no zxid.
-        std::map<Instant, ServerState> states; // Never empty.
-        std::optional<Zxid> lastLogged;        // The log ended with this zxid at the latest change of state.
-        std::set<Instant> gaps;                // These entries of `states` start a gap.
+        std::map<Instant, ServerState> states;        // Never empty.
+        std::optional<Zxid> lastLogged; // The log ended with this zxid at the latest change of state.
+        std::set<Instant> gaps;         // These entries of `states` start a gap.
         std::optional<Zxid> zxidAt(Instant at) const;
         ServerState state() const { return states.rbegin()->second; }
     };

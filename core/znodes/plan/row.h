@@ -103,8 +103,8 @@ struct Row {
     Goal goal = Goal::Ancestor;
     Skip exclusion = Skip::None; // If set, the row has no action, whatever the user chooses.
     Caution caution = Caution::None;
-    bool selected = true;         // Change it with select().
-    bool hasInvalidValue = false; // If true, Plan::valueProblemOf() has the reason.
+    bool selected = true;                             // Change it with select().
+    bool hasInvalidValue = false;                     // If true, Plan::valueProblemOf() has the reason.
     std::shared_ptr<const PartialValue> partial = {}; // Change it with selectPart().
 
     // evaluate() derives these members.

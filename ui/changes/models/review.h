@@ -42,7 +42,7 @@ struct ReviewRequest {
     QString source = {}; // Names the connection and the path, or the file, that the values come from.
     QStringList notes = {};
     QStringList details = {}; // Notes of minor importance, which appear under Details.
-    QString warning = {}; // It is shown in the banner.
+    QString warning = {};     // It is shown in the banner.
 
     // If set, this changes the initial selection. It runs on the session's thread.
     std::function<void(plan::Plan&)> adjust = {};

@@ -78,7 +78,7 @@ struct DiagramInput {
     // The current time, if the diagram shows the present of a live ensemble. It then has pulses instead of
     // messages, and its caption describes the latest event.
     std::optional<Instant> now{};
-    bool showsChart = false; // If true, the item "chart" keeps the panel free for the chart's widget.
+    bool showsChart = false;      // If true, the item "chart" keeps the panel free for the chart's widget.
     bool hasPanelButtons = false; // If true, the top right corner stays free for the buttons of the panels.
 
     // Returns true if the diagram draws a lesson's question.

@@ -26,9 +26,9 @@ struct LogRow {
     ServerKey key{};
     zk::trace::ServerState state = zk::trace::ServerState::Stopped;
     std::int64_t epoch = 0;
-    bool polled = false;          // The server does not report its log.
-    bool hasEarlier = false;      // See SceneLog::hasEarlier.
-    std::vector<LogCell> cells{}; // The cells are in zxid order, and include just removed ones.
+    bool polled = false;                // The server does not report its log.
+    bool hasEarlier = false;            // See SceneLog::hasEarlier.
+    std::vector<LogCell> cells{};       // The cells are in zxid order, and include just removed ones.
     std::optional<zk::Zxid> snapshot{}; // The server received the entries up to this one as a snapshot.
     std::optional<zk::ensemble::LogSync> sync{}; // This is set if it is in progress or part of the step.
 };

@@ -417,7 +417,8 @@ TEST_F(Classroom, APresentationHasThePanelsAndTheLoadAndNamesTheSelectedServer) 
     view.choose(1);
     QTest::keyClick(&view, Qt::Key_F5);
     EXPECT_TRUE(child<QPushButton>("presented.classroom.load", classroom)->isVisible());
-    EXPECT_TRUE(classroom->findChild<QWidget*>(QStringLiteral("panelButtons"), Qt::FindDirectChildrenOnly)->isVisible());
+    EXPECT_TRUE(classroom->findChild<QWidget*>(QStringLiteral("panelButtons"), Qt::FindDirectChildrenOnly)
+                    ->isVisible());
     for (int presses = 0; presses < 4; ++presses)
         view.showNextView();
     ASSERT_TRUE(view.showsChart());

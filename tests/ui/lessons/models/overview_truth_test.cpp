@@ -57,7 +57,8 @@ class OverviewRun {
         for (const FrameItem& item : layOutDiagram(input, {1040, 520}).items) {
             if (!item.key.startsWith(QStringLiteral("value:%1:").arg(sid))) continue;
             const std::string text = item.shapes.back().text.toStdString();
-            values.push_back(item.shapes.front().stroke.dash == Stroke::Dash::Dashed ? "(" + text + ")" : text);
+            values.push_back(item.shapes.front().stroke.dash == Stroke::Dash::Dashed ? "(" + text + ")"
+                                                                                     : text);
         }
         return values;
     }
@@ -95,7 +96,8 @@ class OverviewRun {
 
 TEST(ClassroomTruth, TheSolidValuesOfALessonAreTheTreesOfItsServers) {
     int compared = 0;
-    for (const char* name : {"first-write", "first-election", "leader-crashes", "partition", "expired-lock"}) {
+    for (const char* name :
+         {"first-write", "first-election", "leader-crashes", "partition", "expired-lock"}) {
         zk::lesson::Lesson lesson = shippedLesson(name);
         for (int run = 0; run < 3; ++run, ++lesson.seed) {
             OverviewRun played(lesson);

@@ -28,12 +28,14 @@ inline std::string checkDisc(const Frame& frame, Sid sid, zk::trace::ServerState
     const Shape& disc = item->shapes.at(0);
     const bool isSolid = state == Leading || state == Standalone;
     if (disc.fill != (isSolid ? Tint{hue} : softTintOf(hue))) return name + " has the wrong colour.";
-    if ((disc.stroke.dash == Stroke::Dash::Dashed) != (state == Looking)) return name + " has the wrong edge.";
+    if ((disc.stroke.dash == Stroke::Dash::Dashed) != (state == Looking))
+        return name + " has the wrong edge.";
     if ((item->shapes.at(1).kind == Shape::Kind::Ellipse) != (state == Observing))
         return name + " has the wrong number of edges.";
 
     const QStringList texts = drawnTexts(frame, key);
-    const QString badge = state == Looking && supported ? QStringLiteral("Vote: %1").arg(*supported) : QString();
+    const QString badge =
+        state == Looking && supported ? QStringLiteral("Vote: %1").arg(*supported) : QString();
     return texts.value(2) == badge ? std::string() : name + " has the wrong badge.";
 }
 
@@ -53,7 +55,8 @@ inline std::string checkLiveColours(const Frame& frame, const zk::ensemble::Ense
 
     for (const zk::ensemble::ServerView& server : view.servers) {
         const auto status = statuses.find(server.sid);
-        const bool learns = status != statuses.end() && (server.state == Following || server.state == Observing);
+        const bool learns =
+            status != statuses.end() && (server.state == Following || server.state == Observing);
         std::optional<Sid> supported = learns ? status->second.leader : std::nullopt;
         if (server.state == Leading || server.state == Standalone) supported = server.sid;
         if (server.state == Looking) supported = candidateOnBadge(frame, server.sid);
@@ -62,7 +65,8 @@ inline std::string checkLiveColours(const Frame& frame, const zk::ensemble::Ense
 
         const bool pulses = has(QStringLiteral("heartbeat:%1").arg(server.sid)) ||
                             has(QStringLiteral("pulse:%1").arg(server.sid));
-        const bool isLinked = has(QStringLiteral("supports:%1:%2").arg(server.sid).arg(supported.value_or(0)));
+        const bool isLinked =
+            has(QStringLiteral("supports:%1:%2").arg(server.sid).arg(supported.value_or(0)));
         if (pulses != (learns && status->second.serving) || (pulses && !isLinked))
             return "Server " + std::to_string(server.sid) + " has the wrong link.";
     }
