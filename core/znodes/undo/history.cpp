@@ -58,6 +58,7 @@ std::string encodeChange(const Change& change) {
         out.bytes(path);
         writeRevision(out, revision);
     }
+    out.i64(static_cast<std::int64_t>(change.unknown));
     return bytes;
 }
 
@@ -84,6 +85,7 @@ std::optional<Change> decodeChange(std::string_view bytes) {
         const std::string path(in.ustring());
         change.originalRevisions[path] = readRevision(in);
     }
+    if (in.left() > 0) change.unknown = static_cast<std::size_t>(in.i64());
 
     const bool knownKind = kind >= 0 && kind <= static_cast<int>(Change::Kind::Write);
     const bool knownStage = stage >= 0 && stage <= static_cast<int>(Change::Stage::Partial);

@@ -51,6 +51,7 @@ struct Change {
     // Undoing a later change updates the revisions in `before`. The next older change still refers to the
     // original ones, which are kept here.
     writes::Revisions originalRevisions{};
+    std::size_t unknown = 0; // The number of writes that may not have been applied. `count` includes them.
 };
 
 // The limits of each connection's history. The oldest changes are deleted first.

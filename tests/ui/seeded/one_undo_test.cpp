@@ -6,6 +6,7 @@
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/models/recording_client.h"
 #include "ui/changes/models/review_requests.h"
+#include "ui/shell/models/shell.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/transfer.h"
 #include "ui/znode/views/node_page.h"
@@ -369,6 +370,77 @@ TEST(OneUndo, AWriteThatWasUnconfirmedAtExitIsReportedAndCanBeUndone) {
         user.finish();
         EXPECT_EQ(user.state(), before);
     }
+}
+
+// The user saves a value, and then stops a deletion or its undo while a response is missing.
+TEST(OneUndo, CtrlZNeverSkipsAnUnfinishedOperation) {
+    for (const unsigned seed : zk::test::SeedRange(6)) {
+        SCOPED_TRACE("seed " + std::to_string(seed));
+        TwoTabUser user(seed, 100);
+        RemoteServer& server = user.desktop.server(0);
+        user.showTab(0);
+        user.save("/app/a");
+        user.desktop.runFor(1000);
+        const std::string saved = server.tree().at("/app/a");
+
+        user.treeOf(0).confirmDelete({"/x"});
+        const bool interruptsUndo = seed % 2 == 0;
+        if (interruptsUndo) {
+            ASSERT_TRUE(user.confirm());
+            user.finish();
+            user.pressUndo();
+        }
+        server.loseNextWrite(RemoteServer::Loss::Response, 3s);
+        ASSERT_TRUE(user.confirm());
+        ASSERT_TRUE(user.desktop.runUntil([&] { return server.isCut(); }));
+        user.desktop.press("Esc");
+        user.desktop.runFor(200);
+        if (user.desktop.dialog() != nullptr) user.desktop.dialog()->close();
+
+        user.desktop.goTo("/app/a");
+        for (int attempt = 0; attempt < 3; ++attempt) {
+            user.desktop.runFor(int(user.random.below(5000)));
+            user.pressUndo();
+            user.desktop.runFor(1000);
+            EXPECT_EQ(user.desktop.textOf("heading").find("/app/a"), std::string::npos);
+            if (user.desktop.dialog() != nullptr) user.desktop.dialog()->close();
+        }
+        user.desktop.runFor(8000);
+        EXPECT_EQ(server.tree().at("/app/a"), saved);
+    }
+}
+
+TEST(OneUndo, ACancelledShellCommandIsNotWrittenOrCanBeUndone) {
+    for (const unsigned seed : zk::test::SeedRange(8)) {
+        TwoTabUser user(seed, 100);
+        user.showTab(0);
+        const std::string before = user.state();
+        Shell shell;
+        shell.setSession(&user.desktop.session(0), QStringLiteral("staging"), false);
+
+        shell.take(QString::fromLatin1(seed % 2 == 0 ? "create /new 1" : "create -p /new/below 1"));
+        user.desktop.runFor(int(20 + user.random.below(200)));
+        shell.giveUp();
+        user.desktop.runFor(2000);
+        EXPECT_EQ(listedChanges(user.desktop.session(0)), user.state() == before ? 0 : 1) << "seed " << seed;
+    }
+}
+
+TEST(OneUndo, TheHistoryDoesNotCallAnUnknownResultWritten) {
+    TwoTabUser user(1, 100);
+    RemoteServer& server = user.desktop.server(0);
+    user.showTab(0);
+    server.loseNextWrite(RemoteServer::Loss::Request, 3s);
+    reviewTransfer(user.treeOf(0), user.treeOf(0), {{"/app/b", "/app/a"}}, false);
+    ASSERT_TRUE(user.confirm());
+    ASSERT_TRUE(user.desktop.runUntil([&] { return server.isCut(); }));
+    user.desktop.press("Esc");
+    server.changeLater(100ms, "/app/a", "1");
+    server.changeLater(200ms, "/app/a", "2");
+
+    const Journal& journal = Journal::of(user.desktop.session(0));
+    ASSERT_TRUE(user.desktop.runUntil([&] { return journal.rowCount() == 1; }));
+    EXPECT_TRUE(journal.index(0, Journal::What).data().toString().startsWith(u"result unknown"));
 }
 
 TEST(OneUndo, AMoveOntoAnEarlierCopyIsUndoneInsteadOfThatCopy) {

@@ -7,6 +7,7 @@
 #include "ui/changes/models/drafts.h"
 #include "ui/changes/models/known_folders.h"
 #include "ui/changes/models/pending_changes.h"
+#include "ui/changes/models/session_models.h"
 #include "ui/changes/views/interruption_bar.h"
 #include "ui/changes/views/undo_confirmation.h"
 #include "ui/changes/views/unknown_writes_bar.h"
@@ -263,7 +264,8 @@ void Browser::follow(Settings& settings) {
 // A write that is in flight has no entry yet, so the change before it would be undone instead.
 bool Browser::refuseUndoWhileWriting() {
     const bool isWriting = std::ranges::any_of(ZnodeEdits::of(*session_).modified(), &ZnodeEdit::isWriting) ||
-                           PendingChanges::of(*session_).underWay() || !session_->unknownWrites().empty();
+                           SessionModels::of(*session_).hasUnrecordedRun() ||
+                           !Journal::of(*session_).unconfirmedWrites().empty();
     if (isWriting)
         say(tr("Nothing was undone, because your last change is still being written. Try again when it has "
                "finished."));

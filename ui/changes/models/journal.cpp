@@ -12,6 +12,7 @@
 #include "undo/reversal.h"
 
 #include <QDateTime>
+#include <QScopedValueRollback>
 
 #include <algorithm>
 
@@ -50,6 +51,7 @@ void Journal::add(zk::undo::Change change) {
     change.atMs = QDateTime::currentMSecsSinceEpoch();
     change.name = zk::undo::uniqueName(change.atMs);
     change.reverts = std::exchange(nextReverts_, false);
+    change.unknown = nextUnknown_;
     Entry entry = makeEntry(std::move(change));
     store(entry);
     beginInsertRows({}, 0, 0);
@@ -58,6 +60,11 @@ void Journal::add(zk::undo::Change change) {
     const Entry& added = entries_.front();
     Q_EMIT entered(tr("%1 \u00b7 %2").arg(rootsText(displayedPaths(added)), whatText(added)));
     trim();
+}
+
+void Journal::recordUnknown(std::size_t writes, const std::function<void()>& record) {
+    const QScopedValueRollback scope(nextUnknown_, writes);
+    record();
 }
 
 void Journal::keep(Entry& entry, std::shared_ptr<Images> images) {
@@ -279,6 +286,12 @@ QString Journal::changeText(const Entry& entry) const {
 }
 
 QString Journal::whatText(const Entry& entry) const {
+    if (entry.unknown == 0) return effectText(entry);
+    if (entry.unknown >= entry.count) return tr("result unknown");
+    return tr("%1 (unconfirmed: %2)").arg(effectText(entry), countText(entry.unknown));
+}
+
+QString Journal::effectText(const Entry& entry) const {
     const int count = int(entry.count);
     if (!entry.movedTo.empty()) return tr("moved to %1").arg(fromUtf8(entry.movedTo));
     if (entry.origin.kind == zk::undo::Origin::Kind::Commit) return tr("%Ln changes committed", nullptr, count);

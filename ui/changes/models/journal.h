@@ -71,7 +71,11 @@ class Journal : public TableModel {
     void changedQuota(const std::string& path, std::optional<QuotaLimits> before,
                       std::optional<QuotaLimits> after);
 
-    // The row of the newest change that has not been undone, and was not an undo itself; -1: none.
+    // Calls `record`, and marks the changes that it adds: the results of this many of their writes are
+    // unknown.
+    void recordUnknown(std::size_t writes, const std::function<void()>& record);
+
+    // Returns the row of the newest change that is not an undo and has not been undone completely, or -1.
     int newest() const;
     // Why it cannot be undone; empty: it can, as far as is known here.
     QString whyNot(int row) const;
@@ -225,6 +229,7 @@ class Journal : public TableModel {
     void carryOver(const Moves& values, const Moves& acls);
     QString changeText(const Entry& entry) const;
     QString whatText(const Entry& entry) const;
+    QString effectText(const Entry& entry) const;
     QString beforeText(const Entry& entry) const;
     // Returns the whole text of a cell that shows only a part of it, and otherwise an invalid QVariant.
     QVariant copiedCell(const Entry& entry, int column) const;
@@ -234,6 +239,7 @@ class Journal : public TableModel {
     std::size_t imageBytes_ = 0, budget_ = kImageBytes;
     int lastId_ = 0;
     bool careful_ = false;
+    std::size_t nextUnknown_ = 0; // The value of `unknown` for the changes that are being added.
     bool nextReverts_ = false; // The value of `reverts` for the next change that is added.
 
     QPointer<HistoryFolder> folder_; // Null if the history is in memory only.

@@ -36,7 +36,7 @@ static bool needsUndoReview(const zk::undo::Change& change) {
 
 int Journal::newest() const {
     const auto found = std::find_if(entries_.begin(), entries_.end(), [](const Entry& entry) {
-        return entry.stage == Stage::Done && !entry.reverts;
+        return entry.stage != Stage::Undone && !entry.reverts;
     });
     return found == entries_.end() ? -1 : int(found - entries_.begin());
 }

@@ -67,7 +67,11 @@ bool PlanRun::receive(const RunResult& now) {
 void PlanRun::finish() {
     result_.executor = executor_;
     Journal& journal = Journal::of(session_);
-    options_.record(journal, result_, options_.undo ? std::move(options_.undo->images) : Images());
+    Images before = options_.undo ? std::move(options_.undo->images) : Images();
+
+    // Without images, a change counts only the writes that are known to have been applied.
+    const std::size_t unknown = before.empty() ? 0 : result_.progress.count(plan::Outcome::Unknown);
+    journal.recordUnknown(unknown, [&] { options_.record(journal, result_, std::move(before)); });
     Q_EMIT finished();
 
     journal.endOperation(log_);

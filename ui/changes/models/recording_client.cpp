@@ -24,8 +24,8 @@ using Recorder = RecordingClient::Recorder;
 using zk::client::Callback;
 using zk::jute::Stat;
 
-// Logs a write that is about to be sent, and returns the callback for its result. A znode whose ACL is
-// unknown is not logged, because its image would mean that it did not exist.
+// Logs a write that is about to be sent, and returns the callback for its result. If `before` has no ACL,
+// because the znode is new or unreadable, the write is only listed as unconfirmed.
 template <class T>
 Callback<T> loggedUntilResult(const Recorder& recorder, Operation::Kind kind, const Image& before,
                               Image wanted, Callback<T> done) {
@@ -63,8 +63,8 @@ RecordingClient::Recorder RecordingClient::recorderOf(Session& session) {
             Journal::of(session).writeLogger()};
 }
 
-RecordingClient::Done<Created> RecordingClient::noted(Done<Created> done) const {
-    return [record = record_, id = creationId_, done = std::move(done)](zk::Result<Created> created) {
+RecordingClient::Done<Created> RecordingClient::noted(const std::string& path, Done<Created> done) const {
+    auto note = [record = record_, id = creationId_, done = std::move(done)](zk::Result<Created> created) {
         if (created && !zk::tree::isAtOrBelow(created->path, zk::tree::kQuotaRoot))
             record.post([znode = *created, id](Session& session) {
                 SeenVersions::of(session).record(SeenVersions::Part::Value, znode.path, znode.stat);
@@ -76,16 +76,18 @@ RecordingClient::Done<Created> RecordingClient::noted(Done<Created> done) const 
             });
         done(std::move(created));
     };
+    return loggedUntilResult<Created>(record_, Operation::Kind::Import, {path, {}, {}, {}}, {},
+                                      std::move(note));
 }
 
 void RecordingClient::create(std::string path, zk::Buffer data, Acls acl, zk::jute::CreateMode mode,
                              Done<Created> done) {
-    client_.create(std::move(path), std::move(data), std::move(acl), mode, noted(std::move(done)));
+    client_.create(path, std::move(data), std::move(acl), mode, noted(path, std::move(done)));
 }
 
 void RecordingClient::createTtl(std::string path, zk::Buffer data, Acls acl, zk::jute::CreateMode mode,
                                 std::chrono::milliseconds ttl, Done<Created> done) {
-    client_.createTtl(std::move(path), std::move(data), std::move(acl), mode, ttl, noted(std::move(done)));
+    client_.createTtl(path, std::move(data), std::move(acl), mode, ttl, noted(path, std::move(done)));
 }
 
 void RecordingClient::setData(std::string path, zk::Buffer data, std::int32_t version, Done<Stat> done) {

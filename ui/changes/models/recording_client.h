@@ -45,7 +45,7 @@ class RecordingClient : public zk::client::ForwardingClient {
 
   private:
     Client& target() const override { return client_; }
-    Done<zk::client::Created> noted(Done<zk::client::Created> done) const;
+    Done<zk::client::Created> noted(const std::string& path, Done<zk::client::Created> done) const;
     template <class T>
     Done<T> sighted(SeenVersions::Part part, const std::string& path, Done<T> done) const {
         return [record = record_, part, path, done = std::move(done)](zk::Result<T> read) {

@@ -59,6 +59,11 @@ void SessionModels::adopt(PlanRun& run) {
     runs_.append(&run);
 }
 
+bool SessionModels::hasUnrecordedRun() const {
+    return std::ranges::any_of(runs_,
+                               [](const QPointer<PlanRun>& run) { return run && !run->result().executor; });
+}
+
 QList<PlanRun*> SessionModels::activeRuns() const {
     QList<PlanRun*> active;
     for (const QPointer<PlanRun>& run : runs_)

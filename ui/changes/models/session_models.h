@@ -40,6 +40,8 @@ class SessionModels : public QObject {
     void adopt(PlanRun& run);
     // Returns the runs that may still write, oldest first.
     QList<PlanRun*> activeRuns() const;
+    // Returns true if a run is active, or has been stopped and waits for the results of its last writes.
+    bool hasUnrecordedRun() const;
 
   private:
     explicit SessionModels(Session& session);

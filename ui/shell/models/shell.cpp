@@ -108,7 +108,7 @@ Shell::Shell(std::chrono::milliseconds patience, QObject* parent)
             return decided(tr("The result is unknown. It will be checked after reconnecting, and the change "
                               "will appear in the Changes panel if it was applied."));
         // Otherwise it would be done once there is a server, when nobody expects it any more.
-        Session::giveUp(asked_);
+        withdraw();
         if (spoken_)
             show(zk::shell::notConnected(spoken_->options().connect, spoken_->status().lastError, false));
         setBusy(false);
@@ -119,7 +119,15 @@ Shell::Shell(std::chrono::milliseconds patience, QObject* parent)
 }
 
 Shell::~Shell() {
+    withdraw();
+}
+
+// Prevents further requests of the running command. Returns false if a write has already been sent. That
+// write is not cancelled, so that its result still reaches the undo history.
+bool Shell::withdraw() {
+    if (write_) return write_->withdraw();
     Session::giveUp(asked_);
+    return true;
 }
 
 void Shell::setSession(Session* session, const QString& name, bool careful) {
@@ -132,6 +140,7 @@ void Shell::setSession(Session* session, const QString& name, bool careful) {
 void Shell::setBusy(bool busy) {
     ++command_;
     asked_.reset();
+    write_.reset();
     if (serverCommandEnded_) *std::exchange(serverCommandEnded_, nullptr) = true;
     patience_.stop();
     spoken_ = busy ? session_.data() : nullptr;
@@ -299,14 +308,16 @@ void Shell::run(const zk::shell::Command& command, const std::function<void()>& 
     const auto watched = interpreter_.watcher([box = events_, name = name_, post](const std::string& text) {
         if (box->put({name, text})) post();
     });
+
+    if (zk::shell::writesZnodes(command.spec->verb)) write_.emplace();
     asked_ = spoken_->ask(
-        [command, watched, ended, environment = makeEnvironment(), writer = spoken_->writer(),
+        [command, watched, ended, environment = makeEnvironment(), writer = spoken_->writer(), write = write_,
          recorder = RecordingClient::recorderOf(*spoken_)](zk::client::Client& client,
                                                            const Session::GivenUp& givenUp) {
-            const auto recording = std::make_shared<RecordingClient>(
-                zk::shell::writesZnodes(command.spec->verb) ? *writer : client, recorder);
+            const auto gate = write ? makeWriteGate(writer, *write, {}) : nullptr;
+            const auto recording = std::make_shared<RecordingClient>(gate ? *gate : client, recorder);
             const zk::shell::Runner runner{*recording, false, watched, givenUp, environment};
-            runner.run(command, [ended, recording](const Outcome& outcome) {
+            runner.run(command, [ended, recording, gate](const Outcome& outcome) {
                 ended(shownText(outcome.out), shownText(outcome.err));
             });
         },
@@ -445,8 +456,8 @@ void Shell::refuse(const std::string& why) {
 
 void Shell::giveUp() {
     if (!busy_) return;
-    if (asked_) return Session::giveUp(asked_);
-    if (serverCommandEnded_)
+    if (asked_ && !write_) return Session::giveUp(asked_);
+    if (serverCommandEnded_ || !withdraw())
         return decided(tr("Cancelled. The servers may already have received the command."));
     decided(tr("Cancelled: nothing was changed.")); // it was still being looked at
 }

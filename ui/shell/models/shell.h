@@ -102,6 +102,7 @@ class Shell : public QObject {
     void askToDelete(const std::string& path);
     void handOn(const std::vector<std::string>& paths);
     void setBusy(bool busy);
+    bool withdraw();
     void watchServer();
     void onRenewed();
     void onClosed();
@@ -118,6 +119,7 @@ class Shell : public QObject {
     bool careful_ = false, busy_ = false;
     int command_ = 0; // counts them, so that a late answer is known
     Session::Asked asked_;
+    std::optional<WriteHandle> write_; // It is set while a command that writes is running.
     Monitors monitors_;
     // Exists while a server command is running, and is set to true when that command ends.
     std::shared_ptr<std::atomic<bool>> serverCommandEnded_;
