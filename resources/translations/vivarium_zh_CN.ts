@@ -21471,6 +21471,14 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>The connection was closed before the server had confirmed a change to %1.</source>
         <translation>服务器尚未确认对 %1 的更改，连接就已关闭。</translation>
     </message>
+    <message>
+        <source>result unknown</source>
+        <translation>结果未知</translation>
+    </message>
+    <message>
+        <source>%1 (unconfirmed: %2)</source>
+        <translation>%1（未确认：%2）</translation>
+    </message>
 </context>
 <context>
     <name>viv::KnownFolders</name>
