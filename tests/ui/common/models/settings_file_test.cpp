@@ -117,6 +117,7 @@ TEST_F(EditedSettings, CommasCaseCommentsAndWindowsPathsAreAccepted) {
     EXPECT_EQ(settings->value(Choice::Motion), false);
 
     Connection expected = typed("zk1:2181,zk2:2181", "shop, EU");
+    expected.id = expected.name; // An entry without an ID keeps its name as its key.
     expected.kind = Connection::Kind::Production;
     expected.readOnly = true;
     expected.keepHistory = false;
@@ -133,7 +134,7 @@ TEST_F(EditedSettings, CommasCaseCommentsAndWindowsPathsAreAccepted) {
     changeAndClose();
     open(contentsOf(file));
     ASSERT_EQ(saved->rowCount(), 3);
-    EXPECT_EQ(saved->at(2), expected);
+    EXPECT_EQ(saved->at(1), expected);
 }
 
 TEST_F(EditedSettings, OtherEncodingsAreConvertedAfterABackup) {

@@ -533,7 +533,7 @@ TEST_F(Labs, TheTabOfARenamedOneHasItsNewNameAndItsBookmarks) {
     EXPECT_TRUE(console->window().windowTitle().startsWith(QStringLiteral("b ")));
     const auto* bookmark = child<QToolButton>("openBookmark", &console->window());
     ASSERT_NE(bookmark, nullptr);
-    EXPECT_EQ(bookmark->text(), QStringLiteral("/zookeeper"));
+    EXPECT_EQ(bookmark->text(), QStringLiteral("zookeeper"));
 }
 
 TEST_F(Labs, TheOpenOneIsWipedAndStartsEmptyAtItsPorts) {
