@@ -282,6 +282,7 @@ const Pattern kPatterns[] = {
     {"SASL authentication failed using login context", {Kind::OwnLoginFailed}},
 
     // Vivarium's messages.
+    {"digest differs from the leader's at zxid", {Kind::DigestMismatch}},
     {"Starting the server, myid={self}", {Kind::Starting}},
     {"LOOKING at zxid {zxid}, epoch {epoch}", meaning(Kind::State, ServerState::Looking)},
     {"FOLLOWING at zxid {zxid}, epoch {epoch}", meaning(Kind::State, ServerState::Following)},

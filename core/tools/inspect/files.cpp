@@ -142,6 +142,16 @@ Result<std::string> findConfiguredDirectory(const std::string& configFile, const
             if (isExistingDirectory(candidate))
                 return withoutFinalSlash(pathText(pathOf(candidate).lexically_normal()));
 
+    const auto hasOwnFiles = [&named](std::string_view prefix) {
+        const auto files = listDataFiles(named, prefix);
+        return files && !files->empty();
+    };
+    if (fileNameIn(named) == "version-2" && (hasOwnFiles("log") || hasOwnFiles("snapshot")))
+        return Error{storage::Errc::Missing,
+                     Core::tr("%1 sets %2 to \"%3\", but servers append /version-2 themselves, so they would "
+                              "not find the files there. Remove it from the setting.",
+                              configFile, setting.key, setting.value)};
+
     // The directory may have been moved or copied together with the zoo.cfg, which still names the original.
     std::string copy =
         (fileNameIn(home) == "conf" ? storage::parentOf(home) : home) + "/" + fileNameIn(named);

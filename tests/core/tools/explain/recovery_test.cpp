@@ -119,6 +119,12 @@ std::string mismatchesUntil(int end, bool isRepaired, Sid server = 1) {
     return isRepaired ? log + logged(end, count, server) : log;
 }
 
+TEST(LogRecovery, OurServersDigestMismatchIsKnown) {
+    const std::string log =
+        logged(10, "the data tree's digest differs from the leader's at zxid 0x200000001");
+    EXPECT_EQ(explained(log).findings.at(0).id, "digest-mismatch");
+}
+
 TEST(LogRecovery, ADigestMismatchEndsWhenATransactionMatches) {
     for (const unsigned seed : zk::test::SeedRange(40)) {
         std::mt19937 random(seed);

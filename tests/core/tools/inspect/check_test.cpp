@@ -276,6 +276,16 @@ TEST_F(DirectoryCheck, TheRemedyForARenamedLogNamesTheOriginal) {
               std::string::npos);
 }
 
+TEST_F(DirectoryCheck, AConfigurationMustNotNameVersion2Itself) {
+    const std::string file = builder.folder() + "/zoo.cfg";
+    const auto generic = [](const std::string& path) { return fs::path(path).generic_string() + "\n"; };
+    DirectoryBuilder::writeFile(file, "dataDir=" + generic(builder.path()));
+    EXPECT_TRUE(findFiles({file}));
+    DirectoryBuilder::writeFile(file, "dataDir=" + generic(builder.path()) +
+                                          "dataLogDir=" + generic(builder.logs()));
+    EXPECT_FALSE(findFiles({file}));
+}
+
 TEST_F(DirectoryCheck, DigestsRevealAnOldSnapshotWithALaterName) {
     fs::copy(snapshot, builder.snapshots() + "/snapshot.200000005");
     EXPECT_EQ(report().findings.at(0).kind, Finding::Kind::Digest);
