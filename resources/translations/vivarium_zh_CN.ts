@@ -12676,6 +12676,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>quotas are stored outside the chroot %1; connect without the chroot to see or change them</source>
         <translation>配额存储在 chroot %1 之外；请在连接时去掉 chroot，再查看或修改配额</translation>
     </message>
+    <message>
+        <source>%1 sets %2 to &quot;%3&quot;, but servers append /version-2 themselves, so they would not find the files there. Remove it from the setting.</source>
+        <translation>%1 把 %2 设为“%3”，但服务器会自行追加 /version-2，因此找不到那里的文件。请从该设置中去掉它。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
