@@ -25,6 +25,26 @@ constexpr Duration kSameRestoration = std::chrono::seconds(1);
 // A lab lists its new members at most this long after a handover.
 constexpr Duration kMembersDelay = std::chrono::seconds(5);
 
+// Returns the servers with each voter that has joined since `scene` as a non-member, which is how it first
+// synchronised. If there has been an election since, its vote has counted, and the servers are unchanged.
+std::vector<zk::ensemble::ServerView> withJoinersAsNonMembers(std::vector<zk::ensemble::ServerView> servers,
+                                                              const ElectionScene& scene) {
+    const auto wasServing = [&scene](Sid sid) {
+        const auto found = scene.servers.find(sid);
+        return found != scene.servers.end() && found->second.phase == zk::ensemble::Phase::Broadcast;
+    };
+    const auto stillLeads = [&](const zk::ensemble::ServerView& server) {
+        return server.state == zk::trace::ServerState::Leading && wasServing(server.sid) &&
+               scene.servers.at(server.sid).epoch == server.epoch;
+    };
+    if (std::ranges::none_of(servers, stillLeads)) return servers;
+
+    for (zk::ensemble::ServerView& server : servers)
+        if (zk::ensemble::isAwake(server.state) && !scene.isVoter(server.sid) && !wasServing(server.sid))
+            server.observer = true;
+    return servers;
+}
+
 } // namespace
 
 ClassroomEnsemble::ClassroomEnsemble(LiveEnsemble& ensemble, std::shared_ptr<zk::ensemble::Dialer> dialer,
@@ -84,7 +104,11 @@ void ClassroomEnsemble::followView() {
 // happened between the two times, and must precede the events that they made possible.
 void ClassroomEnsemble::recordView(const zk::ensemble::EnsembleView& view, Instant unchangedAt, Instant at) {
     const Instant earliest = unchangedAt + Duration(1);
-    recording_.setServers(view.servers, std::min(earliest, handoverBefore(view, at).value_or(earliest)));
+    const Instant changedAt = std::min(earliest, handoverBefore(view, at).value_or(earliest));
+    // A server can start, synchronise and become a voter between two views. It must not count before that.
+    recording_.setServers(withJoinersAsNonMembers(view.servers, recording_.sceneAt(recording_.end())),
+                          changedAt);
+    recording_.setServers(view.servers, at);
 
     std::vector<zk::ensemble::Link> changed;
     std::ranges::set_symmetric_difference(cuts_, view.cuts, std::back_inserter(changed));
@@ -105,6 +129,8 @@ void ClassroomEnsemble::recordView(const zk::ensemble::EnsembleView& view, Insta
 // then, so the replay of the handover must not count that server.
 std::optional<Instant> ClassroomEnsemble::handoverBefore(const zk::ensemble::EnsembleView& view,
                                                          Instant at) const {
+    // A removal that is already recorded must not move later changes of the members back to its handover.
+    const ElectionScene latest = recording_.sceneAt(recording_.end());
     std::optional<Instant> before;
     const auto& events = recording_.events();
     for (auto event = events.rbegin(); event != events.rend() && at - event->at < kMembersDelay; ++event) {
@@ -112,12 +138,13 @@ std::optional<Instant> ClassroomEnsemble::handoverBefore(const zk::ensemble::Ens
         if (changed == nullptr || !zk::trace::isHandover(*changed)) continue;
 
         const Instant moment = event->at - Duration(1);
-        const auto isRemovedLeader = [&view](const zk::ensemble::ServerView& server) {
-            const auto now = std::ranges::find(view.servers, server.sid, &zk::ensemble::ServerView::sid);
-            return server.state == zk::trace::ServerState::Leading && !server.observer &&
-                   (now == view.servers.end() || now->observer);
-        };
-        if (std::ranges::any_of(recording_.sceneAt(moment).views(), isRemovedLeader)) before = moment;
+        const auto& servers = recording_.sceneAt(moment).servers;
+        const auto found = servers.find(event->server);
+        if (found == servers.end() || !found->second.vote) continue;
+
+        const Sid leader = found->second.vote->leader;
+        const auto now = std::ranges::find(view.servers, leader, &zk::ensemble::ServerView::sid);
+        if (latest.isVoter(leader) && (now == view.servers.end() || now->observer)) before = moment;
     }
     return before;
 }
