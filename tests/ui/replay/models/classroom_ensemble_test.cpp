@@ -8,6 +8,7 @@
 #include "tests/ui/support/fake_monitor.h"
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"
+#include "trace/handover.h"
 #include "ui/replay/models/classroom_ensemble.h"
 #include "ui/replay/models/protocol_text.h"
 #include "ui/replay/models/recorded_zxids.h"
@@ -73,6 +74,66 @@ TEST(ClassroomEnsemble, ABusyLabIsOnlySampled) {
     EXPECT_EQ(events.size(), 4U) << "These are the two changes of state and the last two samples.";
     EXPECT_EQ(ensemble.recording().sceneAt(events.back().at - Duration(1)).servers.at(1).zxid,
               lab->view().servers[0].zxid);
+}
+
+// A lab whose view the test edits. It begins with three serving voters, and server 3 leads.
+class EditedLab : public FakeEnsemble {
+  public:
+    EditedLab() : FakeEnsemble(3) {
+        addVoter(1, ServerState::Following);
+        addVoter(2, ServerState::Following);
+        addVoter(3, ServerState::Leading);
+    }
+    zk::ensemble::EnsembleView view() const override { return shown; }
+
+    void addVoter(Sid sid, ServerState state) {
+        zk::ensemble::ServerView& server = shown.servers.emplace_back();
+        server.sid = sid;
+        server.state = state;
+        server.serving = zk::ensemble::isAwake(state);
+    }
+
+    zk::ensemble::EnsembleView shown;
+};
+
+TEST(ClassroomEnsemble, AServerThatJoinsBetweenTwoViewsIsANonMemberFirst) {
+    const auto lab = std::make_shared<EditedLab>();
+    LiveEnsemble live(lab, false);
+    const ClassroomEnsemble ensemble(live, nullptr);
+    const Recording& recording = ensemble.recording();
+
+    lab->addVoter(4, ServerState::Following);
+    live.look();
+
+    const ElectionScene joining = recording.sceneAt(recording.end() - Duration(1));
+    EXPECT_TRUE(joining.servers.contains(4));
+    EXPECT_EQ(joining.voters(), 3);
+    EXPECT_EQ(recording.sceneAt(recording.end()).voters(), 4);
+}
+
+TEST(ClassroomEnsemble, ALaterChangeOfTheMembersIsNotDatedToAHandover) {
+    const auto lab = std::make_shared<EditedLab>();
+    LiveEnsemble live(lab, false);
+    ClassroomEnsemble ensemble(live, nullptr);
+    const Recording& recording = ensemble.recording();
+
+    // The classroom sees that the leader was removed before it receives the event of the handover.
+    StateChanged handover;
+    handover.state = ServerState::Looking;
+    handover.why = zk::trace::handoverReason(2);
+    lab->tell(1, handover);
+    ensemble.sample();
+    lab->shown.servers.pop_back();
+    live.look();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return recording.changes().contains(1); }, kPatienceMs));
+
+    const Instant before = LiveEnsemble::now();
+    ensemble.sample();
+    lab->addVoter(4, ServerState::Stopped);
+    live.look();
+
+    EXPECT_EQ(recording.sceneAt(before).voters(), 2);
+    EXPECT_EQ(recording.sceneAt(recording.end()).voters(), 3);
 }
 
 TEST(ClassroomEnsemble, PollsARemoteEnsembleOnlyWhileItIsOnScreen) {
