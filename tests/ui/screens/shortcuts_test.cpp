@@ -10,6 +10,7 @@
 #include "ui/common/models/theme.h"
 #include "ui/connections/views/authenticate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
+#include "ui/connections/views/connection_list_view.h"
 #include "ui/connections/views/diagnosis_dialog.h"
 #include "ui/history/models/open_directory.h"
 #include "ui/history/models/write_timeline.h"
@@ -33,6 +34,7 @@
 #include "ui/window/views/dock.h"
 #include "ui/window/views/help_window.h"
 #include "ui/window/views/settings_dialog.h"
+#include "ui/window/views/welcome.h"
 
 #include <QBuffer>
 #include <QClipboard>
@@ -330,6 +332,22 @@ void readAsShortcut(Typist& user) {
     user.expectMenu("Alt+R");
 }
 
+void savedListShortcuts(Typist& user) {
+    Connections& saved = user.console->saved();
+    for (const char* name : {"first", "second"}) {
+        Connection connection;
+        connection.name = QString::fromLatin1(name);
+        connection.hosts = QStringLiteral("127.0.0.1:%1").arg(1 + saved.rowCount());
+        saved.put(connection);
+    }
+
+    ConnectionListView& list = user.window().browse().welcome().list();
+    user.focus(list);
+    list.selectFirstEntry();
+    user.expect("Ctrl+Shift+Down", [&] { return saved.at(1).name == u"first"; });
+    user.expect("Ctrl+Shift+Up", [&] { return saved.at(0).name == u"first"; });
+}
+
 void settingShortcuts(Typist& user) {
     Settings& settings = *user.window().connections().settings();
     user.focus(user.window());
@@ -495,6 +513,7 @@ const ShortcutGroup kShortcutGroups[] = {
     {"Views", viewShortcuts, "Alt+3 Alt+4"},
     {"Tabs", tabShortcuts, "Alt+0 Alt+5 Alt+6 Alt+7 Alt+8 Alt+9 Ctrl+PgDown Ctrl+PgUp"},
     {"Settings", settingShortcuts, "Ctrl+0 Ctrl+Alt+Y F7"},
+    {"SavedList", savedListShortcuts, "Ctrl+Shift+Down Ctrl+Shift+Up"},
     {"ReadAs", readAsShortcut, "Alt+R"},
     {"CreateDialog", createDialogShortcut, "Ctrl+Enter"},
     {"Timeline", timelineShortcuts, "Shift+Left Shift+Right"},

@@ -554,18 +554,27 @@ void ReviewDialog::showDetails() {
 
 // Long notes scroll, so that they never push the list or the buttons off the screen.
 void ReviewDialog::fitNotes() {
-    // The scroll area lays out its content later, so the label must reserve its lines now.
-    notes_->setMinimumHeight(0);
-    notes_->setMinimumHeight(std::max(0, notes_->heightForWidth(notesArea_->width())));
-
     const int needed = std::max(0, notesArea_->widget()->heightForWidth(notesArea_->width()));
+    const bool scrolls = needed > height() / 4;
+
+    // An automatic scroll bar would change the width, and thus the lines, in the middle of the layout.
+    notesArea_->setVerticalScrollBarPolicy(scrolls ? Qt::ScrollBarAlwaysOn : Qt::ScrollBarAlwaysOff);
     notesArea_->setFixedHeight(std::min(needed, height() / 4));
-    notesArea_->setFocusPolicy(needed > height() / 4 ? Qt::TabFocus : Qt::NoFocus);
+    notesArea_->setFocusPolicy(scrolls ? Qt::TabFocus : Qt::NoFocus);
 }
 
 // The user can type the confirmation directly after selecting rows.
 bool ReviewDialog::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Resize && watched == notesArea_) fitNotes();
+    if (event->type() == QEvent::Resize && watched == notesArea_) {
+        fitNotes();
+
+        // A layout that is still in progress may overwrite the geometry of the labels.
+        const auto layOutAgain = [this] {
+            fitNotes();
+            notesArea_->widget()->layout()->invalidate();
+        };
+        QMetaObject::invokeMethod(this, layOutAgain, Qt::QueuedConnection);
+    }
     if (event->type() != QEvent::KeyPress || !typed_->isVisible())
         return QDialog::eventFilter(watched, event);
 

@@ -62,7 +62,7 @@ class CheckCellDelegate : public QStyledItemDelegate {
 CheckTable::CheckTable(const QString& accessibleName, std::vector<int> monospaced, QAbstractItemModel& rows,
                        QWidget* parent)
     : Table(accessibleName, std::move(monospaced), parent) {
-    QTreeView::setModel(&rows);
+    Table::setModel(&rows);
     setItemDelegateForColumn(0, new CheckCellDelegate(this));
 
     header()->setStretchLastSection(false);

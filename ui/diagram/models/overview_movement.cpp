@@ -165,7 +165,7 @@ TravellingMessages heartbeatsOf(const DiagramInput& input, double way) {
 
 QString writeText(const zk::lesson::LoggedWrite& write) {
     constexpr qsizetype kLongestValue = 40;
-    const QString name = shortZnodeName(write.path);
+    QString name = shortZnodeName(write.path);
     if (!write.value) return MovementText::tr("Delete %1").arg(name);
     if (write.value->empty()) return name;
     return QStringLiteral("%1 = %2").arg(name, fromUtf8(*write.value).left(kLongestValue).simplified());
