@@ -74,8 +74,7 @@ void OpenSessions::connectWithCare(const zk::client::Options& options, const Con
 
         const Connection* known = console_.saved().sharingServers(connection);
         Connection careful = connection;
-        careful.kind = known->kind;
-        careful.readOnly = known->readOnly || connection.readOnly;
+        careful.raiseProtectionTo(*known);
         zk::client::Options locked = options;
         locked.readOnly = locked.acceptReadOnly = careful.readOnly;
         connectTo(locked, careful, alive);

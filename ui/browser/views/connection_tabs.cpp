@@ -42,6 +42,13 @@ class Bar : public QTabBar {
     }
 };
 
+std::map<QString, Care> caresById(const Connections& saved) {
+    std::map<QString, Care> cares;
+    for (int row = 0; row < saved.rowCount(); ++row)
+        cares[saved.at(row).id] = {saved.at(row).kind, saved.at(row).readOnly};
+    return cares;
+}
+
 } // namespace
 
 ConnectionTabs::ConnectionTabs(NoticeBar& notices, QWidget* parent)
@@ -180,12 +187,14 @@ void ConnectionTabs::add(Session* session, const Connection& connection) {
 
 void ConnectionTabs::setSaved(Connections* saved) {
     saved_ = saved;
+    savedCares_ = caresById(*saved);
     connect(saved, &Connections::changed, this, &ConnectionTabs::treatAsSaved);
 }
 
-// Somebody has said something new of these servers: the tab is marked, and locked or not, as they are now.
-// What was chosen for one tab alone holds until then.
+// Applies a change of the saved connections to the tabs. Only an edit of the environment or the lock of a
+// tab's own connection can lower its protection.
 void ConnectionTabs::treatAsSaved() {
+    const std::map<QString, Care> former = std::exchange(savedCares_, caresById(*saved_));
     for (int tab = 0; tab < bar_->count(); ++tab) {
         Browser* browser = browserOf(tab);
         if (const Connection now = saved_->relabelled(browser->connection()); now != browser->connection()) {
@@ -196,9 +205,25 @@ void ConnectionTabs::treatAsSaved() {
 
         const Care care = saved_->careOf(browser->connection());
         const bool isNew = std::exchange(cares_[browser], care) != care;
-        if (isNew && saved_->sharingServers(browser->connection()) != nullptr) treat(tab, care);
+        const Connection* const own = saved_->find(browser->connection().labelId());
+        const bool isOwnEdit = own != nullptr && former.contains(own->id) &&
+                               former.at(own->id) != Care(own->kind, own->readOnly);
+        if (isOwnEdit)
+            treat(tab, {std::max(care.first, own->kind), care.second || own->readOnly});
+        else if (isNew)
+            raiseProtection(tab, care);
     }
     showCurrent();
+}
+
+void ConnectionTabs::raiseProtection(int tab, Care care) {
+    Browser* browser = browserOf(tab);
+    Connection now = browser->connection();
+    now.kind = std::max(now.kind, care.first);
+    now.readOnly = now.readOnly || care.second;
+    if (care.second) browser->session()->setReadOnly(true);
+    browser->setConnection(now);
+    showTitle(tab);
 }
 
 void ConnectionTabs::treat(int tab, Care care) {

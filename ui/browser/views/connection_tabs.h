@@ -89,6 +89,7 @@ class ConnectionTabs : public QWidget {
     void showMenu(const QPoint& where);
     void treatAsSaved();
     void treat(int tab, Care care);
+    void raiseProtection(int tab, Care care);
     Care settledCare(const Browser& browser) const;
     void showTitle(int tab);
     QString title(int tab) const;
@@ -102,6 +103,7 @@ class ConnectionTabs : public QWidget {
     ViewChoices* viewChoices_ = nullptr;
     Connections* saved_ = nullptr;
     std::map<const Browser*, Care> cares_; // what was known of the servers of each
+    std::map<QString, Care> savedCares_;   // The last known settings of each saved connection, by ID.
     Settings* settings_ = nullptr;
 };
 

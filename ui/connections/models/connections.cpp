@@ -446,8 +446,7 @@ Care Connections::careOf(const Connection& with) const {
 Connection Connections::recognised(Connection unsaved) const {
     const Connection* known = sharingServers(unsaved);
     if (known == nullptr) return unsaved;
-    unsaved.kind = known->kind;
-    unsaved.readOnly = known->readOnly;
+    unsaved.raiseProtectionTo(*known);
     unsaved.colour = known->colour;
     if (known->hosts.isEmpty()) return unsaved;
     unsaved.keepHistory = unsaved.keepHistory && known->keepHistory;

@@ -9,6 +9,7 @@
 #include <QSettings>
 #include <QStringList>
 
+#include <algorithm>
 #include <vector>
 
 namespace viv {
@@ -74,6 +75,12 @@ struct Connection {
 
     // Returns true for a production or read-only connection.
     bool isProtected() const { return kind == Kind::Production || readOnly; }
+
+    // Takes over the environment and the lock of `other`, each only if it is stricter.
+    void raiseProtectionTo(const Connection& other) {
+        kind = std::max(kind, other.kind);
+        readOnly = readOnly || other.readOnly;
+    }
 
     bool operator==(const Connection&) const = default;
 };

@@ -417,8 +417,11 @@ void ConnectDialog::recognise() {
     known_ = now;
     if (found != nullptr) {
         if (!before_) before_ = entered;
-        known_.keepHistory = known_.keepHistory && before_->keepHistory;
-        treatAs(known_);
+        Connection raised = *before_;
+        raised.raiseProtectionTo(known_);
+        raised.keepHistory = raised.keepHistory && known_.keepHistory;
+        if (id_.isEmpty() && raised.kind == known_.kind) raised.colour = known_.colour;
+        treatAs(raised);
     } else if (const auto before = std::exchange(before_, std::nullopt)) {
         treatAs(*before);
     }

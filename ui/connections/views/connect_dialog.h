@@ -1,8 +1,8 @@
 // ConnectDialog: where to connect, as whom, by what way, and whether to save it under a name. Gives a
 // Connection, its Secrets and client::Options; dials and saves nothing itself.
 //
-// Hosts that a saved connection has, too, are treated as that one is: its kind and its lock are taken over,
-// and it is said so. What a person then chooses holds.
+// If a saved connection has the same servers, the dialog names it, and takes over its environment and its
+// lock if they are stricter. The user can still change both.
 #pragma once
 
 #include <QDialog>

@@ -199,7 +199,42 @@ TEST_F(Production, WhatIsOpenWhenItBecomesProductionIsMarkedAndLocked) {
     EXPECT_TRUE(tabs->tabText(0).endsWith(QStringLiteral("(production)"))) << tabs->tabText(0).toStdString();
     open.readOnly = false;
     console->saved().put(open);
-    EXPECT_FALSE(console->session()->readOnly()) << "unlocked where it is saved";
+    EXPECT_TRUE(console->session()->readOnly()) << "the tab was not opened from this entry";
+}
+
+TEST_F(Production, AnotherEntryNeverLowersProtectionInTheDialog) {
+    Connection trial;
+    trial.name = QStringLiteral("trial");
+    trial.hosts = QStringLiteral("10.0.3.1:2181");
+    console->saved().put(trial);
+
+    ConnectDialog edit({}, &console->saved());
+    edit.setConnection(console->saved().at(0));
+    typeHosts(&edit, "10.0.3.1:2181");
+    EXPECT_EQ(edit.connection().kind, Connection::Kind::Production);
+    EXPECT_TRUE(edit.connection().readOnly);
+}
+
+TEST_F(Production, OnlyAnEditOfItsOwnEntryLowersTheProtectionOfATab) {
+    Connection own = console->saved().at(0);
+    Connection duplicate;
+    duplicate.name = QStringLiteral("spare");
+    duplicate.hosts = own.hosts;
+    duplicate.id = console->saved().put(duplicate);
+    openSaved();
+
+    for (const bool isLocked : {false, true}) {
+        own.readOnly = isLocked;
+        console->saved().put(own);
+        EXPECT_EQ(console->session()->readOnly(), isLocked);
+    }
+
+    own.hosts = QStringLiteral("10.0.3.1:2181");
+    console->saved().put(own);
+    duplicate.kind = Connection::Kind::Test;
+    console->saved().put(duplicate);
+    EXPECT_TRUE(console->session()->readOnly());
+    EXPECT_TRUE(console->window().connections().current().isProduction());
 }
 
 TEST_F(Production, IsUnlockedWhereItSaysReadOnlyAndLocksItselfAgain) {
