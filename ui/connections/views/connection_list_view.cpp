@@ -82,15 +82,29 @@ void ConnectionListView::addCommands() {
 void ConnectionListView::keepCurrentRow() {
     connect(rows_, &ConnectionList::modelAboutToBeReset, this, [this] {
         currentBeforeReset_.reset();
+        rowBeforeReset_ = currentIndex().row();
         if (currentIndex().isValid()) currentBeforeReset_ = rows_->at(currentIndex().row());
     });
 
     connect(rows_, &ConnectionList::modelReset, this, [this] {
         if (!currentBeforeReset_) return;
+        const ConnectionList::Row former = *currentBeforeReset_;
+        const bool wasRemoved =
+            former.kind == ListRowKind::Saved && rows_->saved().find(former.key) == nullptr;
+
         setAutoScroll(false); // The user may have scrolled away from the current row.
-        setCurrentIndex(rows_->index(rows_->rowOf(currentBeforeReset_->kind, currentBeforeReset_->key)));
+        setCurrentIndex(
+            rows_->index(wasRemoved ? savedRowNear(rowBeforeReset_) : rows_->rowOf(former.kind, former.key)));
         setAutoScroll(true);
     });
+}
+
+// Returns the first saved connection from `row` on, or else the last one before it, or -1.
+int ConnectionListView::savedRowNear(int row) const {
+    int found = -1;
+    for (int each = 0; each < rows_->rowCount() && found < row; ++each)
+        if (rows_->connectionAt(each) != nullptr) found = each;
+    return found;
 }
 
 void ConnectionListView::fitHeight() {
@@ -162,6 +176,16 @@ void ConnectionListView::showMenu(const QPoint& point) {
     showCommandMenu(*this, viewport()->mapToGlobal(point));
 }
 
+// The list takes the Undo shortcut, which would otherwise revert a change on the server.
+bool ConnectionListView::event(QEvent* event) {
+    if (event->type() == QEvent::ShortcutOverride &&
+        static_cast<QKeyEvent*>(event)->matches(QKeySequence::Undo)) {
+        event->accept();
+        return true;
+    }
+    return QListView::event(event);
+}
+
 void ConnectionListView::showEvent(QShowEvent* event) {
     rows_->refresh();
     QListView::showEvent(event);
@@ -173,6 +197,8 @@ void ConnectionListView::keyPressEvent(QKeyEvent* event) {
     if (key == Qt::Key_Escape && drag_) {
         drag_.reset();
         viewport()->update();
+    } else if (event->matches(QKeySequence::Undo)) {
+        Q_EMIT restoreRequested();
     } else if (key == Qt::Key_Return || key == Qt::Key_Enter) {
         activateCurrent();
     } else if (key == Qt::Key_Left || key == Qt::Key_Right) {

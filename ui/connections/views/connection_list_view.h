@@ -39,12 +39,15 @@ class ConnectionListView : public QListView {
     void diagnosisRequested(const QString& id);
     void removeRequested(const QString& id);
     void exportRequested(const QStringList& ids);
+    // Emitted when the user presses the Undo shortcut, to restore the last removed connection.
+    void restoreRequested();
     // These signals pass the keys of other rows.
     void labRequested(const QString& place);
     void recentRequested(const QString& hosts);
     void hostsRequested(const QString& hosts);
 
   protected:
+    bool event(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
@@ -63,6 +66,7 @@ class ConnectionListView : public QListView {
 
     void addCommands();
     void keepCurrentRow();
+    int savedRowNear(int row) const;
     void fitHeight();
     void open(const QModelIndex& index);
     void foldCurrent(bool isFolded);
@@ -76,6 +80,7 @@ class ConnectionListView : public QListView {
     ConnectionRowDelegate* const delegate_;
     std::optional<Drag> drag_;
     std::optional<ConnectionList::Row> currentBeforeReset_;
+    int rowBeforeReset_ = -1;
 };
 
 } // namespace viv

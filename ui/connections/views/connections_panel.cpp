@@ -39,7 +39,8 @@ ConnectionsPanel::ConnectionsPanel(Connections& saved, QSettings& settings, QWid
 
     const auto showListOrHint = [this, hint, &saved] {
         hint->setVisible(saved.rowCount() == 0);
-        list_->setVisible(saved.rowCount() > 0);
+        // An empty list keeps the focus, so that Undo still restores the last removed connection.
+        list_->setVisible(saved.rowCount() > 0 || list_->hasFocus());
     };
     connect(&saved, &Connections::changed, this, showListOrHint);
     showListOrHint();

@@ -10,6 +10,8 @@
 
 #include <QWidget>
 
+#include <utility>
+
 namespace viv {
 
 namespace {
@@ -46,8 +48,7 @@ QString noteAbout(const StoredSecrets& stored) {
 Connector::Connector(QWidget& window) : QObject(&window), window_(window) {}
 
 Connector::~Connector() {
-    for (const QString& id : removed_.keys())
-        forget(id);
+    forgetRemoved();
 }
 
 Login& Connector::makeLogin(const Connection& connection, QObject* parent) {
@@ -146,22 +147,36 @@ void Connector::remove(const QString& id) {
         const Removed former{saved_->at(row),
                              row + 1 < saved_->rowCount() ? saved_->at(row + 1).id : QString()};
         saved_->remove(former.connection.id);
-        removed_[former.connection.id] = former;
-        return Q_EMIT removed(former.connection);
+        removed_.push_back(former);
+        return Q_EMIT removedChanged();
     }
 }
 
-void Connector::restore(const QString& id) {
-    if (!removed_.contains(id)) return;
-    const Removed former = removed_.take(id);
-    saved_->move(saved_->put(former.connection), former.connection.group, former.nextId);
+QStringList Connector::removedNames() const {
+    QStringList names;
+    for (const Removed& former : removed_)
+        names += former.connection.name;
+    return names;
 }
 
-void Connector::forget(const QString& id) {
-    if (!removed_.contains(id)) return;
-    const Removed former = removed_.take(id);
-    if (ports_.keychain != nullptr && saved_->find(id) == nullptr)
-        eraseSecrets(*ports_.keychain, former.connection);
+void Connector::restoreLast() {
+    if (removed_.empty()) return;
+
+    const Removed former = removed_.back();
+    removed_.pop_back();
+    saved_->move(saved_->put(former.connection), former.connection.group, former.nextId);
+    Q_EMIT removedChanged();
+}
+
+void Connector::restoreAll() {
+    while (!removed_.empty())
+        restoreLast();
+}
+
+void Connector::forgetRemoved() {
+    for (const Removed& former : std::exchange(removed_, {}))
+        if (ports_.keychain != nullptr && saved_->find(former.connection.id) == nullptr)
+            eraseSecrets(*ports_.keychain, former.connection);
 }
 
 void Connector::change(const Connection& connection, const Session& session, std::function<void()> replaced) {

@@ -13,6 +13,7 @@
 
 #include <functional>
 #include <memory>
+#include <vector>
 
 class QWidget;
 
@@ -56,12 +57,16 @@ class Connector : public QObject {
     void edit(const QString& id);
     // Opens the dialog for a copy, with the same passwords and an unused name.
     void duplicate(const QString& id);
-    // Emits removed(). The passwords remain until forget() is called, or this object is destroyed.
+    // The passwords remain until forgetRemoved() is called, or this object is destroyed.
     void remove(const QString& id);
-    // Puts a removed connection back in its place.
-    void restore(const QString& id);
-    // Deletes the passwords of a removed connection, unless it has been restored.
-    void forget(const QString& id);
+
+    // Returns the names of the removed connections that can still be restored, the oldest first.
+    QStringList removedNames() const;
+    // These put removed connections back in their places, and do nothing if there is none.
+    void restoreLast();
+    void restoreAll();
+    // Deletes the passwords of the removed connections, which can then no longer be restored.
+    void forgetRemoved();
 
     // Returns null if the system has no keychain.
     Keychain* keychain() const { return ports_.keychain; }
@@ -81,7 +86,8 @@ class Connector : public QObject {
     // The receiver attaches `login` to the session that it opens.
     void ready(const zk::client::Options& options, const viv::Connection& connection, viv::Login* login);
     void duplicated(const QString& originalId, const QString& copyId);
-    void removed(const viv::Connection& connection);
+    // Emitted when a connection has been removed or restored.
+    void removedChanged();
     void said(const QString& sentence);
 
   private:
@@ -106,7 +112,7 @@ class Connector : public QObject {
     Ports ports_;
     Connections* saved_ = nullptr;
     QStringList recent_;
-    QMap<QString, Removed> removed_; // The connections that can still be restored, by ID.
+    std::vector<Removed> removed_; // The connections that can still be restored, the oldest first.
     std::unique_ptr<zk::ensemble::Examiner::Examination> looking_; // at a server's certificates
 };
 

@@ -187,15 +187,7 @@ void BrowseWorkspace::connectLabs() {
 void BrowseWorkspace::connectConnections() {
     connect(connector_, &Connector::said, &window_, &MainWindow::say);
     connect(connector_, &Connector::duplicated, bookmarks_, &Bookmarks::copy);
-    connect(connector_, &Connector::removed, this, [this](const Connection& connection) {
-        const QString id = connection.id;
-        Notice* const offer =
-            window_.notices().offer(tr("The saved connection “%1” was removed.").arg(connection.name),
-                                    tr("Restore"), [this, id] { connector_->restore(id); });
-        offer->until(saved_, &Connections::changed, [this, id] { return saved_->find(id) != nullptr; });
-        connect(offer, &QObject::destroyed, connector_,
-                [connector = connector_, id] { connector->forget(id); });
-    });
+    connect(connector_, &Connector::removedChanged, this, &BrowseWorkspace::offerRestore);
 
     connect(connections_, &ConnectionTabs::done, this, [this](const QString& sentence, bool undoable) {
         done().showMessage(sentence, undoable ? [this] { undoChange(); } : std::function<void()>());

@@ -98,6 +98,7 @@ class BrowseWorkspace : public QStackedWidget, public Workspace {
     void connectSavedLists();
     void connectExchange(ConnectionExchange& exchange);
     Connection connectionTo(const QString& hosts) const;
+    void offerRestore();
     void markOpenConnections();
     void nameConnection();
     void followSettings();
@@ -133,6 +134,7 @@ class BrowseWorkspace : public QStackedWidget, public Workspace {
     EmptyLabBar* emptyLab_ = nullptr;
     SearchPanel* search_ = nullptr;
     QList<QWidget*> labPanels_, serverPanels_;
+    QMetaObject::Connection forgetWhenOfferEnds_;
     bool anyLab_ = false;
 };
 

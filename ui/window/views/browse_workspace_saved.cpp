@@ -14,6 +14,8 @@
 #include "ui/connections/views/connector.h"
 #include "ui/window/views/welcome.h"
 
+#include <QPointer>
+
 #include <algorithm>
 
 namespace viv {
@@ -28,6 +30,7 @@ void BrowseWorkspace::connectSavedLists() {
         connect(list, &ConnectionListView::editRequested, connector_, &Connector::edit);
         connect(list, &ConnectionListView::duplicateRequested, connector_, &Connector::duplicate);
         connect(list, &ConnectionListView::removeRequested, connector_, &Connector::remove);
+        connect(list, &ConnectionListView::restoreRequested, connector_, &Connector::restoreLast);
         connect(list, &ConnectionListView::exportRequested, exchange, &ConnectionExchange::askToExport);
         connect(list, &ConnectionListView::diagnosisRequested, this, [this](const QString& id) {
             if (const Connection* saved = saved_->find(id)) connector_->diagnose(Connection(*saved));
@@ -46,8 +49,14 @@ void BrowseWorkspace::connectSavedLists() {
     connect(welcome_, &Welcome::connectAsked, this, &BrowseWorkspace::askToConnect);
     connect(savedPanel_, &ConnectionsPanel::addRequested, this, &BrowseWorkspace::askToConnect);
     connect(connections_, &ConnectionTabs::savedRequested, this, &BrowseWorkspace::openSaved);
+
+    // The signal is also emitted when the saved connections change, which must not move the selection.
     connect(connections_, &ConnectionTabs::currentChanged, this,
-            [this] { savedPanel_->list().select(connections_->current().connection().id); });
+            [this, front = QPointer<Session>()]() mutable {
+                if (front.data() == session()) return;
+                front = session();
+                savedPanel_->list().select(connections_->current().connection().id);
+            });
 
     // The tabs follow a change of the saved connections first.
     connect(connections_, &ConnectionTabs::currentChanged, this, &BrowseWorkspace::markOpenConnections);
@@ -94,6 +103,21 @@ void BrowseWorkspace::openSaved(const QString& id) {
     ConnectionList::recordUse(settings_->file(), id);
     window_.perform(Request::ShowConnection);
     if (std::ranges::find(open, session()) == open.end()) connections_->bringToFront(open.front());
+}
+
+// One offer covers all removed connections. Their passwords are deleted when it ends without a successor.
+void BrowseWorkspace::offerRestore() {
+    disconnect(forgetWhenOfferEnds_);
+    const QStringList names = connector_->removedNames();
+    if (names.isEmpty()) return;
+
+    const QString sentence = names.size() == 1
+                                 ? tr("The saved connection “%1” was removed.").arg(names.front())
+                                 : tr("%Ln saved connections were removed.", nullptr, int(names.size()));
+    Notice* const offer =
+        window_.notices().offer(sentence, tr("Restore"), [this] { connector_->restoreAll(); });
+    offer->until(connector_, &Connector::removedChanged);
+    forgetWhenOfferEnds_ = connect(offer, &QObject::destroyed, connector_, &Connector::forgetRemoved);
 }
 
 void BrowseWorkspace::markOpenConnections() {

@@ -18,6 +18,7 @@
 #include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QScopeGuard>
 
 namespace viv::test {
@@ -163,6 +164,48 @@ TEST_F(SavedList, OpeningAnOpenConnectionShowsItsTab) {
     run(sidebar(), "saved.newTab");
     ASSERT_TRUE(wait([this] { return tabs().count() == 3; }));
     EXPECT_EQ(tabs().current().connection().id, ids[0]);
+}
+
+TEST_F(SavedList, RemovalsSelectANeighbourAndShareOneOffer) {
+    saveThree();
+    console->window().browse().openSaved(ids[0]);
+    ASSERT_TRUE(connected());
+
+    sidebar().select(ids[2]);
+    for (int removal = 0; removal < 2; ++removal) {
+        run(sidebar(), "connection.remove");
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    }
+    ASSERT_EQ(console->saved().rowCount(), 1);
+    EXPECT_EQ(console->saved().at(0).id, ids[0]);
+
+    console->window().notices().findChild<QPushButton*>()->click();
+    EXPECT_EQ(namesIn(sidebar()), "Production,kafka,orders,Staging,kafka");
+    EXPECT_FALSE(console->window().notices().sentence().contains(u"removed"));
+}
+
+TEST_F(SavedList, UndoInTheListRestoresConnectionsAndNeverReachesTheServer) {
+    saveThree();
+    console->window().browse().openSaved(ids[0]);
+    ASSERT_TRUE(connected());
+    console->window().activateWindow();
+    sidebar().setFocus();
+    ASSERT_TRUE(wait([this] { return sidebar().hasFocus(); }));
+
+    int serverUndos = 0;
+    const QObject context;
+    QObject::connect(findCommand(console->window().browse(), "changes.undo"), &QAction::triggered, &context,
+                     [&serverUndos] { ++serverUndos; });
+    for (int removal = 0; removal < 3; ++removal)
+        run(sidebar(), "connection.remove");
+    ASSERT_EQ(console->saved().rowCount(), 0);
+
+    for (const int expected : {1, 2, 3, 3}) {
+        ASSERT_TRUE(sidebar().hasFocus());
+        QTest::keyClick(&sidebar(), Qt::Key_Z, Qt::ControlModifier);
+        EXPECT_EQ(console->saved().rowCount(), expected);
+    }
+    EXPECT_EQ(serverUndos, 0);
 }
 
 TEST_F(SavedList, CompareOpensASavedConnection) {
