@@ -3,6 +3,7 @@
 #include "ui/common/views/sizing.h"
 #include "ui/connections/models/connections.h"
 
+#include <QApplication>
 #include <QEvent>
 #include <QScrollArea>
 #include <QVBoxLayout>
@@ -73,7 +74,10 @@ void WorkSplitter::limitConnections() {
 
 // The width does not depend on the tab in front, so that the tabs do not move when the user switches them.
 void WorkSplitter::adapt() {
-    sidebar_->setHidden(!anyLab_ && !showsServers_ && (saved_ == nullptr || saved_->rowCount() == 0));
+    // An emptied list keeps the focus, so that Undo restores a connection instead of reverting a znode.
+    const bool hasFocus = connections_->isAncestorOf(QApplication::focusWidget());
+    const bool showsConnections = hasFocus || (saved_ != nullptr && saved_->rowCount() > 0);
+    sidebar_->setHidden(!anyLab_ && !showsServers_ && !showsConnections);
 
     // The connections are at the top unless a lab is open.
     const bool serversFill = anyLab_ && showsServers_;
