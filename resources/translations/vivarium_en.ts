@@ -185,6 +185,16 @@
     </message>
 </context>
 <context>
+    <name>viv::BrowseWorkspace</name>
+    <message numerus="yes">
+        <source>%Ln saved connections were removed.</source>
+        <translation>
+            <numerusform>%Ln saved connection was removed.</numerusform>
+            <numerusform>%Ln saved connections were removed.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::Browser</name>
     <message numerus="yes">
         <source>Committed %Ln changes.</source>

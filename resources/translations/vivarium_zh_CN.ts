@@ -16902,6 +16902,12 @@ The rest of the value cannot be shown. %1</source>
         <source>Export connections…</source>
         <translation>导出连接…</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln saved connections were removed.</source>
+        <translation>
+            <numerusform>已移除 %Ln 个保存的连接。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::Browser</name>
