@@ -8,6 +8,7 @@
 #include "ui/bridge/text.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <tuple>
 
@@ -77,7 +78,60 @@ Excerpt nameExcerpt(const Matcher& matcher, std::string_view name) {
     return *found ? std::optional(std::string()) : std::nullopt;
 }
 
+QStringList wordsOfQuery(const Search::Query& query) {
+    QStringList words;
+    for (const std::string& word : zk::queries::NameIndex::wordsOf(query.text.toStdString()))
+        words += fromUtf8(word);
+    return words;
+}
+
+std::vector<Matcher> wordMatchersOf(const Search::Query& query) {
+    std::vector<Matcher> matchers;
+    for (const QString& word : wordsOfQuery(query))
+        matchers.push_back(Matcher::compile({word.toStdString(), false, !query.capitalsCount}).value());
+    return matchers;
+}
+
+std::vector<const Matcher*> wordsMissingFromPath(const std::vector<Matcher>& words, std::string_view path) {
+    std::vector<const Matcher*> missing;
+    for (const Matcher& word : words) {
+        const zk::Result<bool> found =
+            zk::values::testName(path, [&word](std::string_view form) { return word.matches(form); });
+        if (!found || !*found) missing.push_back(&word);
+    }
+    return missing;
+}
+
+Excerpt pathExcerptOfWords(const std::vector<Matcher>& words, std::string_view path) {
+    return wordsMissingFromPath(words, path).empty() ? std::optional(std::string()) : std::nullopt;
+}
+
+// The value must contain the words that the path lacks. A path with all words is a match of its own, so the
+// value is then another match only if it also contains all of them.
+Excerpt valueExcerptOfWords(const Search::Query& query, const std::vector<Matcher>& words,
+                            const std::string& path, const std::string& bytes) {
+    std::vector<const Matcher*> sought = wordsMissingFromPath(words, path);
+    if (sought.empty() || !query.names) sought = wordsMissingFromPath(words, {});
+
+    std::optional<std::string> first;
+    for (const Matcher* word : sought) {
+        Excerpt excerpt = valueExcerpt(query, *word, path, bytes);
+        if (!excerpt || !*excerpt) return excerpt;
+        if (!first) first = *excerpt;
+    }
+    return first;
+}
+
 } // namespace
+
+zk::matching::Pattern Search::Query::pattern() const {
+    if (!matchesWords) return {text.toStdString(), isExpression, !capitalsCount};
+
+    QStringList words = wordsOfQuery(*this);
+    words.replaceInStrings(QRegularExpression(QStringLiteral(R"(([][\\^$.|?*+(){}]))")),
+                           QStringLiteral(R"(\\1)"));
+    return {words.join(u'|').toStdString(), true, !capitalsCount};
+}
 
 QString Search::faultOf(const Query& query) {
     if (query.text.isEmpty() && query.limitsAge()) return {};
@@ -100,6 +154,13 @@ Search::Search(Session& session, const Query& query, QObject* parent) : QObject(
     zk::queries::Search::Query where = static_cast<const zk::queries::Search::Query&>(query);
     where.matchValue = std::bind_front(valueExcerpt, query, matcher);
     where.matchesPaths = query.text.contains(u'/');
+    zk::queries::Search::Look look = std::bind_front(nameExcerpt, matcher);
+    if (query.matchesWords) {
+        const std::vector<Matcher> words = wordMatchersOf(query);
+        look = std::bind_front(pathExcerptOfWords, words);
+        where.matchValue = std::bind_front(valueExcerptOfWords, query, words);
+        where.matchesPaths = true;
+    }
     if (query.text.isEmpty() &&
         query.limitsAge()) { // A search by age alone lists each znode once, and reads no values.
         where.names = true;
@@ -107,7 +168,7 @@ Search::Search(Session& session, const Query& query, QObject* parent) : QObject(
     }
 
     const auto search = std::make_shared<zk::queries::Search>(
-        where, std::bind_front(nameExcerpt, matcher), [cancelled = cancelled_] { return cancelled->load(); });
+        where, std::move(look), [cancelled = cancelled_] { return cancelled->load(); });
     session.use([search](zk::client::Client& client) { search->start(client); });
     follow(
         session, this,

@@ -60,6 +60,22 @@ TEST_F(SearchTest, FindsNamesOrValues) {
     EXPECT_TRUE(look(query).empty());
 }
 
+TEST_F(SearchTest, FindsWordsInThePathAndTheValueTogether) {
+    dialer.inZooKeeper([](FakeZooKeeper& keeper) {
+        std::string path = "/app/b/order%2Eyml";
+        keeper.create(path, "pool-size: 5", zk::jute::CreateMode::Persistent, 0, nullptr);
+    });
+    const auto lookForWords = [this](const char* text) {
+        Search::Query query = forText(text);
+        query.values = true;
+        query.matchesWords = true;
+        return look(query);
+    };
+    EXPECT_EQ(lookForWords(".YML app"), std::vector<std::string>{"/app/b/order%2Eyml name"});
+    EXPECT_EQ(lookForWords("size order pool"), std::vector<std::string>{"/app/b/order%2Eyml pool-size: 5"});
+    EXPECT_TRUE(lookForWords("needle pool").empty());
+}
+
 TEST_F(SearchTest, FindsEscapedTextAndMasksItsSecrets) {
     dialer.inZooKeeper([](FakeZooKeeper& keeper) {
         std::string path = "/app/json";

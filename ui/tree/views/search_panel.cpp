@@ -28,7 +28,6 @@
 #include <QLocale>
 #include <QMenu>
 #include <QPushButton>
-#include <QRegularExpression>
 #include <QSpinBox>
 #include <QVBoxLayout>
 #include <QWidgetAction>
@@ -251,20 +250,12 @@ void SearchPanel::prepare(Session* session, const std::string& root) {
 }
 
 void SearchPanel::searchEverywhere(const QString& text) {
-    // Several words become a regular expression, so that "pool size" also finds "pool-size".
-    const bool hasSeveralWords = text.contains(u' ');
-    QString pattern = text;
-    if (hasSeveralWords) {
-        pattern.replace(QRegularExpression(QStringLiteral(R"(([][\\^$.|?*+(){}]))")),
-                        QStringLiteral(R"(\\1)"));
-        pattern = pattern.split(u' ', Qt::SkipEmptyParts).join(QStringLiteral(".*"));
-    }
-
-    text_->setText(pattern);
+    addressText_ = text;
+    text_->setText(text);
     root_->setText(QStringLiteral("/"));
     names_->setChecked(true);
     values_->setChecked(true);
-    expression_->setChecked(hasSeveralWords);
+    expression_->setChecked(false);
     capitals_->setChecked(false);
 
     if (isSearching()) results_[session_].search->cancel();
@@ -285,6 +276,8 @@ void SearchPanel::startOrStop() {
     query.text = text_->text();
     query.names = names_->isChecked(), query.values = values_->isChecked();
     query.isExpression = expression_->isChecked(), query.capitalsCount = capitals_->isChecked();
+    query.matchesWords = query.text == addressText_ && !query.isExpression &&
+                         !zk::queries::NameIndex::wordsOf(query.text.toStdString()).empty();
     query.mostZnodes = std::size_t(znodes_->value());
     query.mostBytes = std::int64_t(megabytes_->value()) << 20;
     age_->applyTo(query);
