@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/changes/models/review_text.h"
+#include "ui/changes/views/review_differences.h"
 #include "ui/changes/views/review_list.h"
 #include "ui/common/models/name_display.h"
 #include "ui/common/views/buttons.h"
@@ -481,7 +482,10 @@ void ReviewDialog::showButtons() {
     copy_->setText(hasEnded ? tr("&Copy the report") : tr("&Copy as a script"));
     copy_->setEnabled(hasEnded || (isReady && review_->count() > 0));
     copy_->setVisible(hasEnded || (showDetails_->isChecked() && kind != Review::Kind::Download));
-    assurance_->setText(isReady ? reviewFooterText(*review_) : QString());
+    const auto* const differences = list_->findChild<ReviewDifferences*>();
+    const QString linesWarning =
+        isReady && differences != nullptr ? differences->chosenLinesWarning() : QString();
+    assurance_->setText(isReady ? oneAfterTheOther({reviewFooterText(*review_), linesWarning}) : QString());
     const bool hasWarning = isReady && assurance_->text() != reviewAssuranceText(*review_);
     markAsProblem(*assurance_, hasWarning || review_->undoability() != Review::Undoability::Complete);
 

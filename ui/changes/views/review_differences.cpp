@@ -105,6 +105,45 @@ void ReviewDifferences::showChosenChanges() {
     setCheckBoxes(std::move(boxes));
 }
 
+ReviewDifferences::ChosenLines ReviewDifferences::countLines(const LineChanges& changes,
+                                                             const std::vector<bool>& chosen) {
+    const std::vector<bool> isMasked = changes.changesToMaskedText();
+    ChosenLines lines;
+    for (std::size_t index = 0; index < chosen.size(); ++index) {
+        if (!chosen[index]) continue;
+
+        const Change& change = changes.changes()[index];
+        const std::size_t before = change.aTo - change.aFrom, after = change.bTo - change.bFrom;
+        lines.written += after;
+        if (after == 0) lines.removed += before;
+        if (isMasked[index]) ++lines.masked;
+        if (std::max(before, after) > 1) lines.hasBlock = true;
+    }
+    return lines;
+}
+
+QString ReviewDifferences::chosenLinesWarning() const {
+    ChosenLines total;
+    for (const auto& [path, lines] : chosenLines_) {
+        const plan::Row* const row = plan::findRow(model_.plan(), path);
+        if (row == nullptr || !row->partial || !row->isApplied()) continue;
+
+        total.written += lines.written;
+        total.removed += lines.removed;
+        total.masked += lines.masked;
+        total.hasBlock = total.hasBlock || lines.hasBlock;
+    }
+
+    QStringList sentences;
+    if (total.masked > 0)
+        sentences += tr("Masked text changes in %Ln selected lines.", nullptr, int(total.masked));
+    if (total.hasBlock && total.written > 0)
+        sentences += tr("The selected changes write %Ln lines.", nullptr, int(total.written));
+    if (total.hasBlock && total.removed > 0)
+        sentences += tr("The selected changes remove %Ln lines.", nullptr, int(total.removed));
+    return oneAfterTheOther(sentences);
+}
+
 // The value is built and checked at once, so that the plan never lags behind the check boxes.
 void ReviewDifferences::toggleChange(std::size_t change) {
     if (!divisible_ || !session_ || !model_.isEditable()) return;
@@ -117,6 +156,7 @@ void ReviewDifferences::toggleChange(std::size_t change) {
     if (!value) return;
 
     const Image& current = divisible_->current;
+    chosenLines_[model_.plan().rows[divisible_->index].path] = countLines(*divisible_->changes, chosen);
     model_.selectPart(divisible_->index,
                       {value.bytes, revisionOf(current.stat), std::move(chosen),
                        valueCheckFor(*session_)(current.path, &current.bytes, value.bytes)});

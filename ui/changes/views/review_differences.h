@@ -5,6 +5,8 @@
 #include "ui/changes/models/review_values.h"
 #include "ui/value/views/code_editor.h"
 
+#include <map>
+
 namespace viv {
 
 class LineChanges;
@@ -18,8 +20,17 @@ class ReviewDifferences : public CodeEditor {
 
     // Shows the row with this index in the plan, or nothing.
     void showRow(std::optional<std::size_t> index);
+    // Returns a warning if the chosen changes replace masked text or include a block of lines, and otherwise
+    // an empty string.
+    QString chosenLinesWarning() const;
 
   private:
+    // What the chosen changes of one row do.
+    struct ChosenLines {
+        std::size_t written = 0, removed = 0, masked = 0; // Each is a number of lines.
+        bool hasBlock = false;
+    };
+
     // A row whose changes can be chosen one by one.
     struct Divisible {
         std::size_t index;
@@ -31,6 +42,7 @@ class ReviewDifferences : public CodeEditor {
     void compareValues(std::size_t index, const zk::acts::Image& current);
     std::vector<bool> chosenChanges() const;
     void showChosenChanges();
+    static ChosenLines countLines(const LineChanges& changes, const std::vector<bool>& chosen);
     void toggleChange(std::size_t change);
 
     const QPointer<Session> session_;
@@ -38,6 +50,7 @@ class ReviewDifferences : public CodeEditor {
     const ReviewValues& values_;
     std::unique_ptr<QObject> comparison_; // It receives the differences of the current row.
     std::optional<Divisible> divisible_;
+    std::map<std::string, ChosenLines> chosenLines_; // By path. An entry applies while its row is partial.
 };
 
 } // namespace viv

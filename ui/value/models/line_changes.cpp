@@ -41,11 +41,51 @@ TextLines settingNames(const TextLines& lines, std::size_t from, std::size_t to)
     return names;
 }
 
-// Appends one change for each pair of lines, and one for the lines that only one side has.
-void appendPairedLines(std::vector<Change>& changes, Change block) {
-    for (; block.aFrom < block.aTo && block.bFrom < block.bTo; ++block.aFrom, ++block.bFrom)
-        changes.push_back({block.aFrom, block.aFrom + 1, block.bFrom, block.bFrom + 1});
-    if (block.aFrom < block.aTo || block.bFrom < block.bTo) changes.push_back(block);
+// Returns the name of the line's setting without the spaces around it, or nothing if the line has none.
+std::optional<std::string_view> settingNameOf(std::string_view line) {
+    const std::size_t end = line.find_first_of(":=>");
+    if (end == std::string_view::npos) return {};
+
+    std::string_view name = line.substr(0, end);
+    name.remove_prefix(std::min(name.size(), name.find_first_not_of(" \t")));
+    return name.substr(0, name.find_last_not_of(" \t") + 1);
+}
+
+// Returns true if two lines have the same setting. Lines without a setting must share half of their text,
+// unless each is a whole value.
+bool areVersionsOfOneLine(std::string_view one, std::string_view other, bool areWholeValues) {
+    const auto name = settingNameOf(one), otherName = settingNameOf(other);
+    if (name || otherName) return name == otherName;
+    if (areWholeValues) return true;
+
+    one = withoutLineEnding(one);
+    other = withoutLineEnding(other);
+    const auto head = std::mismatch(one.begin(), one.end(), other.begin(), other.end()).first - one.begin();
+    const auto tail =
+        std::mismatch(one.rbegin(), one.rend() - head, other.rbegin(), other.rend() - head).first -
+        one.rbegin();
+    return 2 * std::size_t(head + tail) >= std::max(one.size(), other.size());
+}
+
+void appendRemovalAndAddition(std::vector<Change>& changes, const Change& block) {
+    if (block.aFrom < block.aTo) changes.push_back({block.aFrom, block.aTo, block.bFrom, block.bFrom});
+    if (block.bFrom < block.bTo) changes.push_back({block.aTo, block.aTo, block.bFrom, block.bTo});
+}
+
+// Appends one change for each line that has a new version. The lines between those are removed and added.
+void appendPairedLines(std::vector<Change>& changes, const TextLines& before, const TextLines& after,
+                       Change block) {
+    const bool areWholeValues = before.size() == 1 && after.size() == 1;
+    for (std::size_t left = block.aFrom, right = block.bFrom; left < block.aTo && right < block.bTo;
+         ++left, ++right) {
+        if (!areVersionsOfOneLine(before[left], after[right], areWholeValues)) continue;
+
+        appendRemovalAndAddition(changes, {block.aFrom, left, block.bFrom, right});
+        changes.push_back({left, left + 1, right, right + 1});
+        block.aFrom = left + 1;
+        block.bFrom = right + 1;
+    }
+    appendRemovalAndAddition(changes, block);
 }
 
 // Lines with the same setting are paired first, so that a new line next to a changed one is its own change.
@@ -57,12 +97,13 @@ std::vector<Change> singleChangesBetween(const TextLines& before, const TextLine
                                                   settingNames(after, block.bFrom, block.bTo))) {
             const Change unmatched{block.aFrom + names.aFrom, block.aFrom + names.aTo,
                                    block.bFrom + names.bFrom, block.bFrom + names.bTo};
-            appendPairedLines(changes, {nextBefore, unmatched.aFrom, nextAfter, unmatched.bFrom});
-            appendPairedLines(changes, unmatched);
+            appendPairedLines(changes, before, after,
+                              {nextBefore, unmatched.aFrom, nextAfter, unmatched.bFrom});
+            appendPairedLines(changes, before, after, unmatched);
             nextBefore = unmatched.aTo;
             nextAfter = unmatched.bTo;
         }
-        appendPairedLines(changes, {nextBefore, block.aTo, nextAfter, block.bTo});
+        appendPairedLines(changes, before, after, {nextBefore, block.aTo, nextAfter, block.bTo});
     }
 
     // The block of a very large difference includes equal lines.
@@ -98,6 +139,24 @@ std::optional<LineChanges> LineChanges::between(ValueDocument destination, const
     if (!bytes || ValueDocument(bytes.bytes, found.destination_.reading()).text() != whole) return {};
 
     found.differsInLineEndings_ = whole != source.text();
+    return found;
+}
+
+std::vector<bool> LineChanges::changesToMaskedText() const {
+    const TextLines before = linesOf(texts_.left.revealed), maskedBefore = maskedLinesOf(texts_.left);
+    const TextLines after = linesOf(texts_.right.revealed), maskedAfter = maskedLinesOf(texts_.right);
+    const auto changesMaskedText = [&](std::size_t left, std::size_t right) {
+        if (before[left] == maskedBefore[left] && after[right] == maskedAfter[right]) return false;
+        return maskedBefore[left] == maskedAfter[right] ||
+               maskedPartsOf(before[left], maskedBefore[left]) !=
+                   maskedPartsOf(after[right], maskedAfter[right]);
+    };
+
+    std::vector<bool> found;
+    for (const Change& change : changes_) {
+        const bool replacesLine = change.aFrom < change.aTo && change.bFrom < change.bTo;
+        found.push_back(replacesLine && changesMaskedText(change.aFrom, change.bFrom));
+    }
     return found;
 }
 

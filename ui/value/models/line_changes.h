@@ -19,9 +19,12 @@ class LineChanges {
     // Returns the destination's text on the left and the source's on the right. Each line ends with a line
     // feed. If only one value ends with a line end, its text has an additional empty line.
     const PerSide<DisplayText>& texts() const { return texts_; }
-    // Returns the changes to the lines of texts(), in order. A change replaces one line, or adds or removes a
-    // block of lines.
+    // Returns the changes to the lines of texts(), in order. A change replaces one line with another version
+    // of it, or adds or removes a block of lines.
     const std::vector<Change>& changes() const { return changes_; }
+    // Returns one element for each change. It is true if the change replaces a line whose masked text
+    // differs.
+    std::vector<bool> changesToMaskedText() const;
     // Returns true if copying the whole value would also change line endings, which texts() does not show.
     bool differsInLineEndings() const { return differsInLineEndings_; }
 

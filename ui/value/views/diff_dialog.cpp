@@ -116,6 +116,31 @@ bool hidesChangedSecret(const DisplayText& before, const DisplayText& after) {
            maskedPartsOf(before.revealed, before.masked) != maskedPartsOf(after.revealed, after.masked);
 }
 
+// Returns the source's text. Its masked form has a note in each line whose masked text differs.
+DisplayText withMaskedChangesNoted(const LineChanges& changes) {
+    const DisplayText& source = changes.texts().right;
+    const std::vector<std::string_view> lines = maskedLinesOf(source);
+    const std::vector<bool> isMasked = changes.changesToMaskedText();
+
+    std::vector<bool> needsNote(lines.size(), false);
+    for (std::size_t index = 0; index < isMasked.size(); ++index)
+        if (isMasked[index]) needsNote[changes.changes()[index].bFrom] = true;
+
+    // The note follows the first mask, because the end of a long line may be out of view.
+    const std::string note = ' ' + DiffDialog::tr("[masked text differs in this line]").toStdString() + ' ';
+    const std::string_view mask = zk::summary::kMask;
+    std::string masked;
+    for (std::size_t index = 0; index < lines.size(); ++index) {
+        std::string line(lines[index]);
+        if (needsNote[index]) {
+            const std::size_t start = line.find(mask);
+            line.insert(start == std::string::npos ? 0 : start + mask.size(), note);
+        }
+        masked += line;
+    }
+    return {source.revealed, masked};
+}
+
 } // namespace
 
 Differences differencesOf(const DisplayText& before, const DisplayText& after) {
@@ -126,18 +151,8 @@ Differences differencesOf(const DisplayText& before, const DisplayText& after) {
 }
 
 Differences differencesOf(const LineChanges& changes) {
-    const DisplayText &before = changes.texts().left, &after = changes.texts().right;
-    Differences found = listedWithMasks(changes.changes(), before, after);
-
-    const auto oldLines = linesOf(before.revealed), oldMasked = maskedLinesOf(before);
-    const auto newLines = linesOf(after.revealed), newMasked = maskedLinesOf(after);
-    const auto misleads = [&](const Change& line) {
-        return line.aFrom < line.aTo && line.bFrom < line.bTo &&
-               hidesChangedSecret({std::string(oldLines[line.aFrom]), std::string(oldMasked[line.aFrom])},
-                                  {std::string(newLines[line.bFrom]), std::string(newMasked[line.bFrom])});
-    };
-    if (std::ranges::any_of(changes.changes(), misleads))
-        prependWarning(found, DiffDialog::tr("Masked text differs too."));
+    Differences found =
+        listedWithMasks(changes.changes(), changes.texts().left, withMaskedChangesNoted(changes));
     if (changes.differsInLineEndings())
         prependWarning(found, DiffDialog::tr("The line endings differ too. They are copied only if you "
                                              "select the whole znode."));

@@ -162,13 +162,23 @@ TEST_F(CompareWindow, AMaskedLineIsChosenWithTheKeyboardWithoutRevealingIt) {
     setByOther("/b/config", "password=two\nhost=db2\n");
     open();
     auto* const lines = settledReview().findChild<CodeEditor*>();
-    ASSERT_TRUE(wait([&] { return lines->text().starts_with("- password=***\n+ password=***\n"); }));
+    ASSERT_TRUE(wait(
+        [&] { return lines->text().starts_with("- password=***\n+ password=*** [masked text differs"); }));
 
     lines->goTo(2, 1);
     QTest::keyClick(lines->focusProxy(), Qt::Key_Space);
+    EXPECT_TRUE(reviewShows("Masked text changes in 1 selected line."));
     clickInReview("write");
     ASSERT_TRUE(reviewShows("Applied 1 change."));
     EXPECT_EQ(bytesOf("/b/config"), "password=one\nhost=db2\n");
+}
+
+TEST_F(CompareWindow, TheFooterStatesTheSizeOfAChosenBlock) {
+    setByOther("/a/config", "a=1\nb=1\nc=1\nd=1\n");
+    setByOther("/b/config", "a=1\n");
+    open();
+    toggleLine(QStringLiteral("+ b=1"));
+    EXPECT_TRUE(reviewShows("The selected changes write 3 lines."));
 }
 
 TEST_F(CompareWindow, ChosenLinesAreCheckedAndNeverReplaceALaterVersion) {

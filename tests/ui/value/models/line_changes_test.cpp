@@ -94,6 +94,26 @@ TEST(LineChanges, ANewLineNextToAChangedOneIsChosenSeparately) {
     EXPECT_EQ(withChosenChanges("size: 10\n", "idle: 5\nmin: 1\nsize: 25\n", {false, true}), "size: 25\n");
 }
 
+TEST(LineChanges, OnlyVersionsOfOneLineShareAChange) {
+    EXPECT_EQ(withChosenChanges("a=1\nreplica=db2\nz=1\n", "a=1\ntimeout=3000\nz=1\n", {false, true}),
+              "a=1\nreplica=db2\ntimeout=3000\nz=1\n");
+    EXPECT_EQ(withChosenChanges("a=1\nalpha\n", "a=1\nbeyond\n", {true, false}), "a=1\n");
+    EXPECT_EQ(withChosenChanges("a=1\nserver1\n", "a=1\nserver2\n", {true}), "a=1\nserver2\n");
+    EXPECT_EQ(withChosenChanges("a=1\n", "a = 2\n", {true}), "a = 2\n");
+    EXPECT_EQ(withChosenChanges("on", "disabled", {true}), "disabled");
+}
+
+TEST(LineChanges, ReportsTheChangesToMaskedText) {
+    const auto changesMaskedText = [](const std::string& password) {
+        const std::string source = "uri: mongodb://app:" + password + "@mongo/orders?socketTimeoutMS=5000\n";
+        return changesOfValues("uri: mongodb://app:prod@mongo/orders?socketTimeoutMS=1000\n", source)
+            .value()
+            .changesToMaskedText();
+    };
+    EXPECT_EQ(changesMaskedText("staging"), std::vector<bool>{true});
+    EXPECT_EQ(changesMaskedText("prod"), std::vector<bool>{false});
+}
+
 TEST(LineChanges, EachLineKeepsItsOwnEnding) {
     EXPECT_EQ(withChosenChanges("a=1\nb=1\r\nc=1", "a=2\nb=2\nc=2", {false, true, false}), "a=1\nb=2\r\nc=1");
     EXPECT_TRUE(changesOfValues("a=1\r\n", "a=2\n").value().differsInLineEndings());
