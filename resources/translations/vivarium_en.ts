@@ -1072,6 +1072,30 @@
     </message>
 </context>
 <context>
+    <name>viv::ReviewDifferences</name>
+    <message numerus="yes">
+        <source>Masked text changes in %Ln selected lines.</source>
+        <translation>
+            <numerusform>Masked text changes in %Ln selected line.</numerusform>
+            <numerusform>Masked text changes in %Ln selected lines.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The selected changes write %Ln lines.</source>
+        <translation>
+            <numerusform>The selected changes write %Ln line.</numerusform>
+            <numerusform>The selected changes write %Ln lines.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The selected changes remove %Ln lines.</source>
+        <translation>
+            <numerusform>The selected changes remove %Ln line.</numerusform>
+            <numerusform>The selected changes remove %Ln lines.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::ReviewModel</name>
     <message numerus="yes">
         <source>%1 of %Ln changes</source>

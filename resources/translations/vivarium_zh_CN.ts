@@ -19805,6 +19805,10 @@ What to do: %2</source>
         <source>The line endings differ too. They are copied only if you select the whole znode.</source>
         <translation>换行符也不同。只有勾选整个节点时才会复制换行符。</translation>
     </message>
+    <message>
+        <source>[masked text differs in this line]</source>
+        <translation>[此行被遮盖的文本不同]</translation>
+    </message>
 </context>
 <context>
     <name>viv::DirectoryPages</name>
@@ -26829,6 +26833,24 @@ You see a preview before anything is written.</source>
     <message>
         <source>Reading…</source>
         <translation>正在读取…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Masked text changes in %Ln selected lines.</source>
+        <translation>
+            <numerusform>所选的 %Ln 行中，被遮盖的文本会被修改。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The selected changes write %Ln lines.</source>
+        <translation>
+            <numerusform>所选更改将写入 %Ln 行。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The selected changes remove %Ln lines.</source>
+        <translation>
+            <numerusform>所选更改将删除 %Ln 行。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
