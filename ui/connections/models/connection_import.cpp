@@ -64,9 +64,11 @@ QStringList ConnectionImport::titles() const {
 
 // Within the file, entries with different names or safeguards are kept, because their author chose both.
 void ConnectionImport::skipDuplicates() {
-    QHash<QStringList, QString> savedNames;
-    for (int row = 0; row < saved_.rowCount(); ++row)
-        savedNames.insert(importIdentityOf(saved_.at(row)), qualifiedName(saved_.at(row)));
+    QHash<QStringList, const Connection*> savedCopies; // The strictest one of each identity.
+    for (int row = 0; row < saved_.rowCount(); ++row) {
+        const Connection*& copy = savedCopies[importIdentityOf(saved_.at(row))];
+        if (copy == nullptr || copy->kind <= saved_.at(row).kind) copy = &saved_.at(row);
+    }
 
     QSet<QStringList> earlier;
     for (Row& row : rows_) {
@@ -76,8 +78,14 @@ void ConnectionImport::skipDuplicates() {
         const QStringList identity = importIdentityOf(connection);
         const QStringList inFile =
             identity + QStringList{connection.group, connection.name, kindWord(connection.kind)};
-        if (savedNames.contains(identity))
-            row.entry.problem = tr("It is already saved as “%1”.").arg(savedNames.value(identity));
+        const Connection* const copy = savedCopies.value(identity);
+        if (copy != nullptr && connection.kind == Connection::Kind::Production &&
+            copy->kind != connection.kind)
+            row.entry.problem = tr("It is a production connection, but the saved copy “%1” is not. Edit that "
+                                   "copy to protect it.")
+                                    .arg(qualifiedName(*copy));
+        else if (copy != nullptr)
+            row.entry.problem = tr("It is already saved as “%1”.").arg(qualifiedName(*copy));
         else if (earlier.contains(inFile))
             row.entry.problem = tr("It repeats an earlier entry.");
 

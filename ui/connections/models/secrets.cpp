@@ -5,6 +5,7 @@
 #include "ui/bridge/text.h"
 #include "ui/connections/models/ssh_secrets.h"
 
+#include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QRandomGenerator>
@@ -19,10 +20,10 @@ zk::Error wrong(const QString& sentence) {
 
 zk::TlsOptions tlsOf(const Connection::Tls& tls, const Secrets& secrets) {
     zk::TlsOptions options;
-    options.trustStore.location = tls.trust.toStdString();
+    options.trustStore.location = expandedPath(tls.trust).toStdString();
     options.trustStore.password = secrets.of(trustStorePassword()).toStdString();
-    options.keyStore.location = tls.certificate.toStdString();
-    options.keyStore.keyLocation = tls.key.toStdString();
+    options.keyStore.location = expandedPath(tls.certificate).toStdString();
+    options.keyStore.keyLocation = expandedPath(tls.key).toStdString();
     options.keyStore.password = secrets.of(keyPassword()).toStdString();
     options.hostnameVerification = tls.verifyHost;
     return options;
@@ -102,6 +103,10 @@ void storeSshPassword(Keychain& keychain, const Connection& saved, const QString
     keychain.write(inKeychain(saved, kOldSshPasswordItem), password, receiver, std::move(done));
 }
 
+QString expandedPath(const QString& path) {
+    return path.startsWith(u"~/") ? QDir::homePath() + path.mid(1) : path;
+}
+
 bool isEncrypted(const QString& file) {
     const auto text = zk::readTextFile(file.toStdString(), zk::kSmallFileLimit);
     if (text && text->find("ENCRYPTED") != std::string::npos) return true;
@@ -116,7 +121,8 @@ QStringList Secrets::missingFor(const Connection& connection) const {
     if (connection.sasl.method == Connection::Sasl::Method::Password)
         names += saslPasswordOf(connection.sasl.user);
     const Connection::Tls& tls = connection.tls;
-    if (tls.on && of(keyPassword()).isEmpty() && isEncrypted(tls.key.isEmpty() ? tls.certificate : tls.key))
+    if (tls.on && of(keyPassword()).isEmpty() &&
+        isEncrypted(expandedPath(tls.key.isEmpty() ? tls.certificate : tls.key)))
         names += keyPassword();
 
     names.removeIf([this](const QString& name) { return !of(name).isEmpty(); });

@@ -45,6 +45,8 @@ void storeSshPassword(Keychain& keychain, const Connection& saved, const QString
 
 // Returns true if the file is a JKS store, or a PEM file with an encrypted key.
 bool isEncrypted(const QString& file);
+// Replaces a leading "~/" with the home directory. Saved paths keep it, so that users can share them.
+QString expandedPath(const QString& path);
 
 // Returns the settings that optionsOf() turns into this login. The password is not among them.
 Connection::Sasl saslSettingsOf(const zk::SaslOptions& options);

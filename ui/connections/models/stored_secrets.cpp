@@ -1,5 +1,7 @@
 #include "ui/connections/models/stored_secrets.h"
 
+#include "ui/connections/models/ssh_secrets.h"
+
 #include <utility>
 
 namespace viv {
@@ -48,11 +50,19 @@ void copyKeychainItem(Keychain& keychain, const QString& secret, const QString& 
     });
 }
 
+// Returns true if a secret of the tunnel does not apply to `after`. An imported SSH password does not record
+// its account, so it is valid only for the same user and port.
+bool isForOtherSshAccount(const QString& name, const Connection::Tunnel& before,
+                          const Connection::Tunnel& after) {
+    if (before.host != after.host) return isOfTunnel(name);
+    return name == kOldSshPasswordItem && (before.user != after.user || before.port != after.port);
+}
+
 void copyTunnelSecrets(Keychain& keychain, const Connection& from, const Connection& to, QObject* receiver,
                        const OnKeychainFailure& failed) {
-    if (!from.keepSecrets || from.tunnel.host != to.tunnel.host) return;
+    if (!from.keepSecrets) return;
     for (const QString& name : retainedSecretNames(to)) {
-        if (!isOfTunnel(name)) continue;
+        if (!isOfTunnel(name) || isForOtherSshAccount(name, from.tunnel, to.tunnel)) continue;
         keychain.read(inKeychain(from, name), receiver, [=, &keychain](const Keychain::Reading& reading) {
             if (reading.found)
                 copyKeychainItem(keychain, reading.secret, inKeychain(to, name), {}, receiver, failed);
@@ -92,9 +102,8 @@ void updateSecrets(Keychain& keychain, const Connection* before, const Connectio
     if (before == nullptr) {
         copyTunnelSecrets(keychain, shown.owner, after, receiver, failed);
     } else {
-        const bool hasOtherSshHost = before->tunnel.host != after.tunnel.host;
         for (const QString& name : retainedSecretNames(*before))
-            if (!retained.contains(name) || (isOfTunnel(name) && hasOtherSshHost))
+            if (!retained.contains(name) || isForOtherSshAccount(name, before->tunnel, after.tunnel))
                 eraseSecret(keychain, *before, name);
     }
 

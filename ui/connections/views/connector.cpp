@@ -27,8 +27,8 @@ QWidget* frontOf(QWidget& window) {
 // Returns the key store if `name` is keyPassword(), and otherwise the trust store.
 zk::KeyStore storeOpenedBy(const QString& name, const Connection::Tls& tls, const Secrets& secrets) {
     zk::KeyStore store;
-    store.location = (name == keyPassword() ? tls.certificate : tls.trust).toStdString();
-    if (name == keyPassword()) store.keyLocation = tls.key.toStdString();
+    store.location = expandedPath(name == keyPassword() ? tls.certificate : tls.trust).toStdString();
+    if (name == keyPassword()) store.keyLocation = expandedPath(tls.key).toStdString();
     store.password = secrets.of(name).toStdString();
     return store;
 }

@@ -177,6 +177,7 @@ QString StatusLine::accessText() const {
     for (const auto& [scheme, auth] : options.identities)
         if (const auto colon = auth.find(':'); scheme == "digest" && colon != std::string::npos)
             users += fromUtf8(auth.substr(0, colon));
+    users.removeDuplicates();
     if (!users.isEmpty()) parts += tr("login: %1").arg(listed(users));
     return parts.join(QStringLiteral(" · "));
 }

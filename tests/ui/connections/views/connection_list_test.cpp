@@ -7,6 +7,7 @@
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/notice_bar.h"
+#include "ui/connections/models/stored_secrets.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/connection_exchange.h"
 #include "ui/connections/views/connection_import_dialog.h"
@@ -272,6 +273,29 @@ TEST_F(SavedList, ThePrettyZooFileIsOfferedOnceAndExportedWithoutPasswords) {
     ASSERT_TRUE(exported.open(QIODevice::ReadOnly));
     const QByteArray text = exported.readAll();
     EXPECT_TRUE(text.contains("\"jo\"") && !text.contains("hunter2")) << text.toStdString();
+}
+
+TEST_F(SavedList, AnImportedSshPasswordIsNotKeptForAnotherAccount) {
+    Connection before;
+    before.id = QStringLiteral("far");
+    before.keepSecrets = before.tunnel.on = true;
+    before.tunnel.host = QStringLiteral("bastion");
+    storeSshPassword(keychain, before, QStringLiteral("secret"), console.get(), [](const QString&) {});
+    ASSERT_TRUE(wait([this] { return keychain.secrets.size() == 1; }));
+
+    Connection after = before;
+    after.tunnel.port = 2222;
+    updateSecrets(keychain, &before, after, {}, {}, console.get(), [](const QString&) {});
+    EXPECT_TRUE(wait([this] { return keychain.secrets.size() == 0; }));
+}
+
+TEST_F(SavedList, TlsPathsMayStartInTheHomeDirectory) {
+    Connection secure;
+    secure.hosts = QStringLiteral("10.0.0.1:2281");
+    secure.tls.on = true;
+    secure.tls.certificate = QStringLiteral("~/client.pem");
+    EXPECT_EQ(optionsOf(secure).value().tls->keyStore.location,
+              QDir::homePath().toStdString() + "/client.pem");
 }
 
 TEST_F(SavedList, AnUnreadableFileIsReported) {
