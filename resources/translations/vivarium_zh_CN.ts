@@ -18812,6 +18812,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <source>Skipped: %1</source>
         <translation>已跳过：%1</translation>
     </message>
+    <message>
+        <source>It is a production connection, but the saved copy “%1” is not. Edit that copy to protect it.</source>
+        <translation>这是生产环境的连接，但已保存的副本“%1”不是。请编辑该副本以启用保护。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ConnectionImportDialog</name>
