@@ -447,6 +447,10 @@ QString ProtocolText::tallyText(const ElectionScene& scene, const Tally& tally) 
             .arg(nameOf(scene, tally.candidate))
             .arg(tally.votes.size())
             .arg(scene.voters());
+
+    const auto hasAsMany = [&tally](const Tally& each) { return each.votes.size() == tally.votes.size(); };
+    if (std::ranges::count_if(talliesOf(scene), hasAsMany) > 1)
+        return tr("Tie: %1 votes each").arg(tally.votes.size());
     return tally.votes.size() == 1
                ? tr("1 vote for server %1").arg(nameOf(scene, tally.candidate))
                : tr("%1 votes for server %2").arg(tally.votes.size()).arg(nameOf(scene, tally.candidate));
