@@ -406,6 +406,7 @@ void ClassroomPage::leaveLesson() {
     replaceEnsemble([this] {
         const auto& sources = model_.sources();
         model_.choose(sources.size() > 1 && (sources[1].lab || sources[1].session) ? 1 : 0);
+        view_->setFocus(); // Space must pause the playback, and the lesson's buttons are about to be hidden.
     });
 }
 

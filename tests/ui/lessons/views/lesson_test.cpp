@@ -241,6 +241,7 @@ TEST_F(LessonWindow, EachStepSelectsItsView) {
     child<QAction>("leaveLesson").trigger();
     ASSERT_TRUE(wait([&] { return classroom->lesson() == nullptr; }));
     EXPECT_FALSE(child<QToolButton>("view-clients").isVisible());
+    EXPECT_TRUE(wait([&] { return view.hasFocus(); })) << "Space must pause the playback.";
 }
 
 TEST_F(LessonWindow, TheTimelineOfMessagesIsCollapsibleAndResizable) {
