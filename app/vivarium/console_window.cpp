@@ -182,7 +182,8 @@ void ConsoleWindow::addClassroom(ClassroomModel& model) {
 
     connect(&browse_->welcome(), &Welcome::openRecordingAsked, this, openRecording);
     connect(&browse_->welcome(), &Welcome::classroomAsked, this, [this, &model] {
-        classroom().recordingMenu().confirmDiscard([&model] { model.teachFirst(); });
+        const QStringList finished = classroom().findChild<LessonMenu*>()->files().finished();
+        classroom().recordingMenu().confirmDiscard([&model, finished] { model.teachFirst(finished); });
         showWorkspace(&classroom());
     });
 }
@@ -194,7 +195,9 @@ ClassroomPage& ConsoleWindow::createClassroom(ClassroomModel& model) {
     connect(this, &ConsoleWindow::frontChanged, classroom_, &ClassroomPage::setLabs);
     connect(classroom_, &ClassroomPage::shownChanged, this, &ConsoleWindow::targetVisibleLab);
     connect(classroom_, &ClassroomPage::noticeRequested, this, [this, &model](const QString& sentence) {
-        say(sentence)->until(&model, &ClassroomModel::currentChanged);
+        say(sentence)
+            ->until(&model, &ClassroomModel::currentChanged)
+            ->until(&classroom_->recordingMenu(), &RecordingMenu::written);
     });
     connect(&classroom_->recordingMenu(), &RecordingMenu::opened, this,
             [this] { showWorkspace(classroom_); });

@@ -5,6 +5,7 @@
 
 #include "lesson/shipped.h"
 #include "ui/classroom/views/classroom_page.h"
+#include "ui/classroom/views/recording_menu.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/lessons/views/lesson_menu.h"
 #include "ui/window/views/welcome.h"
@@ -87,6 +88,10 @@ TEST(FirstPage, StartsTheFirstLessonAndAValidLessonEndsTheErrorNotice) {
     auto* lessons = classroom->findChild<LessonMenu*>();
     lessons->openFile(QStringLiteral("no-such-lesson.yaml"));
     EXPECT_TRUE(tour.window().notices().sentence().contains(QLatin1String("no-such-lesson.yaml")));
+    Q_EMIT classroom->recordingMenu().written(QStringLiteral("slide.png"));
+    EXPECT_FALSE(tour.window().notices().isVisible()) << "A successful export ends the notice too.";
+
+    lessons->openFile(QStringLiteral("no-such-lesson.yaml"));
     lessons->openNext();
     EXPECT_TRUE(reaches("Lesson 2 of"));
     EXPECT_FALSE(tour.window().notices().isVisible());

@@ -121,8 +121,9 @@ void ClassroomModel::teach(const zk::lesson::Lesson& lesson, const QString& plac
          });
 }
 
-void ClassroomModel::teachFirst() {
-    teach(builtInLessons().front(), builtInLessonLabel(0));
+void ClassroomModel::teachFirst(const QStringList& finished) {
+    const std::size_t index = firstUnfinishedLesson(finished);
+    teach(builtInLessons()[index], builtInLessonLabel(index));
 }
 
 void ClassroomModel::open(const zk::ensemble::SimulationOptions& options, ClassroomEnsemble::TimeSource time,

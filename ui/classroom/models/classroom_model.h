@@ -68,8 +68,8 @@ class ClassroomModel : public QObject {
 
     // Opens a simulation for the lesson and plays it from step `from`. `place` labels it ("Lesson 2 of 32").
     void teach(const zk::lesson::Lesson& lesson, const QString& place, std::size_t from = 0);
-    // Starts the first built-in lesson.
-    void teachFirst();
+    // Starts the first built-in lesson whose name is not in `finished`, or the very first if all are.
+    void teachFirst(const QStringList& finished = {});
     // Shows a recording. It replaces the previous recording in the list of sources.
     void replay(const zk::recording::Recorded& recorded, const QString& name);
 

@@ -2,10 +2,12 @@
 
 #include "lesson/reader.h"
 #include "lesson/shipped.h"
+#include "ui/bridge/text.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <span>
 
 namespace viv {
 
@@ -28,10 +30,18 @@ std::optional<std::size_t> builtInLessonIndex(const zk::lesson::Lesson& lesson) 
     return std::size_t(found - all.begin());
 }
 
+std::size_t firstUnfinishedLesson(const QStringList& finished) {
+    for (std::size_t index = 0; index < builtInLessons().size(); ++index)
+        if (!finished.contains(fromUtf8(zk::lesson::shipped()[index].name))) return index;
+    return 0;
+}
+
 QString builtInLessonLabel(std::size_t index) {
+    const std::span<const zk::lesson::Lesson> all = builtInLessons();
+    const auto isInGroup = [&](const zk::lesson::Lesson& each) { return each.group == all[index].group; };
     return QCoreApplication::translate("viv::LessonMenu", "Lesson %1 of %2")
-        .arg(index + 1)
-        .arg(zk::lesson::shipped().size());
+        .arg(std::ranges::count_if(all.first(index + 1), isInGroup))
+        .arg(std::ranges::count_if(all, isInGroup));
 }
 
 } // namespace viv

@@ -4,6 +4,7 @@
 #include "lesson/lesson.h"
 
 #include <QString>
+#include <QStringList>
 
 #include <cstddef>
 #include <optional>
@@ -15,7 +16,9 @@ namespace viv {
 const std::vector<zk::lesson::Lesson>& builtInLessons();
 // Returns the index of the built-in lesson with the same title and description, if there is one.
 std::optional<std::size_t> builtInLessonIndex(const zk::lesson::Lesson& lesson);
-// Returns a label such as "Lesson 2 of 32" for a zero-based index.
+// Returns the index of the first lesson whose name is not in `finished`, or 0 if all are.
+std::size_t firstUnfinishedLesson(const QStringList& finished);
+// Returns a label such as "Lesson 2 of 5" for a zero-based index. It counts within the lesson's group.
 QString builtInLessonLabel(std::size_t index);
 
 } // namespace viv

@@ -159,6 +159,16 @@ TEST_F(Gallery, AFileWithWarningsIsPlayed) {
     EXPECT_TRUE(warned.front().front().toString().contains(QLatin1String("Line 9")));
 }
 
+TEST(FirstLesson, IsTheFirstUnfinishedOne) {
+    EXPECT_EQ(firstUnfinishedLesson({}), 0U);
+    EXPECT_EQ(firstUnfinishedLesson({QStringLiteral("first-write"), QStringLiteral("partition")}), 1U);
+}
+
+TEST(FirstLesson, IsCountedWithinItsGroup) {
+    EXPECT_EQ(builtInLessonLabel(0).toStdString(), "Lesson 1 of 5");
+    EXPECT_EQ(builtInLessonLabel(5).toStdString(), "Lesson 1 of 3");
+}
+
 TEST(FirstLesson, IsFollowedByTheSecond) {
     SimulatedStage stage;
     ClassroomModel model(stage);
