@@ -14288,6 +14288,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <source>Voters that respond: %1 of %2. That is too few to elect a leader.</source>
         <translation>%2 个投票成员中只有 %1 个响应，不足以选出 Leader。</translation>
     </message>
+    <message>
+        <source>Tie: %1 votes each</source>
+        <translation>平票：各 %1 票</translation>
+    </message>
 </context>
 <context>
     <name>QObject</name>
