@@ -3,7 +3,6 @@
 #include "client/typed_input.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
-#include "ui/changes/models/drafts.h"
 #include "ui/common/views/style.h"
 #include "ui/tree/models/znode_finder.h"
 #include "ui/tree/views/match_popup.h"
@@ -175,23 +174,25 @@ void AddressField::enter() {
     showMatches();
 }
 
-// The names may be outdated, so only the server can tell that a match should replace the typed path.
+// The tree goes to the path at once. The names may be outdated, so the best match is opened only if the
+// server then reports that the path does not exist, and the user has not moved on.
 void AddressField::enterPath(const QString& typed) {
-    const auto go = [this, typed] {
-        closePopup();
-        tree_->view().setFocus();
-        tree_->go(typed);
-    };
     const std::string path = zk::client::withoutTrailingSlash(typed.toStdString());
     const std::string best = isPopupOpen() ? popup_->currentPath() : std::string();
-    if (best.empty() || best == path || !zk::tree::isValidPath(path)) return go();
-    if (Drafts::of(*tree_->session()).paths().contains(path)) return go(); // An edit outlasts its znode.
 
-    tree_->session()->stat(path, this, [this, go, typed, best, tree = tree_](const auto& stat) {
-        if (!tree_ || tree != tree_ || text() != typed) return;
-        if (stat && !*stat) return open(best);
-        go();
+    closePopup();
+    tree_->view().setFocus();
+    if (best.empty() || best == path || !zk::tree::isValidPath(path)) return tree_->go(typed);
+
+    const QPointer<QObject> fallback = new QObject(this);
+    const auto cancel = [fallback] { delete fallback; };
+    connect(&tree_->model(), &TreeModel::revealed, fallback, cancel);
+    connect(tree_, &NodeTree::missing, fallback, [this, cancel, best, tree = tree_] {
+        cancel();
+        if (tree == tree_ && window()->focusWidget() == &tree->view()) open(best);
     });
+    tree_->go(typed);
+    if (fallback) connect(tree_, &NodeTree::sought, fallback, cancel);
 }
 
 void AddressField::open(const std::string& path) {
