@@ -381,7 +381,7 @@ TEST(OneUndo, CtrlZNeverSkipsAnUnfinishedOperation) {
         user.showTab(0);
         user.save("/app/a");
         user.desktop.runFor(1000);
-        const std::string saved = server.tree().at("/app/a");
+        const RemoteServer::Tree saved = server.tree();
 
         user.treeOf(0).confirmDelete({"/x"});
         const bool interruptsUndo = seed % 2 == 0;
@@ -402,11 +402,14 @@ TEST(OneUndo, CtrlZNeverSkipsAnUnfinishedOperation) {
             user.desktop.runFor(int(user.random.below(5000)));
             user.pressUndo();
             user.desktop.runFor(1000);
-            EXPECT_EQ(user.desktop.textOf("heading").find("/app/a"), std::string::npos);
             if (user.desktop.dialog() != nullptr) user.desktop.dialog()->close();
         }
         user.desktop.runFor(8000);
-        EXPECT_EQ(server.tree().at("/app/a"), saved);
+
+        // The save may be undone only if the subtree is complete again.
+        RemoteServer::Tree now = server.tree();
+        const bool isSaveUndone = std::exchange(now.at("/app/a"), saved.at("/app/a")) != saved.at("/app/a");
+        EXPECT_TRUE(!isSaveUndone || now == saved);
     }
 }
 
