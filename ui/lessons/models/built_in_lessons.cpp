@@ -7,7 +7,6 @@
 #include <QCoreApplication>
 
 #include <algorithm>
-#include <span>
 
 namespace viv {
 
@@ -37,11 +36,12 @@ std::size_t firstUnfinishedLesson(const QStringList& finished) {
 }
 
 QString builtInLessonLabel(std::size_t index) {
-    const std::span<const zk::lesson::Lesson> all = builtInLessons();
-    const auto isInGroup = [&](const zk::lesson::Lesson& each) { return each.group == all[index].group; };
+    const std::vector<zk::lesson::Lesson>& all = builtInLessons();
+    const auto course = std::ranges::count(all, all.front().group, &zk::lesson::Lesson::group);
+    const auto number = std::ptrdiff_t(index) + 1;
     return QCoreApplication::translate("viv::LessonMenu", "Lesson %1 of %2")
-        .arg(std::ranges::count_if(all.first(index + 1), isInGroup))
-        .arg(std::ranges::count_if(all, isInGroup));
+        .arg(number)
+        .arg(number <= course ? course : std::ssize(all));
 }
 
 } // namespace viv

@@ -142,7 +142,7 @@ std::optional<Instant> ClassroomEnsemble::handoverBefore(const zk::ensemble::Ens
         const auto found = servers.find(event->server);
         if (found == servers.end() || !found->second.vote) continue;
 
-        const Sid leader = found->second.vote->leader;
+        const Sid leader = found->second.vote.value().leader;
         const auto now = std::ranges::find(view.servers, leader, &zk::ensemble::ServerView::sid);
         if (latest.isVoter(leader) && (now == view.servers.end() || now->observer)) before = moment;
     }

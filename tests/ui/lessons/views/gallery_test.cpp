@@ -164,9 +164,9 @@ TEST(FirstLesson, IsTheFirstUnfinishedOne) {
     EXPECT_EQ(firstUnfinishedLesson({QStringLiteral("first-write"), QStringLiteral("partition")}), 1U);
 }
 
-TEST(FirstLesson, IsCountedWithinItsGroup) {
+TEST(FirstLesson, IsCountedWithinTheCourse) {
     EXPECT_EQ(builtInLessonLabel(0).toStdString(), "Lesson 1 of 5");
-    EXPECT_EQ(builtInLessonLabel(5).toStdString(), "Lesson 1 of 3");
+    EXPECT_EQ(builtInLessonLabel(5).toStdString(), "Lesson 6 of 37");
 }
 
 TEST(FirstLesson, IsFollowedByTheSecond) {
