@@ -139,8 +139,8 @@ class TlsSession {
     TlsFault faultKind_ = TlsFault::Other;
 };
 
-// What stands in a PEM or PKCS12 file, to be looked at. Errors: as TlsContext::make's. The code
-// is errc::permission_denied if the password is missing or wrong.
+// Returns the certificates in a PEM or PKCS12 file. It fails like TlsContext::make(), and the error code is
+// errc::permission_denied if the password is missing or wrong.
 Result<std::vector<CertificateInfo>> certificatesIn(const KeyStore& store);
 
 // Returns true if the text is an IPv4 or IPv6 address.

@@ -1,5 +1,6 @@
 // Stores the journal (the undo history) on disk: loads and saves changes, logs running operations, and
-// recovers from a log that an earlier run left behind. All disk access happens on the HistoryFolder's thread.
+// recovers from a log that an earlier run left behind. The disk is accessed on the HistoryFolder's thread,
+// except that the client's thread logs each write before it sends it.
 #include "ui/changes/models/journal.h"
 
 #include "plan/undo_record.h"
