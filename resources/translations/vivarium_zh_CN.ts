@@ -4053,10 +4053,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>无法把目录 %1 同步到磁盘：%2</translation>
     </message>
     <message>
-        <source>restore the files from a backup or, if the server is part of an ensemble, empty its data directory so that it resynchronises from the leader</source>
-        <translation>请从备份恢复文件；如果服务器属于某个集群，也可以清空其数据目录，让它从 Leader 重新同步</translation>
-    </message>
-    <message>
         <source>%1; free some disk space</source>
         <translation>%1；请释放磁盘空间</translation>
     </message>

@@ -97,12 +97,6 @@ class Disk {
     virtual Result<std::uint64_t> freeBytes(const std::string& path) = 0;
 };
 
-// What to do about data that is damaged or lacks a part.
-inline Sentence remedy() {
-    return Core::tr("restore the files from a backup or, if the server is part of an ensemble, empty its "
-                    "data directory so that it resynchronises from the leader");
-}
-
 // The disk of this system.
 std::unique_ptr<Disk> systemDisk();
 // The same; what is made on it, nobody but this user can look into.

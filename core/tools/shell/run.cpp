@@ -61,38 +61,10 @@ void printStat(const Task& task, const jute::Stat& stat, bool wanted) {
 
 // A protected znode does not end the listing. It is reported after the others, and the command fails.
 static void listRecursively(const Task& task) {
-    struct Listing {
-        std::vector<std::string> found, denied;
-        std::optional<Error> error;
-    };
-    const auto listing = std::make_shared<Listing>();
+    const auto print = [task](const Result<subtrees::SubtreePaths>& paths) {
+        if (!paths) return task.fail(paths.error());
 
-    subtrees::Walk traversal;
-    traversal.needsStats = false;
-    traversal.stopped = [listing, stopped = task.stopped] {
-        return listing->error || scheduling::isStopped(stopped);
-    };
-    traversal.listed = [listing](const std::string& path, const Result<client::Children>& children) {
-        const bool isRoot = listing->found.empty();
-        if (children) return listing->found.push_back(path);
-        if (!isRoot && client::is(children.error(), jute::ErrorCode::NoNode)) return;
-        if (isRoot || !client::is(children.error(), jute::ErrorCode::NoAuth)) {
-            listing->error = children.error();
-            return;
-        }
-        listing->found.push_back(path);
-        listing->denied.push_back(path);
-    };
-
-    traversal.over = [listing, task](bool isWhole) {
-        auto& [found, denied, error] = *listing;
-        if (error) return task.fail(*error);
-        if (!isWhole && scheduling::isStopped(task.stopped))
-            return task.fail(
-                subtrees::stoppedError(Core::tr("%1 {znode was|znodes were} found", found.size())));
-
-        std::ranges::sort(found, tree::inTreeOrder);
-        std::ranges::sort(denied, tree::inTreeOrder);
+        const auto& [found, denied] = *paths;
         std::string out;
         for (const std::string& path : found)
             out += path + "\n";
@@ -106,7 +78,7 @@ static void listRecursively(const Task& task) {
             outcome.err += errorText(noAuth, path);
         task.finish(std::move(outcome));
     };
-    subtrees::walk(task.client, {task.path}, std::move(traversal));
+    subtrees::listSubtree(task.client, task.path, task.stopped, print);
 }
 
 void Task::ls() const {

@@ -41,13 +41,15 @@ Result<void> asChange(const Result<void>& result) {
 }
 
 void findQuotaBelow(Client& client, const std::string& path, const Callback<std::string>& done) {
-    listSubtree(client, quotaPath(path), {}, [path, done](const Result<std::vector<std::string>>& znodes) {
-        if (!znodes && !is(znodes.error(), ErrorCode::NoNode)) return done(znodes.error());
-        if (znodes)
-            for (const std::string& znode : *znodes)
-                if (const auto of = tree::quotaSubject(znode);
-                    of && *of != path && tree::nameOf(znode) == tree::kQuotaLimits)
-                    return done(std::string(*of));
+    listSubtree(client, quotaPath(path), {}, [path, done](const Result<SubtreePaths>& znodes) {
+        if (!znodes && is(znodes.error(), ErrorCode::NoNode)) return done(std::string());
+        if (!znodes) return done(znodes.error());
+        if (!znodes->denied.empty()) return done(Error{client::toErrorCode(ErrorCode::NoAuth), {}});
+
+        for (const std::string& znode : znodes->found)
+            if (const auto of = tree::quotaSubject(znode);
+                of && *of != path && tree::nameOf(znode) == tree::kQuotaLimits)
+                return done(std::string(*of));
         done(std::string());
     });
 }

@@ -106,33 +106,39 @@ Error stoppedError(const Sentence& howFar) {
 }
 
 void listSubtree(Client& client, const std::string& path, const scheduling::Stopped& stopped,
-                 Callback<std::vector<std::string>> done) {
+                 Callback<SubtreePaths> done) {
     struct Listing {
-        std::vector<std::string> found;
+        SubtreePaths paths;
         std::optional<Error> error;
     };
     const auto listing = std::make_shared<Listing>();
 
-    walk(client, {path},
-         {.needsStats = false,
-          .stopped = [listing, stopped] { return listing->error || scheduling::isStopped(stopped); },
-          .listed =
-              [listing](const std::string& at, const Result<Children>& children) {
-                  if (children)
-                      listing->found.push_back(at);
-                  else if (!is(children.error(), ErrorCode::NoNode) || listing->found.empty())
-                      listing->error = children.error();
-              },
-          .over =
-              [listing, done = std::move(done)](bool whole) {
-                  if (listing->error) return done(*listing->error);
-                  if (!whole)
-                      return done(
-                          stoppedError(Core::tr("%1 {znode was|znodes were} found", listing->found.size())));
+    Walk traversal;
+    traversal.needsStats = false;
+    traversal.stopped = [listing, stopped] { return listing->error || scheduling::isStopped(stopped); };
+    traversal.listed = [listing](const std::string& at, const Result<Children>& children) {
+        auto& [found, denied] = listing->paths;
+        const bool isRoot = found.empty();
+        if (children) return found.push_back(at);
+        if (!isRoot && is(children.error(), ErrorCode::NoNode)) return;
+        if (isRoot || !is(children.error(), ErrorCode::NoAuth)) {
+            listing->error = children.error();
+            return;
+        }
+        found.push_back(at);
+        denied.push_back(at);
+    };
 
-                  std::ranges::sort(listing->found, tree::inTreeOrder);
-                  done(std::move(listing->found));
-              }});
+    traversal.over = [listing, done = std::move(done)](bool whole) {
+        auto& [found, denied] = listing->paths;
+        if (listing->error) return done(*listing->error);
+        if (!whole) return done(stoppedError(Core::tr("%1 {znode was|znodes were} found", found.size())));
+
+        std::ranges::sort(found, tree::inTreeOrder);
+        std::ranges::sort(denied, tree::inTreeOrder);
+        done(std::move(listing->paths));
+    };
+    walk(client, {path}, std::move(traversal));
 }
 
 void forEach(Client& client, std::vector<std::string> paths, scheduling::Stopped stopped, ActOnPath act,

@@ -67,10 +67,15 @@ struct Walk {
 };
 void walk(client::Client& client, const std::vector<std::string>& roots, Walk told);
 
-// Lists `path` and its descendants, each parent before its sorted children. Znodes that disappear during the
-// walk are omitted. Fails with NoNode if `path` does not exist.
+// The result of listSubtree(). In both lists, each parent precedes its sorted children.
+struct SubtreePaths {
+    std::vector<std::string> found;
+    std::vector<std::string> denied; // The descendants in `found` whose ACL does not allow listing them.
+};
+// Lists `path` and its descendants. Znodes that disappear during the walk are omitted. Fails if `path` itself
+// cannot be listed.
 void listSubtree(client::Client& client, const std::string& path, const scheduling::Stopped& stopped,
-                 client::Callback<std::vector<std::string>> done);
+                 client::Callback<SubtreePaths> done);
 
 // forEach() runs an action on each path in order, and stops at the first error. Its result is false if it was
 // cancelled.
