@@ -10,6 +10,7 @@ ScriptedSession::ScriptedSession(RewindableWorld& world, client::Options options
                                  std::function<void(const client::Status&)> onStatus)
     : world_(world) {
     record([this, options = std::move(options), onStatus = std::move(onStatus)] {
+        isPinned_ = options.connect.servers.size() == 1;
         session_ = std::make_unique<SimSession>(static_cast<ClientSide&>(*this), options, onStatus);
     });
 }
@@ -30,6 +31,17 @@ void ScriptedSession::setPaused(bool paused) {
         clockLag_ += now_ - std::exchange(pausedAt_, std::nullopt).value();
         for (const auto& input : std::exchange(held_, {}))
             input();
+    });
+}
+
+void ScriptedSession::unpin() {
+    if (!session_ || !isPinned_) return;
+
+    std::vector<client::Address> servers;
+    for (const ensemble::ServerView& server : world_.servers())
+        servers.push_back(addressOf(server.sid));
+    receive([this, servers] {
+        if (std::exchange(isPinned_, false)) session_->setServers(servers);
     });
 }
 

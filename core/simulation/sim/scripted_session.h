@@ -40,6 +40,8 @@ class ScriptedSession : private ClientSide {
     void use(std::function<void(client::Client&)> work);
     // The client's clock stops during a pause, as that of a suspended virtual machine does.
     void setPaused(bool paused);
+    // Lets a client that knows only one server connect to any server of the world from now on.
+    void unpin();
 
     const History& history() const { return history_; }
     // Continues from this history at the current time of the world. Call it after each rewind of the world.
@@ -65,6 +67,7 @@ class ScriptedSession : private ClientSide {
     // The inputs determine the members below.
     Instant now_{}; // The world's time of the latest input.
     Scheduler timers_;
+    bool isPinned_ = false;
     Duration clockLag_{}; // The total length of the pauses so far.
     std::optional<Instant> pausedAt_;
     std::vector<std::function<void()>> held_; // These inputs arrived during the pause.

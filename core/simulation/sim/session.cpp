@@ -118,6 +118,11 @@ void SimSession::closed() {
     pump();
 }
 
+void SimSession::setServers(std::vector<client::Address> servers) {
+    session_->redirect(world_.scheduler().now(), std::move(servers));
+    pump();
+}
+
 void SimSession::cut() {
     cut_ = true;
 }

@@ -25,6 +25,8 @@ class SimSession {
     // From now on no byte passes in either direction, until mend(); the client has only the silence to go by.
     void cut();
     void mend();
+    // Replaces the servers that the client may connect to. Its current connection is kept.
+    void setServers(std::vector<client::Address> servers);
     // The ensemble does not know the session any more.
     void expire();
 

@@ -111,6 +111,11 @@ void SimClients::rewind(const std::function<void()>& rewindWorld, Histories hist
         session->restore(std::move(histories[id]));
 }
 
+void SimClients::unpin() {
+    for (const auto& [id, session] : scripted_)
+        session->unpin();
+}
+
 // Advances time until `answered` returns true. The timeout restarts whenever the client sends a new request.
 void SimClients::await(SimSession& session, const std::function<bool()>& answered) {
     client::RequestNumber last = session.client().lastRequest();

@@ -39,6 +39,9 @@ class SimClients {
     // histories. All other clients are notified that their sessions have expired.
     void rewind(const std::function<void()>& rewindWorld, Histories histories);
 
+    // Calls ScriptedSession::unpin() for every scripted client.
+    void unpin();
+
     // Returns a new client ID. This function may be called from any thread.
     std::uint64_t nextId() { return ++lastId_; }
 

@@ -99,6 +99,7 @@ class SimEnsemble : public ensemble::Group,
                 clients_.rewind([&] { world_.returnTo(moment); }, clients_.histories());
                 showCuts(world_.cuts());
             }
+            clients_.unpin(); // Only the script needed its clients to stay on one server.
             publish();
             done();
         });

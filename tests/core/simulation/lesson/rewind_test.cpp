@@ -22,7 +22,7 @@ using namespace std::chrono_literals;
 constexpr const char* kRewoundLesson = R"(
 title: T
 steps:
-  - {title: S, do: [start all, "A@3+: create -e /a"]}
+  - {title: S, do: [start all, "A@3: create -e /a"]}
   - {title: S, do: "B: create -e /b"}
   - {title: S, do: "A: quit", until: 20 ms have passed}
   - {title: S, do: pause B, until: 1 s has passed}
@@ -68,6 +68,12 @@ TEST_F(RewoundLesson, HasTheSessionsOfThatMoment) {
         timeline.returnTo(ends[step], [] {});
         EXPECT_EQ(survivors(), expected[step]) << "step " << step + 1;
     }
+}
+
+TEST_F(RewoundLesson, MovesAClientThatTheScriptKeptOnOneServer) {
+    timeline.returnTo(ends[1], [] {});
+    on.ensemble->act(ensemble::Verb::Crash, 3, [](const Sentence&) {});
+    EXPECT_EQ(survivors(), (std::set<std::string>{"/a", "/b"}));
 }
 
 TEST_F(RewoundLesson, KeepsItsSessionsThroughRandomCrashesAndRewinds) {
