@@ -9,8 +9,11 @@
 #include "ui/common/views/notice_bar.h"
 #include "vivarium/console.h"
 
+#include <QDir>
 #include <QFileInfo>
 #include <algorithm>
+#include <utility>
+#include <vector>
 
 namespace viv {
 
@@ -29,6 +32,43 @@ static std::string historyKeyOf(const Connection& connection) {
                                 connection.tunnel.on ? connection.tunnel.host.toStdString() : std::string());
 }
 
+static std::vector<Connection> snapshotOf(const Connections& saved) {
+    std::vector<Connection> all;
+    for (int row = 0; row < saved.rowCount(); ++row)
+        all.push_back(saved.at(row));
+    return all;
+}
+
+static bool hasHistory(StoredHistories& histories, const std::string& key) {
+    if (key.empty()) return false;
+    if (!QDir(fromUtf8(zk::undo::ChangeHistory(histories.folder().path(), key).folder())).isEmpty())
+        return true;
+    return histories.monitored() != nullptr && !QDir(histories.monitored()->directoryOf(key)).isEmpty();
+}
+
+// Shows a notice if a saved connection has been edited, and no longer leads to the history of `former`.
+// The history does not follow it: ZooKeeper has no cluster ID, and a restored backup even has the same zxids,
+// so nothing proves that an undo would reach the same ensemble.
+static void reportHistoryLeftBehind(Console& console, const Connection& former) {
+    const auto hasMoved = [&console, former] {
+        const Connection* const now = console.saved().find(former.id);
+        return now != nullptr && historyKeyOf(*now) != historyKeyOf(former);
+    };
+    if (!hasMoved() || !hasHistory(console.histories(), historyKeyOf(former))) return;
+
+    Connection unsaved = former; // It keeps the environment and the lock.
+    unsaved.id.clear();
+    unsaved.name.clear();
+    console.window()
+        .notices()
+        .offer(StoredHistories::tr("The undo and monitoring history of “%1” stays with its previous hosts, "
+                                   "because the new ones may be another ensemble. To see it, connect to %2.")
+                   .arg(former.name, fromUtf8(historyKeyOf(former))),
+               StoredHistories::tr("Open previous hosts…"),
+               [&console, unsaved] { console.window().askToConnectTo(unsaved); })
+        ->until(&console.saved(), &Connections::changed, [hasMoved] { return !hasMoved(); });
+}
+
 StoredHistories::StoredHistories(Console& console, zk::ensemble::Dialer& dialer,
                                  zk::health::MonitorService* monitors)
     : console_(console), dialer_(dialer), saved_(console.saved()),
@@ -37,6 +77,10 @@ StoredHistories::StoredHistories(Console& console, zk::ensemble::Dialer& dialer,
         monitored_ = std::make_unique<MonitoredEnsembles>(
             *monitors, QFileInfo(console.settings().path()).absolutePath() + QStringLiteral("/health"));
     connect(&saved_, &Connections::changed, this, &StoredHistories::applySettings);
+    connect(&saved_, &Connections::changed, this, [this, before = snapshotOf(saved_)]() mutable {
+        for (const Connection& former : std::exchange(before, snapshotOf(saved_)))
+            reportHistoryLeftBehind(console_, former);
+    });
 }
 
 void StoredHistories::erase(const std::string& key) {

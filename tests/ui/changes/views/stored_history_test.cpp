@@ -92,6 +92,32 @@ class StoredHistory : public ShopWindow {
     }
 };
 
+TEST_F(StoredHistory, StaysWithThePreviousHostsAndANoticeLeadsToIt) {
+    shop.id = console->saved().put(shop);
+    connectTo(shop);
+    save("new");
+    console->window().closeConnection();
+    ASSERT_GT(files(), 0);
+
+    Connection moved = shop;
+    moved.hosts = QStringLiteral("localhost:2181");
+    console->saved().put(moved);
+    EXPECT_EQ(notice(), QString()) << "another spelling has the same history";
+
+    moved.hosts = QStringLiteral("127.0.0.1:2182");
+    console->saved().put(moved);
+    EXPECT_TRUE(notifies("connect to 127.0.0.1:2181")) << notice().toStdString();
+    connectTo(moved);
+    console->histories().folder().flush();
+    QCoreApplication::processEvents();
+    EXPECT_EQ(journal().rowCount(), 0);
+
+    pressNoticeButton();
+    click("connect");
+    EXPECT_TRUE(wait([this] { return journal().rowCount() == 1; }));
+    EXPECT_EQ(console->saved().find(shop.id)->hosts, moved.hosts);
+}
+
 TEST_F(StoredHistory, SurvivesClosingTheTabAndQuitting) {
     connectTo(shop);
     deleteApp();
