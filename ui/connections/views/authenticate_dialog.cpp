@@ -12,6 +12,8 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 namespace viv {
 
 AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QWidget* parent)
@@ -68,7 +70,11 @@ AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QW
     remember_->setToolTip(tr("Add this user to the saved connection, and store or replace the password in "
                              "the system keychain"));
     remember_->setVisible(login != nullptr && login->canRemember());
-    user_->setFocus();
+
+    const auto& identities = session.options().identities;
+    const auto digest = std::ranges::find(identities, "digest", &zk::client::Identity::scheme);
+    if (digest != identities.end()) user_->setText(fromUtf8(digest->auth).section(u':', 0, 0));
+    (user_->text().isEmpty() ? user_ : password_)->setFocus();
 }
 
 void AuthenticateDialog::authenticate() {

@@ -304,7 +304,8 @@ TEST_F(SaslWindow, AuthenticateReplacesAStoredDigestPasswordOnlyIfTheNewOneWorks
     auto* const dialog =
         new AuthenticateDialog(*console->session(), QStringLiteral("/jo"), &console->window());
     dialog->open();
-    child<QLineEdit>("user", dialog)->setText(QStringLiteral("jo"));
+    EXPECT_EQ(child<QLineEdit>("user", dialog)->text(), u"jo");
+    EXPECT_EQ(dialog->focusWidget(), child<QLineEdit>("password", dialog));
     child<QCheckBox>("remember", dialog)->click();
     for (const char* password : {"typo", "new"}) {
         ASSERT_TRUE(wait([&] { return child<QPushButton>("yes", dialog)->isEnabled(); }));
