@@ -23,7 +23,8 @@ using zk::client::SessionState;
 
 namespace {
 
-constexpr int kBandHeight = 3; // as high as the status line's
+constexpr int kBandHeight = 3;             // as high as the status line's
+constexpr int kReadableTabCharacters = 44; // The icon and the close button take some of this width.
 
 // A band in production's colour lies over the tabs of such connections.
 class Bar : public QTabBar {
@@ -31,6 +32,12 @@ class Bar : public QTabBar {
     using QTabBar::QTabBar;
 
   protected:
+    // Only a long title is shortened. If the tabs still do not fit, the bar scrolls.
+    QSize minimumTabSizeHint(int tab) const override {
+        const QSize whole = tabSizeHint(tab);
+        return whole.boundedTo({kReadableTabCharacters * fontMetrics().averageCharWidth(), whole.height()});
+    }
+
     void paintEvent(QPaintEvent* event) override {
         QTabBar::paintEvent(event);
         QPainter painter(this);
@@ -61,6 +68,7 @@ ConnectionTabs::ConnectionTabs(NoticeBar& notices, QWidget* parent)
     bar_->setDrawBase(false);
     bar_->setExpanding(false);
     bar_->setElideMode(Qt::ElideMiddle);
+    bar_->setUsesScrollButtons(true);
     place_->addWidget(blank_);
     auto* column = makeInnerColumn(this, 0);
     column->addWidget(bar_);

@@ -76,6 +76,7 @@ QTabWidget::pane { border: 0; border-top: 1px solid %line; }
 QTabBar::tab { background: transparent; color: %quiet; border: 0; border-bottom: 2px solid transparent; padding: 7px 12px 6px; }
 QTabBar::tab:selected { color: %text; border-bottom-color: %accent; }
 QTabBar::tab:hover { color: %text; }
+#ScrollLeftButton, #ScrollRightButton { background: %ground; border-radius: 0; padding: 0; }
 QTabBar:focus { outline: 0; }
 QTabBar::tab:focus { background: %selection; }
 QSplitter::handle { background: %line; }
