@@ -3,6 +3,7 @@
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
+#include "ui/connections/models/key_stores.h"
 #include "ui/connections/views/certificate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/diagnosis_dialog.h"
@@ -24,15 +25,6 @@ QWidget* frontOf(QWidget& window) {
     return &window;
 }
 
-// Returns the key store if `name` is keyPassword(), and otherwise the trust store.
-zk::KeyStore storeOpenedBy(const QString& name, const Connection::Tls& tls, const Secrets& secrets) {
-    zk::KeyStore store;
-    store.location = expandedPath(name == keyPassword() ? tls.certificate : tls.trust).toStdString();
-    if (name == keyPassword()) store.keyLocation = expandedPath(tls.key).toStdString();
-    store.password = secrets.of(name).toStdString();
-    return store;
-}
-
 QString noteAbout(const StoredSecrets& stored) {
     if (!stored.problem.isEmpty())
         return Connector::tr("Cannot read the saved passwords: %1. Enter them to connect.")
@@ -52,7 +44,7 @@ Connector::~Connector() {
 }
 
 Login& Connector::makeLogin(const Connection& connection, QObject* parent) {
-    auto* const login = new Login(connection, ports_.keychain, saved_, parent);
+    auto* const login = new Login(connection, ports_.keychain, ports_.examiner, saved_, parent);
     adopt(*login);
     return *login;
 }
@@ -76,17 +68,8 @@ void Connector::logIn(const Connection& connection, const Then& then) {
     });
 }
 
-// Returns the names of the TLS passwords that are missing or wrong.
 QStringList Connector::lockedStores(const Connection& connection, const Secrets& secrets) const {
-    QStringList names;
-    if (!connection.tls.on || ports_.examiner == nullptr) return names;
-    for (const QString& name : {keyPassword(), trustStorePassword()}) {
-        const zk::KeyStore store = storeOpenedBy(name, connection.tls, secrets);
-        if (store.location.empty()) continue;
-        const auto read = ports_.examiner->certificatesIn(store);
-        if (!read && read.error().code == boost::system::errc::permission_denied) names += name;
-    }
-    return names;
+    return lockedStoresOf(connection.tls, secrets, ports_.examiner);
 }
 
 void Connector::completeSecrets(const Connection& connection, const Secrets& secrets, const QString& note,

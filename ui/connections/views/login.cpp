@@ -3,6 +3,7 @@
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
+#include "ui/connections/models/key_stores.h"
 #include "ui/connections/models/ssh_secrets.h"
 #include "ui/connections/models/stored_secrets.h"
 #include "ui/connections/views/diagnosis_dialog.h"
@@ -30,10 +31,16 @@ LoginPrompt::Field sshPromptField(const zk::TunnelQuestion& question) {
     return {{}, question.keyFile.empty() ? Login::tr("Response") : Login::tr("Passphrase"), true};
 }
 
+QString storePasswordRemedy() {
+    return Login::tr("Enter pass&word\u2026");
+}
+
 } // namespace
 
-Login::Login(Connection connection, Keychain* keychain, Connections* saved, QObject* parent)
-    : QObject(parent), connection_(std::move(connection)), keychain_(keychain), saved_(saved),
+Login::Login(Connection connection, Keychain* keychain, zk::ensemble::Examiner* examiner, Connections* saved,
+             QObject* parent)
+    : QObject(parent), connection_(std::move(connection)), keychain_(keychain), examiner_(examiner),
+      saved_(saved),
       tunnel_(std::make_shared<zk::ensemble::SharedTunnel>(zk::ensemble::TunnelEvents{
           guarded(this,
                   [this](const zk::TunnelQuestion& question, int attempt,
@@ -123,22 +130,76 @@ void Login::rememberIdentity(const QString& user, const QString& password) {
 }
 
 void Login::followStatus() {
+    const std::size_t failed = session_->status().failedAttempts;
+    const bool hasFailedAgain = failed > std::exchange(failedAttempts_, failed);
+
     if (session_->connected()) {
         asksIfRejected_ = false;
         if (!unverified_.byName.isEmpty()) store(std::exchange(unverified_, {}));
+        if (session_->absence().remedy == storePasswordRemedy()) session_->setAbsence({});
     } else if (session_->status().authProblem == zk::client::AuthProblem::WrongPassword) {
         unverified_.byName.remove(saslPasswordOf(connection_.sasl.user));
         if (std::exchange(asksIfRejected_, false)) askForSaslPassword();
+    } else if (hasFailedAgain) {
+        checkStores();
     }
 }
 
 // Responds to the button of the banner.
 void Login::recover() {
     if (session_->status().authProblem == zk::client::AuthProblem::WrongPassword) return askForSaslPassword();
+    if (const QStringList locked = lockedStores(); !locked.isEmpty()) return askForStorePasswords(locked);
 
     tunnel_->retry();
     session_->setAbsence({});
     if (session_->status().session == 0) session_->retry(); // An existing session may still be resumed.
+}
+
+QStringList Login::lockedStores() const {
+    return lockedStoresOf(connection_.tls, secretsOf(session_->options()), examiner_);
+}
+
+// A renewed store may have another password, and then no further attempt can read it.
+void Login::checkStores() {
+    const Session::Absence& absence = session_->absence();
+    const bool showsTunnelProblem = !absence.sentence.isEmpty() && absence.remedy != storePasswordRemedy();
+    if (showsTunnelProblem) return;
+
+    const QStringList locked = lockedStores();
+    if (locked.isEmpty()) return session_->setAbsence({});
+
+    const QString file = fromUtf8(storeOpenedBy(locked.first(), connection_.tls, {}).location);
+    session_->setAbsence({tr("The password of %1 has changed.").arg(file), storePasswordRemedy(),
+                          fromCore(session_->status().lastError)});
+    if (std::exchange(asksIfRejected_, false)) askForStorePasswords(locked);
+}
+
+void Login::askForStorePasswords(const QStringList& names) {
+    std::vector<LoginPrompt::Field> fields;
+    for (const QString& name : names)
+        fields.push_back(LoginPrompt::fieldFor(name));
+    const QString file = fromUtf8(storeOpenedBy(names.first(), connection_.tls, {}).location);
+
+    LoginPrompt* const dialog = prompt(tr("The password of %1 is wrong. Enter it again.").arg(file), fields);
+    connect(dialog, &QDialog::accepted, this, [this, dialog, names] {
+        Secrets secrets = secretsOf(session_->options());
+        secrets.byName.insert(dialog->secrets().byName);
+        if (QStringList locked = lockedStoresOf(connection_.tls, secrets, examiner_); !locked.isEmpty()) {
+            locked += names;
+            locked.removeDuplicates();
+            return askForStorePasswords(locked);
+        }
+
+        storeWhenConnected(dialog->secrets(), dialog->remembers());
+        asksIfRejected_ = true;
+
+        zk::TlsOptions tls = session_->options().tls.value_or(zk::TlsOptions());
+        tls.keyStore.password = secrets.of(keyPassword()).toStdString();
+        tls.trustStore.password = secrets.of(trustStorePassword()).toStdString();
+        tunnel_->retry();
+        session_->setAbsence({});
+        session_->setCredentials(tls, session_->options().sasl);
+    });
 }
 
 void Login::askForSaslPassword() {
@@ -215,13 +276,32 @@ void Login::tunnelOpened() {
         if (!std::exchange(secret.hasWorked, true) && secret.remembers) verified[owner] = secret.text;
     if (verified.isEmpty() || !keepsSecrets()) return;
 
-    keychain_->read(inKeychain(connection_, kSshSecretsItem), this, [=, this](const Keychain::Reading& item) {
+    // Equal tunnel settings run the same ssh command, so the secrets cannot reach another host or account.
+    QList<Connection> holders{*savedConnection()};
+    for (int row = 0; row < saved_->rowCount(); ++row)
+        if (const Connection& other = saved_->at(row);
+            other.id != connection_.id && other.keepSecrets && other.tunnel == connection_.tunnel)
+            holders += other;
+    storeSshSecrets(verified, holders);
+}
+
+// Adds the secrets to the keychain item of each saved connection in turn. It stops if one cannot be read.
+void Login::storeSshSecrets(const QMap<QString, QString>& verified, QList<Connection> holders) {
+    if (holders.isEmpty()) return;
+
+    const Connection holder = holders.takeFirst();
+    keychain_->read(inKeychain(holder, kSshSecretsItem), this, [=, this](const Keychain::Reading& item) {
         // Writing the item without having read it would delete its other secrets.
         if (!item.problem.isEmpty()) return Q_EMIT storingFailed(item.problem);
+
         QString all = item.secret;
         for (const auto& [owner, secret] : verified.asKeyValueRange())
             all = withSshSecret(all, owner, secret);
-        store({{{kSshSecretsItem, all}}});
+        const Connection* const now = saved_->find(holder.id);
+        if (now != nullptr && now->keepSecrets && now->tunnel == holder.tunnel)
+            writeSecrets(*keychain_, holder, {{{kSshSecretsItem, all}}}, this,
+                         [this](const QString& problem) { Q_EMIT storingFailed(problem); });
+        storeSshSecrets(verified, holders);
     });
 }
 

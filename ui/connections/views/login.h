@@ -3,6 +3,7 @@
 // worked. Use it on the GUI thread.
 #pragma once
 
+#include "ensemble/examiner.h"
 #include "ensemble/shared_tunnel.h"
 #include "ui/bridge/keychain.h"
 #include "ui/connections/models/secrets.h"
@@ -22,8 +23,9 @@ class Login : public QObject {
     Q_OBJECT
 
   public:
-    // `keychain` and `saved` may be null, and must outlive the login.
-    Login(Connection connection, Keychain* keychain, Connections* saved, QObject* parent);
+    // `keychain`, `examiner` and `saved` may be null, and must outlive the login.
+    Login(Connection connection, Keychain* keychain, zk::ensemble::Examiner* examiner, Connections* saved,
+          QObject* parent);
     ~Login() override;
     // Returns the login of a tab's session, or null if it has none, as in a lab.
     static Login* of(const Session& session);
@@ -61,23 +63,29 @@ class Login : public QObject {
     void followStatus();
     void recover();
     void askForSaslPassword();
+    QStringList lockedStores() const;
+    void checkStores();
+    void askForStorePasswords(const QStringList& names);
 
     void answerSsh(const zk::TunnelQuestion& question, int attempt, const zk::TunnelOptions::Answer& answer);
     void askUser(const zk::TunnelQuestion& question, int attempt, const zk::TunnelOptions::Answer& answer);
     void tunnelOpened();
+    void storeSshSecrets(const QMap<QString, QString>& verified, QList<Connection> holders);
     void tunnelFailed(const zk::Sentence& cause, bool isFinal);
     QWidget* front() const;
 
     const Connection connection_;
     Keychain* const keychain_;
+    zk::ensemble::Examiner* const examiner_;
     Connections* const saved_;
     const std::shared_ptr<zk::ensemble::SharedTunnel> tunnel_;
     QPointer<QWidget> window_;
     QPointer<QDialog> prompt_;
     Session* session_ = nullptr;
     Secrets unverified_;
-    QMap<QString, SshSecret> ssh_; // The key is sshSecretOwner().
-    bool asksIfRejected_ = true;   // A prompt opens by itself only in response to the user's own attempt.
+    std::size_t failedAttempts_ = 0; // The session's count when its status last changed.
+    QMap<QString, SshSecret> ssh_;   // The key is sshSecretOwner().
+    bool asksIfRejected_ = true;     // A prompt opens by itself only in response to the user's own attempt.
 };
 
 } // namespace viv

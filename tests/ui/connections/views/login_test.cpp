@@ -19,6 +19,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QTabBar>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -156,6 +157,25 @@ TEST_F(SavedLogin, ANameMayRepeatOnlyInAnotherGroup) {
     EXPECT_EQ(console->saved().rowCount(), 2);
 }
 
+TEST_F(SavedLogin, ManyTabsScrollInsteadOfShrinking) {
+    const auto open = [this](int number) {
+        connector().openSaved(save(QStringLiteral("kafka-%1").arg(number), QStringLiteral("kept")).id);
+        settle();
+    };
+    open(1);
+    open(2);
+    const auto* const tabs = find<QTabBar>("connections");
+    ASSERT_NE(tabs, nullptr);
+    const int tabWidth = tabs->tabRect(0).width(), windowWidth = console->window().width();
+
+    for (int number = 3; number <= tabs->width() / tabWidth + 2 && number < 30; ++number)
+        open(number);
+    EXPECT_EQ(tabs->tabRect(0).width(), tabWidth);
+    EXPECT_EQ(console->window().width(), windowWidth);
+    EXPECT_LT(tabs->tabRect(0).left(), 0);
+    EXPECT_TRUE(tabs->rect().contains(tabs->tabRect(tabs->currentIndex())));
+}
+
 class SshLogin : public SavedLogin {
   protected:
     void open() {
@@ -215,6 +235,35 @@ TEST_F(SshLogin, APasswordIsStoredOnlyAfterItHasWorked) {
         find<LoginPrompt>()->reject();
         EXPECT_EQ(reply, "(refused)");
     }
+}
+
+TEST_F(SshLogin, ANewPasswordIsStoredForConnectionsWithTheSameTunnelOnly) {
+    open();
+    const auto saveLike = [this](const char* id, const std::function<void(Connection&)>& edit) {
+        Connection other = *console->saved().find(QStringLiteral("far"));
+        other.id = other.name = QLatin1String(id);
+        edit(other);
+        console->saved().put(other);
+    };
+    saveLike("same", [](Connection& other) { other.hosts = QStringLiteral("kafka:2181"); });
+    saveLike("host", [](Connection& other) { other.tunnel.host = QStringLiteral("other"); });
+    saveLike("port", [](Connection& other) { other.tunnel.port = 2222; });
+    saveLike("user", [](Connection& other) { other.tunnel.user = QStringLiteral("ann"); });
+    saveLike("forgetful", [](Connection& other) { other.keepSecrets = false; });
+
+    ask(2);
+    enter("rotated");
+    tunnel->events().opened();
+    settle();
+    EXPECT_EQ(keychain.secrets.keys(), QStringList({QStringLiteral("far (jump)/ssh-secrets"),
+                                                    QStringLiteral("same (jump)/ssh-secrets")}));
+
+    console->closeSession(console->session());
+    connector().openSaved(QStringLiteral("same"));
+    ASSERT_TRUE(wait([this] { return console->session() != nullptr; }));
+    tunnel = zk::ensemble::sharedTunnelOf(console->session()->options().tunnel.value());
+    ask(1);
+    EXPECT_EQ(reply, "rotated");
 }
 
 TEST_F(SshLogin, AfterAFinalFailureTheBannerOffersReconnect) {

@@ -215,6 +215,68 @@ TEST_F(RealConnection, AnExpiredClientCertificateIsNamedAndItsRenewalIsRead) {
     EXPECT_TRUE(wait([this] { return !health().report()->members.at(0).noAccess; }));
 }
 
+TEST_F(RealConnection, TheNewPasswordOfARenewedKeyStoreIsAskedFor) {
+    const zk::net::Authority authority;
+    server.secureClient = {"127.0.0.1", 0};
+    server.tls.keyStore.location = file("server.pem", authority.issue({}).both());
+    server.tls.trustStore.location = file("trust.pem", authority.certificate());
+    zk::net::CertificateWishes expired;
+    expired.until = std::chrono::seconds(-60);
+    start({}, monitors.get());
+    typeHost(host.view().secureClientPort);
+    click("tlsOn");
+    type("Trusted CA certificates", server.tls.trustStore.location);
+    type("Client certificate", file("jo.p12", zk::net::pkcs12(authority.issue(expired), "old")));
+    click("connect");
+
+    const auto enter = [this](const char* password) {
+        ASSERT_TRUE(wait([this] { return shown<LoginPrompt>() != nullptr; })) << password;
+        child<QLineEdit>("secret", shown<LoginPrompt>())->setText(QLatin1String(password));
+        shown<LoginPrompt>()->accept();
+    };
+    enter("old");
+    ASSERT_TRUE(
+        wait([this] { return console->session() != nullptr && !health().report()->findings.empty(); }));
+
+    file("jo.p12", zk::net::pkcs12(authority.issue({}), "new"));
+    ASSERT_TRUE(wait([this] { return shown<LoginPrompt>() != nullptr; }));
+    shown<LoginPrompt>()->reject();
+    EXPECT_TRUE(child<QLabel>("linkState")->text().contains(u"jo.p12 has changed"));
+
+    child<QPushButton>("remedy", child<QLabel>("linkState")->parentWidget())->click();
+    enter("typo");
+    enter("new");
+    EXPECT_TRUE(connected()) << console->session()->status().lastError;
+    EXPECT_EQ(console->session()->absence(), Session::Absence());
+    EXPECT_TRUE(wait([this] {
+        const auto report = health().report();
+        return !report->members.empty() && !report->members.front().noAccess;
+    }));
+}
+
+TEST_F(RealConnection, AServerWithoutAQuorumCanBeBrowsedButNotChanged) {
+    server.tickTime = std::chrono::milliseconds(100);
+    server.readOnlyMode = true;
+    server.self = 1;
+    for (zk::Sid sid = 1; sid <= 3; ++sid)
+        server.servers[sid] = {sid,
+                               {"127.0.0.1", zk::host::freePort()},
+                               {"127.0.0.1", zk::host::freePort()},
+                               zk::config::Role::Participant,
+                               std::nullopt};
+    start();
+    typeHost(host.view().clientPort);
+    click("readOnly");
+    click("connect");
+    ASSERT_TRUE(connected()) << console->session()->status().lastError;
+    EXPECT_TRUE(console->session()->status().readOnlyServer);
+    EXPECT_TRUE(go("/zookeeper/quota"));
+
+    console->session()->setReadOnly(false);
+    const std::optional<Obstacle> obstacle = console->session()->whyNot(Need::Write);
+    EXPECT_TRUE(obstacle && obstacle->reason.contains(u"no quorum"));
+}
+
 TEST_F(RealConnection, AnSshTunnelIsOpenedOnceItsMachinesKeyIsTrusted) {
     using zk::launch::Sshd;
     if (!Sshd::installed())
