@@ -114,16 +114,19 @@ ProtocolText::Reason ProtocolText::reasonOf(const SceneServer& server) {
         return plainReason(tr("majority vote"), tr("A majority votes for server %1.").arg(now.leader));
     if (server.joined)
         return plainReason(tr("existing leader"), tr("Server %1 is already the leader.").arg(now.leader));
+
+    // A newer round only makes a server drop its vote. A better candidate wins in any round.
+    Reason reason = compare(now, before, server.polls);
+    if (!reason.brief.isEmpty()) return reason;
     if (now.round > before.round) {
-        Reason reason =
+        reason =
             plainReason(tr("newer round"), tr("Round %1 started, so all servers vote again.").arg(now.round));
         reason.compared = tr("%1: %2 > %3").arg(reason.brief).arg(now.round).arg(before.round);
         return reason;
     }
 
     // The older election abandons a better candidate that does not respond.
-    Reason reason = compare(now, before, server.polls);
-    if (server.polls && reason.brief.isEmpty())
+    if (server.polls)
         return plainReason(tr("no response"), tr("Server %1 did not respond.").arg(before.leader));
     return reason;
 }

@@ -404,16 +404,39 @@ class WatchedEnsemble {
                     << row.join(u' ').toStdString();
             }
 
+            if (!row.value(3).contains(u'→')) continue;
             const Sid from = row.value(3).section(u' ', 0, 0).toLongLong();
-            bool hasSent = from == sid || !row.value(3).contains(u'→');
+            std::vector<zk::trace::Vote> held;
             for (const Event& event : recording().events()) {
                 if (event.server != sid || event.at > step.until) continue;
                 if (const auto* const sent = event.as<zk::trace::VoteSent>();
                     sent != nullptr && sent->vote.leader == from)
-                    hasSent = true;
+                    held.push_back(sent->vote);
             }
-            EXPECT_TRUE(hasSent || !live_.isSimulated()) << eventsOf(sid, step.until);
+            if (from == sid) held.push_back(ServerHistory(recording().events(), sid, step.until).own());
+            EXPECT_TRUE(!held.empty() || !live_.isSimulated()) << eventsOf(sid, step.until);
+            if (!held.empty()) checkReason(step, sid, held, row.value(4));
         }
+    }
+
+    // `held` has the server's votes for its previous candidate. The reason must be the true one for the
+    // change from one of them. checkPart() verifies the new vote.
+    void checkReason(const ReplayStep& step, Sid sid, std::vector<zk::trace::Vote> held,
+                     const QString& shown) {
+        const ReplayStep::Part& part = step.servers.at(sid);
+        if (shown == QLatin1String("delayed vote")) return;
+
+        const zk::trace::Vote &vote = part.vote.value(), &before = part.before.value();
+        std::erase_if(held, [&before](const zk::trace::Vote& each) {
+            return each.peerEpoch != before.peerEpoch || each.zxid != before.zxid;
+        });
+        const auto explains = [&](const zk::trace::Vote& each) {
+            return !shown.isEmpty() && ServerHistory::reasonOfChange(each, vote).startsWith(shown);
+        };
+        ++counts_.reasons;
+        counts_.laterRounds += int(vote.round > before.round && shown.startsWith(QLatin1String("larger")));
+        EXPECT_TRUE(std::ranges::any_of(held, explains))
+            << "Server " << sid << " has the reason: " << shown.toStdString() << eventsOf(sid, step.until);
     }
 
     // A caption that compares two servers must agree with their rows.
@@ -615,6 +638,8 @@ class WatchedEnsemble {
                 ++counts_.comparisons;
                 EXPECT_TRUE(truth.comparison().startsWith(text))
                     << truth.comparison().toStdString() << eventsOf(sid, moment);
+            } else if (text.startsWith(QLatin1String("newer round"))) {
+                EXPECT_EQ(truth.comparison().toStdString(), "") << eventsOf(sid, moment);
             }
         }
     }

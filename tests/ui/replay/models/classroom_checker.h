@@ -12,6 +12,8 @@ namespace viv::test {
 struct TruthCounts {
     int faults = 0, elections = 0, steps = 0, followers = 0, comparisons = 0, quorums = 0;
     int votes = 0, tallies = 0, predictions = 0, writes = 0, lanes = 0, handovers = 0, followerFaults = 0;
+    int reasons = 0;
+    int laterRounds = 0; // Changes to a better vote of a later round.
 };
 
 // Applies the scenario's faults to the ensemble, and adds the checked statements to `counts`. The present is

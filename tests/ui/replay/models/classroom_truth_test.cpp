@@ -46,10 +46,12 @@ void checkRandomFaults(bool isReal, unsigned defaultSeeds) {
               << " steps, " << counts.followers << " followers, " << counts.comparisons << " comparisons, "
               << counts.quorums << " counts of voters, " << counts.votes << " old votes, " << counts.tallies
               << " tallies, " << counts.predictions << " predictions, " << counts.writes << " writes, "
-              << counts.followerFaults << " faults without an election\n";
+              << counts.followerFaults << " faults without an election, " << counts.reasons << " reasons, "
+              << counts.laterRounds << " better votes of a later round\n";
     if (zk::test::usesDefaultSeeds() && defaultSeeds > 2) {
         EXPECT_GT(std::min({counts.followers, counts.comparisons, counts.quorums, counts.tallies,
-                            counts.predictions, counts.writes, counts.lanes, counts.followerFaults}),
+                            counts.predictions, counts.writes, counts.lanes, counts.followerFaults,
+                            counts.reasons}),
                   0);
     }
 }

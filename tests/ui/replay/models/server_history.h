@@ -5,6 +5,7 @@
 #include "ui/bridge/text.h"
 #include "ui/replay/models/recording.h"
 
+#include <cstdint>
 #include <optional>
 #include <set>
 #include <tuple>
@@ -45,8 +46,16 @@ struct ServerHistory {
 
     // Returns the comparison that decided the latest vote, as the table words it.
     QString comparison() const {
-        if (adopted.size() < 2) return {};
-        const Vote &winner = adopted.back(), &loser = adopted[adopted.size() - 2];
+        return adopted.size() < 2 ? QString() : reasonOfChange(adopted[adopted.size() - 2], adopted.back());
+    }
+
+    // Returns why a server replaces the vote `loser` with `winner`, as the table words it. Only a newer round
+    // can make it give up a better vote.
+    static QString reasonOfChange(const Vote& loser, const Vote& winner) {
+        if (rank(winner) < rank(loser))
+            return winner.round > loser.round
+                       ? QStringLiteral("newer round: %1 > %2").arg(winner.round).arg(loser.round)
+                       : QString();
         if (winner.peerEpoch != loser.peerEpoch)
             return QStringLiteral("larger epoch: %1 > %2").arg(winner.peerEpoch).arg(loser.peerEpoch);
         if (winner.zxid != loser.zxid)
@@ -55,6 +64,9 @@ struct ServerHistory {
     }
 
   private:
+    static std::tuple<std::int64_t, zk::Zxid, Sid> rank(const Vote& vote) {
+        return {vote.peerEpoch, vote.zxid, vote.leader};
+    }
     void noteLeader(const Event& event) {
         const auto* const link = event.as<zk::trace::LinkUp>();
         if (link != nullptr && link->port == zk::trace::Port::Quorum && !leader) leader = link->peer;
@@ -89,7 +101,6 @@ struct ServerHistory {
         }
     }
     void compare(const Vote& vote) {
-        const auto rank = [](const Vote& each) { return std::tie(each.peerEpoch, each.zxid, each.leader); };
         if (vote.leader < 0 || vote.round < adopted.back().round) return;
         if (vote.round > adopted.back().round)
             adopted = {{own_.leader, own_.zxid, vote.round, own_.peerEpoch}};
