@@ -133,14 +133,16 @@ void appendWithTruncation(std::vector<ReplayStep>& steps, ReplayStep step) {
     steps.push_back(std::move(step));
 }
 
-// A server that rejoins can first receive old votes that were still queued for it. They have no effect on
-// which leader it finds.
+// A server that rejoins can first receive old votes that were still queued for it. If they form a quorum, it
+// also waits for a better vote. Neither has an effect on which leader it finds.
 void eraseChangeBeforeJoining(std::vector<ReplayStep>& steps, const ReplayStep& next) {
-    const bool joins = next.kind == ReplayStep::Kind::Decided && next.established;
-    if (!joins || steps.empty() || steps.back().kind != ReplayStep::Kind::VoteChange) return;
+    if (next.kind != ReplayStep::Kind::Decided || !next.established) return;
 
     const auto findsLeader = [&next](const auto& each) { return next.servers.contains(each.first); };
-    if (std::ranges::all_of(steps.back().servers, findsLeader)) steps.pop_back();
+    for (const ReplayStep::Kind kind : {ReplayStep::Kind::FinalWait, ReplayStep::Kind::VoteChange})
+        if (!steps.empty() && steps.back().kind == kind &&
+            std::ranges::all_of(steps.back().servers, findsLeader))
+            steps.pop_back();
 }
 
 } // namespace

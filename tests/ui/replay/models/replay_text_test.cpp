@@ -356,6 +356,60 @@ TEST(Replays, AnOldVoteIsNotComparedWithTheCurrentNumbers) {
     EXPECT_EQ(ProtocolText::reasonOf(scene, 2).brief.toStdString(), "delayed vote");
 }
 
+// Server 1 votes for server 3 in round 1, and much later receives a vote of round 2.
+TEST(Replays, ANewerRoundIsTheReasonOnlyForGivingUpABetterVote) {
+    using zk::trace::Vote;
+    constexpr auto kLooking = zk::trace::ServerState::Looking;
+    const auto reasonForAdopting = [](const Vote& vote) {
+        const Instant later = SimulatedClassroom::at(13000); // The first replay has ended by then.
+        Recording recording;
+        recording.begin(SimulatedClassroom(5).ensemble.servers(), {});
+        recording.recordEvents({{{}, {}, 1, zk::trace::StateChanged{kLooking, {}, 0, {}}},
+                                {{}, {}, 1, zk::trace::VoteSent{2, kLooking, {1, {}, 1, 0}}},
+                                {{}, {}, 1, zk::trace::VoteReceived{3, kLooking, {3, {}, 1, 0}}},
+                                {{}, {}, 1, zk::trace::VoteSent{2, kLooking, {3, {}, 1, 0}}},
+                                {later, {}, 1, zk::trace::VoteReceived{vote.leader, kLooking, vote}},
+                                {later, {}, 1, zk::trace::VoteSent{2, kLooking, vote}}});
+        const Replay& replay = recording.elections().at(1);
+        const Frame frame = frameOfStep(recording, replay, replay.steps.back());
+        return drawnTexts(frame, QStringLiteral("vote:1")).value(4).section(u':', 0, 0).toStdString();
+    };
+
+    EXPECT_EQ(reasonForAdopting({4, {}, 2, 0}), "larger ID");
+    EXPECT_EQ(reasonForAdopting({2, {}, 2, 0}), "newer round");
+}
+
+// Server 3 had queued a vote for server 1 before it was elected. With that vote, server 1 has a quorum, so it
+// may wait for a better one before it follows.
+TEST(Replays, ARejoiningServerHasNoStepForAnOldVote) {
+    using enum zk::trace::ServerState;
+    using Kind = ReplayStep::Kind;
+    const auto at = &SimulatedClassroom::at;
+    std::vector<zk::ensemble::ServerView> servers = SimulatedClassroom(3).ensemble.servers();
+    for (const std::size_t index : {1U, 2U}) {
+        servers[index].state = index == 2 ? Leading : Following;
+        servers[index].serving = true;
+        servers[index].epoch = 1;
+    }
+
+    for (const double decided : {5, 205}) {
+        const zk::trace::Vote old{3, {}, 1, 0};
+        Recording recording;
+        recording.begin(servers, {});
+        recording.recordEvents({{at(1), {}, 1, zk::trace::StateChanged{Looking, {}, 0, {}}},
+                                {at(2), {}, 1, zk::trace::VoteSent{3, Looking, {1, {}, 1, 0}}},
+                                {at(3), {}, 1, zk::trace::VoteReceived{3, Looking, old}},
+                                {at(3), {}, 1, zk::trace::VoteSent{3, Looking, old}},
+                                {at(decided), {}, 1, zk::trace::ElectionDecided{Following, old}}});
+
+        std::vector<Kind> kinds;
+        for (const ReplayStep& step : recording.elections().at(0).steps)
+            kinds.push_back(step.kind);
+        EXPECT_EQ(kinds, (std::vector{Kind::Looking, Kind::FirstVotes, Kind::Decided}))
+            << narrationOf(recording);
+    }
+}
+
 TEST(Replays, AChangeStartsFromTheVoteThatWasShown) {
     constexpr auto kLooking = zk::trace::ServerState::Looking;
     const Instant later = SimulatedClassroom::at(13000); // The first replay has ended by then.
