@@ -255,17 +255,20 @@ void EnsembleActions::refresh() {
     fitButtons();
 }
 
-// Returns the leader and as many of the voters before it as still lack a quorum. They are neighbours in the
-// diagram, so each side of the partition is drawn as one region.
-static std::set<Sid> minorityAround(Sid leader, std::vector<ServerView> servers) {
-    std::erase_if(servers, [](const ServerView& server) { return server.observer; });
-    const auto found = std::ranges::find(servers, leader, &ServerView::sid);
-    if (found == servers.end()) return {};
+// Returns the leader and as many of the voters before it as still lack a quorum, with any observers between
+// them. They are neighbours in the diagram, so each side of the partition is drawn as one region.
+static std::set<Sid> minorityAround(Sid leader, const std::vector<ServerView>& servers) {
+    auto server = std::ranges::find(servers, leader, &ServerView::sid);
+    if (server == servers.end()) return {};
 
+    const auto largestMinority = (std::ranges::count(servers, false, &ServerView::observer) - 1) / 2;
     std::set<Sid> side{leader};
-    const std::size_t count = servers.size(), position = std::size_t(found - servers.begin());
-    while (side.size() < (count - 1) / 2)
-        side.insert(servers[(position + count - side.size()) % count].sid);
+    for (int voters = 1; voters < largestMinority;) {
+        if (server == servers.begin()) server = servers.end();
+        --server;
+        side.insert(server->sid);
+        if (!server->observer) ++voters;
+    }
     return side;
 }
 

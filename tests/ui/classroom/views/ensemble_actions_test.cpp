@@ -2,7 +2,10 @@
 #include "tests/ui/classroom/views/classroom_fixture.h"
 #include "tests/ui/classroom/views/simulated_classroom.h"
 
+#include "ui/classroom/views/ensemble_actions.h"
 #include "ui/classroom/views/time_bar.h"
+#include "ui/diagram/models/diagram.h"
+#include "ui/faults/views/partition_dialog.h"
 #include "ui/slides/views/diagram_view.h"
 
 #include <QAction>
@@ -158,6 +161,42 @@ TEST(EnsembleActions, TheArrowKeysSelectAServer) {
     QTest::mouseClick(&view, Qt::LeftButton, {},
                       view.toWidget(itemWithKey(view, "server:2").bounds.center()));
     EXPECT_EQ(view.chosen(), 2);
+}
+
+// The observer, server 6, is between servers 5 and 1 in the diagram.
+TEST(EnsembleActions, ThePreselectedPartitionIsTheLargestMinorityInOneRegion) {
+    using Verb = ClassroomEnsemble::Verb;
+    for (const Sid leader : {1, 3, 5}) {
+        SimulatedClassroom six(5, 1);
+        six.ensemble.actOnAll(Verb::Start);
+        six.go(2000);
+        six.ensemble.actOnAll(Verb::Stop);
+        six.settle();
+        six.ensemble.act(Verb::Advance, leader);
+        six.settle();
+        six.ensemble.actOnAll(Verb::Start);
+        six.go(5000);
+        ASSERT_EQ(stateOf(six, leader), ServerState::Leading);
+
+        QWidget page;
+        DiagramView view(&page);
+        EnsembleActions actions(view, page);
+        actions.show(&six.ensemble);
+        actions.findChild<QPushButton*>(QStringLiteral("classroom.partition"))->click();
+        auto* const dialog = page.findChild<PartitionDialog*>();
+        ASSERT_NE(dialog, nullptr);
+        std::set<Sid> side;
+        QObject::connect(dialog, &PartitionDialog::chosen, [&side](const auto& chosen) { side = chosen; });
+        dialog->accept();
+        six.go(5010);
+
+        EXPECT_TRUE(side.contains(leader));
+        EXPECT_EQ(side.size() - side.count(6), 2U);
+        const Frame frame =
+            layOutDiagram({.recording = six.ensemble.recording(), .moment = six.at(5010)}, {1300, 520});
+        const auto isRegion = [](const FrameItem& item) { return item.key.startsWith(u"region:"); };
+        EXPECT_EQ(std::ranges::count_if(frame.items, isRegion), 2) << "Leader: server " << leader;
+    }
 }
 
 using ClassroomButtons = ClassroomFixture;
