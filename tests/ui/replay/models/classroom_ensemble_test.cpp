@@ -111,6 +111,31 @@ TEST(ClassroomEnsemble, AServerThatJoinsBetweenTwoViewsIsANonMemberFirst) {
     EXPECT_EQ(recording.sceneAt(recording.end()).voters(), 4);
 }
 
+// The lab lists the removed leader as an observer, and does so only after the handover.
+TEST(ClassroomEnsemble, ALeaderThatHandsOverIsNeitherAVoterNorAnObserver) {
+    const auto lab = std::make_shared<EditedLab>();
+    LiveEnsemble live(lab, false);
+    ClassroomEnsemble ensemble(live, nullptr);
+    const Recording& recording = ensemble.recording();
+
+    StateChanged handover;
+    handover.state = ServerState::Looking;
+    handover.why = zk::trace::handoverReason(2);
+    lab->tell(1, handover);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return recording.changes().contains(1); }, kPatienceMs));
+    const Instant moment = recording.events().at(recording.changes().at(1).back()).at;
+    ensemble.sample();
+    lab->shown.servers.back().observer = true;
+    live.look();
+
+    EXPECT_EQ(recording.sceneAt(moment).voters(), 2);
+    const Frame frame = layOutDiagram({.recording = recording, .moment = moment}, {1300, 520});
+    const QString row = drawnTexts(frame, QStringLiteral("vote:3")).join(u' ');
+    EXPECT_TRUE(row.contains(u"not a member")) << row.toStdString();
+    EXPECT_FALSE(frame.description.contains(u"observer", Qt::CaseInsensitive))
+        << frame.description.toStdString();
+}
+
 TEST(ClassroomEnsemble, ALaterChangeOfTheMembersIsNotDatedToAHandover) {
     const auto lab = std::make_shared<EditedLab>();
     LiveEnsemble live(lab, false);
@@ -193,6 +218,41 @@ TEST(ClassroomEnsemble, TheZxidChartHasAGapWhileNothingWasPolled) {
         EXPECT_TRUE(phase.to.ms <= 10'000 || phase.from.ms >= 20'000);
 }
 
+TEST(ClassroomEnsemble, AnElectionWhileNothingWasPolledSpansTheGap) {
+    using std::chrono::seconds;
+    FakeMonitorService monitors;
+    ClassroomEnsemble ensemble(monitors, {});
+    const auto pollInEpoch = [&monitors](std::uint32_t epoch) {
+        zk::health::Report report = healthyThreeMembers();
+        for (zk::health::Member& member : report.members)
+            member.zxid = zk::Zxid(epoch, 0);
+        monitors.publish(report);
+    };
+    pollInEpoch(1);
+    const std::size_t polled = ensemble.recording().events().size();
+    ensemble.setOnScreen(false);
+    const std::size_t paused = ensemble.recording().events().size();
+    ensemble.setOnScreen(true);
+    pollInEpoch(2);
+
+    // The first poll, the pause and the next poll are moved to 0, 10 and 26 s.
+    zk::recording::Recorded saved = ensemble.toRecorded();
+    saved.start = {};
+    saved.members.clear();
+    for (std::size_t each = 0; each < saved.events.size(); ++each) {
+        const seconds afterFirstPoll(each < paused ? 10 : 26);
+        saved.events[each].at = saved.end = each < polled ? Instant() : Instant(afterFirstPoll);
+    }
+    Recording recording;
+    recording.begin(saved);
+
+    const auto notes =
+        zk::health::chartNotes(RecordedZxids(recording).history(Instant(seconds(30)), seconds(40)));
+    ASSERT_EQ(notes.size(), 1U);
+    EXPECT_EQ(notes.front().from.ms, 10'000);
+    EXPECT_EQ(notes.front().to.ms, 26'000);
+}
+
 TEST(ClassroomEnsemble, ARemoteServerWithoutAResponseIsNotCalledDown) {
     FakeMonitorService monitors;
     zk::health::Report report = healthyThreeMembers();
@@ -254,6 +314,18 @@ TEST(ClassroomTruth, AServerThatNeverRespondedHasNoNumberInASavedRecording) {
 
     expectNoServerIds(ensemble.recording());
     expectNoServerIds(ClassroomEnsemble(ensemble.toRecorded()).recording());
+}
+
+TEST(ClassroomTruth, IfOneServerHidesItsIdAllAreNamedByTheirAddresses) {
+    for (std::size_t hiding = 0; hiding < 3; ++hiding) {
+        FakeMonitorService monitors;
+        ClassroomEnsemble ensemble(monitors, {});
+        zk::health::Report report = healthyThreeMembers();
+        report.members.at(hiding).id.reset();
+        monitors.publish(report);
+
+        expectNoServerIds(ensemble.recording());
+    }
 }
 
 // Each seed polls a random part of an ensemble, with or without its IDs, while the leader changes.
