@@ -193,6 +193,7 @@ ClassroomPage& ConsoleWindow::createClassroom(ClassroomModel& model) {
     classroom_->showProblemsOf(connections());
     classroom_->setLabs(labs_);
     connect(this, &ConsoleWindow::frontChanged, classroom_, &ClassroomPage::setLabs);
+    connect(&console_.openLabs(), &OpenLabs::openedOnRequest, classroom_, &ClassroomPage::leaveLessonFor);
     connect(classroom_, &ClassroomPage::shownChanged, this, &ConsoleWindow::targetVisibleLab);
     connect(classroom_, &ClassroomPage::noticeRequested, this, [this, &model](const QString& sentence) {
         say(sentence)

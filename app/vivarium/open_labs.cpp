@@ -83,6 +83,10 @@ OpenLab* OpenLabs::open(const LabOptions& lab, OpenLab::When when) {
     open_.push_back(std::make_unique<OpenLab>(stage_, lab));
     OpenLab* const made = open_.back().get();
     connect(made, &OpenLab::opened, this, [this, made] { onOpened(*made); });
+    if (when == OpenLab::When::Always)
+        connect(
+            made, &OpenLab::opened, this, [this, made] { Q_EMIT openedOnRequest(made); },
+            Qt::SingleShotConnection);
     connect(made, &OpenLab::refused, this, [this, made](const QString& why) { onRefused(*made, why); });
     connect(made, &OpenLab::changed, this, [this] {
         for (const auto& entry : followed_)

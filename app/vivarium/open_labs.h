@@ -41,6 +41,9 @@ class OpenLabs : public QObject {
 
   Q_SIGNALS:
     void opened(viv::OpenLab* lab);
+    // Follows the first opened() of a lab that the user has requested. A background lab is restored without
+    // it.
+    void openedOnRequest(viv::OpenLab* lab);
     // Emitted after a lab has been opened or forgotten, or if of() has another result.
     void changed();
 

@@ -410,6 +410,17 @@ void ClassroomPage::leaveLesson() {
     });
 }
 
+void ClassroomPage::leaveLessonFor(OpenLab* lab) {
+    requestedLab_ = viewing_ ? nullptr : lab;
+    if (!viewing_ || lesson() == nullptr) return;
+
+    replaceEnsemble([this, wanted = QPointer(lab)] {
+        if (!wanted) return;
+        model_.choose(*wanted);
+        view_->setFocus();
+    });
+}
+
 QWidget* ClassroomPage::makePresentButton(QWidget* head) {
     auto* present = new QPushButton(tr("Present"), head);
     present->setToolTip(tr("Start presentation mode (F5); press Esc to leave it"));
@@ -463,6 +474,7 @@ ClassroomPage::~ClassroomPage() {
 void ClassroomPage::followModel() {
     connect(&model_, &ClassroomModel::sourcesChanged, this, &ClassroomPage::showSources);
     connect(&model_, &ClassroomModel::currentChanged, this, &ClassroomPage::showCurrent);
+    connect(&model_, &ClassroomModel::currentChanged, this, [this] { requestedLab_.clear(); });
     connect(&model_, &ClassroomModel::ensembleChanged, this, &ClassroomPage::showEnsemble);
     connect(&model_, &ClassroomModel::lessonChanged, this, &ClassroomPage::showLesson);
     connect(&model_, &ClassroomModel::actionRefused, this, &ClassroomPage::noticeRequested);
@@ -649,6 +661,7 @@ void ClassroomPage::setViewing(bool viewing) {
     else
         model_.removeViewer();
     present(viewing ? ensemble() : nullptr);
+    if (viewing && requestedLab_) leaveLessonFor(requestedLab_);
 }
 
 void ClassroomPage::present(ClassroomEnsemble* ensemble) {

@@ -65,6 +65,10 @@ class ClassroomPage : public QWidget, public Workspace {
     // Returns the current lesson, or null if there is none.
     LessonPlayback* lesson() const { return model_.lesson(); }
 
+    // If a lesson is open, replaces it with this lab, after a confirmation if that would discard an
+    // experiment or notes. A hidden page does so when it appears, unless something else has been chosen by
+    // then.
+    void leaveLessonFor(OpenLab* lab);
     // Shows a lab and replays its election at this time, or else its last one. The page must be visible.
     void replayElection(const OpenLab& lab, std::optional<Instant> during = {});
     // Returns true if the user sees this page, in the window or as a presentation.
@@ -129,6 +133,7 @@ class ClassroomPage : public QWidget, public Workspace {
     QSplitter* work_;
     int sharedHeight_ = 0; // The height of the window when `work_` was last divided.
     std::vector<QPointer<OpenLab>> labs_;
+    QPointer<OpenLab> requestedLab_; // The lab that replaces the lesson when the page appears.
     ViewBar* viewBar_;
     QWidget* messages_; // Contains the timeline with its filters, and the comparison.
     QAction* showMessages_ = nullptr;
