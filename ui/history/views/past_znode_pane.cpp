@@ -38,6 +38,8 @@ PastZnodePane::PastZnodePane(OpenDirectory& directory, QWidget* parent) : QWidge
     for (const auto signal :
          {&OpenDirectory::treeChanged, &OpenDirectory::zxidChanged, &OpenDirectory::directoryChanged})
         connect(&open_, signal, this, &PastZnodePane::refresh);
+    connect(&open_, &OpenDirectory::zxidChanged, this, [this] { restoreAt_.reset(); });
+    connect(&open_, &OpenDirectory::treeChanged, this, &PastZnodePane::continueRestore);
 
     showMessage({});
 }
@@ -53,8 +55,7 @@ void PastZnodePane::makeHead() {
     restore_->setObjectName(QStringLiteral("restore"));
     restore_->setAutoDefault(true); // Enter presses it while it has the focus.
     makePrimary(*restore_);
-    connect(restore_, &QPushButton::clicked, this,
-            [this] { Q_EMIT restoreRequested(std::string(restorePath_)); });
+    connect(restore_, &QPushButton::clicked, this, &PastZnodePane::requestRestore);
 
     tabs_ = new QTabBar(head_);
     tabs_->setObjectName(QStringLiteral("pastTabs"));
@@ -137,6 +138,7 @@ void PastZnodePane::setViewChoices(ViewChoices* choices) {
 
 void PastZnodePane::open(const std::string& path) {
     if (std::exchange(path_, path) == path) return;
+    restoreAt_.reset();
     leave();
     title_->setText(singleLineText(path_));
     refresh();
@@ -212,6 +214,25 @@ void PastZnodePane::setRestore(const std::string& path, const QString& refusal) 
                                    .arg(singleLineText(path))
                              : refusal);
     labelRestore();
+}
+
+// A restore copies from the displayed tree, so the tree first moves to the selected version.
+void PastZnodePane::requestRestore() {
+    if (tabs_->currentIndex() != HistoryTab || !versions_->hasSelectedAnotherVersion()) {
+        Q_EMIT restoreRequested(std::string(restorePath_));
+        return;
+    }
+
+    versions_->requestTree([this](zk::Zxid zxid) {
+        restoreAt_ = zxid;
+        continueRestore();
+    });
+}
+
+void PastZnodePane::continueRestore() {
+    if (!open_.tree() || restoreAt_ != open_.tree()->zxid()) return;
+    restoreAt_.reset();
+    Q_EMIT restoreRequested(std::string(path_));
 }
 
 void PastZnodePane::resizeEvent(QResizeEvent* event) {

@@ -7,6 +7,8 @@
 
 #include "base/ids.h"
 
+#include <optional>
+
 class QLabel;
 class QPushButton;
 class QStackedWidget;
@@ -58,10 +60,13 @@ class PastZnodePane : public QWidget {
     void showMessage(const QString& message);
     void showPage();
     void labelRestore();
+    void requestRestore();
+    void continueRestore();
 
     OpenDirectory& open_;
     std::string path_, restorePath_;
-    QPointer<ZnodeEdit> edit_; // The edit belongs to the session of the past tree.
+    std::optional<zk::Zxid> restoreAt_; // The moment whose tree a requested restore is waiting for.
+    QPointer<ZnodeEdit> edit_;          // The edit belongs to the session of the past tree.
     ViewChoices* choices_ = nullptr;
     QWidget* head_ = nullptr;
     QLabel *title_ = nullptr, *summary_ = nullptr;

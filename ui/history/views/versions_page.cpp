@@ -41,7 +41,7 @@ VersionsPage::VersionsPage(QWidget* parent)
     column->addWidget(omitted_);
 
     connect(list_->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &VersionsPage::compare);
-    connect(list_, &QTreeView::activated, this, &VersionsPage::requestTree);
+    connect(list_, &QTreeView::activated, this, [this] { requestTree(); });
     connect(&readTask_, &BackgroundTask::progressChanged, this, [this] {
         const auto& progress = readTask_.progress();
         if (!progress) return;
@@ -64,7 +64,7 @@ QWidget* VersionsPage::makeDifference() {
     showTree_ = new QPushButton(place);
     showTree_->setObjectName(QStringLiteral("showTreeAtVersion"));
     makeLink(*showTree_);
-    connect(showTree_, &QPushButton::clicked, this, &VersionsPage::requestTree);
+    connect(showTree_, &QPushButton::clicked, this, [this] { requestTree(); });
     connect(&momentTask_, &BackgroundTask::progressChanged, this, [this] {
         showTree_->setCursor(momentTask_.isRunning() ? Qt::BusyCursor : Qt::PointingHandCursor);
     });
@@ -216,16 +216,22 @@ void VersionsPage::compare() {
         });
 }
 
-void VersionsPage::requestTree() {
+bool VersionsPage::hasSelectedAnotherVersion() const {
+    const int row = list_->currentIndex().row();
+    return row >= 0 && moment_ && row != model_->rowAt(*moment_);
+}
+
+void VersionsPage::requestTree(std::function<void(zk::Zxid)> requested) {
     const zk::inspect::Version* const version = model_->versionAt(list_->currentIndex().row());
     if (version == nullptr || !directory_) return;
     momentTask_.start(
         [files = directory_, path = path_, selected = *version](const zk::inspect::OnProgress& report) {
             return momentOfVersion(*files, path, selected, report);
         },
-        [this, path = path_](const zk::Result<zk::Zxid>& zxid) {
+        [this, path = path_, requested = std::move(requested)](const zk::Result<zk::Zxid>& zxid) {
             if (!zxid) return summary_->setText(fromCore(zxid.error().sentence()));
             Q_EMIT treeRequested(*zxid, path);
+            if (requested) requested(*zxid);
         });
 }
 

@@ -5,6 +5,8 @@
 
 #include <QWidget>
 
+#include <functional>
+
 #include "inspect/versions.h"
 #include "ui/bridge/background_task.h"
 
@@ -37,6 +39,11 @@ class VersionsPage : public QWidget {
     void setMoment(zk::Zxid zxid);
     // Shows the button that emits editRequested().
     void offerEditing();
+    // Returns true if the selected version is not the one that was current at the zxid of setMoment().
+    bool hasSelectedAnotherVersion() const;
+    // Finds the zxid of the selected version in the background, and emits treeRequested(). It then calls
+    // `requested`, if that is set. Nothing happens if the selection changes first.
+    void requestTree(std::function<void(zk::Zxid)> requested = {});
 
   Q_SIGNALS:
     // Emitted when the user wants to put the value of a version into the editor.
@@ -55,7 +62,6 @@ class VersionsPage : public QWidget {
     void display(zk::inspect::Versions versions);
     void select(int row);
     void compare();
-    void requestTree();
 
     std::shared_ptr<const zk::inspect::DataDirectory> directory_;
     std::string path_;

@@ -204,6 +204,27 @@ TEST_F(HistoryPageTest, TheSelectionAndTheExpandedZnodesSurviveAChangeOfMoment) 
     savePicture(*page, "small-dark");
 }
 
+TEST_F(HistoryPageTest, RestoreUsesTheSelectedVersion) {
+    show();
+    directory->goTo(intact);
+    page->showZnode("/app/config/db");
+    ASSERT_TRUE(reaches(intact, "/app/config/db"));
+
+    child<QTabBar>("pastTabs").setCurrentIndex(3);
+    auto& versions = child<Table>("versions");
+    auto& restore = child<QPushButton>("restore");
+    ASSERT_TRUE(wait([&] { return versions.model()->rowCount() == 4 && restore.isEnabled(); }));
+    versions.setCurrentIndex(versions.model()->index(2, 0));
+
+    std::string restored;
+    QObject::connect(page.get(), &HistoryPage::restoreRequested, [&](const std::string& path) {
+        EXPECT_EQ(directory->tree()->zxid(), changed);
+        restored = path;
+    });
+    restore.click();
+    EXPECT_TRUE(wait([&] { return restored == "/app/config/db"; }));
+}
+
 TEST_F(HistoryPageTest, TheTableHasOnlyTheVisibleRowsAndGoesToATransaction) {
     show();
     auto& table = child<TransactionTable>();
