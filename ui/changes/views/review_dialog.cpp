@@ -104,6 +104,7 @@ ReviewDialog::ReviewDialog(std::unique_ptr<Review> review, QWidget* parent) : Re
 
 void ReviewDialog::setReview(std::unique_ptr<Review> review) {
     const bool hadFocus = review_ != nullptr && body_->isAncestorOf(focusWidget());
+    const QString filter = list_ != nullptr ? list_->filterText() : QString();
     if (review_ != nullptr) {
         review_->disconnect(this);
         review_->stop();
@@ -124,6 +125,7 @@ void ReviewDialog::setReview(std::unique_ptr<Review> review) {
     const bool isComparison = review_->request().isComparison;
     if (!isComparison) addBanner(*column);
     list_ = new ReviewList(*review_, body_);
+    if (isComparison) list_->setFilterText(filter);
     column->addWidget(list_, 1);
     if (isComparison) addBanner(*column);
 

@@ -190,6 +190,14 @@ void ReviewList::showCategory(ReviewModel::Category category) {
     applyFilter();
 }
 
+QString ReviewList::filterText() const {
+    return filter_->text();
+}
+
+void ReviewList::setFilterText(const QString& text) {
+    filter_->setText(text);
+}
+
 void ReviewList::applyFilter() {
     model_.setFilter(category_, filter_->text());
 }

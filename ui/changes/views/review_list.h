@@ -33,6 +33,9 @@ class ReviewList : public QWidget {
     bool isCompact() const { return filters_->isHidden(); }
     // Lists all rows of a category.
     void showCategory(ReviewModel::Category category);
+    // Returns or sets the text that the listed paths must contain.
+    QString filterText() const;
+    void setFilterText(const QString& text);
 
   Q_SIGNALS:
     // Emitted when the user wants to browse a znode of the destination. Only a comparison offers this.
