@@ -157,9 +157,10 @@ void ReviewDifferences::toggleChange(std::size_t change) {
 
     const Image& current = divisible_->current;
     chosenLines_[model_.plan().rows[divisible_->index].path] = countLines(*divisible_->changes, chosen);
+    zk::Sentence problem = valueCheckFor(*session_)(current.path, &current.bytes, value.bytes);
+    if (!problem) problem = divisible_->changes->problemOf(chosen);
     model_.selectPart(divisible_->index,
-                      {value.bytes, revisionOf(current.stat), std::move(chosen),
-                       valueCheckFor(*session_)(current.path, &current.bytes, value.bytes)});
+                      {value.bytes, revisionOf(current.stat), std::move(chosen), std::move(problem)});
 }
 
 } // namespace viv

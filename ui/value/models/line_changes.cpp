@@ -1,6 +1,9 @@
 #include "ui/value/models/line_changes.h"
 
+#include "ui/value/models/line_outline.h"
+
 #include <algorithm>
+#include <map>
 
 namespace viv {
 namespace {
@@ -33,12 +36,39 @@ DisplayText comparableText(const ValueDocument& document, bool bothEndWithLineEn
             joinedWithLineFeeds(maskedLinesOf(text)) + lastLine};
 }
 
-// Returns the names of the settings in these lines. A line without a name is returned whole.
-TextLines settingNames(const TextLines& lines, std::size_t from, std::size_t to) {
-    TextLines names;
-    for (std::size_t index = from; index < to; ++index)
-        names.push_back(lines[index].substr(0, lines[index].find_first_of(":=>")));
-    return names;
+// The lines of one text with their keys.
+struct KeyedLines {
+    TextLines text;
+    const std::vector<LineKey>& keys;
+};
+
+// Returns a string that is equal for two lines if they have the same key path and the same text.
+std::string keyAndText(const KeyedLines& lines, std::size_t index) {
+    return std::to_string(lines.keys[index].path).append(" ").append(lines.text[index]);
+}
+
+// Returns a string that is equal for two lines if they have the same setting.
+std::string keyOfSetting(const KeyedLines& lines, std::size_t index) {
+    const std::string_view line = lines.text[index];
+    const std::size_t length = lines.keys[index].isNamed ? 0 : line.find_first_of(":=>");
+    return std::to_string(lines.keys[index].path).append(" ").append(line.substr(0, length));
+}
+
+// Compares the lines of a block by what `describe` returns for them.
+std::vector<Change> changesInBlock(const KeyedLines& before, const KeyedLines& after, const Change& block,
+                                   std::string (*describe)(const KeyedLines&, std::size_t)) {
+    std::vector<std::string> left, right;
+    for (std::size_t index = block.aFrom; index < block.aTo; ++index)
+        left.push_back(describe(before, index));
+    for (std::size_t index = block.bFrom; index < block.bTo; ++index)
+        right.push_back(describe(after, index));
+
+    std::vector<Change> changes =
+        changesBetween(TextLines(left.begin(), left.end()), TextLines(right.begin(), right.end()));
+    for (Change& each : changes)
+        each = {block.aFrom + each.aFrom, block.aFrom + each.aTo, block.bFrom + each.bFrom,
+                block.bFrom + each.bTo};
+    return changes;
 }
 
 // Returns the name of the line's setting without the spaces around it, or nothing if the line has none.
@@ -46,9 +76,7 @@ std::optional<std::string_view> settingNameOf(std::string_view line) {
     const std::size_t end = line.find_first_of(":=>");
     if (end == std::string_view::npos) return {};
 
-    std::string_view name = line.substr(0, end);
-    name.remove_prefix(std::min(name.size(), name.find_first_not_of(" \t")));
-    return name.substr(0, name.find_last_not_of(" \t") + 1);
+    return trimmedLine(line.substr(0, end));
 }
 
 // Returns true if two lines have the same setting. Lines without a setting must share half of their text,
@@ -73,12 +101,15 @@ void appendRemovalAndAddition(std::vector<Change>& changes, const Change& block)
 }
 
 // Appends one change for each line that has a new version. The lines between those are removed and added.
-void appendPairedLines(std::vector<Change>& changes, const TextLines& before, const TextLines& after,
+void appendPairedLines(std::vector<Change>& changes, const KeyedLines& before, const KeyedLines& after,
                        Change block) {
-    const bool areWholeValues = before.size() == 1 && after.size() == 1;
+    const bool areWholeValues = before.text.size() == 1 && after.text.size() == 1;
     for (std::size_t left = block.aFrom, right = block.bFrom; left < block.aTo && right < block.bTo;
          ++left, ++right) {
-        if (!areVersionsOfOneLine(before[left], after[right], areWholeValues)) continue;
+        if (before.keys[left].path != after.keys[right].path) continue;
+        if (!before.keys[left].isNamed &&
+            !areVersionsOfOneLine(before.text[left], after.text[right], areWholeValues))
+            continue;
 
         appendRemovalAndAddition(changes, {block.aFrom, left, block.bFrom, right});
         changes.push_back({left, left + 1, right, right + 1});
@@ -89,14 +120,12 @@ void appendPairedLines(std::vector<Change>& changes, const TextLines& before, co
 }
 
 // Lines with the same setting are paired first, so that a new line next to a changed one is its own change.
-std::vector<Change> singleChangesBetween(const TextLines& before, const TextLines& after) {
+std::vector<Change> singleChangesBetween(const KeyedLines& before, const KeyedLines& after) {
     std::vector<Change> changes;
-    for (const Change& block : changesBetween(before, after)) {
+    const Change all{0, before.text.size(), 0, after.text.size()};
+    for (const Change& block : changesInBlock(before, after, all, keyAndText)) {
         std::size_t nextBefore = block.aFrom, nextAfter = block.bFrom;
-        for (const Change& names : changesBetween(settingNames(before, block.aFrom, block.aTo),
-                                                  settingNames(after, block.bFrom, block.bTo))) {
-            const Change unmatched{block.aFrom + names.aFrom, block.aFrom + names.aTo,
-                                   block.bFrom + names.bFrom, block.bFrom + names.bTo};
+        for (const Change& unmatched : changesInBlock(before, after, block, keyOfSetting)) {
             appendPairedLines(changes, before, after,
                               {nextBefore, unmatched.aFrom, nextAfter, unmatched.bFrom});
             appendPairedLines(changes, before, after, unmatched);
@@ -108,7 +137,8 @@ std::vector<Change> singleChangesBetween(const TextLines& before, const TextLine
 
     // The block of a very large difference includes equal lines.
     std::erase_if(changes, [&](const Change& each) {
-        return each.aFrom < each.aTo && each.bFrom < each.bTo && before[each.aFrom] == after[each.bFrom];
+        return each.aFrom < each.aTo && each.bFrom < each.bTo &&
+               before.text[each.aFrom] == after.text[each.bFrom];
     });
     return changes;
 }
@@ -125,7 +155,10 @@ LineChanges::LineChanges(ValueDocument destination, const ValueDocument& source)
     : destination_(std::move(destination)),
       bothEndWithLineEnd_(destination_.text().ends_with('\n') && source.text().ends_with('\n')),
       texts_{comparableText(destination_, bothEndWithLineEnd_), comparableText(source, bothEndWithLineEnd_)},
-      changes_(singleChangesBetween(linesOf(texts_.left.revealed), linesOf(texts_.right.revealed))) {}
+      syntax_((destination_.reading().syntax != Syntax::Plain ? destination_ : source).reading().syntax),
+      keys_(lineKeysOf({linesOf(texts_.left.revealed), linesOf(texts_.right.revealed)}, syntax_)),
+      changes_(singleChangesBetween({linesOf(texts_.left.revealed), keys_.left},
+                                    {linesOf(texts_.right.revealed), keys_.right})) {}
 
 std::optional<LineChanges> LineChanges::between(ValueDocument destination, const ValueDocument& source) {
     if (!isEditableAsLines(destination) || !isEditableAsLines(source)) return {};
@@ -160,24 +193,12 @@ std::vector<bool> LineChanges::changesToMaskedText() const {
     return found;
 }
 
-std::string LineChanges::textWith(const std::vector<bool>& chosen) const {
-    const TextLines stored = linesOf(destination_.text());
-    const TextLines before = linesOf(texts_.left.revealed), after = linesOf(texts_.right.revealed);
-    const std::string_view usualEnding = !stored.empty() && stored.front().ends_with("\r\n") ? "\r\n" : "\n";
-
-    // A line gets the ending of the destination's line with this index, if that has one.
-    std::string text;
-    std::string_view ending;
-    const auto append = [&](std::string_view line, std::size_t index) {
-        const bool hasEnding = index < stored.size() && stored[index].ends_with('\n');
-        text.append(ending).append(line.substr(0, line.size() - 1));
-        ending = hasEnding ? endingOfLine(stored[index]) : usualEnding;
-    };
-
+std::vector<LineChanges::LineOrigin> LineChanges::linesWith(const std::vector<bool>& chosen) const {
+    std::vector<LineOrigin> lines;
     std::size_t next = 0;
     const auto keepUntil = [&](std::size_t end) {
         for (; next < end; ++next)
-            append(before[next], next);
+            lines.push_back({WhichSide::Left, next, next});
     };
     for (std::size_t index = 0; index < changes_.size(); ++index) {
         if (!chosen[index]) continue;
@@ -185,13 +206,70 @@ std::string LineChanges::textWith(const std::vector<bool>& chosen) const {
         const Change& change = changes_[index];
         keepUntil(change.aFrom);
         for (std::size_t line = change.bFrom; line < change.bTo; ++line)
-            append(after[line], change.aFrom < change.aTo ? change.aFrom : stored.size());
+            lines.push_back(
+                {WhichSide::Right, line, change.aFrom < change.aTo ? change.aFrom : std::string::npos});
         next = change.aTo;
     }
-    keepUntil(before.size());
+    keepUntil(keys_.left.size());
+    return lines;
+}
+
+std::string LineChanges::textWith(const std::vector<bool>& chosen) const {
+    const TextLines stored = linesOf(destination_.text());
+    const PerSide<TextLines> lines{linesOf(texts_.left.revealed), linesOf(texts_.right.revealed)};
+    const std::string_view usualEnding = !stored.empty() && stored.front().ends_with("\r\n") ? "\r\n" : "\n";
+
+    std::string text;
+    std::string_view ending;
+    for (const auto& [side, index, replaced] : linesWith(chosen)) {
+        const std::string_view line = lines[side][index];
+        text.append(ending).append(line.substr(0, line.size() - 1));
+
+        const bool hasEnding = replaced < stored.size() && stored[replaced].ends_with('\n');
+        ending = hasEnding ? endingOfLine(stored[replaced]) : usualEnding;
+    }
 
     if (bothEndWithLineEnd_) text.append(ending);
     return text;
+}
+
+zk::Sentence LineChanges::problemOf(const std::vector<bool>& chosen) const {
+    const PerSide<TextLines> lines{linesOf(texts_.left.revealed), linesOf(texts_.right.revealed)};
+    TextLines rebuilt;
+    std::vector<LineKey> keys;
+    for (const LineOrigin& origin : linesWith(chosen)) {
+        rebuilt.push_back(lines[origin.side][origin.index]);
+        keys.push_back(keys_[origin.side][origin.index]);
+    }
+    const std::vector<LinePlace> outline = lineOutlineOf(rebuilt, syntax_);
+
+    // A key may occur as often as in one of the two values.
+    std::map<std::size_t, PerSide<std::size_t>> allowed;
+    for (const WhichSide side : kBothSides)
+        for (const LineKey& key : keys_[side])
+            ++allowed[key.path][side];
+
+    std::map<std::size_t, std::size_t> counts;
+    std::optional<std::size_t> firstDocument; // No line opens it, so its first setting decides its path.
+    for (std::size_t index = 0; index < keys.size(); ++index) {
+        const LineKey& key = keys[index];
+        const LinePlace& line = outline[index];
+        const bool isSetting = key.parent != 0;
+        if (!isSetting && (line.isComment || line.startsDocument)) continue;
+
+        const bool isAtTop = line.parent == keys.size();
+        if (isAtTop && !firstDocument) firstDocument = key.parent;
+        if (line.isComment || key.parent != (isAtTop ? firstDocument : keys[line.parent].path))
+            return zk::Core::tr("The selected changes would put line %1 of the new value into another block. "
+                                "Select the related changes too, or the whole znode.",
+                                index + 1);
+
+        if (key.isNamed && ++counts[key.path] > std::max(allowed[key.path].left, allowed[key.path].right))
+            return zk::Core::tr("The selected changes would repeat a key in line %1 of the new value. "
+                                "Also select the change that removes it, or the whole znode.",
+                                index + 1);
+    }
+    return {};
 }
 
 BytesOrWhy LineChanges::apply(const std::vector<bool>& chosen) const {

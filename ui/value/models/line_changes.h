@@ -7,6 +7,7 @@
 
 #include "ui/value/models/compare_text.h"
 #include "ui/value/models/line_diff.h"
+#include "ui/value/models/line_keys.h"
 
 namespace viv {
 
@@ -20,7 +21,7 @@ class LineChanges {
     // feed. If only one value ends with a line end, its text has an additional empty line.
     const PerSide<DisplayText>& texts() const { return texts_; }
     // Returns the changes to the lines of texts(), in order. A change replaces one line with another version
-    // of it, or adds or removes a block of lines.
+    // of it that has the same key path, or adds or removes a block of lines.
     const std::vector<Change>& changes() const { return changes_; }
     // Returns one element for each change. It is true if the change replaces a line whose masked text
     // differs.
@@ -30,15 +31,28 @@ class LineChanges {
 
     // Returns the bytes to write. `chosen` has one element for each change.
     BytesOrWhy apply(const std::vector<bool>& chosen) const;
+    // Returns a problem if these changes would move a line into another block, or repeat a key. A change
+    // can depend on others, such as the one that adds its block. The result is empty otherwise.
+    zk::Sentence problemOf(const std::vector<bool>& chosen) const;
 
   private:
+    // A line of texts() that is part of the rebuilt value.
+    struct LineOrigin {
+        WhichSide side;
+        std::size_t index;
+        std::size_t replaced; // The index of the destination's line whose ending it gets, or npos.
+    };
+
     LineChanges(ValueDocument destination, const ValueDocument& source);
+    std::vector<LineOrigin> linesWith(const std::vector<bool>& chosen) const;
     std::string textWith(const std::vector<bool>& chosen) const;
 
     ValueDocument destination_;
     bool bothEndWithLineEnd_;
     bool differsInLineEndings_ = false;
     PerSide<DisplayText> texts_;
+    Syntax syntax_;
+    PerSide<std::vector<LineKey>> keys_;
     std::vector<Change> changes_;
 };
 

@@ -199,6 +199,26 @@ TEST_F(CompareWindow, ChosenLinesAreCheckedAndNeverReplaceALaterVersion) {
     EXPECT_EQ(bytesOf("/b/config"), "hotfix");
 }
 
+TEST_F(CompareWindow, AChosenLineThatRepeatsAKeyIsReported) {
+    setByOther("/a/config", "a=1\nb=1\nsize=2\n");
+    setByOther("/b/config", "size=1\na=1\nb=1\n");
+    open();
+    toggleLine(QStringLiteral("+ size"));
+    EXPECT_TRUE(reviewShows("would repeat a key in line 4"));
+
+    toggleLine(QStringLiteral("- size"));
+    EXPECT_EQ(settledReview().review().plan().summary.invalidValues, 0U);
+}
+
+TEST_F(CompareWindow, ApplyingKeepsTheFilter) {
+    open();
+    toggleReviewRow("/b/old/one");
+    reviewPart<QLineEdit>("reviewFilter").setText(QStringLiteral("old/"));
+    clickInReview("write");
+    ASSERT_TRUE(reviewShows("Applied 1 change."));
+    EXPECT_EQ(reviewPart<QLineEdit>("reviewFilter").text(), u"old/");
+}
+
 TEST_F(CompareWindow, AnUndoThatOnlyDeletesDoesNotOfferToRestore) {
     open();
     toggleReviewRow("/b/new");

@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <map>
 #include <random>
 
 namespace viv::test {
@@ -79,6 +81,7 @@ TEST(LineChanges, RandomChoicesChangeOnlyTheChosenLinesAndKeepTheStoredForm) {
         const std::vector<Change>& changes = found->changes();
         ASSERT_EQ(found->apply(std::vector(changes.size(), false)).bytes, form.bytesOf(before));
         ASSERT_EQ(found->apply(std::vector(changes.size(), true)).bytes, form.bytesOf(after));
+        ASSERT_FALSE(found->problemOf(std::vector(changes.size(), true)));
 
         std::vector<bool> chosen;
         for (const Change& change : changes) {
@@ -88,6 +91,125 @@ TEST(LineChanges, RandomChoicesChangeOnlyTheChosenLinesAndKeepTheStoredForm) {
         }
         ASSERT_EQ(found->apply(chosen).bytes, form.bytesOf(expectedSettings(before, after, changes, chosen)));
     }
+}
+
+// The lines of a format. "@" stands for a block's name, "%" for a key and "$" for its value.
+struct BlockFormat {
+    std::string path, head, open, setting, close, tail;
+};
+
+// A line of a generated text, with the block that it opens, closes or has a setting of.
+struct BlockLine {
+    enum class Kind { Frame, Open, Setting, Close };
+    Kind kind;
+    std::string text, block = {}, key = {};
+};
+
+std::vector<BlockLine> shuffledBlocks(const BlockFormat& format, std::mt19937& random) {
+    std::vector<BlockLine> lines;
+    const auto add = [&](BlockLine::Kind kind, const std::string& pattern, const std::string& block = {},
+                         const std::string& key = {}) {
+        const std::map<char, std::string> fields{
+            {'@', block}, {'%', key}, {'$', std::to_string(random() % 3)}};
+        for (const std::string_view line : linesOf(pattern)) {
+            lines.push_back({kind, "", block, key});
+            for (const char character : line)
+                lines.back().text +=
+                    fields.contains(character) ? fields.at(character) : std::string(1, character);
+        }
+    };
+
+    std::vector<std::string> blocks{"db", "redis", "queue"};
+    std::ranges::shuffle(blocks, random);
+    blocks.resize(2 + random() % 2);
+
+    add(BlockLine::Kind::Frame, format.head);
+    for (const std::string& block : blocks) {
+        std::vector<std::string> keys{"timeout", "port", "size"};
+        std::ranges::shuffle(keys, random);
+        keys.resize(2 + random() % 2);
+
+        add(BlockLine::Kind::Open, format.open, block);
+        for (const std::string& key : keys)
+            add(BlockLine::Kind::Setting, format.setting, block, key);
+        add(BlockLine::Kind::Close, format.close, block);
+    }
+    add(BlockLine::Kind::Frame, format.tail);
+    return lines;
+}
+
+std::string textOfBlocks(const std::vector<BlockLine>& lines) {
+    std::string text;
+    for (const BlockLine& line : lines)
+        text += line.text;
+    return text;
+}
+
+// Returns true if each setting is in the block that it was generated for, and occurs only once.
+bool settingsAreInTheirBlocks(const std::vector<BlockLine>& lines, bool hasHeadings) {
+    std::map<std::string, int> counts;
+    std::string block;
+    for (const BlockLine& line : lines) {
+        if (line.kind == BlockLine::Kind::Open) block = line.block;
+        if (line.kind == BlockLine::Kind::Close) block.clear();
+        if (line.kind != BlockLine::Kind::Setting) continue;
+        if ((hasHeadings && line.block != block) || ++counts[line.block + '.' + line.key] > 1) return false;
+    }
+    return true;
+}
+
+TEST(LineChanges, AChosenLineChangesOnlyItsOwnSettingWhenBlocksAreReordered) {
+    const std::vector<BlockFormat> formats{
+        {"/a.yml", "# pools\n\n", "@:\n", "  %: $\n", "", ""},
+        {"/a.yml", "pools:\n", "- name: @\n", "  %: $\n", "", ""},
+        {"/a.properties", "", "", "@.%=$\n", "", ""},
+        {"/a.ini", "", "[@]\n", "% = $\n", "", ""},
+        {"/a.xml", "<all>\n<!--\n<old>\n-->\n", "<@>\n", "<%>$</%>\n", "</@>\n", "</all>\n"},
+        {"/a.xml", "<all>\n", "<bean id='@'>\n", "<set name='%' value='$'/>\n", "</bean>\n", "</all>\n"},
+        {"/a.xml", "<all>\n", "<pool>\n<name>@</name>\n", "<%>$</%>\n", "</pool>\n", "</all>\n"},
+        {"/a.json", "{\n", "\"@\": {\n", "\"%\": $,\n", "\"z\": 0},\n", "\"z\": 0}\n"}};
+
+    for (const unsigned seed : zk::test::SeedRange(800, 0)) {
+        std::mt19937 random(seed);
+        const BlockFormat& format = formats[seed % formats.size()];
+        const auto before = shuffledBlocks(format, random), after = shuffledBlocks(format, random);
+        SCOPED_TRACE(textOfBlocks(before) + "\n" + textOfBlocks(after));
+
+        const auto found = LineChanges::between(documentOf(textOfBlocks(before), format.path, {}),
+                                                documentOf(textOfBlocks(after), format.path, {}));
+        ASSERT_EQ(found.has_value(), textOfBlocks(before) != textOfBlocks(after));
+        if (!found) continue;
+        ASSERT_FALSE(found->problemOf(std::vector(found->changes().size(), true)));
+
+        for (std::size_t index = 0; index < found->changes().size(); ++index) {
+            const Change& change = found->changes()[index];
+            std::vector<bool> chosen(found->changes().size(), false);
+            chosen[index] = true;
+
+            if (change.aFrom < change.aTo && change.bFrom < change.bTo) {
+                ASSERT_EQ(before[change.aFrom].block, after[change.bFrom].block);
+                ASSERT_EQ(before[change.aFrom].key, after[change.bFrom].key);
+                ASSERT_FALSE(found->problemOf(chosen));
+            }
+
+            std::vector<BlockLine> rebuilt(before.begin(), before.begin() + std::ptrdiff_t(change.aFrom));
+            rebuilt.insert(rebuilt.end(), after.begin() + std::ptrdiff_t(change.bFrom),
+                           after.begin() + std::ptrdiff_t(change.bTo));
+            rebuilt.insert(rebuilt.end(), before.begin() + std::ptrdiff_t(change.aTo), before.end());
+            ASSERT_EQ(found->apply(chosen).bytes, textOfBlocks(rebuilt));
+            ASSERT_TRUE(found->problemOf(chosen) || settingsAreInTheirBlocks(rebuilt, !format.open.empty()))
+                << textOfBlocks(rebuilt);
+        }
+    }
+}
+
+TEST(LineChanges, YamlDocumentsArePairedByTheirProfiles) {
+    const auto document = [](const std::string& profile, const std::string& size) {
+        return "---\nspring:\n  profiles: " + profile + "\nsize: " + size + "\n";
+    };
+    const std::string destination = document("dev", "1") + document("test", "2") + document("prod", "3");
+    EXPECT_EQ(withChosenChanges(destination, document("prod", "4"), {false, true}),
+              document("dev", "1") + document("test", "2") + document("prod", "4"));
 }
 
 TEST(LineChanges, ANewLineNextToAChangedOneIsChosenSeparately) {
