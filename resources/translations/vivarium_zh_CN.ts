@@ -12676,6 +12676,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>%1 sets %2 to &quot;%3&quot;, but servers append /version-2 themselves, so they would not find the files there. Remove it from the setting.</source>
         <translation>%1 把 %2 设为“%3”，但服务器会自行追加 /version-2，因此找不到那里的文件。请从该设置中去掉它。</translation>
     </message>
+    <message>
+        <source>The selected changes would put line %1 of the new value into another block. Select the related changes too, or the whole znode.</source>
+        <translation>所选更改会使新值的第 %1 行落入另一个块。请同时勾选相关的更改，或勾选整个节点。</translation>
+    </message>
+    <message>
+        <source>The selected changes would repeat a key in line %1 of the new value. Also select the change that removes it, or the whole znode.</source>
+        <translation>所选更改会使新值的第 %1 行出现重复的键。请同时勾选删除该键的更改，或勾选整个节点。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -22908,6 +22916,18 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>Cause: %1.</source>
         <translation>原因：%1。</translation>
     </message>
+    <message>
+        <source>Enter pass&amp;word…</source>
+        <translation>输入密码(&amp;W)…</translation>
+    </message>
+    <message>
+        <source>The password of %1 has changed.</source>
+        <translation>%1 的密码已更改。</translation>
+    </message>
+    <message>
+        <source>The password of %1 is wrong. Enter it again.</source>
+        <translation>%1 的密码不正确，请重新输入。</translation>
+    </message>
 </context>
 <context>
     <name>viv::LoginPrompt</name>
@@ -29009,6 +29029,14 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Connect</source>
         <translation>连接</translation>
+    </message>
+    <message>
+        <source>The undo and monitoring history of “%1” stays with its previous hosts, because the new ones may be another ensemble. To see it, connect to %2.</source>
+        <translation>“%1”的撤销历史和监控历史仍保留在原主机名下，因为新主机可能属于另一个集群。如需查看，请连接到 %2。</translation>
+    </message>
+    <message>
+        <source>Open previous hosts…</source>
+        <translation>打开原主机…</translation>
     </message>
 </context>
 <context>
