@@ -20,7 +20,7 @@ namespace {
 constexpr int kProblemsFoundStatus = 4;
 
 struct CheckArguments : InspectArguments {
-    inspect::CheckOptions options;
+    std::optional<std::uint32_t> maxBuffer;
     std::optional<std::string> repairInto;
     bool plan = false;
 };
@@ -182,22 +182,75 @@ Result<void> planAndRepair(const CheckArguments& arguments, const inspect::DataD
     return {};
 }
 
+Result<inspect::CheckReport> checkServer(const CheckArguments& arguments,
+                                         const inspect::DataDirectory& directory) {
+    const auto limit = arguments.maxBuffer ? arguments.maxBuffer : directory.files().maxBuffer;
+    return inspect::check(directory, {limit.value_or(inspect::kDefaultMaxBuffer)}, terminalProgress());
+}
+
+// The verdicts for Apache ZooKeeper depend on a setting that it does not read from that file.
+void warnAboutConfiguredLimit(const CheckArguments& arguments, const inspect::Files& files) {
+    if (arguments.maxBuffer || !files.maxBuffer) return;
+    warnInspection(Sentence::data(
+        fmt::format("The check uses jute.maxbuffer={0} from zoo.cfg. Apache ZooKeeper ignores it there, and "
+                    "needs the JVM option -Djute.maxbuffer={0}.",
+                    *files.maxBuffer)));
+}
+
+// Checks every server of a lab. The JSON describes the first one with problems, or else `newest`.
+int checkLab(const CheckArguments& arguments, const inspect::Files& newest) {
+    auto servers = inspect::findMembers(arguments.location(), terminalProgress());
+    if (!servers) return failInspection(servers.error());
+
+    bool hasProblems = false;
+    boost::json::object json;
+    boost::json::array members;
+    for (inspect::Files& files : *servers) {
+        const auto directory = inspect::DataDirectory::open(std::move(files), terminalProgress());
+        if (!directory) return failInspection(directory.error());
+        const auto report = checkServer(arguments, **directory);
+        if (!report) return failInspection(report.error());
+
+        const std::string& name = (*directory)->files().name;
+        if (!arguments.json) {
+            std::cout << (members.empty() ? "" : "\n") << "Server: " << asPrintableUtf8(name) << "\n";
+            printCheckReport(*report, **directory);
+        }
+
+        const bool isSound = report->hasOnlyNotes();
+        if (!hasProblems && (!isSound || name == newest.name)) json = checkReportJson(*report);
+        hasProblems = hasProblems || !isSound;
+        members.push_back(boost::json::object{{"name", asPrintableUtf8(name)},
+                                              {"sound", isSound},
+                                              {"message", asPrintableUtf8(report->verdict.summary())}});
+    }
+
+    json["members"] = std::move(members);
+    if (arguments.json) std::cout << boost::json::serialize(json) << "\n";
+    return hasProblems ? kProblemsFoundStatus : 0;
+}
+
 int inspectCheck(const CheckArguments& arguments) {
-    const auto directory = openInspected(arguments, false);
+    auto files = inspect::findFiles(arguments.location(), terminalProgress());
+    if (!files) return failInspection(files.error());
+    warnAboutConfiguredLimit(arguments, *files);
+    const bool plansRepair = arguments.plan || arguments.repairInto;
+    if (files->otherMembers > 0 && !plansRepair) return checkLab(arguments, *files);
+
+    const auto directory = inspect::DataDirectory::open(std::move(*files), terminalProgress());
     if (!directory) return failInspection(directory.error());
     if (arguments.repairInto) {
         const auto usable = inspect::checkRepairDestination((*directory)->files(), *arguments.repairInto);
         if (!usable) return fail("--repair-into: " + asPrintableUtf8(usable.error().sentence()));
     }
 
-    const auto report = inspect::check(**directory, arguments.options, terminalProgress());
+    const auto report = checkServer(arguments, **directory);
     if (!report) return failInspection(report.error());
     boost::json::object json = checkReportJson(*report);
     if (!arguments.json) printCheckReport(*report, **directory);
 
     Result<void> repaired;
-    if (arguments.plan || arguments.repairInto)
-        repaired = planAndRepair(arguments, **directory, *report, json);
+    if (plansRepair) repaired = planAndRepair(arguments, **directory, *report, json);
     if (arguments.json) std::cout << boost::json::serialize(json) << "\n";
 
     if (!repaired) return failInspection(repaired.error());
@@ -439,8 +492,8 @@ void addInspectCheckCommands(CLI::App& parent, Action& chosen) {
         parent, "check", "Check the files, and report whether a server would start on them", *arguments);
 
     command
-        ->add_option("--jute-maxbuffer", arguments->options.maxBuffer,
-                     "The server's jute.maxbuffer in bytes (default: 1048575)")
+        ->add_option("--jute-maxbuffer", arguments->maxBuffer,
+                     "The server's jute.maxbuffer in bytes (default: from zoo.cfg, or 1048575)")
         ->type_name("BYTES")
         ->check(CLI::Range(1024, INT32_MAX).description(""));
     command->add_flag("--plan", arguments->plan,

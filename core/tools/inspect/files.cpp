@@ -4,6 +4,7 @@
 #include "base/path.h"
 #include "base/text_file.h"
 #include "config/properties.h"
+#include "config/server_line.h"
 #include "inspect/directory.h"
 #include "inspect/single_file.h"
 #include "storage/txn_log.h"
@@ -177,7 +178,23 @@ Result<std::string> findConfiguredDirectory(const std::string& configFile, const
             configFile, setting.key, setting.value)};
 }
 
-// Reads only dataDir and dataLogDir, so that a zoo.cfg with which no server would start still works.
+// Returns nothing if the file cannot be read, or does not set a valid jute.maxbuffer.
+std::optional<std::uint32_t> configuredMaxBuffer(const std::string& configFile) {
+    if (!isExistingFile(configFile)) return std::nullopt;
+    const auto text = readTextFile(configFile, kSmallFileLimit);
+    if (!text) return std::nullopt;
+    const auto properties = config::readProperties(*text, configFile);
+    if (!properties) return std::nullopt;
+
+    std::optional<std::int64_t> bytes;
+    for (const config::Property& property : *properties)
+        if (config::withoutPrefix(property.key) == "jute.maxbuffer")
+            bytes = config::decodedNumber(property.value);
+    if (!bytes || *bytes < 1 || *bytes > INT32_MAX) return std::nullopt;
+    return static_cast<std::uint32_t>(*bytes);
+}
+
+// Reads only the keys that it needs, so that a zoo.cfg with which no server would start still works.
 Result<Files> listConfiguredFiles(const std::string& configFile, bool withLogs) {
     Error unknown{
         storage::Errc::Missing,
@@ -199,6 +216,7 @@ Result<Files> listConfiguredFiles(const std::string& configFile, bool withLogs) 
     if (!dataDir) return dataDir.error();
     auto files = listDataDirectory(*dataDir);
     if (files) files->isConfigured = true;
+    if (files) files->maxBuffer = configuredMaxBuffer(configFile);
     if (!files || !withLogs || logs.value.empty()) return files;
 
     const auto logDir = findConfiguredDirectory(configFile, logs);
@@ -233,9 +251,13 @@ Result<Files> listServerHome(const std::string& home, bool withLogs) {
         files.logs = logs.front().logs;
         files.logDirectory = logs.front().logDirectory;
     }
+
+    const std::vector<std::string> configFiles{home + "/zoo.cfg", home + "/conf/zoo.cfg"};
+    if (const auto found = std::ranges::find_if(configFiles, isExistingFile); found != configFiles.end())
+        files.maxBuffer = configuredMaxBuffer(*found);
     if (!files.logs.empty()) return files;
 
-    for (const std::string& configFile : {home + "/zoo.cfg", home + "/conf/zoo.cfg"}) {
+    for (const std::string& configFile : configFiles) {
         if (!isExistingFile(configFile)) continue;
         auto configured = listConfiguredFiles(configFile, withLogs);
         if (!hasDataFiles(files)) return configured;

@@ -33,9 +33,10 @@ struct Files {
     std::string snapshotDirectory, logDirectory;
     std::vector<DataFile> snapshots, logs; // Each list starts with the oldest file.
     std::optional<Sid> myid;
-    bool singleFile = false;      // True if the location names one snapshot or log.
-    bool isConfigured = false;    // True if a zoo.cfg has named the directories.
-    std::size_t otherMembers = 0; // The number of a lab's servers that findFiles() did not choose.
+    std::optional<std::uint32_t> maxBuffer; // The jute.maxbuffer in the server's zoo.cfg, in bytes.
+    bool singleFile = false;                // True if the location names one snapshot or log.
+    bool isConfigured = false;              // True if a zoo.cfg has named the directories.
+    std::size_t otherMembers = 0;           // The number of a lab's servers that findFiles() did not choose.
 };
 
 // Lists the files at the location. For a lab, it chooses the server whose data is the most recent. It fails

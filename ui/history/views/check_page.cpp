@@ -16,6 +16,7 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QSignalBlocker>
 #include <QSpinBox>
 #include <QStandardItemModel>
 #include <QVBoxLayout>
@@ -84,7 +85,10 @@ QLayout* CheckPage::makeActions() {
     maxBuffer_->setValue(int(zk::inspect::kDefaultMaxBuffer));
     maxBuffer_->setKeyboardTracking(false);
     label->setBuddy(maxBuffer_);
-    connect(maxBuffer_, &QSpinBox::valueChanged, this, &CheckPage::startCheck);
+    connect(maxBuffer_, &QSpinBox::valueChanged, this, [this] {
+        isMaxBufferEdited_ = true;
+        startCheck();
+    });
 
     auto* compare = new QPushButton(tr("Compare with other members…"), this);
     compare->setObjectName(QStringLiteral("compareMembers"));
@@ -216,6 +220,10 @@ void CheckPage::startCheck() {
     showReport();
     if (!checked_) return;
 
+    if (!isMaxBufferEdited_) {
+        const QSignalBlocker blocker(maxBuffer_);
+        maxBuffer_->setValue(int(checked_->files().maxBuffer.value_or(zk::inspect::kDefaultMaxBuffer)));
+    }
     const zk::inspect::CheckOptions options{std::uint32_t(maxBuffer_->value())};
     task_.start(
         [directory = checked_, options](const zk::inspect::OnProgress& progress) {

@@ -58,6 +58,7 @@ class CheckPage : public QWidget {
 
     FindingCard* status_;
     QSpinBox* maxBuffer_ = nullptr;
+    bool isMaxBufferEdited_ = false; // Until it is, the field shows the value in zoo.cfg.
     QPushButton *repair_ = nullptr, *showZxid_ = nullptr;
     QWidget *verdicts_ = nullptr, *details_ = nullptr;
     std::vector<QLabel*> outcomes_; // The labels are in the order of CheckReport::verdicts.
