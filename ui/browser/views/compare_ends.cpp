@@ -265,8 +265,8 @@ Session* CompareEnds::sessionIn(const QComboBox& box) const {
 std::optional<ComparisonSource> CompareEnds::source() const {
     const std::string path = zk::client::withoutTrailingSlash(fromPath_->text().toStdString());
     const int kind = from_->currentData().toInt();
-    if (kind == kFileSource) return ComparisonSource{.file = file_->path(), .path = path};
-    if (kind == kFolderSource) return ComparisonSource{.file = folder_->path()};
+    if (kind == kFileSource) return ComparisonSource{.file = file_->expandedPath(), .path = path};
+    if (kind == kFolderSource) return ComparisonSource{.file = folder_->expandedPath()};
 
     Session* const session = sessionIn(*from_);
     if (session == nullptr) return {};

@@ -4,6 +4,7 @@
 #include "ui/common/views/file_choice.h"
 #include "ui/common/views/style.h"
 
+#include <QDir>
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QToolButton>
@@ -35,6 +36,12 @@ FileField::FileField(const QString& name, const QString& placeholder, const QStr
 
 QString FileField::path() const {
     return line_->text().trimmed();
+}
+
+QString FileField::expandedPath() const {
+    QString expanded = QDir::fromNativeSeparators(path());
+    if (expanded == u"~" || expanded.startsWith(u"~/")) expanded.replace(0, 1, QDir::homePath());
+    return expanded;
 }
 
 void FileField::setPath(const QString& path) {

@@ -17,6 +17,8 @@ class FileField : public QWidget {
               QWidget* parent = nullptr);
 
     QString path() const;
+    // Returns the path to open: it has forward slashes, and the home directory in place of a leading "~".
+    QString expandedPath() const;
     void setPath(const QString& path);
 
   Q_SIGNALS:

@@ -96,7 +96,8 @@ QLayout* CheckMembersDialog::makeForm() {
             [this, add] { add->setEnabled(!directory_->path().isEmpty()); });
     connect(add, &QPushButton::clicked, this, [this] {
         std::vector<zk::inspect::Location> all = locations_;
-        all.push_back({directory_->path().toStdString(), logDirectory_->path().toStdString()});
+        all.push_back(
+            {directory_->expandedPath().toStdString(), logDirectory_->expandedPath().toStdString()});
         compare(all);
     });
 

@@ -111,7 +111,7 @@ void CheckRepairDialog::showPlan() {
 
 void CheckRepairDialog::write() {
     showProblem({});
-    const std::string destination = QDir(destination_->path()).absolutePath().toStdString();
+    const std::string destination = QDir(destination_->expandedPath()).absolutePath().toStdString();
     task_.start(
         [original = directory_, plan = plan_, destination](const zk::inspect::OnProgress& progress) {
             return zk::inspect::repairInto(*original, *plan, destination, progress);

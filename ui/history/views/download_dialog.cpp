@@ -25,7 +25,7 @@ static QString newSnapshotDirectory(const QString& folder, QString host) {
     static const QRegularExpression kUnsafe(QStringLiteral("[^\\w.-]"));
     const QString name = host.replace(kUnsafe, QStringLiteral("_")) +
                          QDateTime::currentDateTime().toString(QStringLiteral("-yyyyMMdd-HHmmss"));
-    const QDir parent(QDir::fromNativeSeparators(folder));
+    const QDir parent(folder);
     QString unused = name;
     for (int number = 2; parent.exists(unused); ++number)
         unused = name + QLatin1Char('-') + QString::number(number);
@@ -161,7 +161,7 @@ void DownloadDialog::submit() {
     request.authorization = method_->currentData().toString().toStdString();
     if (usesPassword())
         request.authorization += " " + user_->text().toStdString() + ":" + password_->text().toStdString();
-    request.directory = newSnapshotDirectory(folder_->path(), host_->currentText()).toStdString();
+    request.directory = newSnapshotDirectory(folder_->expandedPath(), host_->currentText()).toStdString();
 
     task().start(
         [request, download = downloader_](const zk::inspect::OnProgress& report) {

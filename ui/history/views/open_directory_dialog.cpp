@@ -4,18 +4,11 @@
 #include "ui/common/views/file_field.h"
 
 #include <QDialogButtonBox>
-#include <QDir>
 #include <QFileDialog>
 #include <QFormLayout>
 #include <QPushButton>
 
 namespace viv {
-
-static std::string typedDataPath(const FileField& field) {
-    QString path = QDir::fromNativeSeparators(field.path());
-    if (path.startsWith(QLatin1String("~/"))) path.replace(0, 1, QDir::homePath());
-    return path.toStdString();
-}
 
 OpenDirectoryDialog::OpenDirectoryDialog(QWidget* parent)
     : DirectoryForm(tr("Open data directory"),
@@ -56,7 +49,8 @@ void OpenDirectoryDialog::chooseFile() {
 }
 
 void OpenDirectoryDialog::submit() {
-    const zk::inspect::Location location{typedDataPath(*path_), typedDataPath(*logs_)};
+    const zk::inspect::Location location{path_->expandedPath().toStdString(),
+                                         logs_->expandedPath().toStdString()};
     task().start([location](const zk::inspect::OnProgress&) { return zk::inspect::findFiles(location); },
                  [this, location](const zk::Result<zk::inspect::Files>& files) {
                      if (!files) return showProblem(fromCore(files.error().sentence()));
