@@ -1,15 +1,18 @@
 #include "viv/common/background.h"
 
+#include "base/parse.h"
 #include "host/host_signals.h"
 
 #include <cerrno>
 #include <csignal>
 #include <cstring>
 #include <fcntl.h>
+#include <filesystem>
 #include <sys/stat.h>
 #include <sys/types.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#include <vector>
 
 namespace zk::viv {
 
@@ -31,6 +34,21 @@ void leaveTerminal() {
     for (const int standard : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
         ::dup2(nothing, standard);
     if (nothing > STDERR_FILENO) ::close(nothing);
+}
+
+// Returns the descriptors that the caller has passed to this program, apart from the standard streams. They
+// have survived exec(), so none of them has FD_CLOEXEC.
+std::vector<int> inheritedDescriptors() {
+    std::vector<int> descriptors;
+    std::error_code failure;
+    for (std::filesystem::directory_iterator entry("/dev/fd", failure), end; !failure && entry != end;
+         entry.increment(failure))
+        if (const auto number = parseInteger<int>(entry->path().filename().string()))
+            descriptors.push_back(*number);
+
+    // The listing's own descriptor is closed by now, so fcntl() fails for it.
+    std::erase_if(descriptors, [](int each) { return each <= STDERR_FILENO || ::fcntl(each, F_GETFD) != 0; });
+    return descriptors;
 }
 
 void writeWhole(int to, const std::string& text) {
@@ -55,6 +73,7 @@ std::string readWhole(int from) {
 } // namespace
 
 Result<long> runInBackground(const std::function<int(const Report&)>& work) {
+    const std::vector<int> inherited = inheritedDescriptors();
     int ends[2];
     if (::pipe(ends) != 0) return systemError(Core::tr("Cannot start a background process"));
     for (const int end : ends)
@@ -66,8 +85,11 @@ Result<long> runInBackground(const std::function<int(const Report&)>& work) {
         leaveTerminal();
         int out = ends[1];
         // "+" that it runs, or "-" and the reason.
-        const int status = work([&out](const std::string& problem) {
+        const int status = work([&out, &inherited](const std::string& problem) {
             if (out < 0) return;
+            // They stay open during the start, because an argument may name one, as in /dev/fd/3.
+            for (const int descriptor : inherited)
+                ::close(descriptor);
             writeWhole(out, problem.empty() ? "+" : "-" + problem);
             ::close(out);
             out = -1;

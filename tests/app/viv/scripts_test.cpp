@@ -65,6 +65,23 @@ TEST_F(Scripts, EveryCommandFailsIfItsOutputCannotBeWritten) {
     EXPECT_EQ(runScript("viv shell -server $ZK set /app silent 1< /dev/null").status, 0);
 }
 
+TEST_F(Scripts, ADetachedLabDoesNotKeepTheCallersDescriptors) {
+    // Writing to a named pipe fails once its last reader has closed it.
+    const Ran ran = runScript("mkfifo pipe; exec 7<> pipe 8> pipe\n"
+                              "viv lab up --lab ./lab --servers 1 --client-port 0 --detach 8>&- || exit 9\n"
+                              "exec 7>&-; trap '' PIPE; echo probe >&8");
+    EXPECT_EQ(ran.status, 1) << ran.err;
+    EXPECT_EQ(runScript("viv lab down --lab ./lab").status, 0);
+}
+
+TEST_F(Scripts, InspectCheckTakesTheBufferLimitFromTheConfiguration) {
+    runScript("viv shell -server $ZK create /large $(printf %02000d 0)");
+    runScript("(cat zoo.cfg; echo jute.maxbuffer=0x400) > small.cfg");
+    EXPECT_EQ(runScript("viv inspect check zoo.cfg").status, 0);
+    EXPECT_EQ(runScript("viv inspect check small.cfg").status, 4);
+    EXPECT_EQ(runScript("viv inspect check small.cfg --jute-maxbuffer 4096").status, 0);
+}
+
 TEST_F(Scripts, DeletingTheRootPrintsTheCount) {
     const Ran ran = runScript("viv shell -server $ZK deleteall /");
     EXPECT_EQ(ran.status, 0);
