@@ -3,6 +3,7 @@
 #include "base/error_message.h"
 #include "viv/ensemble/ensemble_up.h"
 #include "viv/ensemble/fixtures.h"
+#include "viv/ensemble/start_failure.h"
 
 #include "ensemble/lab_settings.h"
 #include "lab/pass.h"
@@ -117,7 +118,8 @@ Result<void> CommandLab::open(const std::function<void()>& onShutDown) {
     const auto ready = lab_.attached ? checkRunningLab(arguments_, view) : local::askAndWait(startAll);
     if (ready) return {};
     if (lab_.hosting != nullptr && !arguments_.keep) lab_.hosting->markFailed();
-    return Error{config::Errc::Contradiction, ready.error().sentence()};
+    return Error{config::Errc::Contradiction,
+                 withDamageAdvice(ready.error().sentence(), arguments_, ensemble().view())};
 }
 
 Result<void> CommandLab::start(bool isQuiet, const std::function<void()>& onShutDown) {

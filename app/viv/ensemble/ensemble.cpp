@@ -73,8 +73,12 @@ bool acceptsRole(const ensemble::LabCommand& command) {
     return std::set{Stop, Crash, Restart, Pause, RemoveServer}.contains(command.verb);
 }
 
+bool startsOrStopsServer(ensemble::Verb verb) {
+    return startsServer(verb) || verb == ensemble::Verb::Stop;
+}
+
 bool acceptsAll(const ensemble::LabCommand& command) {
-    return startsServer(command.verb) || command.verb == ensemble::Verb::Stop;
+    return startsOrStopsServer(command.verb) || command.verb == ensemble::Verb::Resume;
 }
 
 void addServerArgument(CLI::App& added, const ensemble::LabCommand& command, EnsembleArguments& arguments) {
@@ -150,6 +154,13 @@ int reshape(const EnsembleArguments& arguments, ensemble::Verb verb) {
     return 0;
 }
 
+// The lab need not be running, because the server's data may be what prevents it from starting.
+int wipeServer(const EnsembleArguments& arguments) {
+    const auto view = changeLab(
+        arguments, [&](auto& lab, auto done) { lab.act(ensemble::Verb::Wipe, arguments.operand, done); });
+    return view ? 0 : fail(view.error().message());
+}
+
 // Applies --set and --listen, if any, and prints the lab's settings.
 int changeSettings(const EnsembleArguments& arguments) {
     const ensemble::LabChange change = requestedChange(arguments);
@@ -171,9 +182,10 @@ void addLabCommand(const Add& add, const std::shared_ptr<EnsembleArguments>& arg
         if (command.operand == ensemble::Operand::Server)
             if (const auto selected = selectServer(*arguments); !selected)
                 return fail(selected.error().message());
+        if (command.verb == ensemble::Verb::Wipe) return wipeServer(*arguments);
         return command.changesLab ? reshape(*arguments, command.verb) : act(*arguments, command.verb);
     });
-    if (acceptsAll(command))
+    if (startsOrStopsServer(command.verb))
         added->footer("To start or stop the whole lab with its process, use up or down.");
     if (startsServer(command.verb))
         added->add_flag("--wait", arguments->wait,
@@ -196,13 +208,12 @@ void addLabCommand(const Add& add, const std::shared_ptr<EnsembleArguments>& arg
 }
 
 void addClientSettings(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments) {
-    CLI::App* const command =
-        add("client-settings",
-            "Print the settings with which viv shell, Java, Python and containers connect to a lab",
-            [arguments] {
-                return printClientSettings(arguments->lab.directory, arguments->user, arguments->client,
-                                           arguments->json);
-            });
+    CLI::App* const command = add(
+        "client-settings",
+        "Print the settings with which viv shell, Java, Python and containers connect to a lab", [arguments] {
+            return printClientSettings(arguments->lab.directory, arguments->user, arguments->client,
+                                       arguments->json);
+        });
     CLI::Option* const client =
         command->add_option("--for", arguments->client, "Print only the settings for this kind of client")
             ->type_name("CLIENT")

@@ -8,6 +8,7 @@
 #include "viv/ensemble/ensemble_text.h"
 #include "viv/ensemble/ensemble_watch.h"
 #include "viv/ensemble/lab_log.h"
+#include "viv/ensemble/start_failure.h"
 
 #include "base/path.h"
 #include "ensemble/lab_settings.h"
@@ -193,7 +194,7 @@ int upInForeground(const EnsembleArguments& arguments) {
         options, quit,
         [&](ensemble::Ensemble& ensemble, const Sentence& problem) -> ensemble::Subscription {
             const ensemble::EnsembleView view = ensemble.view();
-            if (!problem.empty()) std::cerr << problem.english() << "\n";
+            if (!problem.empty()) std::cerr << withDamageAdvice(problem, arguments, view).english() << "\n";
             failed = std::none_of(view.servers.begin(), view.servers.end(), isServerRunning);
             if (failed) {
                 quit.request();
@@ -232,8 +233,8 @@ int runDetached(const EnsembleArguments& arguments, const Report& report) {
     const host::StopDeadline deadline(quit);
     const host::EndSignals signals([&quit](int) { quit.request(); });
     std::string failure;
-    const auto started = [&](ensemble::Ensemble&, const Sentence& problem) -> ensemble::Subscription {
-        failure = problem.english();
+    const auto started = [&](ensemble::Ensemble& lab, const Sentence& problem) -> ensemble::Subscription {
+        failure = withDamageAdvice(problem, arguments, lab.view()).english();
         failure.empty() ? report({}) : quit.request();
         return {};
     };

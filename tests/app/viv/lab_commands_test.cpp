@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
+#include <fstream>
 
 namespace zk::viv {
 namespace {
@@ -35,6 +36,7 @@ class LabCommands : public testing::TestWithParam<bool> {
                     found += std::string(sid) + " " + state;
         return found;
     }
+    std::string directory() const { return lab_.string(); }
 
   private:
     const std::filesystem::path lab_ =
@@ -45,6 +47,9 @@ TEST_P(LabCommands, PauseResumeAndStopAffectOneServer) {
     EXPECT_EQ(run({"pause", "2"}).status, 0);
     EXPECT_EQ(inactive(), "2 PAUSED");
     EXPECT_EQ(run({"resume", "2"}).status, 0);
+    EXPECT_EQ(inactive(), "");
+    EXPECT_EQ(run({"pause", "3"}).status, 0);
+    EXPECT_EQ(run({"resume", "all"}).status, 0);
     EXPECT_EQ(inactive(), "");
     EXPECT_EQ(run({"stop", "1"}).status, 0);
     EXPECT_EQ(inactive(), "1 STOPPED");
@@ -57,6 +62,29 @@ TEST_P(LabCommands, PauseResumeAndStopAffectOneServer) {
 
     EXPECT_EQ(run({"start", "1"}).status, 0);
     EXPECT_EQ(inactive(), "");
+}
+
+TEST_P(LabCommands, TheAdviceBringsBackALabWithADamagedServer) {
+    ASSERT_EQ(runViv({"shell", "--lab", directory(), "create", "/kept", "value"}).status, 0);
+    ASSERT_EQ(run({"down"}).status, 0);
+    EXPECT_EQ(runViv({"inspect", "check", directory()}).status, 0);
+    std::ofstream(directory() + "/server2/data/version-2/currentEpoch") << "damage";
+
+    const Ran check = runViv({"inspect", "check", directory()});
+    EXPECT_EQ(check.status, 4);
+    for (const char* const server : {"server1", "server2", "server3"})
+        EXPECT_NE(check.out.find(server), std::string::npos) << check.out;
+    const Ran json = runViv({"inspect", "check", directory(), "--json"});
+    EXPECT_TRUE(json.out.starts_with(R"({"sound":false)")) << json.out;
+    expectDocumentedFields(json.out);
+
+    const Ran failed = run({"up", "--detach"});
+    EXPECT_EQ(failed.status, 1);
+    EXPECT_NE(failed.err.find("run: viv ensemble wipe 2 --lab "), std::string::npos) << failed.err;
+    EXPECT_EQ(run({"wipe", "2"}).status, 0);
+    ASSERT_EQ(run({"up", "--detach"}).status, 0);
+    EXPECT_EQ(inactive(), "");
+    EXPECT_EQ(runViv({"shell", "--lab", directory(), "get", "/kept"}).out, "value\n");
 }
 
 INSTANTIATE_TEST_SUITE_P(Processes, LabCommands, testing::Bool());
