@@ -199,6 +199,20 @@ TEST_F(SlowLink, TheLockReturnsByTheWallClock) {
     EXPECT_EQ(desktop.server().writeRequests, 0);
 }
 
+TEST_F(SlowLink, ARecoveredEditIsMaskedUntilItsSecretsAreRevealed) {
+    replaceValue("/app/a", "password=hunter2");
+    desktop.runFor(2 * Drafts::kStoreDelayMs);
+    desktop.restart();
+    desktop.goTo("/app/a");
+    ASSERT_TRUE(desktop.runUntil([&] { return desktop.find("revealSecrets") != nullptr; }));
+    EXPECT_EQ(page().editor().edit().text().find("hunter2"), std::string::npos);
+
+    ASSERT_TRUE(desktop.click(desktop.find("revealSecrets")));
+    EXPECT_EQ(page().editor().edit().text(), "password=hunter2");
+    desktop.press("Ctrl+S");
+    EXPECT_TRUE(desktop.runUntil([&] { return stored().at("/app/a") == "password=hunter2"; }));
+}
+
 TEST_F(SlowLink, DraftsAreRecoveredMarkedListedAndStillDetectConflicts) {
     replaceValue("/app/a", "pending");
     desktop.runCommand("value.collect");

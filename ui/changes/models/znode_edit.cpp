@@ -201,6 +201,7 @@ void ZnodeEdit::updateOrigin() {
 }
 
 void ZnodeEdit::type(std::string now) {
+    hasUserTyped_ = true;
     discarded_.reset();
     stopMerging();
     const bool before = modified();

@@ -49,6 +49,9 @@ class ZnodeEdit : public QObject {
     // Returns the editor's contents: the text, or the bytes in the hex view.
     Text shown() const;
     bool isTyped() const { return typed_ != nullptr; }
+    // Returns true if the user has seen the typed text. That is not so for a draft that has only been
+    // recovered.
+    bool isTypedTextSeen() const { return isTyped() && hasUserTyped_; }
 
     bool modified() const { return typed_ != nullptr || origin_ == Origin::Edit; }
     // Returns true if another client has changed the value since base() was read.
@@ -231,6 +234,7 @@ class ZnodeEdit : public QObject {
     Text typed_;                                            // Null if nothing has been typed.
     Text accepted_;                                         // The text whose syntax error was last reported.
     std::optional<zk::undo::Draft> discarded_;
+    bool hasUserTyped_ = false;
     BaseState baseState_ = BaseState::Unread;
     ServerState server_ = ServerState::SameAsBase;
     ReadState read_ = ReadState::Normal;

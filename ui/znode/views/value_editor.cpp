@@ -152,10 +152,11 @@ void ValueEditor::display(ZnodeEdit& edit, const QString& lock) {
     freeze();
     edit_ = &edit;
     whole_ = edit.modified();
-    revealed_ = edit.isTyped(); // An earlier version or a file may have secrets that the user has not seen.
+    revealed_ = edit.isTypedTextSeen(); // Any other value may have secrets that the user has not seen.
     lock_ = edit.modified() ? QString() : lock;
     connect(&edit, &ZnodeEdit::documentChanged, this, [this] {
-        if (edit_->isTyped()) whole_ = revealed_ = true; // A draft has been restored.
+        if (edit_->isTyped()) whole_ = true; // A draft has been restored.
+        if (edit_->isTypedTextSeen()) revealed_ = true;
         text_->keepSelectionDuring([this] { showDocument(); });
         restorePlace();
         selectWantedMatch();
@@ -329,9 +330,13 @@ void ValueEditor::showDocument() {
         if (reading().face == Face::Java)
             java_->setPlainText(fromUtf8(masked(outlineText(document.content()).toStdString())));
         if (reading().face == Face::Image) image_->show(document.content());
-        if (edit_ && edit_->isTyped())
-            reading().face == Face::Hex ? hex_->setBytes(*edit_->shown())
-                                        : text_->replaceText(*edit_->shown());
+        if (edit_ && edit_->isTyped()) {
+            const std::string typed = masked(*edit_->shown());
+            if (reading().face == Face::Hex)
+                hex_->setBytes(isMasked_ ? std::string() : typed);
+            else
+                text_->replaceText(typed);
+        }
         if (edit_ && edit_->replacesUnseen()) text_->goToEnd(); // The user may still be typing.
     }
     markChangedLines();
