@@ -58,9 +58,27 @@ Notice* NoticeBar::offer(const QString& sentence, const QString& button, std::fu
     notice->action = std::move(action);
     connect(notice, &Notice::over, this, [this, notice] { drop(notice); });
     if (about != nullptr) notice->until(about, &QObject::destroyed);
+    if (about != nullptr) followObstacle(*notice);
     all_.push_back(notice);
     refresh();
     return notice;
+}
+
+static bool isUnavailable(const std::optional<Obstacle>& obstacle) {
+    return obstacle && obstacle->kind == Obstacle::Kind::Unavailable;
+}
+
+// A refusal outlasts the outage, because the user may expect the command to run afterwards. Its description
+// of the outage is then no longer true.
+void NoticeBar::followObstacle(Notice& notice) {
+    const std::optional<Obstacle> obstacle = notice.about->whyNot(Need::Write);
+    if (!obstacle || !isUnavailable(obstacle)) return;
+
+    connect(notice.about, &Session::availabilityChanged, &notice, [this, &notice, outage = obstacle->text()] {
+        if (isUnavailable(notice.about->whyNot(Need::Write))) return;
+        notice.sentence.replace(outage, tr("The connection was unavailable at that time."));
+        refresh();
+    });
 }
 
 void NoticeBar::dismiss(const Session* about) {

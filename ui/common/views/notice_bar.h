@@ -31,7 +31,7 @@ class Notice : public QObject {
         return this;
     }
 
-    const QString sentence;
+    QString sentence;
     const Session* const about; // null: the window
     QString button;             // that does something about it; empty: none
     std::function<void()> action;
@@ -60,6 +60,7 @@ class NoticeBar : public QFrame {
 
   private:
     Notice* inSight() const; // null: there is none
+    void followObstacle(Notice& notice);
     void drop(Notice* notice);
     void refresh();
 

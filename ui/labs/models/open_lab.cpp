@@ -266,7 +266,13 @@ void OpenLab::updatePorts() {
 }
 
 void OpenLab::setGone(bool isGone) {
-    if (std::exchange(isGone_, isGone) != isGone) updateSession();
+    if (std::exchange(isGone_, isGone) == isGone) return;
+    updateSession();
+    Q_EMIT changed();
+}
+
+QString OpenLab::summary() const {
+    return isGone_ ? tr("Removed or unreadable") : quorumStatus_.summary();
 }
 
 // Gives the session the servers' addresses once one is serving. Until then, sets the message that explains

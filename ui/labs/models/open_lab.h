@@ -82,6 +82,8 @@ class OpenLab : public QObject {
     const zk::health::ZxidRecorder& progress() const { return progress_; }
     LoadGenerator& load() { return load_; }
     const QuorumStatus& quorumStatus() const { return quorumStatus_; }
+    // Returns the status that the sidebar shows next to the name.
+    QString summary() const;
     // Returns the leader with the latest epoch, the standalone server, or null. Do not store the pointer.
     const zk::ensemble::ServerView* leader() const;
     // Returns true if a server has failed to start and its client port is in use.

@@ -313,7 +313,7 @@ void EnsemblePanel::refreshHead() {
         address = address.section(u',', 0, 0) + QStringLiteral(" \u2026 :") + address.section(u':', -1);
     const QString repeatedHost = QStringLiteral(",%1:").arg(address.section(u':', 0, 0));
     address_->setText(address.replace(repeatedHost, QStringLiteral(",\u2026:")));
-    standing_->setText(lab_->quorumStatus().summary());
+    standing_->setText(lab_->summary());
     standing_->setToolTip(quorumText(lab_->quorumStatus().voters()) +
                           (lab_->runsElsewhere() ? tr("\nThis lab runs in another process.") : QString()));
     const Theme& theme = themeOf(*this);

@@ -63,7 +63,7 @@ std::vector<LabList::Entry> LabList::collect() const {
         directories.insert(lab->options().directory);
         directories.insert(lab->ensemble()->view().directory);
         if (lab != shown_ && belongsHere(lab->options().directory))
-            entries.push_back({lab->name(), lab->quorumStatus().summary(), tr("Show this lab"), lab, {}});
+            entries.push_back({lab->name(), lab->summary(), tr("Show this lab"), lab, {}});
     }
 
     for (const bool runs : {true, false})

@@ -206,11 +206,13 @@ TEST_P(WritesInEachState, NothingIsWrittenLaterOrElsewhere) {
         return obstacle && obstacle->reason.startsWith(QLatin1String(GetParam().reason));
     })) << whyNot();
     expectRefusals();
+    EXPECT_EQ(lab().summary().startsWith(u"Removed"), state == TabState::LabGone);
     ASSERT_NO_FATAL_FAILURE(runEverything());
 
     ASSERT_NO_FATAL_FAILURE(leaveState());
     ASSERT_NO_FATAL_FAILURE(settle());
     EXPECT_EQ(versionsOn(options()), before);
+    EXPECT_FALSE(notice().contains(QLatin1String(GetParam().reason))) << notice().toStdString();
 }
 
 INSTANTIATE_TEST_SUITE_P(All, WritesInEachState, testing::ValuesIn(kStateRows),
@@ -230,6 +232,8 @@ TEST_F(States, ARefusedEditStaysAndCanBeSavedLater) {
     actOnAll(Verb::Start);
     ASSERT_NO_FATAL_FAILURE(settle());
     EXPECT_EQ(versionsOn(options()), before);
+    EXPECT_EQ(notice(),
+              QStringLiteral("“Save the value” was not run. The connection was unavailable at that time."));
     runCommand(*command("value.save"));
     EXPECT_TRUE(wait([this] { return bytesOf("/app/config") == "edited"; }));
     EXPECT_NE(versionsOn(options()), before);
