@@ -16,6 +16,7 @@
 #include "ui/value/models/acl_model.h"
 #include "ui/znode/views/node_page.h"
 
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QIdentityProxyModel>
@@ -28,6 +29,9 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+
+#include <algorithm>
+#include <array>
 
 namespace viv {
 namespace {
@@ -181,12 +185,12 @@ void ChangesPanel::makeJournal() {
     connect(journalRows_, &QAbstractItemModel::rowsInserted, this, &ChangesPanel::fitJournalColumns);
     connect(journalRows_, &QAbstractItemModel::dataChanged, this, &ChangesPanel::fitJournalColumns);
     connect(journalRows_, &QAbstractItemModel::modelReset, this, &ChangesPanel::fitJournalColumns);
+    journal_->viewport()->installEventFilter(this);
     QHBoxLayout* const row = addSection(journal_);
     lookBack_ = appendButton(*row, tr("Com&pare\u2026"), "lookBack");
     undo_ = appendButton(*row, tr("U&ndo"), "undoChange");
     connect(lookBack_, &QPushButton::clicked, this, &ChangesPanel::lookBack);
-    connect(undo_, &QPushButton::clicked, this,
-            [this] { Journal::of(*session_).undo(currentChange()); });
+    connect(undo_, &QPushButton::clicked, this, [this] { Journal::of(*session_).undo(currentChange()); });
 }
 
 void ChangesPanel::setBrowser(Browser* browser) {
@@ -212,13 +216,36 @@ int ChangesPanel::currentChange() const {
     return journalRows_->mapToSource(journal_->currentIndex()).row();
 }
 
+bool ChangesPanel::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Resize || event->type() == QEvent::Show) fitJournalColumns();
+    return QWidget::eventFilter(watched, event);
+}
+
 void ChangesPanel::fitJournalColumns() {
-    constexpr int kWidest = 300; // One long path or value must not push the status out of view.
-    constexpr int kSlack = 4;    // Text widths are rounded, so an exact fit can still be elided.
-    for (int column = 0; column + 1 < journal_->header()->count(); ++column) {
-        journal_->resizeColumnToContents(column);
-        journal_->setColumnWidth(column, std::min(journal_->columnWidth(column) + kSlack, kWidest));
+    constexpr int kWidest = 300, kNarrowest = 60;
+    constexpr int kSlack = 4; // Text widths are rounded, so an exact fit can still be elided.
+    if (journal_->header()->count() != Journal::ColumnCount) return;
+
+    std::array<int, Journal::ColumnCount> widths{};
+    for (int column = 0; column < Journal::ColumnCount; ++column) {
+        const int cells = static_cast<QAbstractItemView*>(journal_)->sizeHintForColumn(column);
+        widths[std::size_t(column)] = std::max(cells, journal_->header()->sectionSizeHint(column)) + kSlack;
     }
+
+    // The time and the status appear completely. The columns between them share the rest, the narrowest
+    // first.
+    std::array shared{Journal::What, Journal::Path, Journal::Before};
+    std::ranges::sort(shared, {}, [&widths](Journal::Column column) { return widths[column]; });
+    int room = journal_->viewport()->width() - widths[Journal::When] - widths[Journal::State];
+    int left = int(shared.size());
+    if (!journal_->isVisible()) room = left * kWidest; // A hidden table has not been laid out.
+    for (const Journal::Column column : shared) {
+        widths[column] = std::min(widths[column], std::clamp(room / left--, kNarrowest, kWidest));
+        room -= widths[column];
+    }
+
+    for (int column = 0; column < Journal::ColumnCount; ++column)
+        journal_->setColumnWidth(column, widths[std::size_t(column)]);
 }
 
 // Over what follows the connection in front: a table that is given one model after the other keeps what it
@@ -249,9 +276,8 @@ void ChangesPanel::enable() {
     remove_->setEnabled(chosen && !busy);
     clear_->setEnabled(pending > 0 && !busy);
     commit_->setEnabled(pending > 0 && !busy);
-    const int made = session_ && journalRows_->sourceModel() == &Journal::of(*session_)
-                         ? currentChange()
-                         : -1;
+    const int made =
+        session_ && journalRows_->sourceModel() == &Journal::of(*session_) ? currentChange() : -1;
     const QString why = made < 0 ? QString() : Journal::of(*session_).whyNot(made);
     undo_->setEnabled(made >= 0 && why.isEmpty());
     undo_->setToolTip(why.isEmpty() ? tr("Restore the previous state, unless the znode has changed again")

@@ -35,6 +35,9 @@ class ChangesPanel : public QWidget {
   protected:
     void showEvent(QShowEvent* event) override;
 
+  protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
   private:
     enum Section { History, Pending, Unsaved };
 

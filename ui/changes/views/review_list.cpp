@@ -22,6 +22,9 @@
 #include <QSplitter>
 #include <QStyledItemDelegate>
 
+#include <algorithm>
+#include <utility>
+
 namespace viv {
 namespace {
 
@@ -113,7 +116,7 @@ void ReviewList::makeTable() {
 
     QHeaderView* header = table_->header();
     header->setSectionResizeMode(ReviewModel::PathColumn, QHeaderView::Stretch);
-    header->resizeSection(ReviewModel::ActionColumn, zoomed(request_.isComparison ? 80 : 110));
+    fitActionColumn();
     header->resizeSection(ReviewModel::WarningColumn, zoomed(kRowHeight));
 
     all_ = new QCheckBox(header);
@@ -127,6 +130,21 @@ void ReviewList::makeTable() {
         model_.selectShown(model_.totals().shownSelected == 0);
         showTotals();
     });
+}
+
+// Without a plan, this column shows each znode's status, which can be longer than any action.
+void ReviewList::fitActionColumn() {
+    constexpr int kSlack = 4; // Text widths are rounded, so an exact fit can still be elided.
+    int width = zoomed(request_.isComparison ? 80 : 110);
+
+    QString previous;
+    for (int row = 0; model_.plan().rows.empty() && row < model_.rowCount(); ++row) {
+        const QModelIndex cell = model_.index(row, ReviewModel::ActionColumn);
+        const QString status = cell.data().toString();
+        if (std::exchange(previous, status) != status)
+            width = std::max(width, table_->sizeHintForIndex(cell).width() + kSlack);
+    }
+    if (std::exchange(actionWidth_, width) != width) table_->setColumnWidth(ReviewModel::ActionColumn, width);
 }
 
 void ReviewList::makeDetails(Review& review) {
@@ -243,6 +261,7 @@ void ReviewList::showTotals() {
                                  totals.listed[ReviewModel::OtherAcl] == 0;
     if (hasLeftCategory) return showCategory(ReviewModel::All);
     listCategories();
+    fitActionColumn();
 
     const Qt::CheckState some =
         totals.shownSelected == totals.shownSelectable ? Qt::Checked : Qt::PartiallyChecked;

@@ -48,6 +48,7 @@ class ReviewList : public QWidget {
   private:
     void makeFilters();
     void makeTable();
+    void fitActionColumn();
     void makeDetails(Review& review);
     void colourSides();
     void listCategories();
@@ -70,6 +71,7 @@ class ReviewList : public QWidget {
     QLabel *path_ = nullptr, *destination_ = nullptr, *source_ = nullptr, *note_ = nullptr;
     QPushButton* open_ = nullptr;
     ReviewDifferences* lines_ = nullptr;
+    int actionWidth_ = 0; // The width that fitActionColumn() has set last.
 };
 
 } // namespace viv
