@@ -332,12 +332,15 @@ void sendSingleWrite(TwoTabUser& user, unsigned route, const std::string& path) 
     case 4:
         return inShell([path, acl](auto& shell, auto kept) { shell.setAcl(path, acl, -1, [kept](auto) {}); });
     case 5: return inShell([path](auto& shell, auto kept) { shell.remove(path, -1, [kept](auto) {}); });
+    case 6:
+        createWithParents(session, {"/new", "9", zk::jute::openAcl()}, &session, [](const auto&) {});
+        return;
     default: user.commit(); user.confirm();
     }
 }
 
 TEST(OneUndo, AWriteThatWasUnconfirmedAtExitIsReportedAndCanBeUndone) {
-    constexpr unsigned kRoutes = 7;
+    constexpr unsigned kRoutes = 8;
     for (const unsigned seed : zk::test::SeedRange(2 * kRoutes)) {
         SCOPED_TRACE("seed " + std::to_string(seed));
         TwoTabUser user(seed, 100);

@@ -179,6 +179,7 @@ void Browser::followDrafts() {
     connect(drafts, &Drafts::modelReset, this, mark);
     connect(pending, &PendingChanges::rowsInserted, this, mark);
     connect(pending, &PendingChanges::rowsRemoved, this, mark);
+    connect(pending, &PendingChanges::dataChanged, this, mark);
     if (drafts->rowCount() + pending->rowCount() > 0) mark();
     connect(drafts, &Drafts::storageFailed, this, &Browser::say);
     connect(drafts, &Drafts::recovered, this, [this](int count) {
@@ -286,7 +287,8 @@ bool Browser::undoAdoptedChange(int ownRow) {
 
     // The names of changes start with their times.
     const auto [other, id] = adopted_.back();
-    if (ownRow >= 0 && Journal::of(*session_).changeAt(ownRow).name > changeOf(adopted_.back())->name) return false;
+    if (ownRow >= 0 && Journal::of(*session_).changeAt(ownRow).name > changeOf(adopted_.back())->name)
+        return false;
 
     Journal& journal = Journal::of(*other);
     if (const QString why = journal.whyNot(journal.rowOf(id)); !why.isEmpty())

@@ -42,7 +42,7 @@ void PendingBar::refresh() {
     const std::string& path = browser_.tree().openPath();
     const bool hasValue = pending.rowOf(path) >= 0;
     text_->setText(oneAfterTheOther(
-        {tr("%Ln changes are pending.", nullptr, pending.rowCount()),
+        {tr("%Ln changes are pending.", nullptr, pending.rowCount()), pending.sentText(),
          hasValue ? tr("The editor does not show this znode's pending value.") : QString()}));
     edit_->setVisible(hasValue);
     edit_->setEnabled(!Drafts::of(*session).paths().contains(path));

@@ -12,7 +12,6 @@
 #include "undo/reversal.h"
 
 #include <QDateTime>
-#include <QScopedValueRollback>
 
 #include <algorithm>
 
@@ -47,11 +46,11 @@ Journal::Entry Journal::makeEntry(zk::undo::Change change) {
     return entry;
 }
 
-void Journal::add(zk::undo::Change change) {
+void Journal::add(zk::undo::Change change, ChangeStatus status) {
     change.atMs = QDateTime::currentMSecsSinceEpoch();
     change.name = zk::undo::uniqueName(change.atMs);
-    change.reverts = std::exchange(nextReverts_, false);
-    change.unknown = nextUnknown_;
+    change.reverts = status.reverts;
+    change.unknown = status.unknown;
     Entry entry = makeEntry(std::move(change));
     store(entry);
     beginInsertRows({}, 0, 0);
@@ -60,11 +59,6 @@ void Journal::add(zk::undo::Change change) {
     const Entry& added = entries_.front();
     Q_EMIT entered(tr("%1 \u00b7 %2").arg(rootsText(displayedPaths(added)), whatText(added)));
     trim();
-}
-
-void Journal::recordUnknown(std::size_t writes, const std::function<void()>& record) {
-    const QScopedValueRollback scope(nextUnknown_, writes);
-    record();
 }
 
 void Journal::keep(Entry& entry, std::shared_ptr<Images> images) {
@@ -132,15 +126,16 @@ void Journal::show(const Entry& entry) {
 }
 
 void Journal::wrote(const std::string& path, zk::Buffer before, const Stat& after,
-                    std::vector<zk::jute::Acl> acl) {
+                    std::vector<zk::jute::Acl> acl, ChangeStatus status) {
     add({.kind = Kind::Set,
          .roots = {path},
          .before = std::make_shared<Images>(Images{{path, std::move(before), std::move(acl), after}}),
          .left = {after.czxid, after.version},
-         .stoodOn = {after.czxid, after.version - 1}});
+         .stoodOn = {after.czxid, after.version - 1}},
+        status);
 }
-void Journal::created(const std::string& path, const Stat& after) {
-    add({.kind = Kind::Create, .roots = {path}, .left = {after.czxid, after.version}});
+void Journal::created(const std::string& path, const Stat& after, ChangeStatus status) {
+    add({.kind = Kind::Create, .roots = {path}, .left = {after.czxid, after.version}}, status);
 }
 void Journal::createdBelow(int id, const std::string& path, const Stat& after) {
     Entry* const ancestors = find(id);
@@ -156,27 +151,33 @@ void Journal::createdBelow(int id, const std::string& path, const Stat& after) {
     const std::vector<std::string> roots = ancestors->roots;
     const std::size_t count = ancestors->count + 1;
     removeEntry(rowOf(id));
-    wroteBranch(roots, count, all.size() == count ? std::move(all) : Images(), {zk::undo::Origin::Kind::Create});
+    wroteBranch(roots, count, all.size() == count ? std::move(all) : Images(),
+                {zk::undo::Origin::Kind::Create});
 }
 void Journal::changedAcl(const std::string& path, std::vector<zk::jute::Acl> before, const Stat& after) {
     changedAcls({path}, 1, {{path, {}, std::move(before), after}});
 }
-void Journal::changedAcls(std::vector<std::string> roots, std::size_t count, Images before) {
-    add({.kind = Kind::Acl, .roots = std::move(roots), .count = count, .before = shared(std::move(before))});
+void Journal::changedAcls(std::vector<std::string> roots, std::size_t count, Images before,
+                          ChangeStatus status) {
+    add({.kind = Kind::Acl, .roots = std::move(roots), .count = count, .before = shared(std::move(before))},
+        status);
 }
-void Journal::deleted(std::vector<std::string> roots, std::size_t count, Images images) {
+void Journal::deleted(std::vector<std::string> roots, std::size_t count, Images images, ChangeStatus status) {
     add({.kind = Kind::Delete,
          .roots = std::move(roots),
          .count = count,
-         .before = shared(std::move(images))});
+         .before = shared(std::move(images))},
+        status);
 }
-void Journal::movedAway(const Operation& deletion, std::size_t count, Images images, std::string copy) {
+void Journal::movedAway(const Operation& deletion, std::size_t count, Images images, std::string copy,
+                        ChangeStatus status) {
     add({.kind = Kind::Delete,
          .roots = deletion.roots,
          .count = count,
          .before = shared(std::move(images)),
          .movedTo = deletion.others.front(),
-         .copy = std::move(copy)});
+         .copy = std::move(copy)},
+        status);
 }
 
 std::string Journal::setOrigin(int id, zk::undo::Origin origin) {
@@ -208,17 +209,18 @@ bool Journal::isListed(int row) const {
 }
 
 void Journal::wroteBranch(std::vector<std::string> roots, std::size_t count, Images changed,
-                          zk::undo::Origin origin) {
+                          zk::undo::Origin origin, ChangeStatus status) {
     add({.kind = Kind::Write,
          .roots = std::move(roots),
          .count = count,
          .before = shared(std::move(changed)),
-         .origin = std::move(origin)});
+         .origin = std::move(origin)},
+        status);
 }
 
 void Journal::changedQuota(const std::string& path, std::optional<QuotaLimits> before,
-                           std::optional<QuotaLimits> after) {
-    add({.kind = Kind::Quota, .roots = {path}, .quotaBefore = before, .quotaAfter = after});
+                           std::optional<QuotaLimits> after, ChangeStatus status) {
+    add({.kind = Kind::Quota, .roots = {path}, .quotaBefore = before, .quotaAfter = after}, status);
 }
 
 const Image* Journal::imageOf(int row) const {
@@ -251,10 +253,14 @@ QString unknownWritesText(const Session& session) {
 }
 
 QString alreadySentText(const std::string& path) {
+    return alreadySentText(std::vector{path});
+}
+
+QString alreadySentText(const std::vector<std::string>& paths) {
     return Journal::tr(
                "The change to %1 had already been sent, so the server may still apply it. If it does, "
                "you can undo the change.")
-        .arg(fromUtf8(path));
+        .arg(pathsText(paths));
 }
 
 QString briefAclText(const std::vector<zk::jute::Acl>& acl) {
@@ -294,15 +300,15 @@ QString Journal::whatText(const Entry& entry) const {
 QString Journal::effectText(const Entry& entry) const {
     const int count = int(entry.count);
     if (!entry.movedTo.empty()) return tr("moved to %1").arg(fromUtf8(entry.movedTo));
-    if (entry.origin.kind == zk::undo::Origin::Kind::Commit) return tr("%Ln changes committed", nullptr, count);
+    if (entry.origin.kind == zk::undo::Origin::Kind::Commit)
+        return tr("%Ln changes committed", nullptr, count);
     if (entry.origin.kind == zk::undo::Origin::Kind::Create) return tr("%Ln znodes created", nullptr, count);
 
     switch (entry.kind) {
     case Kind::Set: return tr("value set, now version %1").arg(entry.stoodOn.version + 1);
     case Kind::Create: return tr("created");
     case Kind::Acl: return entry.count == 1 ? tr("ACL set") : tr("ACL set on %Ln znodes", nullptr, count);
-    case Kind::Delete:
-        return entry.count == 1 ? tr("deleted") : tr("%Ln znodes deleted", nullptr, count);
+    case Kind::Delete: return entry.count == 1 ? tr("deleted") : tr("%Ln znodes deleted", nullptr, count);
     case Kind::Restore: return tr("%Ln znodes restored", nullptr, count);
     case Kind::Write:
         if (isRestoration(entry)) return tr("%Ln znodes restored", nullptr, count);

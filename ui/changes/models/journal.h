@@ -30,6 +30,12 @@ namespace viv {
 
 using zk::undo::Operation;
 
+// The properties that a change of any kind can have. See the members of zk::undo::Change with these names.
+struct ChangeStatus {
+    bool reverts = false;
+    std::size_t unknown = 0;
+};
+
 class Journal : public TableModel {
     Q_OBJECT
 
@@ -48,32 +54,30 @@ class Journal : public TableModel {
     // What has been done: what was there before, and the znode's stat since.
     // `acl` is the ACL that protected the previous value. It is empty if it is unknown.
     void wrote(const std::string& path, zk::Buffer before, const zk::jute::Stat& after,
-               std::vector<zk::jute::Acl> acl = {});
-    void created(const std::string& path, const zk::jute::Stat& after);
-    // Like created(), for a command that has already created the ancestors that the change with this id lists.
-    // One new change replaces that one.
+               std::vector<zk::jute::Acl> acl = {}, ChangeStatus status = {});
+    void created(const std::string& path, const zk::jute::Stat& after, ChangeStatus status = {});
+    // Like created(), for a command that has already created the ancestors that the change with this id
+    // lists. One new change replaces that one.
     void createdBelow(int id, const std::string& path, const zk::jute::Stat& after);
     void changedAcl(const std::string& path, std::vector<zk::jute::Acl> before, const zk::jute::Stat& after);
     // Of `count` znodes: these and what is below them. No images: they were not kept. Those of ACLs come with
     // the stat that the change has left.
-    void changedAcls(std::vector<std::string> roots, std::size_t count, Images before);
-    void deleted(std::vector<std::string> roots, std::size_t count, Images images);
+    void changedAcls(std::vector<std::string> roots, std::size_t count, Images before,
+                     ChangeStatus status = {});
+    void deleted(std::vector<std::string> roots, std::size_t count, Images images, ChangeStatus status = {});
     // Records the removal of a move's source. `copy` names the change that has written the destination.
-    void movedAway(const Operation& deletion, std::size_t count, Images images, std::string copy);
-    // These turn existing changes into the halves of a move. setOrigin() returns the name of its change, or an
-    // empty string if that is no longer listed.
+    void movedAway(const Operation& deletion, std::size_t count, Images images, std::string copy,
+                   ChangeStatus status = {});
+    // These turn existing changes into the halves of a move. setOrigin() returns the name of its change, or
+    // an empty string if that is no longer listed.
     std::string setOrigin(int id, zk::undo::Origin origin);
     void markAsRemoval(int id, const std::string& target, const std::string& copy);
     // Of a branch that was written at these roots: each znode that this has changed, with its stat since.
     void wroteBranch(std::vector<std::string> roots, std::size_t count, Images changed,
-                     zk::undo::Origin origin = {});
+                     zk::undo::Origin origin = {}, ChangeStatus status = {});
     // Null: there is none.
     void changedQuota(const std::string& path, std::optional<QuotaLimits> before,
-                      std::optional<QuotaLimits> after);
-
-    // Calls `record`, and marks the changes that it adds: the results of this many of their writes are
-    // unknown.
-    void recordUnknown(std::size_t writes, const std::function<void()>& record);
+                      std::optional<QuotaLimits> after, ChangeStatus status = {});
 
     // Returns the row of the newest change that is not an undo and has not been undone completely, or -1.
     int newest() const;
@@ -108,8 +112,9 @@ class Journal : public TableModel {
 
     // Records that an undo has changed `count` znodes. `changed` has the images of its plan::UndoRecord in
     // tree order, if it had one. The znodes in `remaining` can still be undone later. Those in
-    // `keptAcls` were written without a change to their ACLs.
-    void undid(int id, std::size_t count, Images changed, const PathSet& remaining, const PathSet& keptAcls);
+    // `keptAcls` were written without a change to their ACLs. The results of `unknown` writes are unknown.
+    void undid(int id, std::size_t count, Images changed, const PathSet& remaining, const PathSet& keptAcls,
+               std::size_t unknown);
     // What there was of a single znode; null: nothing, or it was not kept.
     const Image* imageOf(int row) const;
     Kind kindOf(int row) const { return entries_[std::size_t(row)].kind; }
@@ -134,9 +139,8 @@ class Journal : public TableModel {
     // Deletes the log, after the changes that were recorded so far have been written.
     void endOperation(const Log& log);
 
-    // Starts the log of a write that is about to change one znode from `before` to `wanted`. `kind` is
-    // Import, SetAcl or Delete. It blocks, may be called on any thread, and returns null if the history is
-    // not on disk.
+    // Starts the log of a write that is about to change one znode from `before` to `wanted`. It blocks, may
+    // be called on any thread, and returns null if the history is not on disk.
     using WriteLogger = std::function<Log(Operation::Kind kind, const Image& before, Image wanted)>;
     // Returns a logger for the place in which the history is stored now.
     WriteLogger writeLogger();
@@ -154,11 +158,11 @@ class Journal : public TableModel {
     // An operation that did not end. The part that was done has been added to the history.
     struct Interruption {
         Operation operation;
-        std::shared_ptr<const Images> plan; // See OperationLog::plan().
-        std::size_t changed = 0;            // The number of znodes that it is known to have changed.
-        bool complete = false;              // True if nothing remains to be done.
-        int change = 0;                     // The id of the change that a rollback undoes, or 0.
-        std::size_t unknown = 0;            // The number of znodes that could not be checked.
+        std::shared_ptr<const Images> plan;          // See OperationLog::plan().
+        std::size_t changed = 0;                     // The number of znodes that it is known to have changed.
+        bool complete = false;                       // True if nothing remains to be done.
+        int change = 0;                              // The id of the change that a rollback undoes, or 0.
+        std::size_t unknown = 0;                     // The number of znodes that could not be checked.
         std::vector<zk::writes::Revision> seen = {}; // See OperationLog::plan().
     };
     const std::optional<Interruption>& interruption() const { return interruption_; }
@@ -195,7 +199,7 @@ class Journal : public TableModel {
         bool unsaved = false;  // True if its file could not be written.
     };
     Entry makeEntry(zk::undo::Change change);
-    void add(zk::undo::Change change);
+    void add(zk::undo::Change change, ChangeStatus status);
     void store(Entry& entry);
     Operation stamped(Operation operation) const;
     void reportStorageError(const zk::Error& error);
@@ -222,7 +226,7 @@ class Journal : public TableModel {
     void finish(int id, const QString& problem);
     void fail(int id, const Failure& failure);
     void applyAlone(int id, zk::plan::Plan made);
-    void addUndo(const Entry& undone, std::size_t count, Images changed);
+    void addUndo(const Entry& undone, std::size_t count, Images changed, std::size_t unknown);
     void relinkOlderChanges(const Entry& undone, const Images& changed, const PathSet& remaining,
                             const PathSet& keptAcls);
     // What an undone change had replaced is there again, under another version or as another znode.
@@ -239,8 +243,6 @@ class Journal : public TableModel {
     std::size_t imageBytes_ = 0, budget_ = kImageBytes;
     int lastId_ = 0;
     bool careful_ = false;
-    std::size_t nextUnknown_ = 0; // The value of `unknown` for the changes that are being added.
-    bool nextReverts_ = false; // The value of `reverts` for the next change that is added.
 
     QPointer<HistoryFolder> folder_; // Null if the history is in memory only.
     std::string key_;
@@ -270,7 +272,8 @@ QString rootsText(const std::vector<std::string>& roots);
 QString pathsText(const std::vector<std::string>& paths);
 // Returns the message for Session::unknownWrites(), which must not be empty.
 QString unknownWritesText(const Session& session);
-// Returns the message for a write that the user has withdrawn too late.
+// These return the message for a write that the user has withdrawn too late.
+QString alreadySentText(const std::vector<std::string>& paths);
 QString alreadySentText(const std::string& path);
 // Returns the first entry of an ACL without its digest, and the number of the other entries. If a table
 // shortens this text, it cannot join one entry's identity to another's permissions.

@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/known_folders.h"
 #include "ui/changes/models/plan_run.h"
+#include "ui/changes/models/recording_client.h"
 #include "undo/reversal.h"
 #include "writes/lost_write.h"
 
@@ -178,8 +179,7 @@ void Journal::undoQuota(const Entry& entry) {
                 if (!result) return fail(id, {OperationType::Write, path, result.error()});
                 const Entry* undone = find(id);
                 if (undone == nullptr) return;
-                nextReverts_ = !undone->reverts;
-                changedQuota(path, after, before);
+                changedQuota(path, after, before, {.reverts = !undone->reverts});
                 finish(id, {});
             };
             if (before)
@@ -190,7 +190,7 @@ void Journal::undoQuota(const Entry& entry) {
 }
 
 void Journal::undid(int id, std::size_t count, Images changed, const PathSet& remaining,
-                    const PathSet& keptAcls) {
+                    const PathSet& keptAcls, std::size_t unknown) {
     Entry* const undone = find(id);
     if (undone == nullptr) return;
 
@@ -204,13 +204,13 @@ void Journal::undid(int id, std::size_t count, Images changed, const PathSet& re
         if (!left->empty()) keep(*undone, std::move(left));
     }
 
-    if (count > 0) addUndo(*undone, count, std::move(changed));
+    if (count > 0) addUndo(*undone, count, std::move(changed), unknown);
     finish(id, {});
 }
 
 // Adds an undo as a change of the simplest kind that can describe it.
-void Journal::addUndo(const Entry& undone, std::size_t count, Images changed) {
-    nextReverts_ = !undone.reverts;
+void Journal::addUndo(const Entry& undone, std::size_t count, Images changed, std::size_t unknown) {
+    const ChangeStatus status{!undone.reverts, unknown};
     const bool isSingle = changed.size() == 1 && undone.count == 1;
 
     // After a partial deletion, the restored znodes need not include the roots that the user selected.
@@ -218,17 +218,17 @@ void Journal::addUndo(const Entry& undone, std::size_t count, Images changed) {
     const std::vector<std::string> roots = restores ? topmostPaths(changed) : undone.roots;
 
     if (undone.origin.kind == zk::undo::Origin::Kind::Commit)
-        wroteBranch(roots, count, std::move(changed), undone.origin);
+        wroteBranch(roots, count, std::move(changed), undone.origin, status);
     else if (undone.kind == Kind::Acl)
-        changedAcls(roots, count, std::move(changed));
+        changedAcls(roots, count, std::move(changed), status);
     else if (!changed.empty() && std::ranges::all_of(changed, &Image::deleted))
-        deleted(roots, count, std::move(changed));
+        deleted(roots, count, std::move(changed), status);
     else if (isSingle && changed.front().isAbsent() && !zk::undo::isRemoval(undone))
-        created(changed.front().path, changed.front().stat);
+        created(changed.front().path, changed.front().stat, status);
     else if (isSingle && undone.kind == Kind::Set)
-        wrote(changed.front().path, changed.front().bytes, changed.front().stat, changed.front().acl);
+        wrote(changed.front().path, changed.front().bytes, changed.front().stat, changed.front().acl, status);
     else
-        wroteBranch(roots, count, std::move(changed));
+        wroteBranch(roots, count, std::move(changed), {}, status);
 }
 
 // An undo restores an earlier state under new versions, which the older changes must expect from now on.

@@ -126,6 +126,17 @@ bool PendingChanges::underWay() const {
                                [](const PlanRun* run) { return !run->result().plan->transaction.empty(); });
 }
 
+void PendingChanges::markAsSent(const plan::Plan& commit) {
+    for (std::size_t at = 0; at < std::min(all_.size(), commit.rows.size()); ++at)
+        all_[at].isSent = commit.rows[at].isApplied();
+    Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+}
+
+QString PendingChanges::sentText() const {
+    if (std::ranges::none_of(all_, &Pending::isSent)) return {};
+    return tr("The commit has been sent, and its result is not known yet.");
+}
+
 ReviewRequest PendingChanges::commitRequest() {
     ReviewRequest request{Review::Kind::Commit, tr("Commit the pending changes to %1"), {}};
     std::vector<plan::TransactionStep> steps;
@@ -175,8 +186,10 @@ void PendingChanges::refuse(const RunResult& result) {
                      "value”.")
                       .arg(fromUtf8(row.path));
 
-    for (std::size_t at = 0; at < all_.size(); ++at)
+    for (std::size_t at = 0; at < all_.size(); ++at) {
         all_[at].problem = at == failed ? problem : QString();
+        all_[at].isSent = false;
+    }
     Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
     Q_EMIT refused(result.outcomes[failed] == plan::Outcome::Unknown
                        ? problem
@@ -230,7 +243,7 @@ QVariant PendingChanges::data(const QModelIndex& index, int role) const {
                      sizeText(qint64(set->data.value_or("").size())));
         if (create) return sizeText(qint64(create->data.value_or("").size()));
         return tr("version %1").arg(std::get<DeleteOp>(pending.op).version);
-    default: return pending.problem;
+    default: return pending.isSent ? sentText() : pending.problem;
     }
 }
 

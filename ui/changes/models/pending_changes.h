@@ -47,6 +47,10 @@ class PendingChanges : public TableModel {
     ReviewRequest commitRequest();
     // Returns true while a commit is in progress.
     bool underWay() const;
+    // Marks the changes that this plan commits as sent, until the result of the commit is known.
+    void markAsSent(const zk::plan::Plan& commit);
+    // Returns the sentence that describes the marked changes, or an empty string if there are none.
+    QString sentText() const;
     // What a value was and becomes; both empty for a creation and a deletion.
     std::pair<zk::Buffer, zk::Buffer> values(int row) const;
     std::string pathAt(int row) const;
@@ -68,6 +72,7 @@ class PendingChanges : public TableModel {
         zk::client::Op op;
         Image before;
         QString problem;
+        bool isSent = false;
     };
     void append(Pending pending);
     void record(const RunResult& result, const Images& before);

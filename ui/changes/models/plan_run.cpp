@@ -40,7 +40,7 @@ PlanRun::~PlanRun() {
 
 void PlanRun::stop() {
     *stopped_ = true;
-    transaction_.withdraw();
+    if (!transaction_.withdraw()) Q_EMIT stoppedAfterSending();
     session_.use([executor = executor_](zk::client::Client& client) { executor->stop(client); });
 }
 
@@ -68,14 +68,16 @@ void PlanRun::finish() {
     result_.executor = executor_;
     Journal& journal = Journal::of(session_);
     Images before = options_.undo ? std::move(options_.undo->images) : Images();
-
-    // Without images, a change counts only the writes that are known to have been applied.
-    const std::size_t unknown = before.empty() ? 0 : result_.progress.count(plan::Outcome::Unknown);
-    journal.recordUnknown(unknown, [&] { options_.record(journal, result_, std::move(before)); });
+    options_.record(journal, result_, std::move(before));
     Q_EMIT finished();
 
     journal.endOperation(log_);
     deleteLater();
+}
+
+// Without images, a change counts only the writes that are known to have been applied.
+static std::size_t countUnknownWrites(const RunResult& result, const Images& before) {
+    return before.empty() ? 0 : result.progress.count(plan::Outcome::Unknown);
 }
 
 PlanRun::Recorder recorderOf(Operation operation, std::string copy) {
@@ -84,12 +86,15 @@ PlanRun::Recorder recorderOf(Operation operation, std::string copy) {
         const std::size_t count = before.empty() ? result.applied() : before.size();
         if (count == 0) return;
 
+        const ChangeStatus status{.unknown = countUnknownWrites(result, before)};
         sortParentsFirst(before);
         switch (done.kind) {
-        case Operation::Kind::Delete: return journal.deleted(done.roots, count, std::move(before));
-        case Operation::Kind::SetAcl: return journal.changedAcls(done.roots, count, std::move(before));
-        case Operation::Kind::DeleteSource: return journal.movedAway(done, count, std::move(before), copy);
-        default: return journal.wroteBranch(done.roots, count, std::move(before), done.origin);
+        case Operation::Kind::Delete: return journal.deleted(done.roots, count, std::move(before), status);
+        case Operation::Kind::SetAcl:
+            return journal.changedAcls(done.roots, count, std::move(before), status);
+        case Operation::Kind::DeleteSource:
+            return journal.movedAway(done, count, std::move(before), copy, status);
+        default: return journal.wroteBranch(done.roots, count, std::move(before), done.origin, status);
         }
     };
 }
@@ -114,8 +119,10 @@ PlanRun::Recorder undoRecorderOf(int id) {
         }
 
         const std::size_t count = before.empty() ? result.applied() : before.size();
+        const std::size_t unknown = countUnknownWrites(result, before);
         sortParentsFirst(before);
-        if (count > 0 || remaining.empty()) journal.undid(id, count, std::move(before), remaining, keptAcls);
+        if (count > 0 || remaining.empty())
+            journal.undid(id, count, std::move(before), remaining, keptAcls, unknown);
     };
 }
 

@@ -53,6 +53,8 @@ class PlanRun : public QObject {
   Q_SIGNALS:
     // Emitted when result() has changed. If the run has ended, some writes have yet to be verified.
     void progressed();
+    // Emitted by stop() if the plan is a transaction that has already been sent. The run then continues.
+    void stoppedAfterSending();
     // Emitted once, after the result has been recorded and before the log is deleted.
     void finished();
 

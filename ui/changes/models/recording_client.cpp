@@ -24,13 +24,12 @@ using Recorder = RecordingClient::Recorder;
 using zk::client::Callback;
 using zk::jute::Stat;
 
-// Logs a write that is about to be sent, and returns the callback for its result. If `before` has no ACL,
-// because the znode is new or unreadable, the write is only listed as unconfirmed.
+// Lists a write that is about to be sent as unconfirmed, and returns the callback for its result, which also
+// deletes the log. `log` may be null.
 template <class T>
-Callback<T> loggedUntilResult(const Recorder& recorder, Operation::Kind kind, const Image& before,
-                              Image wanted, Callback<T> done) {
-    const Journal::Log log = before.isAbsent() ? nullptr : recorder.log(kind, before, std::move(wanted));
-    const auto write = std::make_shared<Journal::SentWrite>(Journal::SentWrite{before.path, log});
+Callback<T> unconfirmedUntilResult(const Recorder& recorder, const std::string& path, const Journal::Log& log,
+                                   Callback<T> done) {
+    const auto write = std::make_shared<Journal::SentWrite>(Journal::SentWrite{path, log});
     recorder.post([write](Session& session) { Journal::of(session).beginWrite(write); });
 
     // The callback may outlive the tab, and must not keep the log locked.
@@ -38,6 +37,15 @@ Callback<T> loggedUntilResult(const Recorder& recorder, Operation::Kind kind, co
         done(std::move(result));
         post([sent](Session& session) { Journal::of(session).endWrite(sent.lock()); });
     };
+}
+
+// Logs a write to an existing znode. If `before` has no ACL, because the znode is unreadable, the write is
+// only listed as unconfirmed.
+template <class T>
+Callback<T> loggedUntilResult(const Recorder& recorder, Operation::Kind kind, const Image& before,
+                              Image wanted, Callback<T> done) {
+    const Journal::Log log = before.isAbsent() ? nullptr : recorder.log(kind, before, std::move(wanted));
+    return unconfirmedUntilResult<T>(recorder, before.path, log, std::move(done));
 }
 
 void sendLoggedValue(zk::client::Client& client, const Recorder& recorder, const Image& before,
@@ -63,8 +71,8 @@ RecordingClient::Recorder RecordingClient::recorderOf(Session& session) {
             Journal::of(session).writeLogger()};
 }
 
-RecordingClient::Done<Created> RecordingClient::noted(const std::string& path, Done<Created> done) const {
-    auto note = [record = record_, id = creationId_, done = std::move(done)](zk::Result<Created> created) {
+RecordingClient::Done<Created> RecordingClient::noted(Done<Created> done) const {
+    return [record = record_, id = creationId_, done = std::move(done)](zk::Result<Created> created) {
         if (created && !zk::tree::isAtOrBelow(created->path, zk::tree::kQuotaRoot))
             record.post([znode = *created, id](Session& session) {
                 SeenVersions::of(session).record(SeenVersions::Part::Value, znode.path, znode.stat);
@@ -76,18 +84,35 @@ RecordingClient::Done<Created> RecordingClient::noted(const std::string& path, D
             });
         done(std::move(created));
     };
-    return loggedUntilResult<Created>(record_, Operation::Kind::Import, {path, {}, {}, {}}, {},
-                                      std::move(note));
+}
+
+void RecordingClient::createLogged(const zk::client::CreateOp& op, const Done<Created>& done) {
+    const auto send = [op, &client = client_, record = record_,
+                       finish = noted(done)](std::optional<Operation::Kind> kind) {
+        const Journal::Log log =
+            kind ? record.log(*kind, {op.path, {}, {}, {}}, {op.path, op.data, op.acl, {}}) : nullptr;
+        zk::client::create(client, op, unconfirmedUntilResult<Created>(record, op.path, log, finish));
+    };
+
+    // An ephemeral znode does not outlast the tab's session, so the next connection has nothing to find out.
+    if (zk::jute::isEphemeral(op.mode) || isReserved(client_.status().chroot, op.path)) return send({});
+    if (zk::jute::isSequential(op.mode)) return send({});
+
+    // Recovery must not mistake a znode that already exists for the result of this write.
+    client_.exists(op.path, {}, [send, done](const zk::Result<std::optional<Stat>>& before) {
+        if (wasInterrupted(before)) return done(before.error());
+        send(before && !*before ? std::optional(Operation::Kind::Import) : std::nullopt);
+    });
 }
 
 void RecordingClient::create(std::string path, zk::Buffer data, Acls acl, zk::jute::CreateMode mode,
                              Done<Created> done) {
-    client_.create(path, std::move(data), std::move(acl), mode, noted(path, std::move(done)));
+    createLogged({std::move(path), std::move(data), std::move(acl), mode}, done);
 }
 
 void RecordingClient::createTtl(std::string path, zk::Buffer data, Acls acl, zk::jute::CreateMode mode,
                                 std::chrono::milliseconds ttl, Done<Created> done) {
-    client_.createTtl(path, std::move(data), std::move(acl), mode, ttl, noted(path, std::move(done)));
+    createLogged({std::move(path), std::move(data), std::move(acl), mode, ttl}, done);
 }
 
 void RecordingClient::setData(std::string path, zk::Buffer data, std::int32_t version, Done<Stat> done) {

@@ -3,8 +3,8 @@
 // a value or an ACL in between, the previous state is unknown and the write is not recorded. The values and
 // ACLs that are read or written through it count as seen. ZooKeeper's own znodes are not recorded.
 //
-// Every write of this file that replaces or deletes data is logged until its result is known. If the tab
-// closes before that, the next connection finds out what happened (Journal::interruption()).
+// Every write of this file is logged until its result is known. If the tab closes before that, the
+// next connection finds out what happened (Journal::interruption()).
 #pragma once
 
 #include "client/forwarding_client.h"
@@ -45,7 +45,8 @@ class RecordingClient : public zk::client::ForwardingClient {
 
   private:
     Client& target() const override { return client_; }
-    Done<zk::client::Created> noted(const std::string& path, Done<zk::client::Created> done) const;
+    Done<zk::client::Created> noted(Done<zk::client::Created> done) const;
+    void createLogged(const zk::client::CreateOp& op, const Done<zk::client::Created>& done);
     template <class T>
     Done<T> sighted(SeenVersions::Part part, const std::string& path, Done<T> done) const {
         return [record = record_, part, path, done = std::move(done)](zk::Result<T> read) {

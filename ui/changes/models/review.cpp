@@ -6,6 +6,7 @@
 #include "ui/bridge/shell_script.h"
 #include "ui/bridge/subtree_reader.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/pending_changes.h"
 #include "ui/changes/models/review_text.h"
 #include "ui/changes/models/value_check.h"
 
@@ -349,6 +350,15 @@ void Review::watchRun(PlanRun* run, const std::function<void(const RunResult&)>&
         const RunResult& result = run->result();
         if (result.progress.hasEnded()) return report(runResultText(result), problemsOf(result));
         setStage(Stage::Applying, run->isStopped() ? runStoppingText(result) : runProgressText(result));
+    });
+    connect(run, &PlanRun::stoppedAfterSending, this, [this, run] {
+        if (!session_) return;
+        if (request_.kind == Kind::Commit) PendingChanges::of(*session_).markAsSent(*run->result().plan);
+
+        std::vector<std::string> paths;
+        for (const plan::Row& row : run->result().plan->rows)
+            if (row.isApplied()) paths.push_back(row.path);
+        Q_EMIT session_->commandRefused(alreadySentText(paths));
     });
     connect(run, &PlanRun::finished, this, [this, run, then] {
         run_.clear();

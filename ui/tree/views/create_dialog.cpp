@@ -215,8 +215,8 @@ void CreateDialog::submit(void (CreateDialog::*then)(const zk::client::CreateOp&
 }
 
 void CreateDialog::confirmDiscard() {
-    openConfirmation(*this, tr("The znode has not been created. Discard the value that you typed?"),
-                     tr("Discard value"), [this] { reject(); });
+    openConfirmation(*this, tr("Discard the value that you typed?"), tr("Discard value"),
+                     [this] { reject(); });
 }
 
 void CreateDialog::keyPressEvent(QKeyEvent* event) {

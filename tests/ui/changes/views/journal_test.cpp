@@ -363,6 +363,23 @@ TEST_F(JournalWindow, AQuotaThatWasRemovedComesBack) {
     EXPECT_TRUE(wait([&] { return !exists(limits); })) << notice().toStdString();
 }
 
+TEST_F(JournalWindow, LongCellsLeaveRoomForTheStatus) {
+    auto* panel = console->window().findChild<ChangesPanel*>();
+    console->window().showPanel(panel);
+    const std::string text(200, 'x');
+    journal().wrote("/" + text, text, {}, {}, {.reverts = true});
+    journal().wroteBranch({"/a"}, 2, {}, {zk::undo::Origin::Kind::Import, text});
+
+    const QTreeView& table = panel->journal();
+    const QModelIndex status = table.model()->index(1, Journal::State);
+    ASSERT_FALSE(status.data().toString().isEmpty());
+    ASSERT_TRUE(wait([&] { return table.isVisible(); }));
+    EXPECT_TRUE(wait([&] {
+        return table.columnViewportPosition(Journal::State) + table.sizeHintForIndex(status).width() <=
+               table.viewport()->width();
+    }));
+}
+
 TEST_F(JournalWindow, ThePanelCopiesWholeValues) {
     const std::string value = std::string(5000, 'x') + "end";
     journal().wrote("/app", zk::formats::packed(value, Packing::Gzip), {});

@@ -1,0 +1,60 @@
+// Checks that a write is logged until its result is known, and is not described as unsent before that.
+#include "tests/ui/seeded/slow_link.h"
+
+#include "ui/changes/models/pending_changes.h"
+#include "ui/changes/models/recording_client.h"
+
+#include <gtest/gtest.h>
+
+namespace viv::test {
+namespace {
+
+using namespace std::chrono_literals;
+using LostPart = RemoteServer::Loss;
+
+class UnknownResults : public SlowLink {
+  protected:
+    // Restarts the console once the link has been cut.
+    void restartDuringOutage() {
+        ASSERT_TRUE(desktop.runUntil([this] { return desktop.server().isCut(); }));
+        desktop.runFor(100);
+        desktop.restart();
+    }
+};
+
+TEST_F(UnknownResults, AnExistingZnodeIsNotMistakenForALostCreation) {
+    desktop.server().loseNextWrite(LostPart::Request, 3s);
+    createWithParents(session(), {"/app/a", stored().at("/app/a"), zk::jute::openAcl()}, &session(),
+                      [](const auto&) {});
+    ASSERT_NO_FATAL_FAILURE(restartDuringOutage());
+
+    ASSERT_TRUE(desktop.runUntil([&] { return session().connected(); }));
+    desktop.runFor(3000);
+    EXPECT_FALSE(Journal::of(session()).interruption());
+}
+
+TEST_F(UnknownResults, StoppingACommitThatWasSentWarnsUntilItHasBeenChecked) {
+    const PendingChanges& pending = PendingChanges::of(session());
+    for (const LostPart loss : {LostPart::Request, LostPart::Response}) {
+        if (pending.rowCount() == 0) {
+            replaceValue("/app/a", "pending");
+            desktop.runCommand("value.collect");
+        }
+        desktop.server().loseNextWrite(loss, 3s);
+        desktop.runCommand("changes.commit");
+        ASSERT_TRUE(desktop.runUntil([&] { return desktop.click(desktop.find("commit")); }));
+        ASSERT_TRUE(desktop.runUntil([&] { return desktop.server().isCut(); }));
+        ASSERT_TRUE(desktop.click(desktop.find("cancel")));
+        desktop.runFor(100);
+        EXPECT_TRUE(noticeHas("had already been sent"));
+        EXPECT_NE(desktop.textOf("pendingCount").find("has been sent"), std::string::npos);
+
+        ASSERT_TRUE(desktop.runUntil([&] { return !pending.underWay(); }));
+        EXPECT_FALSE(noticeHas("had already been sent"));
+        EXPECT_TRUE(pending.sentText().isEmpty());
+        EXPECT_EQ(pending.rowCount(), loss == LostPart::Request ? 1 : 0);
+    }
+}
+
+} // namespace
+} // namespace viv::test
