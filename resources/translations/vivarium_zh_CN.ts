@@ -19410,10 +19410,6 @@ Missing parents are created as persistent znodes with this ACL.</source>
         <translation>与父节点相同：%1</translation>
     </message>
     <message>
-        <source>The znode has not been created. Discard the value that you typed?</source>
-        <translation>节点尚未创建。要放弃已输入的值吗？</translation>
-    </message>
-    <message>
         <source>Discard value</source>
         <translation>放弃值</translation>
     </message>
@@ -19488,6 +19484,10 @@ Missing parents are created as persistent znodes with this ACL.</source>
     <message>
         <source>Sequential with TTL</source>
         <translation>顺序，带 TTL</translation>
+    </message>
+    <message>
+        <source>Discard the value that you typed?</source>
+        <translation>要放弃已输入的值吗？</translation>
     </message>
 </context>
 <context>
@@ -24466,6 +24466,10 @@ Uses Qt %1.</source>
         <source>Close</source>
         <translation>关闭</translation>
     </message>
+    <message>
+        <source>The connection was unavailable at that time.</source>
+        <translation>当时连接不可用。</translation>
+    </message>
 </context>
 <context>
     <name>viv::OpenDirectory</name>
@@ -24604,6 +24608,10 @@ Uses Qt %1.</source>
     <message>
         <source>Copy any unsaved edits before you close this tab.</source>
         <translation>关闭此标签页之前，请先复制未保存的编辑。</translation>
+    </message>
+    <message>
+        <source>Removed or unreadable</source>
+        <translation>已删除或无法读取</translation>
     </message>
 </context>
 <context>
@@ -25236,6 +25244,10 @@ You see a preview before anything is written.</source>
     <message>
         <source>A commit writes the selected changes in one transaction, and leaves the others pending.</source>
         <translation>提交时，所选更改会在一个事务中写入，其余更改仍保持待提交。</translation>
+    </message>
+    <message>
+        <source>The commit has been sent, and its result is not known yet.</source>
+        <translation>提交已发送，结果尚未确定。</translation>
     </message>
 </context>
 <context>
