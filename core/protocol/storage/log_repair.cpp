@@ -1,5 +1,6 @@
 #include "storage/log_repair.h"
 
+#include "storage/discarded_files.h"
 #include "storage/log_tail.h"
 
 #include <algorithm>
@@ -9,54 +10,11 @@ namespace zk::storage {
 
 namespace {
 
-constexpr std::string_view kDiscardedPrefix = "discarded.log.";
-
 // A log that has invalid bytes after its valid records, or no valid record at all.
 struct UnfinishedLog {
     std::string path;
     LogScan scan;
 };
-
-Result<std::string> unusedDiscardedPath(Disk& disk, const std::string& log) {
-    const std::string stem =
-        parentOf(log) + "/" + std::string(kDiscardedPrefix) + log.substr(log.rfind('.') + 1);
-    for (int number = 1;; ++number) {
-        std::string path = stem + "." + std::to_string(number);
-        const auto exists = disk.exists(path);
-        if (!exists) return exists.error();
-        if (!*exists) return path;
-    }
-}
-
-Result<void> copyAsLog(File& source, std::uint64_t from, std::uint64_t to, File& copy) {
-    constexpr std::uint64_t kPieceBytes = 1 << 20;
-    if (auto done = copy.write(0, logHeader()); !done) return done;
-
-    for (std::uint64_t at = from; at < to; at += kPieceBytes) {
-        const auto piece = source.read(at, static_cast<std::size_t>(std::min(kPieceBytes, to - at)));
-        if (!piece) return piece.error();
-        if (auto done = copy.write(kLogHeader + (at - from), *piece); !done) return done;
-    }
-    return copy.sync();
-}
-
-// Copies a part of a log to a new durable file, and returns its path.
-Result<std::string> keepBytes(Disk& disk, const std::string& log, std::uint64_t from, std::uint64_t to) {
-    const auto source = disk.openToRead(log);
-    if (!source) return source.error();
-    auto path = unusedDiscardedPath(disk, log);
-    if (!path) return path;
-    auto copy = disk.createNew(*path, {.like = log});
-    if (!copy) return copy.error();
-
-    Result<void> done = copyAsLog(**source, from, to, **copy);
-    copy->reset();
-    if (done) done = disk.syncDirectory(parentOf(log));
-    if (done) return path;
-
-    (void)disk.remove(*path);
-    return done.error();
-}
 
 // Durably cuts a log at `offset`, or deletes it if no record would remain.
 Result<void> shortenLog(Disk& disk, const std::string& path, std::uint64_t offset) {
@@ -74,7 +32,7 @@ Result<void> shortenLog(Disk& disk, const std::string& path, std::uint64_t offse
 Result<Sentence> removeUnfinishedEnd(Disk& disk, const UnfinishedLog& log) {
     const LogTail& tail = log.scan.tail;
     const std::uint64_t offset = log.scan.end;
-    Result<std::string> kept = log.scan.torn ? keepBytes(disk, log.path, offset, tail.end) : std::string();
+    Result<std::string> kept = log.scan.torn ? keepLogBytes(disk, log.path, offset, tail.end) : std::string();
     if (!kept) return kept.error();
     if (auto done = shortenLog(disk, log.path, offset); !done) return done.error();
 
@@ -115,7 +73,7 @@ Error lostRecordsError(const StoreFiles& files, const std::vector<UnfinishedLog>
 } // namespace
 
 bool isLogCompanion(std::string_view name) {
-    return name == kSyncMarkName || name == kSeparateLogsName || name.starts_with(kDiscardedPrefix);
+    return name == kSyncMarkName || name == kSeparateLogsName || isDiscardedName(name);
 }
 
 bool lacksSyncedRecords(const HistoryEnd& end, const SyncMark& mark) {
@@ -170,7 +128,7 @@ Result<void> discardRecords(Disk& disk, const std::string& path, std::uint64_t o
     if (!tail) return tail.error();
     if (tail->end == offset) return shortenLog(disk, path, offset);
 
-    const auto kept = keepBytes(disk, path, offset, tail->end);
+    const auto kept = keepLogBytes(disk, path, offset, tail->end);
     if (!kept) return kept.error();
     if (auto done = shortenLog(disk, path, offset); !done) return done;
 

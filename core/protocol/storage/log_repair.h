@@ -1,7 +1,7 @@
 // Decides whether the end of the logs may be repaired, and keeps whatever is removed from a log.
 //
 // The logs are repaired only if their damage can be one interrupted write at their end, after the sync mark.
-// Removed bytes are first copied to discarded.log.ZXID.N, which is itself a log that `viv inspect` can read.
+// Removed bytes are first copied to a separate file (see discarded_files.h).
 // The functions may block, and belong to the log's thread.
 #pragma once
 

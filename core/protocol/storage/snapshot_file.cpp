@@ -2,6 +2,7 @@
 
 #include "base/checksum.h"
 #include "jute/archive.h"
+#include "storage/discarded_files.h"
 #include "storage/txn_log.h"
 
 #include <algorithm>
@@ -263,7 +264,12 @@ Result<void> SnapshotWriter::finish(std::optional<std::uint64_t> digest, bool wi
     }
     if (auto done = file_->sync(); !done) return done;
     file_.reset();
-    if (auto done = disk_.rename(temporary_, directory_ + "/" + name_); !done) return done;
+
+    const std::string path = directory_ + "/" + name_;
+    const auto kept = keepReplacedSnapshot(disk_, path, temporary_);
+    if (!kept) return kept.error();
+    replacedCopy_ = *kept;
+    if (auto done = disk_.rename(temporary_, path); !done) return done;
     return disk_.syncDirectory(directory_);
 }
 

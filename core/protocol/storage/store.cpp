@@ -1,5 +1,6 @@
 #include "storage/store.h"
 
+#include "storage/discarded_files.h"
 #include "storage/epochs.h"
 #include "storage/log_repair.h"
 #include "storage/snapshot_file.h"
@@ -7,6 +8,8 @@
 
 #include <algorithm>
 #include <atomic>
+#include <iterator>
+#include <mutex>
 
 namespace zk::storage {
 
@@ -82,7 +85,7 @@ class DiskStore : public Store {
         return files_.purge(keep, wholeSnapshot_);
     }
     std::uint64_t logBytes() const override { return log_.bytes(); }
-    std::vector<Sentence> takeWarnings() override { return std::exchange(warnings_, {}); }
+    std::vector<Sentence> takeWarnings() override;
     Disk& disk() override { return disk_; }
 
   private:
@@ -129,6 +132,8 @@ class DiskStore : public Store {
     std::vector<Zxid> damaged_;         // newer snapshots; the logs must lead through each of them
     bool snapshotsRead_ = false;
     std::vector<Sentence> warnings_;
+    std::mutex snapshotWarningsMutex_;
+    std::vector<Sentence> snapshotWarnings_; // The snapshot's thread adds to these.
     FirstError broken_;
 };
 
@@ -387,7 +392,7 @@ Result<void> DiskStore::truncate(Zxid last) {
     snapshotsRead_ = false;
     if (auto done = fatal(lowerMark(cut.last)); !done) return done;
     // A crash between any two steps must leave a prefix of the current history. The logs are shortened from
-    // their end. The newest snapshot is deleted last, because it may be a leader's snapshot that hides
+    // their end. The newest snapshot is moved last, because it may be a leader's snapshot that hides
     // discarded transactions in older files, or bridges a gap in the logs.
     for (const NamedFile& file : newerLogs)
         if (auto done = fatal(discardRecords(disk_, file.path, kLogHeader, warnings_)); !done) return done;
@@ -395,8 +400,12 @@ Result<void> DiskStore::truncate(Zxid last) {
         if (auto done = fatal(discardRecords(disk_, logs->back().path, cut.end, warnings_)); !done)
             return done;
     std::ranges::reverse(newerSnapshots);
-    for (const NamedFile& file : newerSnapshots)
-        if (auto done = fatal(files_.remove({file}, files_.snapDir())); !done) return done;
+    for (const NamedFile& file : newerSnapshots) {
+        const auto kept = discardSnapshot(disk_, file.path);
+        if (!kept) return fatal(kept.error());
+        warnings_.push_back(
+            Core::tr("moved %1, which is ahead of the leader's history, to %2", file.path, *kept));
+    }
     return fatal(findLastRecord());
 }
 
@@ -418,7 +427,20 @@ Result<void> DiskStore::finishSnapshot(std::optional<std::uint64_t> digest) {
     const auto snapshot = std::move(snapshot_);
     auto done = fatal(snapshot->finish(digest, options_.serializeLastProcessedZxid));
     if (done) wholeSnapshot_ = std::max(wholeSnapshot_.value_or(snapshot->zxid()), snapshot->zxid());
+    if (const auto& kept = snapshot->replacedCopy()) {
+        const std::lock_guard lock(snapshotWarningsMutex_);
+        snapshotWarnings_.push_back(
+            Core::tr("a different snapshot with zxid %1 already existed; moved it to %2",
+                     hex(snapshot->zxid()), *kept));
+    }
     return done;
+}
+
+std::vector<Sentence> DiskStore::takeWarnings() {
+    const std::lock_guard lock(snapshotWarningsMutex_);
+    std::ranges::move(snapshotWarnings_, std::back_inserter(warnings_));
+    snapshotWarnings_.clear();
+    return std::exchange(warnings_, {});
 }
 
 } // namespace

@@ -48,12 +48,14 @@ Result<void> StoreFiles::wipe() {
     if (auto done = disk_.syncDirectory(snapDir_); !done) return done;
 
     // The sync mark would reveal that logs are missing, so it is deleted before them.
-    const auto names = disk_.list(logDir_);
-    if (!names) return names.error();
-    std::vector<NamedFile> companions;
-    for (const std::string& name : *names)
-        if (isLogCompanion(name)) companions.push_back({{}, logDir_ + "/" + name});
-    if (auto done = remove(companions, logDir_); !done) return done;
+    for (const std::string& directory : {logDir_, snapDir_}) {
+        const auto names = disk_.list(directory);
+        if (!names) return names.error();
+        std::vector<NamedFile> companions;
+        for (const std::string& name : *names)
+            if (isLogCompanion(name)) companions.push_back({{}, directory + "/" + name});
+        if (auto done = remove(companions, directory); !done) return done;
+    }
 
     for (const auto& [directory, kind] : {std::pair(logDir_, "log"), std::pair(snapDir_, "snapshot")}) {
         auto found = filesNamed(disk_, directory, kind);

@@ -21,8 +21,6 @@ class StoreFiles {
     Result<void> wipe();
     // It keeps older snapshots too until one is intact. The snapshot `intact` is not read to verify that.
     Result<std::size_t> purge(int keep, std::optional<Zxid> intact = {});
-    // Deletes the files, which are in `directory`, and makes the deletion durable.
-    Result<void> remove(const std::vector<NamedFile>& files, const std::string& directory);
 
     // Both lists start with the oldest file.
     Result<std::vector<NamedFile>> logs() const { return filesNamed(disk_, logDir_, "log"); }
@@ -39,6 +37,8 @@ class StoreFiles {
     Result<void> lockDirectories();
     Result<void> refuseMisplaced();
     Result<void> removeUnfinished();
+    // Deletes the files, which are in `directory`, and makes the deletion durable.
+    Result<void> remove(const std::vector<NamedFile>& files, const std::string& directory);
 
     Disk& disk_;
     std::string dataDir_, dataLogDir_;

@@ -2,6 +2,8 @@
 #include "storage/memory_disk.h"
 #include "tests/core/protocol/storage/fixture.h"
 
+#include <set>
+
 namespace zk::storage {
 namespace {
 
@@ -462,6 +464,44 @@ TEST_F(StoreTest, TruncateToASnapshotDropsLogsThatDisagree) {
     ASSERT_TRUE(store->append(Zxid(2, 1), txnBytes(Zxid(2, 1))));
     ASSERT_TRUE(store->sync());
     EXPECT_EQ(replayed(*store, Zxid(1, 1)), std::vector<Zxid>{Zxid(2, 1)});
+}
+
+// A leader whose data was wiped uses the same zxids again, so its snapshot can have any position.
+TEST(StoreSynchronisation, KeepsEverySnapshotThatItRemovesOrReplaces) {
+    const auto contents = [](Disk& disk, std::string_view prefix) {
+        const std::vector<std::string> names = *disk.list("data/version-2");
+        std::multiset<std::string> found;
+        for (const std::string& name : names)
+            if (name.starts_with(prefix))
+                found.emplace(*(*disk.openToRead("data/version-2/" + name))->read(0, 1 << 20));
+        return found;
+    };
+
+    for (const Compression compression : {Compression::None, Compression::Gz})
+        for (std::int64_t leader = 1; leader <= 6; ++leader) {
+            SCOPED_TRACE(leader);
+            MemoryDisk disk;
+            StoreOptions options = kOptions;
+            options.compression = compression;
+            auto store = *Store::open(disk, options);
+            std::multiset<std::string> expected;
+            for (std::int64_t last = 2; last <= 6; last += 2) {
+                appendAll(*store, last - 1, last);
+                writeSnapshot(*store, Zxid(last), 1, {"/old"});
+                if (last >= leader) expected.merge(contents(disk, snapshotName(Zxid(last), compression)));
+            }
+
+            writeSnapshot(*store, Zxid(leader), 2, {"/new"});
+            ASSERT_TRUE(store->truncate(Zxid(leader)));
+            writeSnapshot(*store, Zxid(leader), 2, {"/new"}); // An identical snapshot needs no copy.
+            ASSERT_TRUE(store->purge(1));
+            EXPECT_EQ(contents(disk, "discarded.snapshot."), expected);
+            EXPECT_EQ(*store->lastLogged(), Zxid(leader));
+
+            store.reset();
+            ASSERT_TRUE(Store::wipe(disk, options));
+            EXPECT_TRUE(disk.list("data/version-2")->empty());
+        }
 }
 
 TEST_F(StoreTest, PurgeKeepsWhatTheKeptSnapshotsNeed) {
