@@ -50,13 +50,6 @@ void checkDigest(const std::optional<storage::StoredSnapshot>& snapshot, Recover
         snapshot->file, hex(snapshot->digestZxid)));
 }
 
-// Returns true if the transaction, which has just been applied, recorded another digest than the tree has.
-bool contradictsDigest(const jute::Txn& txn, const tree::DataTree& tree, const config::ServerConfig& config) {
-    constexpr std::int32_t kDigestVersion = 2;
-    return config.digestEnabled && txn.digest && txn.digest->version == kDigestVersion &&
-           static_cast<std::uint64_t>(txn.digest->digest) != tree.digest();
-}
-
 Result<void> replayLog(storage::Store& store, const std::optional<storage::StoredSnapshot>& snapshot,
                        Recovered& recovered, const config::ServerConfig& config) {
     checkDigest(snapshot, recovered);
@@ -73,8 +66,8 @@ Result<void> replayLog(storage::Store& store, const std::optional<storage::Store
         } else if (change && zxid.epoch() > change->epoch()) {
             change.reset(); // what an epoch begins with is committed
         }
-        recovered.tree->apply(txn, false);
-        if (++recovered.replayed == 1 && !snapshot && contradictsDigest(txn, *recovered.tree, config))
+        const bool digestDiffers = recovered.tree->apply(txn, false).digestDiffers;
+        if (++recovered.replayed == 1 && !snapshot && config.digestEnabled && digestDiffers)
             return Error{storage::Errc::Missing,
                          Core::tr("there is no snapshot, and the digest of transaction %1 shows that earlier "
                                   "data is missing, so snapshot.trust.empty does not apply; %2",

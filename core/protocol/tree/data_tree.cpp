@@ -5,6 +5,7 @@
 #include "tree/acl.h"
 #include "tree/path.h"
 #include "tree/tree_state.h"
+#include "tree/txn_digest.h"
 
 #include <utility>
 
@@ -365,8 +366,7 @@ Applied DataTree::apply(const jute::Txn& txn, bool watched) {
         applied.result = applyOne(txn.header, txn.body, changes);
     }
     lastZxid_ = std::max(lastZxid_, txn.header.zxid);
-    applied.digestDiffers =
-        txn.digest && txn.digest->version == 2 && static_cast<std::uint64_t>(txn.digest->digest) != digest_;
+    applied.digestDiffers = !matchesDigest(txn, digest_).value_or(true);
     return applied;
 }
 

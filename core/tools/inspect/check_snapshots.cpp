@@ -4,6 +4,7 @@
 #include "base/checksum.h"
 #include "inspect/check_defects.h"
 #include "storage/snapshot_file.h"
+#include "tree/txn_digest.h"
 
 #include <algorithm>
 
@@ -195,9 +196,9 @@ Result<void> SnapshotChecker::replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, R
                                      DefectFinder& defects) {
     tree::DataTree& tree = *loaded.tree;
     std::optional<Finding> mismatch;
-    const auto compare = [&](std::uint64_t expected, std::optional<Position> position) {
+    const auto record = [&](bool matches, std::optional<Position> position) {
         ++run_.report.digestsCompared;
-        if (expected == tree.digest()) return mismatch.reset();
+        if (matches) return mismatch.reset();
         if (mismatch) return;
         mismatch = Finding{.severity = Finding::Severity::Error,
                            .kind = Finding::Kind::Digest,
@@ -209,7 +210,7 @@ Result<void> SnapshotChecker::replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, R
     };
 
     if (loaded.digest && loaded.digestZxid == fuzzyUntil && fuzzyUntil == tree.lastZxid())
-        compare(*loaded.digest, std::nullopt);
+        record(*loaded.digest == tree.digest(), std::nullopt);
 
     // A snapshot does not store the zxid in its name. If no transaction follows it, the last one that it
     // contains verifies that name.
@@ -221,8 +222,8 @@ Result<void> SnapshotChecker::replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, R
             defects.checkTransaction(position, txn);
             tree.apply(txn, false);
         }
-        if (txn.digest && txn.digest->version == 2 && txn.header.zxid >= fuzzyUntil)
-            compare(static_cast<std::uint64_t>(txn.digest->digest), position);
+        const auto matches = tree::matchesDigest(txn, tree.digest());
+        if (matches && txn.header.zxid >= fuzzyUntil) record(*matches, position);
         return true;
     };
     if (const auto done = directory_.scan(first, state.end, apply, run_.progress); !done) return done;

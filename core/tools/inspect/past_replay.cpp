@@ -3,6 +3,7 @@
 #include "inspect/past_changes.h"
 #include "inspect/past_tree.h"
 #include "storage/txn_log.h"
+#include "tree/txn_digest.h"
 
 namespace zk::inspect {
 
@@ -10,10 +11,6 @@ namespace {
 
 // Creating all ancestors of a path takes quadratic time, so it is not done for longer paths.
 constexpr std::size_t kLongestInventedPath = 4096;
-
-bool hasKnownDigest(const jute::Txn& txn) {
-    return txn.digest && txn.digest->version == jute::TxnDigest().version;
-}
 
 // A request that the leader refused is logged as an error, which is not a misfit. The configuration znode
 // does not exist in the snapshots of 3.4.
@@ -99,9 +96,9 @@ Result<ReplayEvidence> replayLogs(const DataDirectory& directory, tree::DataTree
             if (isInconsistent(applied.result) || std::ranges::any_of(applied.parts, isInconsistent))
                 evidence.lastMisfit = position;
         }
-        if (hasKnownDigest(txn)) {
+        if (const auto matches = tree::matchesDigest(txn, tree.digest())) {
             evidence.lastDigest = position;
-            evidence.digestMatches = static_cast<std::uint64_t>(txn.digest->digest) == tree.digest();
+            evidence.digestMatches = *matches;
         }
         return true;
     };
