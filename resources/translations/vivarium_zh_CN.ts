@@ -12684,6 +12684,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>The selected changes would repeat a key in line %1 of the new value. Also select the change that removes it, or the whole znode.</source>
         <translation>所选更改会使新值的第 %1 行出现重复的键。请同时勾选删除该键的更改，或勾选整个节点。</translation>
     </message>
+    <message>
+        <source>moved %1, which is ahead of the leader&apos;s history, to %2</source>
+        <translation>%1 超前于 Leader 的历史，已将其移到 %2</translation>
+    </message>
+    <message>
+        <source>a different snapshot with zxid %1 already existed; moved it to %2</source>
+        <translation>已存在 zxid 为 %1 但内容不同的快照，已将其移到 %2</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
