@@ -343,7 +343,7 @@ class WatchedEnsemble {
                 const bool isNonMember = server.observer && server.state == ServerState::Following;
                 EXPECT_FALSE(step.involves(key) && isNonMember) << "The caption treats it as a member.";
             }
-        checkTally(frame, scene);
+        checkTally(frame, step);
         checkPrediction(frameAt(step.until), step.until);
         expectNoCommitBeforeTheLeader(recording(), step.until);
 
@@ -461,13 +461,32 @@ class WatchedEnsemble {
         EXPECT_EQ(winner.mid(0, column), loser.mid(0, column));
     }
 
-    // While all running voters are LOOKING, the tally counts their badges.
-    void checkTally(const Frame& frame, const ElectionScene& scene) {
+    // Returns true if the server was LOOKING at any time during the step.
+    bool wasLookingDuring(const ReplayStep& step, Sid sid) {
+        // Simultaneous steps are a few nanoseconds apart.
+        const Instant earliest = step.from - std::chrono::microseconds(1);
+        const auto becomesLooking = [&](const Event& event) {
+            const auto* const changed = event.as<zk::trace::StateChanged>();
+            return event.server == sid && event.at > earliest && event.at <= step.until &&
+                   changed != nullptr && changed->state == ServerState::Looking;
+        };
+        return ServerHistory(recording().events(), sid, earliest).state == ServerState::Looking ||
+               std::ranges::any_of(recording().events(), becomesLooking);
+    }
+
+    // While all voters on the slide are LOOKING or down, the tally counts their badges. A server can vote and
+    // stop with one timestamp, so a step may show the vote of a server that is down at its end.
+    void checkTally(const Frame& frame, const ReplayStep& step) {
         static const QRegularExpression kTally(QStringLiteral(R"((\d+) votes? for server (\d+))"));
+        const ElectionScene atEnd = recording().sceneAt(step.until);
+        const ElectionScene shown = sceneOfStep(atEnd, step);
+
         QStringList discs;
-        for (const ServerKey key : scene.running()) {
-            const Sid sid = scene.idOf(key).value();
-            if (scene.servers.at(sid).state != ServerState::Looking) return;
+        for (const ServerKey key : shown.running()) {
+            const Sid sid = shown.idOf(key).value();
+            if (shown.servers.at(sid).state != ServerState::Looking) return;
+            EXPECT_TRUE(atEnd.servers.at(sid).isUp() || wasLookingDuring(step, sid))
+                << "Server " << sid << " is down, but is shown as LOOKING." << eventsOf(sid, step.until);
             discs += drawnTexts(frame, QStringLiteral("server:%1").arg(sid));
         }
         for (const auto& tally : kTally.globalMatch(drawnTexts(frame, QStringLiteral("tally")).join(u'|'))) {

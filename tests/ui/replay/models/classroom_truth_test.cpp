@@ -60,6 +60,17 @@ TEST(ClassroomTruth, HoldsInSimulations) {
     checkRandomFaults(false, 18);
 }
 
+// In this scenario, paused server 4 is stopped. It first processes its queued votes and changes its own.
+TEST(ClassroomTruth, HoldsWhenAServerVotesAndStopsAtTheSameTime) {
+    const FaultScenario scenario = randomFaults(70, false);
+    const auto opened = zk::sim::openSimulation(scenario.options);
+    ASSERT_TRUE(opened) << opened.error().message();
+
+    TruthCounts counts;
+    checkScenario(*opened, scenario, counts);
+    EXPECT_GT(counts.tallies, 0);
+}
+
 // The control port is how a console attaches to a lab in another process.
 TEST(ClassroomTruth, ALabRemembersTheElectionsBeforeTheConsoleAttached) {
     using Kind = FaultStep::Kind;
