@@ -8,12 +8,8 @@
 
 namespace viv {
 
-// See subtrees/quota.h. Where a quota above or below would contradict this one, a sentence says so.
+// See subtrees/quota.h.
 void readQuota(Session& session, const std::string& path, QObject* receiver, Session::Done<Quota> done);
-void writeQuota(Session& session, const std::string& path, const QuotaLimits& limits, const Quota& known,
-                QObject* receiver, Session::Done<void> done);
-void removeQuota(Session& session, const std::string& path, const Quota& known, QObject* receiver,
-                 Session::Done<void> done);
 
 // The identities that the server knows this connection by.
 void whoAmI(Session& session, QObject* receiver, Session::Done<std::vector<zk::jute::ClientInfo>> done);

@@ -36,7 +36,8 @@ std::optional<Operation> decodeOperation(std::string_view bytes) {
     operation.place = in.ustring();
     operation.atMs = in.i64();
     operation.origin = readOrigin(in);
-    if (!in.ok() || operation.roots.empty() || kind < 0 || kind > static_cast<int>(Operation::Kind::SetAcl))
+    if (!in.ok() || operation.roots.empty() || kind < 0 ||
+        kind > static_cast<int>(Operation::Kind::CreateSequential))
         return {};
     operation.kind = static_cast<Operation::Kind>(kind);
     return operation;

@@ -14,7 +14,9 @@ namespace zk::undo {
 // An Operation records the intent of an operation. The enumerators' values are part of the file format.
 struct Operation {
     // A move has two operations: Move writes the target, and then DeleteSource deletes the source.
-    enum class Kind { Delete, Import, Copy, Move, DeleteSource, SetAcl };
+    // The images of SetQuota have the subtree's path, and its limits as the value, which is null without a
+    // quota. The result of CreateSequential cannot be checked, because the server chooses the name.
+    enum class Kind { Delete, Import, Copy, Move, DeleteSource, SetAcl, SetQuota, CreateSequential };
 
     Kind kind = Kind::Delete;
     std::vector<std::string> roots; // The operation changes these subtrees.

@@ -1,6 +1,7 @@
 #include "undo/recovery.h"
 
 #include "plan/undo_record.h"
+#include "subtrees/quota.h"
 #include "subtrees/subtree_reading.h"
 
 #include <algorithm>
@@ -90,10 +91,36 @@ Change changeOf(const Operation& operation, acts::Images images) {
     return change;
 }
 
+std::optional<subtrees::QuotaLimits> limitsIn(const Image& quota) {
+    return quota.bytes ? std::optional(subtrees::parseQuota(*quota.bytes)) : std::nullopt;
+}
+
+void findQuotaChange(client::Client& client, const Image& before, const Image& wanted,
+                     const client::Callback<AppliedChange>& done) {
+    const Change change{.kind = Change::Kind::Quota,
+                        .roots = {before.path},
+                        .quotaBefore = limitsIn(before),
+                        .quotaAfter = limitsIn(wanted)};
+
+    subtrees::readQuota(client, before.path, [change, done](const Result<subtrees::Quota>& now) {
+        if (!now) return done(now.error());
+
+        AppliedChange applied{change};
+        if (now->limitsIfSet() != change.quotaAfter) applied.change.count = 0;
+        done(std::move(applied));
+    });
+}
+
 } // namespace
 
 void findAppliedChange(client::Client& client, const Operation& operation, OperationLog::Contents contents,
                        client::Callback<AppliedChange> done) {
+    if (operation.kind == Kind::CreateSequential) return done(AppliedChange{changeOf(operation, {})});
+
+    client.sync("/", [](const auto&) {}); // The server that responds may lag behind the leader.
+    if (operation.kind == Kind::SetQuota && !contents.announced.empty() && !contents.wanted.empty())
+        return findQuotaChange(client, contents.announced.front(), contents.wanted.front(), done);
+
     const auto state = std::make_shared<Comparison>();
     state->contents = std::move(contents);
     for (const Image& image : state->contents.wanted)
@@ -121,7 +148,6 @@ void findAppliedChange(client::Client& client, const Operation& operation, Opera
         });
     };
 
-    client.sync("/", [](const auto&) {}); // The server that responds may lag behind the leader.
     subtrees::forEach(client, std::move(paths), {}, compare,
                       [state, operation, done = std::move(done)](const Result<bool>& finished) {
                           if (!finished) return done(finished.error());

@@ -15,7 +15,7 @@ struct AppliedChange {
     std::size_t unknown = 0;
 };
 
-// Calls `done` with the change that the operation made. Its `before` is null if it changed nothing. A znode
+// Calls `done` with the change that the operation made. Its `count` is 0 if none was found. A znode
 // that was created or overwritten counts only if it still has the contents that the operation wrote. Runs on
 // the client's thread, and writes nothing. It fails if the connection is lost.
 void findAppliedChange(client::Client& client, const Operation& operation, OperationLog::Contents contents,

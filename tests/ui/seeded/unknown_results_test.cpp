@@ -20,7 +20,54 @@ class UnknownResults : public SlowLink {
         desktop.runFor(100);
         desktop.restart();
     }
+    bool reports(const char* text) {
+        return desktop.runUntil(
+            [&] { return desktop.textOf("interruption").find(text) != std::string::npos; });
+    }
+    Quota quota() {
+        std::optional<Quota> read;
+        readQuota(session(), "/app", &session(), [&](const zk::Result<Quota>& now) { read = now.value(); });
+        desktop.runUntil([&] { return read.has_value(); });
+        return read.value();
+    }
+    void setQuota(const QuotaLimits& limits) {
+        writeQuota(session(), "/app", limits, quota(), &session(), [](const auto&) {});
+    }
 };
+
+TEST_F(UnknownResults, AQuotaChangeIsCheckedAfterARestartAndCanBeUndone) {
+    const QuotaLimits original{.count = 50};
+    setQuota(original);
+    ASSERT_TRUE(desktop.runUntil([&] { return quota().set; }));
+
+    for (const bool removes : {false, true})
+        for (const LostPart loss : {LostPart::Request, LostPart::Response}) {
+            desktop.server().loseNextWrite(loss, 3s);
+            if (removes)
+                removeQuota(session(), "/app", quota(), &session(), [](const auto&) {});
+            else
+                setQuota({.count = 70});
+            ASSERT_NO_FATAL_FAILURE(restartDuringOutage());
+            ASSERT_TRUE(reports(loss == LostPart::Response ? "has applied it" : "was not applied"));
+
+            Journal& journal = Journal::of(session());
+            if (loss == LostPart::Response)
+                journal.undoConfirmed(journal.interruption().value().change);
+            else
+                journal.discardInterruption();
+            ASSERT_TRUE(desktop.runUntil([&] { return !journal.interruption(); }));
+            EXPECT_EQ(quota().limitsIfSet(), original);
+        }
+}
+
+TEST_F(UnknownResults, ASequentialCreationIsReportedAsUnknownAfterARestart) {
+    desktop.server().loseNextWrite(LostPart::Response, 3s);
+    createWithParents(session(),
+                      {"/app/", "1", zk::jute::openAcl(), zk::jute::CreateMode::PersistentSequential},
+                      &session(), [](const auto&) {});
+    ASSERT_NO_FATAL_FAILURE(restartDuringOutage());
+    EXPECT_TRUE(reports("The result is unknown"));
+}
 
 TEST_F(UnknownResults, AnExistingZnodeIsNotMistakenForALostCreation) {
     desktop.server().loseNextWrite(LostPart::Request, 3s);

@@ -211,8 +211,8 @@ void Journal::addInterruption(zk::undo::AppliedChange applied) {
     done.atMs = operation.atMs;
     done.name =
         QStringLiteral("%1-recovered").arg(qlonglong(done.atMs), 15, 10, QLatin1Char('0')).toStdString();
-    const std::string undone = done.before ? done.name : done.copy;
-    if (done.before) addRecovered(std::move(done));
+    const std::string undone = done.count > 0 ? done.name : done.copy;
+    if (done.count > 0) addRecovered(std::move(done));
 
     if (const Entry* entry = findNamed(undone)) found.change = entry->id;
     if (endsMove && found.changed + found.unknown == 0 && found.change != 0) // All of the source remains.
@@ -294,6 +294,8 @@ QString interruptionText(const Operation& operation, const QString& where) {
     case Operation::Kind::DeleteSource:
         return Journal::tr("The move of %1 was interrupted while the source was being deleted.").arg(where);
     case Operation::Kind::SetAcl: return Journal::tr("The ACL change of %1 was interrupted.").arg(where);
+    case Operation::Kind::SetQuota:
+    case Operation::Kind::CreateSequential: break; // Each of these is one request.
     }
     return {};
 }

@@ -3,7 +3,10 @@
 #include "subtrees/subtree_contents.h"
 #include "tree/path.h"
 #include "tree/quota.h"
+#include "ui/bridge/text.h"
 #include "writes/lost_write.h"
+
+#include <QCoreApplication>
 
 namespace viv {
 
@@ -46,6 +49,28 @@ Callback<T> loggedUntilResult(const Recorder& recorder, Operation::Kind kind, co
                               Image wanted, Callback<T> done) {
     const Journal::Log log = before.isAbsent() ? nullptr : recorder.log(kind, before, std::move(wanted));
     return unconfirmedUntilResult<T>(recorder, before.path, log, std::move(done));
+}
+
+bool storesQuotaLimits(const zk::client::Client& client, const std::string& path) {
+    return client.status().chroot.empty() && zk::tree::quotaSubject(path) &&
+           zk::tree::nameOf(path) == zk::tree::kQuotaLimits;
+}
+
+// Reads the znode that stores a quota's limits, logs their change, and calls `send` to write it. `limits` is
+// null if the quota is removed.
+template <class T>
+void sendLoggedQuota(zk::client::Client& client, const Recorder& recorder, const std::string& limitsPath,
+                     const zk::Buffer& limits, const std::function<void(Callback<T>)>& send,
+                     const Callback<T>& done) {
+    const std::string path(zk::tree::quotaSubject(limitsPath).value_or(""));
+    client.getData(limitsPath, {}, [=](const zk::Result<Data>& before) {
+        if (wasInterrupted(before)) return done(before.error());
+
+        const Journal::Log log =
+            recorder.log(Operation::Kind::SetQuota, {path, before ? before->bytes : zk::Buffer(), {}, {}},
+                         {path, limits, {}, {}});
+        send(unconfirmedUntilResult<T>(recorder, path, log, done));
+    });
 }
 
 void sendLoggedValue(zk::client::Client& client, const Recorder& recorder, const Image& before,
@@ -96,7 +121,7 @@ void RecordingClient::createLogged(const zk::client::CreateOp& op, const Done<Cr
 
     // An ephemeral znode does not outlast the tab's session, so the next connection has nothing to find out.
     if (zk::jute::isEphemeral(op.mode) || isReserved(client_.status().chroot, op.path)) return send({});
-    if (zk::jute::isSequential(op.mode)) return send({});
+    if (zk::jute::isSequential(op.mode)) return send(Operation::Kind::CreateSequential);
 
     // Recovery must not mistake a znode that already exists for the result of this write.
     client_.exists(op.path, {}, [send, done](const zk::Result<std::optional<Stat>>& before) {
@@ -115,7 +140,23 @@ void RecordingClient::createTtl(std::string path, zk::Buffer data, Acls acl, zk:
     createLogged({std::move(path), std::move(data), std::move(acl), mode, ttl}, done);
 }
 
+// A quota is created or removed by a multi whose first operation is for its limits.
+void RecordingClient::multi(std::vector<zk::client::Op> ops, Done<std::vector<zk::client::OpOutcome>> done) {
+    if (ops.empty() || !storesQuotaLimits(client_, pathOfOp(ops.front())))
+        return client_.multi(std::move(ops), std::move(done));
+
+    const auto* creation = std::get_if<zk::client::CreateOp>(&ops.front());
+    sendLoggedQuota<std::vector<zk::client::OpOutcome>>(
+        client_, record_, pathOfOp(ops.front()), creation != nullptr ? creation->data : zk::Buffer(),
+        [ops, &client = client_](auto logged) { client.multi(ops, std::move(logged)); }, done);
+}
+
 void RecordingClient::setData(std::string path, zk::Buffer data, std::int32_t version, Done<Stat> done) {
+    if (storesQuotaLimits(client_, path))
+        return sendLoggedQuota<Stat>(
+            client_, record_, path, data,
+            [=, &client = client_](auto logged) { client.setData(path, data, version, std::move(logged)); },
+            done);
     if (isReserved(client_.status().chroot, path))
         return client_.setData(std::move(path), std::move(data), version, std::move(done));
 
@@ -253,6 +294,42 @@ WriteHandle createWithParents(Session& session, zk::client::CreateOp op, QObject
         const auto recording = std::make_shared<RecordingClient>(client, recorder);
         zk::client::createWithParents(*recording, op,
                                       [recording, back](const auto& result) { back(result); });
+    });
+}
+
+// Quotas cannot be nested. `other` is the path of the quota that has prevented the write, if any.
+static zk::Result<void> quotaResult(const std::string& path, const zk::Result<std::string>& other) {
+    if (!other) return other.error();
+    if (other->empty()) return {};
+    const QString sentence =
+        zk::tree::isAtOrBelow(path, *other)
+            ? QCoreApplication::translate("Quota", "The ancestor %1 already has a quota, and quotas cannot "
+                                                   "be nested. Remove that quota first.")
+            : QCoreApplication::translate("Quota", "The descendant %1 already has a quota, and quotas cannot "
+                                                   "be nested. Remove that quota first.");
+    return refusal(zk::jute::ErrorCode::BadArguments,
+                   zk::Sentence::data(sentence.arg(fromUtf8(*other)).toStdString()));
+}
+
+void writeQuota(Session& session, const std::string& path, const QuotaLimits& limits, const Quota& known,
+                QObject* receiver, Session::Done<void> done) {
+    session.write([path, limits, known, recorder = RecordingClient::recorderOf(session),
+                   back = guarded(receiver, std::move(done))](zk::client::Client& client) {
+        const auto recording = std::make_shared<RecordingClient>(client, recorder);
+        zk::subtrees::writeQuota(*recording, path, limits, known,
+                                 [recording, path, back](const zk::Result<std::string>& other) {
+                                     back(quotaResult(path, other));
+                                 });
+    });
+}
+
+void removeQuota(Session& session, const std::string& path, const Quota& known, QObject* receiver,
+                 Session::Done<void> done) {
+    session.write([path, known, recorder = RecordingClient::recorderOf(session),
+                   back = guarded(receiver, std::move(done))](zk::client::Client& client) {
+        const auto recording = std::make_shared<RecordingClient>(client, recorder);
+        zk::subtrees::removeQuota(*recording, path, known,
+                                  [recording, back](const zk::Result<void>& result) { back(result); });
     });
 }
 

@@ -36,6 +36,7 @@ class RecordingClient : public zk::client::ForwardingClient {
     void remove(std::string path, std::int32_t version, Done<void> done) override;
     void setData(std::string path, zk::Buffer data, std::int32_t version, Done<Stat> done) override;
     void setAcl(std::string path, Acls acl, std::int32_t version, Done<Stat> done) override;
+    void multi(std::vector<zk::client::Op> ops, Done<std::vector<zk::client::OpOutcome>> done) override;
     void getData(std::string path, zk::client::Watcher watcher, Done<zk::client::Data> done) override {
         client_.getData(path, std::move(watcher), sighted(SeenVersions::Part::Value, path, std::move(done)));
     }
@@ -88,5 +89,12 @@ WriteHandle saveAcl(Session& session, const std::string& path, const zk::client:
 // if a later one fails or the receiver has been destroyed. Call this on the GUI thread.
 WriteHandle createWithParents(Session& session, zk::client::CreateOp op, QObject* receiver,
                               Session::Done<zk::client::CreatedWithParents> done);
+
+// These set or remove a quota (subtrees/quota.h). writeQuota() fails if an ancestor or a descendant has one.
+// The caller adds the change to the history. Call them on the GUI thread.
+void writeQuota(Session& session, const std::string& path, const QuotaLimits& limits, const Quota& known,
+                QObject* receiver, Session::Done<void> done);
+void removeQuota(Session& session, const std::string& path, const Quota& known, QObject* receiver,
+                 Session::Done<void> done);
 
 } // namespace viv

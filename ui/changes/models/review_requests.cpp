@@ -72,6 +72,8 @@ ReviewRequest remainderRequest(const Journal::Interruption& found) {
     };
 
     switch (found.operation.kind) {
+    case Operation::Kind::SetQuota:
+    case Operation::Kind::CreateSequential: // A single request has no remainder.
     case Operation::Kind::Copy: break;
     case Operation::Kind::Import: request.kind = Review::Kind::Import; break;
     case Operation::Kind::SetAcl: request.kind = Review::Kind::SetAcl; break;

@@ -60,6 +60,10 @@ void InterruptionBar::refresh() {
         progress = tr("Znodes known to have changed: %1. Znodes that may have changed, but cannot be read: "
                       "%2. To check them, authenticate as a user who can read them.")
                        .arg(countText(found.changed), countText(found.unknown));
+    else if (kind == Operation::Kind::CreateSequential)
+        progress =
+            tr("The result is unknown, because the server chooses the name of a sequential znode. Look "
+               "for the znode before you create it again.");
     else if (isOneRequest && found.changed > 0)
         progress = tr("The server has applied it.");
     else if (isOneRequest)

@@ -3,6 +3,7 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
+#include "ui/changes/models/recording_client.h"
 #include "ui/changes/views/write_confirmation.h"
 #include "ui/common/views/page_layout.h"
 #include "ui/common/views/style.h"
