@@ -301,7 +301,11 @@ TEST_F(ShellWindow, ADeleteNeedsATypedNumberWhereThatIsChosen) {
 
 TEST_F(ShellWindow, WhatIsLeftWhileThereIsNoServerIsNotDoneLater) {
     console->ensemble()->act(Verb::Stop, 1);
-    ASSERT_TRUE(wait([this] { return !console->session()->connected(); }));
+    // The session may lose its connection before the lab reports why.
+    ASSERT_TRUE(wait([this] {
+        const auto obstacle = console->session()->whyNot(Need::Write);
+        return !console->session()->connected() && obstacle && obstacle->reason == u"The lab is stopped.";
+    }));
     type("create /late");
     EXPECT_TRUE(text().contains(QStringLiteral("Nothing was written. The lab is stopped.")));
     type("ls /");
