@@ -21206,6 +21206,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>It was not applied, or has been overwritten since.</source>
         <translation>该更改没有生效，或者之后已被覆盖。</translation>
     </message>
+    <message>
+        <source>The result is unknown, because the server chooses the name of a sequential znode. Look for the znode before you create it again.</source>
+        <translation>顺序 znode 的名称由服务器分配，因此结果未知。再次创建之前，请先查找该 znode。</translation>
+    </message>
 </context>
 <context>
     <name>viv::Journal</name>
