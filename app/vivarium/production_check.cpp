@@ -116,8 +116,23 @@ void ProductionCheck::listContainers(const zk::ensemble::EnsembleIdentity& ident
         });
 }
 
+void ProductionCheck::reportOtherEnsemble(const Connection& identified) {
+    console_.window()
+        .notices()
+        .offer(
+            tr("%1 seems to lead to a different ensemble than before. Check the address and any port "
+               "forward. If the ensemble was replaced, accept the new one. Until then, both are protected.")
+                .arg(identified.hosts),
+            tr("Accept new ensemble"),
+            [saved = &console_.saved(), identified] { saved->acceptEnsemble(identified); }, &session_)
+        ->until(&session_, &Session::renewed);
+}
+
 void ProductionCheck::finish(const Connection& identified) {
+    const bool isExpected = console_.saved().storeFingerprints(identified);
     tabs().recognise(&session_, identified.learned);
+    if (!isExpected) reportOtherEnsemble(identified);
+
     if (const Connection* known = console_.saved().sharingServers(identified);
         known != nullptr && !known->keepHistory)
         console_.histories().store(session_, identified);

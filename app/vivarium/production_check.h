@@ -25,6 +25,7 @@ class ProductionCheck : public QObject {
     void holdWrites();
     void start();
     void listContainers(const zk::ensemble::EnsembleIdentity& identity);
+    void reportOtherEnsemble(const Connection& identified);
     void finish(const Connection& identified);
 
     Console& console_;

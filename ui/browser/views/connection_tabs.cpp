@@ -262,7 +262,6 @@ void ConnectionTabs::recognise(const Session* session, const Connection::Learned
     Connection identified = connectionOf(session);
     identified.learned = learned;
     browserOf(tabOf(session))->setConnection(identified);
-    saved_->storeFingerprints(identified);
     for (Browser* browser : browsers()) {
         const Care care = saved_->careOf(browser->connection()), settled = settledCare(*browser);
         cares_[browser] = care;

@@ -228,6 +228,11 @@ QString fingerprintsKeyOf(const Connection& connection) {
                QCryptographicHash::hash(route.toUtf8(), QCryptographicHash::Sha256).left(8).toHex());
 }
 
+// Returns the key for the fingerprints of other ensembles that the same hosts have led to.
+QString unconfirmedKeyOf(const QString& fingerprintsKey) {
+    return fingerprintsKey + QStringLiteral("-unconfirmed");
+}
+
 bool hasProtectedRoute(const std::vector<Connection>& all, const QString& key) {
     return std::ranges::any_of(
         all, [&](const Connection& one) { return one.isProtected() && fingerprintsKeyOf(one) == key; });
@@ -315,8 +320,10 @@ void Connections::change(const std::function<void(std::vector<Connection>&)>& ed
         gatherGroups(all);
         writeAll(settings_, all);
         for (const Connection& former : all_)
-            if (const QString key = fingerprintsKeyOf(former); !hasProtectedRoute(all, key))
+            if (const QString key = fingerprintsKeyOf(former); !hasProtectedRoute(all, key)) {
                 settings_.remove(key);
+                settings_.remove(unconfirmedKeyOf(key));
+            }
     });
     take(std::move(all));
     if (!kept) Q_EMIT notKept();
@@ -388,13 +395,38 @@ Care Connections::strictestCare() const {
     return strictest;
 }
 
-void Connections::storeFingerprints(const Connection& open) {
+bool Connections::storeFingerprints(const Connection& open) {
+    constexpr qsizetype kUnconfirmedMax = 100;
+    const QString key = fingerprintsKeyOf(open);
+    const QStringList& seen = open.learned.fingerprints;
+    if (seen.isEmpty() || !hasProtectedRoute(all_, key)) return true;
+
+    const QStringList stored = settings_.value(key).toStringList();
+    const auto isStored = [&stored](const QString& fingerprint) { return stored.contains(fingerprint); };
+    if (stored.isEmpty() || std::ranges::any_of(seen, isStored)) {
+        acceptEnsemble(open);
+        return true;
+    }
+
+    changeShared(settings_, [&] {
+        QStringList unconfirmed = seen + settings_.value(unconfirmedKeyOf(key)).toStringList();
+        unconfirmed.removeDuplicates();
+        settings_.setValue(unconfirmedKeyOf(key), unconfirmed.mid(0, kUnconfirmedMax));
+    });
+    return false;
+}
+
+void Connections::acceptEnsemble(const Connection& open) {
     const QString key = fingerprintsKeyOf(open);
     const QStringList& fingerprints = open.learned.fingerprints;
-    if (fingerprints.isEmpty() || !hasProtectedRoute(all_, key) ||
-        settings_.value(key).toStringList() == fingerprints)
-        return;
-    changeShared(settings_, [&] { settings_.setValue(key, fingerprints); });
+    const bool isCurrent =
+        settings_.value(key).toStringList() == fingerprints && !settings_.contains(unconfirmedKeyOf(key));
+    if (fingerprints.isEmpty() || !hasProtectedRoute(all_, key) || isCurrent) return;
+
+    changeShared(settings_, [&] {
+        settings_.setValue(key, fingerprints);
+        settings_.remove(unconfirmedKeyOf(key));
+    });
 }
 
 void Connections::lookUp(const Connection& connection, std::function<void()> then) {
@@ -425,9 +457,12 @@ const Connection* Connections::sharingServers(const Connection& with) const {
     for (const Connection& one : all_) {
         Connection known = one;
         // Published ports change, so they count only for a tab, whose check has just listed them.
-        if (!with.learned.addresses.isEmpty())
+        if (!with.learned.addresses.isEmpty()) {
+            const QString key = fingerprintsKeyOf(one);
             known.learned = {published_.value(one.hosts),
-                             settings_.value(fingerprintsKeyOf(one)).toStringList()};
+                             settings_.value(key).toStringList() +
+                                 settings_.value(unconfirmedKeyOf(key)).toStringList()};
+        }
         const Place place = placeOf(known, names_);
         const std::tuple care(one.kind, one.readOnly, place.chroot == wanted.chroot);
         if (!shares(place) || (found != nullptr && care <= most)) continue;

@@ -20,8 +20,8 @@ struct Connection {
     // Identifies a saved connection, and is never shown. It is empty for an unsaved connection.
     QString id;
     QString name, group, notes; // The name is only a label, and need not be unique.
-    QString hosts;     // a connect string, the chroot included
-    QStringList users; // of the digest identities, in the order in which they are sent
+    QString hosts;              // a connect string, the chroot included
+    QStringList users;          // of the digest identities, in the order in which they are sent
     Kind kind = Kind::Development;
     int colour = 0; // an index into the theme's marks
     int timeoutSeconds = 30;
@@ -131,7 +131,11 @@ class Connections : public QAbstractListModel {
     // Returns the strictest settings of all protected connections, or the default if there is none.
     Care strictestCare() const;
     // If `open` uses the hosts of a protected connection, stores its fingerprints for sharingServers().
-    void storeFingerprints(const Connection& open);
+    // Returns false if they belong to another ensemble than the stored ones. Both ensembles are then
+    // protected, until the hosts lead to the first again or acceptEnsemble() is called.
+    bool storeFingerprints(const Connection& open);
+    // Makes the ensemble that `open` has reached the only one that is stored for its hosts.
+    void acceptEnsemble(const Connection& open);
     // Sets the addresses at which the containers of a target currently publish their client ports.
     void setPublished(const QString& target, const QStringList& addresses) { published_[target] = addresses; }
     // One that is not saved, with the kind, the lock and the colour that are known of its servers; with the

@@ -242,6 +242,39 @@ TEST_F(ConnectionsTest, OfSeveralTheOneThatNeedsMostCareCounts) {
     EXPECT_EQ(connections.sharingServers(one)->name, QStringLiteral("c"));
 }
 
+TEST_F(ConnectionsTest, AnotherEnsembleAtTheSameAddressDoesNotEndTheProtectionOfTheFirst) {
+    QSettings settings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
+    Connections connections(settings);
+    Connection production = named("production");
+    production.kind = Connection::Kind::Production;
+    connections.put(production);
+
+    const auto reaching = [](Connection route, const char* ensemble) {
+        route.learned = {{route.hosts}, {QString::fromLatin1(ensemble)}};
+        return route;
+    };
+    const auto protectedEnsembles = [&] {
+        Connection forward;
+        forward.hosts = QStringLiteral("localhost:9");
+        std::string found;
+        for (const char* ensemble : {"a", "b", "c"})
+            if (connections.sharingServers(reaching(forward, ensemble)) != nullptr) found += ensemble;
+        return found;
+    };
+
+    EXPECT_TRUE(connections.storeFingerprints(reaching(production, "a")));
+    for (const char* other : {"b", "b", "c"})
+        EXPECT_FALSE(connections.storeFingerprints(reaching(production, other))) << other;
+    EXPECT_EQ(protectedEnsembles(), "abc");
+
+    EXPECT_TRUE(connections.storeFingerprints(reaching(production, "a")));
+    EXPECT_EQ(protectedEnsembles(), "a");
+
+    connections.acceptEnsemble(reaching(production, "b"));
+    EXPECT_TRUE(connections.storeFingerprints(reaching(production, "b")));
+    EXPECT_EQ(protectedEnsembles(), "b");
+}
+
 TEST_F(ConnectionsTest, BehindATunnelLoopbackIsAnotherMachine) {
     QSettings settings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
     Connections connections(settings);

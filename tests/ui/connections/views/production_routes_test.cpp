@@ -3,6 +3,9 @@
 #include "tests/ui/support/lab_window.h"
 #include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/common/views/notice_bar.h"
+
+#include <QPushButton>
 
 namespace viv::test {
 namespace {
@@ -119,6 +122,29 @@ TEST_F(ProductionFingerprints, IdentifyAForwardedPortEvenUnderAChroot) {
     console->closeSession(console->session());
     console->connectTo(forwarded, other);
     EXPECT_TRUE(endsUpProtected(*console));
+    EXPECT_EQ(console->settings().problem().toStdString(), "");
+}
+
+TEST_F(ProductionFingerprints, AnotherEnsembleAtTheSavedAddressIsReported) {
+    make("/app");
+    Connection saved = lockedProductionAt("127.0.0.1:8");
+    console->saved().put(saved);
+    Connection earlier = saved;
+    earlier.learned = {{saved.hosts}, {QStringLiteral("standalone/0x2/1")}};
+    console->saved().storeFingerprints(earlier);
+
+    zk::client::Options direct = options();
+    direct.readOnly = true;
+    console->connectTo(direct, saved);
+    ASSERT_TRUE(endsUpProtected(*console));
+    NoticeBar& notices = console->window().notices();
+    EXPECT_TRUE(notices.sentence().contains(u"different ensemble"));
+    earlier.hosts = QStringLiteral("127.0.0.1:9");
+    earlier.learned.addresses = {earlier.hosts};
+    EXPECT_NE(console->saved().sharingServers(earlier), nullptr);
+
+    notices.findChild<QPushButton*>()->click();
+    EXPECT_EQ(console->saved().sharingServers(earlier), nullptr);
     EXPECT_EQ(console->settings().problem().toStdString(), "");
 }
 
