@@ -79,6 +79,7 @@ AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QW
 
 void AuthenticateDialog::authenticate() {
     if (!session_) return reject();
+    formLock_.lock({user_, password_, remember_});
     yes_->setEnabled(false);
     const zk::client::Identity identity{"digest",
                                         (user_->text() + QLatin1Char(':') + password_->text()).toStdString()};
@@ -109,6 +110,7 @@ void AuthenticateDialog::showProblem(const QString& text) {
     problem_->setText(text);
     problem_->show();
     yes_->setEnabled(true);
+    formLock_.unlock();
 }
 
 } // namespace viv

@@ -6,6 +6,7 @@
 #include <QPointer>
 
 #include "ui/bridge/session.h"
+#include "ui/common/views/form_lock.h"
 
 class QCheckBox;
 class QLabel;
@@ -31,6 +32,7 @@ class AuthenticateDialog : public QDialog {
     QLineEdit *user_, *password_;
     QLabel* problem_;
     QPushButton* yes_;
+    FormLock formLock_;
 };
 
 } // namespace viv

@@ -85,12 +85,11 @@ void DirectoryForm::showProblem(const QString& problem) {
 
 void DirectoryForm::showTask() {
     const bool running = task_.isRunning();
-    if (running && fields_->isEnabled()) setFocus(); // A second Enter must not press Cancel.
-    if (!running && !fields_->isEnabled()) {
-        fields_->setEnabled(true);
+    if (running) formLock_.lock({fields_});
+    if (!running && formLock_.isLocked()) {
+        formLock_.unlock();
         firstField().setFocus();
     }
-    fields_->setEnabled(!running);
     action_->setEnabled(ready_ && !running);
     progress_->setProgress(task_.progress());
 }

@@ -6,6 +6,7 @@
 #include <QDialog>
 
 #include "ui/bridge/background_task.h"
+#include "ui/common/views/form_lock.h"
 
 class QDialogButtonBox;
 class QFormLayout;
@@ -52,6 +53,7 @@ class DirectoryForm : public QDialog {
     QDialogButtonBox* buttons_;
     QPushButton* action_ = nullptr;
     BackgroundTask task_;
+    FormLock formLock_;
     bool ready_ = true;
 };
 

@@ -183,19 +183,18 @@ void LabSettingsDialog::refresh() {
     ports_->setText(tr("Client ports: %1").arg(portsText(ports)));
 
     const QString problem = model_.problem();
-    if (isApplying_)
+    if (formLock_.isLocked())
         status_->setText(tr("Applying the changes…"));
     else
         status_->setText(problem.isEmpty() ? advice() : problem);
     markAsProblem(*status_, !problem.isEmpty());
-    apply_->setEnabled(!isApplying_ && problem.isEmpty() && listen_->isValid() &&
+    apply_->setEnabled(!formLock_.isLocked() && problem.isEmpty() && listen_->isValid() &&
                        wanted != zk::ensemble::LabChange());
 }
 
 void LabSettingsDialog::apply() {
     if (!lab_) return;
-    isApplying_ = true;
-    filter_->setFocus(); // Otherwise the focus would move to Cancel.
+    formLock_.lock({port_, listen_, filter_, table_, value_, reset_});
     refresh();
 
     // If the dialog has been closed by then, the lab reports a failure as it does for other commands.
@@ -206,7 +205,7 @@ void LabSettingsDialog::apply() {
         }
         if (problem.isEmpty()) return self->accept();
 
-        self->isApplying_ = false;
+        self->formLock_.unlock();
         self->refresh();
         self->status_->setText(problem);
         markAsProblem(*self->status_, true);

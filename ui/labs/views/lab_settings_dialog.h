@@ -5,6 +5,7 @@
 #include <QDialog>
 #include <QPointer>
 
+#include "ui/common/views/form_lock.h"
 #include "ui/labs/models/lab_settings_model.h"
 #include "ui/labs/models/open_lab.h"
 
@@ -44,7 +45,7 @@ class LabSettingsDialog : public QDialog {
     Table* table_;
     QLabel *ports_, *description_, *status_;
     QPushButton *reset_ = nullptr, *apply_ = nullptr;
-    bool isApplying_ = false;
+    FormLock formLock_;
 };
 
 } // namespace viv

@@ -197,6 +197,7 @@ void CreateDialog::confirm(void (CreateDialog::*then)(const zk::client::CreateOp
 void CreateDialog::submit(void (CreateDialog::*then)(const zk::client::CreateOp&)) {
     if (!session_) return reject();
     submitted_ = true;
+    formLock_.lock({name_, value_, modes_, ttl_, ttlOffer_, acl_});
     create_->setEnabled(false);
     keep_->setEnabled(false);
     if (!op().acl.empty()) return (this->*then)(op());
@@ -269,16 +270,20 @@ void CreateDialog::reject() {
 
 void CreateDialog::refuse(const QString& sentence) {
     submitted_ = false;
+    create_->setText(tr("Create"));
+    enableButtons(); // The button may have had the focus.
+    formLock_.unlock();
     judge();
     problem_->setText(sentence);
     problem_->show();
 }
 
 void CreateDialog::create(const zk::client::CreateOp& op) {
+    create_->setText(tr("Creating…"));
     write_ = createWithParents(
         *session_, op, this, [this, path = op.path, size = op.data->size()](const auto& result) {
             if (!session_) return reject(); // its tab has been closed
-            if (!result && ttl_->isEnabled() &&
+            if (!result && ttl_->isVisibleTo(this) &&
                 zk::client::toErrorCode(result.error()) == zk::jute::ErrorCode::Unimplemented)
                 return refuse(tr("%1 was not created: TTL znodes are disabled on these servers. Start the "
                                  "servers with extendedTypesEnabled=true, or choose another mode.")

@@ -8,6 +8,7 @@
 #include <QPointer>
 
 #include "ui/bridge/requests.h"
+#include "ui/common/views/form_lock.h"
 
 class QComboBox;
 class QFormLayout;
@@ -65,6 +66,7 @@ class CreateDialog : public QDialog {
     bool submitted_ = false;                  // True while the dialog waits for the server.
     bool hasValidName_ = false;
     WriteHandle write_;
+    FormLock formLock_;
     QLineEdit* name_;
     QFormLayout* form_;
     QComboBox* modes_;

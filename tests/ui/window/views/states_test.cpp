@@ -7,6 +7,8 @@
 #include "local/ask_and_wait.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/models/plan_run.h"
+#include "ui/connections/views/authenticate_dialog.h"
+#include "ui/labs/views/lab_settings_dialog.h"
 #include "ui/shell/views/shell_panel.h"
 #include "ui/tree/views/create_dialog.h"
 
@@ -14,6 +16,7 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QSignalSpy>
+#include <QSpinBox>
 
 namespace viv::test {
 namespace {
@@ -313,6 +316,44 @@ TEST_F(States, ARunThatWaitsForAConnectionCanBeStoppedAndOtherwiseResumes) {
     actOnAll(Verb::Start);
     ASSERT_NO_FATAL_FAILURE(settle());
     EXPECT_FALSE(exists("/app/config"));
+}
+
+// Returns the number of fields in which the user can type or choose.
+int editableFieldsOf(const QDialog& dialog) {
+    return int(std::ranges::count_if(dialog.findChildren<QWidget*>(), [&dialog](const QWidget* widget) {
+        const bool isField = widget->inherits("QLineEdit") || widget->inherits("QPlainTextEdit") ||
+                             widget->inherits("QComboBox") || widget->inherits("QCheckBox");
+        return isField && widget->isVisibleTo(&dialog) && widget->isEnabled();
+    }));
+}
+
+TEST_F(States, ADialogAcceptsNoInputWhileItsRequestIsInFlight) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    auto* create = new CreateDialog(session(), "/app", &console->window());
+    create->open();
+    child<QLineEdit>("name", create)->setText(QStringLiteral("config")); // It exists, so the request fails.
+    const int editable = editableFieldsOf(*create);
+    child<QPushButton>("create", create)->click();
+    EXPECT_EQ(editableFieldsOf(*create), 0);
+    EXPECT_EQ(create->focusWidget(), create);
+    ASSERT_TRUE(wait([&] { return editableFieldsOf(*create) == editable; }));
+    EXPECT_EQ(create->focusWidget(), child<QLineEdit>("name", create));
+    create->reject();
+
+    const QPointer login = new AuthenticateDialog(session(), QStringLiteral("/app"), &console->window());
+    login->open();
+    child<QLineEdit>("user", login)->setText(QStringLiteral("alice"));
+    child<QPushButton>("yes", login)->click();
+    EXPECT_EQ(editableFieldsOf(*login), 0);
+    ASSERT_TRUE(wait([&] { return login.isNull(); }));
+
+    stopLab();
+    const QPointer settings = new LabSettingsDialog(lab(), &console->window());
+    settings->open();
+    settings->findChild<QSpinBox*>()->stepUp();
+    child<QPushButton>("applySettings", settings)->click();
+    EXPECT_EQ(editableFieldsOf(*settings), 0);
+    EXPECT_TRUE(wait([&] { return settings.isNull() || editableFieldsOf(*settings) > 0; }));
 }
 
 TEST_F(States, ADialogOffersTheRemedyAndKeepsWhatWasTyped) {
