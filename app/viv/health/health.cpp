@@ -103,10 +103,14 @@ Result<health::MonitorOptions> monitorOptionsOf(const HealthArguments& arguments
 }
 
 // Returns true if a single check can end with this report. It does not wait for three timeouts of a hung
-// member.
+// member. Znode counts that seem to differ need more polls.
 bool endsCheck(const health::Report& report, const health::MonitorOptions& options, Duration elapsed) {
     const Duration enough = options.timeout + 2 * options.interval + std::chrono::seconds(1);
-    const bool isWaiting = report.timing && !report.timing->isComplete;
+    const bool hasDoubtfulCounts = std::ranges::any_of(report.gaps, [](const health::Gap& gap) {
+        return gap.omission && gap.omission->id == "znode-counts" &&
+               gap.omission->effect == Verdict::Omission::Effect::Inconclusive;
+    });
+    const bool isWaiting = (report.timing && !report.timing->isComplete) || hasDoubtfulCounts;
     const bool polled =
         (report.rounds >= health::kRoundsOfACheck && !isWaiting) || (report.rounds > 0 && elapsed >= enough);
     const bool hasRead = report.surveyed && !report.awaitsSession;

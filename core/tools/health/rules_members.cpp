@@ -269,16 +269,16 @@ void checkDataLoss(const Situation& situation, Alarm& alarm) {
 
 void checkAgreement(const Situation& situation, Alarm& alarm) {
     for (const MemberTrend& each : situation.members) {
-        if (each.member.state == State::NotResponding) alarm.keep(subjectOf(each));
-        if (!each.serves()) continue;
-
         const ZnodeCounts counts = situation.compareZnodes(each);
         const bool differs = counts.result == ZnodeCounts::Result::Different;
         const double mismatches = each.metric("digest_mismatches_count").value_or(0);
         if (!differs && mismatches == 0) {
-            // Under load the counts may be unknown, so the finding stays until a restart or an election.
-            if (counts.result != ZnodeCounts::Result::Equal && keptItsLeader(each))
+            // Only equal counts resolve the finding. A restart or an election may have repaired the data.
+            if (counts.result == ZnodeCounts::Result::Equal) continue;
+            if (each.member.state == State::NotResponding || (each.serves() && keptItsLeader(each)))
                 alarm.keep(subjectOf(each));
+            else
+                alarm.withdraw(subjectOf(each));
             continue;
         }
         if (!differs && matchesDigests(situation, each)) {

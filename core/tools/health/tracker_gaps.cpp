@@ -200,9 +200,10 @@ std::vector<Gap> Situation::gaps() const {
     addUnreadServerLists(*this, all);
     addMovedServers(*this, all);
 
-    if (const auto who = serversThat(*this, [this](const auto& each) {
-            return compareZnodes(each).result == ZnodeCounts::Result::Apart;
-        }))
+    const auto withCounts = [this](ZnodeCounts::Result result) {
+        return serversThat(*this, [&](const auto& each) { return compareZnodes(each).result == result; });
+    };
+    if (const auto who = withCounts(ZnodeCounts::Result::Apart))
         all.push_back(gapInChecks("znode-counts",
                                   Core::tr("The number of znodes on %1 differs from the leader's, but writes "
                                            "prevent an exact comparison.",
@@ -210,6 +211,10 @@ std::vector<Gap> Situation::gaps() const {
                                   Core::tr("Check again when there are fewer writes, or compare the data "
                                            "directories with \"viv inspect diff\"."),
                                   false, Verdict::Omission::Effect::Inconclusive));
+    else if (const auto skipped = withCounts(ZnodeCounts::Result::Skipped))
+        all.push_back(gapInChecks(
+            "znode-counts",
+            Core::tr("The number of znodes on %1 could not be compared with the leader's.", skipped), {}));
 
     if (const auto who =
             serversThat(*this, [](const auto& each) { return each.serves() && each.hasUnlistedClients(); }))

@@ -42,7 +42,8 @@ struct ZnodeCounts {
     enum class Result {
         Unknown,
         Equal,
-        Apart,     // They differ by more than the zxids explain, but were not read at the same zxid.
+        Skipped,   // No round had the same zxid, or built-in znodes may explain the difference.
+        Apart,     // They seem to differ, but too few rounds had the same zxid to prove it.
         Different, // They differ at the same zxid.
     };
     Result result = Result::Unknown;

@@ -231,7 +231,7 @@ const HarmlessCondition kHarmlessConditions[] = {
      }},
     {"one election", [](Model& m) { m.elect(0); }},
     {"followers that still report the previous epoch", [](Model& m) { m.elect(2), m.servers[0].behind = (1LL << 32) - 1000; }},
-    {"znode counts that differ while writes are applied", [](Model& m) { m.writesPerSecond = 10, m.servers[0].extraZnodes = 1; }},
+    {"znode counts that differ while writes are applied", [](Model& m) { m.writesPerSecond = 10, m.eachRound = [&m] { m.servers[0].extraZnodes = m.zxid.counter() % 3; }; }},
     {"occasional slow syncs", [](Model& m) {
          m.writesPerSecond = 10;
          m.eachRound = [&m] { m.servers[0].fsyncMs = m.servers[0].fsyncMs == 2 ? 900 : 2; };
@@ -625,15 +625,72 @@ TEST(WithheldEvidence, WritesDoNotHideDifferentNumbersOfZnodes) {
         // A healthy member is off by the transactions that it lacks, and by one that is in flight.
         const bool hasDiverged = random() % 2 == 0, isInStep = random() % 2 == 0;
         Model::Server& member = model.servers[random() % 2];
+        unsigned round = 0;
         model.eachRound = [&] {
             member.behind = isInStep ? 0 : static_cast<std::int64_t>(1 + random() % 5);
             member.extraZnodes = static_cast<double>(-member.behind - (hasDiverged ? 62 : 0));
-            if (isInStep) member.extraZnodes -= static_cast<double>(random() % 2);
+            if (isInStep && ++round % 3 != seed % 3) member.extraZnodes -= static_cast<double>(random() % 2);
         };
 
         using enum Verdict::Outcome;
         const Verdict::Outcome ifDiverged = isInStep ? Found : CannotTell;
         EXPECT_EQ(model.poll(3).verdict().outcome(), hasDiverged ? ifDiverged : NoneFound);
+    }
+}
+
+TEST(Rules, OnlyALastingDifferenceAtTheSameZxidIsADisagreement) {
+    for (const unsigned seed : test::SeedRange(200)) {
+        std::mt19937 random(seed);
+        Model model;
+        model.srvrOnly = true;
+        model.writesPerSecond = random() % 3 == 0 ? 0 : static_cast<std::int64_t>(1 + random() % 500);
+        model.znodesPerSecond = static_cast<double>(model.writesPerSecond * std::int64_t(random() % 3));
+        for (Model::Server& each : model.servers)
+            each.version = random() % 2 == 0 ? "3.8.0" : "3.9.3";
+
+        // On a busy server, up to four consecutive polls count a znode whose transaction is in flight.
+        const double lost = random() % 2 == 0 ? 0 : static_cast<double>(1 + random() % 50);
+        int round = 0;
+        model.eachRound = [&] {
+            const bool isInFlight = lost == 0 && model.writesPerSecond > 0 && ++round % 5 != 0;
+            model.servers[0].extraZnodes = isInFlight ? static_cast<double>(random() % 2) : -lost;
+        };
+
+        const Verdict::Outcome early = model.poll(3).verdict().outcome();
+        EXPECT_TRUE(lost == 0 || early != Verdict::Outcome::NoneFound);
+        for (const int polls : {2, 1, 1, 10}) {
+            model.poll(polls);
+            EXPECT_EQ(model.finding("members-disagree") != nullptr, lost > 0);
+        }
+    }
+}
+
+TEST(Rules, BuiltInZnodesOfAnotherReleaseAreNotADisagreement) {
+    for (const double missing : {1, 49}) {
+        Model model;
+        model.servers[0].version = "3.4.13";
+        model.servers[0].extraZnodes = -missing;
+        EXPECT_EQ(model.poll(6).verdict().hasOmission("znode-counts"), missing == 1);
+        EXPECT_EQ(model.finding("members-disagree") != nullptr, missing > 1);
+    }
+}
+
+TEST(Rules, ADisagreementIsNotResolvedWithoutAComparison) {
+    for (const State state : {State::Down, State::Looking, State::NotResponding, State::Following}) {
+        Model model;
+        model.servers[0].extraZnodes = -49;
+        model.poll(3);
+        ASSERT_NE(model.finding("members-disagree"), nullptr);
+
+        model.servers[0].state = state;
+        model.poll(5);
+        model.servers[0].state = State::Following;
+        model.servers[0].version = "3.8.0";
+        model.servers[0].behind = 1;
+        model.writesPerSecond = 100;
+        model.poll(70);
+        for (const std::string& text : model.eventTexts(Event::Kind::FindingCleared))
+            EXPECT_EQ(text.find("different data"), std::string::npos);
     }
 }
 
