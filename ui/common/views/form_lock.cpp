@@ -4,10 +4,10 @@
 
 namespace viv {
 
-void FormLock::lock(std::initializer_list<QWidget*> fields) {
-    if (isLocked() || fields.size() == 0) return;
+void FormLock::lock(const std::vector<QWidget*>& fields) {
+    if (isLocked() || fields.empty()) return;
 
-    QWidget* const dialog = (*fields.begin())->window();
+    QWidget* const dialog = fields.front()->window();
     focus_ = dialog->focusWidget();
     dialog->setFocus();
 

@@ -5,7 +5,6 @@
 #include <QPointer>
 #include <QWidget>
 
-#include <initializer_list>
 #include <vector>
 
 namespace viv {
@@ -14,7 +13,7 @@ class FormLock {
   public:
     // Disables the fields, and moves the focus to their dialog, so that further typing cannot press Cancel.
     // Does nothing if the fields are already locked.
-    void lock(std::initializer_list<QWidget*> fields);
+    void lock(const std::vector<QWidget*>& fields);
 
     // Enables the fields that lock() disabled, and restores the focus. Does nothing if they are not locked.
     void unlock();

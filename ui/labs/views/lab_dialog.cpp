@@ -227,6 +227,12 @@ void LabDialog::checkPortsOn(zk::ensemble::Stage& stage) {
 }
 
 void LabDialog::submit() {
+    std::vector<QWidget*> fields{name_, servers_, observers_, fixedPorts_, port_,    freePorts_,
+                                 tls_,  sasl_,    listen_,    tick_,       samples_, stopped_};
+    for (QAbstractButton* choice : data_->buttons())
+        fields.push_back(choice);
+    formLock_.lock(fields);
+
     make_->setEnabled(false); // It remains disabled until the dialog is accepted or the input is refused.
     const LabOptions lab = options();
     const std::uint16_t wanted = lab.clientPort.value_or(0);
@@ -327,6 +333,7 @@ void LabDialog::note(const QString& sentence) {
 
 void LabDialog::refuse(const QString& sentence) {
     make_->setEnabled(true);
+    formLock_.unlock();
     problem_->setText(sentence);
     problem_->show();
 }

@@ -6,6 +6,7 @@
 #include <QDialog>
 
 #include "ensemble/ensemble.h"
+#include "ui/common/views/form_lock.h"
 
 class QButtonGroup;
 class QCheckBox;
@@ -75,6 +76,7 @@ class LabDialog : public QDialog {
     ListenField* listen_;
     QLabel *quorum_, *ports_, *note_, *problem_;
     QPushButton* make_ = nullptr;
+    FormLock formLock_;
 };
 
 } // namespace viv

@@ -211,7 +211,10 @@ void MemberDialog::refresh() {
     note_->setVisible(!note_->text().isEmpty());
     problem_->setText(change_->problem());
     problem_->setVisible(!problem_->text().isEmpty());
-    fields_->setEnabled(!change_->isApplying());
+    if (change_->isApplying())
+        formLock_.lock({fields_});
+    else
+        formLock_.unlock();
     authenticate_->setVisible(change_->needsAuthentication());
     cancel_->setText(change_->isApplying() ? tr("Close") : tr("Cancel"));
     apply_->setText(actionText());

@@ -5,6 +5,7 @@
 
 #include <QDialog>
 
+#include "ui/common/views/form_lock.h"
 #include "ui/operate/models/member_change.h"
 
 class QComboBox;
@@ -44,6 +45,7 @@ class MemberDialog : public QDialog {
     std::optional<zk::Sid> selected_;
     MemberChange* change_;
     QWidget* fields_ = nullptr;
+    FormLock formLock_;
     QComboBox* choice_ = nullptr; // Selects the server or the role. It is null if there is a MemberForm.
     MemberPreview* preview_;
     QLabel *note_, *problem_;
