@@ -95,6 +95,8 @@ TEST_F(UnknownResults, StoppingACommitThatWasSentWarnsUntilItHasBeenChecked) {
         desktop.runFor(100);
         EXPECT_TRUE(noticeHas("had already been sent"));
         EXPECT_NE(desktop.textOf("pendingCount").find("has been sent"), std::string::npos);
+        for (const char* name : {"editPending", "discardPending"})
+            EXPECT_FALSE(page().window()->findChild<QWidget*>(QLatin1String(name))->isEnabled()) << name;
 
         ASSERT_TRUE(desktop.runUntil([&] { return !pending.underWay(); }));
         EXPECT_FALSE(noticeHas("had already been sent"));

@@ -45,7 +45,7 @@ void PendingBar::refresh() {
         {tr("%Ln changes are pending.", nullptr, pending.rowCount()), pending.sentText(),
          hasValue ? tr("The editor does not show this znode's pending value.") : QString()}));
     edit_->setVisible(hasValue);
-    edit_->setEnabled(!Drafts::of(*session).paths().contains(path));
+    edit_->setEnabled(!pending.underWay() && !Drafts::of(*session).paths().contains(path));
     show();
 }
 
