@@ -47,10 +47,9 @@ bool SessionMachine::resumeRefused(const Sentence& why) {
                                "session has seen. It was probably recreated, or restored from a backup.",
                                server, hex(lastZxid_)));
 
-    return drop(
-        Core::tr("%1 did not resume the session (%2). It may have no quorum, or its data may be older "
-                 "than the session's, for example because the server was recreated.",
-                 server, why));
+    return drop(Core::tr("%1 did not resume the session (%2). It may be unreachable, have no quorum, or have "
+                         "been recreated with older data.",
+                         server, why));
 }
 
 void SessionMachine::moveTo(Instant now, const Address& server) {
