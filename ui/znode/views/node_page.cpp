@@ -308,6 +308,7 @@ void NodePage::setSession(Session* session) {
         refreshHead();
     });
     connect(session, &Session::availabilityChanged, this, &NodePage::refreshHead);
+    connect(session, &Session::availabilityChanged, this, [this] { loading_->setText(loadingText()); });
 }
 
 void NodePage::showNothing(const QString& sentence, bool isProtected) {
@@ -348,11 +349,17 @@ void NodePage::open(const std::string& path) {
     title_->setToolTip(title_->text());
     summary_->clear();
     stack_->setCurrentIndex(1);
-    loading_->begin(tr("Loading %1…").arg(fromUtf8(path)));
+    loading_->begin(loadingText());
     if (tabs_->currentWidget() == quota_) quota_->open(path);
     // A draft must be reachable even if the server does not respond.
     if (tabs_->currentWidget() == editor_ && (edit_->isRead() || edit_->modified()))
         display(edit_->base().stat);
+}
+
+QString NodePage::loadingText() const {
+    const std::optional<Obstacle> obstacle = session_ ? session_->whyNot(Need::Read) : std::nullopt;
+    if (!obstacle) return tr("Loading %1…").arg(fromUtf8(path()));
+    return oneAfterTheOther({tr("%1 cannot be loaded now.").arg(fromUtf8(path())), obstacle->text()});
 }
 
 void NodePage::openInEditor(const std::string& path) {
@@ -372,6 +379,11 @@ void NodePage::connectEdit() {
     connect(edit_, &ZnodeEdit::loaded, this, &NodePage::display);
     connect(edit_, &ZnodeEdit::readFailed, this, &NodePage::showWhyNot);
     connect(edit_, &ZnodeEdit::changed, this, &NodePage::refreshHead);
+    connect(edit_, &ZnodeEdit::changed, this, [this] {
+        // A pending value can return to the editor before the znode has been read.
+        if (!loading_->isHidden() && tabs_->currentWidget() == editor_ && edit_->modified())
+            display(edit_->base().stat);
+    });
     connect(edit_, &ZnodeEdit::saved, this, [this] {
         editor_->setLock(lock());
         showStat(edit_->base().stat);

@@ -115,6 +115,7 @@ class NodePage : public QWidget {
     void makeSaving();
     void showNothing(const QString& sentence, bool isProtected = false);
     void leave();
+    QString loadingText() const;
     void connectEdit();
     void addChildrenTab();
     void display(const zk::jute::Stat& now);

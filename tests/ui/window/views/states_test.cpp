@@ -11,6 +11,7 @@
 #include "ui/labs/views/lab_settings_dialog.h"
 #include "ui/shell/views/shell_panel.h"
 #include "ui/tree/views/create_dialog.h"
+#include "ui/znode/views/loading_cover.h"
 
 #include <QDir>
 #include <QLineEdit>
@@ -354,6 +355,25 @@ TEST_F(States, ADialogAcceptsNoInputWhileItsRequestIsInFlight) {
     child<QPushButton>("applySettings", settings)->click();
     EXPECT_EQ(editableFieldsOf(*settings), 0);
     EXPECT_TRUE(wait([&] { return settings.isNull() || editableFieldsOf(*settings) > 0; }));
+}
+
+TEST_F(States, AnUnreadZnodeReportsTheOutageAndStillShowsItsPendingValue) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    Image before;
+    before.path = "/app/config/a";
+    before.bytes = "old";
+    before.stat.version = 0;
+    PendingChanges& pending = PendingChanges::of(session());
+    ASSERT_EQ(pending.add(zk::client::SetDataOp{before.path, "pending", 0}, before), QString());
+    stopLab();
+
+    page().open(before.path);
+    const auto* cover = page().findChild<LoadingCover*>();
+    EXPECT_TRUE(cover->text().contains(u"The lab is stopped")) << cover->text().toStdString();
+
+    pending.returnToEditor(before.path);
+    ASSERT_TRUE(wait([&] { return cover->isHidden(); }));
+    EXPECT_EQ(editor().edit().toPlainText(), QStringLiteral("pending"));
 }
 
 TEST_F(States, ADialogOffersTheRemedyAndKeepsWhatWasTyped) {
