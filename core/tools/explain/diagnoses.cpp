@@ -1,6 +1,5 @@
 // Groups the findings of all servers, so that one cause is shown once.
 #include "explain/problems.h"
-#include "health/rules_wording.h"
 
 namespace zk::explain {
 
@@ -35,50 +34,6 @@ bool hasSameCause(const RankedFinding& one, const RankedFinding& other) {
            (hasSameWording || first.id == "tls-failed");
 }
 
-// Returns the title with `subject` in the place of the finding's own server.
-Sentence titleAbout(const RankedFinding& each, const Sentence& subject) {
-    std::vector<Sentence> values = each.finding.title.values();
-    std::ranges::replace(values, each.writer->subject, subject);
-    return Sentence::phrase(std::string(each.finding.title.text()), std::move(values));
-}
-
-// Returns true if one sentence can describe both findings.
-bool canMerge(const RankedFinding& one, const RankedFinding& other) {
-    const bool hasDistinctIds =
-        one.finding.server && other.finding.server && one.finding.server != other.finding.server;
-    if (!hasDistinctIds || !hasSameCause(one, other) || one.finding.severity != other.finding.severity)
-        return false;
-
-    return titleAbout(one, other.writer->subject) == other.finding.title;
-}
-
-Finding merged(const Group& same) {
-    const RankedFinding& example = *std::ranges::max(same, {}, &RankedFinding::amount);
-    if (same.size() == 1) return example.finding;
-
-    Finding all = example.finding;
-    all.count = 0;
-    std::set<Sid> servers;
-    for (const RankedFinding* const each : same) {
-        servers.insert(each->finding.server.value());
-        all.count += each->finding.count;
-        all.since.ms = std::min(all.since.ms, each->finding.since.ms);
-    }
-
-    all.title = titleAbout(example, Core::tr("Each of servers %1", idListText(servers)));
-    all.extent = Core::tr("logged %1 times in total", health::rules::grouped(static_cast<double>(all.count)));
-    if (all.since.ms != 0)
-        all.extent = Core::tr("%1, first at %2", all.extent, timeText(LogTime(all.since.ms)));
-    return all;
-}
-
-// Adds the finding to the first group for which `fits` returns true, or else to a new one.
-void addToGroup(std::vector<Group>& groups, const RankedFinding& finding,
-                const std::function<bool(const Group&)>& fits) {
-    const auto found = std::ranges::find_if(groups, fits);
-    (found != groups.end() ? *found : groups.emplace_back()).push_back(&finding);
-}
-
 Diagnosis diagnosisOf(Group group) {
     // Of the servers that have the cause, the one with the worst measurement is shown first.
     const RankedFinding& cause = *group.front();
@@ -87,13 +42,9 @@ Diagnosis diagnosisOf(Group group) {
     });
     std::ranges::stable_sort(group.begin(), others, std::greater(), &RankedFinding::amount);
 
-    std::vector<Group> sentences;
-    for (const RankedFinding* const each : group)
-        addToGroup(sentences, *each, [each](const Group& same) { return canMerge(*same.front(), *each); });
-
-    Diagnosis diagnosis{merged(sentences.front())};
-    for (const Group& same : std::span(sentences).subspan(1))
-        diagnosis.related.push_back(merged(same));
+    Diagnosis diagnosis{group.front()->finding};
+    for (const RankedFinding* const each : std::span(group).subspan(1))
+        diagnosis.related.push_back(each->finding);
     return diagnosis;
 }
 
@@ -109,8 +60,11 @@ void groupByCause(std::vector<RankedFinding> findings, Explanation& result) {
     });
 
     std::vector<Group> groups;
-    for (const RankedFinding& each : findings)
-        addToGroup(groups, each, [&each](const Group& group) { return hasSameCause(*group.front(), each); });
+    for (const RankedFinding& each : findings) {
+        const auto fits = [&each](const Group& group) { return hasSameCause(*group.front(), each); };
+        const auto found = std::ranges::find_if(groups, fits);
+        (found != groups.end() ? *found : groups.emplace_back()).push_back(&each);
+    }
 
     for (const Group& group : groups) {
         for (const RankedFinding* const each : group)

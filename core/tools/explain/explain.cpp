@@ -28,6 +28,8 @@ ServerSummary summaryOf(const Server& server, const std::vector<Server>& all) {
                         : Core::tr("%1, without timestamps.", server.subject);
     if (status.state)
         text = followedBy(text, Core::tr("Its last logged state is %1.", trace::name(*status.state)));
+    if (status.hasJoined == false && !status.isDown())
+        text = followedBy(text, Core::tr("It was not serving when its log ended."));
 
     const std::set<LogTime> lostAt = timesOfLosing(server, all);
     const auto loss = lostAt.lower_bound(server.to().value_or(LogTime::max()));

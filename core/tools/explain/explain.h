@@ -29,8 +29,7 @@ struct Finding : health::Finding {
     std::size_t diagnosis = 0; // The index of the Diagnosis that includes this finding.
 };
 
-// One cause, as it is shown to the user. A finding that several servers share is merged into one, whose title
-// names them all, and whose lines and remedy are those of one of them.
+// One cause, as it is shown to the user.
 struct Diagnosis {
     Finding cause;
     std::vector<Finding> related = {}; // The same problem with other servers or other measurements.

@@ -127,7 +127,8 @@ class ProblemCollector {
             same->entries.clear();
         }
 
-        if (same->entries.empty() || entry.ms > entries_[same->example].ms) {
+        // The finding quotes the worst measurement, or else the latest occurrence.
+        if (same->entries.empty() || entry.ms >= entries_[same->example].ms) {
             same->cause = std::move(cause);
             same->example = index;
         }

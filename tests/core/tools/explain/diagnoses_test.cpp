@@ -23,7 +23,7 @@ std::string loggedByClient(int second, const std::string& message) {
            " (org.apache.zookeeper.ClientCnxn)\n";
 }
 
-TEST(LogDiagnoses, ServersAreMergedAndConsequencesFollowTheCause) {
+TEST(LogDiagnoses, ServersAreGroupedAndConsequencesFollowTheCause) {
     std::string log;
     for (const Sid server : {1, 2, 3})
         log += logged(0, "LOOKING", server) +
@@ -32,9 +32,9 @@ TEST(LogDiagnoses, ServersAreMergedAndConsequencesFollowTheCause) {
 
     const std::vector<Diagnosis> diagnoses = explained(log).diagnoses;
     ASSERT_EQ(diagnoses.size(), 3U);
-    EXPECT_EQ(diagnoses[0].cause.title,
-              "Each of servers 1, 2 and 3 read a record that exceeds jute.maxbuffer or is invalid");
-    EXPECT_EQ(diagnoses[0].cause.extent, "logged 3 times in total, first at 2026-03-01 10:00:01");
+    EXPECT_EQ(diagnoses[0].cause.title, "Server 1 read a record that exceeds jute.maxbuffer or is invalid");
+    EXPECT_EQ(diagnoses[0].cause.extent, "at 2026-03-01 10:00:01");
+    EXPECT_EQ(diagnoses[0].related.size(), 2U);
     EXPECT_EQ(explained(log).findings.size(), 5U);
 }
 
@@ -59,6 +59,12 @@ TEST(LogDiagnoses, ADelayIsRoundedUpAndDatedAtItsBeginning) {
     EXPECT_EQ(finding.extent, "at 2026-03-01 10:00:27");
 }
 
+TEST(LogDiagnoses, ARepeatedProblemQuotesItsLatestOccurrence) {
+    const std::string refusal = "Too many connections from /10.0.0.9 - max is 60";
+    const std::string log = logged(0, kJoined) + logged(10, refusal) + logged(3000, refusal);
+    EXPECT_EQ(explained(log).findings.at(0).lines.at(0).number, 3U);
+}
+
 TEST(LogDiagnoses, TheLossesOfTwoLeadersAreSeparateIncidents) {
     const std::string log = logged(0, kJoined) + logged(10, "lost the connection to the leader (server 3)") +
                             logged(11, kJoined) + logged(40, "lost the connection to the leader (server 2)") +
@@ -71,11 +77,11 @@ TEST(LogDiagnoses, EachServerIsShownWithItsOwnMeasurement) {
     for (const unsigned seed : test::SeedRange(60)) {
         std::mt19937 random(seed);
         std::string log;
-        std::map<std::int64_t, std::vector<std::string>, std::greater<>> serversBySeconds;
+        std::multimap<std::int64_t, Sid, std::greater<>> serversBySeconds;
         for (const Sid server : {1, 2, 3}) {
             const std::int64_t seconds = 2 + static_cast<std::int64_t>(random() % 3);
             log += logged(0, kJoined, server) + logged(10, slowSync(seconds * 1000), server);
-            serversBySeconds[seconds].push_back(std::to_string(server));
+            serversBySeconds.emplace(seconds, server);
         }
 
         const Diagnosis diagnosis = explained(log).diagnoses.at(0);
@@ -84,13 +90,9 @@ TEST(LogDiagnoses, EachServerIsShownWithItsOwnMeasurement) {
         ASSERT_EQ(shown.size(), serversBySeconds.size());
 
         auto finding = shown.begin();
-        for (const auto& [seconds, servers] : serversBySeconds) {
-            const std::string title = (finding++)->title.english();
-            EXPECT_TRUE(title.ends_with(servers.back() + " waited up to " + std::to_string(seconds) +
-                                        " s for its disk"))
-                << title;
-            EXPECT_EQ(title.starts_with("Each of"), servers.size() > 1) << title;
-        }
+        for (const auto& [seconds, server] : serversBySeconds)
+            EXPECT_EQ((finding++)->title.english(), "Server " + std::to_string(server) + " waited up to " +
+                                                        std::to_string(seconds) + " s for its disk");
     }
 }
 

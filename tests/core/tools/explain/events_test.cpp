@@ -145,6 +145,12 @@ TEST(LogEvents, RepeatedStartsWithoutTimestampsAreOnlyInformation) {
     EXPECT_EQ(findingsIn(run + run + run + run), "info repeated-starts");
 }
 
+TEST(LogEvents, AFollowerThatHasNotJoinedIsNotServing) {
+    const std::string log = logged(0, "LOOKING") + logged(1, "FOLLOWING");
+    EXPECT_TRUE(explained(log).servers.at(0).text.english().ends_with("not serving when its log ended."));
+    EXPECT_TRUE(explained(log + logged(2, kJoined)).servers.at(0).text.english().ends_with("FOLLOWING."));
+}
+
 TEST(LogEvents, AServerThatDoesNotReturnIsNamed) {
     const std::string loss = logged(0, kJoined) + logged(0, kLeads, 2) + logged(60, kLostFirst, 2);
     EXPECT_EQ(explained(loss).servers.at(0).text,
