@@ -155,11 +155,12 @@ std::string findingTitle(const health::Finding& finding) {
                        withoutControls(finding.title.english()), finding.id);
 }
 
-// Returns one line for the first information, and one for the first omission.
+// Returns one line for the first information, and one for the omissions.
 std::string briefNotes(const health::Report& report, const std::vector<Verdict::Omission>& omissions) {
     const auto information = std::ranges::find_if_not(report.findings, &health::Finding::isProblem);
     std::string text = information == report.findings.end() ? "" : findingTitle(*information);
-    if (!omissions.empty()) text += withoutControls(omissions.front().reason.english()) + " ";
+    for (const Verdict::Omission& omission : omissions)
+        text += withoutControls(omission.reason.english()) + " ";
     return text.empty() ? text : text + "Add --verbose for more.\n";
 }
 

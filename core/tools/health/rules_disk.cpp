@@ -78,8 +78,9 @@ Sentence findUnfinishedSync(const MemberTrend& trend) {
 
     const Duration stalled = trend.before(0).at - since;
     if (pollsWithWrites < 2 || stalled < kShortestStall) return {};
-    return Core::tr("No fsync has completed there for %1, although the ensemble has committed writes.",
-                    durationText(stalled));
+    return Core::tr(
+        "No fsync has completed there for at least %1, although the ensemble has committed writes.",
+        durationText(stalled));
 }
 
 // Finds a write that the member itself reports as unfinished. On a quiet ensemble, it is the only sign of a

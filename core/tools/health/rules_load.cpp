@@ -167,8 +167,7 @@ void checkExpiries(const Situation& situation, Alarm& alarm) {
             situation.time.ms - each.lastSeen.ms - windowMs <= each.timeoutMs)
             hosts.insert(each.host);
     Sentence evidence =
-        Core::tr("%1 sessions expired in the last %2, and their ephemeral znodes were deleted.",
-                 grouped(expired), durationText(window));
+        Core::tr("%1 sessions expired in the last %2.", grouped(expired), durationText(window));
     if (!hosts.empty())
         evidence = followedBy(evidence, Core::tr("Clients that disconnected before that: %1.",
                                                  listText({hosts.begin(), hosts.end()})));

@@ -178,7 +178,7 @@ void checkQuorum(const Situation& situation, Alarm& alarm) {
                                      : Core::tr("No quorum among the reachable servers");
     const bool hasUnreachable = std::ranges::any_of(situation.members, &MemberTrend::fails);
     const Sentence effect = isCertain || !hasUnreachable
-                                ? Core::tr("It accepts no writes and no new sessions.")
+                                ? Core::tr("No writes or new sessions are accepted.")
                                 : Core::tr("The ensemble accepts no writes, unless servers that cannot "
                                            "be reached from this machine still form a quorum.");
     Finding& finding = alarm.raise(kEnsemble, title, followedBy(effect, describeFailures(situation)));

@@ -57,7 +57,7 @@ const ModelledIncident kModelledIncidents[] = {
     {"quorum-unknown", Severity::Critical, 1, [](Model& m) { for (auto& each : m.servers) each.state = State::Down; },
      restoreServers, "They have failed, or cannot be reached from this machine."},
     {"no-quorum", Severity::Critical, 1, [](Model& m) { for (auto& each : m.servers) each.state = State::Looking; },
-     restoreServers, "The ensemble has no quorum. It accepts no writes and no new sessions."},
+     restoreServers, "The ensemble has no quorum. No writes or new sessions are accepted."},
     {"login-rejected", Severity::Warning, 1, [](Model& m) { m.tracker.setLoginProblem(Sentence::data("wrong password")); },
      [](Model& m) { m.tracker.setLoginProblem({}); }, "are incomplete: wrong password"},
     {"no-quorum", Severity::Critical, 1, [](Model& m) { m.servers[0].state = m.servers[1].state = State::Looking; },
@@ -136,7 +136,7 @@ const ModelledIncident kModelledIncidents[] = {
          m.servers[0].connections.clear(), m.servers[2].metrics["stale_sessions_expired"] += 6;
      },
      restoreServers,
-     "6 sessions expired in the last 60 s, and their ephemeral znodes were deleted. Clients that disconnected before that: 10.2.0.17."},
+     "6 sessions expired in the last 60 s. Clients that disconnected before that: 10.2.0.17."},
     {"write-flood", Severity::Warning, 3,
      [](Model& m) { m.writesPerSecond = 900, m.connect(0, "10.0.0.9", "SETD", 900), m.connect(1, "10.0.0.1", "GETD", 5000); },
      restoreServers,
