@@ -80,8 +80,12 @@ bool hasOrderedSubtree(const queries::SpaceSummary& scan) {
 
 std::string writeSpaceFile(const queries::SpaceSummary& scan) {
     boost::json::array znodes;
-    for (const queries::ZnodeUsage& znode : scan.znodes)
-        znodes.push_back(usageAsJson(znode));
+    for (const queries::ZnodeUsage& znode : scan.znodes) {
+        boost::json::object usage = usageAsJson(znode);
+        if (znode.unreadable != scan.unreadable) usage["unreadable"] = znode.unreadable;
+        znodes.push_back(std::move(usage));
+    }
+
     boost::json::object file{{"format", kSpaceFormatName},
                              {"version", kSpaceFileVersion},
                              {"root", scan.root},
@@ -116,8 +120,12 @@ Result<queries::SpaceSummary> readSpaceFile(std::string_view text) {
         3 * queries::SpaceSummary::kSubtrees + 2 * queries::SpaceSummary::kLargest;
     const boost::json::array* znodes = fields.member(file, "largest").if_array();
     if (znodes != nullptr && znodes->size() <= kMostZnodes)
-        for (const boost::json::value& znode : *znodes)
+        for (const boost::json::value& znode : *znodes) {
+            // Earlier files have only the count of the whole scan, which is an upper bound for each subtree.
+            const bool hasCount = znode.is_object() && znode.get_object().contains("unreadable");
             scan.znodes.push_back(fields.usage(znode));
+            scan.znodes.back().unreadable = hasCount ? fields.number(znode, "unreadable") : scan.unreadable;
+        }
     if (!hasOrderedSubtree(scan)) fields.reject("largest");
     if (fields.invalidKey().empty()) return scan;
     return Error{

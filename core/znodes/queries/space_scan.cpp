@@ -113,6 +113,7 @@ void SpaceScan::takeStat(Request request, const Result<std::optional<jute::Stat>
     ZnodeUsage usage =
         accept(std::move(request), stat ? stat->value() : jute::Stat(), tooLarge ? kListTooLarge : 0);
     if (tooLarge) usage.subtree.znodes += usage.children;
+    usage.unreadable = 1;
     ++status_.unreadable;
     open(parent, std::move(usage), {});
 }
@@ -181,6 +182,7 @@ void SpaceScan::report(Parent* parent, const ZnodeUsage& usage) {
     total.znodes += usage.subtree.znodes;
     total.valueBytes += usage.subtree.valueBytes;
     total.ephemerals += usage.subtree.ephemerals;
+    parent->usage.unreadable += usage.unreadable;
 }
 
 // Closes the ancestors that have no unfinished child left. `parent` is null if the child is the root.

@@ -26,7 +26,8 @@ struct ZnodeUsage {
     SubtreeSize subtree;
     std::int64_t ownBytes = 0; // The size of the znode's own value.
     std::int64_t children = 0;
-    std::int64_t listBytes = 0; // The size of the response that lists the children, or 0 if there was none.
+    std::int64_t listBytes = 0;  // The size of the response that lists the children, or 0 if there was none.
+    std::int64_t unreadable = 0; // The znodes of the subtree whose children could not be listed.
 };
 
 // The following sizes are those that a client compares with jute.maxbuffer. They include the reply header

@@ -21,6 +21,13 @@ std::int64_t figureOfUsage(const ZnodeUsage& znode, SpaceSummary::Figure figure)
     return 0;
 }
 
+// A total is incomplete if any list in the subtree is. A server that refuses a list may refuse the stat too.
+bool isFullyMeasured(const ZnodeUsage& znode, SpaceSummary::Figure figure) {
+    const bool isTotal =
+        figure == SpaceSummary::Figure::Znodes || figure == SpaceSummary::Figure::SubtreeBytes;
+    return znode.unreadable == 0 || (!isTotal && znode.listBytes > 0);
+}
+
 // Znodes below the omitted size were kept for another reason, and larger ones than those may be missing.
 std::vector<const ZnodeUsage*> largestOfSummary(const SpaceSummary& summary, std::int64_t ZnodeUsage::* size,
                                                 std::int64_t emptySize) {
@@ -76,9 +83,12 @@ Verdict SpaceSummary::noChildrenVerdict() const {
 }
 
 Growth SpaceSummary::growthTo(const ZnodeUsage& later, Figure figure) const {
+    const ZnodeUsage* before = find(later.subtree.path);
+    if (!isFullyMeasured(later, figure) || (before != nullptr && !isFullyMeasured(*before, figure)))
+        return {};
+
     const std::int64_t now = figureOfUsage(later, figure);
-    if (const ZnodeUsage* before = find(later.subtree.path))
-        return {Growth::Kind::Exact, now - figureOfUsage(*before, figure)};
+    if (before != nullptr) return {Growth::Kind::Exact, now - figureOfUsage(*before, figure)};
 
     // The znode is new if the nearest ancestor that was kept had no children other than those that were kept.
     bool isNew = false;
@@ -88,6 +98,7 @@ Growth SpaceSummary::growthTo(const ZnodeUsage& later, Figure figure) const {
         if (ancestor == nullptr) continue;
         if (ancestor->listBytes == 0) return {}; // Its ACL hid the descendants.
         isNew = ancestor->children == std::ssize(childrenOf(path));
+        if (!isNew && ancestor->unreadable > 0) return {}; // The znode may have been in a hidden subtree.
         break;
     }
 

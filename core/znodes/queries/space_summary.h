@@ -11,7 +11,7 @@ namespace zk::queries {
 // Growth is the increase of a measurement since an earlier scan.
 struct Growth {
     enum class Kind {
-        Unknown, // The earlier scan did not keep the znode, which may have been as large as it is now.
+        Unknown, // One of the scans did not keep the znode, or could not measure all of it.
         Exact,   // The amount is exact. A new znode counts as having grown from zero.
         AtLeast, // The earlier scan did not keep the znode, so it was smaller than all that were kept.
     };

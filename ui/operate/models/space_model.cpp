@@ -86,8 +86,10 @@ std::vector<SpaceRow> SpaceModel::rowsBelow(const std::string& parent) const {
     std::vector<SpaceRow> below;
     for (const zk::queries::ZnodeUsage* child : contents_.scan->childrenOf(parent)) {
         const zk::queries::SubtreeSize& subtree = child->subtree;
-        below.push_back({SpaceRow::Kind::Znode, subtree.path, spacePathLabel(zk::tree::nameOf(subtree.path)),
-                         subtree.znodes, subtree.valueBytes, growthOf(*child, Figure::Znodes),
+        const QString name = spacePathLabel(zk::tree::nameOf(subtree.path));
+        below.push_back({SpaceRow::Kind::Znode, subtree.path,
+                         child->unreadable > 0 ? tr("%1 (incomplete)").arg(name) : name, subtree.znodes,
+                         subtree.valueBytes, growthOf(*child, Figure::Znodes),
                          growthOf(*child, Figure::SubtreeBytes), subtree.ephemerals, 0, subtree.znodes > 1});
         others.count -= subtree.znodes;
         others.bytes -= subtree.valueBytes;

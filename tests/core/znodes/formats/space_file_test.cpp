@@ -49,5 +49,15 @@ TEST(SpaceFile, RejectsNewerAndDamagedFiles) {
     EXPECT_FALSE(readSpaceFile("[]"));
 }
 
+TEST(SpaceFile, RecordsWhichSubtreesAreIncomplete) {
+    auto scan = readSpaceFile(kSpaceFileOfVersion1).value();
+    EXPECT_EQ(scan.znodes.back().unreadable, 1); // The file does not state where the unreadable znode is.
+
+    scan.znodes.back().unreadable = 0;
+    const auto saved = readSpaceFile(writeSpaceFile(scan)).value();
+    EXPECT_EQ(saved.znodes.front().unreadable, 1);
+    EXPECT_EQ(saved.znodes.back().unreadable, 0);
+}
+
 } // namespace
 } // namespace zk::formats

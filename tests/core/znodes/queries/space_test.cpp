@@ -262,5 +262,24 @@ TEST_F(SpaceScans, GrowthIsExactOrALowerBoundButNeverAGuess) {
     EXPECT_EQ(growth("/n0/n2999", 10), Growth());
 }
 
+TEST_F(SpaceScans, AChangeOfPermissionsIsNeverGrowth) {
+    std::vector<SpaceSummary> scans;
+    for (const char* hidden : {"/none", "/n0", "/n0/n0", "/n0/n1"}) {
+        setTree({2, 2, 3});
+        server.znodes[hidden] = {};
+        setResponse(hidden, acts::FakeClient::error(jute::ErrorCode::NoAuth));
+        scans.push_back(scanAll());
+    }
+
+    for (const SpaceSummary& before : scans)
+        for (const SpaceSummary& after : scans)
+            for (const Figure figure :
+                 {Figure::Znodes, Figure::SubtreeBytes, Figure::OwnBytes, Figure::Children}) {
+                for (const ZnodeUsage& znode : after.znodes)
+                    EXPECT_EQ(before.growthTo(znode, figure).amount, 0) << znode.subtree.path;
+                EXPECT_EQ(before.growthTo(*after.find("/n1"), figure).kind, Growth::Kind::Exact);
+            }
+}
+
 } // namespace
 } // namespace zk::queries
