@@ -35,7 +35,7 @@ std::vector<SessionInfo> SessionTracker::addSample(const client::Address& member
         if (std::chrono::duration_cast<std::chrono::milliseconds>(missing).count() <= entry.info.timeoutMs ||
             (mayBeHidden && missing <= kUnknownFor))
             continue;
-        end(entry);
+        end(entry, SessionInfo::Status::Ended);
         if (!mayBeHidden) ended.push_back(entry.info);
     }
     dropOldestEnded();
@@ -45,7 +45,7 @@ std::vector<SessionInfo> SessionTracker::addSample(const client::Address& member
 void SessionTracker::remove(const client::Address& member) {
     std::erase_if(sources_, [&](const Source& each) { return each.address == member; });
     for (auto& [id, entry] : entries_)
-        if (entry.ending == 0 && entry.info.server == member) end(entry);
+        if (entry.ending == 0 && entry.info.server == member) end(entry, SessionInfo::Status::Unknown);
     dropOldestEnded();
 }
 
@@ -124,8 +124,8 @@ void SessionTracker::recordConnection(const client::Address& member, const Sampl
     list_.reset();
 }
 
-void SessionTracker::end(Entry& entry) {
-    entry.info.status = SessionInfo::Status::Ended;
+void SessionTracker::end(Entry& entry, SessionInfo::Status status) {
+    entry.info.status = status;
     entry.info.requestsPerSecond.reset();
     entry.info.queued = 0;
     entry.ending = ++endings_;

@@ -46,7 +46,7 @@ class SessionTracker {
     // `clientsHidden` is true if the ensemble may have clients that no sample lists.
     std::vector<SessionInfo> addSample(const client::Address& member, const Sample& sample,
                                        bool clientsHidden = false);
-    // Forgets a member that is no longer polled. Its sessions are Ended until another member reports them.
+    // Forgets a member that is no longer polled. Its sessions are Unknown until another member reports them.
     void remove(const client::Address& member);
     void setMonitorSession(SessionId id);
     // Returns the current and the ended sessions. The result is never null.
@@ -64,13 +64,14 @@ class SessionTracker {
         std::int64_t received = 0;
         WallTime established;
         std::optional<Instant> missingSince;
-        std::uint64_t ending = 0; // The key in `ended_`, if the session has ended.
+        std::uint64_t ending =
+            0; // The key in `ended_`, if the session has ended or its member is not polled.
     };
 
     void note(const client::Address& member, const Sample& sample);
     void recordConnection(const client::Address& member, const Sample& sample,
                           const ClientConnection& connection);
-    void end(Entry& entry);
+    void end(Entry& entry, SessionInfo::Status status);
     void dropOldestEnded();
 
     std::vector<Source> sources_;

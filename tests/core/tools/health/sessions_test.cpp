@@ -121,13 +121,24 @@ TEST_F(SessionTrackerTest, NoSessionExpiresWithoutAQuorum) {
     EXPECT_EQ(lists(one, 3620, {}).size(), 1u);
 }
 
+TEST_F(SessionTrackerTest, SessionsOfAServerThatIsNoLongerPolledNeverEnd) {
+    lists(two, 0, {connection(7)});
+    book.remove(two);
+    for (const int second : {5, 60, 3600}) {
+        EXPECT_TRUE(lists(one, second, {}).empty());
+        EXPECT_EQ(only().status, Status::Unknown);
+    }
+
+    lists(one, 3605, {connection(7)});
+    EXPECT_EQ(only().status, Status::Connected);
+}
+
 TEST_F(SessionTrackerTest, KeepsALimitedNumberOfSessions) {
     std::vector<ClientConnection> many;
     for (SessionId id = 100; many.size() <= SessionTracker::kOpenKept; ++id)
         many.push_back(connection(id));
     lists(two, 0, {connection(1)});
     book.remove(two);
-    EXPECT_EQ(only().status, Status::Ended);
     lists(one, 0, many);
     EXPECT_EQ(book.list()->size(), SessionTracker::kOpenKept + 1);
     book.remove(one);
