@@ -15,7 +15,7 @@ void omitUnseenVoters(const Report& report, Verdict& verdict) {
     const Quorum& quorum = report.quorum;
     const Sentence remedy = Core::tr("Add the client address of every server to the connect string.");
     const auto listed = static_cast<std::size_t>(std::ranges::count_if(
-        report.members, [](const Member& member) { return !member.observer && !member.shared; }));
+        report.members, [](const Member& member) { return member.mayVote() && !member.shared; }));
     const std::size_t polled = listed - std::min(listed, quorum.duplicates);
 
     if (!quorum.sizeKnown)

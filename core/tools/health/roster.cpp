@@ -129,8 +129,12 @@ void Roster::setConfiguration(std::vector<ConfiguredServer> servers, const clien
     fromZnode_ = true;
     if (servers != servers_) source_ = source;
     servers_ = std::move(servers);
-    if (!creator || std::ranges::find(servers_, *creator, &ConfiguredServer::id) == servers_.end()) return;
-    Facts& facts = facts_[rosterKey(source)];
+    takeSessionId(facts_[rosterKey(source)], creator);
+}
+
+// A session's ID contains only one byte of its creator's ID.
+void Roster::takeSessionId(Facts& facts, std::optional<Sid> creator) const {
+    if (!creator || servers_.empty() || servers_.back().id > 0xff) return;
     facts.sessionId = creator;
     facts.sessionIsOld = false;
 }
@@ -191,6 +195,8 @@ bool Roster::addSample(const client::Address& address, const Sample& sample, con
     facts.shared = sightings_[key].sharedPolls > 0;
     facts.singleServer = sample.singleServer || (facts.singleServer && !sample.otherServer);
     facts.sessionIsOld = facts.sessionIsOld || sample.otherServer;
+    if (const auto creator = ServerList(sample.configuration).owner(); creator != facts.sessionId)
+        takeSessionId(facts, creator);
     facts.reportedId = facts.shared ? std::nullopt : reportedId;
     facts.fingerprint = facts.reportedId ? fingerprintOf(sample.settings, id->second) : std::string();
 
@@ -338,6 +344,23 @@ bool Roster::mayList(const Candidate& server, const std::vector<Candidate>& conf
     return working >= (server.guessed ? 2 : 1);
 }
 
+// Decides which member the server is. The address that the configuration names may lead to another server.
+MemberInfo Roster::identify(const Candidate& server) const {
+    const Facts& facts = *server.facts;
+    MemberInfo info = server.info;
+    const bool sessionDecides = facts.sessionId && !facts.reportedId && !facts.standalone && !facts.shared;
+    const bool isIdOutdated = facts.sessionIsOld && std::ranges::count(servers_, facts.sessionId.value_or(0),
+                                                                       &ConfiguredServer::id) > 0;
+    if (sessionDecides && !isIdOutdated) info.id = facts.sessionId;
+
+    const auto line = std::ranges::find_if(servers_, [&](const auto& each) { return each.id == info.id; });
+    info.outsider = info.id && line == servers_.end() && !servers_.empty() && !facts.leads;
+    if (!server.idIsCertain) info.id.reset();
+    info.inConfiguration = info.id && line != servers_.end();
+    info.observer = info.inConfiguration && line->observer;
+    return info;
+}
+
 Roster::Plan Roster::plan() {
     if (facts_.size() > kMaxRememberedAddresses)
         std::erase_if(facts_, [](const auto& each) { return !each.second.responded; });
@@ -376,21 +399,14 @@ Roster::Plan Roster::plan() {
 
     const bool hasOwnAddress = std::ranges::any_of(
         listed, [](const Candidate& each) { return each.facts->responded && !each.info.shared; });
-    for (Candidate& member : listed) {
+    for (const Candidate& member : listed) {
         if (member.info.shared && hasOwnAddress) {
             made.probes.push_back(member.info.address);
             continue;
         }
 
-        if (!member.idIsCertain) member.info.id.reset();
-        for (const ConfiguredServer& server : servers_) {
-            if (member.info.id != server.id) continue;
-            member.info.inConfiguration = true;
-            member.info.observer = server.observer;
-        }
-
         std::erase_if(made.probes, [&](const auto& probe) { return rosterKey(probe) == member.key; });
-        made.membership.members.push_back(std::move(member.info));
+        made.membership.members.push_back(identify(member));
     }
 
     members_ = made.membership.members;

@@ -9,7 +9,8 @@
 //   this ensemble. Behind NAT or a tunnel, it may lead nowhere or to an unrelated server.
 // - An address that leads to several servers in turn is listed only if no other address responds.
 // - A member has an ID only if the configuration names its address, or if it has passed an AddressCheck.
-//   Otherwise the ID and the state may belong to different servers.
+//   Otherwise the ID and the state may belong to different servers. The ID that a server reports overrides
+//   the configuration. If the configuration lacks that ID, the server is an outsider, which does not vote.
 #pragma once
 
 #include "health/responses.h"
@@ -101,6 +102,8 @@ class Roster {
     std::vector<client::Address> givenAddresses() const;
     bool compareZxids(const std::string& key, const Sample& sample);
     bool replaceOutdatedList();
+    void takeSessionId(Facts& facts, std::optional<Sid> creator) const;
+    MemberInfo identify(const Candidate& server) const;
     Candidate candidate(const client::Address& address);
     void dropNonMembers(std::vector<Candidate>& configured, std::vector<client::Address>& probes);
     std::vector<Candidate> configuredCandidates(std::vector<client::Address>& probes);

@@ -114,14 +114,17 @@ struct Sample {
     }
 };
 
-// A server that is known to belong to the ensemble.
+// A monitored server. Roster decides which member of the ensemble it is.
 struct MemberInfo {
     client::Address address; // The client port. It identifies the member.
     std::optional<Sid> id;   // The server's myid, if it is known.
     bool observer = false;
     bool inConfiguration = false; // True if the server is known to be in the ensemble's configuration.
     bool addedByUser = false;
-    bool shared = false; // True if the address leads to several servers in turn, as a load balancer does.
+    bool shared = false;   // True if the address leads to several servers in turn, as a load balancer does.
+    bool outsider = false; // True if the configuration lacks the server's ID, for example after its removal.
+
+    bool mayVote() const { return !observer && !outsider; }
     bool operator==(const MemberInfo&) const = default;
 };
 

@@ -16,8 +16,8 @@ bool isExaminedVoter(const Situation& situation, const MemberTrend& trend) {
                              !situation.hasDoubtfulServerList(trend) && !situation.hasMoved(trend);
 
     // Keeper replicates its server list, so its members cannot have different ones.
-    return isVoter && !trend.isAlias && trend.serverId() && trend.pollsWithoutMetrics == 0 &&
-           (hasSameList || trend.member.product == Product::Keeper);
+    return isVoter && !trend.member.outsider && !trend.isAlias && trend.serverId() &&
+           trend.pollsWithoutMetrics == 0 && (hasSameList || trend.member.product == Product::Keeper);
 }
 
 Sentence quorumSummary(const Voting& voting) {

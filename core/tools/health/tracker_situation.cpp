@@ -59,7 +59,7 @@ std::optional<std::size_t> votersWithLeader(const MemberTrend* leader) {
 bool isKnownVoter(const Situation& situation, const MemberTrend& trend) {
     const auto listsObserver = [](const MemberTrend& each) { return each.serverList.hasObserver(); };
     const bool isRoleKnown = trend.member.inConfiguration || !trend.readings.empty();
-    return !trend.member.observer && (isRoleKnown || std::ranges::none_of(situation.members, listsObserver));
+    return trend.member.mayVote() && (isRoleKnown || std::ranges::none_of(situation.members, listsObserver));
 }
 
 std::optional<std::size_t> ensembleSize(const Situation& situation) {
@@ -125,7 +125,7 @@ VoterTally tallyVoters(const Situation& situation) {
     VoterTally tally;
     std::size_t followers = 0, identified = 0;
     for (const MemberTrend& each : situation.members) {
-        if (each.member.observer) continue;
+        if (!each.member.mayVote()) continue;
         if (each.isAlias && each.serves()) {
             if (!each.member.shared) ++tally.aliases;
             continue;
@@ -252,7 +252,7 @@ bool Situation::othersServeDespite(const MemberTrend& member) const {
 // A server in read-only mode reports a zxid, and Keeper has no such setting.
 bool Situation::mayLeadSilently(const MemberTrend& member) const {
     const Member& polled = member.member;
-    return polled.state == State::Looking && !polled.zxid && !polled.observer && !member.isAlias &&
+    return polled.state == State::Looking && !polled.zxid && polled.mayVote() && !member.isAlias &&
            polled.product != Product::Keeper && std::ranges::none_of(members, acceptsWritesItself) &&
            othersServeDespite(member);
 }

@@ -364,9 +364,11 @@ void EnsembleMonitor::completeFromSession(Target& member, health::Sample& sample
     if (isInEnsemble && health::ServerList(sample.settings).empty())
         sample.configuration = found->second.serverList();
 
-    // After a restart, the member may accept the login.
+    // After a restart, the member may accept the login, or have another ID, which only a new session shows.
+    const auto info = std::ranges::find(reported_, member.address, &health::Member::address);
+    const bool needsNewId = info != reported_.end() && info->outsider && found->second.hasReconnected();
     const bool hasRestarted = !serves || member.packets < packets;
-    if (hasRestarted && found->second.hasFailedAuthentication()) memberSessions_.erase(found);
+    if (needsNewId || (hasRestarted && found->second.hasFailedAuthentication())) memberSessions_.erase(found);
 }
 
 bool EnsembleMonitor::awaitsMember() const {

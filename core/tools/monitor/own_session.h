@@ -61,6 +61,8 @@ class OwnSession {
     std::optional<client::Address> server() const { return server_ ? server_ : status().trying; }
     // Continues the session on another server, which needs no write. Precondition: server() is not empty.
     void moveTo(const client::Address& server) { transport_->moveTo(server); }
+    // Returns true if the connected server may not be the one whose ID is part of the session's ID.
+    bool hasReconnected() const { return server_ && *server_ != creator_; }
     bool isSurveying() const { return surveyState_ != SurveyState::Idle; }
     // Returns true until the session has either read the configuration or been refused.
     bool isOpening() const { return !hasWorked_ && !problem_; }

@@ -123,5 +123,27 @@ TEST(Voters, ALeadersOutdatedZnodeIsAnOmissionAndNotAFinding) {
     EXPECT_TRUE(model.report.verdict().hasOmission("unread-server-list"));
 }
 
+TEST(Voters, AnOutsiderNeverCountsAsAVoter) {
+    for (const State voter : {State::Following, State::Down})
+        for (const State outsider : {State::Following, State::Looking, State::Down}) {
+            ModelledEnsemble model;
+            model.srvrOnly = true;
+            model.servers[0].state = voter;
+            model.servers.emplace_back().state = outsider;
+
+            Membership membership{{}, 3};
+            for (std::size_t index = 0; index < 4; ++index)
+                membership.members.push_back({.address = ModelledEnsemble::address(index),
+                                              .id = static_cast<Sid>(index + 1),
+                                              .inConfiguration = index < 3,
+                                              .outsider = index == 3});
+            model.tracker.setMembership(membership);
+
+            const Report& report = model.poll(5);
+            EXPECT_EQ(report.quorum.serving, voter == State::Down ? 2U : 3U);
+            EXPECT_EQ(model.finding("no-failure-tolerated") != nullptr, voter == State::Down);
+        }
+}
+
 } // namespace
 } // namespace zk::health

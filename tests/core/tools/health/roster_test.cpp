@@ -45,6 +45,9 @@ class RosterTest : public testing::Test {
                 Sample sample;
                 sample.state = server.state;
                 sample.settings = server.settings;
+                if (server.sessionCreator)
+                    sample.configuration = {{"serverId", std::to_string(*server.sessionCreator)},
+                                            {"version", "1"}};
                 if (isServing(server.state)) sample.zxid = server.zxid;
                 sample.singleServer = isServing(server.state) && passesCheck;
                 sample.otherServer = address.host == "proxy" && std::exchange(changesServer, false);
@@ -64,6 +67,7 @@ class RosterTest : public testing::Test {
         ServerSettings settings;
         State state = State::Down;
         Zxid zxid{1, 100};
+        std::optional<Sid> sessionCreator = {}; // The ID that a session on this server reveals.
     };
     std::map<std::string, Server> network;
     bool passesCheck = true, changesServer = false;
@@ -276,6 +280,42 @@ TEST_F(RosterTest, AStandaloneServersOldConfigurationIsIgnored) {
     connect("zk1", kWithClientPorts);
     EXPECT_EQ(members().size(), 1u);
     EXPECT_FALSE(plan.membership.voters);
+}
+
+TEST_F(RosterTest, ARemovedServerIsAnOutsiderAndDoesNotHideAVoterThatIsDown) {
+    responds("zk1:2181", "10.0.0.1", {}, State::Leading);
+    responds("zk2:2181", "10.0.0.2");
+    responds("old:2181", "10.0.0.7");
+    network["old:2181"].sessionCreator = 7;
+    connect("zk1,zk2,old", kWithClientPorts);
+
+    ASSERT_EQ(members(), (Listed{"1=zk1:2181", "2=zk2:2181", "3=zk3:2181", "7=old:2181"}));
+    for (const MemberInfo& member : plan.membership.members)
+        EXPECT_EQ(member.mayVote(), member.id != 7);
+}
+
+TEST_F(RosterTest, AServersOwnIdOverridesTheConfiguration) {
+    for (const std::string_view connectString : {"zk1", "zk1,zk2,zk3"}) {
+        roster = {};
+        for (const std::string number : {"1", "2", "3"})
+            responds("zk" + number + ":2181", "10.0.0." + number);
+        connect(connectString, kWithClientPorts);
+
+        for (const Sid id : {7, 3}) {
+            network["zk3:2181"].sessionCreator = id;
+            ASSERT_EQ(members(), (Listed{"1=zk1:2181", "2=zk2:2181", std::to_string(id) + "=zk3:2181"}));
+            EXPECT_EQ(plan.membership.members.back().outsider, id == 7);
+        }
+    }
+}
+
+TEST_F(RosterTest, ASessionDoesNotRevealAnIdOfMoreThanOneByte) {
+    responds("zk1:2181", "10.0.0.1");
+    network["zk1:2181"].sessionCreator = 300 % 256;
+    connect("zk1", "server.300=zk1:2888:3888:participant;2181\nversion=0");
+
+    ASSERT_EQ(members(), (Listed{"300=zk1:2181"}));
+    EXPECT_TRUE(plan.membership.members.front().mayVote());
 }
 
 } // namespace
