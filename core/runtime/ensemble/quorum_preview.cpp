@@ -17,7 +17,7 @@ QuorumSummary summariseQuorum(const config::Members& members, const MemberStates
         (votes ? summary.voters : summary.observers).insert(sid);
         if (!votes) continue;
         const auto state = states.servers.find(sid);
-        if (state == states.servers.end())
+        if (state == states.servers.end() || state->second == MemberStates::State::Unidentified)
             summary.unknown.insert(sid);
         else if (state->second == MemberStates::State::Serving)
             summary.running.insert(sid);
@@ -35,6 +35,13 @@ Sentence joinerWarning(Sid sid, const MemberStates& states) {
         return Core::tr("Server %1 is running, but has not synchronised with this ensemble's leader. Check "
                         "its zoo.cfg and its log.",
                         sid);
+    if (state->second == MemberStates::State::Unidentified)
+        return Core::tr(
+            "The ID of the server at this address is unknown. Check that its myid file contains %1.", sid);
+    if (state->second == MemberStates::State::OtherServer)
+        return Core::tr(
+            "The server at this address has the ID %1, not %2. Correct the ID here or in its myid file.",
+            states.otherId, sid);
     return {};
 }
 

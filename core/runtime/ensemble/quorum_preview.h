@@ -14,11 +14,14 @@ struct MemberStates {
         Down,
         Unsynchronised, // The server runs, but is not connected to this ensemble's leader.
         Serving,
+        Unidentified, // A server is serving at the address, but its ID is unknown.
+        OtherServer,  // The server at the address has the ID `otherId`.
     };
     std::map<Sid, State> servers = {}; // A server whose state is unknown has no entry.
     std::optional<Sid> leader = {};
     // A lab starts a new server itself, can shrink to one voter, and can be changed while it is stopped.
     bool isLab = false;
+    Sid otherId = 0;
 };
 
 struct QuorumSummary {

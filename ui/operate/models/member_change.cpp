@@ -22,6 +22,17 @@ std::optional<zk::ensemble::MemberStates::State> previewStateOf(zk::health::Stat
     return zk::health::isServing(polled) ? State::Serving : State::Down;
 }
 
+// Returns the state of server `sid`, given the server that responds at its address.
+std::optional<zk::ensemble::MemberStates::State> joinerStateOf(const zk::health::Member& found, zk::Sid sid) {
+    using State = zk::ensemble::MemberStates::State;
+    const auto state = previewStateOf(found.state);
+    if (state != State::Serving) return state;
+
+    if (found.id && found.id != sid) return State::OtherServer;
+    if (found.state == zk::health::State::Leading) return State::Unsynchronised; // It leads another ensemble.
+    return found.id ? State::Serving : State::Unidentified;
+}
+
 } // namespace
 
 MemberChange::MemberChange(EnsembleHealth& health, QObject* parent)
@@ -113,32 +124,34 @@ void MemberChange::setEdit(const Edit& edit) {
 
 void MemberChange::checkJoiner(const std::optional<zk::client::Address>& address) {
     joinerMonitor_.reset();
-    joinerState_ = zk::health::State::Unknown;
+    joiner_ = {};
     const int generation = ++joinerGeneration_;
+    if (!address) return update();
 
-    const auto isTaken = [&](const zk::health::Member& member) {
-        return member.address == address && member.id && members().servers.contains(*member.id);
+    // The monitor learns the server's ID from a session. No password is sent, because any program may be
+    // there.
+    zk::health::MonitorOptions options = health_.options();
+    options.connection.connect.servers = options.addedMembers = {*address};
+    options.connection.identities.clear();
+    options.connection.sasl.reset();
+    options.membership.reset();
+    options.adminPort.reset();
+    options.survey = false;
+    options.interval = std::chrono::seconds(1);
+
+    const auto take = [this, generation,
+                       address = *address](const std::shared_ptr<const zk::health::Report>& report) {
+        if (generation != joinerGeneration_) return;
+        const auto found = std::ranges::find(report->members, address, &zk::health::Member::address);
+        joiner_ = found != report->members.end() ? *found : zk::health::Member();
+        update();
     };
-    if (std::ranges::any_of(health_.report()->members, isTaken)) {
-        joinerState_ = zk::health::State::Down; // The server that would respond is another one.
-    } else if (address) {
-        // With a fixed membership and no survey, the monitor opens no session and sends no password.
-        zk::health::MonitorOptions options = health_.options();
-        options.addedMembers.clear();
-        options.adminPort.reset();
-        options.survey = false;
-        options.interval = std::chrono::seconds(1);
-        options.membership.emplace().members.emplace_back().address = *address;
-        joinerMonitor_ = health_.service().start(
-            std::move(options),
-            guarded(this, [this, generation](const std::shared_ptr<const zk::health::Report>& report) {
-                if (generation != joinerGeneration_ || report->members.empty()) return;
-                joinerState_ = report->members.front().state;
-                update();
-            }));
-    }
-
+    joinerMonitor_ = health_.service().start(std::move(options), guarded(this, take));
     update();
+}
+
+bool MemberChange::isJoinerReady() const {
+    return joinerStateOf(joiner_, edit_.server.sid) == zk::ensemble::MemberStates::State::Serving;
 }
 
 QString MemberChange::joinerSettings(std::uint16_t securePort) const {
@@ -175,13 +188,13 @@ zk::ensemble::MemberStates MemberChange::states() const {
     zk::ensemble::MemberStates states;
     for (const zk::health::Member& member : health_.report()->members) {
         const auto state = previewStateOf(member.state);
-        if (!member.id || !state) continue;
+        if (!member.id || member.outsider || !state) continue;
         states.servers[*member.id] = *state;
         if (member.state == zk::health::State::Leading) states.leader = member.id;
     }
-    // A new server that leads belongs to another ensemble.
-    const auto joiner = previewStateOf(joinerState_ == zk::health::State::Leading ? zk::health::State::Looking
-                                                                                  : joinerState_);
+
+    const auto joiner = joinerStateOf(joiner_, edit_.server.sid);
+    states.otherId = joiner_.id.value_or(0);
     if (joiner && !members().servers.contains(edit_.server.sid)) states.servers[edit_.server.sid] = *joiner;
     return states;
 }

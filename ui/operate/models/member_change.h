@@ -31,6 +31,8 @@ class MemberChange : public QObject {
     void setEdit(const Edit& edit);
     // Polls the new server at this client address from now on. An empty address stops that.
     void checkJoiner(const std::optional<zk::client::Address>& address);
+    // Returns true if the checked server is serving, and has the ID of the edit.
+    bool isJoinerReady() const;
     // Returns the zoo.cfg lines of the new server, or an empty string if the change is invalid.
     QString joinerSettings(std::uint16_t securePort) const;
 
@@ -72,8 +74,8 @@ class MemberChange : public QObject {
     QString invalid_, failure_; // invalid_ explains a missing preview, and failure_ a failed attempt.
     bool applying_ = false, needsAuthentication_ = false;
     std::unique_ptr<zk::health::Monitor> joinerMonitor_;
-    int joinerGeneration_ = 0; // Numbers the checks, so that reports about an earlier address are ignored.
-    zk::health::State joinerState_ = zk::health::State::Unknown;
+    int joinerGeneration_ = 0;  // Numbers the checks, so that reports about an earlier address are ignored.
+    zk::health::Member joiner_; // The latest result of checkJoiner().
 };
 
 } // namespace viv

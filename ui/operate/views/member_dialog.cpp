@@ -183,6 +183,7 @@ QString MemberDialog::noteText() const {
     const zk::Sid sid = change_->edit().server.sid;
     if (kind_ == Kind::ChangeRole)
         return tr("The clients of server %1 will reconnect and keep their sessions.").arg(sid);
+    if (change_->isJoinerReady()) return tr("Server %1 is running and has synchronised.").arg(sid);
     if (kind_ == Kind::Add)
         return change_->isLab() ? tr("The lab creates the server and chooses its ports.") : QString();
     return change_->isLab() ? tr("Server %1 and its directory will be deleted. The other servers keep their "

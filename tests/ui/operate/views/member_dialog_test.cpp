@@ -166,7 +166,13 @@ TEST_F(MemberWindow, AProductionConnectionWithAChrootRemovesAndAddsAMember) {
             ->toPlainText()
             .contains(QStringLiteral("server.%1=127.0.0.1:%2:").arg(server.sid).arg(server.quorumPort)));
     press("checkJoiner");
-    EXPECT_TRUE(wait([&] { return child<QLabel>("memberWarnings", dialog)->isHidden(); }));
+    EXPECT_TRUE(shows("memberNote", "is running and has synchronised"));
+    EXPECT_TRUE(child<QLabel>("memberWarnings", dialog)->isHidden());
+
+    child<QSpinBox>("memberId", dialog)->setValue(9);
+    EXPECT_TRUE(shows("memberWarnings", "not 9. Correct the ID"));
+    EXPECT_FALSE(child<QLabel>("runningAfter", dialog)->text().contains(u'9'));
+    child<QSpinBox>("memberId", dialog)->setValue(int(server.sid));
     child<QSpinBox>("clientPort", dialog)->setValue(0); // The server keeps the port in its zoo.cfg.
     applyChange();
     EXPECT_EQ(foreignMembers().servers.size(), 3U);
