@@ -5037,10 +5037,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>服务器 %1 的磁盘缓慢</translation>
     </message>
     <message>
-        <source>%1 sessions expired in the last %2, and their ephemeral znodes were deleted.</source>
-        <translation>最近 %2内有 %1 个会话过期，它们的临时节点已被删除。</translation>
-    </message>
-    <message>
         <source>Clients that disconnected before that: %1.</source>
         <translation>此前断开连接的客户端：%1。</translation>
     </message>
@@ -5103,10 +5099,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>The ensemble has no quorum</source>
         <translation>集群未达到法定人数</translation>
-    </message>
-    <message>
-        <source>It accepts no writes and no new sessions.</source>
-        <translation>它不接受写入，也不接受新的会话。</translation>
     </message>
     <message>
         <source>More than one server acts as the leader</source>
@@ -8453,10 +8445,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>%1 不认识该会话，且其数据早于会话已见过的 zxid %2。该服务器很可能已重建，或已从备份恢复。</translation>
     </message>
     <message>
-        <source>%1 did not resume the session (%2). It may have no quorum, or its data may be older than the session&apos;s, for example because the server was recreated.</source>
-        <translation>%1 没有恢复会话（%2）。它可能未达到法定人数，也可能其数据比会话见过的更旧，例如服务器已重建。</translation>
-    </message>
-    <message>
         <source>ClickHouse part header</source>
         <translation>ClickHouse 数据分片头</translation>
     </message>
@@ -11549,14 +11537,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>请让该客户端或健康检查改用 clientPort，或为其启用 TLS。Java 客户端需要 -Dzookeeper.client.secure=true 和 -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty。</translation>
     </message>
     <message>
-        <source>Each of servers %1</source>
-        <translation>服务器 %1</translation>
-    </message>
-    <message>
-        <source>%1, first at %2</source>
-        <translation>%1，首次出现于 %2</translation>
-    </message>
-    <message>
         <source>%1 is compressed with %2, which is not supported. Decompress it with &quot;%2 -d&quot;.</source>
         <translation>%1 使用 %2 压缩，不支持该格式。请先用“%2 -d”解压。</translation>
     </message>
@@ -11663,10 +11643,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Renew the certificates, also those of the quorum ports if they were issued together. Unless the servers reload their key stores, restart one at a time, and wait for it to rejoin.</source>
         <translation>请续期证书；如果 quorum 端口的证书是同时签发的，也一并续期。除非服务器会重新加载密钥库，否则请逐台重启，并等待每台重新加入集群。</translation>
-    </message>
-    <message>
-        <source>No fsync has completed there for %1, although the ensemble has committed writes.</source>
-        <translation>尽管集群已提交写入，该服务器已有 %1 没有完成任何 fsync。</translation>
     </message>
     <message>
         <source>A recent fsync took %1 there.</source>
@@ -12641,10 +12617,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>否则，请在 zoo.cfg 中列出当前的成员，并删除该文件。</translation>
     </message>
     <message>
-        <source>logged %1 times in total</source>
-        <translation>共记录了 %1 次</translation>
-    </message>
-    <message>
         <source>logged %1 times, last at %2</source>
         <translation>记录了 %1 次，最后一次在 %2</translation>
     </message>
@@ -12691,6 +12663,38 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>a different snapshot with zxid %1 already existed; moved it to %2</source>
         <translation>已存在 zxid 为 %1 但内容不同的快照，已将其移到 %2</translation>
+    </message>
+    <message>
+        <source>%1 did not resume the session (%2). It may be unreachable, have no quorum, or have been recreated with older data.</source>
+        <translation>%1 没有恢复会话（%2）。它可能无法访问、未达到法定人数，或已用较旧的数据重建。</translation>
+    </message>
+    <message>
+        <source>The ID of the server at this address is unknown. Check that its myid file contains %1.</source>
+        <translation>无法得知此地址上服务器的 ID。请确认它的 myid 文件内容为 %1。</translation>
+    </message>
+    <message>
+        <source>The server at this address has the ID %1, not %2. Correct the ID here or in its myid file.</source>
+        <translation>此地址上服务器的 ID 是 %1，而不是 %2。请在此处或它的 myid 文件中更正 ID。</translation>
+    </message>
+    <message>
+        <source>It was not serving when its log ended.</source>
+        <translation>日志结束时，它未在提供服务。</translation>
+    </message>
+    <message>
+        <source>No fsync has completed there for at least %1, although the ensemble has committed writes.</source>
+        <translation>集群已提交写入，但该服务器至少已有 %1 没有完成任何 fsync。</translation>
+    </message>
+    <message>
+        <source>%1 sessions expired in the last %2.</source>
+        <translation>最近 %2 内有 %1 个会话过期。</translation>
+    </message>
+    <message>
+        <source>No writes or new sessions are accepted.</source>
+        <translation>无法写入，也无法建立新会话。</translation>
+    </message>
+    <message>
+        <source>The number of znodes on %1 could not be compared with the leader&apos;s.</source>
+        <translation>无法将%1 的节点数与 Leader 比较。</translation>
     </message>
 </context>
 <context>
@@ -19497,6 +19501,10 @@ Missing parents are created as persistent znodes with this ACL.</source>
         <source>Discard the value that you typed?</source>
         <translation>要放弃已输入的值吗？</translation>
     </message>
+    <message>
+        <source>Creating…</source>
+        <translation>正在创建…</translation>
+    </message>
 </context>
 <context>
     <name>viv::DeletedDialog</name>
@@ -23388,6 +23396,10 @@ Uses Qt %1.</source>
         <source>Change the members of this production ensemble?</source>
         <translation>要更改此生产集群的成员吗？</translation>
     </message>
+    <message>
+        <source>Server %1 is running and has synchronised.</source>
+        <translation>服务器 %1 正在运行，并已完成同步。</translation>
+    </message>
 </context>
 <context>
     <name>viv::MemberForm</name>
@@ -24112,6 +24124,10 @@ Uses Qt %1.</source>
     <message>
         <source>%1 has an unsaved edit. Save or discard it before you edit another version.</source>
         <translation>%1 有未保存的编辑。请先保存或放弃，再编辑其他版本。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be loaded now.</source>
+        <translation>目前无法加载 %1。</translation>
     </message>
 </context>
 <context>
@@ -25356,6 +25372,14 @@ You see a preview before anything is written.</source>
     <message>
         <source>Cannot check whether this is a production ensemble. Reconnect to try again. Cause: %1</source>
         <translation>无法检查这是否为生产环境集群。请重新连接后再试。原因：%1</translation>
+    </message>
+    <message>
+        <source>%1 seems to lead to a different ensemble than before. Check the address and any port forward. If the ensemble was replaced, accept the new one. Until then, both are protected.</source>
+        <translation>%1 连接到的集群似乎与之前不同。请检查地址和端口转发。如果集群已被替换，请接受新集群。在此之前，两个集群都受保护。</translation>
+    </message>
+    <message>
+        <source>Accept new ensemble</source>
+        <translation>接受新集群</translation>
     </message>
 </context>
 <context>
@@ -28627,6 +28651,10 @@ Double-click for details</source>
     <message>
         <source>Growth in children</source>
         <translation>子节点数的增长</translation>
+    </message>
+    <message>
+        <source>%1 (incomplete)</source>
+        <translation>%1（不完整）</translation>
     </message>
 </context>
 <context>
