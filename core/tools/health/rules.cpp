@@ -61,7 +61,8 @@ const std::vector<Rule> kRules{
      Core::tr("Read the end of the server's log, fix the cause, and start the server. If it is running, "
               "check its address, the firewall, the TLS settings and maxClientCnxns.")},
     {"member-looking", Severity::Warning, 0, Page::Logs, checkLooking, "`srvr`",
-     "A server is LOOKING in two consecutive polls while another one is serving. If the leader cannot be "
+     "A server is not in the configuration, or is LOOKING in two polls while another serves. If the leader "
+     "cannot be "
      "seen, the finding states that this server may be the leader with `leaderServes=no`.",
      Core::tr("The server reports the cause only in its log, so run \"viv explain\" on that. Typical causes "
               "are a full disk, a name that does not resolve, a blocked port and a different server list. "

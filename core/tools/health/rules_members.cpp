@@ -406,7 +406,16 @@ void checkHung(const Situation& situation, Alarm& alarm) {
 
 void checkLooking(const Situation& situation, Alarm& alarm) {
     for (const MemberTrend& each : situation.members) {
-        if (each.serves()) continue;
+        if (each.member.outsider) {
+            Finding& finding = alarm.raise(
+                each, Core::tr("Server %1 is not a member of the ensemble", fullName(each.member)),
+                Core::tr("The configuration does not contain its ID, so it does not vote."));
+            finding.remedy = Core::tr("If it was removed, stop it and remove it from the connect strings. "
+                                      "Otherwise compare its myid file with the configuration.");
+            if (situation.voting.quorum.serving == situation.voting.quorum.voters)
+                finding.severity = Severity::Info;
+        }
+        if (each.serves() || each.member.outsider) continue;
 
         const bool staysOutside = situation.voting.quorum.exists && each.member.state == State::Looking &&
                                   each.polledAt > each.stateSince && situation.othersServeDespite(each);

@@ -142,6 +142,9 @@ TEST(Voters, AnOutsiderNeverCountsAsAVoter) {
             const Report& report = model.poll(5);
             EXPECT_EQ(report.quorum.serving, voter == State::Down ? 2U : 3U);
             EXPECT_EQ(model.finding("no-failure-tolerated") != nullptr, voter == State::Down);
+            ASSERT_NE(model.finding("member-looking"), nullptr);
+            EXPECT_EQ(model.finding("member-looking")->title,
+                      "Server 4 (zk4:2181) is not a member of the ensemble");
         }
 }
 
