@@ -207,7 +207,7 @@ QString SessionTable::statusText(const zk::health::SessionInfo& session) const {
     const bool isOwn = session.isMonitor || contents_.own.contains(session.id);
     if (const auto faults = contents_.faults.find(session.id); faults != contents_.faults.end())
         return sessionMarks(isOwn, faults->second);
-    if (session.status == State::Ended) return tr("Ended %1").arg(momentText(session.lastSeen));
+    if (session.status == State::Ended) return tr("Ended");
     if (session.status == State::Unknown) return tr("Seen %1").arg(momentText(session.lastSeen));
     return isOwn ? tr("This console") : tr("Connected");
 }

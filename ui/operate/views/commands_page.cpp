@@ -14,6 +14,7 @@
 
 #include <QClipboard>
 #include <QComboBox>
+#include <QDateTime>
 #include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -248,6 +249,7 @@ void CommandsPage::send(const zk::health::Command& wanted, const std::optional<z
     if (!isAllowed(wanted)) return; // The connection may have been locked during the confirmation.
 
     qDeleteAll(std::exchange(responses_, {}));
+    request_ = tr("%1 at %2").arg(fromUtf8(wanted.name), momentText({QDateTime::currentMSecsSinceEpoch()}));
     for (const zk::health::MemberInfo& each : members_)
         if (!member || each.address == *member) responseOf(each);
 
@@ -270,7 +272,7 @@ ResponsePane& CommandsPage::responseOf(const zk::health::MemberInfo& member) {
     const auto found = std::ranges::find(responses_, member.address, &ResponsePane::address);
     if (found != responses_.end()) return **found;
 
-    auto* pane = new ResponsePane(member, this);
+    auto* pane = new ResponsePane(member, request_, this);
     pane->setFilter(filter_->text());
     responses_.push_back(pane);
     columns_->addWidget(pane, 1);

@@ -55,7 +55,8 @@ class CommandsPage : public QWidget {
     std::vector<zk::health::MemberInfo> members_; // Entry n belongs to item n + 1 of `member_`.
     std::vector<ResponsePane*> responses_;
     bool isKeeper_ = false, scrolling_ = false;
-    int sent_ = 0; // Numbers the commands, so that replies to earlier ones are ignored.
+    QString request_; // The latest command and its time.
+    int sent_ = 0;    // Numbers the commands, so that replies to earlier ones are ignored.
 };
 
 } // namespace viv

@@ -18,8 +18,9 @@ QString commandTargetText(const zk::health::MemberInfo& member) {
     return member.id ? ResponsePane::tr("Server %1 (%2)").arg(QString::number(*member.id), address) : address;
 }
 
-ResponsePane::ResponsePane(const zk::health::MemberInfo& member, QWidget* parent)
-    : QWidget(parent), address_(member.address), title_(new ElidedLabel(commandTargetText(member), this)),
+ResponsePane::ResponsePane(const zk::health::MemberInfo& member, QString request, QWidget* parent)
+    : QWidget(parent), address_(member.address), request_(std::move(request)),
+      title_(new ElidedLabel(commandTargetText(member), this)),
       status_(new ElidedLabel(tr("Waiting for the response\u2026"), this)), text_(new QPlainTextEdit(this)) {
     QFont bold = title_->font();
     bold.setWeight(QFont::DemiBold);
@@ -46,7 +47,7 @@ ResponsePane::ResponsePane(const zk::health::MemberInfo& member, QWidget* parent
 void ResponsePane::setReply(zk::health::Reply reply) {
     reply_ = std::make_shared<const zk::health::Reply>(std::move(reply));
     if (!reply_->problem) return refresh();
-    status_->setText(tr("The command failed"));
+    status_->setText(tr("%1: %2").arg(request_, tr("The command failed")));
     status_->setProperty("problem", true);
     makeQuiet(*status_); // Applies the style sheet again.
     text_->setFont(font());
@@ -82,7 +83,8 @@ void ResponsePane::display(ResponseLines lines) {
                          : filter_.empty() ? tr("%Ln lines", nullptr, count)
                                            : tr("%Ln matching lines", nullptr, count);
     const auto took = std::chrono::duration_cast<std::chrono::milliseconds>(reply_->took);
-    status_->setText(tr("%1 ms, %2").arg(countText(std::size_t(took.count())), size));
+    const QString result = tr("%1 ms, %2").arg(countText(std::size_t(took.count())), size);
+    status_->setText(tr("%1: %2").arg(request_, result));
 }
 
 QString ResponsePane::asText() const {

@@ -17,8 +17,8 @@ class ResponsePane : public QWidget {
     Q_OBJECT
 
   public:
-    // The pane waits for a reply until setReply() is called.
-    explicit ResponsePane(const zk::health::MemberInfo& member, QWidget* parent = nullptr);
+    // The pane waits for a reply until setReply() is called. `request` names the command and its time.
+    ResponsePane(const zk::health::MemberInfo& member, QString request, QWidget* parent = nullptr);
 
     const zk::client::Address& address() const { return address_; }
     bool isWaiting() const { return !reply_; }
@@ -33,6 +33,7 @@ class ResponsePane : public QWidget {
     void display(ResponseLines lines);
 
     const zk::client::Address address_;
+    const QString request_;
     std::shared_ptr<const zk::health::Reply> reply_;
     std::string filter_, matching_;
     bool filtering_ = false;
