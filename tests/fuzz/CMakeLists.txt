@@ -15,7 +15,8 @@ list(APPEND sources inspect_targets.cpp ${PROJECT_SOURCE_DIR}/core/tools/shell/l
 # The parsers of health, without SQLite.
 list(APPEND sources health_targets.cpp ${PROJECT_SOURCE_DIR}/core/tools/health/ownership.cpp ${PROJECT_SOURCE_DIR}/core/tools/health/responses.cpp)
 file(GLOB explain CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/tools/explain/*.cpp)
-list(APPEND sources ${explain} ${PROJECT_SOURCE_DIR}/core/tools/health/history.cpp ${PROJECT_SOURCE_DIR}/core/tools/health/rules_wording.cpp)
+list(APPEND sources ${explain} ${PROJECT_SOURCE_DIR}/core/tools/health/chart.cpp ${PROJECT_SOURCE_DIR}/core/tools/health/history.cpp
+    ${PROJECT_SOURCE_DIR}/core/tools/health/rules_wording.cpp)
 set(modules summary codecs formats queries subtrees scheduling writes acts sim ensemble server zab election storage tree config admin client sasl trace jute base)
 
 if(VIV_FUZZ)

@@ -107,19 +107,11 @@ void writeSamples(SqlDatabase& database, const SampleRows& rows) {
         const auto& [step, time, host, port] = key;
         insert.with(step, time, singleLineUtf8(host, kStoredNameBytes), port, row.id,
                     row.point.interval.count(), row.point.states);
-        if (row.point.zxid)
-            insert.bind(row.point.zxid->value);
-        else
-            insert.bindNull();
+        insert.bind(row.point.zxid ? std::optional(row.point.zxid->value) : std::nullopt);
 
         for (const auto& value : row.point.values) {
-            if (value) {
-                insert.bind(value->low);
-                insert.bind(value->high);
-            } else {
-                insert.bindNull();
-                insert.bindNull();
-            }
+            insert.bind(value ? std::optional(value->low) : std::nullopt);
+            insert.bind(value ? std::optional(value->high) : std::nullopt);
         }
 
         insert.next();

@@ -1,6 +1,7 @@
 #include "health/html.h"
 
 #include "health/chart.h"
+#include "health/rules_wording.h"
 
 #include <algorithm>
 
@@ -85,13 +86,6 @@ Sentence htmlSeverityWord(Severity severity) {
     return severity == Severity::Warning ? Core::tr("Warning") : Core::tr("Information");
 }
 
-Sentence htmlStateWord(State state) {
-    if (state == State::Unknown) return Core::tr("unknown");
-    if (state == State::Down) return Core::tr("down");
-    if (state == State::NotResponding) return Core::tr("not responding");
-    return toSentence(name(state));
-}
-
 std::string_view htmlStateTone(State state) {
     if (state == State::Leading || state == State::Standalone) return "good";
     if (isServing(state)) return "info";
@@ -174,7 +168,7 @@ class HtmlReportWriter {
         for (const Member& member : report_.members) {
             add("<tr><td>", member.id ? std::to_string(*member.id) : unknown, "</td><td>",
                 htmlEscaped(client::toString(member.address)), "</td><td><b class='",
-                htmlStateTone(member.state), "'>", text(htmlStateWord(member.state)),
+                htmlStateTone(member.state), "'>", text(rules::stateText(member.state)),
                 "</b></td><td class='number'>", member.zxid ? zxidLabel(*member.zxid) : unknown, "</td>");
             for (std::size_t i = 1; i < kMetrics; ++i)
                 add("<td class='number'>", member.values[i] ? valueLabel(member.values[i].value()) : unknown,

@@ -32,9 +32,8 @@ PathsBySession takeOwnerLines(std::string_view& text) {
     PathsBySession all;
     OwnedPaths* owned = nullptr;
     while (!text.empty()) {
-        std::string_view line = text.substr(0, text.find('\n'));
-        const std::size_t length = std::min(text.size(), line.size() + 1);
-        if (line.ends_with('\r')) line.remove_suffix(1);
+        std::string_view rest = text;
+        std::string_view line = takeLine(rest);
 
         if (line.starts_with("0x")) {
             if (line.ends_with(':')) line.remove_suffix(1);
@@ -46,7 +45,7 @@ PathsBySession takeOwnerLines(std::string_view& text) {
         } else if (!line.empty()) {
             break;
         }
-        text.remove_prefix(length);
+        text = rest;
     }
 
     return withSortedPaths(std::move(all));

@@ -1,6 +1,7 @@
 #include "health/roster.h"
 
 #include "base/address.h"
+#include "base/characters.h"
 #include "base/parse.h"
 #include "health/server_list.h"
 
@@ -23,8 +24,7 @@ std::string leadingHost(std::string_view text) {
     const std::string_view host =
         text.starts_with('[') ? text.substr(1, text.find(']') - 1) : text.substr(0, text.find(':'));
     const bool valid = std::ranges::all_of(host, [](char each) {
-        return (each >= 'a' && each <= 'z') || (each >= 'A' && each <= 'Z') || (each >= '0' && each <= '9') ||
-               each == '.' || each == '-' || each == '_' || each == ':';
+        return isLetterOrDigit(each) || each == '.' || each == '-' || each == '_' || each == ':';
     });
     return valid && !isWildcard(host) ? std::string(host) : std::string();
 }

@@ -1,10 +1,10 @@
 // The rules about resources and counters that approach a limit.
+#include "base/parse.h"
 #include "base/time_format.h"
 #include "health/rules.h"
 #include "health/rules_wording.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace zk::health::rules {
 
@@ -69,10 +69,8 @@ std::optional<double> relevantRate(const Trend& trend, double value, double limi
 }
 
 double connectionLimitOf(const MemberTrend& trend) {
-    int limit = 0;
-    if (const auto found = trend.settings.find("maxClientCnxns"); found != trend.settings.end())
-        std::from_chars(found->second.data(), found->second.data() + found->second.size(), limit);
-    return limit;
+    const auto found = trend.settings.find("maxClientCnxns");
+    return found == trend.settings.end() ? 0 : parseInteger<int>(found->second).value_or(0);
 }
 
 // Returns a steady growth by at least `amount` and by a fifth.

@@ -1,5 +1,7 @@
 #include "health/rules_wording.h"
 
+#include "health/chart.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -24,10 +26,7 @@ std::string withDecimals(double number, std::size_t decimals) {
 } // namespace
 
 std::string grouped(double number) {
-    std::string digits = std::to_string(roundedCount(number));
-    for (std::size_t end = digits.size(); end > 3; end -= 3)
-        digits.insert(end - 3, ",");
-    return digits;
+    return valueLabel(static_cast<double>(roundedCount(number)));
 }
 
 std::string sizeText(double bytes) {
@@ -52,6 +51,13 @@ std::string shortName(const MemberInfo& member) {
 
 std::string fullName(const MemberInfo& member) {
     return member.id ? shortName(member) + " (" + client::toString(member.address) + ")" : shortName(member);
+}
+
+Sentence stateText(State state, bool noAccess) {
+    if (state == State::Down) return noAccess ? Core::tr("inaccessible") : Core::tr("down");
+    if (state == State::NotResponding) return Core::tr("not responding");
+    if (state == State::Unknown) return Core::tr("unknown");
+    return toSentence(name(state));
 }
 
 Sentence listText(const std::vector<std::string>& items) {

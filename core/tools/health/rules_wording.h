@@ -15,6 +15,8 @@ Sentence rateText(double perSecond);
 std::string shortName(const MemberInfo& member);
 // Returns "2 (zk2:2181)", or the address if the id is unknown.
 std::string fullName(const MemberInfo& member);
+// Returns a word such as "down" or "LEADING". See Sample::noAccess.
+Sentence stateText(State state, bool noAccess = false);
 // Returns a list such as "a, b, c and 2 more".
 Sentence listText(const std::vector<std::string>& items);
 // Returns two messages, one after the other. Either may be empty.

@@ -64,8 +64,7 @@ class SessionTracker {
         std::int64_t received = 0;
         WallTime established;
         std::optional<Instant> missingSince;
-        std::uint64_t ending =
-            0; // The key in `ended_`, if the session has ended or its member is not polled.
+        std::uint64_t ending = 0; // The key in `ended_`, if the session is no longer tracked.
     };
 
     void note(const client::Address& member, const Sample& sample);

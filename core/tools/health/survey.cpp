@@ -225,13 +225,8 @@ Survey::Survey(std::string chroot) : memory_(std::make_shared<Memory>()) {
 }
 
 void Survey::include(const std::vector<std::string>& paths) {
-    std::vector<std::string>& included = memory_->included;
-    for (const std::string& path : paths) {
-        if (!tree::isValidPath(path)) continue;
-        std::erase(included, path);
-        if (included.size() == kIncludedKept) included.erase(included.begin());
-        included.push_back(path);
-    }
+    memory_->included = paths;
+    std::erase_if(memory_->included, [](const std::string& path) { return !tree::isValidPath(path); });
 }
 
 const SurveyCoverage& Survey::coverage() const {

@@ -29,7 +29,6 @@ class Survey {
     static constexpr std::size_t kStatsPerSearch = 2000;
     // This many znodes are kept for each of the three limits, and are measured in every run.
     static constexpr std::size_t kLargestKept = 12;
-    static constexpr std::size_t kIncludedKept = 64;
     // A list with more children than this is requested again only when it has grown fourfold.
     static constexpr std::int64_t kShortList = 1000;
     // A list with more children than this is never requested. Its size is estimated.
@@ -40,8 +39,7 @@ class Survey {
 
     // `chroot` is "" or the root of the subtree to survey. The client itself must have no chroot.
     explicit Survey(std::string chroot);
-    // Adds znodes that later runs measure even if they are outside the bounded search. Only the latest
-    // kIncludedKept are kept.
+    // Sets the znodes that later runs measure even if they are outside the bounded search.
     void include(const std::vector<std::string>& paths);
     // Measures the largest known znodes again, and occasionally searches for new ones. Calls `done` once,
     // unless the client or the survey is destroyed first. Znodes that cannot be read are omitted. If the

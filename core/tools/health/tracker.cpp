@@ -216,17 +216,11 @@ class Tracker::Impl {
         const State before = std::exchange(trend.reportedState, member.state);
         if (trend.polls <= 1 || before == member.state || member.shared) return;
 
-        const auto stateText = [&member](State state) {
-            if (state == State::Down) return member.noAccess ? Core::tr("inaccessible") : Core::tr("down");
-            if (state == State::NotResponding) return Core::tr("not responding");
-            if (state == State::Unknown) return Core::tr("unknown");
-            return toSentence(name(state));
-        };
-
         record({situation.time, Event::Kind::StateChanged,
                 isServing(member.state) ? Severity::Info : Severity::Warning,
-                Core::tr("Server %1: %2 (was %3)", rules::shortName(member), stateText(member.state),
-                         stateText(before))});
+                Core::tr("Server %1: %2 (was %3)", rules::shortName(member),
+                         rules::stateText(member.state, member.noAccess),
+                         rules::stateText(before, member.noAccess))});
     }
 
     // An election shows as a higher epoch. Keeper's zxids have no epoch, so there it shows as another leader.

@@ -3,6 +3,7 @@
 #include "base/address.h"
 
 #include <algorithm>
+#include <iterator>
 #include <tuple>
 
 namespace zk::monitor {
@@ -15,16 +16,10 @@ void addOnce(std::vector<client::Address>& addresses, const client::Address& add
     if (std::ranges::find(addresses, address) == addresses.end()) addresses.push_back(address);
 }
 
-// OwnSession::open() has the reason.
-client::Options refusingReadOnlyServers(client::Options options) {
-    options.acceptReadOnly = false;
-    return options;
-}
-
 } // namespace
 
 Access::Access(net::Loop& loop, client::Options connection, net::Tunnels tunnels)
-    : loop_(loop), connection_(refusingReadOnlyServers(std::move(connection))), tunnels_(std::move(tunnels)) {
+    : loop_(loop), connection_(std::move(connection)), tunnels_(std::move(tunnels)) {
     if (isTarget()) route_ = net::routeFor(loop_, connection_, tunnels_);
 }
 
@@ -40,17 +35,15 @@ bool Access::isFor(const client::Options& other) const {
            (!other.tunnel || tunnel(*connection_.tunnel) == tunnel(*other.tunnel));
 }
 
-bool Access::setServers(const std::vector<client::Address>& members,
-                        const std::vector<client::Address>& probes, std::optional<std::uint16_t> adminPort) {
-    members_ = members;
+bool Access::setServers(const std::vector<client::Address>& probes, std::optional<std::uint16_t> adminPort) {
     if (!connection_.tunnel || !tunnels_) return false;
 
-    std::vector<client::Address> wanted;
-    for (const auto* const addresses : {&connection_.connect.servers, &members, &probes}) {
-        for (const client::Address& address : *addresses) {
-            addOnce(wanted, address);
-            if (adminPort) addOnce(wanted, {address.host, *adminPort});
-        }
+    std::vector<client::Address> servers = connection_.connect.servers, wanted;
+    std::ranges::transform(members, std::back_inserter(servers), &health::MemberInfo::address);
+    servers.insert(servers.end(), probes.begin(), probes.end());
+    for (const client::Address& address : servers) {
+        addOnce(wanted, address);
+        if (adminPort) addOnce(wanted, {address.host, *adminPort});
     }
     wanted.resize(std::min(wanted.size(), kForwardsKept));
 
@@ -68,8 +61,8 @@ bool Access::setServers(const std::vector<client::Address>& members,
 
 bool Access::sharesHost(const client::Address& member) const {
     const std::string host = normalisedHost(member.host);
-    return std::ranges::any_of(members_, [&](const client::Address& other) {
-        return other.port != member.port && normalisedHost(other.host) == host;
+    return std::ranges::any_of(members, [&](const health::MemberInfo& other) {
+        return other.address.port != member.port && normalisedHost(other.address.host) == host;
     });
 }
 

@@ -20,10 +20,9 @@ class Access {
     // Returns true if `other` has the same servers, chroot, identities, SASL login, TLS settings and tunnel.
     bool isFor(const client::Options& other) const;
 
-    // Sets the addresses that will be contacted. If the route lacks one, it is replaced, and the function
-    // returns true. With an ensemble::SharedTunnel, the new route uses the same SSH login.
-    bool setServers(const std::vector<client::Address>& members, const std::vector<client::Address>& probes,
-                    std::optional<std::uint16_t> adminPort);
+    // Sets the addresses to contact besides `members`. If the route lacks one, it is replaced, and the
+    // function returns true. With an ensemble::SharedTunnel, the new route uses the same SSH login.
+    bool setServers(const std::vector<client::Address>& probes, std::optional<std::uint16_t> adminPort);
     // Returns true if another member runs on the same host.
     bool sharesHost(const client::Address& member) const;
 
@@ -45,8 +44,8 @@ class Access {
     Duration timeout{};       // A request fails if the server sends nothing for this long.
     Duration handshakeWait{}; // Closing a session that is still being opened waits this long for the server.
     health::AdminTransport adminTransport;
-    ensemble::AddressFilter mayDial;            // See MonitorOptions::mayDial.
-    std::vector<health::MemberInfo> identities; // The members, with their IDs if those are known.
+    ensemble::AddressFilter mayDial;         // See MonitorOptions::mayDial.
+    std::vector<health::MemberInfo> members; // Call setServers() after changing them.
     // Returns the proxy settings. It is called for each connection, so that a change takes effect.
     std::function<net::ProxySettings()> proxies = net::systemProxies;
 
@@ -54,7 +53,7 @@ class Access {
     net::Loop& loop_;
     const client::Options connection_;
     const net::Tunnels tunnels_;
-    std::vector<client::Address> members_, forwarded_;
+    std::vector<client::Address> forwarded_;
     std::shared_ptr<net::Route> route_;
     std::map<std::string, std::unique_ptr<net::TlsSource>> tls_; // The key is AdminTransport::trustFile.
 };

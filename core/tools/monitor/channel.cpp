@@ -76,8 +76,8 @@ bool Channel::isOwnConfiguration(std::string_view json) const {
     health::parseAdminResponse(health::Topic::Settings, json, sample);
     if (sample.settings["clientPort"] == std::to_string(member_.port)) return true;
     // An AdminServer does not report the TLS port, so the ID identifies the member.
-    const auto member = std::ranges::find(access_->identities, member_, &health::MemberInfo::address);
-    return access_->connection().tls && member != access_->identities.end() && member->id.value_or(0) > 0 &&
+    const auto member = std::ranges::find(access_->members, member_, &health::MemberInfo::address);
+    return access_->connection().tls && member != access_->members.end() && member->id.value_or(0) > 0 &&
            sample.settings["serverId"] == std::to_string(member->id.value());
 }
 

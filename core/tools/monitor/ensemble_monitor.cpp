@@ -1,6 +1,7 @@
 #include "monitor/ensemble_monitor.h"
 
 #include "base/error_message.h"
+#include "base/join.h"
 #include "health/rules_wording.h"
 #include "health/server_list.h"
 #include "net/clock.h"
@@ -24,11 +25,11 @@ bool hasCredentials(const client::Options& connection) {
 }
 
 Sentence notAMember(const client::Address& address, const health::Membership& membership) {
-    std::string known;
-    for (const health::MemberInfo& member : membership.members)
-        known += (known.empty() ? "" : ", ") + client::toString(member.address);
+    const auto addressText = [](const health::MemberInfo& member) {
+        return client::toString(member.address);
+    };
     return Core::tr("%1 is not a member of this ensemble. Use one of these addresses: %2",
-                    client::toString(address), known);
+                    client::toString(address), joinWith(membership.members, ", ", addressText));
 }
 
 } // namespace
@@ -143,12 +144,9 @@ void EnsembleMonitor::applyPlan() {
 }
 
 void EnsembleMonitor::updateAccess(std::optional<std::uint16_t> adminPort) {
-    std::vector<client::Address> members;
-    for (const health::MemberInfo& member : plan_.membership.members)
-        members.push_back(member.address);
-    access_->identities = plan_.membership.members;
+    access_->members = plan_.membership.members;
     // The sessions move to the new tunnel, so that the old ssh can end.
-    if (access_->setServers(members, plan_.probes, adminPort)) closeSessions();
+    if (access_->setServers(plan_.probes, adminPort)) closeSessions();
     updateSession();
 }
 

@@ -8,8 +8,8 @@
 
 namespace zk::monitor {
 
-inline constexpr std::size_t kMaxCommands = 64;        // Limits the commands in progress at once.
-inline constexpr std::size_t kMaxIncludedPaths = 1000; // Limits the znodes that are added to the survey.
+inline constexpr std::size_t kMaxCommands = 64;      // Limits the commands in progress at once.
+inline constexpr std::size_t kMaxIncludedPaths = 64; // Limits the znodes that are added to the survey.
 
 class EnsembleMonitor {
   public:

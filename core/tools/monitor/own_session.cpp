@@ -66,6 +66,7 @@ void OwnSession::open() {
     options.sessionTimeout = timeout_;
     // Read-only servers are not accepted. Apache keeps counting each connection whose session it then
     // refuses, so the retries would exhaust maxClientCnxns.
+    options.acceptReadOnly = false;
     options.readOnly = true;
     options.expiresByItself = true; // Servers that lost their data would refuse the old session for ever.
     alive_ = std::make_shared<bool>(true);

@@ -1,5 +1,6 @@
 #include "monitor/snapshot_download.h"
 
+#include "base/error_message.h"
 #include "base/parse.h"
 #include "base/path.h"
 #include "health/responses.h"
@@ -17,10 +18,6 @@ namespace {
 
 constexpr std::chrono::milliseconds kDownloadProgressEvery{50};
 constexpr std::string_view kPlainMagic = "ZKSN";
-
-Error downloadError(Sentence text) {
-    return {make_error_code(boost::system::errc::io_error), std::move(text)};
-}
 
 // Returns the number in a header field. `name` must be in lower case.
 std::optional<std::uint64_t> numericField(const net::HttpHead& head, const std::string& name, int base) {
@@ -100,12 +97,12 @@ class SnapshotReceiver {
     Result<void> finish() {
         if (!file_) return refusal();
         if (received_ < size_)
-            return downloadError(
+            return makeError(
                 Core::tr("The connection to %1 was closed after %2 of %3 {byte|bytes}. Try again.", server_,
                          received_, size_));
         const storage::Compression method = storage::compressionOfContents(magic_);
         if (method == storage::Compression::None && magic_ != kPlainMagic)
-            return downloadError(Core::tr("The file that %1 sent is not a snapshot.", server_));
+            return makeError(Core::tr("The file that %1 sent is not a snapshot.", server_));
         if (auto synced = file_->sync(); !synced) return synced;
         file_.reset();
         return disk_->rename(partial_, files_ + "/" + storage::snapshotName(zxid_, method));
@@ -115,19 +112,17 @@ class SnapshotReceiver {
     Error refusal() const {
         const auto head = net::parseHttpHead(text_);
         if (!head)
-            return downloadError(Core::tr("%1 is not an HTTP server. Check the AdminServer port.", server_));
-        return downloadError(
-            snapshotRefusal(server_, head->status, std::string_view(text_).substr(head->bytes)));
+            return makeError(Core::tr("%1 is not an HTTP server. Check the AdminServer port.", server_));
+        return makeError(snapshotRefusal(server_, head->status, std::string_view(text_).substr(head->bytes)));
     }
 
     Result<void> createFile() {
         started_ = true;
         if (auto made = disk_->makeDirectories(files_); !made) return made;
         if (const auto room = disk_->freeBytes(files_); room && *room < size_)
-            return downloadError(
-                Core::tr("The snapshot needs %1 MB, but the disk has only %2 MB free. Choose "
-                         "another directory.",
-                         (size_ >> 20) + 1, *room >> 20));
+            return makeError(Core::tr("The snapshot needs %1 MB, but the disk has only %2 MB free. Choose "
+                                      "another directory.",
+                                      (size_ >> 20) + 1, *room >> 20));
         auto created = disk_->createPrivate(partial_);
         if (!created) return created.error();
         file_ = std::move(*created);
@@ -136,7 +131,7 @@ class SnapshotReceiver {
 
     Result<void> write(std::string_view bytes) {
         if (bytes.size() > size_ - received_)
-            return downloadError(
+            return makeError(
                 Core::tr("%1 sent more than the %2 {byte|bytes} that it announced.", server_, size_));
         magic_ += bytes.substr(0, kPlainMagic.size() - magic_.size());
         auto written = file_->write(received_, bytes);
@@ -159,11 +154,11 @@ Result<void> checkSnapshotRequest(const health::SnapshotRequest& request) {
     const std::string& header = request.authorization;
     if (std::ranges::count(header, ' ') > 1 ||
         !std::ranges::all_of(header, [](char each) { return each >= ' ' && each <= '~'; }))
-        return downloadError(Core::tr("The AdminServer accepts only users and passwords that consist of "
-                                      "printable ASCII characters, without spaces."));
+        return makeError(Core::tr("The AdminServer accepts only users and passwords that consist of "
+                                  "printable ASCII characters, without spaces."));
     std::error_code ignored;
     if (std::filesystem::exists(pathOf(request.directory), ignored))
-        return downloadError(Core::tr("%1 already exists. Choose another directory.", request.directory));
+        return makeError(Core::tr("%1 already exists. Choose another directory.", request.directory));
     return {};
 }
 
@@ -178,7 +173,7 @@ Result<void> downloadSnapshot(const health::SnapshotRequest& request, const net:
     const auto access = std::make_shared<Access>(loop, std::move(connection), tunnels);
     access->timeout = request.timeout;
     access->adminTransport = request.transport;
-    access->setServers({}, {}, {});
+    access->setServers({}, {});
     Error cancelled{make_error_code(boost::system::errc::operation_canceled),
                     Core::tr("The operation was cancelled.")};
 
@@ -212,7 +207,7 @@ Result<void> downloadSnapshot(const health::SnapshotRequest& request, const net:
     }
     if (!taken) return taken;
     if (!response || !response->problem) return receiver.finish();
-    return downloadError(Core::tr("The download failed: %1. Check the server's log.", response->problem));
+    return makeError(Core::tr("The download failed: %1. Check the server's log.", response->problem));
 }
 
 } // namespace zk::monitor
