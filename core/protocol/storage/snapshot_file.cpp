@@ -268,7 +268,7 @@ Result<void> SnapshotWriter::finish(std::optional<std::uint64_t> digest, bool wi
     const std::string path = directory_ + "/" + name_;
     const auto kept = keepReplacedSnapshot(disk_, path, temporary_);
     if (!kept) return kept.error();
-    replacedCopy_ = *kept;
+    hasReplacedAnother_ = kept->has_value();
     if (auto done = disk_.rename(temporary_, path); !done) return done;
     return disk_.syncDirectory(directory_);
 }

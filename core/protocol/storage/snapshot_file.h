@@ -36,8 +36,8 @@ class SnapshotWriter {
     Result<void> piece(std::string_view bytes);
     Result<void> finish(std::optional<std::uint64_t> digest, bool withLastZxid);
     Zxid zxid() const { return zxid_; }
-    // Returns the path of the copy, if finish() has replaced a different snapshot with the same name.
-    const std::optional<std::string>& replacedCopy() const { return replacedCopy_; }
+    // Returns true if finish() has replaced a different snapshot with the same name, after copying it.
+    bool hasReplacedAnother() const { return hasReplacedAnother_; }
 
   private:
     void seal(std::string& tail);
@@ -46,7 +46,7 @@ class SnapshotWriter {
     Disk& disk_;
     std::string directory_, name_, temporary_;
     Zxid zxid_;
-    std::optional<std::string> replacedCopy_;
+    bool hasReplacedAnother_ = false;
     std::unique_ptr<Compressor> compressor_;
     std::unique_ptr<File> file_;
     std::uint64_t written_ = 0, synced_ = 0;

@@ -8,8 +8,6 @@
 
 #include <algorithm>
 #include <atomic>
-#include <iterator>
-#include <mutex>
 
 namespace zk::storage {
 
@@ -132,8 +130,9 @@ class DiskStore : public Store {
     std::vector<Zxid> damaged_;         // newer snapshots; the logs must lead through each of them
     bool snapshotsRead_ = false;
     std::vector<Sentence> warnings_;
-    std::mutex snapshotWarningsMutex_;
-    std::vector<Sentence> snapshotWarnings_; // The snapshot's thread adds to these.
+    // The snapshot's thread sets this to the zxid of a snapshot that it has replaced and kept. It is -1 if
+    // there is none to report.
+    std::atomic<std::int64_t> replacedSnapshot_ = -1;
     FirstError broken_;
 };
 
@@ -427,19 +426,15 @@ Result<void> DiskStore::finishSnapshot(std::optional<std::uint64_t> digest) {
     const auto snapshot = std::move(snapshot_);
     auto done = fatal(snapshot->finish(digest, options_.serializeLastProcessedZxid));
     if (done) wholeSnapshot_ = std::max(wholeSnapshot_.value_or(snapshot->zxid()), snapshot->zxid());
-    if (const auto& kept = snapshot->replacedCopy()) {
-        const std::lock_guard lock(snapshotWarningsMutex_);
-        snapshotWarnings_.push_back(
-            Core::tr("a different snapshot with zxid %1 already existed; moved it to %2",
-                     hex(snapshot->zxid()), *kept));
-    }
+    if (snapshot->hasReplacedAnother()) replacedSnapshot_ = snapshot->zxid().value;
     return done;
 }
 
 std::vector<Sentence> DiskStore::takeWarnings() {
-    const std::lock_guard lock(snapshotWarningsMutex_);
-    std::ranges::move(snapshotWarnings_, std::back_inserter(warnings_));
-    snapshotWarnings_.clear();
+    if (const std::int64_t zxid = replacedSnapshot_.exchange(-1); zxid >= 0)
+        warnings_.push_back(Core::tr("a different snapshot with zxid %1 already existed; it is kept as "
+                                     "discarded.snapshot.* in %2",
+                                     hex(Zxid(zxid)), files_.snapDir()));
     return std::exchange(warnings_, {});
 }
 
