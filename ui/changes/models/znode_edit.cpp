@@ -148,7 +148,8 @@ zk::undo::Draft ZnodeEdit::draft() const {
 }
 
 // The value is decoded at once, even if it is large, so that draft() never returns a partly restored edit.
-void ZnodeEdit::restore(const zk::undo::Draft& draft) {
+void ZnodeEdit::restore(const zk::undo::Draft& draft, bool isSeen) {
+    if (isSeen) hasUserTyped_ = true;
     ++decoding_; // A job in progress must not replace the draft.
     job_ = Job::None;
 

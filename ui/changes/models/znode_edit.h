@@ -68,9 +68,10 @@ class ZnodeEdit : public QObject {
     void reload();
     // Uses a value that the user has seen elsewhere as the base, unless the edit is modified or more recent.
     void startFrom(const zk::client::Data& seen);
-    // These convert an unsaved edit to and from its stored form.
+    // These convert an unsaved edit to and from its stored form. The secrets of a restored edit stay masked
+    // unless `isSeen` is true.
     zk::undo::Draft draft() const;
-    void restore(const zk::undo::Draft& draft);
+    void restore(const zk::undo::Draft& draft, bool isSeen = false);
     void readAcl();
     struct AclRead {
         zk::Result<zk::client::AclAndStat> acl;

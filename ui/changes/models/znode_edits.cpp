@@ -140,7 +140,7 @@ void ZnodeEdits::adoptValue(ZnodeEdits& source, const std::string& from, const s
 
         zk::undo::Draft draft = old->draft();
         if (old->isRead() && draft.base.bytes == moved->bytes) draft.base.stat = moved->stat;
-        editOf(to).restore(draft);
+        editOf(to).restore(draft, old->isTypedTextSeen());
         old->discard();
     });
 }
