@@ -108,6 +108,7 @@ def sample_commands(viv):
         file.seek(200)
         file.write(b"damage")
     viv.sample("inspect check", f"{lab}/server1 --plan")
+    viv.sample("inspect check", lab)
 
     viv.sample("explain", "-", "2025-01-01 10:02:11,000 [myid:1] - INFO  [QuorumPeer[myid=1]:QuorumPeer@1455] - LOOKING\n")
 
