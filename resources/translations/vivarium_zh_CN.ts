@@ -12661,10 +12661,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 超前于 Leader 的历史，已将其移到 %2</translation>
     </message>
     <message>
-        <source>a different snapshot with zxid %1 already existed; moved it to %2</source>
-        <translation>已存在 zxid 为 %1 但内容不同的快照，已将其移到 %2</translation>
-    </message>
-    <message>
         <source>%1 did not resume the session (%2). It may be unreachable, have no quorum, or have been recreated with older data.</source>
         <translation>%1 没有恢复会话（%2）。它可能无法访问、未达到法定人数，或已用较旧的数据重建。</translation>
     </message>
@@ -12695,6 +12691,22 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>The number of znodes on %1 could not be compared with the leader&apos;s.</source>
         <translation>无法将%1 的节点数与 Leader 比较。</translation>
+    </message>
+    <message>
+        <source>a different snapshot with zxid %1 already existed; it is kept as discarded.snapshot.* in %2</source>
+        <translation>已存在 zxid 为 %1 但内容不同的快照；已将其保留为 %2 中的 discarded.snapshot.*</translation>
+    </message>
+    <message>
+        <source>Server %1 is not a member of the ensemble</source>
+        <translation>服务器 %1 不是集群的成员</translation>
+    </message>
+    <message>
+        <source>The configuration does not contain its ID, so it does not vote.</source>
+        <translation>配置中没有它的 ID，因此它不参与投票。</translation>
+    </message>
+    <message>
+        <source>If it was removed, stop it and remove it from the connect strings. Otherwise compare its myid file with the configuration.</source>
+        <translation>如果它已被移除，请停止它，并把它从连接字符串中删除。否则，请核对它的 myid 文件与配置。</translation>
     </message>
 </context>
 <context>
@@ -18252,6 +18264,10 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Send %1</source>
         <translation>发送 %1</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1（%2）</translation>
     </message>
 </context>
 <context>
@@ -25878,6 +25894,10 @@ You see a preview before anything is written.</source>
         <source>%1 ms, %2</source>
         <translation>%1 毫秒，%2</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
 </context>
 <context>
     <name>viv::RestoreDialog</name>
@@ -27886,10 +27906,6 @@ Double-click for details</source>
         <translation>%1 秒</translation>
     </message>
     <message>
-        <source>Ended %1</source>
-        <translation>已结束 %1</translation>
-    </message>
-    <message>
         <source>Seen %1</source>
         <translation>最后见于 %1</translation>
     </message>
@@ -27956,6 +27972,10 @@ Double-click for details</source>
     <message>
         <source>Status</source>
         <translation>状态</translation>
+    </message>
+    <message>
+        <source>Ended</source>
+        <translation>已结束</translation>
     </message>
 </context>
 <context>
