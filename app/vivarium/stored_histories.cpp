@@ -5,12 +5,14 @@
 #include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/changes/models/drafts.h"
+#include "ui/changes/models/history_keys.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/notice_bar.h"
 #include "vivarium/console.h"
 
 #include <QDir>
 #include <QFileInfo>
+#include <QRegularExpression>
 #include <algorithm>
 #include <utility>
 #include <vector>
@@ -24,12 +26,27 @@ static void storeChanges(Session& session, HistoryFolder& folder, const std::str
     Journal::of(session).storeIn(folder, key);
 }
 
-// Returns an empty string if the connection's hosts are invalid.
-static std::string historyKeyOf(const Connection& connection) {
+// Returns options that hold only the servers and the tunnel. They are empty if the hosts are invalid.
+static zk::client::Options routeOf(const Connection& connection) {
+    zk::client::Options route;
     const auto hosts = zk::client::parseServers(connection.hosts.toStdString());
-    if (!hosts) return {};
-    return zk::undo::historyKey(*hosts,
-                                connection.tunnel.on ? connection.tunnel.host.toStdString() : std::string());
+    if (!hosts) return route;
+
+    route.connect = *hosts;
+    if (connection.tunnel.on) {
+        route.tunnel.emplace();
+        route.tunnel->host = connection.tunnel.host.toStdString();
+        route.tunnel->port = std::uint16_t(connection.tunnel.port);
+        route.tunnel->user = connection.tunnel.user.toStdString();
+    }
+    return route;
+}
+
+static std::vector<zk::client::Options> routesOf(const Connections& saved) {
+    std::vector<zk::client::Options> routes;
+    for (int row = 0; row < saved.rowCount(); ++row)
+        routes.push_back(routeOf(saved.at(row)));
+    return routes;
 }
 
 static std::vector<Connection> snapshotOf(const Connections& saved) {
@@ -46,15 +63,22 @@ static bool hasHistory(StoredHistories& histories, const std::string& key) {
     return histories.monitored() != nullptr && !QDir(histories.monitored()->directoryOf(key)).isEmpty();
 }
 
+static HistoryKeys keysOf(Console& console, StoredHistories& histories) {
+    return {console.settings().file(),
+            [&histories](const std::string& key) { return hasHistory(histories, key); }};
+}
+
 // Shows a notice if a saved connection has been edited, and no longer leads to the history of `former`.
 // The history does not follow it: ZooKeeper has no cluster ID, and a restored backup even has the same zxids,
 // so nothing proves that an undo would reach the same ensemble.
 static void reportHistoryLeftBehind(Console& console, const Connection& former) {
     const auto hasMoved = [&console, former] {
         const Connection* const now = console.saved().find(former.id);
-        return now != nullptr && historyKeyOf(*now) != historyKeyOf(former);
+        return now != nullptr && routeKeyOf(routeOf(*now)) != routeKeyOf(routeOf(former));
     };
-    if (!hasMoved() || !hasHistory(console.histories(), historyKeyOf(former))) return;
+    if (!hasMoved()) return;
+    StoredHistories& histories = console.histories();
+    if (!hasHistory(histories, keysOf(console, histories).keyOf(routeOf(former)))) return;
 
     Connection unsaved = former; // It keeps the environment and the lock.
     unsaved.id.clear();
@@ -63,7 +87,7 @@ static void reportHistoryLeftBehind(Console& console, const Connection& former) 
         .notices()
         .offer(StoredHistories::tr("The undo and monitoring history of “%1” stays with its previous hosts, "
                                    "because the new ones may be another ensemble. To see it, connect to %2.")
-                   .arg(former.name, fromUtf8(historyKeyOf(former))),
+                   .arg(former.name, fromUtf8(routeKeyOf(routeOf(former)))),
                StoredHistories::tr("Open previous hosts…"),
                [&console, unsaved] { console.window().askToConnectTo(unsaved); })
         ->until(&console.saved(), &Connections::changed, [hasMoved] { return !hasMoved(); });
@@ -76,6 +100,8 @@ StoredHistories::StoredHistories(Console& console, zk::ensemble::Dialer& dialer,
     if (monitors != nullptr)
         monitored_ = std::make_unique<MonitoredEnsembles>(
             *monitors, QFileInfo(console.settings().path()).absolutePath() + QStringLiteral("/health"));
+    keysOf(console_, *this).assignEarlierHistories(routesOf(saved_));
+
     connect(&saved_, &Connections::changed, this, &StoredHistories::applySettings);
     connect(&saved_, &Connections::changed, this, [this, before = snapshotOf(saved_)]() mutable {
         for (const Connection& former : std::exchange(before, snapshotOf(saved_)))
@@ -90,16 +116,16 @@ void StoredHistories::erase(const std::string& key) {
 
 // If a saved connection turns the history off, that also applies to other connections to the same servers.
 void StoredHistories::store(Session& session, const Connection& connection) {
-    const zk::client::Options& options = session.options();
-    const std::string key =
-        zk::undo::historyKey(options.connect, options.tunnel ? options.tunnel->host : std::string());
+    HistoryKeys keys = keysOf(console_, *this);
+    keys.assignEarlierHistories({session.options()}); // The saved connections have had theirs since startup.
+    const std::string key = keys.keyOf(session.options());
 
     const Connection* own = saved_.find(connection.labelId());
     const Connection* sharing = saved_.sharingServers(connection);
     bool keeps =
         (own == nullptr ? connection : *own).keepHistory && (sharing == nullptr || sharing->keepHistory);
     for (int row = 0; row < saved_.rowCount(); ++row)
-        if (!saved_.at(row).keepHistory && historyKeyOf(saved_.at(row)) == key) keeps = false;
+        if (!saved_.at(row).keepHistory && keys.keyOf(routeOf(saved_.at(row))) == key) keeps = false;
 
     if (monitored_) monitored_->put(session, dialer_, keeps ? key : std::string());
     if (keeps) return storeChanges(session, history_, key);
@@ -119,9 +145,10 @@ void StoredHistories::store(OpenLab& lab) {
 void StoredHistories::findClients(const std::vector<zk::SessionId>& ids,
                                   std::function<void(OpenDirectory::Clients)> done) {
     if (!monitored_) return done({});
+    const HistoryKeys keys = keysOf(console_, *this);
     std::map<std::string, QString> names;
     for (int row = 0; row < saved_.rowCount(); ++row)
-        names.emplace(historyKeyOf(saved_.at(row)), saved_.at(row).name);
+        names.emplace(keys.keyOf(routeOf(saved_.at(row))), saved_.at(row).name);
     monitored_->findClients(ids, std::move(names), std::move(done));
 }
 
@@ -148,8 +175,14 @@ void StoredHistories::applySettings() {
     for (Browser* browser : console_.window().connections().browsers())
         if (console_.openLabs().ownerOf(browser->session()) == nullptr)
             store(*browser->session(), browser->connection());
-    for (int row = 0; row < saved_.rowCount(); ++row)
-        if (!saved_.at(row).keepHistory) erase(historyKeyOf(saved_.at(row)));
+
+    const HistoryKeys keys = keysOf(console_, *this);
+    for (int row = 0; row < saved_.rowCount(); ++row) {
+        if (saved_.at(row).keepHistory) continue;
+        const zk::client::Options route = routeOf(saved_.at(row));
+        erase(keys.keyOf(route));
+        if (const std::string shared = keys.sharedKeyOf(route); !shared.empty()) erase(shared);
+    }
 }
 
 void StoredHistories::open() {
@@ -183,20 +216,27 @@ void StoredHistories::reportInterruption(const std::string& key, const QString& 
 }
 
 void StoredHistories::connectByKey(const std::string& key) {
+    const HistoryKeys keys = keysOf(console_, *this);
+
     // The key of a host named "lab" looks like a lab's key, so check the saved connections first.
     for (int row = 0; row < saved_.rowCount(); ++row)
-        if (historyKeyOf(saved_.at(row)) == key) return console_.window().connector().open(saved_.at(row));
+        if (keys.keyOf(routeOf(saved_.at(row))) == key)
+            return console_.window().connector().open(saved_.at(row));
 
     if (key.starts_with(kLabKeyPrefix)) {
         console_.openLabs().open(OpenLab::existingAt(key.substr(kLabKeyPrefix.size())));
         return;
     }
 
-    const QString separator = QStringLiteral(" via ");
-    Connection unsaved =
-        saved_.recognised(console_.sessions().newConnection(fromUtf8(key).section(separator, 0, 0)));
+    static const QRegularExpression kRoute(QStringLiteral(
+        R"(^(?<hosts>.*?)(?: (?:via|through (?<user>.*)@|through) ?(?<ssh>\S+)(?: port (?<port>\d+))?)?$)"));
+    const QRegularExpressionMatch route = kRoute.match(fromUtf8(keys.routeOf(key)));
+
+    Connection unsaved = saved_.recognised(console_.sessions().newConnection(route.captured(u"hosts")));
     unsaved.name.clear();
-    unsaved.tunnel.host = fromUtf8(key).section(separator, 1);
+    unsaved.tunnel.host = route.captured(u"ssh");
+    unsaved.tunnel.user = route.captured(u"user");
+    unsaved.tunnel.port = route.captured(u"port").toInt();
     unsaved.tunnel.on = !unsaved.tunnel.host.isEmpty();
     console_.window().askToConnectTo(unsaved);
 }

@@ -3,8 +3,8 @@
 #include "tree/path.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/history_keys.h"
 #include "ui/changes/models/import_review.h"
-#include "undo/history.h"
 
 #include <QDir>
 
@@ -12,10 +12,7 @@ namespace viv {
 namespace {
 
 bool reachSameTree(const Session& first, const Session& second) {
-    const auto keyOf = [](const zk::client::Options& options) {
-        return zk::undo::historyKey(options.connect, options.tunnel ? options.tunnel->host : std::string());
-    };
-    return keyOf(first.options()) == keyOf(second.options());
+    return routeKeyOf(first.options()) == routeKeyOf(second.options());
 }
 
 // A copy spares the children of its destination if its source has none, but a comparison must list them.

@@ -20,6 +20,11 @@ QString addressSummary(const Connection& connection) {
     return parsed->chroot.empty() ? servers : listed({servers, fromUtf8(parsed->chroot)});
 }
 
+QString sshRouteText(const Connection::Tunnel& tunnel) {
+    const QString account = tunnel.user.isEmpty() ? tunnel.host : tunnel.user + u'@' + tunnel.host;
+    return tunnel.port == 0 ? account : account + u':' + QString::number(tunnel.port);
+}
+
 QString accessSummary(const Connection& connection) {
     QStringList parts;
     if (connection.tunnel.on) parts += Connections::tr("SSH: %1").arg(connection.tunnel.host);

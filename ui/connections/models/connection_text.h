@@ -9,6 +9,8 @@ namespace viv {
 QString qualifiedName(const Connection& connection);
 // Returns the first server, the number of others and the chroot, as in "zk1:2181 and 2 more, /orders".
 QString addressSummary(const Connection& connection);
+// Returns the SSH host with its user and port if they are set, as in "jo@bastion:2201".
+QString sshRouteText(const Connection::Tunnel& tunnel);
 // Returns how the connection is secured, as in "SSH: bastion, TLS, Kerberos", or an empty string.
 QString accessSummary(const Connection& connection);
 

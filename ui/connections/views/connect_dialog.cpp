@@ -10,6 +10,7 @@
 #include "ui/common/views/file_choice.h"
 #include "ui/common/views/question.h"
 #include "ui/common/views/style.h"
+#include "ui/connections/models/connection_text.h"
 #include "ui/connections/views/containers_page.h"
 #include "ui/connections/views/identities_page.h"
 #include "ui/connections/views/sasl_page.h"
@@ -32,6 +33,7 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
+#include <tuple>
 #include <utility>
 
 namespace viv {
@@ -53,10 +55,11 @@ bool hasChroot(const QString& hosts) {
     return hosts.contains(QLatin1Char('/'));
 }
 
-// Returns true if `after` has a server that `before` lacks, or reaches its servers through another SSH host.
+// Returns true if `after` has a server that `before` lacks, or reaches its servers by another SSH route.
 bool reachesOtherHosts(const Connection& before, const Connection& after) {
     if (before.tunnel.on != after.tunnel.on) return true;
-    if (after.tunnel.on && before.tunnel.host != after.tunnel.host) return true;
+    const auto routeOf = [](const Connection::Tunnel& of) { return std::tie(of.host, of.port, of.user); };
+    if (after.tunnel.on && routeOf(before.tunnel) != routeOf(after.tunnel)) return true;
 
     const auto former = zk::client::parseServers(before.hosts.toStdString()),
                current = zk::client::parseServers(after.hosts.toStdString());
@@ -219,7 +222,7 @@ void ConnectDialog::confirmHosts(const std::function<void()>& then) {
     if (!reusesPassword || !reachesOtherHosts(givenFor_, entered)) return then();
 
     const auto route = [](const Connection& one) {
-        return one.tunnel.on ? tr("%1 through %2").arg(one.hosts, one.tunnel.host) : one.hosts;
+        return one.tunnel.on ? tr("%1 through %2").arg(one.hosts, sshRouteText(one.tunnel)) : one.hosts;
     };
     question_->ask(
         tr("The passwords were entered for %1. Use them for %2 too? If not, replace them on the Identities "

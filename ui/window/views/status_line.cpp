@@ -9,6 +9,7 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/success_message.h"
+#include "ui/connections/models/connection_text.h"
 #include "ui/connections/views/link_strip.h"
 #include "ui/connections/views/lock_button.h"
 #include "ui/monitoring/models/health_summary.h"
@@ -168,7 +169,9 @@ void StatusLine::refresh() {
 QString StatusLine::accessText() const {
     const zk::client::Options& options = session_->options();
     QStringList parts;
-    if (options.tunnel) parts += tr("SSH: %1").arg(fromUtf8(options.tunnel->host));
+    if (const auto& ssh = options.tunnel)
+        parts +=
+            tr("SSH: %1").arg(sshRouteText({true, fromUtf8(ssh->host), fromUtf8(ssh->user), {}, ssh->port}));
     if (options.tls) parts += QStringLiteral("TLS");
 
     QStringList users;
