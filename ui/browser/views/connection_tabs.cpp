@@ -4,9 +4,11 @@
 #include "ui/bridge/text.h"
 #include "ui/browser/views/browser.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/notice_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/models/connections.h"
 #include "ui/connections/views/link_strip.h"
+#include "ui/connections/views/login.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/znode/views/node_page.h"
 
@@ -54,6 +56,14 @@ std::map<QString, Care> caresById(const Connections& saved) {
     for (int row = 0; row < saved.rowCount(); ++row)
         cares[saved.at(row).id] = {saved.at(row).kind, saved.at(row).readOnly};
     return cares;
+}
+
+// A tab has the plain name of a saved connection only while its session uses the saved settings.
+Connection labelledFor(const Session& session, const Connection& connection, const Connections& saved) {
+    Connection labelled = saved.relabelled(connection);
+    if (saved.find(labelled.id) != nullptr && Login::isOutdated(session))
+        labelled.name = ConnectionTabs::tr("%1 (previous settings)").arg(labelled.name);
+    return labelled;
 }
 
 } // namespace
@@ -132,7 +142,7 @@ std::vector<Session*> ConnectionTabs::sessionsOf(const Connection& saved) const 
     std::vector<Session*> all;
     for (int tab = 0; tab < bar_->count(); ++tab)
         if (const Connection& one = browserOf(tab)->connection();
-            one.id == saved.id && one.hosts == saved.hosts)
+            one.id == saved.id && one.hosts == saved.hosts && !Login::isOutdated(*browserOf(tab)->session()))
             all.push_back(browserOf(tab)->session());
     return all;
 }
@@ -167,7 +177,7 @@ void ConnectionTabs::add(Session* session, const Connection& connection) {
     browser->page().setViewChoices(viewChoices_);
     if (settings_ != nullptr) browser->follow(*settings_);
     browser->setSession(session);
-    browser->setConnection(saved_ != nullptr ? saved_->relabelled(connection) : connection);
+    browser->setConnection(saved_ != nullptr ? labelledFor(*session, connection, *saved_) : connection);
     if (saved_ != nullptr) cares_[browser] = saved_->careOf(connection);
     auto* column = makeInnerColumn(page, 0);
     column->addWidget(makeBanner(session, page));
@@ -189,6 +199,17 @@ void ConnectionTabs::add(Session* session, const Connection& connection) {
     bar_->setTabButton(tab, QTabBar::RightSide, close);
     showTitle(tab);
     connect(session, &Session::statusChanged, browser, [this, session] { showState(tabOf(session)); });
+    if (const Login* const login = Login::of(*session); login != nullptr && saved_ != nullptr)
+        connect(login, &Login::outdatedChanged, browser, [this, session, login] {
+            treatAsSaved();
+            const QString id = connectionOf(session).id;
+            if (id.isEmpty() || !Login::isOutdated(*session)) return;
+            notices_
+                .offer(
+                    tr("The saved connection has changed. This tab still uses the previous settings."),
+                    tr("Open with saved settings"), [this, id] { Q_EMIT savedRequested(id); }, session)
+                ->until(login, &Login::outdatedChanged);
+        });
     showState(tab);
     showCurrent();
 }
@@ -205,7 +226,8 @@ void ConnectionTabs::treatAsSaved() {
     const std::map<QString, Care> former = std::exchange(savedCares_, caresById(*saved_));
     for (int tab = 0; tab < bar_->count(); ++tab) {
         Browser* browser = browserOf(tab);
-        if (const Connection now = saved_->relabelled(browser->connection()); now != browser->connection()) {
+        if (const Connection now = labelledFor(*browser->session(), browser->connection(), *saved_);
+            now != browser->connection()) {
             browser->setConnection(now);
             showTitle(tab);
             showState(tab);

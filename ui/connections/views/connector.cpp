@@ -4,6 +4,7 @@
 #include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
 #include "ui/connections/models/key_stores.h"
+#include "ui/connections/models/password_edits.h"
 #include "ui/connections/views/certificate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/diagnosis_dialog.h"
@@ -247,8 +248,10 @@ void Connector::finishDialog(const ConnectDialog& dialog, const StoredSecrets& s
             updateSecrets(*ports_.keychain, before ? &*before : nullptr, entered, stored, secrets, this,
                           failed);
             // Without a session, nothing can verify these passwords.
-            if (dialog.savesOnly() && entered.keepSecrets)
+            if (dialog.savesOnly() && entered.keepSecrets) {
                 writeSecrets(*ports_.keychain, entered, typed, this, failed);
+                Q_EMIT PasswordEdits::of(*saved_).stored(entered.id, typed);
+            }
         } else if (entered.keepSecrets) {
             Q_EMIT said(
                 tr("This system has no keychain, so you must enter the passwords each time you connect."));

@@ -4,11 +4,14 @@
 #include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
 #include "ui/connections/models/key_stores.h"
+#include "ui/connections/models/password_edits.h"
 #include "ui/connections/models/ssh_secrets.h"
 #include "ui/connections/models/stored_secrets.h"
 #include "ui/connections/views/diagnosis_dialog.h"
 #include "ui/connections/views/tunnel_dialog.h"
 
+#include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace viv {
@@ -35,6 +38,16 @@ QString storePasswordRemedy() {
     return Login::tr("Enter pass&word\u2026");
 }
 
+// Ignores the label, the protection, and settings that are turned off.
+bool connectsAlike(const Connection& first, const Connection& second) {
+    const auto settingsOf = [](const Connection& of) {
+        return std::tuple(of.hosts, of.users, of.timeoutSeconds, of.sasl,
+                          of.tls.on ? of.tls : Connection::Tls(),
+                          of.tunnel.on ? of.tunnel : Connection::Tunnel());
+    };
+    return settingsOf(first) == settingsOf(second);
+}
+
 } // namespace
 
 Login::Login(Connection connection, Keychain* keychain, zk::ensemble::Examiner* examiner, Connections* saved,
@@ -57,6 +70,11 @@ Login* Login::of(const Session& session) {
     return session.findChild<Login*>(QString(), Qt::FindDirectChildrenOnly);
 }
 
+bool Login::isOutdated(const Session& session) {
+    const Login* const login = of(session);
+    return login != nullptr && login->isOutdated_;
+}
+
 void Login::shareTunnel(zk::client::Options& options) const {
     if (options.tunnel) options.tunnel->ask = zk::ensemble::AskSharedTunnel{tunnel_};
 }
@@ -66,13 +84,37 @@ void Login::attach(Session& session) {
     session_ = &session;
     connect(&session, &Session::statusChanged, this, &Login::followStatus);
     connect(&session, &Session::remedyAsked, this, &Login::recover);
+    if (saved_ == nullptr) return;
+
+    connect(saved_, &Connections::changed, this, &Login::compareWithSaved);
+    connect(&session, &Session::identified, this, &Login::compareWithSaved);
+    connect(&PasswordEdits::of(*saved_), &PasswordEdits::stored, this,
+            [this](const QString& id, const Secrets& secrets) {
+                if (id != connection_.id) return;
+                storedSinceOpening_.byName.insert(secrets.byName);
+                compareWithSaved();
+            });
+    compareWithSaved();
+}
+
+void Login::compareWithSaved() {
+    const Connection* const saved = saved_->find(connection_.id);
+    if (saved == nullptr) return;
+
+    const Secrets used = secretsOf(session_->options());
+    const bool usesOtherPassword = std::ranges::any_of(secretNames(*saved), [&](const QString& name) {
+        return storedSinceOpening_.byName.contains(name) && storedSinceOpening_.of(name) != used.of(name);
+    });
+    const bool differs = usesOtherPassword || !connectsAlike(connection_, *saved);
+    if (std::exchange(isOutdated_, differs) != differs) Q_EMIT outdatedChanged();
 }
 
 // Returns null if the connection has been removed, or edited to lead to other hosts.
 const Connection* Login::savedConnection() const {
     const Connection* const now = saved_ != nullptr ? saved_->find(connection_.id) : nullptr;
-    const bool hasSameHosts =
-        now != nullptr && inKeychain(*now, keyPassword()) == inKeychain(connection_, keyPassword());
+    const bool hasSameHosts = now != nullptr &&
+                              inKeychain(*now, keyPassword()) == inKeychain(connection_, keyPassword()) &&
+                              now->tunnel.port == connection_.tunnel.port;
     return hasSameHosts ? now : nullptr;
 }
 
@@ -118,6 +160,7 @@ void Login::store(const Secrets& secrets) {
     if (!keepsSecrets()) return;
     writeSecrets(*keychain_, connection_, secrets, this,
                  [this](const QString& problem) { Q_EMIT storingFailed(problem); });
+    Q_EMIT PasswordEdits::of(*saved_).stored(connection_.id, secrets);
 }
 
 void Login::rememberIdentity(const QString& user, const QString& password) {
@@ -125,6 +168,7 @@ void Login::rememberIdentity(const QString& user, const QString& password) {
     Connection keeping = *savedConnection();
     keeping.keepSecrets = true;
     if (!keeping.users.contains(user)) keeping.users += user;
+    if (!connection_.users.contains(user)) connection_.users += user;
     saved_->put(keeping);
     store({{{passwordOf(user), password}}});
 }

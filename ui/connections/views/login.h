@@ -30,6 +30,10 @@ class Login : public QObject {
     // Returns the login of a tab's session, or null if it has none, as in a lab.
     static Login* of(const Session& session);
 
+    // Returns true if the session's connection has been saved with other servers, another tunnel or other
+    // credentials than the session uses.
+    static bool isOutdated(const Session& session);
+
     // Sets the window above which the prompts appear.
     void setWindow(QWidget& window) { window_ = &window; }
     // Makes the options use this login's tunnel, if they have one.
@@ -50,6 +54,7 @@ class Login : public QObject {
 
   Q_SIGNALS:
     void storingFailed(const QString& problem);
+    void outdatedChanged();
 
   private:
     struct SshSecret {
@@ -60,6 +65,7 @@ class Login : public QObject {
     const Connection* savedConnection() const;
     bool keepsSecrets() const;
     void store(const Secrets& secrets);
+    void compareWithSaved();
     void followStatus();
     void recover();
     void askForSaslPassword();
@@ -74,7 +80,7 @@ class Login : public QObject {
     void tunnelFailed(const zk::Sentence& cause, bool isFinal);
     QWidget* front() const;
 
-    const Connection connection_;
+    Connection connection_; // The settings that the session uses.
     Keychain* const keychain_;
     zk::ensemble::Examiner* const examiner_;
     Connections* const saved_;
@@ -83,6 +89,8 @@ class Login : public QObject {
     QPointer<QDialog> prompt_;
     Session* session_ = nullptr;
     Secrets unverified_;
+    Secrets storedSinceOpening_; // The saved connection's passwords that were replaced after attach().
+    bool isOutdated_ = false;
     std::size_t failedAttempts_ = 0; // The session's count when its status last changed.
     QMap<QString, SshSecret> ssh_;   // The key is sshSecretOwner().
     bool asksIfRejected_ = true;     // A prompt opens by itself only in response to the user's own attempt.

@@ -10,6 +10,7 @@
 #include "ui/common/views/style.h"
 #include "ui/common/views/success_message.h"
 #include "ui/connections/views/connector.h"
+#include "ui/connections/views/login.h"
 #include "ui/history/models/directory_text.h"
 #include "ui/history/models/open_directories.h"
 #include "ui/history/views/download_dialog.h"
@@ -271,7 +272,8 @@ std::vector<EnsembleList::Row> OperateWorkspace::connectionRows() {
     for (int index = 0; index < saved_.rowCount(); ++index) {
         const Connection& connection = saved_.at(index);
         const auto isItsTab = [&connection](const Browser* browser) {
-            return browser->connection().labelId() == connection.id;
+            return browser->connection().labelId() == connection.id &&
+                   !Login::isOutdated(*browser->session());
         };
         for (const Browser* browser : open)
             if (isItsTab(browser)) rows.push_back(rowOf(*browser));

@@ -21,6 +21,7 @@
 #include "ui/connections/views/connections_panel.h"
 #include "ui/connections/views/connector.h"
 #include "ui/connections/views/lock_button.h"
+#include "ui/connections/views/login.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/lab_menu.h"
 #include "ui/labs/views/server_page.h"
@@ -317,7 +318,8 @@ void BrowseWorkspace::nameConnection() {
     const Connection* const saved = saved_->find(front.connection().id);
 
     // The status line already names the server, so hosts are not repeated as a name.
-    const QString name = saved != nullptr ? qualifiedName(*saved) : front.name();
+    const bool usesSaved = saved != nullptr && !Login::isOutdated(*front.session());
+    const QString name = usesSaved ? qualifiedName(*saved) : front.name();
     status_->setConnection(name == front.connection().hosts ? QString() : name, front.isProduction());
 }
 

@@ -7,6 +7,8 @@
 #include "ensemble/shared_tunnel.h"
 #include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/changes/models/history_keys.h"
+#include "ui/changes/models/journal.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/login_prompt.h"
@@ -25,6 +27,7 @@
 
 #include <map>
 #include <random>
+#include <set>
 
 namespace viv::test {
 namespace {
@@ -126,6 +129,87 @@ TEST_F(SavedLogin, APasswordGoesToOtherHostsOnlyAfterAQuestion) {
     EXPECT_EQ(stored(*console->saved().find(shop.id)), u"kept");
     EXPECT_EQ(keychain.secrets.size(), 1);
     EXPECT_EQ(console->window().connections().current().name(), shop.hosts) << "the tab has not moved";
+}
+
+TEST_F(SavedLogin, ATabUsesTheSavedSettingsOrShowsThatItDoesNot) {
+    Connection shop = save(QStringLiteral("shop"), QStringLiteral("kept"));
+    shop.tunnel = {true, QStringLiteral("jump"), {}, {}, 2201};
+    keychain.secrets[inKeychain(shop, passwordOf(user))] = QStringLiteral("kept");
+    connector().openSaved(console->saved().put(shop));
+    settle();
+    ConnectionTabs& tabs = console->window().connections();
+    const auto expectOutdated = [&](bool isOutdated) {
+        EXPECT_EQ(tabs.titles().first(), isOutdated ? u"shop (previous settings)" : u"shop");
+        EXPECT_EQ(tabs.sessionsOf(*console->saved().find(shop.id)).empty(), isOutdated);
+        EXPECT_EQ(console->window().notices().sentence().contains(u"previous settings"), isOutdated);
+    };
+
+    const std::vector<std::function<void(Connection&)>> edits{
+        [](Connection& edited) { edited.hosts += QStringLiteral(",10.0.0.2:2181"); },
+        [](Connection& edited) { edited.users.clear(); },
+        [](Connection& edited) { edited.timeoutSeconds = 5; },
+        [](Connection& edited) { edited.tls.on = true; },
+        [](Connection& edited) { edited.sasl.method = Connection::Sasl::Method::Kerberos; },
+        [](Connection& edited) { edited.tunnel.port = 2202; },
+        [](Connection& edited) { edited.tunnel.keyFile = QStringLiteral("/key"); }};
+    for (const auto& edit : edits) {
+        Connection edited = shop;
+        edit(edited);
+        console->saved().put(edited);
+        expectOutdated(true);
+        console->saved().put(shop);
+        expectOutdated(false);
+    }
+
+    for (const QString& password : {QStringLiteral("kept"), QStringLiteral("rotated")}) {
+        connector().edit(shop.id);
+        type("Password for identity 1", password);
+        click("saveOnly");
+        expectOutdated(password != u"kept");
+    }
+
+    console->window().notices().findChild<QPushButton*>()->click();
+    settle();
+    EXPECT_EQ(tabs.titles(), QStringList({QStringLiteral("shop (previous settings)"), shop.name}));
+    EXPECT_EQ(secretsOf(console->session()->options()).of(passwordOf(user)), u"rotated");
+}
+
+TEST_F(SavedLogin, OnlyConnectionsWithTheSameRouteShareAHistory) {
+    const auto historyOf = [this](int port, const char* sshUser) {
+        Connection site;
+        site.hosts = QStringLiteral("zk:2181");
+        site.tunnel = {true, QStringLiteral("jump"), QLatin1String(sshUser), {}, port};
+        connector().open(site);
+        settle();
+        return Journal::of(*console->session()).key();
+    };
+
+    const std::set<std::string> keys{historyOf(0, ""), historyOf(22, ""), historyOf(2201, ""),
+                                     historyOf(2202, ""), historyOf(2202, "jo")};
+    EXPECT_EQ(keys.size(), 5U);
+    EXPECT_TRUE(keys.contains(historyOf(2201, "")));
+}
+
+TEST_F(SavedLogin, AnEarlierHistoryOpensOnlyForItsSoleRoute) {
+    const auto route = [](const char* sshHost, int port) {
+        Connection site;
+        site.hosts = QStringLiteral("zk:2181");
+        site.tunnel = {true, QLatin1String(sshHost), {}, {}, port};
+        return optionsOf(site).value();
+    };
+    const std::set<std::string> onDisk{"zk:2181 via sole", "zk:2181 via shared"};
+    HistoryKeys keys(console->settings().file(),
+                     [&](const std::string& key) { return onDisk.contains(key); });
+    keys.assignEarlierHistories({route("sole", 2201), route("shared", 0), route("shared", 2202)});
+
+    // Later edits and removals of connections do not reassign a history.
+    keys.assignEarlierHistories({route("sole", 2202), route("shared", 0)});
+    EXPECT_EQ(keys.keyOf(route("sole", 2201)), "zk:2181 via sole");
+    for (const auto& other :
+         {route("sole", 0), route("sole", 2202), route("shared", 0), route("shared", 2202)})
+        EXPECT_FALSE(onDisk.contains(keys.keyOf(other))) << routeKeyOf(other);
+    EXPECT_EQ(keys.sharedKeyOf(route("shared", 2202)), "zk:2181 via shared");
+    EXPECT_EQ(keys.sharedKeyOf(route("sole", 2202)), "");
 }
 
 TEST_F(SavedLogin, AKeychainThatStopsRespondingLosesNothing) {
