@@ -1,5 +1,6 @@
 #include "ui/connections/views/authenticate_dialog.h"
 
+#include "tree/acl.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/login.h"
@@ -15,6 +16,15 @@
 #include <algorithm>
 
 namespace viv {
+
+// The server's digest algorithm is unknown, so this tries the three that ZooKeeper documents.
+static bool listsCredentials(const std::vector<zk::jute::Acl>& acl, const std::string& credentials) {
+    for (const char* algorithm : {"SHA1", "SHA-256", "SHA3-256"}) {
+        const zk::jute::Id id{"digest", zk::tree::digestId(credentials, algorithm)};
+        if (std::ranges::find(acl, id, &zk::jute::Acl::id) != acl.end()) return true;
+    }
+    return false;
+}
 
 AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QWidget* parent)
     : QDialog(parent), session_(&session), path_(path.toStdString()),
@@ -81,29 +91,52 @@ void AuthenticateDialog::authenticate() {
     if (!session_) return reject();
     formLock_.lock({user_, password_, remember_});
     yes_->setEnabled(false);
-    const zk::client::Identity identity{"digest",
-                                        (user_->text() + QLatin1Char(':') + password_->text()).toStdString()};
-    const auto done = [this, user = user_->text(),
-                       password = password_->text()](const zk::Result<void>& result) {
-        if (!result)
-            return showProblem(
-                tr("The server rejected these credentials: %1").arg(fromCore(result.error().sentence())));
-        if (remember_->isChecked() && session_) return rememberIfItWorks(user, password);
-        accept();
-    };
-    session_->authenticate(identity, this, done);
+    if (!remember_->isChecked()) return send(false);
+
+    session_->data(path_, false, this, [this](const zk::Result<zk::client::Data>& data) {
+        send(!data && zk::client::is(data.error(), zk::jute::ErrorCode::NoAuth));
+    });
 }
 
-// A server accepts any digest password. Only access to the znode shows that it is the right one.
-void AuthenticateDialog::rememberIfItWorks(const QString& user, const QString& password) {
-    session_->data(path_, false, this, [=, this](const zk::Result<zk::client::Data>& data) {
-        if (!data)
-            return showProblem(tr("The password was not stored, because %1 cannot be read: %2")
-                                   .arg(fromUtf8(path_), fromCore(data.error().sentence())));
-        if (Login* const login = session_ ? Login::of(*session_) : nullptr)
-            login->rememberIdentity(user, password);
-        accept();
+std::string AuthenticateDialog::credentials() const {
+    return (user_->text() + QLatin1Char(':') + password_->text()).toStdString();
+}
+
+// `wasDenied` is true if the session is known to have no access to the znode without the new identity.
+void AuthenticateDialog::send(bool wasDenied) {
+    if (!session_) return reject();
+    session_->authenticate(
+        {"digest", credentials()}, this, [this, wasDenied](const zk::Result<void>& result) {
+            if (!result)
+                return showProblem(
+                    tr("The server rejected these credentials: %1").arg(fromCore(result.error().sentence())));
+            if (remember_->isChecked() && session_) return rememberIfItWorks(wasDenied);
+            accept();
+        });
+}
+
+// A server accepts any digest password, and a session keeps its earlier identities. A password is therefore
+// verified only if it has opened a znode that was denied before, or if the znode's ACL lists its hash.
+void AuthenticateDialog::rememberIfItWorks(bool wasDenied) {
+    if (wasDenied)
+        return session_->data(path_, false, this, [this](const zk::Result<zk::client::Data>& data) {
+            if (data) return rememberAndClose();
+            showProblem(tr("The password was not stored, because %1 cannot be read: %2")
+                            .arg(fromUtf8(path_), fromCore(data.error().sentence())));
+        });
+
+    session_->acl(path_, this, [this](const zk::Result<zk::client::AclAndStat>& read) {
+        if (read && listsCredentials(read->acl, credentials())) return rememberAndClose();
+        showProblem(tr("The password was not stored, because %1 does not prove that it is correct. Check the "
+                       "password, or authenticate on a znode that only this user can read.")
+                        .arg(fromUtf8(path_)));
     });
+}
+
+void AuthenticateDialog::rememberAndClose() {
+    if (Login* const login = session_ ? Login::of(*session_) : nullptr)
+        login->rememberIdentity(user_->text(), password_->text());
+    accept();
 }
 
 void AuthenticateDialog::showProblem(const QString& text) {
@@ -111,6 +144,8 @@ void AuthenticateDialog::showProblem(const QString& text) {
     problem_->show();
     yes_->setEnabled(true);
     formLock_.unlock();
+    password_->setFocus();
+    password_->selectAll();
 }
 
 } // namespace viv

@@ -23,7 +23,10 @@ class AuthenticateDialog : public QDialog {
 
   private:
     void authenticate();
-    void rememberIfItWorks(const QString& user, const QString& password);
+    void send(bool wasDenied);
+    void rememberIfItWorks(bool wasDenied);
+    void rememberAndClose();
+    std::string credentials() const;
     void showProblem(const QString& text);
 
     QPointer<Session> session_;

@@ -7,6 +7,8 @@
 #include "ensemble/lab_clients.h"
 #include "tree/acl.h"
 #include "ui/bridge/activity.h"
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/table.h"
 #include "ui/connections/views/authenticate_dialog.h"
@@ -314,6 +316,26 @@ TEST_F(SaslWindow, AuthenticateReplacesAStoredDigestPasswordOnlyIfTheNewOneWorks
         child<QPushButton>("yes", dialog)->click();
     }
     EXPECT_TRUE(wait([&] { return keychain.secrets.value(item) == u"new"; }));
+    EXPECT_EQ(console->window().connections().current().name(), shop.name);
+
+    // The znode is readable now, so access to it proves nothing about another password.
+    const QPointer again =
+        new AuthenticateDialog(*console->session(), QStringLiteral("/jo"), &console->window());
+    again->open();
+    child<QCheckBox>("remember", again)->click();
+    auto* const field = child<QLineEdit>("password", again);
+    auto* const button = child<QPushButton>("yes", again);
+    field->setText(QStringLiteral("typo"));
+    button->setFocus();
+    button->click();
+    ASSERT_TRUE(wait([&] { return !again || button->isEnabled(); }) && again);
+    EXPECT_EQ(keychain.secrets.value(item), u"new");
+    EXPECT_EQ(again->focusWidget(), field);
+
+    keychain.secrets.remove(item);
+    QTest::keyClicks(field, QStringLiteral("new"));
+    button->click();
+    EXPECT_TRUE(wait([&] { return keychain.secrets.value(item) == u"new"; })) << "the ACL lists its hash";
 }
 
 class RecreatedServer : public SaslWindow {
