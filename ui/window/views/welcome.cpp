@@ -7,6 +7,7 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/sizing.h"
 #include "ui/common/views/style.h"
+#include "ui/connections/models/connection_text.h"
 #include "ui/connections/views/connection_list_view.h"
 #include "ui/labs/models/lab_name.h"
 #include "ui/labs/models/labs_model.h"
@@ -196,8 +197,11 @@ QWidget* Welcome::makeImportOffer() {
 
 void Welcome::applyFilter() {
     list_->rows().setFilter(filter_->text());
+    const std::vector<Connection> named = connectionsNamed(list_->rows().saved(), filter_->text().trimmed());
     if (filter_->text().isEmpty())
         list_->select({});
+    else if (!named.empty())
+        list_->select(named.front().id);
     else
         list_->selectFirstEntry();
 }

@@ -107,6 +107,21 @@ TEST_F(SavedList, TypingFiltersAndEnterOpensTheFirstEntry) {
     EXPECT_GT(start().rows().at(4).usedMs, 0);
 }
 
+TEST_F(SavedList, EnterPrefersTheExactName) {
+    for (const char* name : {"pulsar-prod", "pulsar"}) {
+        Connection connection;
+        connection.name = QLatin1String(name);
+        connection.hosts = QStringLiteral("10.0.0.%1:2181").arg(ids.size() + 1);
+        ids += console->saved().put(connection);
+    }
+    QCoreApplication::processEvents();
+
+    QTest::keyClicks(filter(), QStringLiteral("Pulsar"));
+    QTest::keyClick(filter(), Qt::Key_Return);
+    ASSERT_TRUE(connected());
+    EXPECT_EQ(tabs().current().connection().id, ids[1]);
+}
+
 TEST_F(SavedList, HostsThatMatchNothingConnectDirectly) {
     saveThree();
     QTest::keyClicks(filter(), QStringLiteral("10.0.0.9:2181"));
