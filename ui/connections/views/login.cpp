@@ -10,6 +10,8 @@
 #include "ui/connections/views/diagnosis_dialog.h"
 #include "ui/connections/views/tunnel_dialog.h"
 
+#include <QFileInfo>
+
 #include <algorithm>
 #include <tuple>
 #include <utility>
@@ -26,6 +28,16 @@ QString sshPromptReason(const zk::TunnelQuestion& question, bool wasRejected) {
         return wasRejected ? Login::tr("The SSH password of %1 was rejected. Enter it again.").arg(host)
                            : Login::tr("The SSH tunnel needs the password of %1.").arg(host);
     return Login::tr("The SSH login to %1 asks:").arg(host) + u'\n' + fromUtf8(question.prompt).trimmed();
+}
+
+// Returns a line for the prompt if the key file is missing, because ssh then silently asks for a password.
+QString missingKeyNote(const QString& keyFile) {
+    const bool isExpandedBySsh =
+        keyFile.contains(u'%') || keyFile.contains(u'$') || expandedPath(keyFile).startsWith(u'~');
+    if (keyFile.isEmpty() || isExpandedBySsh || QFileInfo::exists(expandedPath(keyFile))) return {};
+    return Login::tr("The SSH key file %1 does not exist. To use a key, correct the path in the connection.")
+               .arg(keyFile) +
+           u'\n';
 }
 
 LoginPrompt::Field sshPromptField(const zk::TunnelQuestion& question) {
@@ -267,16 +279,21 @@ void Login::answerSsh(const zk::TunnelQuestion& question, int attempt,
                       const zk::TunnelOptions::Answer& answer) {
     const QString owner = sshSecretOwner(connection_, question);
     if (attempt > 1) ssh_.remove(owner);
-    if (ssh_.contains(owner)) return answer(ssh_[owner].text.toStdString());
 
+    const auto answerOrAsk = [=, this] {
+        if (!ssh_.contains(owner)) return askUser(question, attempt, answer);
+        answer(ssh_[owner].text.toStdString());
+    };
+
+    // Another tab may have replaced a stored secret, so the keychain overrides this login's copy of it.
+    const bool isOnlyKnownHere = ssh_.contains(owner) && !(ssh_[owner].remembers && ssh_[owner].hasWorked);
     const Connection* const saved = saved_ != nullptr ? saved_->find(connection_.id) : nullptr;
-    if (attempt > 1 || keychain_ == nullptr || saved == nullptr || !saved->keepSecrets)
-        return askUser(question, attempt, answer);
+    const bool usesKeychain = keychain_ != nullptr && saved != nullptr && saved->keepSecrets;
+    if (attempt > 1 || isOnlyKnownHere || !usesKeychain) return answerOrAsk();
 
     readSshSecret(*keychain_, connection_, question, this, [=, this](const std::optional<QString>& secret) {
-        if (!secret) return askUser(question, attempt, answer);
-        ssh_[owner] = {*secret};
-        answer(secret->toStdString());
+        if (secret) ssh_[owner] = {.text = *secret, .remembers = true, .hasWorked = true};
+        answerOrAsk();
     });
 }
 
@@ -297,7 +314,8 @@ void Login::askUser(const zk::TunnelQuestion& question, int attempt,
     } else {
         const QString owner = sshSecretOwner(connection_, question);
         LoginPrompt* const dialog =
-            prompt(sshPromptReason(question, attempt > 1), {sshPromptField(question)}, !owner.isEmpty());
+            prompt(missingKeyNote(connection_.tunnel.keyFile) + sshPromptReason(question, attempt > 1),
+                   {sshPromptField(question)}, !owner.isEmpty());
 
         // After the last wrong passphrase, ssh may log in by other means, so success proves nothing.
         const bool isVerifiable = question.keyFile.empty() || attempt < zk::ensemble::kSshAttempts;

@@ -262,12 +262,12 @@ TEST_F(SavedLogin, ManyTabsScrollInsteadOfShrinking) {
 
 class SshLogin : public SavedLogin {
   protected:
-    void open() {
+    void open(const QString& keyFile = {}) {
         Connection far;
         far.id = far.name = QStringLiteral("far");
         far.hosts = QStringLiteral("zk:2181");
         far.keepSecrets = true;
-        far.tunnel = {true, QStringLiteral("jump"), {}, {}, 0};
+        far.tunnel = {true, QStringLiteral("jump"), {}, keyFile, 0};
         connector().openSaved(console->saved().put(far));
         ASSERT_TRUE(wait([this] { return console->session() != nullptr; }));
         tunnel = zk::ensemble::sharedTunnelOf(console->session()->options().tunnel.value());
@@ -348,6 +348,32 @@ TEST_F(SshLogin, ANewPasswordIsStoredForConnectionsWithTheSameTunnelOnly) {
     tunnel = zk::ensemble::sharedTunnelOf(console->session()->options().tunnel.value());
     ask(1);
     EXPECT_EQ(reply, "rotated");
+}
+
+TEST_F(SshLogin, AnOpenTabUsesAPasswordThatAnotherTabHasStored) {
+    open();
+    ask(1);
+    enter("first");
+    tunnel->events().opened();
+    settle();
+
+    keychain.secrets[QStringLiteral("far (jump)/ssh-secrets")].replace(QStringLiteral("first"),
+                                                                       QStringLiteral("rotated"));
+    ask(1);
+    EXPECT_EQ(reply, "rotated");
+
+    keychain.problem = QStringLiteral("locked");
+    ask(1);
+    EXPECT_EQ(reply, "rotated");
+}
+
+TEST_F(SshLogin, ThePromptReportsAMissingKeyFile) {
+    const QString keyFile = folder.filePath(QStringLiteral("id_missing"));
+    open(keyFile);
+    ask(1);
+    ASSERT_NE(find<LoginPrompt>(), nullptr);
+    EXPECT_TRUE(find<QLabel>("loginReason")->text().contains(keyFile + QStringLiteral(" does not exist")));
+    find<LoginPrompt>()->reject();
 }
 
 TEST_F(SshLogin, AfterAFinalFailureTheBannerOffersReconnect) {
