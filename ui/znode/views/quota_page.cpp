@@ -1,5 +1,6 @@
 #include "ui/znode/views/quota_page.h"
 
+#include "base/parse.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
@@ -11,19 +12,18 @@
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QLineEdit>
 #include <QLocale>
 #include <QPushButton>
-#include <QSpinBox>
 #include <QVBoxLayout>
 
-#include <algorithm>
-#include <limits>
+#include <utility>
 
 namespace viv {
 namespace {
 
-int shown(std::int64_t limit) {
-    return int(std::clamp<std::int64_t>(limit, -1, std::numeric_limits<int>::max()));
+QString shown(std::int64_t limit) {
+    return limit < 0 ? QString() : QString::number(limit);
 }
 
 } // namespace
@@ -62,20 +62,19 @@ QuotaPage::QuotaPage(QWidget* parent)
 }
 
 QGridLayout* QuotaPage::makeGrid() {
-    const auto spin = [this](const QString& name, const char* object) {
-        auto* made = new QSpinBox(this);
-        made->setButtonSymbols(QAbstractSpinBox::NoButtons);
-        made->setRange(-1, std::numeric_limits<int>::max());
-        made->setSpecialValueText(tr("no limit"));
+    const auto field = [this](const QString& name, const char* object) {
+        auto* made = new QLineEdit(this);
+        made->setPlaceholderText(tr("no limit"));
+        connect(made, &QLineEdit::returnPressed, this, &QuotaPage::apply);
         made->setAccessibleName(name);
         made->setObjectName(QString::fromLatin1(object));
         made->setMinimumWidth(90);
         return made;
     };
-    softCount_ = spin(tr("Soft limit on the number of znodes"), "softCount");
-    hardCount_ = spin(tr("Hard limit on the number of znodes"), "hardCount");
-    softBytes_ = spin(tr("Soft limit on the number of bytes"), "softBytes");
-    hardBytes_ = spin(tr("Hard limit on the number of bytes"), "hardBytes");
+    softCount_ = field(tr("Soft limit on the number of znodes"), "softCount");
+    hardCount_ = field(tr("Hard limit on the number of znodes"), "hardCount");
+    softBytes_ = field(tr("Soft limit on the number of bytes"), "softBytes");
+    hardBytes_ = field(tr("Hard limit on the number of bytes"), "hardBytes");
     auto* grid = new QGridLayout;
     grid->setHorizontalSpacing(16);
     grid->setVerticalSpacing(8);
@@ -116,8 +115,8 @@ void QuotaPage::open(const std::string& path) {
 
 bool QuotaPage::edited() const {
     const QuotaLimits& limits = quota_.limits;
-    return softCount_->value() != shown(limits.count) || hardCount_->value() != shown(limits.hardCount) ||
-           softBytes_->value() != shown(limits.bytes) || hardBytes_->value() != shown(limits.hardBytes);
+    return softCount_->text() != shown(limits.count) || hardCount_->text() != shown(limits.hardCount) ||
+           softBytes_->text() != shown(limits.bytes) || hardBytes_->text() != shown(limits.hardBytes);
 }
 
 void QuotaPage::readAnew() {
@@ -180,11 +179,11 @@ void QuotaPage::showUsage() {
 void QuotaPage::show() {
     const bool place = path_ != "/" && !path_.empty() && !zk::tree::isReserved(path_);
     const bool writable = read_ && place && session_ && !session_->readOnly();
-    softCount_->setValue(shown(quota_.limits.count));
-    hardCount_->setValue(shown(quota_.limits.hardCount));
-    softBytes_->setValue(shown(quota_.limits.bytes));
-    hardBytes_->setValue(shown(quota_.limits.hardBytes));
-    for (QSpinBox* each : {softCount_, hardCount_, softBytes_, hardBytes_})
+    softCount_->setText(shown(quota_.limits.count));
+    hardCount_->setText(shown(quota_.limits.hardCount));
+    softBytes_->setText(shown(quota_.limits.bytes));
+    hardBytes_->setText(shown(quota_.limits.hardBytes));
+    for (QLineEdit* each : {softCount_, hardCount_, softBytes_, hardBytes_})
         each->setEnabled(writable);
     apply_->setEnabled(writable);
     remove_->setEnabled(writable && quota_.set);
@@ -208,15 +207,34 @@ void QuotaPage::show() {
                               why}));
 }
 
+std::optional<QuotaLimits> QuotaPage::checkedLimits() {
+    QuotaLimits limits;
+    for (const auto& [field, limit] :
+         {std::pair(softCount_, &limits.count), std::pair(hardCount_, &limits.hardCount),
+          std::pair(softBytes_, &limits.bytes), std::pair(hardBytes_, &limits.hardBytes)}) {
+        const QString text = field->text().trimmed();
+        if (text.isEmpty()) continue;
+
+        const auto number = zk::parseInteger(text.toStdString());
+        if (!number || *number < -1) {
+            field->setFocus();
+            field->selectAll();
+            Q_EMIT said(tr("The quota was not changed, because “%1” is not a valid limit. Enter a whole "
+                           "number without a unit, or leave the field empty for no limit.")
+                            .arg(text));
+            return {};
+        }
+        *limit = *number;
+    }
+    return limits;
+}
+
 void QuotaPage::apply() {
     if (!apply_->isEnabled() || !session_->admits(Need::Write, tr("The quota was not changed."))) return;
-    // A limit beyond what the field can hold stays as it is, unless the field was changed.
-    const auto limit = [](const QSpinBox* field, std::int64_t before) {
-        return field->value() == shown(before) ? before : std::int64_t(field->value());
-    };
-    const QuotaLimits& now = quota_.limits;
-    const QuotaLimits limits{limit(softCount_, now.count), limit(softBytes_, now.bytes),
-                             limit(hardCount_, now.hardCount), limit(hardBytes_, now.hardBytes)};
+    const std::optional<QuotaLimits> typed = checkedLimits();
+    if (!typed) return;
+
+    const QuotaLimits limits = *typed;
     const auto write = [this, path = path_, known = quota_, limits] {
         if (!session_ || !session_->admits(Need::Write, tr("The quota was not changed."))) return;
         apply_->setEnabled(false);

@@ -12,8 +12,8 @@
 
 class QGridLayout;
 class QLabel;
+class QLineEdit;
 class QPushButton;
-class QSpinBox;
 
 namespace viv {
 
@@ -47,6 +47,8 @@ class QuotaPage : public QWidget {
     void showUsage();
     void show();
     bool edited() const;
+    // Returns the limits in the fields. If a field is invalid, reports and selects it, and returns nothing.
+    std::optional<QuotaLimits> checkedLimits();
     void written(const std::string& path, const zk::Result<void>& result);
 
     QPointer<Session> session_;
@@ -56,7 +58,7 @@ class QuotaPage : public QWidget {
     bool polling_ = false; // A request of pollUsage() is in flight.
     QTimer poll_;
     QLabel *what_, *count_, *bytes_, *excess_;
-    QSpinBox *softCount_, *hardCount_, *softBytes_, *hardBytes_;
+    QLineEdit *softCount_, *hardCount_, *softBytes_, *hardBytes_;
     QPushButton *apply_, *remove_;
 };
 

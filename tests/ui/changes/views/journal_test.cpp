@@ -16,9 +16,9 @@
 #include <QAbstractItemModelTester>
 #include <QClipboard>
 #include <QLabel>
+#include <QLineEdit>
 #include <QProcess>
 #include <QPushButton>
-#include <QSpinBox>
 #include <QStackedWidget>
 #include <algorithm>
 
@@ -349,7 +349,7 @@ TEST_F(JournalWindow, AQuotaThatWasRemovedComesBack) {
     page().tabs().setCurrentWidget(&page().quotaPage());
     const std::string limits = "/zookeeper/quota/app/zookeeper_limits";
     ASSERT_TRUE(wait([this] { return child<QPushButton>("quotaApply")->isEnabled(); }));
-    child<QSpinBox>("softCount")->setValue(10);
+    child<QLineEdit>("softCount")->setText(QStringLiteral("10"));
     press("quotaApply");
     ASSERT_TRUE(wait([&] { return page().quotaPage().quota().set; })) << notice().toStdString();
     const std::string written = bytesOf(limits);

@@ -5,8 +5,8 @@
 #include "ui/value/views/conflict_dialog.h"
 #include "ui/value/views/diff_dialog.h"
 
+#include <QLineEdit>
 #include <QPushButton>
-#include <QSpinBox>
 
 namespace viv::test {
 namespace {
@@ -178,10 +178,10 @@ TEST_F(Unsaved, LimitsStayWhileSomebodyChangesTheValue) {
     ASSERT_TRUE(go("/a"));
     page().tabs().setCurrentWidget(&page().quotaPage());
     ASSERT_TRUE(wait([this] { return child<QPushButton>("quotaApply")->isEnabled(); }));
-    child<QSpinBox>("softCount")->setValue(10);
+    child<QLineEdit>("softCount")->setText(QStringLiteral("10"));
     setByOther("/a", "two");
     ASSERT_TRUE(wait([this] { return page().version() == 1; }));
-    EXPECT_EQ(child<QSpinBox>("softCount")->value(), 10);
+    EXPECT_EQ(child<QLineEdit>("softCount")->text(), u"10");
     press("quotaApply");
     EXPECT_TRUE(wait([this] { return page().quotaPage().quota().limits.count == 10; }));
 }

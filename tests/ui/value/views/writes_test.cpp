@@ -9,9 +9,9 @@
 #include "ui/value/views/conflict_dialog.h"
 
 #include <QLabel>
+#include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QSpinBox>
 #include <algorithm>
 
 namespace viv::test {
@@ -180,7 +180,7 @@ TEST_F(Writes, AQuotaIsNotSetOverOneMadeAnew) {
     ASSERT_TRUE(wait([this] { return page().quotaPage().quota().set; })) << notice().toStdString();
     for (const char* button : {"quotaApply", "quotaRemove"}) {
         makeAnew(limits, "count=7,bytes=-1");
-        child<QSpinBox>("softCount")->setValue(10);
+        child<QLineEdit>("softCount")->setText(QStringLiteral("10"));
         press(button);
         ASSERT_TRUE(wait([this] { return notice().contains(QStringLiteral("The quota was not changed")); }));
         EXPECT_EQ(bytesOf(limits), "count=7,bytes=-1") << button;

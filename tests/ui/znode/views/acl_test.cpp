@@ -294,7 +294,7 @@ TEST_F(Access, InvalidQuotaDataIsRefusedWithItsReason) {
     EXPECT_EQ(bytesOf(limits), "count=1,bytes=-1");
 }
 
-TEST_F(Access, AQuotaIsNotSetWithAnotherNumberThanTheTypedOne) {
+TEST_F(Access, AnInvalidSpinBoxBlocksTheButtonsOfItsPage) {
     make("/a");
     ASSERT_TRUE(go("/a"));
     page().tabs().setCurrentWidget(&page().quotaPage());
@@ -303,8 +303,9 @@ TEST_F(Access, AQuotaIsNotSetWithAnotherNumberThanTheTypedOne) {
     console->window().activateWindow();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&console->window()));
     const QSignalSpy clicks(apply, &QPushButton::clicked);
-    auto* limit = child<QSpinBox>("softCount");
+    auto* limit = new QSpinBox(&page().quotaPage());
     limit->setValue(10);
+    limit->show();
     const auto clickApply = [&] {
         QTest::mouseClick(console->window().windowHandle(), Qt::LeftButton, {},
                           apply->mapTo(&console->window(), apply->rect().center()));
@@ -321,8 +322,8 @@ TEST_F(Access, AQuotaIsNotSetWithAnotherNumberThanTheTypedOne) {
     EXPECT_TRUE(limit->hasFocus());
     QTest::keyClicks(limit, QStringLiteral("7"));
     clickApply();
-    ASSERT_TRUE(wait([this] { return page().quotaPage().quota().set; })) << notice().toStdString();
-    EXPECT_EQ(page().quotaPage().quota().limits.count, 7);
+    EXPECT_EQ(clicks.count(), 1);
+    EXPECT_EQ(limit->value(), 7);
 }
 
 TEST_F(Access, OneAclForAllBelowAfterAPreview) {
@@ -380,8 +381,8 @@ TEST_F(Access, AQuotaIsSetShownAndRemoved) {
     QuotaPage& quota = page().quotaPage();
     ASSERT_TRUE(wait([this] { return child<QPushButton>("quotaApply")->isEnabled(); }));
     EXPECT_FALSE(quota.quota().set);
-    child<QSpinBox>("softCount")->setValue(10);
-    child<QSpinBox>("hardBytes")->setValue(1000);
+    child<QLineEdit>("softCount")->setText(QStringLiteral("10"));
+    child<QLineEdit>("hardBytes")->setText(QStringLiteral("1000"));
     press("quotaApply");
     ASSERT_TRUE(wait([&] { return quota.quota().set; })) << notice().toStdString();
     EXPECT_EQ(quota.quota().limits, (QuotaLimits{10, -1, -1, 1000}));
@@ -392,7 +393,7 @@ TEST_F(Access, AQuotaIsSetShownAndRemoved) {
 
     ASSERT_TRUE(go("/app/a")); // below another quota: refused, and said why
     ASSERT_TRUE(wait([this] { return child<QPushButton>("quotaApply")->isEnabled(); }));
-    child<QSpinBox>("softCount")->setValue(1);
+    child<QLineEdit>("softCount")->setText(QStringLiteral("1"));
     press("quotaApply");
     ASSERT_TRUE(wait([this] {
         return notice().contains(QStringLiteral("The ancestor /app already has a quota"));
@@ -402,6 +403,30 @@ TEST_F(Access, AQuotaIsSetShownAndRemoved) {
     ASSERT_TRUE(wait([&] { return quota.quota().set; }));
     press("quotaRemove");
     EXPECT_TRUE(wait([&] { return !exists("/zookeeper/quota/app"); })) << notice().toStdString();
+}
+
+TEST_F(Access, AQuotaIsWrittenAsTypedOrNotAtAll) {
+    make("/app");
+    ASSERT_TRUE(go("/app"));
+    page().tabs().setCurrentWidget(&page().quotaPage());
+    ASSERT_TRUE(wait([this] { return child<QPushButton>("quotaApply")->isEnabled(); }));
+    auto* field = child<QLineEdit>("hardBytes");
+    const auto enter = [field](const char* text) {
+        field->selectAll();
+        QTest::keyClicks(field, QLatin1String(text));
+        QTest::keyClick(field, Qt::Key_Return);
+    };
+
+    for (const char* invalid : {"10k", "1.5", "-2", "99999999999999999999"}) {
+        enter(invalid);
+        EXPECT_TRUE(notice().contains(QLatin1String(invalid))) << notice().toStdString();
+    }
+    EXPECT_FALSE(exists("/zookeeper/quota/app"));
+
+    enter("5000000000");
+    ASSERT_TRUE(wait([this] { return page().quotaPage().quota().set; })) << notice().toStdString();
+    EXPECT_EQ(page().quotaPage().quota().limits, (QuotaLimits{-1, -1, -1, 5'000'000'000}));
+    EXPECT_EQ(field->text(), u"5000000000");
 }
 
 TEST_F(Access, ZnodesOfEveryModeAreCreatedWithTheirParents) {

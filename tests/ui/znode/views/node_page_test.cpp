@@ -14,7 +14,6 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
-#include <QSpinBox>
 #include <QToolButton>
 
 namespace viv::test {
@@ -121,18 +120,18 @@ TEST_F(ZnodePages, QuotaUsageStaysCurrentAndIsFlaggedAboveTheLimit) {
     openValue("");
     page().tabs().setCurrentWidget(&page().quotaPage());
     ASSERT_TRUE(wait([this] { return child<QPushButton>("quotaApply")->isEnabled(); }));
-    child<QSpinBox>("hardCount")->setValue(1);
+    child<QLineEdit>("hardCount")->setText(QStringLiteral("1"));
     press("quotaApply");
     ASSERT_TRUE(wait([this] { return page().quotaPage().quota().set; }));
     EXPECT_TRUE(child<QLabel>("quotaHelp")->text().contains(u"enforceQuota=true"));
     EXPECT_FALSE(child<QLabel>("quotaExcess")->isVisible());
-    child<QSpinBox>("softBytes")->setValue(77);
+    child<QLineEdit>("softBytes")->setText(QStringLiteral("77"));
     make("/config/child");
     ASSERT_TRUE(wait([this] { return child<QLabel>("quotaCount")->text() == u"2"; }));
     EXPECT_TRUE(child<QLabel>("quotaExcess")->isVisible());
     EXPECT_EQ(child<QLabel>("quotaExcess")->text(),
               QStringLiteral("The number of znodes (2) exceeds the hard limit of 1."));
-    EXPECT_EQ(child<QSpinBox>("softBytes")->value(), 77) << "the refresh keeps a typed limit";
+    EXPECT_EQ(child<QLineEdit>("softBytes")->text(), u"77") << "the refresh keeps a typed limit";
 }
 
 TEST_F(ZnodePages, FitASmallWindowWithEveryBarShowing) {
