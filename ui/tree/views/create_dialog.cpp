@@ -5,6 +5,7 @@
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/models/recording_client.h"
 #include "ui/changes/models/value_check.h"
+#include "ui/changes/models/znode_edits.h"
 #include "ui/changes/views/mask_warning.h"
 #include "ui/changes/views/write_confirmation.h"
 #include "ui/common/models/name_display.h"
@@ -14,6 +15,7 @@
 #include "ui/labs/views/ttl_offer.h"
 #include "ui/tree/models/inherited_acl.h"
 #include "ui/value/models/acl_model.h"
+#include "ui/value/models/value_display.h"
 
 #include <QCloseEvent>
 #include <QComboBox>
@@ -187,10 +189,14 @@ void CreateDialog::confirm(void (CreateDialog::*then)(const zk::client::CreateOp
         if (!submitted_) submit(then);
     };
     confirmIfMasked(*this, *session_, path(), *op().data, [this, proceed] {
+        if (!session_) return proceed();
+
         const std::optional<ValueProblem> problem = problemOfNewValue(path(), op().data);
-        if (!problem || !session_) return proceed();
-        openWriteWarning(*this, *session_, path(), fromCore(problem->message), tr("Use the invalid value"),
-                         proceed);
+        const ValueDecoder decode = decoderFor(ZnodeEdits::of(*session_).choices());
+        const std::string created = isSequential(mode()) ? path() + "0000000000" : path();
+        const QString warning = problem ? fromCore(problem->message) : decode(op().data, created).notice();
+        if (warning.isEmpty()) return proceed();
+        openWriteWarning(*this, *session_, path(), warning, tr("Use the invalid value"), proceed);
     });
 }
 
