@@ -30,6 +30,22 @@ static BytesOrWhy bytesOf(const ValueDocument& document, const ZnodeEdit::Text& 
     return {document.ofContent(*typed).value_or(""), {}};
 }
 
+// Returns the bytes to decode as `wanted`. Typed text keeps its characters if the encoding changes.
+static BytesOrWhy bytesToReadAs(const Reading& wanted, const ValueDocument& document,
+                                const ZnodeEdit::Text& typed) {
+    if (!typed) return {document.raw(), {}};
+
+    const Reading& now = document.reading();
+    const bool convertsText = now.face == Face::Text && now.codecs.format == nullptr &&
+                              wanted.face == Face::Text && wanted.codecs == now.codecs &&
+                              wanted.encoding != now.encoding;
+    if (!convertsText) return bytesOf(document, typed);
+
+    BytesOrWhy content = encoded(document.storedText(*typed), {}, wanted.encoding);
+    if (content.bytes) content.bytes = document.ofContent(*content.bytes).value_or("");
+    return content;
+}
+
 namespace {
 
 struct MergedValue {
@@ -175,15 +191,19 @@ void ZnodeEdit::decodeBase(Job job) {
         job);
 }
 
-void ZnodeEdit::decode(std::size_t bytes, std::function<Decoded()> work, Job job) {
+void ZnodeEdit::decode(std::size_t bytes, std::function<Decoded()> work, Job job,
+                       std::function<void()> onDecoded) {
     job_ = job;
-    BackgroundTask::run(bytes, this, std::move(work), [this, mine = ++decoding_](const Decoded& decoded) {
-        if (mine != decoding_) return;
-        const bool keepsTyped = std::exchange(job_, Job::None) == Job::KeepsTyped;
-        if (decoded.document) return setDocument(decoded.document, keepsTyped ? typed_ : nullptr);
-        Q_EMIT changed();
-        Q_EMIT decodingFailed(decoded.why);
-    });
+    BackgroundTask::run(bytes, this, std::move(work),
+                        [this, mine = ++decoding_, onDecoded = std::move(onDecoded)](const Decoded& decoded) {
+                            if (mine != decoding_) return;
+                            const bool keepsTyped = std::exchange(job_, Job::None) == Job::KeepsTyped;
+                            if (onDecoded && decoded.document && decoded.document->isDecoded()) onDecoded();
+                            if (decoded.document)
+                                return setDocument(decoded.document, keepsTyped ? typed_ : nullptr);
+                            Q_EMIT changed();
+                            Q_EMIT decodingFailed(decoded.why);
+                        });
     if (isBusy()) Q_EMIT changed();
 }
 
@@ -212,27 +232,36 @@ void ZnodeEdit::type(std::string now) {
     Q_EMIT textEdited();
 }
 
-void ZnodeEdit::readAs(const std::optional<Reading>& wanted) {
+std::size_t ZnodeEdit::rereadingCost() const {
+    const bool mayBeSlow = zk::codecs::mayExpandGreatly(document_->raw().value_or(""));
+    return mayBeSlow ? zk::codecs::kMaxDecodedBytes : size();
+}
+
+void ZnodeEdit::readAs(const Reading& wanted, const ReadingChoice& chosen) {
     if (isBusy()) return;
 
-    if (choices_ != nullptr) {
-        if (wanted)
-            choices_->remember(path_, *wanted);
-        else
-            choices_->forget(path_);
-    }
-
-    const auto rule = choices_ != nullptr ? choices_->rules().ruleFor(path_) : nullptr;
-    const bool mayBeSlow = zk::codecs::mayExpandGreatly(document_->raw().value_or(""));
-    const std::size_t cost = mayBeSlow ? zk::codecs::kMaxDecodedBytes : size();
-    decode(cost, [document = document_, typed = typed_, path = path_, wanted, rule]() -> Decoded {
-        const BytesOrWhy now = bytesOf(*document, typed);
-        if (!now) return {nullptr, now.why};
-        const zk::Buffer& bytes = typed ? now.bytes : document->raw();
-        return {std::make_shared<ValueDocument>(wanted ? ValueDocument(bytes, *wanted)
-                                                       : documentOf(bytes, path, {}, rule.get())),
-                {}};
+    const auto work = [document = document_, typed = typed_, wanted]() -> Decoded {
+        const BytesOrWhy now = bytesToReadAs(wanted, *document, typed);
+        if (!now.why.isEmpty()) return {nullptr, now.why};
+        return {std::make_shared<ValueDocument>(now.bytes, wanted), {}};
+    };
+    decode(rereadingCost(), work, Job::ReplacesTyped, [this, chosen] {
+        if (choices_ != nullptr) choices_->remember(path_, chosen);
     });
+}
+
+void ZnodeEdit::detectReading() {
+    if (isBusy()) return;
+
+    if (choices_ != nullptr) choices_->forget(path_);
+
+    decode(rereadingCost(),
+           [document = document_, typed = typed_, path = path_, decoder = decoderFor(choices_)]() -> Decoded {
+               const BytesOrWhy now = bytesOf(*document, typed);
+               if (!now) return {nullptr, now.why};
+               return {std::make_shared<ValueDocument>(decoder(typed ? now.bytes : document->raw(), path)),
+                       {}};
+           });
 }
 
 void ZnodeEdit::replace(zk::Buffer bytes) {

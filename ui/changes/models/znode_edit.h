@@ -81,9 +81,11 @@ class ZnodeEdit : public QObject {
 
     // Records the editor's complete contents.
     void type(std::string now);
-    // Decodes the contents with other settings, and remembers them for similar paths. An empty argument
-    // returns to automatic detection. Emits decodingFailed() if the settings do not fit the value.
-    void readAs(const std::optional<Reading>& wanted);
+    // Decodes the contents as `wanted`. If that succeeds, remembers only `chosen` for similar paths. Typed
+    // text is converted to a new encoding. Emits decodingFailed() if the edit cannot be encoded.
+    void readAs(const Reading& wanted, const ReadingChoice& chosen);
+    // Forgets the choices for similar paths, and returns to automatic detection.
+    void detectReading();
     void replace(zk::Buffer bytes); // Replaces the contents as an unsaved edit.
     // Discards the edit, and shows the server's value. A write of the edit is withdrawn. If it has already
     // been sent, refused() reports that, and isWriting() remains true.
@@ -211,7 +213,9 @@ class ZnodeEdit : public QObject {
     bool checkWritable();
     void setValue(const Ready& ready, WriteKind kind);
     void beginWrite(const Ready& ready, WriteKind kind);
-    void decode(std::size_t bytes, std::function<Decoded()> work, Job job = Job::ReplacesTyped);
+    void decode(std::size_t bytes, std::function<Decoded()> work, Job job = Job::ReplacesTyped,
+                std::function<void()> onDecoded = {});
+    std::size_t rereadingCost() const;
     void setDocument(Document document, Text typed = nullptr);
     void updateOrigin();
     void resetEdit();

@@ -70,16 +70,25 @@ zk::codecs::Detected detectCodecs(std::string_view bytes, std::string_view path,
     });
 }
 
-Reading readingOfDetected(const zk::codecs::Detected& detected, std::string_view path) {
+Reading readingOfDetected(const zk::codecs::Detected& detected, std::string_view path,
+                          const ReadingChoice& chosen = {}) {
     Reading reading{detected.chain};
     reading.isSecret = zk::summary::isSecretZnode(path);
+    reading.face = chosen.face.value_or(Face::Text);
     if (reading.codecs.format != nullptr) return reading;
-    const std::string encoding = encodingAt(path, detected.content);
+
+    const bool encodingFits = chosen.encoding && decoded(detected.content, *chosen.encoding).exact;
+    const std::string encoding = encodingFits ? *chosen.encoding : encodingAt(path, detected.content);
     const ViewedFormat* viewed = viewedFormatOf(detected.content);
-    reading.face = viewed != nullptr ? viewed->face : encoding.empty() ? Face::Hex : Face::Text;
+    const bool faceFits = chosen.face && (chosen.face != Face::Text || !encoding.empty());
+    if (!faceFits)
+        reading.face = viewed != nullptr ? viewed->face : encoding.empty() ? Face::Hex : Face::Text;
     if (encoding.empty()) return reading;
+
     reading.encoding = encoding;
-    reading.syntax = syntaxOf(decoded(detected.content, encoding).text, path);
+    reading.syntax =
+        chosen.syntax ? *chosen.syntax : syntaxOf(decoded(detected.content, encoding).text, path);
+    reading.asStored = chosen.asStored.value_or(false);
     return reading;
 }
 
@@ -202,7 +211,7 @@ zk::Buffer ValueDocument::ofContent(std::string_view content) const {
     return encodeContent(content, raw_ ? std::string_view(*raw_) : std::string_view(), reading_.codecs);
 }
 
-ValueDocument documentOf(const zk::Buffer& bytes, std::string_view path, const std::optional<Reading>& chosen,
+ValueDocument documentOf(const zk::Buffer& bytes, std::string_view path, const ReadingChoice& chosen,
                          const LoadedRule* rule) {
     const std::string_view view = bytes ? std::string_view(*bytes) : std::string_view();
     const bool hasRule = rule != nullptr && rule->problem.isEmpty();
@@ -212,16 +221,12 @@ ValueDocument documentOf(const zk::Buffer& bytes, std::string_view path, const s
     if (rule != nullptr && !view.empty() && !(hasRule && detected.isAssigned))
         notice = ValueText::tr("The codec rule for %1 was not applied. %2")
                      .arg(rule->rule.pattern, hasRule ? notice : rule->problem);
-    if (chosen) {
-        Reading reading = *chosen;
-        reading.isSecret = zk::summary::isSecretZnode(path);
-        reading.codecs.messageType = detected.chain.messageType;
-        if (!hasRule || !detected.isAssigned || reading.codecs == detected.chain)
-            if (ValueDocument document(bytes, reading, rule != nullptr ? notice : QString());
-                document.isDecoded())
-                return document;
-    }
-    return {bytes, readingOfDetected(detected, path), notice};
+
+    const bool followsRule = hasRule && detected.isAssigned;
+    if (!followsRule && chosen.codecs != ReadingChoice().codecs)
+        if (const auto asChosen = detectCodecs(view, path, {chosen.codecs}); asChosen.isAssigned)
+            return {bytes, readingOfDetected(asChosen, path, chosen), rule != nullptr ? notice : QString()};
+    return {bytes, readingOfDetected(detected, path, chosen), notice};
 }
 
 } // namespace viv

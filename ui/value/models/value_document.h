@@ -32,6 +32,23 @@ struct Reading {
     bool operator==(const Reading&) const = default;
 };
 
+// The properties that the user has chosen explicitly. An absent property is detected for each value.
+struct ReadingChoice {
+    decltype(zk::codecs::Assignment::codecs) codecs{}; // Indexed by layer. Null stands for no codec.
+    std::optional<std::string> encoding{};
+    std::optional<Syntax> syntax{};
+    std::optional<bool> asStored{};
+    std::optional<Face> face{}; // It selects the view, and has no effect on decoding.
+
+    // Returns a copy in which `layer` has this codec, or no codec if it is null.
+    ReadingChoice withCodec(zk::codecs::Layer layer, const zk::codecs::Codec* codec) const {
+        ReadingChoice choice = *this;
+        choice.codecs[std::size_t(layer)] = codec;
+        return choice;
+    }
+    bool operator==(const ReadingChoice&) const = default;
+};
+
 // How the bytes want to be read, by what they look like.
 Reading readingOf(std::string_view bytes, std::string_view path);
 bool isImage(std::string_view bytes);
@@ -87,7 +104,7 @@ class ValueDocument {
     Reading reading_;
     std::string content_;
     Decoded text_;
-    std::string laidOut_;        // the text, where it stands in one line
+    std::string laidOut_;                   // the text, where it stands in one line
     zk::values::TextConversion conversion_; // It describes how laidOut_ differs from the stored text.
     QString unpackProblem_, textProblem_, notice_;
     // Found once, by whoever makes it: of a large value it takes long.
@@ -98,7 +115,7 @@ class ValueDocument {
 
 // Decodes the bytes with the codecs of `rule`, or else as `chosen`, or else as detected; each applies only if
 // it fits the bytes. `rule` may be null. The function may be called on any thread.
-ValueDocument documentOf(const zk::Buffer& bytes, std::string_view path, const std::optional<Reading>& chosen,
+ValueDocument documentOf(const zk::Buffer& bytes, std::string_view path, const ReadingChoice& chosen,
                          const LoadedRule* rule = nullptr);
 
 // Returns `text` with its secrets masked. `text` must be a rendering of the document's value.

@@ -7,37 +7,66 @@
 
 namespace viv {
 namespace {
-const QString kKey = QStringLiteral("views");
+// Version 2 of the list has a key only for each property that the user chose.
+const QString kKey = QStringLiteral("views2"), kVersion1Key = QStringLiteral("views");
 
-template <class Enum>
-Enum enumFrom(const QVariant& value, Enum last) {
-    const int number = value.toInt();
-    return number >= 0 && number <= int(last) ? static_cast<Enum>(number) : Enum();
-}
-
-// Older versions read and write only the key "packing", which is an index into this list.
-constexpr std::array<std::string_view, 5> kNumberedCompressions{"", "gzip", "zlib", "snappy",
-                                                                "snappy-stream"};
-
-zk::codecs::Chain readChosenCodecs(const QSettings& settings) {
-    zk::codecs::Chain chain;
+// Version 1 stored detected properties together with chosen ones, so most of it cannot be trusted. The
+// compression is kept, because it applies only to values that are compressed in that way.
+ReadingChoice readVersion1Choice(const QSettings& settings) {
+    constexpr std::array<std::string_view, 5> kNumberedCompressions{"", "gzip", "zlib", "snappy",
+                                                                    "snappy-stream"};
     const std::size_t number = settings.value(QStringLiteral("packing")).toUInt();
-    if (number < kNumberedCompressions.size())
-        chain.compression = zk::codecs::findCodec(kNumberedCompressions[number]);
-    for (const zk::codecs::Layer layer : zk::codecs::kLayers)
-        if (const auto* codec =
-                zk::codecs::findCodec(settings.value(keyOfLayer(layer)).toString().toStdString());
-            codec != nullptr && codec->layer == layer)
-            chain[layer] = codec;
-    return chain;
+    const auto* codec = number < kNumberedCompressions.size()
+                            ? zk::codecs::findCodec(kNumberedCompressions[number])
+                            : nullptr;
+
+    ReadingChoice chosen;
+    if (codec != nullptr) chosen = chosen.withCodec(codec->layer, codec);
+    if (settings.value(QStringLiteral("asStored")).toBool()) chosen.asStored = true;
+    return chosen;
 }
 
-void writeChosenCodecs(QSettings& settings, const zk::codecs::Chain& chain) {
+ReadingChoice readChoice(const QSettings& settings) {
+    ReadingChoice chosen;
+    for (const zk::codecs::Layer layer : zk::codecs::kLayers) {
+        const QString id = settings.value(keyOfLayer(layer)).toString();
+        const auto* codec = zk::codecs::findCodec(id.toStdString());
+        if (id == u"none" || (codec != nullptr && codec->layer == layer))
+            chosen.codecs[std::size_t(layer)] = codec;
+    }
+
+    const std::string encoding = settings.value(QStringLiteral("encoding")).toString().toStdString();
+    if (std::ranges::find(encodings(), encoding) != encodings().end()) chosen.encoding = encoding;
+
+    const int syntax = settings.value(QStringLiteral("syntax"), -1).toInt();
+    if (syntax >= 0 && syntax <= int(Syntax::Properties)) chosen.syntax = static_cast<Syntax>(syntax);
+
+    const int face = settings.value(QStringLiteral("face"), -1).toInt();
+    if (face >= 0 && face <= int(Face::Java)) chosen.face = static_cast<Face>(face);
+
+    if (settings.value(QStringLiteral("asStored")).toBool()) chosen.asStored = true;
+    return chosen;
+}
+
+void writeChoice(QSettings& settings, const ReadingChoice& chosen) {
     for (const zk::codecs::Layer layer : zk::codecs::kLayers)
-        if (chain[layer] != nullptr) settings.setValue(keyOfLayer(layer), fromUtf8(chain[layer]->id));
-    for (std::size_t number = 0; number < kNumberedCompressions.size(); ++number)
-        if (chain.compression == zk::codecs::findCodec(kNumberedCompressions[number]))
-            settings.setValue(QStringLiteral("packing"), int(number));
+        if (const auto& codec = chosen.codecs[std::size_t(layer)])
+            settings.setValue(keyOfLayer(layer),
+                              *codec != nullptr ? fromUtf8((*codec)->id) : QStringLiteral("none"));
+    if (chosen.encoding) settings.setValue(QStringLiteral("encoding"), fromUtf8(*chosen.encoding));
+    if (chosen.syntax) settings.setValue(QStringLiteral("syntax"), int(*chosen.syntax));
+    if (chosen.face) settings.setValue(QStringLiteral("face"), int(*chosen.face));
+    if (chosen.asStored) settings.setValue(QStringLiteral("asStored"), *chosen.asStored);
+}
+
+ReadingChoice merged(ReadingChoice chosen, const ReadingChoice& added) {
+    for (std::size_t layer = 0; layer < chosen.codecs.size(); ++layer)
+        if (added.codecs[layer]) chosen.codecs[layer] = added.codecs[layer];
+    if (added.encoding) chosen.encoding = added.encoding;
+    if (added.syntax) chosen.syntax = added.syntax;
+    if (added.face) chosen.face = added.face;
+    if (added.asStored) chosen.asStored = added.asStored;
+    return chosen;
 }
 } // namespace
 
@@ -60,64 +89,56 @@ ViewChoices::ViewChoices(QSettings& settings)
 
 std::vector<ViewChoices::Choice> ViewChoices::readAll(QSettings& settings) {
     std::vector<Choice> all;
-    const int count = std::min(settings.beginReadArray(kKey), kChoicesKept);
+    const bool isVersion1 = !settings.contains(kKey + QStringLiteral("/size"));
+    const int count = std::min(settings.beginReadArray(isVersion1 ? kVersion1Key : kKey), kChoicesKept);
     for (int i = 0; i < count; ++i) {
         settings.setArrayIndex(i);
         Choice choice;
         choice.pattern = settings.value(QStringLiteral("pattern")).toString().toStdString();
-        choice.reading.codecs = readChosenCodecs(settings);
-        choice.reading.face = enumFrom(settings.value(QStringLiteral("face")), Face::Java);
-        choice.reading.syntax = enumFrom(settings.value(QStringLiteral("syntax")), Syntax::Properties);
-        choice.reading.asStored = settings.value(QStringLiteral("asStored")).toBool();
-        choice.reading.encoding = settings.value(QStringLiteral("encoding")).toString().toStdString();
-        const auto& known = encodings();
-        if (std::find(known.begin(), known.end(), choice.reading.encoding) == known.end())
-            choice.reading.encoding = kUtf8;
-        if (!choice.pattern.empty()) all.push_back(std::move(choice));
+        choice.chosen = isVersion1 ? readVersion1Choice(settings) : readChoice(settings);
+        if (!choice.pattern.empty() && choice.chosen != ReadingChoice()) all.push_back(std::move(choice));
     }
     settings.endArray();
     return all;
 }
 
-std::optional<Reading> ViewChoices::choiceFor(std::string_view path) const {
+std::optional<ReadingChoice> ViewChoices::choiceFor(std::string_view path) const {
     const std::string pattern = patternOf(path);
     for (const Choice& each : all_)
-        if (each.pattern == pattern) return each.reading;
+        if (each.pattern == pattern) return each.chosen;
     return {};
 }
 
 ValueDecoder ViewChoices::decoder() const {
     return [all = all_, loaded = rules_.loaded()](const zk::Buffer& bytes, std::string_view path) {
-        const auto chosen = std::ranges::find(all, patternOf(path), &Choice::pattern);
-        return documentOf(bytes, path, chosen != all.end() ? std::optional(chosen->reading) : std::nullopt,
+        const auto found = std::ranges::find(all, patternOf(path), &Choice::pattern);
+        return documentOf(bytes, path, found != all.end() ? found->chosen : ReadingChoice(),
                           matchingRule(loaded, path).get());
     };
 }
 
-void ViewChoices::remember(std::string_view path, const Reading& reading) {
-    change(patternOf(path), &reading);
+void ViewChoices::remember(std::string_view path, const ReadingChoice& chosen) {
+    if (chosen != ReadingChoice()) change(patternOf(path), &chosen);
 }
 
 void ViewChoices::forget(std::string_view path) {
     change(patternOf(path), nullptr);
 }
 
-void ViewChoices::change(const std::string& pattern, const Reading* to) {
+void ViewChoices::change(const std::string& pattern, const ReadingChoice* added) {
     changeShared(settings_, [&] {
         all_ = readAll(settings_);
+        const auto found = std::ranges::find(all_, pattern, &Choice::pattern);
+        const ReadingChoice before = found != all_.end() ? found->chosen : ReadingChoice();
         std::erase_if(all_, [&](const Choice& each) { return each.pattern == pattern; });
-        if (to != nullptr) all_.insert(all_.begin(), {pattern, *to});
+        if (added != nullptr) all_.insert(all_.begin(), {pattern, merged(before, *added)});
         if (all_.size() > std::size_t(kChoicesKept)) all_.resize(std::size_t(kChoicesKept));
         settings_.remove(kKey);
         settings_.beginWriteArray(kKey, int(all_.size()));
         for (std::size_t i = 0; i < all_.size(); ++i) {
             settings_.setArrayIndex(int(i));
             settings_.setValue(QStringLiteral("pattern"), fromUtf8(all_[i].pattern));
-            writeChosenCodecs(settings_, all_[i].reading.codecs);
-            settings_.setValue(QStringLiteral("face"), int(all_[i].reading.face));
-            settings_.setValue(QStringLiteral("syntax"), int(all_[i].reading.syntax));
-            if (all_[i].reading.asStored) settings_.setValue(QStringLiteral("asStored"), true);
-            settings_.setValue(QStringLiteral("encoding"), fromUtf8(all_[i].reading.encoding));
+            writeChoice(settings_, all_[i].chosen);
         }
         settings_.endArray();
     });

@@ -21,8 +21,9 @@ class ViewChoices {
 
     explicit ViewChoices(QSettings& settings);
 
-    std::optional<Reading> choiceFor(std::string_view path) const;
-    void remember(std::string_view path, const Reading& reading);
+    std::optional<ReadingChoice> choiceFor(std::string_view path) const;
+    // Adds the properties in `chosen` to those that are stored for the path's pattern.
+    void remember(std::string_view path, const ReadingChoice& chosen);
     void forget(std::string_view path);
     int count() const { return int(all_.size()); }
     // Returns the codec rules, which override the remembered codecs.
@@ -33,11 +34,11 @@ class ViewChoices {
   private:
     struct Choice {
         std::string pattern;
-        Reading reading;
+        ReadingChoice chosen;
     };
     static std::vector<Choice> readAll(QSettings& settings);
     // Of this pattern, in what stands in the file now; null: it is forgotten.
-    void change(const std::string& pattern, const Reading* to);
+    void change(const std::string& pattern, const ReadingChoice* added);
 
     QSettings& settings_;
     std::vector<Choice> all_; // the newest first

@@ -445,10 +445,10 @@ QString ValueEditor::text() const {
                                         : fromUtf8(document().text());
 }
 
-void ValueEditor::read(const Reading& wanted) {
+void ValueEditor::read(const Reading& wanted, const ReadingChoice& chosen) {
     Reading next = wanted;
     next.isSecret = reading().isSecret;
-    if (edit_) edit_->readAs(next);
+    if (edit_) edit_->readAs(next, chosen);
 }
 
 void ValueEditor::takeText(std::string_view text) {

@@ -70,8 +70,8 @@ class ValueEditor : public QWidget {
     void markChangesSince(std::shared_ptr<const zk::Buffer> earlier);
 
   public Q_SLOTS:
-    // Reads the same bytes otherwise, and remembers it.
-    void read(const viv::Reading& reading);
+    // Reads the same bytes otherwise. Only `chosen` is remembered for similar paths.
+    void read(const viv::Reading& reading, const viv::ReadingChoice& chosen = {});
     void showFace(int face);
     void layOut(viv::Layout layout);
     // Says where the first fault is, and goes there.
@@ -123,7 +123,7 @@ class ValueEditor : public QWidget {
     QString lock_, said_;
     bool whole_ = false;
     bool revealed_ = false, isMasked_ = false; // isMasked_ is true while the view differs from the value.
-    bool saidIsProblem_ = true; // Whether said_ reports an error.
+    bool saidIsProblem_ = true;                // Whether said_ reports an error.
     CodeEditor* text_;
     HexView* hex_;
     ImageView* image_;
@@ -137,7 +137,7 @@ class ValueEditor : public QWidget {
     QTimer pause_; // in the typing, to look for faults
     QWidget* bar_;
     QHBoxLayout* actions_ = nullptr; // The right part of the bar.
-    std::size_t shownAtOnce_; // bytes of the text
+    std::size_t shownAtOnce_;        // bytes of the text
 };
 
 } // namespace viv

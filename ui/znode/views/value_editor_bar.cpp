@@ -91,7 +91,7 @@ void ValueEditor::makeBar() {
     connect(asStored, &QAction::triggered, this, [this](bool on) {
         Reading wanted = reading();
         wanted.asStored = on;
-        read(wanted);
+        read(wanted, {.asStored = on});
     });
 
     format_->setMenu(layouts);
@@ -123,8 +123,12 @@ void ValueEditor::fillReadingMenu() {
     const auto choices = [&](const QString& title, auto&& add) {
         auto* sub = menu->addMenu(title);
         auto* group = new QActionGroup(sub);
-        add([this, sub, group](const QString& text, bool chosen, const Reading& reading) {
-            auto* action = sub->addAction(text, this, [this, reading] { read(reading); });
+        add([this, sub, group](const QString& text, bool chosen, const Reading& reading,
+                               const ReadingChoice& choice) {
+            auto* action = sub->addAction(
+                text, this, [this, reading, asText = choice.withCodec(zk::codecs::Layer::Format, nullptr)] {
+                    read(reading, asText);
+                });
             action->setCheckable(true);
             action->setChecked(chosen);
             group->addAction(action);
@@ -138,7 +142,8 @@ void ValueEditor::fillReadingMenu() {
             other.face = Face::Text; // Choosing a syntax implies the text view.
             other.syntax = each;
             other.codecs.format = nullptr;
-            choice(nameOf(each), each == now.syntax, other);
+            choice(nameOf(each), each == now.syntax, other,
+                   ReadingChoice{.syntax = each, .face = Face::Text});
         }
     });
 
@@ -148,7 +153,8 @@ void ValueEditor::fillReadingMenu() {
             other.face = Face::Text;
             other.encoding = each;
             other.codecs.format = nullptr;
-            choice(fromUtf8(each), each == now.encoding, other);
+            choice(fromUtf8(each), each == now.encoding, other,
+                   ReadingChoice{.encoding = each, .face = Face::Text});
         }
     });
 
@@ -160,9 +166,11 @@ void ValueEditor::fillReadingMenu() {
     base64->setCheckable(true);
     base64->setChecked(now.codecs.framing == zk::codecs::findCodec("base64"));
 
-    menu->addAction(tr("Raw &bytes"), this,
-                    [this, raw = Reading{.codecs = {.messageType = now.codecs.messageType},
-                                         .face = Face::Hex}] { read(raw); })
+    menu->addAction(
+            tr("Raw &bytes"), this,
+            [this, raw = Reading{.codecs = {.messageType = now.codecs.messageType}, .face = Face::Hex}] {
+                read(raw, {.codecs = {nullptr, nullptr, nullptr}, .face = Face::Hex});
+            })
         ->setObjectName(QStringLiteral("rawBytes"));
     if (choices_ == nullptr || !edit_) return;
 
@@ -172,7 +180,7 @@ void ValueEditor::fillReadingMenu() {
     const bool remembered = choices_->choiceFor(edit_->path()).has_value();
     auto* what = menu->addAction(remembered ? tr("&Forget the settings for %1").arg(pattern)
                                             : tr("Your choice will be remembered for %1").arg(pattern),
-                                 edit_.data(), [this] { edit_->readAs({}); });
+                                 edit_.data(), [this] { edit_->detectReading(); });
     what->setEnabled(remembered);
 }
 
@@ -183,15 +191,19 @@ void ValueEditor::addCodecMenu(QMenu& menu, zk::codecs::Layer layer) {
     const auto add = [&](const QString& text, const zk::codecs::Codec* codec) {
         Reading other = reading();
         other.codecs[layer] = codec;
-        if (codec != nullptr && layer == zk::codecs::Layer::Format) other = Reading{other.codecs};
+        ReadingChoice chosen = ReadingChoice().withCodec(layer, codec);
+        if (codec != nullptr && layer == zk::codecs::Layer::Format) {
+            other = Reading{other.codecs};
+            chosen.face = Face::Text;
+        }
 
-        QAction* action = sub->addAction(text, this, [this, other] {
+        QAction* action = sub->addAction(text, this, [this, other, chosen] {
             const bool needsMessageType =
                 other.codecs.format != nullptr && other.codecs.format->needsMessageType;
             if (needsMessageType && !other.codecs.messageType)
                 editCodecRules();
             else
-                read(other);
+                read(other, chosen);
         });
 
         action->setCheckable(true);
@@ -216,7 +228,7 @@ void ValueEditor::readAsBase64(bool decodes) {
         wanted = {.face = Face::Hex};
     wanted.codecs.compression = codecs.compression;
     wanted.codecs.framing = codecs.framing;
-    read(wanted);
+    read(wanted, ReadingChoice().withCodec(zk::codecs::Layer::Framing, codecs.framing));
 }
 
 void ValueEditor::editCodecRules() {
@@ -225,7 +237,7 @@ void ValueEditor::editCodecRules() {
     dialog->showRuleFor(edit_->path(), reading().codecs);
     // A view that was chosen while the value was still unreadable should not hide the rule's result.
     connect(dialog, &QDialog::accepted, this, [this] {
-        if (edit_ && !modified() && choices_->choiceFor(edit_->path())) edit_->readAs({});
+        if (edit_ && !modified() && choices_->choiceFor(edit_->path())) edit_->detectReading();
     });
     dialog->open();
 }
@@ -292,7 +304,7 @@ void ValueEditor::replace() {
 void ValueEditor::showFace(int face) {
     Reading wanted = reading();
     wanted.face = static_cast<Face>(face);
-    read(wanted);
+    read(wanted, {.face = wanted.face});
 }
 
 void ValueEditor::layOut(Layout layout) {

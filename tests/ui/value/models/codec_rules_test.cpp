@@ -30,13 +30,15 @@ class StoredCodecRules : public testing::Test {
 };
 
 TEST_F(StoredCodecRules, OlderSettingsOpenAndRulesSurviveARestart) {
-    const QString file =
-        write("v.ini", "[General]\nschema=3\n[views]\n1\\pattern=/z\n1\\packing=2\nsize=1\n");
+    const QString file = write(
+        "v.ini", "[General]\nschema=3\n[views]\n1\\pattern=/z\n1\\packing=2\n1\\encoding=GBK\nsize=1\n");
     const std::vector<CodecRule> rules{ruleOf("/a,b/*", "int32"), ruleOf("/**", "none")};
     {
         Settings settings(file);
         ViewChoices choices(settings.file());
-        EXPECT_EQ(choices.choiceFor("/z").value().codecs.compression, zk::codecs::findCodec("zlib"));
+        EXPECT_EQ(choices.choiceFor("/z"),
+                  ReadingChoice().withCodec(zk::codecs::Layer::Compression, zk::codecs::findCodec("zlib")))
+            << "the encoding may only have been detected";
         EXPECT_TRUE(choices.rules().all().empty());
         EXPECT_FALSE(choices.rules().save({CodecRules::kMaxRules + 1, rules[0]}));
         EXPECT_TRUE(choices.rules().save(rules));
@@ -48,7 +50,10 @@ TEST_F(StoredCodecRules, OlderSettingsOpenAndRulesSurviveARestart) {
     EXPECT_TRUE(again.all() == rules);
 
     const auto rule = again.ruleFor("/a,b/1");
-    EXPECT_EQ(documentOf("abcd", "/a,b/1", Reading(), rule.get()).text(), "1633837924");
+    EXPECT_EQ(documentOf("abcd", "/a,b/1", ReadingChoice().withCodec(zk::codecs::Layer::Format, nullptr),
+                         rule.get())
+                  .text(),
+              "1633837924");
     const ValueDocument unfit = documentOf("abc", "/a,b/1", {}, rule.get());
     EXPECT_EQ(unfit.text(), "abc");
     EXPECT_TRUE(unfit.notice().startsWith(QStringLiteral("The codec rule for /a,b/* was not applied.")));

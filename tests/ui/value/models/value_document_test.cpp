@@ -211,8 +211,8 @@ TEST(ValueDocument, AnUnknownTrailerMakesTheValueReadOnly) {
     EXPECT_TRUE(document.textLockedBecause().contains(QStringLiteral("5 B of unknown data")));
     EXPECT_EQ(document.bytesLockedBecause(), document.textLockedBecause());
     EXPECT_FALSE(document.ofText("host=db2"));
-    const Reading hex{chainOf(Packing::Zlib), kUtf8, Face::Hex, Syntax::Plain};
-    EXPECT_EQ(documentOf(stored, "/a", hex).reading(), hex) << "the remembered choice still applies";
+    EXPECT_EQ(documentOf(stored, "/a", {{zk::codecs::findCodec("zlib")}, "GBK"}).reading().encoding, "GBK")
+        << "the remembered choice still applies";
 }
 
 TEST(ValueDocument, AValueThatCannotBeDecompressedIsNotCalledEmpty) {
@@ -220,7 +220,8 @@ TEST(ValueDocument, AValueThatCannotBeDecompressedIsNotCalledEmpty) {
     EXPECT_EQ(document.words(), QStringLiteral("not valid zlib"));
     EXPECT_EQ(document.content(), "plain");
     EXPECT_FALSE(document.bytesLockedBecause().isEmpty());
-    EXPECT_EQ(documentOf("plain", "/a", document.reading()).reading().codecs.compression, nullptr);
+    EXPECT_EQ(documentOf("plain", "/a", {{zk::codecs::findCodec("zlib")}}).reading().codecs.compression,
+              nullptr);
 }
 
 TEST(ValueDocument, IndentingKeepsWindowsLineEnds) {
@@ -233,13 +234,13 @@ TEST(ViewChoices, HoldForAllPathsOfThePattern) {
     EXPECT_EQ(patternOf("/locks/lock-0000000012"), "/locks/lock-*");
     QTemporaryDir folder;
     QSettings settings(folder.filePath(QStringLiteral("v.ini")), QSettings::IniFormat);
-    const Reading reading{chainOf(Packing::Gzip), "GBK", Face::Hex, Syntax::Yaml};
+    const ReadingChoice reading{{zk::codecs::findCodec("gzip"), nullptr, std::nullopt}, "GBK", Syntax::Yaml};
     {
         ViewChoices choices(settings);
         EXPECT_FALSE(choices.choiceFor("/a/1"));
-        choices.remember("/a/1", {});
-        choices.remember("/a/1", reading);
-        choices.remember("/b", {});
+        choices.remember("/a/1", {.codecs = reading.codecs, .encoding = "Big5"});
+        choices.remember("/a/1", {.encoding = "GBK", .syntax = Syntax::Yaml});
+        choices.remember("/b", reading);
         choices.forget("/b");
     }
     ViewChoices again(settings);

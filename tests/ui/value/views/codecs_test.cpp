@@ -33,6 +33,14 @@ class ValueCodecs : public LabWindow {
         ASSERT_TRUE(wait([this] { return !editor().modified(); })) << notice().toStdString();
         EXPECT_EQ(bytesOf(path), bytes);
     }
+    // Triggers the entry with this text in the "Read as" menu or one of its submenus.
+    void chooseReading(const char* text) {
+        QMenu* menu = child<QToolButton>("reading")->menu();
+        Q_EMIT menu->aboutToShow();
+        for (QAction* action : menu->findChildren<QAction*>())
+            if (action->text() == QLatin1String(text)) return action->trigger();
+        FAIL() << text;
+    }
     static std::string replaced(std::string text, const std::string& from, const std::string& to) {
         return text.replace(text.find(from), from.size(), to);
     }
@@ -123,6 +131,64 @@ TEST_F(ValueCodecs, ACounterIsEditedAsANumberAndInvalidTextIsNeverSaved) {
     saveAndExpect("/counter", codec_samples::bytesOfHex("0000000000000100"));
     editor().showFace(int(Face::Hex));
     EXPECT_TRUE(editor().note().endsWith(QStringLiteral("Big-endian integer: 256")));
+}
+
+TEST_F(ValueCodecs, ViewingAZnodeNeverChangesHowItsSiblingsAreRead) {
+    const std::string values[] = {"city=K\xf6ln\nmax=1\n",
+                                  "city=München\nmax=1\n",
+                                  R"({"city":"Bonn"})",
+                                  "",
+                                  "\xb1\xb1\xbe\xa9\xca\xd0",
+                                  codec_samples::bytesOfHex("000004d2"),
+                                  "1234"};
+    const auto pathOf = [](std::size_t i) { return "/depot-" + std::to_string(i); };
+    for (std::size_t i = 0; i < std::size(values); ++i) {
+        make(pathOf(i), values[i]);
+        ASSERT_TRUE(go(pathOf(i)));
+        EXPECT_EQ(editor().reading(), readingOf(values[i], pathOf(i))) << pathOf(i);
+        editor().showFace(int(Face::Hex));
+        editor().showFace(int(Face::Text));
+    }
+
+    ASSERT_TRUE(go(pathOf(2)));
+    editor().takeText(R"({"to":"Köln"})");
+    saveAndExpect(pathOf(2), R"({"to":"Köln"})");
+
+    editor().showFace(int(Face::Hex));
+    setByOther(pathOf(2), "new");
+    EXPECT_TRUE(wait([this] { return editor().hex().bytes() == "new"; })) << "the open znode keeps its view";
+}
+
+TEST_F(ValueCodecs, OnlyTheChosenPropertyAppliesToSiblings) {
+    make("/app1", "\xb1\xb1\xbe\xa9\xca\xd0");
+    make("/app2", "a: b");
+    ASSERT_TRUE(go("/app1"));
+    ASSERT_EQ(editor().reading().encoding, "GBK");
+    chooseReading("YAML");
+
+    ASSERT_TRUE(go("/app2"));
+    EXPECT_EQ(editor().reading(), Reading{.syntax = Syntax::Yaml});
+}
+
+TEST_F(ValueCodecs, TypedTextKeepsItsCharactersInAnotherEncoding) {
+    make("/city1", "Bonn");
+    make("/city2", "Bonn");
+    ASSERT_TRUE(go("/city1"));
+    editor().takeText("Köln 北");
+    chooseReading("ISO-8859-1");
+    EXPECT_TRUE(editor().note().contains(u"cannot be encoded")) << editor().note().toStdString();
+    saveAndExpect("/city1", "Köln 北");
+
+    ASSERT_TRUE(go("/city2"));
+    EXPECT_EQ(editor().reading().encoding, kUtf8) << "a rejected choice is not remembered";
+    editor().takeText("Köln");
+    chooseReading("ISO-8859-1");
+    EXPECT_EQ(editor().edit().text(), "Köln");
+    EXPECT_EQ(editor().reading().encoding, "ISO-8859-1");
+
+    editor().takeText("Köln 北");
+    chooseReading("UTF-8");
+    saveAndExpect("/city2", "Köln 北");
 }
 
 TEST_F(ValueCodecs, TimestampsShowDatesOnHover) {
