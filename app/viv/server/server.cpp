@@ -82,6 +82,22 @@ std::optional<long> runningServer(const ServerArguments& arguments, const config
     return isEmpty || processIn(file) == owner ? owner : std::nullopt;
 }
 
+// Fails if a server still runs on files that are no longer in its data directory. Neither the lock nor the
+// process ID in that directory then describes it.
+Result<void> checkNoDetachedServer(const config::ServerConfig& config) {
+    std::error_code unknown;
+    const auto directory = std::filesystem::weakly_canonical(wholePath(config.dataDir), unknown);
+    for (const host::RunningServer& server : host::runningServers())
+        if (pathOf(server.dataDir) == directory && storage::lockOwner(server.dataDir) != server.process)
+            return Error{
+                storage::Errc::Locked,
+                Sentence::data("The server is still running as process " + std::to_string(server.process) +
+                               ", but its files in " + server.dataDir +
+                               " were deleted, moved or replaced, so "
+                               "its writes can be lost. Stop that process before you restore any data.")};
+    return {};
+}
+
 // Its directory may be that of another server, whose zoo.cfg this one was copied from.
 std::string whoRuns(const config::ServerConfig& config, long process) {
     const std::string number = std::to_string(process);
@@ -239,6 +255,7 @@ int startServer(const ServerArguments& arguments) {
     const auto parsed = readConfig(arguments);
     if (!parsed) return reportConfigError(parsed.error());
     const config::ServerConfig& config = parsed->config;
+    if (const auto none = checkNoDetachedServer(config); !none) return fail(none.error().message());
     if (const auto process = runningServer(arguments, config)) return fail(whoRuns(config, *process));
     std::ranges::for_each(parsed->warnings, printWarning);
     std::error_code problem;
@@ -263,6 +280,9 @@ int stopServer(const ServerArguments& arguments) {
     const bool isMissing =
         !arguments.config.empty() && !std::filesystem::exists(pathOf(arguments.config), unknown);
     if (!server && !(arguments.missingOk && isMissing)) return reportConfigError(server.error());
+    if (server)
+        if (const auto none = checkNoDetachedServer(server->config); !none)
+            return fail(none.error().message());
     const std::string file = server ? pidFile(arguments, server->config) : arguments.config;
     const auto process = server ? runningServer(arguments, server->config) : std::nullopt;
     if (!process) {

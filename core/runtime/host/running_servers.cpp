@@ -22,6 +22,17 @@ fs::path registryDirectory() {
     return pathOf(lab::userFolder()) / "running";
 }
 
+// Returns the directory that the server of this registration keeps locked.
+fs::path lockDirectoryOf(fs::path file) {
+    return file.replace_extension(".lock");
+}
+
+void removeRegistration(const fs::path& file) {
+    std::error_code gone;
+    fs::remove(file, gone);
+    fs::remove_all(lockDirectoryOf(file), gone);
+}
+
 std::string absolutePathOf(const std::string& path) {
     std::error_code unknown;
     const fs::path whole = fs::weakly_canonical(pathOf(path), unknown);
@@ -66,13 +77,15 @@ std::vector<RunningServer> runningServers() {
         if (entry->path().extension() != ".json") continue; // The file is still being written.
         auto server = readRegistration(entry->path());
         if (!server) continue;
-        if (storage::lockOwner(server->dataDir) == server->process)
+        // Earlier versions lock only the data directory.
+        if (storage::lockOwner(lockDirectoryOf(entry->path()).string()) == server->process ||
+            storage::lockOwner(server->dataDir) == server->process)
             running.push_back(std::move(*server));
         else
             dead.push_back(entry->path());
     }
     for (const fs::path& file : dead)
-        fs::remove(file, none);
+        removeRegistration(file);
     std::sort(running.begin(), running.end(),
               [](const auto& one, const auto& other) { return one.dataDir < other.dataDir; });
     return running;
@@ -102,18 +115,25 @@ void ServerRegistration::publish(const config::ServerConfig& config, std::uint16
     if (condition.notServing) tree.put("notServing", std::string(name(*condition.notServing)));
     if (condition.diskStuck) tree.put("diskStuck", true);
     if (isSnapshotStuck) tree.put("snapshotStuck", true);
-    std::error_code failed;
-    fs::create_directories(registryDirectory(), failed);
-    // The file is named after the data directory, which only one server can use at a time.
-    file_ = (registryDirectory() / (std::to_string(std::hash<std::string>()(dataDir)) + ".json")).string();
+
+    if (!lock_) {
+        const std::string name =
+            std::to_string(std::hash<std::string>()(dataDir)) + "-" + std::to_string(processId());
+        file_ = (registryDirectory() / (name + ".json")).string();
+        const fs::path directory = lockDirectoryOf(pathOf(file_));
+        std::error_code failed;
+        fs::create_directories(directory, failed);
+        if (auto lock = storage::systemDisk()->lock(directory.string())) lock_ = std::move(*lock);
+    }
+
     std::ostringstream text; // write_json() throws if its stream fails, but the server runs without the file.
     boost::property_tree::write_json(text, tree);
     (void)storage::replaceFile(*storage::systemDisk(), file_, text.str(), {.syncs = false});
 }
 
 ServerRegistration::~ServerRegistration() {
-    std::error_code gone;
-    fs::remove(pathOf(file_), gone);
+    lock_.reset();
+    if (!file_.empty()) removeRegistration(pathOf(file_));
 }
 
 } // namespace zk::host

@@ -1,12 +1,14 @@
 // The registry of servers that run on this machine. While a server with on-disk data runs, it keeps a small
-// file in a per-user directory. The lock on its data directory shows whether it is still alive, so a file
-// left by a crash is ignored, and deleted when the servers are next listed.
+// file in a per-user directory. A lock in the registry shows whether it is still alive, even if its data
+// directory has been deleted. A file left by a crash is ignored, and deleted when the servers are next
+// listed.
 //
 // A server is visible only to its own user. A server that cannot write its file is not listed.
 #pragma once
 
 #include "admin/status.h"
 #include "config/config.h"
+#include "storage/disk.h"
 
 namespace zk::host {
 
@@ -41,6 +43,7 @@ class ServerRegistration {
 
   private:
     std::string file_;
+    std::unique_ptr<storage::DirectoryLock> lock_;
     std::optional<std::tuple<std::uint16_t, std::uint16_t, std::string, std::string, admin::Condition, bool>>
         published_;
 };

@@ -139,6 +139,22 @@ TEST_F(RunningServer, AnswersStatusAndIsNotStartedTwice) {
     EXPECT_TRUE(fs::exists(folder / "data" / "zookeeper_server.pid"));
 }
 
+TEST_F(RunningServer, IsReportedAsRunningWithoutItsDataDirectory) {
+    std::string process;
+    std::ifstream(folder / "data" / "zookeeper_server.pid") >> process;
+    ASSERT_EQ(shell({"ls", "/"}).status, 0);
+    fs::rename(folder / "data", folder / "moved");
+
+    EXPECT_NE(runViv({"server", "list"}).out.find(process), std::string::npos);
+    for (const char* const command : {"stop", "start", "restart"}) {
+        const Ran ran = runViv({"server", command, file});
+        EXPECT_EQ(ran.status, 1) << command;
+        EXPECT_NE(ran.err.find("still running as process " + process), std::string::npos) << ran.err;
+    }
+
+    fs::rename(folder / "moved", folder / "data");
+}
+
 TEST_F(RunningServer, KeepsItsDataOverARestart) {
     EXPECT_EQ(shell({"create", "/kept", "value"}).out, "Created /kept\n");
     const Ran restarted = runViv({"server", "restart", file});
