@@ -1,7 +1,11 @@
 #include "server/recovery.h"
 
+#include "server/digest_trail.h"
 #include "server/store_queue.h"
 #include "storage/txn_log.h"
+#include "tree/txn_digest.h"
+
+#include <algorithm>
 
 namespace zk::server {
 
@@ -50,9 +54,48 @@ void checkDigest(const std::optional<storage::StoredSnapshot>& snapshot, Recover
         snapshot->file, hex(snapshot->digestZxid)));
 }
 
+// Returns true if a znode has changed after the tree's last transaction, which a fuzzy snapshot can cause.
+bool containsLaterChanges(const tree::DataTree& tree) {
+    for (std::vector<std::string> pending{"/"}; !pending.empty();) {
+        const std::string path = std::move(pending.back());
+        pending.pop_back();
+        const tree::Znode* const znode = tree.find(path);
+        if (znode == nullptr || tree::isReserved(path)) continue;
+
+        const tree::StatPersisted stat = znode->persisted();
+        if (std::max({stat.czxid, stat.mzxid, stat.pzxid}) > tree.lastZxid()) return true;
+        for (const std::string_view child : znode->children())
+            pending.push_back(tree::join(path, child));
+    }
+    return false;
+}
+
+// Fails if the digests show that a log is lost. Any other mismatch is a warning, because it may be the leader
+// whose tree was wrong.
+Result<void> judgeDigests(const DigestTrail& digests, storage::Store& store,
+                          const config::ServerConfig& config, Recovered& recovered) {
+    const std::optional<Zxid> mismatch = digests.mismatch();
+    if (!mismatch || !config.digestEnabled || containsLaterChanges(*recovered.tree)) return {};
+
+    const std::string& directory = config.dataLogDir.empty() ? config.dataDir : config.dataLogDir;
+    if (digests.showsLostLog(store.disk(), directory + "/version-2"))
+        return Error{storage::Errc::Missing,
+                     Core::tr("the digest of transaction %1 shows that earlier data is missing or differs "
+                              "from the leader's; %2",
+                              hex(*mismatch), storage::damageRemedy())};
+
+    recovered.warnings.push_back(
+        Core::tr("the data tree does not match the digests in the log from zxid %1 on; compare this "
+                 "server's data with that of the other members",
+                 hex(*mismatch)));
+    return {};
+}
+
 Result<void> replayLog(storage::Store& store, const std::optional<storage::StoredSnapshot>& snapshot,
                        Recovered& recovered, const config::ServerConfig& config) {
     checkDigest(snapshot, recovered);
+    DigestTrail digests(recovered.tree->lastZxid());
+    const Zxid fuzzyUntil = snapshot ? snapshot->digestZxid : Zxid();
     jute::Txn txn;
     std::optional<Zxid> change; // of the members, of which nobody knows whether it was committed
     const auto take = [&](Zxid zxid, std::string_view bytes) -> Result<void> {
@@ -72,11 +115,15 @@ Result<void> replayLog(storage::Store& store, const std::optional<storage::Store
                          Core::tr("there is no snapshot, and the digest of transaction %1 shows that earlier "
                                   "data is missing, so snapshot.trust.empty does not apply; %2",
                                   hex(zxid), storage::damageRemedy())};
+        if (const auto matches = tree::matchesDigest(txn, recovered.tree->digest());
+            matches && zxid >= fuzzyUntil)
+            digests.record(zxid, *matches);
         checkDigest(snapshot, recovered);
         recovered.committedLog.add({zxid, std::make_shared<const std::string>(bytes)}, config);
         return {};
     };
     if (auto replayed = store.replay(recovered.tree->lastZxid(), take); !replayed) return replayed;
+    if (auto judged = judgeDigests(digests, store, config, recovered); !judged) return judged;
     if (change) return {};
     // A snapshot from a leader that was not established yet may contain an uncommitted change. The saved
     // members then show which list is committed.

@@ -26,7 +26,7 @@ Sentence describeStoppedServers(ServerSet stops) {
 }
 
 Sentence describeStartupEffect(StartupEffect effect, const std::string& apacheError) {
-    Sentence loss = Core::tr("A server that starts on these files lacks some of the logged changes.");
+    Sentence loss = Core::tr("A server that starts on these files may lack some of the logged changes.");
     if (effect.stops == 0) return loss;
     Sentence text = describeStoppedServers(effect.stops);
     if (!apacheError.empty())
@@ -46,9 +46,9 @@ Sentence describeProblems(const std::vector<StartPrediction>& predictions) {
     if (failing == predictions.size())
         return Core::tr("No current release of Apache ZooKeeper or Vivarium would start on this directory.");
     if (failing > 0 && incomplete)
-        return Core::tr("Some servers would not start on this directory, and others would lack data.");
+        return Core::tr("Some servers would not start on this directory, and others may lack data.");
     if (failing > 0) return Core::tr("Some servers would not start on this directory.");
-    if (incomplete) return Core::tr("A server would start on this directory, but data would be missing.");
+    if (incomplete) return Core::tr("A server would start on this directory, but data may be missing.");
     return Core::tr("A server would start on this directory, but the files have problems.");
 }
 
@@ -311,7 +311,7 @@ Sentence describe(StartPrediction::Server server) {
 Sentence describe(StartPrediction::Outcome outcome) {
     switch (outcome) {
     case StartPrediction::Outcome::Starts: return Core::tr("Starts");
-    case StartPrediction::Outcome::StartsIncomplete: return Core::tr("Starts, but lacks data");
+    case StartPrediction::Outcome::StartsIncomplete: return Core::tr("Starts, may lack data");
     case StartPrediction::Outcome::Fails: break;
     }
     return Core::tr("Does not start");

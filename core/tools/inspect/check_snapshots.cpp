@@ -3,6 +3,7 @@
 
 #include "base/checksum.h"
 #include "inspect/check_defects.h"
+#include "server/digest_trail.h"
 #include "storage/snapshot_file.h"
 #include "tree/txn_digest.h"
 
@@ -149,7 +150,12 @@ class SnapshotChecker {
     Result<std::optional<Candidate>> replaceFuzzy(Candidate fuzzy, Recoverable& state);
     // Takes the tree out of `candidate`, and releases it before it returns.
     Result<void> recoverFrom(std::optional<Candidate>& candidate);
-    Result<void> replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, Recoverable& state, DefectFinder& defects);
+    // Returns the zxid from which the tree differs from the recorded digests, if there is one.
+    Result<std::optional<Zxid>> replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, Recoverable& state,
+                                       DefectFinder& defects);
+    void reportMismatch(const server::DigestTrail& digests, Zxid zxid, Recoverable& state);
+    // Shortens `state`, so that it ends before the transaction `mismatch`.
+    Result<void> endBefore(Zxid mismatch, Recoverable& state);
     void reportLargeValues(const tree::DataTree& tree, const TreeSurvey& survey, Recoverable& state);
     Result<void> chooseForApache(std::size_t newest, std::size_t largestValue);
     void reportDamage(std::size_t index);
@@ -190,27 +196,17 @@ Zxid SnapshotChecker::reachOf(Zxid snapshot) const {
     return end == 0 ? snapshot : std::max(snapshot, directory_.zxidAt(end - 1));
 }
 
-// While a fuzzy snapshot is replayed, the digests differ for a while even in a healthy directory. A mismatch
-// therefore counts only if it lasts until the last digest.
-Result<void> SnapshotChecker::replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, Recoverable& state,
-                                     DefectFinder& defects) {
+Result<std::optional<Zxid>> SnapshotChecker::replay(CheckedSnapshot& loaded, Zxid fuzzyUntil,
+                                                    Recoverable& state, DefectFinder& defects) {
     tree::DataTree& tree = *loaded.tree;
-    std::optional<Finding> mismatch;
-    const auto record = [&](bool matches, std::optional<Position> position) {
+    server::DigestTrail digests(tree.lastZxid());
+    const auto record = [&](bool matches) {
         ++run_.report.digestsCompared;
-        if (matches) return mismatch.reset();
-        if (mismatch) return;
-        mismatch = Finding{.severity = Finding::Severity::Error,
-                           .kind = Finding::Kind::Digest,
-                           .file = state.snapshot ? state.snapshot->path : std::string(),
-                           .zxid = tree.lastZxid()};
-        if (!position) return;
-        mismatch->file = directory_.files().logs[directory_.placeOf(*position).log].path;
-        mismatch->offset = directory_.placeOf(*position).offset;
+        digests.record(tree.lastZxid(), matches);
     };
 
     if (loaded.digest && loaded.digestZxid == fuzzyUntil && fuzzyUntil == tree.lastZxid())
-        record(*loaded.digest == tree.digest(), std::nullopt);
+        record(*loaded.digest == tree.digest());
 
     // A snapshot does not store the zxid in its name. If no transaction follows it, the last one that it
     // contains verifies that name.
@@ -223,23 +219,59 @@ Result<void> SnapshotChecker::replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, R
             tree.apply(txn, false);
         }
         const auto matches = tree::matchesDigest(txn, tree.digest());
-        if (matches && txn.header.zxid >= fuzzyUntil) record(*matches, position);
+        if (matches && txn.header.zxid >= fuzzyUntil) record(*matches);
         return true;
     };
-    if (const auto done = directory_.scan(first, state.end, apply, run_.progress); !done) return done;
-    if (!mismatch) return {};
+    if (const auto done = directory_.scan(first, state.end, apply, run_.progress); !done) return done.error();
 
-    mismatch->problem = Core::tr(
+    if (const auto mismatch = digests.mismatch()) reportMismatch(digests, *mismatch, state);
+    return digests.mismatch();
+}
+
+void SnapshotChecker::reportMismatch(const server::DigestTrail& digests, Zxid zxid, Recoverable& state) {
+    const Sentence problem = Core::tr(
         "The digest of the tree does not match the one recorded at zxid %1. The difference may be older.",
-        hex(mismatch->zxid.value_or(Zxid())));
-    mismatch->consequence = Core::tr("A server that starts on these files has a different tree than the "
-                                     "leader had. Transactions are missing, or this member has diverged.");
-    mismatch->remedy = Core::tr(
-        "Compare this directory with those of the other members. If the members with the correct data have a "
-        "quorum, stop the one that differs, move its version-2 directories aside, and let it resynchronise.");
+        hex(zxid));
+    state.doubts.push_back(problem);
+    if (!state.snapshot) return;
 
-    state.doubts.push_back(mismatch->problem);
-    if (state.snapshot) run_.add(std::move(*mismatch));
+    Finding finding{.kind = Finding::Kind::Digest,
+                    .file = state.snapshot->path,
+                    .zxid = zxid,
+                    .problem = Core::tr("%1 %2", problem,
+                                        Core::tr("Transactions are missing, or this member has diverged.")),
+                    .remedy = Core::tr("Compare this directory with those of the other members. If the "
+                                       "members with the correct data have a "
+                                       "quorum, stop the one that differs, move its version-2 directories "
+                                       "aside, and let it resynchronise.")};
+    if (const auto position = loggedPosition(directory_, zxid)) {
+        finding.file = directory_.files().logs[directory_.placeOf(*position).log].path;
+        finding.offset = directory_.placeOf(*position).offset;
+    }
+
+    const bool lostLog = digests.showsLostLog(*run_.disk, directory_.files().logDirectory);
+    run_.add(std::move(finding), {lostLog ? kVivariumServers : 0, kAllServers});
+}
+
+Result<void> SnapshotChecker::endBefore(Zxid mismatch, Recoverable& state) {
+    auto loaded = loadCheckedSnapshot(state.snapshot, run_.progress);
+    if (!loaded) return loaded.error();
+
+    tree::DataTree& tree = *loaded->tree;
+    const auto apply = [&tree](Position, const jute::Txn& txn) {
+        tree.apply(txn, false);
+        return true;
+    };
+    state.end = std::max(state.first, directory_.countUpTo(Zxid(mismatch.value - 1)));
+    if (const auto done = directory_.scan(state.first, state.end, apply, run_.progress); !done) return done;
+
+    const auto survey = surveyCheckedTree(run_, tree);
+    if (!survey) return survey.error();
+    state.zxid = tree.lastZxid();
+    state.znodes = tree.znodeCount() - 1;
+    state.oversized.clear();
+    for (const auto& [path, bytes] : survey->largeValues)
+        if (bytes > run_.apacheLimit()) state.oversized.push_back(path);
     return {};
 }
 
@@ -332,8 +364,8 @@ Result<void> SnapshotChecker::recoverFrom(std::optional<Candidate>& candidate) {
 
     DefectFinder defects(run_, *loaded.tree, state);
     defects.checkSnapshot();
-    if (const auto done = replay(loaded, candidate ? candidate->fuzzyUntil : Zxid(), state, defects); !done)
-        return done;
+    const auto mismatch = replay(loaded, candidate ? candidate->fuzzyUntil : Zxid(), state, defects);
+    if (!mismatch) return mismatch.error();
 
     if (!candidate && !state.doubts.empty()) return {}; // The logs do not start at an empty tree.
     if (!candidate && run_.report.digestsCompared == 0 && directory_.zxidAt(0).epoch() > 1)
@@ -347,6 +379,10 @@ Result<void> SnapshotChecker::recoverFrom(std::optional<Candidate>& candidate) {
     defects.checkResult(survey->deepest);
 
     state.znodes = loaded.tree->znodeCount() - 1; // The root is counted twice.
+    if (const std::optional<Zxid> zxid = *mismatch) {
+        loaded.tree.reset();
+        if (const auto done = endBefore(*zxid, state); !done) return done;
+    }
     run_.report.recoverable = std::move(state);
     return {};
 }
@@ -396,14 +432,15 @@ void SnapshotChecker::reportDamage(std::size_t index) {
     if (condition.state == Intact || condition.state == Deleted) return;
 
     const DataFile& file = files_[index];
-    Finding finding{.severity = Finding::Severity::Warning,
-                    .kind =
-                        condition.state == Unreadable ? Finding::Kind::Unreadable : Finding::Kind::Snapshot,
-                    .file = file.path,
-                    .problem = condition.problem,
-                    .consequence = Core::tr("Servers cannot use this snapshot, and load another one if there "
-                                            "is one."),
-                    .remedy = Core::tr("Check the disk, and move the file out of the directory.")};
+    Finding finding{
+        .severity = Finding::Severity::Warning,
+        .kind = condition.state == Unreadable ? Finding::Kind::Unreadable : Finding::Kind::Snapshot,
+        .file = file.path,
+        .problem = condition.problem,
+        .consequence = Core::tr("Servers cannot use this snapshot, and load another one if there "
+                                "is one."),
+        .remedy =
+            Core::tr("Move the file out of the directory before you start the server, and check the disk.")};
     if (condition.state == Truncated) finding.offset = file.bytes;
 
     const Zxid base = run_.vivarium.snapshot.value_or(Zxid());
@@ -421,6 +458,14 @@ void SnapshotChecker::reportDamage(std::size_t index) {
         finding.consequence = Core::tr("This is normal if the server is writing the snapshot, or was killed "
                                        "while doing so. Servers use another snapshot.");
         finding.remedy = {};
+    }
+
+    // Apache ZooKeeper 3.8.0 and 3.9.3 can lose znodes if they read a corrupt snapshot before an intact one.
+    if (condition.state == Corrupt && run_.apache.snapshot && file.zxid >= run_.apache.snapshot) {
+        effect.incomplete |= kApacheServers;
+        finding.problem =
+            Core::tr("%1 %2", finding.problem,
+                     Core::tr("Apache ZooKeeper can lose znodes if it tries to load this file."));
     }
 
     if (condition.state == Unreadable)

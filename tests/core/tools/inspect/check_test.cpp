@@ -447,6 +447,67 @@ bool serverLoadsCopyOf(const std::string& original, const std::string& scratch, 
     return store && server::recover(**store, config);
 }
 
+TEST(DirectoryGap, NeitherTheServerNorARepairPassesALogThatIsLostAtTheEndOfAnEpoch) {
+    for (const unsigned seed : zk::test::SeedRange(16)) {
+        std::mt19937 random(seed);
+        DirectoryBuilder member;
+        const auto write = [&] {
+            for (auto count = 1 + random() % 3; count > 0; --count)
+                member.create("/n" + hex(member.last()));
+        };
+        write();
+        if (random() % 2 == 0) member.snapshot();
+        if (random() % 2 == 0) write();
+        const Zxid intact = member.last();
+        const std::size_t znodes = member.tree().znodeCount() - 1;
+
+        // The member lacks these transactions, unless its leader has sent them in a snapshot.
+        const bool receivedSnapshot = seed % 2 == 0;
+        member.setLogging(false);
+        write();
+        if (receivedSnapshot) member.snapshot();
+        member.setLogging(true);
+        member.newEpoch();
+        member.roll();
+        write();
+        member.close();
+        member.overwrite(member.logPath({2, 1}), 0,
+                         storage::logHeader()); // Apache records no preceding zxid.
+
+        EXPECT_EQ(serverLoadsCopyOf(member.path(), member.folder() + "/scratch", true), receivedSnapshot);
+        const CheckReport checked = check(*member.open()).value();
+        using enum StartPrediction::Outcome;
+        EXPECT_EQ(checked.predictions.front().outcome, receivedSnapshot ? Starts : StartsIncomplete);
+        EXPECT_EQ(checked.predictions.back().outcome, receivedSnapshot ? Starts : Fails);
+
+        const RepairPlan planned = planRepair(*member.open(), checked).value();
+        EXPECT_EQ(planned.state.zxid, receivedSnapshot ? member.last() : intact);
+        EXPECT_EQ(planned.state.znodes, receivedSnapshot ? member.tree().znodeCount() - 1 : znodes);
+        EXPECT_EQ(planned.losses.empty(), receivedSnapshot);
+    }
+}
+
+TEST_F(DirectoryCheck, TheServerStartsOnAFuzzySnapshotThatReachesIntoTheNextEpoch) {
+    builder.fuzzySnapshot({1, 10});
+    builder.close();
+    builder.overwrite(lastLog, 0, storage::logHeader());
+    for (const bool logEndsEarly : {false, true}) {
+        if (logEndsEarly) builder.truncate(lastLog, offsetOf({2, 3}));
+        EXPECT_TRUE(serverLoadsCopyOf(builder.path(), copy(), true));
+        EXPECT_EQ(outcomes(report()), "SSSSSS");
+    }
+}
+
+TEST_F(DirectoryCheck, ApacheMayLackDataUntilACorruptNewestSnapshotIsMoved) {
+    builder.overwrite(snapshot, 100, "?");
+    EXPECT_EQ(outcomes(report()), "IIIISS");
+    EXPECT_EQ(report().findings.at(0).severity, Finding::Severity::Error);
+    EXPECT_TRUE(plan().losses.empty());
+
+    fs::remove(snapshot);
+    EXPECT_TRUE(report().hasOnlyNotes());
+}
+
 TEST_F(DirectoryCheck, TheServerTrustsLogsWithoutASnapshotOnlyIfTheyStartAtAnEmptyTree) {
     builder.close();
     config::ServerConfig config;
