@@ -101,6 +101,8 @@ Result<void> awaitServing(const ensemble::Ensemble& lab, Duration timeout, std::
 
         std::string status = viewText(view, Colours());
         status.pop_back();
+        if (std::ranges::count(view.servers, trace::ServerState::Paused, &ensemble::ServerView::state) > 0)
+            status += "\nTo continue a paused server, run viv ensemble resume.";
         const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(timeout).count();
         const std::string message =
             "Server " + std::to_string(late->sid) +

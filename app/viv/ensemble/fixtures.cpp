@@ -62,8 +62,13 @@ std::string importErrors(const boost::json::object& result, const ensemble::Ense
         text += stringIn(error.at("message")) + "\n";
         codes.insert(stringIn(error.at("error")));
     }
-    for (const auto& skipped : arrayIn(result, "skipped"))
-        text += stringIn(skipped.at("path")) + " exists, and could not be compared or overwritten.\n";
+
+    const boost::json::array skipped = arrayIn(result, "skipped");
+    if (!skipped.empty()) {
+        text += stringIn(skipped.front().at("path")) + " exists, and could not be compared or overwritten.\n";
+        text += "Znodes skipped: " + std::to_string(skipped.size()) +
+                ". If their ACLs deny access, run viv ensemble reset before the import.\n";
+    }
 
     if (codes.contains("Unimplemented"))
         text += "For znodes with a TTL, add --set extendedTypesEnabled=true.\n";
