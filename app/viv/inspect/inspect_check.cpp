@@ -143,12 +143,12 @@ void printRepairPlan(const inspect::RepairPlan& plan) {
     if (!plan.losses.empty()) std::cout << "The repair loses:\n";
     for (const Sentence& loss : plan.losses)
         std::cout << "  " << asPrintableUtf8(loss) << "\n";
+    for (const Sentence& note : plan.notes)
+        std::cout << asPrintableUtf8(note) << "\n";
     if (!plan.lostPaths.empty()) std::cout << "The discarded transactions change these znodes:\n";
     for (const std::string& path : plan.lostPaths)
         std::cout << "  " << asPrintableUtf8(path) << "\n";
     if (plan.morePaths) std::cout << "  and others; viv inspect log lists them all.\n";
-    for (const Sentence& note : plan.notes)
-        std::cout << asPrintableUtf8(note) << "\n";
     std::cout.flush();
 }
 
@@ -178,7 +178,8 @@ Result<void> planAndRepair(const CheckArguments& arguments, const inspect::DataD
     json["repair"].as_object()["directory"] = asPrintableUtf8(*arguments.repairInto);
     if (!arguments.json)
         std::cout << "\nWrote the repaired copy to " << asPrintableUtf8(*arguments.repairInto)
-                  << ". Use it as the server's dataDir.\n";
+                  << ". Use it as the server's dataDir. Only you can read it, so change its owner if the "
+                     "server runs as another user.\n";
     return {};
 }
 

@@ -12,7 +12,9 @@ std::optional<Verdict::Omission> missingLogs(const Files& files) {
         Core::tr("No transaction logs were found for %1, so changes after its last snapshot are unknown.",
                  files.name),
         files.isConfigured
-            ? Core::tr("Check dataLogDir in the zoo.cfg, or specify the log directory (--log-dir).")
+            ? Core::tr(
+                  "This is normal if the server has not logged a write since a repair or resynchronisation. "
+                  "Otherwise check dataLogDir in the zoo.cfg, or specify the log directory (--log-dir).")
             : Core::tr("If the server has a dataLogDir, specify it as the log directory (--log-dir), or "
                        "choose the "
                        "server's zoo.cfg.")};
