@@ -9,6 +9,7 @@
 
 #include <QDialog>
 #include <QDialogButtonBox>
+#include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -78,13 +79,24 @@ void openWriteWarning(QWidget& parent, const Session& session, const std::string
 }
 
 QWidget* makeChangeView(const TextChange& change, QWidget* parent) {
-    auto* lines = new CodeEditor(DiffDialog::tr("Changes, line by line"), parent);
+    auto* view = new QWidget(parent);
+    auto* count = new QLabel(DiffDialog::tr("Comparing\u2026"), view);
+    count->setObjectName(QStringLiteral("differenceCount"));
+    auto* lines = new CodeEditor(DiffDialog::tr("Changes, line by line"), view);
     lines->setReadOnly(true);
+
+    auto* column = makeInnerColumn(view, 6);
+    column->addWidget(count);
+    column->addWidget(lines, 1);
+
     BackgroundTask::run(
         change.before.revealed.size() + change.after.revealed.size(), lines,
         [change] { return differencesOf(change.before, change.after); },
-        [lines](const Differences& found) { showDifferences(*lines, found); });
-    return lines;
+        [count, lines](const Differences& found) {
+            count->setText(differenceCountText(found));
+            showDifferences(*lines, found);
+        });
+    return view;
 }
 
 void confirmZnodeWrite(QWidget& parent, const Session& session, const std::string& path,
@@ -94,7 +106,7 @@ void confirmZnodeWrite(QWidget& parent, const Session& session, const std::strin
     QDialog* dialog = makeConfirmation(parent, question, action, std::move(write));
     if (change) {
         static_cast<QVBoxLayout*>(dialog->layout())->insertWidget(1, makeChangeView(*change, dialog), 1);
-        dialog->resize(600, 300);
+        dialog->resize(640, 440);
     }
     addWriteTarget(*dialog, session, path);
     dialog->open();

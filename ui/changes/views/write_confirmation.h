@@ -34,7 +34,7 @@ struct TextChange {
     DisplayText before, after;
 };
 
-// Returns a read-only view of the lines that differ, with secrets masked.
+// Returns a read-only view of the lines that differ, with secrets masked, below the number of differences.
 QWidget* makeChangeView(const TextChange& change, QWidget* parent);
 
 // Calls `write` at once, or after a confirmation that names the target if this is a production connection.

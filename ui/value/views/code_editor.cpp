@@ -64,7 +64,7 @@ class TextView : public QsciScintilla {
         if (event->modifiers() == Qt::AltModifier && letterOrDigit && event->text().toUpper() == QChar(key))
             return event->ignore();
         if (isReadOnly() && (key == Qt::Key_Escape || key == Qt::Key_Return || key == Qt::Key_Enter))
-            return event->ignore(); // These keys belong to the dialog.
+            return event->ignore();                                       // These keys belong to the dialog.
         if (isReadOnly() && key == Qt::Key_Space) return event->ignore(); // It toggles a check box.
         // Tab indents, so Escape moves the focus. QScintilla's override of this function would refuse.
         // NOLINTNEXTLINE(bugprone-parent-virtual-call)
@@ -207,6 +207,23 @@ void CodeEditor::setText(std::string_view utf8) {
     isWhole() ? finish() : fillOn_.start();
 }
 
+// Returns the offset of the first line that is marked or differs from its counterpart, or of the first
+// changed word in that line.
+static std::optional<std::size_t>
+startOfFirstChange(std::string_view text, std::string_view counterpart,
+                   const std::vector<std::pair<int, CodeEditor::Mark>>& marks) {
+    const auto lines = linesOf(text), others = linesOf(counterpart);
+    const std::size_t firstMarked = marks.empty() ? lines.size() : std::size_t(std::ranges::min(marks).first);
+    for (std::size_t row = 0; row < lines.size(); ++row) {
+        const bool differs = row < others.size() && lines[row] != others[row];
+        if (!differs && row != firstMarked) continue;
+
+        const auto words = differs ? changedWords(lines[row], others[row]) : std::vector<std::string_view>();
+        return std::size_t((words.empty() ? lines[row] : words.front()).data() - text.data());
+    }
+    return {};
+}
+
 void CodeEditor::showMasked(const zk::summary::DisplayText& text,
                             const std::vector<std::pair<int, Mark>>& marks,
                             const zk::summary::DisplayText& counterpart) {
@@ -221,6 +238,8 @@ void CodeEditor::showMasked(const zk::summary::DisplayText& text,
             markLine(line, mark);
         showCheckBoxes();
         if (!other.empty() && isWhole()) markChangedWords(shown, other);
+        if (const auto start = startOfFirstChange(shown, other, marks))
+            onceWhole([this, start] { sci_->SendScintilla(QsciScintilla::SCI_GOTOPOS, ulong(*start)); });
     };
     checkBoxes_.clear();
     display(text.masked, counterpart.masked);
@@ -238,18 +257,16 @@ void CodeEditor::showMasked(const zk::summary::DisplayText& text,
     reveal_->show();
 }
 
-// Scrolls to the first difference. If the comparison takes long, the remaining lines get no marks for words.
+// If the comparison takes long, the remaining lines get no marks for words.
 void CodeEditor::markChangedWords(std::string_view text, std::string_view counterpart) {
     const QDeadlineTimer deadline(200);
     const auto lines = linesOf(text), others = linesOf(counterpart);
-    bool isFirst = true;
     sci_->SendScintilla(QsciScintilla::SCI_SETINDICATORCURRENT, kChangeIndicator);
     for (std::size_t row = 0; row < std::min(lines.size(), others.size()) && !deadline.hasExpired(); ++row) {
         if (lines[row] == others[row] || others[row] == "\n") continue;
         for (const std::string_view part : changedWords(lines[row], others[row])) {
             const auto start = static_cast<unsigned long>(part.data() - text.data());
             sci_->SendScintilla(QsciScintilla::SCI_INDICATORFILLRANGE, start, long(part.size()));
-            if (std::exchange(isFirst, false)) sci_->SendScintilla(QsciScintilla::SCI_GOTOPOS, start);
         }
     }
 }

@@ -69,7 +69,7 @@ class CodeEditor : public QWidget {
     void clearMarks();
     // Shows a text that is only to be read, with these lines marked. Its secrets are masked until the user
     // clicks a button, which appears below the text. If `counterpart` has the aligned lines of another
-    // text, the words that differ from it are marked too.
+    // text, the words that differ from it are marked too. The view scrolls to the first change.
     void showMasked(const zk::summary::DisplayText& text, const std::vector<std::pair<int, Mark>>& marks,
                     const zk::summary::DisplayText& counterpart = {});
     // For a view that omits lines: shows these numbers in the margin from the next showMasked() on. A line

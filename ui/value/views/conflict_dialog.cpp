@@ -130,6 +130,8 @@ bool ConflictDialog::overwritesAnyVersion() const {
 void ConflictDialog::display(ComparedSides found) {
     showDifferences(*mine_, found.mine);
     showDifferences(*theirs_, found.theirs);
+    myCount_->setText(differenceCountText(found.mine));
+    theirCount_->setText(differenceCountText(found.theirs));
     discard_->setEnabled(true);
     overwrite_->setEnabled(true);
     merge_ = std::move(found.merge);
@@ -158,7 +160,7 @@ void ConflictDialog::display(ComparedSides found) {
 QWidget* ConflictDialog::makeSides(const QString& theirVersion) {
     auto* place = new QWidget(this);
     auto* row = makeInnerRow(place, 12);
-    const auto side = [&](const QString& title, const QString& name) {
+    const auto side = [&](const QString& title, const QString& name, QLabel* count) {
         auto* label = new QLabel(title, place);
         makeCaption(*label);
         auto* box = new CodeEditor(title, place);
@@ -168,11 +170,14 @@ QWidget* ConflictDialog::makeSides(const QString& theirVersion) {
         column->setSpacing(4);
         column->addWidget(label);
         column->addWidget(box, 1);
+        column->addWidget(count);
         row->addLayout(column);
         return box;
     };
-    mine_ = side(tr("My changes"), QStringLiteral("mine"));
-    theirs_ = side(tr("Their changes, version %1").arg(theirVersion), QStringLiteral("theirs"));
+    myCount_ = new QLabel(place);
+    theirCount_ = new QLabel(place);
+    mine_ = side(tr("My changes"), QStringLiteral("mine"), myCount_);
+    theirs_ = side(tr("Their changes, version %1").arg(theirVersion), QStringLiteral("theirs"), theirCount_);
     return place;
 }
 

@@ -12,6 +12,7 @@
 
 class QCheckBox;
 class QHBoxLayout;
+class QLabel;
 class QPushButton;
 class QVBoxLayout;
 
@@ -62,10 +63,11 @@ class ConflictDialog : public QDialog {
     QVBoxLayout* column_;
     QHBoxLayout* buttons_;
     CodeEditor *mine_, *theirs_;
+    QLabel *myCount_ = nullptr, *theirCount_ = nullptr;
     QPushButton *discard_, *overwrite_, *keep_;
     QCheckBox* anyVersion_ = nullptr;
     std::optional<ValueMerge> merge_; // of texts, once they are compared
-    std::vector<bool> decided_;      // of each conflict
+    std::vector<bool> decided_;       // of each conflict
     CodeEditor* result_ = nullptr;
     QPushButton *take_ = nullptr, *save_ = nullptr;
     const bool isAcl_;

@@ -164,6 +164,11 @@ void showDifferences(CodeEditor& editor, const Differences& found) {
     editor.showMasked(found.text, found.marks, found.counterpart);
 }
 
+QString differenceCountText(const Differences& found) {
+    if (found.places == 0) return DiffDialog::tr("There are no differences.");
+    return DiffDialog::tr("%Ln differences found.", nullptr, int(found.places));
+}
+
 DiffDialog::DiffDialog(const QString& title, const DisplayText& before, const DisplayText& after,
                        const QString& act, QWidget* parent)
     : QDialog(parent), what_(new QLabel(tr("Comparing\u2026"), this)),
@@ -198,8 +203,7 @@ DiffDialog::DiffDialog(const QString& title, const DisplayText& before, const Di
 }
 
 void DiffDialog::display(const Differences& found) {
-    what_->setText(found.places == 0 ? tr("There are no differences.")
-                                     : tr("%Ln differences found.", nullptr, int(found.places)));
+    what_->setText(differenceCountText(found));
     showDifferences(*lines_, found);
     if (act_ != nullptr) act_->setEnabled(found.places > 0);
 }

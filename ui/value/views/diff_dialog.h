@@ -34,6 +34,8 @@ Differences differencesOf(const DisplayText& before, const DisplayText& after);
 // Like the overload above, but lists each of these changes separately.
 Differences differencesOf(const LineChanges& changes);
 void showDifferences(CodeEditor& editor, const Differences& found);
+// Returns a sentence with the number of differences.
+QString differenceCountText(const Differences& found);
 
 class DiffDialog : public QDialog {
     Q_OBJECT

@@ -3,6 +3,7 @@
 
 #include "ui/tree/views/create_dialog.h"
 #include "ui/value/views/diff_dialog.h"
+#include "ui/value/views/scintilla.h"
 
 #include <QLabel>
 #include <QLineEdit>
@@ -45,6 +46,36 @@ TEST_F(ProductionPages, SaveAsksFirst) {
     page().save();
     answer(Qt::Key_Return);
     EXPECT_TRUE(wait([this] { return bytesOf("/config") == "new"; }));
+}
+
+TEST_F(ProductionPages, TheConfirmationCountsEveryChangeAndOpensOnTheFirst) {
+    const auto valueWith = [](const std::string& first, const std::string& later) {
+        std::string text;
+        for (int line = 0; line < 100; ++line)
+            text += "key" + std::to_string(line) + "=1\n" +
+                    (line == 10        ? first
+                     : line % 20 == 19 ? later
+                                       : "");
+        return text;
+    };
+    const std::vector<std::pair<std::string, std::string>> firstChanges{
+        {"url=db\n", ""}, {"", "url=db\n"}, {"url=a\n", "url=b\n"}, {"password=a\n", "password=b\n"}};
+
+    for (const auto& [before, after] : firstChanges) {
+        const std::string stored = valueWith(before, "size=1\n");
+        setByOther("/config", stored);
+        ASSERT_TRUE(wait([&] { return editor().base() == stored; }));
+        editor().takeText(valueWith(after, "size=2\n"));
+        page().save();
+
+        auto* const dialog = shown<QDialog>();
+        ASSERT_NE(dialog, nullptr);
+        EXPECT_TRUE(wait([&] { return child<QLabel>("differenceCount", dialog)->text().startsWith(u"6 "); }));
+        // A warning, a note on omitted lines and three unchanged lines may precede the first change.
+        EXPECT_LE(dialog->findChild<QsciScintilla*>()->firstVisibleLine(), 5) << before << after;
+        answer(Qt::Key_Escape);
+        page().edit()->discard();
+    }
 }
 
 TEST_F(ProductionPages, ReviewAndConflictDialogsNameTheTargetAndDoNotAskTwice) {
