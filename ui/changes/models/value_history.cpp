@@ -6,12 +6,20 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 
 namespace viv {
 namespace {
 
 bool isSameCreation(const zk::jute::Stat& one, const zk::jute::Stat& other) {
     return one.czxid == other.czxid && one.ctime == other.ctime;
+}
+
+// Returns the time of a change if it is also the time of its write. A change of several znodes can take
+// minutes, and a write without a response has no known time.
+std::optional<std::int64_t> timeOfOnlyWrite(const zk::undo::Change& change) {
+    if (change.count != 1 || change.unknown > 0) return {};
+    return change.atMs;
 }
 
 // Collects the versions of one znode from what was read and from the undo history.
@@ -53,10 +61,10 @@ class VersionCollector {
     }
 
   private:
-    void addOwn(std::int32_t number, std::int64_t timeMs) {
+    void addOwn(std::int32_t number, std::optional<std::int64_t> timeMs) {
         KnownVersion& version = versions_[number];
         version.author = KnownVersion::Author::User;
-        if (!version.time) version.time = zk::WallTime{timeMs};
+        if (!version.time && timeMs) version.time = zk::WallTime{*timeMs};
     }
 
     void addReplaced(std::int32_t number, const zk::undo::Change& change, const Image& image) {
@@ -71,7 +79,7 @@ class VersionCollector {
         const bool hasStat = image != nullptr && image->stat.ctime != 0;
         if (czxid != znode_.czxid || replaced < 0 || (hasStat && image->stat.ctime != znode_.ctime)) return;
 
-        addOwn(replaced + 1, hasStat ? image->stat.mtime : change.atMs);
+        addOwn(replaced + 1, hasStat && change.unknown == 0 ? image->stat.mtime : timeOfOnlyWrite(change));
         if (image != nullptr) addReplaced(replaced, change, *image);
     }
 
@@ -96,7 +104,8 @@ class VersionCollector {
         const bool hasSetValue = written.aversion == 0 || (isKnown && *after->second.value != image->bytes);
         if (!hasSetValue || written.version == 0) return;
 
-        addOwn(written.version, image->stat.mtime);
+        // The image's mtime may be that of the replaced version.
+        addOwn(written.version, timeOfOnlyWrite(change));
         addReplaced(written.version - 1, change, *image);
     }
 

@@ -90,6 +90,32 @@ TEST_F(ValueHistoryWindow, TakesVersionsFromTheUndoHistoryWithTheirOriginalNumbe
                                      "1 Another client zero → one\n0 created\n")));
 }
 
+TEST_F(ValueHistoryWindow, AVersionHasItsOwnTimeOrNone) {
+    make("/source", "new");
+    make("/config", "old");
+    make("/second", "old");
+    ValueHistory& history = ValueHistory::of(*console->session());
+    const Journal& journal = Journal::of(*console->session());
+    const auto timeOfOverwrittenVersion = [&](std::int32_t number) {
+        setByOther("/config", "theirs");
+        history.record("/config", "theirs", aclOf("/config").stat);
+        const KnownVersion version = history.versionsOf("/config").at(1);
+        EXPECT_EQ(version.number, number);
+        EXPECT_EQ(version.author, KnownVersion::Author::User);
+        return version.time;
+    };
+
+    reviewTransfer(tree(), tree(), {{"/source", "/config"}}, false);
+    ASSERT_TRUE(applyReview("write"));
+    ASSERT_TRUE(wait([&] { return journal.rowCount() == 1; }));
+    EXPECT_EQ(timeOfOverwrittenVersion(1).value().ms, journal.changeAt(0).atMs);
+
+    reviewTransfer(tree(), tree(), {{"/source", "/config"}, {"/source", "/second"}}, false);
+    ASSERT_TRUE(applyReview("write"));
+    ASSERT_TRUE(wait([&] { return journal.rowCount() == 2; }));
+    EXPECT_FALSE(timeOfOverwrittenVersion(3).has_value());
+}
+
 TEST_F(ValueHistoryWindow, ARecreatedZnodeStartsAgain) {
     openValue("old");
     saveText("older");
