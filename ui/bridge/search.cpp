@@ -79,39 +79,52 @@ Excerpt nameExcerpt(const Matcher& matcher, std::string_view name) {
 }
 
 QStringList wordsOfQuery(const Search::Query& query) {
-    QStringList words;
-    for (const std::string& word : zk::queries::NameIndex::wordsOf(query.text.toStdString()))
-        words += fromUtf8(word);
-    return words;
+    return query.text.simplified().split(u' ', Qt::SkipEmptyParts);
+}
+
+Matcher literalMatcher(const Search::Query& query, const QString& text) {
+    return Matcher::compile({text.toStdString(), false, !query.capitalsCount}).value();
 }
 
 std::vector<Matcher> wordMatchersOf(const Search::Query& query) {
     std::vector<Matcher> matchers;
     for (const QString& word : wordsOfQuery(query))
-        matchers.push_back(Matcher::compile({word.toStdString(), false, !query.capitalsCount}).value());
+        matchers.push_back(literalMatcher(query, word));
     return matchers;
 }
 
 std::vector<const Matcher*> wordsMissingFromPath(const std::vector<Matcher>& words, std::string_view path) {
     std::vector<const Matcher*> missing;
     for (const Matcher& word : words) {
-        const zk::Result<bool> found =
-            zk::values::testName(path, [&word](std::string_view form) { return word.matches(form); });
-        if (!found || !*found) missing.push_back(&word);
+        const auto isIn = [&word](std::string_view text) {
+            const Excerpt found = nameExcerpt(word, text);
+            return found && *found;
+        };
+        // A word with wildcards can match the name without matching the whole path.
+        if (!isIn(path) && !isIn(path.substr(path.rfind('/') + 1))) missing.push_back(&word);
     }
     return missing;
 }
 
-Excerpt pathExcerptOfWords(const std::vector<Matcher>& words, std::string_view path) {
-    return wordsMissingFromPath(words, path).empty() ? std::optional(std::string()) : std::nullopt;
+Excerpt pathExcerptOfWords(const Matcher& phrase, const std::vector<Matcher>& words, std::string_view path) {
+    if (wordsMissingFromPath(words, path).empty()) return std::optional(std::string());
+    return nameExcerpt(phrase, path);
 }
 
 // The value must contain the words that the path lacks. A path with all words is a match of its own, so the
-// value is then another match only if it also contains all of them.
-Excerpt valueExcerptOfWords(const Search::Query& query, const std::vector<Matcher>& words,
-                            const std::string& path, const std::string& bytes) {
+// value is then another match only if it also contains all of them. The excerpt shows the whole phrase if the
+// value contains it.
+Excerpt valueExcerptOfWords(const Search::Query& query, const Matcher& phrase,
+                            const std::vector<Matcher>& words, const std::string& path,
+                            const std::string& bytes) {
+    if (Excerpt whole = valueExcerpt(query, phrase, path, bytes); whole && *whole) return whole;
+
     std::vector<const Matcher*> sought = wordsMissingFromPath(words, path);
-    if (sought.empty() || !query.names) sought = wordsMissingFromPath(words, {});
+    if (sought.empty() || !query.names) {
+        sought.clear();
+        for (const Matcher& word : words)
+            sought.push_back(&word);
+    }
 
     std::optional<std::string> first;
     for (const Matcher* word : sought) {
@@ -124,10 +137,15 @@ Excerpt valueExcerptOfWords(const Search::Query& query, const std::vector<Matche
 
 } // namespace
 
-zk::matching::Pattern Search::Query::pattern() const {
-    if (!matchesWords) return {text.toStdString(), isExpression, !capitalsCount};
+bool Search::Query::matchesWords() const {
+    return !isExpression && wordsOfQuery(*this).size() > 1;
+}
 
+zk::matching::Pattern Search::Query::pattern() const {
     QStringList words = wordsOfQuery(*this);
+    if (isExpression || words.empty()) return {text.toStdString(), isExpression, !capitalsCount};
+    if (words.size() == 1) return {words.front().toStdString(), false, !capitalsCount};
+
     words.replaceInStrings(QRegularExpression(QStringLiteral(R"(([][\\^$.|?*+(){}]))")),
                            QStringLiteral(R"(\\1)"));
     return {words.join(u'|').toStdString(), true, !capitalsCount};
@@ -155,10 +173,11 @@ Search::Search(Session& session, const Query& query, QObject* parent) : QObject(
     where.matchValue = std::bind_front(valueExcerpt, query, matcher);
     where.matchesPaths = query.text.contains(u'/');
     zk::queries::Search::Look look = std::bind_front(nameExcerpt, matcher);
-    if (query.matchesWords) {
+    if (query.matchesWords()) {
+        const Matcher phrase = literalMatcher(query, query.text.trimmed());
         const std::vector<Matcher> words = wordMatchersOf(query);
-        look = std::bind_front(pathExcerptOfWords, words);
-        where.matchValue = std::bind_front(valueExcerptOfWords, query, words);
+        look = std::bind_front(pathExcerptOfWords, phrase, words);
+        where.matchValue = std::bind_front(valueExcerptOfWords, query, phrase, words);
         where.matchesPaths = true;
     }
     if (query.text.isEmpty() &&

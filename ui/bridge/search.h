@@ -23,14 +23,15 @@ class Search : public QObject {
     struct Query : zk::queries::Search::Query {
         QString text;
         bool isExpression = false, capitalsCount = false;
-        // If true, a znode matches if its decoded path and its value together contain every word of `text`.
-        bool matchesWords = false;
         // Returns a value as the views display it. It runs on the dialer's thread.
         std::function<zk::summary::DisplayText(const std::string& path, const std::string& bytes)> display =
             [](const std::string&, const std::string& bytes) { return bytes; };
         zk::values::Decode decode = {}; // It runs on the dialer's thread, and may be null.
 
-        // With `matchesWords`, the pattern matches any one of the words.
+        // Returns true if `text` has several words and is not a regular expression. A znode then matches if
+        // its decoded path and its value together contain every word.
+        bool matchesWords() const;
+        // If matchesWords() is true, the pattern matches any one of the words.
         zk::matching::Pattern pattern() const;
     };
 

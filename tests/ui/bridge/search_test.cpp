@@ -68,11 +68,12 @@ TEST_F(SearchTest, FindsWordsInThePathAndTheValueTogether) {
     const auto lookForWords = [this](const char* text) {
         Search::Query query = forText(text);
         query.values = true;
-        query.matchesWords = true;
         return look(query);
     };
     EXPECT_EQ(lookForWords(".YML app"), std::vector<std::string>{"/app/b/order%2Eyml name"});
     EXPECT_EQ(lookForWords("size order pool"), std::vector<std::string>{"/app/b/order%2Eyml pool-size: 5"});
+    EXPECT_EQ(lookForWords("ord* size"), std::vector<std::string>{"/app/b/order%2Eyml pool-size: 5"});
+    EXPECT_EQ(lookForWords(" needle "), lookForWords("needle"));
     EXPECT_TRUE(lookForWords("needle pool").empty());
 }
 

@@ -39,7 +39,7 @@ QString SearchResults::textOf(const Search::Hit& hit, int column) const {
     if (column == Modified) return hit.modifiedMs ? dateTimeText(zk::WallTime{*hit.modifiedMs}) : QString();
     if (query_.text.isEmpty()) return {};
     if (!hit.inName) return fromUtf8(hit.excerpt);
-    return query_.matchesWords || query_.text.contains(u'/') ? tr("path matches") : tr("name matches");
+    return query_.matchesWords() || query_.text.contains(u'/') ? tr("path matches") : tr("name matches");
 }
 
 QVariant SearchResults::data(const QModelIndex& index, int role) const {

@@ -250,7 +250,6 @@ void SearchPanel::prepare(Session* session, const std::string& root) {
 }
 
 void SearchPanel::searchEverywhere(const QString& text) {
-    addressText_ = text;
     text_->setText(text);
     root_->setText(QStringLiteral("/"));
     names_->setChecked(true);
@@ -276,8 +275,6 @@ void SearchPanel::startOrStop() {
     query.text = text_->text();
     query.names = names_->isChecked(), query.values = values_->isChecked();
     query.isExpression = expression_->isChecked(), query.capitalsCount = capitals_->isChecked();
-    query.matchesWords = query.text == addressText_ && !query.isExpression &&
-                         !zk::queries::NameIndex::wordsOf(query.text.toStdString()).empty();
     query.mostZnodes = std::size_t(znodes_->value());
     query.mostBytes = std::int64_t(megabytes_->value()) << 20;
     age_->applyTo(query);

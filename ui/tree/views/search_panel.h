@@ -35,7 +35,7 @@ class SearchPanel : public QWidget {
     void setSession(Session* session);
     // Prepares a search of the subtree at `root`. If `root` is empty, the previous subtree is kept.
     void prepare(Session* session, const std::string& root);
-    // Searches the whole tree for the znodes whose path and value together contain every word.
+    // Fills in the fields for a search of all names and values, and starts it.
     void searchEverywhere(const QString& text);
     // Returns true if the znode is among the displayed results.
     bool hasResult(const std::string& path) const;
@@ -77,7 +77,6 @@ class SearchPanel : public QWidget {
 
     Session* session_ = nullptr;
     std::map<const Session*, Results> results_; // An entry is removed when its session is destroyed.
-    QString addressText_; // The last text from the address bar. It is searched word by word.
     QLineEdit *text_, *root_;
     QCheckBox *names_, *values_, *expression_, *capitals_;
     QSpinBox *znodes_, *megabytes_;

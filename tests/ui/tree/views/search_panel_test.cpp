@@ -68,6 +68,27 @@ TEST_F(SearchTabs, EachConnectionHasItsOwnResults) {
     EXPECT_EQ(firstResult(), u"/shop/needle");
 }
 
+TEST_F(SearchTabs, TheResultsDoNotDependOnWhereTheTextWasTyped) {
+    make("/shop/depot", "consumer.timeout=3000");
+    for (const auto& [text, matches] : {std::pair{u"depot timeout", 1},
+                                        {u"3000 consumer", 1},
+                                        {u"shop", 1},
+                                        {u"shop/de", 1},
+                                        {u"nee*", 1},
+                                        {u"needle timeout", 0}}) {
+        panel->searchEverywhere(QString::fromUtf16(text));
+        ASSERT_TRUE(completes());
+        EXPECT_EQ(results().model()->rowCount(), matches) << field().text().toStdString();
+
+        panel->searchEverywhere(QStringLiteral("another text"));
+        ASSERT_TRUE(completes());
+        field().setText(QString::fromUtf16(text));
+        search();
+        ASSERT_TRUE(completes());
+        EXPECT_EQ(results().model()->rowCount(), matches) << field().text().toStdString();
+    }
+}
+
 TEST_F(SearchTabs, AReplacedSessionLeavesTheSearchIncomplete) {
     search();
     console->session()->retry();
