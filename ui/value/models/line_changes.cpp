@@ -149,6 +149,30 @@ bool isEditableAsLines(const ValueDocument& document) {
            document.textLockedBecause().isEmpty() && readableText(document).has_value();
 }
 
+bool isValidJsonText(std::string_view text) {
+    return zk::syntax::laidOut(text, Syntax::Json, zk::syntax::Layout::Compact).has_value();
+}
+
+// Adds or removes the comma at the end of each JSON line, as the next line requires.
+std::string withJsonSeparators(std::string_view text) {
+    constexpr std::string_view kSpace = " \t\r\n";
+    std::string result;
+    for (const std::string_view line : linesOf(text)) {
+        text.remove_prefix(line.size());
+        std::string adjusted(line);
+        const std::size_t last = line.find_last_not_of(kSpace);
+        const std::size_t next = last == std::string_view::npos ? last : text.find_first_not_of(kSpace);
+        if (next != std::string_view::npos) {
+            const bool endsValue = std::string_view("{[:,").find(line[last]) == std::string_view::npos;
+            const bool valueFollows = std::string_view("}]:,").find(text[next]) == std::string_view::npos;
+            if (endsValue && valueFollows) adjusted.insert(last + 1, ",");
+            if (line[last] == ',' && !valueFollows) adjusted.erase(last, 1);
+        }
+        result += adjusted;
+    }
+    return result;
+}
+
 } // namespace
 
 LineChanges::LineChanges(ValueDocument destination, const ValueDocument& source)
@@ -156,6 +180,8 @@ LineChanges::LineChanges(ValueDocument destination, const ValueDocument& source)
       bothEndWithLineEnd_(destination_.text().ends_with('\n') && source.text().ends_with('\n')),
       texts_{comparableText(destination_, bothEndWithLineEnd_), comparableText(source, bothEndWithLineEnd_)},
       syntax_((destination_.reading().syntax != Syntax::Plain ? destination_ : source).reading().syntax),
+      areBothValidJson_(syntax_ == Syntax::Json && isValidJsonText(destination_.text()) &&
+                        isValidJsonText(source.text())),
       keys_(lineKeysOf({linesOf(texts_.left.revealed), linesOf(texts_.right.revealed)}, syntax_)),
       changes_(singleChangesBetween({linesOf(texts_.left.revealed), keys_.left},
                                     {linesOf(texts_.right.revealed), keys_.right})) {}
@@ -230,7 +256,7 @@ std::string LineChanges::textWith(const std::vector<bool>& chosen) const {
     }
 
     if (bothEndWithLineEnd_) text.append(ending);
-    return text;
+    return areBothValidJson_ ? withJsonSeparators(text) : text;
 }
 
 zk::Sentence LineChanges::problemOf(const std::vector<bool>& chosen) const {

@@ -2,7 +2,8 @@
 // one, and builds the destination's value with the chosen ones.
 //
 // Invariant: a line that no chosen change concerns keeps its bytes, and the value keeps its encoding,
-// compression and line endings. An object is immutable, and may be created and used on any thread.
+// compression and line endings. The only exception is a JSON comma that a chosen line needs or makes invalid.
+// An object is immutable, and may be created and used on any thread.
 #pragma once
 
 #include "ui/value/models/compare_text.h"
@@ -52,6 +53,7 @@ class LineChanges {
     bool differsInLineEndings_ = false;
     PerSide<DisplayText> texts_;
     Syntax syntax_;
+    bool areBothValidJson_;
     PerSide<std::vector<LineKey>> keys_;
     std::vector<Change> changes_;
 };

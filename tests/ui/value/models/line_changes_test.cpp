@@ -241,6 +241,14 @@ TEST(LineChanges, EachLineKeepsItsOwnEnding) {
     EXPECT_TRUE(changesOfValues("a=1\r\n", "a=2\n").value().differsInLineEndings());
 }
 
+TEST(LineChanges, AddingOrRemovingTheLastJsonKeyAdjustsTheComma) {
+    const std::string shorter = "{\n  \"a\": 1\n}\n", longer = "{\n  \"a\": 2,\n  \"b\": 3\n}\n";
+    EXPECT_EQ(withChosenChanges(shorter, longer, {false, true}), "{\n  \"a\": 1,\n  \"b\": 3\n}\n");
+    EXPECT_EQ(withChosenChanges(shorter, longer, {true, false}), "{\n  \"a\": 2\n}\n");
+    EXPECT_EQ(withChosenChanges(longer, shorter, {false, true}), "{\n  \"a\": 2\n}\n");
+    EXPECT_EQ(withChosenChanges(longer, shorter, {true, false}), "{\n  \"a\": 1,\n  \"b\": 3\n}\n");
+}
+
 TEST(LineChanges, JsonOnOneLineStaysOnOneLine) {
     const auto json = [](const std::string& host, const std::string& size) {
         return R"({"host":")" + host + R"(","note":")" + std::string(300, 'x') + R"(","size":)" + size + "}";
