@@ -175,7 +175,7 @@ zk::Sentence reasonWithoutPath(const zk::Error& error, const std::string& path) 
 QString operationButtonText(const Review& review) {
     const int count = int(review.count());
     const plan::Plan& shown = review.plan();
-    if (review.request().isComparison) return Review::tr("A&pply %Ln changes", nullptr, count);
+    if (review.request().isComparison) return Review::tr("A&pply to %Ln znodes", nullptr, count);
 
     switch (review.request().kind) {
     case Review::Kind::Copy: return Review::tr("C&opy %Ln znodes", nullptr, count);

@@ -494,7 +494,9 @@ void ReviewDialog::showButtons() {
     // Unlocking only reveals the confirmation, and never applies the plan.
     const bool isLocked = review_->lockedSession() != nullptr;
     if (!isLocked && unlock_->hasFocus()) list_->table().setFocus();
-    unlock_->setText(tr("U&nlock, then apply %Ln changes", nullptr, int(review_->count())));
+    unlock_->setText(review_->request().isComparison
+                         ? tr("U&nlock, then apply to %Ln znodes", nullptr, int(review_->count()))
+                         : tr("U&nlock, then apply %Ln changes", nullptr, int(review_->count())));
     unlock_->setEnabled(review_->count() > 0 || review_->plan().summary.counterSteps > 0 ||
                         !review_->request().completionLabel.isEmpty());
     unlock_->setVisible(isLocked && shownStage_ < Review::Stage::Applying);
