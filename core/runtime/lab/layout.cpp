@@ -31,9 +31,6 @@ Result<Server> readServer(storage::Disk& disk, const std::string& directory, Sid
     const Relocation relocation(disk, directory);
     const auto named = [&](const std::string& path) -> std::optional<std::string> {
         auto read = storage::readFile(disk, relocation.input(path));
-        // The directory's name gives the ID, and saveServer() writes the file again.
-        if (!read && read.error().code == storage::Errc::Missing && path.ends_with("/myid"))
-            return std::to_string(sid);
         if (!read) return std::nullopt;
         return std::move(*read);
     };
