@@ -9,6 +9,7 @@
 namespace zk::explain {
 
 using health::rules::followedBy;
+using health::rules::resynchronisationAdvice;
 
 namespace {
 
@@ -448,11 +449,7 @@ std::optional<Cause> synchronisationProblem(const Server& server, const Entry& e
         return ownProblem(
             "digest-mismatch", Weight::Fatal, Ending::DataCopied,
             Core::tr("%1 found that its data differed from the leader's", who),
-            followedBy(
-                compareData,
-                Core::tr(
-                    "Only if the other servers have a quorum and the correct data, stop this server and move "
-                    "its version-2 directories aside, so that it copies the leader's data.")),
+            followedBy(compareData, resynchronisationAdvice()),
             Core::tr("The digest of its tree does not match the digest in a transaction. Either this server "
                      "or that leader had the wrong data. The server does not stop because of that."));
     case Kind::ZxidDecreased:
@@ -485,11 +482,9 @@ std::optional<Cause> synchronisationProblem(const Server& server, const Entry& e
 
 std::optional<Cause> machineProblem(const Server& server, const Entry& entry) {
     const Sentence& who = server.subject;
-    const Sentence checkData = Core::tr(
-        "Check the free disk space, back up dataDir and dataLogDir, and run \"viv inspect check zoo.cfg\". "
-        "Only if the other servers have a quorum and the current data, move this server's version-2 "
-        "directories aside so that "
-        "it copies the leader's data.");
+    const Sentence checkData = followedBy(Core::tr("Check the free disk space, back up dataDir and "
+                                                   "dataLogDir, and run \"viv inspect check zoo.cfg\"."),
+                                          resynchronisationAdvice());
 
     switch (entry.kind) {
     case Kind::EpochFilesInvalid:

@@ -2,6 +2,8 @@
 // the Chinese page. Each rule needs a case in rules_test.cpp and an incident in incidents_test.py.
 #include "health/rules.h"
 
+#include "health/rules_wording.h"
+
 namespace zk::health::rules {
 
 namespace {
@@ -23,11 +25,10 @@ const std::vector<Rule> kRules{
     {"two-leaders", Severity::Critical, 2, Page::Commands, checkRivalLeaders, "`srvr`",
      "Two servers are leading or standalone in two consecutive polls, and their zxids or settings show that "
      "they are different servers; or a standalone server is listed with a follower.",
-     Core::tr("Check that all addresses belong to one ensemble, and that the servers' configurations list "
-              "the same members. If the ensemble has split, stop the side with the wrong data and correct "
-              "its configuration. While the other side has a quorum, let the stopped servers rejoin one at a "
-              "time, each with its version-2 directories moved aside. Keep those directories, because they "
-              "may hold the only copy of some writes.")},
+     followedBy(Core::tr("Check that all addresses belong to one ensemble, and that the servers' "
+                         "configurations list the same members. If the ensemble has split, stop the side "
+                         "with the wrong data and correct its configuration."),
+                resynchronisationAdvice())},
     {"zxid-decreased", Severity::Critical, 0, Page::Logs, checkDataLoss, "`srvr`",
      "The leader or a standalone server has a lower zxid than in one of its last 60 polls. The finding then "
      "stays at least until the next election or restart. A restored backup from the latest epoch goes "
@@ -39,9 +40,8 @@ const std::vector<Rule> kRules{
     {"members-disagree", Severity::Critical, 2, Page::Commands, checkAgreement, "`srvr`, `mntr` for digests",
      "A server has a different znode count than the leader at the same zxid, or counts digest mismatches. "
      "Earlier mismatches are a warning until a new transaction matches.",
-     Core::tr("Decide which servers have the correct data. The leader's data can be wrong too. Only if the "
-              "correct servers form a quorum, stop the other one, move its version-2 directories aside and "
-              "keep them. When the rest have a leader, start it so that it copies the leader's data.")},
+     followedBy(Core::tr("Decide which servers have the correct data. The leader's data can be wrong too."),
+                resynchronisationAdvice())},
     {"server-lists-differ", Severity::Warning, 0, Page::Commands, checkServerLists,
      "`conf` or a session (ZooKeeper 3.5 or later)",
      "Two serving members have different servers, roles or quorum addresses in their `server.N` lines.",

@@ -75,4 +75,10 @@ Sentence followedBy(const Sentence& first, const Sentence& second) {
     return Core::tr("%1 %2", first, second);
 }
 
+Sentence resynchronisationAdvice() {
+    return Core::tr("Only if the running servers with the correct data form a quorum, stop the faulty "
+                    "server, move its version-2 directories aside and keep them. Start it when the others "
+                    "have a leader, so that it copies the leader's data.");
+}
+
 } // namespace zk::health::rules

@@ -21,5 +21,9 @@ Sentence stateText(State state, bool noAccess = false);
 Sentence listText(const std::vector<std::string>& items);
 // Returns two messages, one after the other. Either may be empty.
 Sentence followedBy(const Sentence& first, const Sentence& second);
+// Returns the steps that replace a member's data with the leader's, and the conditions under which they lose
+// nothing. All advice to remove a member's data must use it: an empty member and an outdated one can form a
+// quorum, and the member with the complete data then truncates its log.
+Sentence resynchronisationAdvice();
 
 } // namespace zk::health::rules

@@ -1,5 +1,6 @@
 #include "inspect/check_run.h"
 
+#include "health/rules_wording.h"
 #include "inspect/txn_index.h"
 #include "storage/txn_log.h"
 
@@ -204,12 +205,13 @@ std::optional<Zxid> lostSyncedZxid(const DataDirectory& directory) {
 // Members that start on older data can form a quorum, and a member with more data then discards it. Copying
 // the files to all members is safe in whichever order they start.
 Sentence recoverFromOtherMembers(const Sentence& lastResort) {
-    const Sentence steps =
-        Core::tr("If the server is in an ensemble, first check the other members, including stopped ones. If "
-                 "they are serving clients, stop this server, move its version-2 directories aside, and let "
-                 "it resynchronise. If they are not, but one has complete data, stop all members and give "
-                 "each a copy of that member's version-2 directories.");
-    return Core::tr("%1 %2", steps, lastResort);
+    using health::rules::followedBy;
+    const Sentence survey =
+        Core::tr("If the server is in an ensemble, first check the other members, including stopped ones.");
+    const Sentence copy = Core::tr("If there is no such quorum, but one member has complete data, stop all "
+                                   "members and give each a copy of that member's version-2 directories.");
+    const Sentence steps = followedBy(health::rules::resynchronisationAdvice(), copy);
+    return followedBy(followedBy(survey, steps), lastResort);
 }
 
 Sentence resynchroniseOrRepair() {

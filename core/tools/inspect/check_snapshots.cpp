@@ -235,15 +235,14 @@ void SnapshotChecker::reportMismatch(const server::DigestTrail& digests, Zxid zx
     state.doubts.push_back(problem);
     if (!state.snapshot) return;
 
-    Finding finding{.kind = Finding::Kind::Digest,
-                    .file = state.snapshot->path,
-                    .zxid = zxid,
-                    .problem = Core::tr("%1 %2", problem,
-                                        Core::tr("Transactions are missing, or this member has diverged.")),
-                    .remedy = Core::tr("Compare this directory with those of the other members. If the "
-                                       "members with the correct data have a "
-                                       "quorum, stop the one that differs, move its version-2 directories "
-                                       "aside, and let it resynchronise.")};
+    Finding finding{
+        .kind = Finding::Kind::Digest,
+        .file = state.snapshot->path,
+        .zxid = zxid,
+        .problem =
+            Core::tr("%1 %2", problem, Core::tr("Transactions are missing, or this member has diverged.")),
+        .remedy = Core::tr("%1 %2", Core::tr("Compare this directory with those of the other members."),
+                           recoverFromOtherMembers({}))};
     if (const auto position = loggedPosition(directory_, zxid)) {
         finding.file = directory_.files().logs[directory_.placeOf(*position).log].path;
         finding.offset = directory_.placeOf(*position).offset;

@@ -1,5 +1,7 @@
 #include "inspect/diverge.h"
 
+#include "health/rules_wording.h"
+#include "inspect/check.h"
 #include "tests/core/tools/inspect/directory_builder.h"
 
 #include <gtest/gtest.h>
@@ -63,6 +65,22 @@ TEST_F(ComparedMembers, DifferentTransactionsAreShownForEachSide) {
     EXPECT_EQ(result.members[0].operations.at(0).path, "/left");
     EXPECT_EQ(result.members[1].operations.at(0).path, "/right");
     EXPECT_NE(result.members[0].name, result.members[1].name);
+}
+
+TEST_F(ComparedMembers, AdviceToRemoveDataAlwaysHasItsConditions) {
+    one.create("/left");
+    other.create("/right");
+    std::vector<Sentence> advice{compared().advice};
+    one.overwrite(one.logPath({1, 1}), one.open()->placeOf(1).offset + 49, "?");
+    advice.push_back(compared().advice);
+    advice.push_back(check(*one.open()).value().findings.at(0).remedy);
+
+    const std::string conditions = health::rules::resynchronisationAdvice().english();
+    for (const Sentence& each : advice) {
+        const std::string text = each.english();
+        EXPECT_NE(text.find(conditions), std::string::npos) << text;
+        EXPECT_EQ(text.find("aside"), text.rfind("aside")) << text;
+    }
 }
 
 TEST_F(ComparedMembers, AnUncommittedTailBecomesSeriousIfItSurvivesTheNextEpoch) {
