@@ -2,7 +2,7 @@
 zk_module(inspect
   SOURCES
     directory.cpp files.cpp filter.cpp log_indexer.cpp moment.cpp omissions.cpp operations.cpp operations_text.cpp
-    single_file.cpp time_text.cpp timeline.cpp txn_decoder.cpp txn_index.cpp
+    current_files.cpp single_file.cpp time_text.cpp timeline.cpp txn_decoder.cpp txn_index.cpp
 
     past_tree.cpp past_accuracy.cpp past_dialer.cpp past_export.cpp past_replay.cpp past_snapshot.cpp
     deletion_search.cpp versions.cpp versions_deleted.cpp versions_later.cpp

@@ -304,8 +304,9 @@ void identifyServer(Files& files) {
     std::string dataDir = absoluteDirectory(files.snapshotDirectory);
     if (fileNameIn(dataDir) == "version-2") dataDir = storage::parentOf(dataDir);
     const std::string home = storage::parentOf(dataDir);
-    files.name =
-        fileNameIn(isExistingFile(home + "/zoo.cfg") && fileNameIn(dataDir) == "data" ? home : dataDir);
+    const bool hasConfig = isExistingFile(home + "/zoo.cfg") || isExistingFile(home + "/conf/zoo.cfg");
+    const bool isNamedByHome = hasConfig && fileNameIn(dataDir) == "data" && !fileNameIn(home).empty();
+    files.name = fileNameIn(isNamedByHome ? home : dataDir);
     if (!isExistingFile(dataDir + "/myid")) return;
     const auto text = readTextFile(dataDir + "/myid", kSmallFileLimit);
     if (!text) return;

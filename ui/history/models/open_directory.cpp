@@ -1,5 +1,6 @@
 #include "ui/history/models/open_directory.h"
 
+#include "inspect/current_files.h"
 #include "inspect/past_dialer.h"
 #include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
@@ -64,23 +65,36 @@ QString OpenDirectory::problem() const {
     return problem_;
 }
 
-void OpenDirectory::reload() {
+void OpenDirectory::noteChosenZxid() {
     if (directory_ && !(reading_ && task_.isRunning())) chosen_ = zxid_ != directory_->lastZxid();
+}
+
+void OpenDirectory::reload() {
+    noteChosenZxid();
     releaseTree();
     reading_ = true;
     problem_.clear();
 
     task_.start(
-        [location = location_](const zk::inspect::OnProgress& report)
-            -> zk::Result<std::shared_ptr<const zk::inspect::DataDirectory>> {
-            auto files = zk::inspect::findFiles(location);
-            if (!files) return files.error();
-            return zk::inspect::DataDirectory::open(std::move(*files), report);
+        [location = location_](const zk::inspect::OnProgress& report) {
+            return zk::inspect::readCurrentFiles(location, nullptr, report);
         },
         [this](zk::Result<std::shared_ptr<const zk::inspect::DataDirectory>> read) {
             if (read) return takeDirectory(std::move(*read));
             problem_ = fromCore(read.error().sentence());
         });
+}
+
+void OpenDirectory::goToLatest() {
+    reload();
+    chosen_ = false;
+}
+
+void OpenDirectory::adopt(std::shared_ptr<const zk::inspect::DataDirectory> current) {
+    if (current == directory_) return;
+    noteChosenZxid();
+    releaseTree();
+    takeDirectory(std::move(current));
 }
 
 void OpenDirectory::takeDirectory(std::shared_ptr<const zk::inspect::DataDirectory> read) {

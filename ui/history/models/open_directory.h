@@ -46,6 +46,10 @@ class OpenDirectory : public QObject {
     // Reads the files again, to include what a running server has written since. The selected zxid is kept,
     // unless it was the last one in the logs.
     void reload();
+    // Reads the files again, and selects their last zxid.
+    void goToLatest();
+    // Like reload(), but with a result of readCurrentFiles(). It does nothing if that is directory().
+    void adopt(std::shared_ptr<const zk::inspect::DataDirectory> current);
     void cancel();
 
     // Returns the progress of the background work, or nothing if none is running.
@@ -78,6 +82,7 @@ class OpenDirectory : public QObject {
     void clientsFound();
 
   private:
+    void noteChosenZxid();
     void takeDirectory(std::shared_ptr<const zk::inspect::DataDirectory> read);
     void buildTree();
     void takeTree(std::shared_ptr<const zk::inspect::PastTree> built);

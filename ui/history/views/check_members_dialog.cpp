@@ -26,6 +26,13 @@ void addComparedRow(QStandardItemModel& model, const QStringList& texts) {
     model.appendRow(items);
 }
 
+void fitComparedColumns(Table& table) {
+    for (int column = 0; column < table.model()->columnCount(); ++column) {
+        table.resizeColumnToContents(column);
+        table.setColumnWidth(column, std::min(table.columnWidth(column) + 8, 240));
+    }
+}
+
 // Returns nothing if there is only one member, whose logs are then not read.
 zk::Result<std::optional<zk::inspect::MemberComparison>>
 compareLocations(const std::vector<zk::inspect::Location>& locations,
@@ -45,17 +52,21 @@ compareLocations(const std::vector<zk::inspect::Location>& locations,
 } // namespace
 
 CheckMembersDialog::CheckMembersDialog(zk::inspect::Location own, QWidget* parent)
-    : QDialog(parent), locations_{std::move(own)}, rows_(new QStandardItemModel(this)) {
+    : QDialog(parent), locations_{std::move(own)}, members_(new QStandardItemModel(this)),
+      rows_(new QStandardItemModel(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Compare with other members"));
     QVBoxLayout* column = makeDialogColumn(*this);
     column->addLayout(makeForm());
     status_ = new FindingCard(this);
     auto* progress = new CheckProgress(task_, this);
+    membersTable_ = new Table(tr("Members"), {}, this);
+    membersTable_->setObjectName(QStringLiteral("comparedMembers"));
+    membersTable_->setModel(members_);
+    membersTable_->setEmptyText(tr("The members and their differences appear here."));
     table_ = new Table(tr("Comparison of the members"), {}, this);
+    table_->setObjectName(QStringLiteral("memberDifferences"));
     table_->setModel(rows_);
-    table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    table_->setEmptyText(tr("The members and their differences appear here."));
     auto* buttons = new QDialogButtonBox(this);
     showZxid_ = buttons->addButton(tr("Show in History"), QDialogButtonBox::ActionRole);
     showZxid_->setObjectName(QStringLiteral("showDivergence"));
@@ -63,9 +74,10 @@ CheckMembersDialog::CheckMembersDialog(zk::inspect::Location own, QWidget* paren
     buttons->addButton(tr("Close"), QDialogButtonBox::RejectRole)->setAutoDefault(false);
     column->addWidget(status_);
     column->addWidget(progress);
+    column->addWidget(membersTable_, 1);
     column->addWidget(table_, 1);
     column->addWidget(buttons);
-    resize(920, 500);
+    resize(920, 600);
 
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(this, &QDialog::finished, &task_, &BackgroundTask::cancel);
@@ -108,7 +120,9 @@ QLayout* CheckMembersDialog::makeForm() {
 }
 
 void CheckMembersDialog::compare(const std::vector<zk::inspect::Location>& locations) {
+    members_->clear();
     rows_->clear();
+    table_->hide();
     showZxid_->setEnabled(false);
     status_->setStatus(HealthLevel::Unknown, tr("Comparing the members…"), {});
 
@@ -129,10 +143,8 @@ void CheckMembersDialog::compare(const std::vector<zk::inspect::Location>& locat
             locations_ = locations;
 
             showResult(**result);
-            for (int column = 0; column < rows_->columnCount(); ++column) {
-                table_->resizeColumnToContents(column);
-                table_->setColumnWidth(column, std::min(table_->columnWidth(column) + 8, 240));
-            }
+            fitComparedColumns(*membersTable_);
+            fitComparedColumns(*table_);
         });
 }
 
@@ -152,15 +164,14 @@ void CheckMembersDialog::showResult(const zk::inspect::MemberComparison& result)
     status_->setVerdict(result.verdict, isOftenHarmless ? HealthLevel::Warning : HealthLevel::Critical,
                         details);
 
-    if (!result.divergence) {
-        rows_->setHorizontalHeaderLabels({tr("Member"), tr("First logged zxid"), tr("Last zxid")});
-        for (const zk::inspect::MemberComparison::Member& member : result.members)
-            addComparedRow(*rows_, {fromUtf8(member.name),
-                                    member.firstLogged ? zxidText(*member.firstLogged) : QString(),
-                                    zxidText(member.last)});
-        return;
-    }
+    members_->setHorizontalHeaderLabels({tr("Member"), tr("First logged zxid"), tr("Last zxid")});
+    for (const zk::inspect::MemberComparison::Member& member : result.members)
+        addComparedRow(*members_, {fromUtf8(member.name),
+                                   member.firstLogged ? fromUtf8(zk::hex(*member.firstLogged)) : QString(),
+                                   fromUtf8(zk::hex(member.last))});
+    if (!result.divergence) return;
 
+    table_->show();
     divergentZxid_ = result.divergence->zxid;
     showZxid_->setEnabled(true);
     if (result.divergence->kind == Divergent::Tree) return addZnodes(result, *result.divergence);

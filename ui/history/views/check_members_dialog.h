@@ -41,8 +41,8 @@ class CheckMembersDialog : public QDialog {
 
     FileField *directory_ = nullptr, *logDirectory_ = nullptr;
     FindingCard* status_ = nullptr;
-    Table* table_ = nullptr;
-    QStandardItemModel* rows_;
+    Table *membersTable_ = nullptr, *table_ = nullptr;
+    QStandardItemModel *members_, *rows_; // rows_ holds the differences.
     QPushButton* showZxid_ = nullptr;
 };
 

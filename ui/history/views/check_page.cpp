@@ -1,5 +1,6 @@
 #include "ui/history/views/check_page.h"
 
+#include "inspect/current_files.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
@@ -62,6 +63,7 @@ CheckPage::CheckPage(OpenDirectory& directory, QWidget* parent)
                            tr("Choose “Check again” to restart it."));
     });
     connect(&directory_, &OpenDirectory::directoryChanged, this, [this] {
+        if (directory_.directory() == checked_) return;
         task_.cancel();
         checked_.reset();
         if (isVisible()) startCheck();
@@ -73,7 +75,7 @@ CheckPage::CheckPage(OpenDirectory& directory, QWidget* parent)
 QLayout* CheckPage::makeActions() {
     auto* again = new QPushButton(tr("Check again"), this);
     again->setObjectName(QStringLiteral("checkAgain"));
-    connect(again, &QPushButton::clicked, &directory_, &OpenDirectory::reload);
+    connect(again, &QPushButton::clicked, this, &CheckPage::startCheck);
     auto* label = new QLabel(QStringLiteral("jute.maxbuffer"), this);
     makeQuiet(*label);
     maxBuffer_ = new QSpinBox(this);
@@ -100,8 +102,8 @@ QLayout* CheckPage::makeActions() {
     repair_ = new QPushButton(tr("Repair into a copy…"), this);
     repair_->setObjectName(QStringLiteral("repairCopy"));
     connect(repair_, &QPushButton::clicked, this, [this] {
-        if (!checked_ || !report_) return;
-        auto* dialog = new CheckRepairDialog(checked_, report_, this);
+        if (!report_) return;
+        auto* dialog = new CheckRepairDialog(directory_, report_->options, this);
         connect(dialog, &CheckRepairDialog::openRequested, this, &CheckPage::openRequested);
         dialog->open();
     });
@@ -150,6 +152,7 @@ QLayout* CheckPage::makeFindings() {
     table_ = new Table(tr("Findings"), {1, 2}, this);
     table_->setObjectName(QStringLiteral("checkFindings"));
     table_->setModel(findings_);
+    table_->setTextElideMode(Qt::ElideRight);
     table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
     connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &CheckPage::showDetails);
     auto* row = new QHBoxLayout;
@@ -220,6 +223,23 @@ void CheckPage::startCheck() {
     showReport();
     if (!checked_) return;
 
+    task_.start(
+        [location = directory_.location(), known = checked_](const zk::inspect::OnProgress& progress) {
+            return zk::inspect::readCurrentFiles(location, known, progress);
+        },
+        [this](zk::Result<std::shared_ptr<const zk::inspect::DataDirectory>> current) {
+            if (!current) return showFailure(current.error());
+            checked_ = std::move(*current);
+            directory_.adopt(checked_);
+            checkFiles();
+        });
+}
+
+void CheckPage::showFailure(const zk::Error& error) {
+    status_->setStatus(HealthLevel::Unknown, tr("The check failed."), fromCore(error.sentence()));
+}
+
+void CheckPage::checkFiles() {
     if (!isMaxBufferEdited_) {
         const QSignalBlocker blocker(maxBuffer_);
         maxBuffer_->setValue(int(checked_->files().maxBuffer.value_or(zk::inspect::kDefaultMaxBuffer)));
@@ -230,9 +250,7 @@ void CheckPage::startCheck() {
             return zk::inspect::check(*directory, options, progress);
         },
         [this](zk::Result<zk::inspect::CheckReport> report) {
-            if (!report)
-                return status_->setStatus(HealthLevel::Unknown, tr("The check failed."),
-                                          fromCore(report.error().sentence()));
+            if (!report) return showFailure(report.error());
             report_ = std::make_shared<const zk::inspect::CheckReport>(std::move(*report));
             showReport();
         });
@@ -312,7 +330,7 @@ void CheckPage::showDetails() {
     details_->setAccessibleDescription(
         oneAfterTheOther({problem_->text(), consequence_->text(), remedy_->text()}));
     showZxid_->setVisible(finding->zxid.has_value());
-    if (finding->zxid) showZxid_->setText(tr("Show %1 in History").arg(zxidText(*finding->zxid)));
+    if (finding->zxid) showZxid_->setText(tr("Show %1 in History").arg(fromUtf8(zk::hex(*finding->zxid))));
 }
 
 } // namespace viv

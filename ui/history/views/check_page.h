@@ -45,7 +45,10 @@ class CheckPage : public QWidget {
     QWidget* makeVerdicts();
     QLayout* makeFindings();
     QWidget* makeDetails();
+    // Reads the files as they are now, and then calls checkFiles().
     void startCheck();
+    void checkFiles();
+    void showFailure(const zk::Error& error);
     void showReport();
     void showVerdicts();
     void showDetails();

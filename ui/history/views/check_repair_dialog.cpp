@@ -1,8 +1,10 @@
 #include "ui/history/views/check_repair_dialog.h"
 
+#include "inspect/current_files.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/file_field.h"
 #include "ui/common/views/style.h"
+#include "ui/history/models/open_directory.h"
 #include "ui/history/views/check_progress.h"
 #include "ui/monitoring/views/finding_cards.h"
 
@@ -15,10 +17,31 @@
 #include <QVBoxLayout>
 
 namespace viv {
+namespace {
 
-CheckRepairDialog::CheckRepairDialog(std::shared_ptr<const zk::inspect::DataDirectory> directory,
-                                     std::shared_ptr<const zk::inspect::CheckReport> report, QWidget* parent)
-    : QDialog(parent), directory_(std::move(directory)), status_(new FindingCard(this)),
+struct PlannedRepair {
+    std::shared_ptr<const zk::inspect::DataDirectory> directory;
+    zk::inspect::RepairPlan plan;
+};
+
+zk::Result<PlannedRepair> planFromCurrentFiles(const zk::inspect::Location& location,
+                                               const std::shared_ptr<const zk::inspect::DataDirectory>& known,
+                                               zk::inspect::CheckOptions options,
+                                               const zk::inspect::OnProgress& progress) {
+    auto current = zk::inspect::readCurrentFiles(location, known, progress);
+    if (!current) return current.error();
+    const auto report = zk::inspect::check(**current, options, progress);
+    if (!report) return report.error();
+    auto plan = zk::inspect::planRepair(**current, *report, progress);
+    if (!plan) return plan.error();
+    return PlannedRepair{std::move(*current), std::move(*plan)};
+}
+
+} // namespace
+
+CheckRepairDialog::CheckRepairDialog(const OpenDirectory& directory, zk::inspect::CheckOptions options,
+                                     QWidget* parent)
+    : QDialog(parent), location_(directory.location()), status_(new FindingCard(this)),
       preview_(new QPlainTextEdit(this)),
       destination_(new FileField(tr("Directory for the copy"), tr("A new or empty directory"), {}, this)),
       problem_(new QLabel(this)) {
@@ -70,14 +93,16 @@ CheckRepairDialog::CheckRepairDialog(std::shared_ptr<const zk::inspect::DataDire
 
     status_->setStatus(HealthLevel::Unknown, tr("Planning the repair…"), {});
     task_.start(
-        [original = directory_, checked = std::move(report)](const zk::inspect::OnProgress& onProgress) {
-            return zk::inspect::planRepair(*original, *checked, onProgress);
+        [location = location_, known = directory.directory(),
+         options](const zk::inspect::OnProgress& onProgress) {
+            return planFromCurrentFiles(location, known, options, onProgress);
         },
-        [this](zk::Result<zk::inspect::RepairPlan> plan) {
-            if (!plan)
+        [this](zk::Result<PlannedRepair> planned) {
+            if (!planned)
                 return status_->setStatus(HealthLevel::Critical, tr("A repair is not possible."),
-                                          fromCore(plan.error().sentence()));
-            plan_ = std::make_shared<const zk::inspect::RepairPlan>(std::move(*plan));
+                                          fromCore(planned.error().sentence()));
+            directory_ = std::move(planned->directory);
+            plan_ = std::make_shared<const zk::inspect::RepairPlan>(std::move(planned->plan));
             showPlan();
         });
 }
@@ -113,11 +138,18 @@ void CheckRepairDialog::write() {
     showProblem({});
     const std::string destination = QDir(destination_->expandedPath()).absolutePath().toStdString();
     task_.start(
-        [original = directory_, plan = plan_, destination](const zk::inspect::OnProgress& progress) {
+        [location = location_, original = directory_, plan = plan_,
+         destination](const zk::inspect::OnProgress& progress) -> zk::Result<void> {
+            if (auto same = zk::inspect::requireUnchangedFiles(location, original, progress); !same)
+                return same;
             return zk::inspect::repairInto(*original, *plan, destination, progress);
         },
         [this, destination](const zk::Result<void>& done) {
-            if (!done) return showProblem(fromCore(done.error().sentence()));
+            if (!done) {
+                showProblem(fromCore(done.error().sentence()));
+                updateButtons();
+                return destination_->setFocus();
+            }
 
             written_ = destination;
             status_->setStatus(HealthLevel::Healthy, tr("The repaired copy has been written."),

@@ -15,13 +15,14 @@ namespace viv {
 
 class FileField;
 class FindingCard;
+class OpenDirectory;
 
 class CheckRepairDialog : public QDialog {
     Q_OBJECT
 
   public:
-    CheckRepairDialog(std::shared_ptr<const zk::inspect::DataDirectory> directory,
-                      std::shared_ptr<const zk::inspect::CheckReport> report, QWidget* parent);
+    // The plan is made from the files as they are now, and the copy is refused if they change after that.
+    CheckRepairDialog(const OpenDirectory& directory, zk::inspect::CheckOptions options, QWidget* parent);
 
   Q_SIGNALS:
     void openRequested(const zk::inspect::Location& location);
@@ -32,7 +33,8 @@ class CheckRepairDialog : public QDialog {
     void showProblem(const QString& text);
     void updateButtons();
 
-    const std::shared_ptr<const zk::inspect::DataDirectory> directory_;
+    const zk::inspect::Location location_;
+    std::shared_ptr<const zk::inspect::DataDirectory> directory_; // The files from which plan_ was made.
     std::shared_ptr<const zk::inspect::RepairPlan> plan_;
     std::string written_; // The directory of the finished copy.
     BackgroundTask task_;

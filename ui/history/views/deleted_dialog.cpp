@@ -1,5 +1,6 @@
 #include "ui/history/views/deleted_dialog.h"
 
+#include "inspect/current_files.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/table_model.h"
 #include "ui/common/views/elided_label.h"
@@ -85,7 +86,10 @@ DeletedDialog::DeletedDialog(OpenDirectory& directory, const QString& text, QWid
     connect(show_, &QPushButton::clicked, this, &QDialog::accept);
     connect(list_, &QTreeView::activated, show_, &QPushButton::click);
     connect(&task_, &BackgroundTask::progressChanged, this, &DeletedDialog::showStatus);
-    connect(&open_, &OpenDirectory::directoryChanged, this, &DeletedDialog::search);
+    connect(&open_, &OpenDirectory::directoryChanged, this, [this] {
+        isCurrent_ = true;
+        search();
+    });
     connect(&open_, &OpenDirectory::clientsFound, this, &DeletedDialog::showClients);
     search();
 }
@@ -101,12 +105,29 @@ void DeletedDialog::makeList() {
     list_->header()->setSectionResizeMode(DeletedPath, QHeaderView::Stretch);
 }
 
+void DeletedDialog::readFiles() {
+    if (task_.isRunning()) return showStatus();
+
+    task_.start(
+        [location = open_.location(), known = open_.directory()](const zk::inspect::OnProgress& report) {
+            return zk::inspect::readCurrentFiles(location, known, report);
+        },
+        [this](zk::Result<std::shared_ptr<const zk::inspect::DataDirectory>> current) {
+            if (!current) return progress_->setProblem(fromCore(current.error().sentence()));
+            isCurrent_ = true;
+            open_.adopt(std::move(*current));
+            search();
+        });
+}
+
 void DeletedDialog::search() {
     typingPause_.stop();
     if (!open_.directory()) {
         list_->setEmptyText(tr("The logs have not been read yet."));
         return showStatus();
     }
+
+    if (!isCurrent_) return readFiles();
 
     list_->setEmptyText({});
     task_.start(

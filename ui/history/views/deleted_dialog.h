@@ -39,6 +39,7 @@ class DeletedDialog : public QDialog {
 
   private:
     void makeList();
+    void readFiles();
     void search();
     void display(std::vector<zk::inspect::Deletion> deletions);
     void showClients();
@@ -52,6 +53,7 @@ class DeletedDialog : public QDialog {
     DirectoryProgress* progress_ = nullptr;
     QLabel* count_ = nullptr;
     QPushButton* show_ = nullptr;
+    bool isCurrent_ = false; // True once the files have been read after the dialog opened.
     QTimer typingPause_;
     BackgroundTask task_;
 };

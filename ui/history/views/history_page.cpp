@@ -151,7 +151,7 @@ void HistoryPage::addMomentControls(QWidget& bar) {
 
     QToolButton* const latest = addHistoryToolButton(bar, "latestMoment", tr("Go to the latest state"));
     latest->setText(tr("Latest"));
-    connect(latest, &QToolButton::clicked, this, [this] { open_.goTo(open_.directory()->lastZxid()); });
+    connect(latest, &QToolButton::clicked, &open_, &OpenDirectory::goToLatest);
 }
 
 void HistoryPage::addZoomControls(QWidget& bar) {

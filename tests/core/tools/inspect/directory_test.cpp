@@ -1,4 +1,5 @@
 // Finding a server's files, and reading logs that are intact, damaged, overlapping or changing.
+#include "inspect/current_files.h"
 #include "tests/core/tools/inspect/directory_builder.h"
 
 #include "base/text_file.h"
@@ -68,7 +69,7 @@ TEST(FindFiles, AcceptsEveryWayToNameADirectory) {
           builder.folder() + "/conf/zoo.cfg", builder.folder() + "/conf"}) {
         SCOPED_TRACE(path);
         const Files files = findFiles({path}).value();
-        EXPECT_EQ(files.name, "data");
+        EXPECT_EQ(files.name, fileNameIn(builder.folder()));
         EXPECT_EQ(files.myid, 7);
         EXPECT_EQ(files.snapshotDirectory, builder.snapshots());
         ASSERT_EQ(files.snapshots.size(), 2u);
@@ -375,6 +376,21 @@ TEST(LogIndex, CanBeCancelled) {
     EXPECT_TRUE(isCancelled(DataDirectory::open(findFiles(builder.location()).value(), cancel).error()));
     EXPECT_TRUE(isCancelled(
         builder.open()->scan(0, 1, [](Position, const jute::Txn&) { return true; }, cancel).error()));
+}
+
+TEST(CurrentFiles, AWriteIsDetectedEvenIfTheLogKeepsItsSizeAndTime) {
+    DirectoryBuilder builder;
+    const auto log = pathOf(builder.logPath(builder.create("/a")));
+    std::filesystem::resize_file(log, 1 << 16);
+    const auto modified = std::filesystem::last_write_time(log);
+    const auto known = builder.open();
+    EXPECT_EQ(readCurrentFiles(builder.location(), known).value(), known);
+
+    builder.create("/b");
+    std::filesystem::resize_file(log, 1 << 16);
+    std::filesystem::last_write_time(log, modified);
+    EXPECT_EQ(readCurrentFiles(builder.location(), known).value()->lastZxid(), builder.last());
+    EXPECT_FALSE(requireUnchangedFiles(builder.location(), known));
 }
 
 } // namespace

@@ -119,6 +119,42 @@ TEST_F(CheckPageTest, PreviewsAndWritesARepair) {
     EXPECT_EQ(zk::inspect::findFiles(opened).value().snapshots.at(0).zxid, zk::Zxid(1, 1));
 }
 
+TEST_F(CheckPageTest, ChecksTheFilesAsTheyAreWhenTheCheckStarts) {
+    createPage();
+    builder.create("/d");
+    damageSecondRecord();
+
+    ASSERT_TRUE(checked());
+    EXPECT_FALSE(page->report()->hasOnlyNotes());
+    EXPECT_EQ(directory->directory()->lastZxid(), builder.last());
+}
+
+TEST_F(CheckPageTest, ARepairNeverOmitsLaterWrites) {
+    builder.overwrite(builder.snapshots() + "/snapshot.0", 40, "?");
+    builder.snapshot();
+    createPage();
+    ASSERT_TRUE(checked());
+    const std::string copy = builder.folder() + "/copy";
+    const auto planRepair = [&] {
+        ASSERT_TRUE(press("repairCopy"));
+        auto* dialog = page->findChildren<QDialog*>().last();
+        dialog->findChild<FileField*>()->setPath(QString::fromStdString(copy));
+        ASSERT_TRUE(eventually([&] { return shownChild<QPushButton>(*dialog, "writeCopy")->isEnabled(); }));
+    };
+
+    planRepair();
+    builder.create("/after-the-plan");
+    ASSERT_TRUE(press("writeCopy"));
+    ASSERT_TRUE(eventually([this] { return shownChild<QLabel>(*page, "repairProblem") != nullptr; }));
+    EXPECT_FALSE(std::filesystem::exists(zk::pathOf(copy)));
+    delete page->findChild<QDialog*>();
+
+    planRepair();
+    ASSERT_TRUE(press("writeCopy"));
+    ASSERT_TRUE(press("openCopy"));
+    EXPECT_EQ(zk::inspect::findFiles({copy}).value().snapshots.at(0).zxid, builder.last());
+}
+
 TEST_F(CheckPageTest, WorksIfNoTreeCanBeBuilt) {
     builder.truncate(builder.snapshots() + "/snapshot.0", 3);
     builder.truncate(builder.logPath({1, 1}), 0);
@@ -136,9 +172,12 @@ TEST_F(CheckPageTest, FindsWhereAnotherMemberDiverges) {
     ASSERT_TRUE(press("compareMembers"));
     shownChild<FileField>(*page, "memberDirectory")->setPath(QString::fromStdString(other.path()));
     ASSERT_TRUE(press("addMember"));
-    const QAbstractItemModel* rows = page->findChild<QDialog*>()->findChild<Table*>()->model();
+    const QAbstractItemModel* rows = page->findChild<Table*>(QStringLiteral("memberDifferences"))->model();
     ASSERT_TRUE(eventually([rows] { return rows->rowCount() == 3; }));
     EXPECT_EQ(rows->index(2, 5).data().toString(), QStringLiteral("/different"));
+    const QAbstractItemModel* members = shownChild<Table>(*page, "comparedMembers")->model();
+    EXPECT_EQ(members->index(0, 2).data().toString(), QStringLiteral("0x100000003"));
+    EXPECT_EQ(members->index(1, 2).data().toString(), QStringLiteral("0x100000002"));
     ASSERT_TRUE(press("showDivergence"));
     EXPECT_EQ(shownZxid, zk::Zxid(1, 2));
 }

@@ -119,6 +119,22 @@ TEST_F(HistoryPageTest, AMissingSubtreeIsFoundByNameAndOfferedForRestore) {
     EXPECT_FALSE(restore.isEnabled()) << "it is ephemeral";
 }
 
+TEST_F(HistoryPageTest, ASearchAndLatestIncludeWhatWasWrittenAfterOpening) {
+    show();
+    const zk::Zxid created = files.create("/written-later");
+    files.remove("/written-later");
+
+    page->findDeleted(QStringLiteral("written-later"));
+    auto& choose = child<QPushButton>("showBeforeDeletion");
+    ASSERT_TRUE(wait([&] { return choose.isEnabled(); }));
+    choose.click();
+    ASSERT_TRUE(reaches(created, "/written-later"));
+
+    const zk::Zxid latest = files.create("/latest");
+    child<QAbstractButton>("latestMoment").click();
+    EXPECT_TRUE(wait([&] { return directory->tree() && directory->tree()->zxid() == latest; }));
+}
+
 TEST_F(HistoryPageTest, AChildLeadsToTheWholeDeletionDespiteLaterWork) {
     for (int number = 0; number <= int(DeletedDialog::kMaxResults); ++number) {
         const std::string job = zk::tree::sequential("/jobs/db-", number);
