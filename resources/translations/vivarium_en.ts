@@ -739,13 +739,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>A&amp;pply %Ln changes</source>
-        <translation>
-            <numerusform>A&amp;pply %Ln change</numerusform>
-            <numerusform>A&amp;pply %Ln changes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln copied znodes are expected to remain at the source. For example, %1 cannot be deleted: %2.</source>
         <translation>
             <numerusform>%Ln copied znode is expected to remain at the source. %1 cannot be deleted: %2.</numerusform>
@@ -1053,6 +1046,13 @@
             <numerusform>The source and the destination have different ACLs. Choose the ACL for %Ln new znodes under Options.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>A&amp;pply to %Ln znodes</source>
+        <translation>
+            <numerusform>A&amp;pply to %Ln znode</numerusform>
+            <numerusform>A&amp;pply to %Ln znodes</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewDialog</name>
@@ -1068,6 +1068,13 @@
         <translation>
             <numerusform>De&amp;tails (%Ln more warning)</numerusform>
             <numerusform>De&amp;tails (%Ln more warnings)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>U&amp;nlock, then apply to %Ln znodes</source>
+        <translation>
+            <numerusform>U&amp;nlock, then apply to %Ln znode</numerusform>
+            <numerusform>U&amp;nlock, then apply to %Ln znodes</numerusform>
         </translation>
     </message>
 </context>

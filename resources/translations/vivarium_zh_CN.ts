@@ -2,6 +2,17 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name></name>
+    <message>
+        <source>Compare this directory with those of the other members.</source>
+        <translation>请将此目录与其他成员的目录进行比较。</translation>
+    </message>
+    <message>
+        <source>Decide which member has the correct data.</source>
+        <translation>请先确定哪个成员的数据正确。</translation>
+    </message>
+</context>
+<context>
     <name>CaptionText</name>
     <message>
         <source>Correct: %1</source>
@@ -6989,10 +7000,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>部分服务器无法启动。</translation>
     </message>
     <message>
-        <source>A server that starts on these files lacks some of the logged changes.</source>
-        <translation>用这些文件启动的服务器会缺少部分已记入日志的更改。</translation>
-    </message>
-    <message>
         <source>Apache ZooKeeper logs the error “%1”.</source>
         <translation>Apache ZooKeeper 会记录错误“%1”。</translation>
     </message>
@@ -7005,16 +7012,8 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>文件存在问题。</translation>
     </message>
     <message>
-        <source>Some servers would not start on this directory, and others would lack data.</source>
-        <translation>部分服务器无法用此目录启动，其他服务器则会缺少数据。</translation>
-    </message>
-    <message>
         <source>Some servers would not start on this directory.</source>
         <translation>部分服务器无法用此目录启动。</translation>
-    </message>
-    <message>
-        <source>A server would start on this directory, but data would be missing.</source>
-        <translation>服务器可以用此目录启动，但会缺少数据。</translation>
     </message>
     <message>
         <source>A server would start on this directory, but the files have problems.</source>
@@ -7043,10 +7042,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>Starts</source>
         <translation>可以启动</translation>
-    </message>
-    <message>
-        <source>Starts, but lacks data</source>
-        <translation>可以启动，但缺少数据</translation>
     </message>
     <message>
         <source>Does not start</source>
@@ -7153,10 +7148,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>正在检查节点</translation>
     </message>
     <message>
-        <source>A server that starts on these files has a different tree than the leader had. Transactions are missing, or this member has diverged.</source>
-        <translation>用这些文件启动的服务器，其数据树与 Leader 当时的不同。原因是缺少事务，或该成员已出现分歧。</translation>
-    </message>
-    <message>
         <source>The value of %1 has %2 bytes, which exceeds jute.maxbuffer (%3).</source>
         <translation>%1 的值有 %2 字节，超过了 jute.maxbuffer（%3）。</translation>
     </message>
@@ -7191,10 +7182,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>Servers cannot use this snapshot, and load another one if there is one.</source>
         <translation>服务器无法使用此快照；如果有其他快照，则会加载其他快照。</translation>
-    </message>
-    <message>
-        <source>Check the disk, and move the file out of the directory.</source>
-        <translation>请检查磁盘，并将该文件移出目录。</translation>
     </message>
     <message>
         <source>The logs end before its zxid, so they cannot replace it.</source>
@@ -7235,10 +7222,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>Comparing the logs</source>
         <translation>正在比较日志</translation>
-    </message>
-    <message>
-        <source>Decide which member has the correct data. Stop the other one, move its version-2 directory aside, and let it resynchronise.</source>
-        <translation>请确定哪个成员的数据正确，然后停止另一个成员，移走它的 version-2 目录，让它重新同步。</translation>
     </message>
     <message>
         <source>%1 and %2 have different transactions at zxid %3.</source>
@@ -9693,14 +9676,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>信任库 %1 中没有任何证书被标记为受信任，因此 Java 会忽略这些证书；要在 Apache ZooKeeper 中使用它们，请用“keytool -importcert”添加，或改用 PEM 文件</translation>
     </message>
     <message>
-        <source>Check that all addresses belong to one ensemble, and that the servers&apos; configurations list the same members. If the ensemble has split, stop the side with the wrong data and correct its configuration. While the other side has a quorum, let the stopped servers rejoin one at a time, each with its version-2 directories moved aside. Keep those directories, because they may hold the only copy of some writes.</source>
-        <translation>请检查所有地址是否属于同一个集群，以及各服务器配置中的成员是否相同。如果集群已经分裂，请停止数据有误的一方并改正其配置。在另一方满足法定人数的前提下，移走已停止的服务器的 version-2 目录，再让它们逐台重新加入。请保留这些目录，因为某些写入可能只保存在其中。</translation>
-    </message>
-    <message>
-        <source>Decide which servers have the correct data. The leader&apos;s data can be wrong too. Only if the correct servers form a quorum, stop the other one, move its version-2 directories aside and keep them. When the rest have a leader, start it so that it copies the leader&apos;s data.</source>
-        <translation>请先确定哪些服务器的数据正确，Leader 的数据也可能有误。只有数据正确的服务器满足法定人数时，才停止另一台服务器，移走并保留它的 version-2 目录。等其余服务器选出 Leader 后再启动它，使它复制 Leader 的数据。</translation>
-    </message>
-    <message>
         <source>Check the machine for a paused process, long garbage collections, swapping or a blocked disk, and check the network. If the server does not recover and the other voters form a quorum, take a thread dump and restart it.</source>
         <translation>请检查该机器上是否有进程被暂停、长时间垃圾回收、内存交换或磁盘阻塞，并检查网络。如果服务器没有恢复，且其他投票成员满足法定人数，请保存线程转储后重启它。</translation>
     </message>
@@ -9749,10 +9724,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 轮流指向多台服务器，因此缺少这些服务器的指标，未检查摘要，会话列表也不完整。</translation>
     </message>
     <message>
-        <source>If the server is in an ensemble, first check the other members, including stopped ones. If they are serving clients, stop this server, move its version-2 directories aside, and let it resynchronise. If they are not, but one has complete data, stop all members and give each a copy of that member&apos;s version-2 directories.</source>
-        <translation>如果服务器属于某个集群，请先检查其他成员，包括已停止的成员。如果它们正在为客户端提供服务，请停止这台服务器，移走它的 version-2 目录，让它重新同步。如果它们没有提供服务，但某个成员的数据完整，请停止所有成员，把该成员的 version-2 目录复制给每个成员。</translation>
-    </message>
-    <message>
         <source>Restore a backup, or repair the directory into a copy, only if no server has complete data.</source>
         <translation>只有在所有服务器的数据都不完整时，才从备份恢复，或将目录修复到副本。</translation>
     </message>
@@ -9795,10 +9766,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Start Apache ZooKeeper with a larger stack, such as -Xss64m. Then delete the deep znodes.</source>
         <translation>请用更大的栈（例如 -Xss64m）启动 Apache ZooKeeper，然后删除层级过深的节点。</translation>
-    </message>
-    <message>
-        <source>Compare this directory with those of the other members. If the members with the correct data have a quorum, stop the one that differs, move its version-2 directories aside, and let it resynchronise.</source>
-        <translation>请将此目录与其他成员的目录进行比较。如果数据正确的成员满足法定人数，请停止存在差异的成员，移走它的 version-2 目录，让它重新同步。</translation>
     </message>
     <message>
         <source>the setting is rejected, because it would cause this warning: %1</source>
@@ -11333,10 +11300,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>不要删除这台服务器的数据，它可能是某些写入的唯一副本。请检查 dataLogDir 中是否有它的事务日志。</translation>
     </message>
     <message>
-        <source>Only if the other servers have a quorum and the correct data, stop this server and move its version-2 directories aside, so that it copies the leader&apos;s data.</source>
-        <translation>只有当其他服务器达到法定人数且数据正确时，才可以停止这台服务器并移走它的 version-2 目录，让它复制 Leader 的数据。</translation>
-    </message>
-    <message>
         <source>%1 became the leader without the ensemble&apos;s earlier data</source>
         <translation>%1 在缺少集群原有数据的情况下成为了 Leader</translation>
     </message>
@@ -11351,10 +11314,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>An earlier leader had the same or a later epoch, unless the logs belong to different ensembles.</source>
         <translation>除非这些日志属于不同的集群，否则此前已有 Leader 使用过相同或更大的纪元。</translation>
-    </message>
-    <message>
-        <source>Check the free disk space, back up dataDir and dataLogDir, and run &quot;viv inspect check zoo.cfg&quot;. Only if the other servers have a quorum and the current data, move this server&apos;s version-2 directories aside so that it copies the leader&apos;s data.</source>
-        <translation>请检查磁盘剩余空间，备份 dataDir 和 dataLogDir，然后运行“viv inspect check zoo.cfg”。只有当其他服务器达到法定人数且拥有最新数据时，才可以移走这台服务器的 version-2 目录，让它复制 Leader 的数据。</translation>
     </message>
     <message>
         <source>The largest one had %1 bytes.</source>
@@ -12153,10 +12112,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 将 %2 设为“%3”，但该文件可能是与 %4 一起复制来的。请选择其中一个目录，而不是该文件。</translation>
     </message>
     <message>
-        <source>Check dataLogDir in the zoo.cfg, or specify the log directory (--log-dir).</source>
-        <translation>请检查 zoo.cfg 中的 dataLogDir，或指定日志目录（--log-dir）。</translation>
-    </message>
-    <message>
         <source>%1 had a disk write that was still in progress after %2</source>
         <translation>%1 的一次磁盘写入在 %2 后仍未完成</translation>
     </message>
@@ -12707,6 +12662,74 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>If it was removed, stop it and remove it from the connect strings. Otherwise compare its myid file with the configuration.</source>
         <translation>如果它已被移除，请停止它，并把它从连接字符串中删除。否则，请核对它的 myid 文件与配置。</translation>
+    </message>
+    <message>
+        <source>the digest of transaction %1 shows that earlier data is missing or differs from the leader&apos;s; %2</source>
+        <translation>事务 %1 的摘要表明更早的数据缺失，或与 Leader 的数据不同；%2</translation>
+    </message>
+    <message>
+        <source>the data tree does not match the digests in the log from zxid %1 on; compare this server&apos;s data with that of the other members</source>
+        <translation>从 zxid %1 起，数据树与日志中的摘要不一致；请将此服务器的数据与其他成员的数据进行比较</translation>
+    </message>
+    <message>
+        <source>Check the free disk space, back up dataDir and dataLogDir, and run &quot;viv inspect check zoo.cfg&quot;.</source>
+        <translation>请检查磁盘剩余空间，备份 dataDir 和 dataLogDir，然后运行“viv inspect check zoo.cfg”。</translation>
+    </message>
+    <message>
+        <source>Check that all addresses belong to one ensemble, and that the servers&apos; configurations list the same members. If the ensemble has split, stop the side with the wrong data and correct its configuration.</source>
+        <translation>请检查所有地址是否属于同一个集群，以及各服务器配置中的成员是否相同。如果集群已经分裂，请停止数据有误的一方并改正其配置。</translation>
+    </message>
+    <message>
+        <source>Decide which servers have the correct data. The leader&apos;s data can be wrong too.</source>
+        <translation>请先确定哪些服务器的数据正确，Leader 的数据也可能有误。</translation>
+    </message>
+    <message>
+        <source>Only if the running servers with the correct data form a quorum, stop the faulty server, move its version-2 directories aside and keep them. Start it when the others have a leader, so that it copies the leader&apos;s data.</source>
+        <translation>只有数据正确且正在运行的服务器满足法定人数时，才停止有问题的服务器，移走并保留它的 version-2 目录。等其余服务器选出 Leader 后再启动它，使它复制 Leader 的数据。</translation>
+    </message>
+    <message>
+        <source>A server that starts on these files may lack some of the logged changes.</source>
+        <translation>用这些文件启动的服务器可能缺少部分已记入日志的更改。</translation>
+    </message>
+    <message>
+        <source>Some servers would not start on this directory, and others may lack data.</source>
+        <translation>部分服务器无法用此目录启动，其他服务器则可能缺少数据。</translation>
+    </message>
+    <message>
+        <source>A server would start on this directory, but data may be missing.</source>
+        <translation>服务器可以用此目录启动，但可能缺少数据。</translation>
+    </message>
+    <message>
+        <source>If the server is in an ensemble, first check the other members, including stopped ones.</source>
+        <translation>如果该服务器属于集群，请先检查其他成员，包括已停止的成员。</translation>
+    </message>
+    <message>
+        <source>If there is no such quorum, but one member has complete data, stop all members and give each a copy of that member&apos;s version-2 directories.</source>
+        <translation>如果达不到这样的法定人数，但某个成员的数据完整，请停止所有成员，并把该成员的 version-2 目录复制给每个成员。</translation>
+    </message>
+    <message>
+        <source>Starts, may lack data</source>
+        <translation>可以启动，但可能缺少数据</translation>
+    </message>
+    <message>
+        <source>Transactions are missing, or this member has diverged.</source>
+        <translation>有事务缺失，或此成员的数据已出现分歧。</translation>
+    </message>
+    <message>
+        <source>Move the file out of the directory before you start the server, and check the disk.</source>
+        <translation>请在启动服务器之前将该文件移出目录，并检查磁盘。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper can lose znodes if it tries to load this file.</source>
+        <translation>Apache ZooKeeper 尝试加载此文件时可能丢失节点。</translation>
+    </message>
+    <message>
+        <source>The files have changed since they were checked, so a copy could lack data. Stop the server, and start the repair again.</source>
+        <translation>文件在检查之后已发生变化，副本可能缺少数据。请停止服务器，然后重新开始修复。</translation>
+    </message>
+    <message>
+        <source>This is normal if the server has not logged a write since a repair or resynchronisation. Otherwise check dataLogDir in the zoo.cfg, or specify the log directory (--log-dir).</source>
+        <translation>如果服务器在修复或重新同步之后尚未记录任何写入，这是正常现象。否则请检查 zoo.cfg 中的 dataLogDir，或指定日志目录（--log-dir）。</translation>
     </message>
 </context>
 <context>
@@ -16749,6 +16772,10 @@ The rest of the value cannot be shown. %1</source>
         <source>The password was not stored, because %1 cannot be read: %2</source>
         <translation>密码未保存，因为无法读取 %1：%2</translation>
     </message>
+    <message>
+        <source>The password was not stored, because %1 does not prove that it is correct. Check the password, or authenticate on a znode that only this user can read.</source>
+        <translation>密码未保存，因为无法通过 %1 确认它是否正确。请检查密码，或在只有该用户能读取的 znode 上进行认证。</translation>
+    </message>
 </context>
 <context>
     <name>viv::BackgroundLabs</name>
@@ -17331,6 +17358,10 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Only on %1</source>
         <translation>仅存在于 %1</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
     </message>
 </context>
 <context>
@@ -19054,6 +19085,18 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>&amp;Server certificate…</source>
         <translation>服务器证书(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>%1 (previous settings)</source>
+        <translation>%1（旧设置）</translation>
+    </message>
+    <message>
+        <source>The saved connection has changed. This tab still uses the previous settings.</source>
+        <translation>已保存的连接已更改。此标签页仍在使用旧设置。</translation>
+    </message>
+    <message>
+        <source>Open with saved settings</source>
+        <translation>用已保存的设置打开</translation>
     </message>
 </context>
 <context>
@@ -22964,6 +23007,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>The password of %1 is wrong. Enter it again.</source>
         <translation>%1 的密码不正确，请重新输入。</translation>
     </message>
+    <message>
+        <source>The SSH key file %1 does not exist. To use a key, correct the path in the connection.</source>
+        <translation>SSH 密钥文件 %1 不存在。如需使用密钥，请在连接中更正路径。</translation>
+    </message>
 </context>
 <context>
     <name>viv::LoginPrompt</name>
@@ -25574,6 +25621,10 @@ You see a preview before anything is written.</source>
         <source>The quota was not changed.</source>
         <translation>配额未更改。</translation>
     </message>
+    <message>
+        <source>The quota was not changed, because “%1” is not a valid limit. Enter a whole number without a unit, or leave the field empty for no limit.</source>
+        <translation>配额未更改，因为“%1”不是有效的限制值。请输入不带单位的整数，或留空表示不限制。</translation>
+    </message>
 </context>
 <context>
     <name>viv::RecordingMenu</name>
@@ -26704,12 +26755,6 @@ You see a preview before anything is written.</source>
             <numerusform>%Ln 个节点仅 ACL 不同，其 ACL 不会被修改。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>A&amp;pply %Ln changes</source>
-        <translation>
-            <numerusform>应用 %Ln 项更改(&amp;P)</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Before the sequence counters are advanced, stop any application that creates sequential znodes there.</source>
         <translation>推进顺序计数器之前，请先停止在该处创建顺序节点的应用。</translation>
@@ -26790,6 +26835,12 @@ You see a preview before anything is written.</source>
         <source>The source and the destination have different ACLs. Choose the ACL for %Ln new znodes under Options.</source>
         <translation>
             <numerusform>源和目标的 ACL 不同。请在“选项”中为 %Ln 个新节点选择 ACL。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A&amp;pply to %Ln znodes</source>
+        <translation>
+            <numerusform>应用到 %Ln 个节点(&amp;P)</numerusform>
         </translation>
     </message>
 </context>
@@ -26914,6 +26965,12 @@ You see a preview before anything is written.</source>
     <message>
         <source>ACLs: %1</source>
         <translation>ACL：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>U&amp;nlock, then apply to %Ln znodes</source>
+        <translation>
+            <numerusform>解锁后应用到 %Ln 个节点(&amp;N)</numerusform>
+        </translation>
     </message>
 </context>
 <context>
