@@ -15,6 +15,7 @@
 
 #include <QDir>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QTabBar>
@@ -45,6 +46,20 @@ DirectoryPages::DirectoryPages(OpenDirectory& directory, ConnectionTabs& connect
     connect(tabs_, &QTabBar::currentChanged, this, [this](int tab) { showPage(Page(tab)); });
     connect(&directory_, &OpenDirectory::progressChanged, this, &DirectoryPages::refresh);
     connect(&directory_, &OpenDirectory::aboutToChangeTree, this, &DirectoryPages::dropTreePages);
+}
+
+// The shortcut for finding a znode searches this directory instead of switching to a connection.
+bool DirectoryPages::event(QEvent* event) {
+    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    const CommandAction* const goToPath = isKey ? findCommand(*this, "tree.path") : nullptr;
+    const bool findsZnode =
+        goToPath != nullptr &&
+        goToPath->shortcuts().contains(QKeySequence(static_cast<QKeyEvent*>(event)->keyCombination()));
+    if (!findsZnode) return QFrame::event(event);
+
+    event->accept();
+    if (event->type() == QEvent::KeyPress) showHistory().search();
+    return true;
 }
 
 QLayout* DirectoryPages::makeHeader() {

@@ -46,6 +46,7 @@ class DirectoryPages : public QFrame {
     void closeRequested();
 
   protected:
+    bool event(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
   private:

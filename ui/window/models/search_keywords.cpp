@@ -27,6 +27,7 @@ constexpr KeywordRow kKeywordRows[] = {
     {"fault.partition", QT_TRANSLATE_NOOP("SearchKeywords", "network partition split brain")},
     {"fault.clear", QT_TRANSLATE_NOOP("SearchKeywords", "heal end partition restore links")},
     {"tree.path", QT_TRANSLATE_NOOP("SearchKeywords", "find search znode name address quick open")},
+    {"directory.open", QT_TRANSLATE_NOOP("SearchKeywords", "who changed deleted audit history")},
     {"lesson.first", QT_TRANSLATE_NOOP("SearchKeywords", "tutorial course learn")},
     {"workspace.classroom", QT_TRANSLATE_NOOP("SearchKeywords", "election votes simulation")},
     {"workspace.operate", QT_TRANSLATE_NOOP("SearchKeywords", "monitor health metrics")},

@@ -88,6 +88,19 @@ class DirectoryWindow : public LabWindow {
     const std::vector<zk::jute::Acl> restricted_{{zk::jute::kPermAll, {"ip", "127.0.0.1"}}};
 };
 
+TEST_F(DirectoryWindow, TheShortcutForFindingAZnodeSearchesTheDirectory) {
+    Q_EMIT window().ensemblePanel().menu().historyRequested();
+    ASSERT_TRUE(hasTree());
+    window().activateWindow();
+    QLineEdit& filter = field<QLineEdit>("transactionFilter");
+    filter.setFocus();
+    ASSERT_TRUE(wait([&] { return filter.hasFocus(); }));
+
+    QTest::keyClick(&filter, Qt::Key_L, Qt::ControlModifier);
+    EXPECT_TRUE(filter.isVisible());
+    EXPECT_NE(shownChild<QDialog>(window(), "pastSearch"), nullptr);
+}
+
 TEST_F(DirectoryWindow, ADeletedSubtreeIsFoundRestoredAndUndone) {
     make("/app");
     make("/app/config", "top");
