@@ -351,7 +351,7 @@ void HistoryPage::search() {
         search_ = new QDialog(this);
         search_->setObjectName(QStringLiteral("pastSearch"));
         search_->setWindowTitle(tr("Search the tree at %1").arg(zxidText(open_.zxid())));
-        search_->resize(760, 400);
+        search_->resize(QSize(zoomed(1040), zoomed(400)).boundedTo(window()->size()));
 
         auto* panel = new SearchPanel(search_);
         // Enter in the search field already starts the search.
