@@ -15452,6 +15452,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <source>find search znode name address quick open</source>
         <translation>查找 搜索 节点 名称 地址</translation>
     </message>
+    <message>
+        <source>who changed deleted audit history</source>
+        <translation>谁修改 谁删除 审计 历史</translation>
+    </message>
 </context>
 <context>
     <name>ServerCommands</name>
