@@ -10,22 +10,6 @@ namespace {
 // Version 2 of the list has a key only for each property that the user chose.
 const QString kKey = QStringLiteral("views2"), kVersion1Key = QStringLiteral("views");
 
-// Version 1 stored detected properties together with chosen ones, so most of it cannot be trusted. The
-// compression is kept, because it applies only to values that are compressed in that way.
-ReadingChoice readVersion1Choice(const QSettings& settings) {
-    constexpr std::array<std::string_view, 5> kNumberedCompressions{"", "gzip", "zlib", "snappy",
-                                                                    "snappy-stream"};
-    const std::size_t number = settings.value(QStringLiteral("packing")).toUInt();
-    const auto* codec = number < kNumberedCompressions.size()
-                            ? zk::codecs::findCodec(kNumberedCompressions[number])
-                            : nullptr;
-
-    ReadingChoice chosen;
-    if (codec != nullptr) chosen = chosen.withCodec(codec->layer, codec);
-    if (settings.value(QStringLiteral("asStored")).toBool()) chosen.asStored = true;
-    return chosen;
-}
-
 ReadingChoice readChoice(const QSettings& settings) {
     ReadingChoice chosen;
     for (const zk::codecs::Layer layer : zk::codecs::kLayers) {
@@ -45,6 +29,22 @@ ReadingChoice readChoice(const QSettings& settings) {
     if (face >= 0 && face <= int(Face::Java)) chosen.face = static_cast<Face>(face);
 
     if (settings.value(QStringLiteral("asStored")).toBool()) chosen.asStored = true;
+    return chosen;
+}
+
+// Version 1 stored every property, and omitted the layers without a codec. Its oldest entries have only a
+// number for the compression.
+ReadingChoice readVersion1Choice(const QSettings& settings) {
+    constexpr std::array<std::string_view, 5> kNumberedCompressions{"", "gzip", "zlib", "snappy",
+                                                                    "snappy-stream"};
+    ReadingChoice chosen = readChoice(settings);
+    auto& compression = chosen.codecs[std::size_t(zk::codecs::Layer::Compression)];
+    const std::size_t number = settings.value(QStringLiteral("packing")).toUInt();
+    if (!compression && number < kNumberedCompressions.size())
+        compression = zk::codecs::findCodec(kNumberedCompressions[number]);
+
+    for (auto& codec : chosen.codecs)
+        codec = codec.value_or(nullptr);
     return chosen;
 }
 

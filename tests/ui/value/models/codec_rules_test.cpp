@@ -36,9 +36,10 @@ TEST_F(StoredCodecRules, OlderSettingsOpenAndRulesSurviveARestart) {
     {
         Settings settings(file);
         ViewChoices choices(settings.file());
-        EXPECT_EQ(choices.choiceFor("/z"),
-                  ReadingChoice().withCodec(zk::codecs::Layer::Compression, zk::codecs::findCodec("zlib")))
-            << "the encoding may only have been detected";
+        const ReadingChoice stored{{zk::codecs::findCodec("zlib"), nullptr, nullptr}, "GBK"};
+        EXPECT_EQ(choices.choiceFor("/z"), stored);
+        choices.remember("/other", {.encoding = "Big5"});
+        EXPECT_EQ(ViewChoices(settings.file()).choiceFor("/z"), stored) << "the migration keeps it";
         EXPECT_TRUE(choices.rules().all().empty());
         EXPECT_FALSE(choices.rules().save({CodecRules::kMaxRules + 1, rules[0]}));
         EXPECT_TRUE(choices.rules().save(rules));
