@@ -377,7 +377,7 @@ TEST_F(RecreatedServer, GetsANewSessionAfterTheTimeoutAndTheCauseIsShown) {
 
 TEST_F(RecreatedServer, TheBannerOffersANewSessionAtOnce) {
     connectAndRecreate(30);
-    ASSERT_TRUE(bannerHas("because the server was recreated")) << textOf("linkState");
+    ASSERT_TRUE(bannerHas("recreated with older data")) << textOf("linkState");
     savePicture(console->window(), "recreated");
     ASSERT_NE(visible<QPushButton>("newSession"), nullptr);
     press("newSession");
