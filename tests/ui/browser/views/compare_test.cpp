@@ -182,10 +182,10 @@ TEST_F(CompareWindow, TheFooterStatesTheSizeOfAChosenBlock) {
 }
 
 TEST_F(CompareWindow, ChosenLinesAreCheckedAndNeverReplaceALaterVersion) {
-    setByOther("/a/config", "{\n\"a\": 2,\n\"b\": 2\n}");
+    setByOther("/a/config", "{\n\"a\": [2,\n3]\n}");
     setByOther("/b/config", "{\n\"a\": 1\n}");
     open();
-    toggleLine(QStringLiteral("+ \"b\""));
+    toggleLine(QStringLiteral("+ 3]"));
     EXPECT_TRUE(reviewShows("not valid JSON"));
     toggleLine(QStringLiteral("+ \"a\""));
     EXPECT_EQ(settledReview().review().plan().summary.invalidValues, 0U);

@@ -94,6 +94,7 @@ TEST_F(ValueHistoryWindow, AVersionHasItsOwnTimeOrNone) {
     make("/source", "new");
     make("/config", "old");
     make("/second", "old");
+    make("/another", "new");
     ValueHistory& history = ValueHistory::of(*console->session());
     const Journal& journal = Journal::of(*console->session());
     const auto timeOfOverwrittenVersion = [&](std::int32_t number) {
@@ -110,7 +111,7 @@ TEST_F(ValueHistoryWindow, AVersionHasItsOwnTimeOrNone) {
     ASSERT_TRUE(wait([&] { return journal.rowCount() == 1; }));
     EXPECT_EQ(timeOfOverwrittenVersion(1).value().ms, journal.changeAt(0).atMs);
 
-    reviewTransfer(tree(), tree(), {{"/source", "/config"}, {"/source", "/second"}}, false);
+    reviewTransfer(tree(), tree(), {{"/source", "/config"}, {"/another", "/second"}}, false);
     ASSERT_TRUE(applyReview("write"));
     ASSERT_TRUE(wait([&] { return journal.rowCount() == 2; }));
     EXPECT_FALSE(timeOfOverwrittenVersion(3).has_value());
