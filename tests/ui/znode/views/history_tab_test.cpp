@@ -95,7 +95,7 @@ TEST_F(ValueHistoryWindow, AVersionHasItsOwnTimeOrNone) {
     make("/config", "old");
     make("/second", "old");
     make("/another", "new");
-    ValueHistory& history = ValueHistory::of(*console->session());
+    ValueHistory history(*console->session(), nullptr); // It lacks the versions that the editor reads.
     const Journal& journal = Journal::of(*console->session());
     const auto timeOfOverwrittenVersion = [&](std::int32_t number) {
         setByOther("/config", "theirs");
