@@ -4,10 +4,6 @@
 <context>
     <name></name>
     <message>
-        <source>Compare this directory with those of the other members.</source>
-        <translation>请将此目录与其他成员的目录进行比较。</translation>
-    </message>
-    <message>
         <source>Decide which member has the correct data.</source>
         <translation>请先确定哪个成员的数据正确。</translation>
     </message>

@@ -235,14 +235,13 @@ void SnapshotChecker::reportMismatch(const server::DigestTrail& digests, Zxid zx
     state.doubts.push_back(problem);
     if (!state.snapshot) return;
 
-    Finding finding{
-        .kind = Finding::Kind::Digest,
-        .file = state.snapshot->path,
-        .zxid = zxid,
-        .problem =
-            Core::tr("%1 %2", problem, Core::tr("Transactions are missing, or this member has diverged.")),
-        .remedy = Core::tr("%1 %2", Core::tr("Compare this directory with those of the other members."),
-                           recoverFromOtherMembers({}))};
+    const Sentence cause = Core::tr("Transactions are missing, or this member has diverged.");
+    const Sentence comparison = Core::tr("Compare this directory with those of the other members.");
+    Finding finding{.kind = Finding::Kind::Digest,
+                    .file = state.snapshot->path,
+                    .zxid = zxid,
+                    .problem = Core::tr("%1 %2", problem, cause),
+                    .remedy = Core::tr("%1 %2", comparison, recoverFromOtherMembers({}))};
     if (const auto position = loggedPosition(directory_, zxid)) {
         finding.file = directory_.files().logs[directory_.placeOf(*position).log].path;
         finding.offset = directory_.placeOf(*position).offset;
