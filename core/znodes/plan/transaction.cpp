@@ -1,5 +1,6 @@
 #include "plan/transaction.h"
 
+#include "plan/creation_acl.h"
 #include "plan/producers.h"
 #include "plan/row_write.h"
 #include "tree/path.h"
@@ -82,6 +83,14 @@ struct Commit {
         before[position] = std::move(*now);
     }
 
+    // The parent of a creation that inherits its ACL may have been protected during the review.
+    void checkAcl(std::size_t position, const Result<Acl>& now) {
+        if (!now) return reject(position, now.error());
+        if (*now == std::get<client::CreateOp>(ops[position]).acl) return;
+        reject(position, acts::refusal(ErrorCode::InvalidAcl,
+                                       Core::tr("the parent's ACL has changed. Review the changes again.")));
+    }
+
     // Records an error that has certainly prevented the commit.
     void reject(std::size_t position, const Error& error) {
         if (client::is(error, ErrorCode::BadVersion))
@@ -140,7 +149,8 @@ Row rowOfStep(Plan& plan, const TransactionStep& step, Wanted& wanted) {
         wanted.value = create->data;
         row.seen.presence = Presence::Missing;
         row.action = Action::Create;
-        row.acl = row.sourceAcl = plan.intern(create->acl);
+        row.acl = plan.intern(create->acl);
+        if (!inheritsAcl(step)) row.sourceAcl = row.acl;
         return row;
     }
 
@@ -201,11 +211,19 @@ void commitTransaction(client::Client& client, std::shared_ptr<const Plan> plan,
     if (commit->rows.empty()) return done({}, {});
 
     client.sync("/", [](const auto&) {}); // The server that responds may lag behind the leader.
-    for (std::size_t position = 0; position < commit->ops.size(); ++position)
-        if (!std::holds_alternative<client::CreateOp>(commit->ops[position]))
+    for (std::size_t position = 0; position < commit->ops.size(); ++position) {
+        const Row& row = commit->plan->rows[commit->rows[position]];
+        const auto* create = std::get_if<client::CreateOp>(&commit->ops[position]);
+        const bool inheritsFromExisting =
+            !commit->plan->transaction.empty() && row.sourceAcl == nullptr && row.parent == Row::kNoParent;
+        if (create == nullptr)
             acts::readImage(
                 client, writes::pathOfOp(commit->ops[position]),
                 [commit, position](Result<acts::Image> now) { commit->check(position, std::move(now)); });
+        else if (inheritsFromExisting)
+            readCreationAcl(client, create->path, create->acl,
+                            [commit, position](const Result<Acl>& now) { commit->checkAcl(position, now); });
+    }
 
     // Responses arrive in order, so this one follows all of the checks.
     client.sync(

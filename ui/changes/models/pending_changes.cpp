@@ -1,5 +1,7 @@
 #include "ui/changes/models/pending_changes.h"
 
+#include "plan/creation_acl.h"
+#include "tree/path.h"
 #include "ui/bridge/requests.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/review.h"
@@ -68,7 +70,9 @@ std::vector<zk::undo::Draft> PendingChanges::drafts() const {
     std::vector<zk::undo::Draft> drafts;
     for (const Pending& each : all_) {
         if (const auto* create = std::get_if<CreateOp>(&each.op))
-            drafts.push_back({Kind::PendingCreate, {}, *create});
+            drafts.push_back({Kind::PendingCreate,
+                              each.before.path.empty() ? Image{create->path, {}, {}, {}} : each.before,
+                              *create});
         else if (const auto* set = std::get_if<SetDataOp>(&each.op))
             drafts.push_back({Kind::PendingSet, each.before, {set->path, set->data, {}}});
         else
@@ -83,7 +87,13 @@ void PendingChanges::restore(const zk::undo::Draft& draft) {
     Op op = wanted;
     if (draft.kind == Kind::PendingSet) op = SetDataOp{wanted.path, wanted.data, draft.base.stat.version};
     if (draft.kind == Kind::PendingDelete) op = DeleteOp{wanted.path, draft.base.stat.version};
-    append({std::move(op), draft.base, {}});
+
+    // The base of a creation is its parent if the ACL is inherited, and otherwise has its own path. Earlier
+    // versions stored no base, so the safer case is assumed.
+    Image before = draft.base;
+    if (draft.kind == Kind::PendingCreate && before.path.empty())
+        before.path = zk::tree::parentOf(wanted.path + "0");
+    append({std::move(op), std::move(before), {}});
 }
 
 int PendingChanges::rowOf(const std::string& path) const {
@@ -150,7 +160,7 @@ ReviewRequest PendingChanges::commitRequest() {
         request.notes +=
             tr("A commit writes the selected changes in one transaction, and leaves the others pending.");
     request.produce = [steps](zk::client::Client& client, const auto&, const plan::OnPlan& done) {
-        done(plan::planTransaction(steps, client.status().session));
+        plan::planWithCurrentAcls(client, steps, done);
     };
     request.operation = {.kind = Operation::Kind::Import,
                          .roots = withoutDescendants(request.roots),

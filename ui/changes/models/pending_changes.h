@@ -32,7 +32,7 @@ class PendingChanges : public TableModel {
     static PendingChanges& of(Session& session);
 
     // Why it cannot be kept; empty: it is. A value for a znode that has one pending already takes its place.
-    // `before` is the znode as it was read; not used for a creation.
+    // `before` is the znode as it was read. For a creation, it is the parent if the ACL is inherited.
     QString add(zk::client::Op op, Image before);
     // Of the value that is pending for this znode; -1: none.
     int rowOf(const std::string& path) const;

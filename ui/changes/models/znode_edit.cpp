@@ -4,6 +4,7 @@
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/requests.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/deferred_creation.h"
 #include "ui/changes/models/journal.h"
 #include "ui/changes/models/recording_client.h"
 #include "ui/changes/models/seen_versions.h"
@@ -418,7 +419,7 @@ void ZnodeEdit::recreate(const Ready& ready) {
         onWriteResponse(result->znode.stat);
         readAcl();
     };
-    writing_->handle = createWithParents(session_, creationOf(znode), this, created);
+    writing_->handle = createWithCurrentAcl(session_, creationOf(znode), this, created);
 }
 
 void ZnodeEdit::beginWrite(const Ready& ready, WriteKind kind) {

@@ -121,7 +121,7 @@ class ZnodeEdit : public QObject {
     void save();
     // Like save(), but replaces whichever version the server has. A recreated znode is still a conflict.
     void overwrite();
-    // Creates the deleted znode again, with its previous ACL and type, and with any missing parents.
+    // Recreates the deleted znode, with its type and any missing parents. creation_acl.h decides its ACL.
     void recreate(const Ready& ready);
 
     struct Conflict {

@@ -2,6 +2,7 @@
 
 #include "tree/path.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/deferred_creation.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/models/recording_client.h"
 #include "ui/changes/models/value_check.h"
@@ -279,6 +280,7 @@ void CreateDialog::refuse(const QString& sentence) {
     create_->setText(tr("Create"));
     enableButtons(); // The button may have had the focus.
     formLock_.unlock();
+    aclParent_.clear(); // The parent's ACL may have changed, so judge() reads it again.
     judge();
     problem_->setText(sentence);
     problem_->show();
@@ -286,22 +288,23 @@ void CreateDialog::refuse(const QString& sentence) {
 
 void CreateDialog::create(const zk::client::CreateOp& op) {
     create_->setText(tr("Creating…"));
-    write_ = createWithParents(
-        *session_, op, this, [this, path = op.path, size = op.data->size()](const auto& result) {
-            if (!session_) return reject(); // its tab has been closed
-            if (!result && ttl_->isVisibleTo(this) &&
-                zk::client::toErrorCode(result.error()) == zk::jute::ErrorCode::Unimplemented)
-                return refuse(tr("%1 was not created: TTL znodes are disabled on these servers. Start the "
-                                 "servers with extendedTypesEnabled=true, or choose another mode.")
-                                  .arg(fromUtf8(path)));
-            if (!result) return refuse(failureSentence(OperationType::Create, path, result.error(), size));
-            Q_EMIT created(result->znode.path, size > 0 || zk::jute::isEphemeral(mode()));
-            accept();
-        });
+    const auto send = acl_->currentIndex() == 0 ? createWithCurrentAcl : createWithParents;
+    write_ = send(*session_, op, this, [this, path = op.path, size = op.data->size()](const auto& result) {
+        if (!session_) return reject(); // its tab has been closed
+        if (!result && ttl_->isVisibleTo(this) &&
+            zk::client::toErrorCode(result.error()) == zk::jute::ErrorCode::Unimplemented)
+            return refuse(tr("%1 was not created: TTL znodes are disabled on these servers. Start the "
+                             "servers with extendedTypesEnabled=true, or choose another mode.")
+                              .arg(fromUtf8(path)));
+        if (!result) return refuse(failureSentence(OperationType::Create, path, result.error(), size));
+        Q_EMIT created(result->znode.path, size > 0 || zk::jute::isEphemeral(mode()));
+        accept();
+    });
 }
 
 void CreateDialog::keep(const zk::client::CreateOp& op) {
-    const QString why = PendingChanges::of(*session_).add(op, {});
+    const Image inheritedFrom = acl_->currentIndex() == 0 ? Image{directParent(), {}, op.acl, {}} : Image();
+    const QString why = PendingChanges::of(*session_).add(op, inheritedFrom);
     if (!why.isEmpty()) return refuse(why);
     accept();
 }

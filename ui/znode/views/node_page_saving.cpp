@@ -2,6 +2,7 @@
 // file.
 #include "ui/znode/views/node_page.h"
 
+#include "plan/creation_acl.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
@@ -12,6 +13,7 @@
 #include "ui/changes/views/write_confirmation.h"
 #include "ui/common/models/settings.h"
 #include "ui/common/views/file_choice.h"
+#include "ui/value/models/acl_model.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/diff_dialog.h"
 #include "ui/znode/views/children_page.h"
@@ -97,6 +99,36 @@ void NodePage::prepareWrite(ZnodeEdit& edit, const std::function<void(const Znod
     });
 }
 
+// Shows the ACL that a deleted znode will get, if it is not the previous one or the connection is production.
+static void confirmRecreation(NodePage& page, Session& session, const ZnodeEdit& edit,
+                              const zk::Buffer& bytes, const std::function<void()>& write) {
+    const auto confirm = [&page, session = QPointer(&session), path = edit.path(), previous = edit.acl(),
+                          bytes, write](const zk::Result<zk::plan::Acl>& acl) {
+        if (!session) return;
+        if (!acl) return Q_EMIT page.said(failureSentence(OperationType::Create, path, acl.error()));
+
+        const QString action = NodePage::tr("Recreate znode");
+        const QString question =
+            (*acl == previous
+                 ? NodePage::tr("Recreate this znode with the ACL %1?")
+                 : NodePage::tr("Recreate this znode with its parent's ACL, %1? Its previous ACL "
+                                "grants access that the parent's does not."))
+                .arg(aclText(*acl));
+        if (!session->isProduction() && *acl == previous) return write();
+        if (!session->isProduction())
+            return addWriteTarget(*openConfirmation(page, question, action, write), *session, path);
+
+        decodeChange(*session, path, zk::Buffer(""), bytes, &page,
+                     [=, &page](const DisplayText& before, const DisplayText& after) {
+                         if (session)
+                             confirmZnodeWrite(page, *session, path, question, action, write,
+                                               TextChange{before, after});
+                     });
+    };
+    session.use([path = edit.path(), previous = edit.acl(), back = guarded(&page, confirm)](
+                    zk::client::Client& client) { zk::plan::readCreationAcl(client, path, previous, back); });
+}
+
 void NodePage::confirmAndWrite(ZnodeEdit& target, bool recreates) {
     prepareWrite(target, [this, recreates, edit = QPointer(&target)](const ZnodeEdit::Ready& ready) {
         if (!edit || !session_) return;
@@ -109,17 +141,15 @@ void NodePage::confirmAndWrite(ZnodeEdit& target, bool recreates) {
                 edit->write(ready);
         };
         // If the write is going to be refused, there is nothing to confirm.
-        if (!session_->isProduction() || session_->whyNot(Need::Write) || edit->isDeleted() != recreates)
-            return write();
+        const bool lacksAcl = recreates && (edit->acl().empty() || zk::acts::hidesDigests(edit->acl()));
+        if (session_->whyNot(Need::Write) || edit->isDeleted() != recreates || lacksAcl) return write();
+        if (recreates) return confirmRecreation(*this, *session_, *edit, ready->bytes, write);
+        if (!session_->isProduction()) return write();
 
-        decodeChange(*session_, edit->path(), recreates ? zk::Buffer("") : edit->base().bytes, ready->bytes,
-                     this,
+        decodeChange(*session_, edit->path(), edit->base().bytes, ready->bytes, this,
                      [=, this, path = edit->path()](const DisplayText& before, const DisplayText& after) {
-                         confirmZnodeWrite(*this, *session_, path,
-                                           recreates ? tr("Recreate this znode?")
-                                                     : tr("Save your changes to this value?"),
-                                           recreates ? tr("Recreate znode") : tr("Save value"), write,
-                                           TextChange{before, after});
+                         confirmZnodeWrite(*this, *session_, path, tr("Save your changes to this value?"),
+                                           tr("Save value"), write, TextChange{before, after});
                      });
     });
 }

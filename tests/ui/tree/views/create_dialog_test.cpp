@@ -4,6 +4,7 @@
 #include "tests/ui/support/reviews.h"
 #include "tree/acl.h"
 #include "ui/changes/models/pending_changes.h"
+#include "ui/changes/models/znode_edits.h"
 #include "ui/tree/views/create_dialog.h"
 
 #include <QApplication>
@@ -66,6 +67,99 @@ TEST_F(NewZnode, InheritsTheAclAsAPendingChange) {
     PendingChanges& pending = PendingChanges::of(*console->session());
     commitPendingChanges(*console->session());
     ASSERT_TRUE(wait([&] { return pending.rowCount() == 0; }));
+    EXPECT_EQ(aclOf("/secure/child").acl, acl);
+}
+
+// The parent /secure is open when the work begins, and is protected before the znode is created.
+class DeferredCreation : public NewZnode {
+  protected:
+    void fillDialog() {
+        make("/secure", "");
+        openDialog("/secure", "child");
+        ASSERT_TRUE(
+            wait([this] { return child<QComboBox>("newAcl", dialog)->currentText().contains(u"world"); }));
+    }
+    void addPending() {
+        child<QPushButton>("keepCreation", dialog)->click();
+        ASSERT_TRUE(closed());
+    }
+    void protectParent() {
+        acl = {{kCreateAndAdmin, {"world", "anyone"}}};
+        console->session()->use([wanted = acl](zk::client::Client& client) {
+            client.setAcl("/secure", wanted, -1, [](const auto&) {});
+        });
+        ASSERT_TRUE(wait([this] { return aclOf("/secure").acl == acl; }));
+    }
+    void commit() {
+        commitPendingChanges(*console->session());
+        ASSERT_TRUE(wait([this] { return pending().rowCount() == 0; }));
+    }
+    PendingChanges& pending() { return PendingChanges::of(*console->session()); }
+};
+
+TEST_F(DeferredCreation, AnOpenDialogFollowsTheParent) {
+    fillDialog();
+    protectParent();
+    pressEnter();
+    ASSERT_TRUE(closed());
+    EXPECT_EQ(aclOf("/secure/child").acl, acl);
+}
+
+TEST_F(DeferredCreation, ARecoveredPendingChangeFollowsTheParent) {
+    fillDialog();
+    addPending();
+    const zk::undo::Draft stored = pending().drafts().at(0);
+    pending().clear();
+    pending().restore(stored);
+
+    protectParent();
+    commit();
+    EXPECT_EQ(aclOf("/secure/child").acl, acl);
+}
+
+TEST_F(DeferredCreation, AChosenAclIsKept) {
+    make("/secure", "");
+    ASSERT_EQ(pending().add(zk::client::CreateOp{"/secure/child", "", zk::jute::openAcl()}, {}), QString());
+    protectParent();
+    commit();
+    EXPECT_EQ(aclOf("/secure/child").acl, zk::jute::openAcl());
+}
+
+TEST_F(DeferredCreation, AChangeDuringTheReviewStopsTheCommit) {
+    fillDialog();
+    addPending();
+    Review review(*console->session(), pending().commitRequest());
+    review.start();
+    ASSERT_TRUE(wait([&] { return review.canApply(); }));
+
+    protectParent();
+    review.apply();
+    ASSERT_TRUE(wait([this] {
+        return pending().index(0, PendingChanges::Problem).data().toString().contains(u"ACL has changed");
+    }));
+    EXPECT_FALSE(exists("/secure/child"));
+}
+
+TEST_F(DeferredCreation, ARecreatedZnodeFollowsTheParentAfterAConfirmation) {
+    make("/secure", "");
+    make("/secure/child", "old");
+    ASSERT_TRUE(go("/secure/child"));
+    ZnodeEdit& edit = ZnodeEdits::of(*console->session()).editOf("/secure/child");
+    ASSERT_TRUE(wait([&] { return edit.isRead() && !edit.isBusy(); }));
+    edit.type("password");
+    console->session()->use(
+        [](zk::client::Client& client) { client.remove("/secure/child", -1, [](const auto&) {}); });
+    ASSERT_TRUE(wait([&] { return edit.isDeleted(); }));
+
+    protectParent();
+    child<QPushButton>("recreate")->click();
+    QPushButton* confirm = nullptr;
+    ASSERT_TRUE(wait([&] {
+        confirm = console->window().findChild<QPushButton*>(QStringLiteral("confirmAction"));
+        return confirm != nullptr;
+    }));
+    confirm->click();
+    ASSERT_TRUE(wait([&] { return !edit.isDeleted(); }));
     EXPECT_EQ(aclOf("/secure/child").acl, acl);
 }
 
