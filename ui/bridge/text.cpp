@@ -45,7 +45,7 @@ QString whatHappened(OperationType operationType, const QString& path) {
 }
 
 bool isUnknownResult(OperationType operationType, const zk::Error& error) {
-    return zk::writes::isInDoubt(error) &&
+    return (zk::writes::isInDoubt(error) || zk::acts::isUnverifiable(error)) &&
            (operationType == OperationType::Create || operationType == OperationType::Write ||
             operationType == OperationType::Delete);
 }

@@ -78,6 +78,12 @@ TEST(FailureSentence, GivesAdviceIfTheDetailIsOnlyThePathAndTheGenericDescriptio
               "/other was not deleted: /app: the znode has children");
 }
 
+TEST(FailureSentence, ReportsAnUnverifiableWriteAsUnknown) {
+    for (const OperationType type : {OperationType::Create, OperationType::Write, OperationType::Delete})
+        EXPECT_TRUE(failureSentence(type, "/app", zk::acts::unverifiableWrite())
+                        .startsWith(u"The result of the change to /app is unknown"));
+}
+
 // The tests' main() calls installEnglishPlurals().
 TEST(EnglishPlurals, UseTheSingularOnlyForOne) {
     const auto bytes = [](int count) {
