@@ -168,7 +168,14 @@ void ChangesPanel::makePending() {
     });
     connect(remove_, &QPushButton::clicked, this,
             [this] { PendingChanges::of(*session_).remove(pending_->currentIndex().row()); });
-    connect(clear_, &QPushButton::clicked, this, [this] { PendingChanges::of(*session_).clear(); });
+    connect(clear_, &QPushButton::clicked, this, [this] {
+        QDialog* const dialog =
+            openConfirmation(*this, tr("Discard all pending changes? This cannot be undone."),
+                             tr("Discard changes"), [pending = QPointer(&PendingChanges::of(*session_))] {
+                                 if (pending) pending->clear();
+                             });
+        addWriteTarget(*dialog, *session_, "/");
+    });
     connect(commit_, &QPushButton::clicked, this, [this] { reviewPendingChanges(browser_->tree()); });
     addButtonCommand(*commit_, {.id = "changes.commit",
                                 .text = tr("Commit the pending changes"),

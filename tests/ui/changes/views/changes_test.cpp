@@ -160,6 +160,8 @@ TEST_F(Changes, ArePutTogetherOnlySoFar) {
         ASSERT_EQ(pending().add(zk::client::DeleteOp{"/n" + std::to_string(i), 0}, {}), QString());
     EXPECT_FALSE(pending().add(zk::client::DeleteOp{"/more", 0}, {}).isEmpty());
     press("discardPending");
+    EXPECT_EQ(pending().rowCount(), int(PendingChanges::kAtMost));
+    child<QPushButton>("confirmAction", &panel())->click();
     EXPECT_EQ(pending().rowCount(), 0);
     EXPECT_EQ(
         pending().add(zk::client::SetDataOp{"/a", std::string(PendingChanges::kBytesAtMost, 'x'), 0}, {}),
