@@ -26,12 +26,16 @@ void LockButton::setSession(Session* session) {
     if (session_) session_->disconnect(this);
     session_ = session;
     if (session != nullptr) connect(session, &Session::lockChanged, this, &LockButton::refresh);
+    if (session != nullptr) connect(session, &Session::availabilityChanged, this, &LockButton::refresh);
     refresh();
 }
 
 void LockButton::refresh() {
     const auto until = session_ ? session_->unlockedUntil() : std::nullopt;
-    const bool locked = session_ && session_->readOnly();
+    // Any connection may be locked until it has connected and has been checked against the production ones.
+    const bool isLockKnown =
+        session_ && (session_->isProduction() || session_->connected() || session_->status().session != 0);
+    const bool locked = isLockKnown && session_->readOnly();
     setVisible(locked || until);
     setIcon(viv::icon(until ? QStringLiteral("unlocked") : QStringLiteral("padlock")));
     setText(until ? tr("unlocked") : tr("read-only"));
