@@ -16,7 +16,7 @@
 
 namespace viv {
 
-Losses lossesOf(Session& session) {
+static Losses lossesOfTab(Session& session, bool keepsEdits) {
     Losses losses;
 
     // A confirmed review holds its sessions even while it checks its source, or writes to only one of them.
@@ -39,10 +39,14 @@ Losses lossesOf(Session& session) {
     for (int row = 0; row < pending.rowCount(); ++row)
         paths.insert(pending.pathAt(row));
     if (const int count = drafts.rowCount() + pending.rowCount(); count > 0)
-        losses.push_back({Loss::Kind::Edits,
-                          Loss::tr("%Ln unsaved changes will be lost (%1).", nullptr, count)
-                              .arg(session.describe(pathsText({paths.begin(), paths.end()}))),
-                          &session});
+        losses.push_back(
+            {Loss::Kind::Edits,
+             (keepsEdits
+                  ? Loss::tr("%Ln unsaved changes will be kept until you open this connection again (%1).",
+                             nullptr, count)
+                  : Loss::tr("%Ln unsaved changes will be lost (%1).", nullptr, count))
+                 .arg(session.describe(pathsText({paths.begin(), paths.end()}))),
+             &session});
 
     if (const int copies = Journal::of(session).onlyCopies(); copies > 0)
         losses.push_back(
@@ -55,8 +59,12 @@ Losses lossesOf(Session& session) {
     return losses;
 }
 
+Losses lossesOf(Session& session) {
+    return lossesOfTab(session, Drafts::of(session).shouldOutliveTab());
+}
+
 Losses unfinishedWorkOf(const OpenLab& lab) {
-    Losses losses = lab.session() != nullptr ? lossesOf(*lab.session()) : Losses();
+    Losses losses = lab.session() != nullptr ? lossesOfTab(*lab.session(), false) : Losses();
     std::erase_if(losses, [](const Loss& loss) { return loss.kind == Loss::Kind::History; });
     return losses;
 }

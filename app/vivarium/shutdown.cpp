@@ -35,7 +35,8 @@ void Shutdown::attachTo(ConsoleWindow& window) {
 void Shutdown::closeTab(Session* session) {
     const auto closeNow = [this, session] {
         OpenLab* const lab = console_.openLabs().ownerOf(session);
-        Drafts::of(*session).stopStoring();
+        Drafts::of(*session).confirmClosing();
+        Drafts::of(*session).finishClosing();
         console_.closeSession(session);
         if (lab != nullptr) console_.labs().offerToClose(*lab);
     };
@@ -59,7 +60,11 @@ Losses Shutdown::lossesOfQuitting() const {
 }
 
 void Shutdown::quit() {
-    const auto proceed = [this] { window_->confirmQuit([this] { askToClose(); }); };
+    const auto proceed = [this] {
+        for (const auto& session : console_.sessions().all())
+            Drafts::of(*session).confirmClosing();
+        window_->confirmQuit([this] { askToClose(); });
+    };
     const Losses losses = lossesOfQuitting();
     const Loss* const operation = findLoss(losses, Loss::Kind::Operation);
     if (operation == nullptr)
@@ -102,10 +107,11 @@ void Shutdown::leaveRunning() {
     });
 }
 
-// The user has agreed to lose any unsaved changes. If the console closes for another reason, they are kept.
+// Deletes the unsaved changes that the user has agreed to lose. If the console closes for another reason,
+// they are kept.
 void Shutdown::closeWithoutDrafts() {
     for (const auto& session : console_.sessions().all())
-        Drafts::of(*session).stopStoring();
+        Drafts::of(*session).finishClosing();
     close();
 }
 

@@ -97,6 +97,14 @@ void Drafts::stopStoring() {
     store_.reset();
 }
 
+bool Drafts::shouldOutliveTab() const {
+    return folder_ && store_ && !failed_ && !session_.connected();
+}
+
+void Drafts::finishClosing() {
+    if (!outlivesTab_) stopStoring();
+}
+
 void Drafts::flush() {
     if (delay_.isActive()) store();
 }

@@ -35,6 +35,14 @@ class Drafts : public TableModel {
     void storeIn(HistoryFolder& folder, const std::string& key);
     // Deletes the stored copy, and keeps the drafts in memory only from now on.
     void stopStoring();
+    // Returns true if closing the tab now should keep the drafts: they are on disk, and there is no
+    // connection over which the user could save them.
+    bool shouldOutliveTab() const;
+    // Records shouldOutliveTab() when the user agrees to close. The connection may return before the tab
+    // closes.
+    void confirmClosing() { outlivesTab_ = shouldOutliveTab(); }
+    // Calls stopStoring(), unless confirmClosing() has found that the drafts should be kept.
+    void finishClosing();
     // Stores any recent edits without the usual delay.
     void flush();
 
@@ -59,6 +67,7 @@ class Drafts : public TableModel {
         store_; // Used on the folder's thread. It is null until recovery ends.
     QTimer delay_;
     bool failed_ = false;
+    bool outlivesTab_ = false;
 };
 
 } // namespace viv

@@ -2,6 +2,7 @@
 // did not cause discards none of them.
 #include "tests/ui/support/states_window.h"
 
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/labs/views/lab_removal_dialog.h"
 
@@ -67,6 +68,20 @@ TEST_F(Closing, AnEditThatFollowsTheQuestionIsNotDiscarded) {
     EXPECT_TRUE(notifies("2 unsaved changes"));
     acceptNotice();
     EXPECT_EQ(console->session(), nullptr);
+}
+
+TEST_F(Closing, ADisconnectedTabKeepsItsUnsavedChanges) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    type("edited");
+    stopLab();
+    runCommand(*command("connection.close"));
+    EXPECT_TRUE(notifies("will be kept until you open this connection")) << notice().toStdString();
+    acceptNotice();
+    ASSERT_EQ(console->session(), nullptr);
+
+    console->openLabs().open(ours);
+    EXPECT_TRUE(
+        wait([this] { return console->session() != nullptr && window().connections().unsaved() == 1; }));
 }
 
 TEST_F(Closing, ATabWithARunningOperationAsks) {
