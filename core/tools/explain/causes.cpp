@@ -4,22 +4,12 @@
 #include "base/time_format.h"
 #include "health/rules_wording.h"
 
-#include <cmath>
-
 namespace zk::explain {
 
 using health::rules::followedBy;
 using health::rules::resynchronisationAdvice;
 
 namespace {
-
-// Rounds up to the precision of durationText(), which truncates.
-Sentence upperBoundText(std::int64_t ms) {
-    const double step = ms < 10'000 ? 100 : ms < 120'000 ? 1000 : 60'000;
-    const double rounded = std::ceil(static_cast<double>(ms) / step) * step;
-    return ms < 1000 ? durationText(LogTime(ms))
-                     : durationText(std::chrono::duration<double>((rounded + 1) / 1000));
-}
 
 Cause ownProblem(std::string_view id, Weight weight, Ending ending, Sentence title, Sentence remedy,
                  Sentence evidence = {}) {
@@ -542,17 +532,18 @@ std::optional<Cause> machineProblem(const Server& server, const Entry& entry) {
             Core::tr("Check its disk and its network connection. Writes may depend on it, so stop "
                      "it only if the other voters form a quorum."));
     case Kind::SlowDisk:
-        return ownProblem("slow-disk", Weight::Fault, Ending::Quiet,
-                          entry.stage == Stage::Writing
-                              ? Core::tr("%1 had a disk write that was still in progress after %2", who,
-                                         durationText(LogTime(entry.ms)))
-                              : Core::tr("%1 waited up to %2 for its disk", who, upperBoundText(entry.ms)),
-                          Core::tr("Look for other processes or volume limits that slow the disk down. The "
-                                   "transaction log works best on a disk of its own."));
+        return ownProblem(
+            "slow-disk", Weight::Fault, Ending::Quiet,
+            entry.stage == Stage::Writing
+                ? Core::tr("%1 had a disk write that was still in progress after %2", who,
+                           durationText(LogTime(entry.ms)))
+                : Core::tr("%1 waited up to %2 for its disk", who, latencyText(LogTime(entry.ms))),
+            Core::tr("Look for other processes or volume limits that slow the disk down. The "
+                     "transaction log works best on a disk of its own."));
     case Kind::Paused:
         return ownProblem(
             "process-paused", Weight::Fault, Ending::Quiet,
-            Core::tr("%1 was paused for up to %2", who, upperBoundText(entry.ms)),
+            Core::tr("%1 was paused for up to %2", who, latencyText(LogTime(entry.ms))),
             Core::tr(
                 "Check its machine for long garbage collections, swapping, CPU limits or a suspension."));
     default: return std::nullopt;

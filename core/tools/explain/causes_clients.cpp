@@ -119,7 +119,7 @@ std::optional<Cause> problemInClient(const Server& client, const Entry& entry) {
     case Kind::ConnectFailed: return connectProblem(client, entry);
     case Kind::Paused: {
         Cause cause = clientFault(
-            "client-paused", Core::tr("%1 was paused for up to %2", who, durationText(LogTime(entry.ms))),
+            "client-paused", Core::tr("%1 was paused for up to %2", who, latencyText(LogTime(entry.ms))),
             Core::tr("A pause that is longer than the session timeout ends the session. Check the client's "
                      "machine for long garbage collections, swapping, CPU limits or a suspension."));
         constexpr LogTime kShortestSessionTimeout = std::chrono::seconds(4); // With the usual tickTime.
@@ -127,13 +127,13 @@ std::optional<Cause> problemInClient(const Server& client, const Entry& entry) {
         return cause;
     }
     case Kind::ServerSilent:
-        return Cause{"client-timed-out",
-                     Weight::ClientFault,
-                     Ending::Connected,
-                     Rank::Consequence,
-                     Core::tr("%1 received nothing from its server for up to %2", who,
-                              durationText(LogTime(entry.ms))),
-                     findSilence};
+        return Cause{
+            "client-timed-out",
+            Weight::ClientFault,
+            Ending::Connected,
+            Rank::Consequence,
+            Core::tr("%1 received nothing from its server for up to %2", who, latencyText(LogTime(entry.ms))),
+            findSilence};
     case Kind::SessionLost:
         return Cause{
             "client-session-expired",

@@ -110,7 +110,8 @@ class Examination {
     }
 
     Sentence extentOf(const Problem& problem, const Finding& finding) const {
-        const auto last = beginningOf(entries_[problem.entries.back()]);
+        const Entry& entry = entries_[problem.entries.back()];
+        const auto last = finding.count == 1 ? beginningOf(entry) : entry.time;
         const std::string count = health::rules::grouped(static_cast<double>(finding.count));
         if (finding.count == 1) return last ? Core::tr("at %1", timeText(*last)) : Core::tr("once");
         return last ? Core::tr("logged %1 times, last at %2", count, timeText(*last))

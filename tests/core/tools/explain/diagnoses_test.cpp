@@ -43,7 +43,7 @@ TEST(LogDiagnoses, IndependentProblemsStaySeparate) {
         logged(0, "LOOKING") + logged(20, "fsync-ing the write ahead log in SyncThread:1 took 4000ms") +
         logged(20, kRefused) + logged(20, "Too many connections from /10.0.0.9 - max is 60");
     EXPECT_EQ(diagnosesIn(log),
-              "Server 1 waited up to 4 s for its disk\n"
+              "Server 1 waited up to 4000 ms for its disk\n"
               "Server 1 could not connect to the election port of server 2\n"
               "Server 1 refused connections from 10.0.0.9, which had reached maxClientCnxns");
 }
@@ -52,11 +52,14 @@ std::string slowSync(std::int64_t ms) {
     return "fsync-ing the write ahead log in SyncThread:1 took " + std::to_string(ms) + "ms";
 }
 
-TEST(LogDiagnoses, ADelayIsRoundedUpAndDatedAtItsBeginning) {
+TEST(LogDiagnoses, ADelayIsExactAndDatedAtItsBeginning) {
     const Finding finding = explained(logged(0, kJoined) + logged(30, slowSync(2599))).findings.at(0);
-    EXPECT_EQ(finding.title, "Server 1 waited up to 2.6 s for its disk");
+    EXPECT_EQ(finding.title, "Server 1 waited up to 2599 ms for its disk");
     EXPECT_EQ(finding.since.ms, kLogStartMs + 30'000 - 2599);
     EXPECT_EQ(finding.extent, "at 2026-03-01 10:00:27");
+
+    const std::string twice = logged(0, kJoined) + logged(10, slowSync(2599)) + logged(30, slowSync(2599));
+    EXPECT_EQ(explained(twice).findings.at(0).extent, "logged 2 times, last at 2026-03-01 10:00:30");
 }
 
 TEST(LogDiagnoses, ARepeatedProblemQuotesItsLatestOccurrence) {
@@ -92,7 +95,7 @@ TEST(LogDiagnoses, EachServerIsShownWithItsOwnMeasurement) {
         auto finding = shown.begin();
         for (const auto& [seconds, server] : serversBySeconds)
             EXPECT_EQ((finding++)->title.english(), "Server " + std::to_string(server) + " waited up to " +
-                                                        std::to_string(seconds) + " s for its disk");
+                                                        std::to_string(seconds) + "000 ms for its disk");
     }
 }
 
@@ -104,7 +107,7 @@ TEST(LogDiagnoses, ADiskWriteIsReportedBeforeItCompletes) {
     EXPECT_TRUE(explained(stuck).hasProblem());
 
     const std::string completed = "fsync of log.1 took 30000 ms (over fsync.warningthresholdms)";
-    EXPECT_EQ(diagnosesIn(stuck + logged(38, completed)), "Server 1 waited up to 30 s for its disk");
+    EXPECT_EQ(diagnosesIn(stuck + logged(38, completed)), "Server 1 waited up to 30000 ms for its disk");
 }
 
 TEST(LogDiagnoses, AServerIsBehindUntilItHasCaughtUp) {
