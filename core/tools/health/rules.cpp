@@ -79,11 +79,10 @@ const std::vector<Rule> kRules{
      Core::tr("Renew the certificates, also those of the quorum ports if they were issued together. Unless "
               "the servers reload their key stores, restart one at a time, and wait for it to rejoin.")},
     {"slow-disk", Severity::Warning, 3, Page::Sessions, checkDisk, "`mntr`",
-     "In three consecutive polls with writes, fsync takes at least 100 ms and five times as long as on "
-     "another server, or at least 250 ms; or a single fsync takes a second. It is critical if every fsync "
-     "takes 500 ms, or if none completes during two polls with writes. A write that a server reports as "
-     "unfinished also "
-     "counts.",
+     "In three consecutive polls with writes, the mean fsync time is at least 100 ms and five times that of "
+     "another server, or at least 250 ms; or the fsyncs between two polls together take a second longer than "
+     "usual. It is critical if all three means reach 500 ms, or if no fsync completes during two polls with "
+     "writes. A write that a server reports as unfinished also counts.",
      Core::tr("Look for other processes or volume limits that slow the disk down. To give the transaction "
               "log a disk of its own, stop the server, set dataLogDir, and move the log files into the "
               "version-2 directory there. Restarting a slow leader lets another server take over, but "
@@ -127,7 +126,9 @@ const std::vector<Rule> kRules{
               "that is too low.")},
     {"sessions-expiring", Severity::Warning, 3, Page::Sessions, checkExpiries,
      "`mntr` of the leader (ZooKeeper 3.6 or later)",
-     "At least 5 sessions, and 5% of all, expired within 12 polls.",
+     "At least 5 sessions, and 5% of all, expired within 12 polls. Expirations within about 50 s of the "
+     "start of monitoring, an outage or a slow request are only information, because they may be those of "
+     "health checks.",
      Core::tr("If the sessions belong to one host, look for pauses or network faults there. If they belong "
               "to many, check the servers' disks and garbage collection. A longer session timeout, which "
               "maxSessionTimeout limits, also helps, but a failed client then keeps its locks for longer.")},

@@ -13,12 +13,13 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr int kSyncHistoryPolls = 60;
-constexpr double kCriticalSyncMs = 500; // A disk is critical if none of its recent syncs was faster.
+constexpr double kSlowAloneMs = 250, kStallMs = 1000;
+constexpr double kCriticalSyncMs = 500; // A disk is critical if no recent poll had a lower mean.
 constexpr auto kShortestStall = 1500ms;
 // The monitor's session may be written just after the first of a check's three polls, which are 1 s apart.
 constexpr auto kShortestWaitForLog = 800ms;
 
-// Returns the fsync times of the latest polls in which the member synced its log, lowest first.
+// Returns the mean fsync times of the latest polls in which the member synced its log, lowest first.
 std::vector<double> recentSyncTimes(const Situation& situation, const MemberTrend& trend) {
     std::vector<double> times;
     for (std::size_t age = 0; trend.serves() && age < trend.readings.size(); ++age) {
@@ -42,20 +43,40 @@ std::optional<double> bestOtherSyncTime(const Situation& situation, const Member
     return best;
 }
 
+// Returns true if the poll's syncs took a second longer than usual. One stall among many fast syncs barely
+// changes their mean, and changes the server's maximum only if it is the longest since the server started.
+bool hasStalled(const MemberTrend& trend, const Reading& reading) {
+    constexpr double kLeastAllowanceMs = 5;
+    if (reading.newLongestSyncMs >= kStallMs) return true;
+    if (!reading.fsyncMs || trend.metric("max_fsynctime").value_or(kStallMs) < kStallMs) return false;
+
+    double allowanceMs = kSlowAloneMs;
+    for (const Reading& each : trend.readings)
+        if (each.fsyncMs) allowanceMs = std::min(allowanceMs, std::max(2 * *each.fsyncMs, kLeastAllowanceMs));
+    return reading.totalSyncMs >= kStallMs + (reading.syncs.value() - 1) * allowanceMs;
+}
+
+Sentence describeSyncs(const Reading& reading) {
+    if (reading.newLongestSyncMs >= kStallMs)
+        return Core::tr("A recent fsync took %1 there.", latencyText(reading.newLongestSyncMs * 1ms));
+    return Core::tr("Between two recent polls, %1 {fsync|fsyncs} completed there, taking %2 in total.",
+                    grouped(reading.syncs.value()), latencyText(reading.totalSyncMs * 1ms));
+}
+
 // Each of the next four functions returns the evidence for a slow disk, or an empty message.
 
 // Finds syncs that were slow in each of the latest polls. `leniency` scales the limits.
 Sentence findSteadilySlowSyncs(const Situation& situation, const MemberTrend& trend, double leniency) {
-    constexpr double kSlowMs = 100, kSlowAloneMs = 250, kFactor = 5;
+    constexpr double kSlowMs = 100, kFactor = 5;
     const std::vector<double> times = recentSyncTimes(situation, trend);
     if (times.size() < trend.lastingPolls() || times.front() < kSlowMs * leniency) return {};
 
     const double lowest = times.front();
     const Sentence typical = latencyText(times[times.size() / 2] * 1ms);
     if (const auto best = bestOtherSyncTime(situation, trend); best && lowest >= kFactor * *best)
-        return Core::tr("fsync takes %1 there and %2 on the fastest other server.", typical,
+        return Core::tr("On average, fsync takes %1 there and %2 on the fastest other server.", typical,
                         latencyText(*best * 1ms));
-    if (lowest >= kSlowAloneMs * leniency) return Core::tr("fsync takes %1 there.", typical);
+    if (lowest >= kSlowAloneMs * leniency) return Core::tr("On average, fsync takes %1 there.", typical);
     return {};
 }
 
@@ -97,30 +118,24 @@ Sentence findWaitingWrite(const MemberTrend& trend) {
                     durationText(latest.at - firstWaiting->at));
 }
 
-// Finds a single sync that took a second or more, or that exceeded the server's own threshold. The latest
-// sync counts until another one completes, which on a slow disk can take many polls.
+// Finds a stall, or syncs that exceeded the server's own threshold. The latest sync counts until another one
+// completes, which on a slow disk can take many polls.
 Sentence findVerySlowSync(const MemberTrend& trend) {
-    constexpr double kVerySlowMs = 1000;
-    double longestMs = 0, overThreshold = 0;
+    double overThreshold = 0;
     bool areOlderOutdated = false;
     for (std::size_t age = 0; age < trend.readings.size(); ++age) {
         if (age >= trend.lastingPolls() && areOlderOutdated) break;
 
         const Reading& reading = trend.before(age);
+        if (hasStalled(trend, reading)) return describeSyncs(reading);
+
         areOlderOutdated = areOlderOutdated || reading.fsyncMs || !reading.continues;
-        longestMs = std::max(longestMs, reading.fsyncMs.value_or(0));
-        // The threshold is a second by default, but may have been lowered.
-        const bool mayHaveTakenASecond =
-            !reading.fsyncMs || *reading.fsyncMs * reading.syncs.value() >= kVerySlowMs;
-        if (mayHaveTakenASecond) overThreshold += reading.slowSyncs;
+        if (!reading.fsyncMs) overThreshold += reading.slowSyncs; // ZooKeeper 3.5 reports only this count.
     }
 
-    if (longestMs >= kVerySlowMs)
-        return Core::tr("A recent fsync took %1 there.", latencyText(longestMs * 1ms));
-    if (overThreshold > 0)
-        return Core::tr("%1 recent {fsync|fsyncs} exceeded the server's warning threshold.",
-                        grouped(overThreshold));
-    return {};
+    if (overThreshold == 0) return {};
+    return Core::tr("%1 recent {fsync|fsyncs} exceeded the server's warning threshold.",
+                    grouped(overThreshold));
 }
 
 void raiseStuckWrite(const Situation& situation, const MemberTrend& member, Alarm& alarm) {

@@ -102,7 +102,7 @@ void checkConnections(const Situation& situation, Alarm& alarm) {
                                 each.mostConnectedHost, grouped(perHost.value), grouped(perHost.limit));
         if (rejected > 0)
             evidence =
-                followedBy(evidence, Core::tr("Connections rejected in the last %1: %2.",
+                followedBy(evidence, Core::tr("Connections rejected in the last %1: at least %2.",
                                               durationText(situation.interval * kPolls), grouped(rejected)));
 
         const std::string server = shortName(each.member);
@@ -172,8 +172,7 @@ void checkDirectory(const Situation& situation, Alarm& alarm) {
 
         if (evidence)
             alarm.raise(
-                each,
-                Core::tr("Old files accumulate in the data directory of server %1", shortName(each.member)),
+                each, Core::tr("The data directory of server %1 is large or growing", shortName(each.member)),
                 evidence);
     }
 }

@@ -4,7 +4,6 @@
 #include "health/rules_wording.h"
 
 #include <algorithm>
-#include <set>
 
 namespace zk::health::rules {
 
@@ -144,35 +143,30 @@ void checkRequests(const Situation& situation, Alarm& alarm) {
     finding.evidence = followedBy(failures, finding.evidence);
 }
 
+// During a disruption, no monitor can close its sessions, and the counter does not show whose sessions
+// expired.
 void checkExpiries(const Situation& situation, Alarm& alarm) {
-    double expired = 0, connections = 0;
+    constexpr auto kMonitorSessionLifetime = 45s; // Its timeout, which the server rounds up to a tick.
+    const Instant from = situation.ago(kRecentPolls);
+    const Instant ownExpiredAt = situation.disruptedAt + kMonitorSessionLifetime + situation.interval;
+    double expired = 0, ofOthers = 0, connections = 0;
     for (const MemberTrend& each : situation.members) {
-        expired += each.sumSince(situation.ago(kRecentPolls), &Reading::expiredSessions);
+        expired += each.sumSince(from, &Reading::expiredSessions);
+        ofOthers += each.sumSince(std::max(from, ownExpiredAt), &Reading::expiredSessions);
         connections += each.metric("num_alive_connections").value_or(0);
     }
-    if (expired < std::max(5.0, (connections + expired) / 20)) return;
 
-    const Duration window = situation.interval * kRecentPolls;
-    const std::int64_t windowMs = std::chrono::duration_cast<std::chrono::milliseconds>(window).count();
-    std::set<std::string> hosts;
-    const SessionList sessions = situation.sessions.list();
-    // The sessions of a server that cannot be reached may still be connected.
-    const auto isOutOfSight = [&](const SessionInfo& session) {
-        return std::ranges::any_of(situation.members, [&](const MemberTrend& each) {
-            return each.member.address == session.server && each.fails() && !situation.isConfirmedDown(each);
-        });
-    };
-    for (const SessionInfo& each : *sessions)
-        if (each.status != SessionInfo::Status::Connected && !each.isMonitor && !isOutOfSight(each) &&
-            situation.time.ms - each.lastSeen.ms - windowMs <= each.timeoutMs)
-            hosts.insert(each.host);
-    Sentence evidence =
-        Core::tr("%1 sessions expired in the last %2.", grouped(expired), durationText(window));
-    if (!hosts.empty())
-        evidence = followedBy(evidence, Core::tr("Clients that disconnected before that: %1.",
-                                                 listText({hosts.begin(), hosts.end()})));
-    Finding& finding = alarm.raise(kEnsemble, Core::tr("Many sessions have expired"), evidence);
-    if (hosts.size() == 1) finding.client = *hosts.begin();
+    const double many = std::max(5.0, (connections + expired) / 20);
+    if (expired < many) return;
+
+    Finding& finding = alarm.raise(kEnsemble, Core::tr("Many sessions have expired"),
+                                   Core::tr("At least %1 sessions expired in the last %2.", grouped(expired),
+                                            durationText(situation.interval * kRecentPolls)));
+    if (ofOthers >= many) return;
+
+    finding.severity = Severity::Info;
+    finding.evidence = followedBy(finding.evidence,
+                                  Core::tr("They may include sessions that health checks could not close."));
 }
 
 // Heavy load is not a flood. It becomes one if a single session causes a surge, or if it adds more znodes

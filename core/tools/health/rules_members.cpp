@@ -499,8 +499,7 @@ void checkLag(const Situation& situation, Alarm& alarm) {
         const Duration behind = timeBehind(each, *leader);
         if (behind < kDelay && !lasting) continue;
 
-        Sentence evidence = Core::tr(
-            "It is %1 {transaction|transactions} behind, so its clients read stale data.", grouped(lag));
+        Sentence evidence = Core::tr("It is at least %1 {transaction|transactions} behind.", grouped(lag));
         if (behind >= kDelay)
             evidence = followedBy(evidence, Core::tr("The delay is at least %1.", durationText(behind)));
         alarm.raise(each, Core::tr("Server %1 lags behind the leader", shortName(each.member)), evidence)
@@ -514,8 +513,8 @@ void checkElections(const Situation& situation, Alarm& alarm) {
         std::ranges::count_if(situation.elections, [&](Instant at) { return at > situation.ago(kPolls); });
     if (count < 3) return;
     alarm.raise(kEnsemble, Core::tr("The ensemble keeps electing leaders"),
-                Core::tr("There were %1 elections in the last %2. Each one disconnects all clients.", count,
-                         durationText(situation.interval * kPolls)));
+                Core::tr("There were at least %1 elections in the last %2. Each one disconnects all clients.",
+                         count, durationText(situation.interval * kPolls)));
 }
 
 } // namespace zk::health::rules

@@ -123,6 +123,11 @@ class Tracker::Impl {
         for (MemberTrend& each : situation.members)
             noteStateChange(each);
 
+        const std::optional<Timing> timing = situation.longestTiming();
+        if (before != trend.member.state || !situation.voting.quorum.exists ||
+            (timing && situation.isSlow(*timing)))
+            situation.disruptedAt = situation.now;
+
         // Without a recent survey, it is unknown whether the znodes still grow.
         if (surveyedAt_ < situation.ago(30))
             for (auto& [path, znode] : situation.znodes)
@@ -246,6 +251,7 @@ class Tracker::Impl {
             record({situation.time, Event::Kind::Election, Severity::Warning, text});
             if (situation.elections.size() == kEventsKept) situation.elections.pop_front();
             situation.elections.push_back(situation.now);
+            situation.disruptedAt = situation.now;
             situation.zxidCounter.clear();
             situation.voting.silentLeader.reset();
             leader_.reset();

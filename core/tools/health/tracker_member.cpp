@@ -65,8 +65,11 @@ void MemberTrend::addSample(Sample sample) {
     takeMetrics(sample);
     show(Metric::Latency, reading.latencyMs);
     show(Metric::Fsync, reading.fsyncMs);
-    show(Metric::Writes, reading.writesPerSecond);
-    show(Metric::Requests, reading.requestsPerSecond);
+    // After a late response, the next one follows so soon that a rate would show only the server's backlog.
+    if (reading.continues && reading.at - readings.back().at >= interval_ * 3 / 4) {
+        show(Metric::Writes, reading.writesPerSecond);
+        show(Metric::Requests, reading.requestsPerSecond);
+    }
     if (readings.size() == kReadings) readings.pop_front();
     readings.push_back(std::move(reading));
 }
@@ -145,8 +148,11 @@ Reading MemberTrend::read(const Sample& sample) {
         reading.latencyMs = *writeMs / writes.value();
 
     reading.syncs = increase(sample, "cnt_fsynctime");
-    if (const auto syncMs = increase(sample, "sum_fsynctime"); reading.syncs > 0 && syncMs)
-        reading.fsyncMs = *syncMs / reading.syncs.value();
+    reading.totalSyncMs = increase(sample, "sum_fsynctime").value_or(0);
+    if (reading.syncs > 0) reading.fsyncMs = reading.totalSyncMs / reading.syncs.value();
+    if (increase(sample, "max_fsynctime") > 0)
+        reading.newLongestSyncMs = sample.metric("max_fsynctime").value();
+
     reading.addedWatches = increase(sample, "watch_count").value_or(0);
     reading.expiredSessions = increase(sample, "stale_sessions_expired").value_or(0);
     reading.rejectedConnections = increase(sample, "connection_rejected").value_or(0);

@@ -18,6 +18,7 @@ struct Reading {
     bool awaitsFlush = false; // True if an Apache member has begun a flush of its log, and completed none.
     // These describe the time since the previous reading.
     std::optional<double> latencyMs, syncs, fsyncMs, writesPerSecond, requestsPerSecond;
+    double totalSyncMs = 0, newLongestSyncMs = 0; // The latter is 0 unless the server's maximum has risen.
     double addedWatches = 0, expiredSessions = 0, rejectedConnections = 0, slowSyncs = 0, mismatches = 0;
     std::string
         watchingHost; // The address of the busiest session, if its requests explain the added watches.

@@ -123,6 +123,7 @@ struct Situation {
     // After the number of voters has changed, samples from before this time may count the former voters.
     Instant votersSettleAt;
     Voting voting;
+    Instant disruptedAt; // The latest start of monitoring, change of state, outage, election or slow request.
     Sentence loginProblem; // Explains why the servers rejected the monitor's credentials, if they did.
     std::map<Metric, Instant> ownRequestsAt; // The monitor's own requests last changed each metric then.
     Duration roundTrip = Duration::max();    // The shortest Sample::roundTrip of any member.

@@ -71,7 +71,7 @@ void EnsembleMonitor::configure(health::MonitorOptions options) {
     if (session_ && session_->hasFailedAuthentication()) session_.reset();
     std::erase_if(memberSessions_, [](const auto& each) { return each.second.hasFailedAuthentication(); });
     access_->timeout = options_.timeout;
-    access_->handshakeWait = std::chrono::seconds(options_.isSingleCheck ? 10 : 2);
+    access_->handshakeWait = options_.isSingleCheck ? kLongSessionTimeout : std::chrono::seconds(2);
     access_->adminTransport = options_.adminTransport;
     access_->mayDial = options_.mayDial;
     updateRoster();

@@ -175,6 +175,51 @@ TEST(SlowDisk, HasRecoveredOnlyAfterAFastSync) {
     }
 }
 
+TEST(SlowDisk, AStallAmongFastSyncsIsFoundAndReportedAsMeasured) {
+    for (const unsigned seed : test::SeedRange(100)) {
+        std::mt19937 random(seed);
+        ModelledEnsemble model;
+        auto& metrics = model.servers[0].metrics;
+        const auto fastSyncs = static_cast<int>(1 + random() % 100);
+        const auto stallMs = static_cast<int>(1500 + random() % 8000);
+        const bool isLongest = random() % 2 == 0;
+        metrics["max_fsynctime"] = isLongest ? 20 : 40'000;
+        model.eachRound = [&] {
+            metrics["cnt_fsynctime"] += fastSyncs;
+            metrics["sum_fsynctime"] += 2 * fastSyncs;
+        };
+        model.poll(5);
+        ASSERT_EQ(model.finding("slow-disk"), nullptr);
+
+        ++metrics["cnt_fsynctime"];
+        metrics["sum_fsynctime"] += stallMs;
+        if (isLongest) metrics["max_fsynctime"] = stallMs;
+        model.poll();
+
+        const std::string longest = "A recent fsync took " + std::to_string(stallMs) + " ms there.";
+        const std::string total = "Between two recent polls, " + std::to_string(fastSyncs + 1) +
+                                  " fsyncs completed there, taking " +
+                                  std::to_string(stallMs + 2 * fastSyncs) + " ms in total.";
+        ASSERT_NE(model.finding("slow-disk"), nullptr);
+        EXPECT_EQ(model.finding("slow-disk")->evidence.english(), isLongest ? longest : total);
+    }
+}
+
+TEST(SlowDisk, ADiskThatSyncsWithoutPauseHasNotStalled) {
+    for (const double syncMs : {1, 4, 15, 60}) {
+        ModelledEnsemble model;
+        auto& metrics = model.servers[0].metrics;
+        metrics["max_fsynctime"] = 40'000;
+        model.eachRound = [&] {
+            metrics["cnt_fsynctime"] += 5000 / syncMs;
+            metrics["sum_fsynctime"] += 5000;
+        };
+
+        model.poll(10);
+        EXPECT_EQ(model.finding("slow-disk"), nullptr) << syncMs;
+    }
+}
+
 TEST(SlowDisk, ABusyLogThatAdvancesWithoutFsyncIsNotHung) {
     ModelledEnsemble model;
     auto& metrics = model.servers[0].metrics;

@@ -82,6 +82,44 @@ TEST(Timings, TheMonitorsOwnRequestsChangeNeitherTheLatencyNorTheWriteRate) {
     }
 }
 
+TEST(Timings, ExpirationsThatMayBeThoseOfHealthChecksAreNoWarning) {
+    enum class Disruption { Start, Outage, Election, SlowRequest };
+    for (const Disruption disruption :
+         {Disruption::Start, Disruption::Outage, Disruption::Election, Disruption::SlowRequest}) {
+        for (const int seconds : {10, 40, 45, 80}) {
+            ModelledEnsemble model;
+            model.poll(disruption == Disruption::Start ? 1 : 30);
+            if (disruption == Disruption::Outage) {
+                model.servers[0].state = model.servers[1].state = State::Looking;
+                model.poll(3);
+                model.servers[0].state = model.servers[1].state = State::Following;
+            }
+            if (disruption == Disruption::Election) model.elect(2);
+            if (disruption == Disruption::SlowRequest)
+                model.tracker.addTiming(
+                    {Timing::Request::Sync, ModelledEnsemble::address(0), milliseconds(14'000)}, false);
+
+            model.poll(seconds / 5);
+            model.servers[2].metrics["stale_sessions_expired"] += 10;
+            model.poll();
+            ASSERT_NE(model.finding("sessions-expiring"), nullptr);
+            EXPECT_EQ(model.finding("sessions-expiring")->severity,
+                      seconds < 80 ? Severity::Info : Severity::Warning);
+        }
+    }
+}
+
+TEST(Timings, APollThatCloselyFollowsALateResponseHasNoWriteRate) {
+    ModelledEnsemble model;
+    model.writesPerSecond = 10;
+    model.servers[2].delay = milliseconds(4900);
+    model.poll(3);
+    model.servers[2].delay = {};
+
+    EXPECT_EQ(model.poll().members[2].value(Metric::Writes), std::nullopt);
+    EXPECT_EQ(model.poll().members[2].value(Metric::Writes), 10);
+}
+
 TEST(Timings, ASlowerDiskIsNeverLessSevere) {
     for (const double fsyncMs : {850, 4000}) {
         ModelledEnsemble model;
