@@ -95,6 +95,13 @@
             <numerusform>The undo history of “%1” is not saved on disk, so you will no longer be able to restore the data that %Ln changes deleted or overwrote.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln unsaved changes will be kept until you open this connection again (%1).</source>
+        <translation>
+            <numerusform>%Ln unsaved change will be kept until you open this connection again (%1).</numerusform>
+            <numerusform>%Ln unsaved changes will be kept until you open this connection again (%1).</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>QuorumStatus</name>

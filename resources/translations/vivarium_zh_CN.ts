@@ -4924,10 +4924,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>已解决：%1</translation>
     </message>
     <message>
-        <source>Connections rejected in the last %1: %2.</source>
-        <translation>最近 %1内被拒绝的连接数：%2。</translation>
-    </message>
-    <message>
         <source>Server %1 rejects connections</source>
         <translation>服务器 %1 正在拒绝连接</translation>
     </message>
@@ -4962,10 +4958,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>The directory grew steadily from %1 to %2 in %3.</source>
         <translation>该目录在 %3内从 %1 持续增长到 %2。</translation>
-    </message>
-    <message>
-        <source>Old files accumulate in the data directory of server %1</source>
-        <translation>服务器 %1 的数据目录中积压了旧文件</translation>
     </message>
     <message>
         <source>The value of %1 exceeds the packet limit</source>
@@ -5032,20 +5024,8 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>%1 下的序号即将溢出</translation>
     </message>
     <message>
-        <source>fsync takes %1 there and %2 on the fastest other server.</source>
-        <translation>该服务器的 fsync 耗时 %1，其他服务器中最快的为 %2。</translation>
-    </message>
-    <message>
-        <source>fsync takes %1 there.</source>
-        <translation>该服务器的 fsync 耗时 %1。</translation>
-    </message>
-    <message>
         <source>Server %1 has a slow disk</source>
         <translation>服务器 %1 的磁盘缓慢</translation>
-    </message>
-    <message>
-        <source>Clients that disconnected before that: %1.</source>
-        <translation>此前断开连接的客户端：%1。</translation>
     </message>
     <message>
         <source>Many sessions have expired</source>
@@ -5198,10 +5178,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>The ensemble keeps electing leaders</source>
         <translation>集群在反复选举 Leader</translation>
-    </message>
-    <message>
-        <source>There were %1 elections in the last %2. Each one disconnects all clients.</source>
-        <translation>最近 %2内发生了 %1 次选举。每次选举都会断开所有客户端。</translation>
     </message>
     <message>
         <source>%1 days</source>
@@ -9204,10 +9180,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>在 zxid %1 时，它有 %2 个节点，而 Leader 有 %3 个。</translation>
     </message>
     <message>
-        <source>It is %1 {transaction|transactions} behind, so its clients read stale data.</source>
-        <translation>它落后 %1 个事务，因此它的客户端会读到旧数据。</translation>
-    </message>
-    <message>
         <source>%1 {session|sessions} ended (%2)</source>
         <translation>%1 个会话已结束（%2）</translation>
     </message>
@@ -12632,10 +12604,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>集群已提交写入，但该服务器至少已有 %1 没有完成任何 fsync。</translation>
     </message>
     <message>
-        <source>%1 sessions expired in the last %2.</source>
-        <translation>最近 %2 内有 %1 个会话过期。</translation>
-    </message>
-    <message>
         <source>No writes or new sessions are accepted.</source>
         <translation>无法写入，也无法建立新会话。</translation>
     </message>
@@ -12726,6 +12694,54 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>This is normal if the server has not logged a write since a repair or resynchronisation. Otherwise check dataLogDir in the zoo.cfg, or specify the log directory (--log-dir).</source>
         <translation>如果服务器在修复或重新同步之后尚未记录任何写入，这是正常现象。否则请检查 zoo.cfg 中的 dataLogDir，或指定日志目录（--log-dir）。</translation>
+    </message>
+    <message>
+        <source>Between two recent polls, %1 {fsync|fsyncs} completed there, taking %2 in total.</source>
+        <translation>最近两次轮询之间，该服务器完成了 %1 次 fsync，总耗时 %2。</translation>
+    </message>
+    <message>
+        <source>On average, fsync takes %1 there and %2 on the fastest other server.</source>
+        <translation>该服务器的 fsync 平均耗时 %1，其他服务器中最快的为 %2。</translation>
+    </message>
+    <message>
+        <source>On average, fsync takes %1 there.</source>
+        <translation>该服务器的 fsync 平均耗时 %1。</translation>
+    </message>
+    <message>
+        <source>Connections rejected in the last %1: at least %2.</source>
+        <translation>最近 %1 内被拒绝的连接：至少 %2 个。</translation>
+    </message>
+    <message>
+        <source>The data directory of server %1 is large or growing</source>
+        <translation>服务器 %1 的数据目录很大或持续增长</translation>
+    </message>
+    <message>
+        <source>At least %1 sessions expired in the last %2.</source>
+        <translation>最近 %2 内至少有 %1 个会话过期。</translation>
+    </message>
+    <message>
+        <source>They may include sessions that health checks could not close.</source>
+        <translation>其中可能包含健康检查未能关闭的会话。</translation>
+    </message>
+    <message>
+        <source>It is at least %1 {transaction|transactions} behind.</source>
+        <translation>它至少落后 %1 个事务。</translation>
+    </message>
+    <message>
+        <source>There were at least %1 elections in the last %2. Each one disconnects all clients.</source>
+        <translation>最近 %2 内至少发生了 %1 次选举。每次选举都会断开所有客户端。</translation>
+    </message>
+    <message>
+        <source>the parent may have been protected since, and this connection cannot read its complete ACL. Authenticate as a user with the admin permission, or create the znode with an ACL that you choose.</source>
+        <translation>父节点此后可能已受保护，而此连接无法读取它的完整 ACL。请以具有管理权限的用户身份认证，或在创建节点时自行选择 ACL。</translation>
+    </message>
+    <message>
+        <source>its ACL and the parent&apos;s current ACL admit different readers. Create the znode again, and check its ACL in the dialog.</source>
+        <translation>它的 ACL 与父节点当前的 ACL 允许不同的用户读取。请重新创建该节点，并在对话框中核对其 ACL。</translation>
+    </message>
+    <message>
+        <source>the parent&apos;s ACL has changed. Review the changes again.</source>
+        <translation>父节点的 ACL 已更改。请重新核对这些更改。</translation>
     </message>
 </context>
 <context>
@@ -13575,6 +13591,12 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>A change to %1 has already been sent, so the server may still apply it.</source>
         <translation>对 %1 的更改已经发出，服务器仍可能使其生效。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unsaved changes will be kept until you open this connection again (%1).</source>
+        <translation>
+            <numerusform>%Ln 项未保存的更改将保留到下次打开此连接时（%1）。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -17243,6 +17265,14 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Unsaved (%1)</source>
         <translation>未保存（%1）</translation>
+    </message>
+    <message>
+        <source>Discard all pending changes? This cannot be undone.</source>
+        <translation>要放弃所有待提交的更改吗？此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>Discard changes</source>
+        <translation>放弃更改</translation>
     </message>
 </context>
 <context>
@@ -24147,10 +24177,6 @@ Uses Qt %1.</source>
         <translation>已删除</translation>
     </message>
     <message>
-        <source>Recreate this znode?</source>
-        <translation>要重新创建此节点吗？</translation>
-    </message>
-    <message>
         <source>The unsaved edit of %1 has no step to undo. Save or discard it.</source>
         <translation>%1 的未保存编辑没有可撤销的步骤。请保存或放弃该编辑。</translation>
     </message>
@@ -24191,6 +24217,14 @@ Uses Qt %1.</source>
     <message>
         <source>%1 cannot be loaded now.</source>
         <translation>目前无法加载 %1。</translation>
+    </message>
+    <message>
+        <source>Recreate this znode with the ACL %1?</source>
+        <translation>要以 ACL %1 重新创建此节点吗？</translation>
+    </message>
+    <message>
+        <source>Recreate this znode with its parent&apos;s ACL, %1? Its previous ACL grants access that the parent&apos;s does not.</source>
+        <translation>要以父节点的 ACL（%1）重新创建此节点吗？它原来的 ACL 授予了父节点未授予的访问权限。</translation>
     </message>
 </context>
 <context>
