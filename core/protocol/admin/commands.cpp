@@ -163,7 +163,8 @@ bool hasRole(const NodeStatus& status) {
 void monitor(Json& json, const NodeStatus& status) {
     json.add("version", status.version);
     if (hasRole(status)) json.add("server_state", modeOf(status));
-    if (const std::string state = peerStateOf(status); !state.empty()) json.add("peer_state", state);
+    if (const std::string state = peerStateOf(status); hasRole(status) && !state.empty())
+        json.add("peer_state", state);
     if (const auto reason = status.condition.notServing) json.add("not_serving_reason", name(*reason));
     for (const auto& values : {monitorGauges(status), monitorCounters(status), monitorKeyedValues(status),
                                monitorSummaries(status)})
@@ -311,13 +312,14 @@ void address(Json& json, const char* name, const std::string& endpoint) {
 
 void zabState(Json& json, const NodeStatus& status) {
     const MemberStatus* const self = member(status, status.sid);
-    if (self == nullptr) {
+    // Like Apache ZooKeeper, a server reports no phase between an election and the end of synchronisation.
+    const bool isElecting = status.state == trace::ServerState::Looking;
+    const bool isInBroadcast = !peerStateOf(status).empty() && hasRole(status);
+    if (self == nullptr || !(isElecting || isInBroadcast)) {
         json.add("voting", false);
         json.add("zabstate", "");
         return;
     }
-    const std::string state = peerStateOf(status);
-    const auto dash = state.find(" - ");
     json.add("myid", status.sid);
     json.add("is_leader", status.state == trace::ServerState::Leading);
     address(json, "quorum_address", self->quorum);
@@ -327,7 +329,7 @@ void zabState(Json& json, const NodeStatus& status) {
     json.add("last_zxid", hex(status.zxid));
     json.add("zab_epoch", status.zxid.epoch());
     json.add("zab_counter", std::int64_t{status.zxid.counter()});
-    json.add("zabstate", dash == std::string::npos ? std::string("election") : state.substr(dash + 3));
+    json.add("zabstate", std::string(isElecting ? "election" : "broadcast"));
 }
 
 struct Answer {

@@ -179,6 +179,24 @@ TEST(Commands, MonitorFailsAndStatesNoRoleWithoutAQuorum) {
     EXPECT_NE(behind.json.find(R"("server_state" : "follower")"), std::string::npos);
 }
 
+TEST(Commands, OnlyASynchronisedServerReportsTheBroadcastPhase) {
+    using trace::ServerState;
+    const std::map<NotServing, bool> reasons{
+        {NotServing::Synchronising, false}, {NotServing::WaitingForDisk, false},
+        {NotServing::HigherEpoch, false},   {NotServing::FollowerBehind, true},
+        {NotServing::ObserverBehind, true}, {NotServing::LeaderServesNo, true}};
+    for (const ServerState state : {ServerState::Leading, ServerState::Following, ServerState::Observing})
+        for (const auto& [reason, isSynchronised] : reasons) {
+            NodeStatus status = member(1, state);
+            status.serving = false;
+            status.condition.notServing = reason;
+            for (const char* const command : {"zabstate", "monitor"}) {
+                const std::string json = answer(get(command), status).json;
+                EXPECT_EQ(json.find("broadcast") != std::string::npos, isSynchronised) << json;
+            }
+        }
+}
+
 TEST(Commands, UnknownOnesAndAServerThatDoesNotServeAnswerWithASentence) {
     EXPECT_EQ(answer(get("nothing"), standalone()).json,
               "{\n  \"command\" : \"nothing\",\n  \"error\" : \"Unknown command: nothing\"\n}");
