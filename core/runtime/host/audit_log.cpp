@@ -55,6 +55,7 @@ Result<void> AuditLog::remember(const Result<void>& outcome) {
 
 Result<void> AuditLog::openFile() {
     file_.reset();
+    identity_ = identityOf(path_); // Read first, so that a replacement during this call is noticed later.
     const auto exists = disk_.exists(path_);
     if (!exists) return exists.error();
     auto file = *exists ? disk_.open(path_) : disk_.createPrivate(path_);
@@ -69,9 +70,9 @@ Result<void> AuditLog::openFile() {
     return *last == "\n" ? Result<void>() : file_->write(*size, "\n");
 }
 
-// Another program may have moved, deleted or emptied the file since the last call.
+// Another program may have moved, replaced, deleted or emptied the file since the last call.
 Result<void> AuditLog::write(std::string_view lines) {
-    if (const auto exists = disk_.exists(path_); exists && !*exists)
+    if (!identity_ || identity_ != identityOf(path_))
         if (auto opened = openFile(); !opened) return opened;
     const auto size = file_->size();
     if (!size) return size.error();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "config/config.h"
+#include "host/file_identity.h"
 #include "server/audit.h"
 #include "storage/disk.h"
 
@@ -50,6 +51,7 @@ class AuditLog {
     const std::string path_;
     const Warn warn_;
     std::unique_ptr<storage::File> file_;
+    std::optional<FileIdentity> identity_; // The identity of file_. If it is unknown, the next write reopens.
     bool hasStarted_ = false;
     std::optional<Error> failure_;
 };

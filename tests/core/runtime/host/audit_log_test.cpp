@@ -1,4 +1,6 @@
 // The audit log's file: rotation, changes by other programs, and disk faults.
+#include "fixture.h"
+
 #include "host/audit_log.h"
 #include "storage/memory_disk.h"
 
@@ -56,6 +58,22 @@ TEST_F(AuditFile, AFileThatWasMovedOrEmptiedStartsAgain) {
     ASSERT_TRUE((*disk->open("/logs/audit"))->truncate(0) && log->append("c\n"));
     EXPECT_EQ(contents(), "c\n");
 }
+
+#ifndef _WIN32 // Windows cannot rename an open file.
+TEST_F(AuditFile, EveryLineGoesToTheFileThatCurrentlyHasTheName) {
+    const Directory directory;
+    const auto system = storage::systemDisk();
+    const std::string path = directory / "audit";
+    config.audit.file = path;
+    const auto log = *AuditLog::open(*system, config, {});
+
+    for (const char* const replacement : {"", "", "a\n", "a\nb\n"}) {
+        ASSERT_TRUE(system->rename(path, path + ".1") && storage::replaceFile(*system, path, replacement));
+        ASSERT_TRUE(log->append("a\n") && log->append("b\n"));
+        EXPECT_EQ(*storage::readFile(*system, path), std::string(replacement) + "a\nb\n");
+    }
+}
+#endif
 
 TEST_F(AuditFile, AStartThatDoesNotFinishIsLoggedAfterAnIncompleteLine) {
     ASSERT_TRUE(storage::replaceFile(*disk, "/logs/audit", "incomplete"));
