@@ -96,7 +96,7 @@ class HungVolume(unittest.TestCase):
 
                 def is_reported():
                     command = [server.command()[0], "server", "status", server.config]
-                    return "a snapshot or purge has not completed" in subprocess.run(command, capture_output=True, text=True).stderr
+                    return "audit log write has not completed" in subprocess.run(command, capture_output=True, text=True).stderr
                 peers.wait_for("viv server status to report the snapshot", is_reported, 30)
             peers.wait_for("the report to end", lambda: not is_reported(), 30)
 
@@ -125,8 +125,12 @@ class HungVolume(unittest.TestCase):
                 ensemble.start()
                 with connected(server) as reader, connected(server) as writer, self.frozen(volume):
                     writer.create_async("/audited")
-                    peers.wait_for("the report", lambda: peers.mntr(server.client_port)["zk_disk_write_stuck"] == "1", 30)
                     peers.wait_for("the warning", lambda: "disk of the audit log" in server.log_text(), 30)
+
+                    # The server still acknowledges transactions, so it must not be counted as lost to the quorum.
+                    metrics = peers.mntr(server.client_port)
+                    self.assertGreaterEqual(int(metrics["zk_disk_write_age_ms"]), 1000)
+                    self.assertEqual(metrics["zk_disk_write_stuck"], "0")
 
                     # The server closes its side as soon as it reads the end, so one later request is enough to wait for that.
                     abandoned = writer._connection._socket

@@ -108,7 +108,7 @@ ReportedCondition conditionOf(const config::ServerConfig& config, const StatusEn
         auto values =
             admin::parseMntr(examine::queryServer(endpoint.address, tls, kStatusTimeout, "mntr").answer);
         if (const auto stuck = values.find("zk_disk_write_stuck"); stuck != values.end()) {
-            // A long write that no client waits for belongs to a snapshot or a purge.
+            // Any other long write belongs to a snapshot, a purge or the audit log.
             const bool isStuck = stuck->second == "1";
             const std::chrono::milliseconds age(parseInteger(values["zk_disk_write_age_ms"]).value_or(0));
             return {{admin::parseNotServing(values["zk_not_serving_reason"]), isStuck},
@@ -262,10 +262,8 @@ int printStatus(const ServerArguments& arguments) {
         std::cerr << "Waiting for its own disk: a write has not completed, so this server acknowledges no "
                      "writes. Check the disk before you stop any other server.\n";
     if (isSnapshotStuck)
-        std::cerr
-            << "Waiting for its own disk: a snapshot or purge has not completed, so this server could not "
-               "take part in the next election. Check the disk of "
-            << config.dataDir << " before you stop any other server.\n";
+        std::cerr << "Waiting for its own disk: a snapshot, purge or audit log write has not completed. The "
+                     "server's log names the disk. Check it before you stop any other server.\n";
     if (!server->problem) {
         if (acceptsNoClients) std::cerr << whyNotServing(config, condition) << "\n";
         printWarning(hostNameWarning(config));

@@ -172,7 +172,7 @@ void Run::registerAsRunning() {
     ++queuedRegistrations_;
     registrar_->post([this, port = clientPort(), securePort = secureClientPort(),
                       mistake = mistake_.english(), reason = sink_.lastReason().english(),
-                      condition = condition_, isSnapshotStuck = isSnapshotStuck_] {
+                      condition = condition_, isSnapshotStuck = isSnapshotStuck_ || isAuditStuck_] {
         sign_->publish(config_, port, securePort, mistake, reason, condition, isSnapshotStuck);
         --queuedRegistrations_;
     });
@@ -307,7 +307,6 @@ Result<void> Run::recover() {
             std::max(queue_->backgroundWriteAge(), audit_ ? audit_->writeAge() : Duration());
         status.diskWriteAgeMs =
             std::max<std::int64_t>(status.diskWriteAgeMs, otherWrites / std::chrono::milliseconds(1));
-        status.condition.diskStuck = status.condition.diskStuck || isAuditStuck_;
         if (parts.has(admin::Part::Files)) dataStatus_.fill(status, config_.dataDir, config_.dataLogDir);
         if (parts.has(admin::Part::Measures)) disk_.fillSyncTimes(status);
     });
@@ -341,12 +340,14 @@ void Run::collectAudit() {
     log(trace::Severity::Error, std::move(progress.failure));
 }
 
+// A stuck audit log delays only this server's own responses. The server still counts towards the quorum, so
+// this is not part of its condition.
 void Run::watchAudit() {
     constexpr std::chrono::milliseconds kInterval{500};
     const Duration age = audit_->writeAge();
     const bool isStuck = age >= stuckWriteAge(config_);
     if (std::exchange(isAuditStuck_, isStuck) != isStuck) {
-        again(); // The end of a turn publishes the condition.
+        registerAsRunning();
         if (isStuck)
             log(trace::Severity::Warning,
                 Core::tr(
@@ -421,8 +422,7 @@ void Run::finishTurn() {
         queue_->submit(ready.storeBatch, std::move(ready.store));
         sync_.await(net::now());
     }
-    admin::Condition current = node_->condition();
-    current.diskStuck = current.diskStuck || isAuditStuck_;
+    const admin::Condition current = node_->condition();
     if (std::exchange(condition_, current) != current) publishReasonSoon();
     if (ready.members) setMembers(*ready.members);
     if (elections_) elections_->finish(ready);

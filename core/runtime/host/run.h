@@ -86,7 +86,7 @@ class Run : public Turn {
     std::unique_ptr<AuditQueue> audit_; // Null unless the audit log is enabled.
     bool auditFailed_ = false;
     bool isSnapshotStuck_ = false;
-    bool isAuditStuck_ = false; // Clients wait for the audit log too, so this counts as a stuck disk.
+    bool isAuditStuck_ = false;
     std::unique_ptr<storage::Store> store_; // until the disk queue has it
     std::unique_ptr<ClientLinks> clients_;
     // The gate is null for a standalone server. It must outlive the links that use it.
@@ -98,7 +98,7 @@ class Run : public Turn {
     std::unique_ptr<DiskQueue> queue_;
     std::unique_ptr<MarkFlusher> markFlusher_; // Null unless the log is synced to a real disk.
     std::unique_ptr<AdminServer> admin_;
-    std::unique_ptr<ServerRegistration> sign_;                   // null: its data is in memory
+    std::unique_ptr<ServerRegistration> sign_; // null: its data is in memory
     std::atomic<int> queuedRegistrations_ = 0;
     std::unique_ptr<FileThread> registrar_; // It writes sign_, and must be destroyed first.
     DataStatus dataStatus_;
@@ -110,7 +110,7 @@ class Run : public Turn {
     net::Promptness sync_{net::kSyncAwake}; // of the disk's answer to a batch
     Sentence fault_;
     admin::Condition condition_; // The node's condition at the end of the last turn.
-    Sentence mistake_; // The first argument of reportMistake().
+    Sentence mistake_;           // The first argument of reportMistake().
 };
 
 } // namespace zk::host

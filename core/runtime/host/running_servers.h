@@ -21,7 +21,7 @@ struct RunningServer {
     std::string mistake; // A mistake that the server has found in its configuration, or an empty text.
     std::string reason;  // Why the server last became LOOKING. It is empty if the server has served since.
     admin::Condition condition;
-    bool isSnapshotStuck = false; // True while a snapshot or a purge has been blocked for a long time.
+    bool isSnapshotStuck = false; // True while a snapshot, a purge or the audit log has long been blocked.
 };
 
 // Returns the running servers, sorted by data directory.
