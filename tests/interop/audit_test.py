@@ -129,6 +129,13 @@ class Audit(unittest.TestCase):
                 ("create", "/e", "success"), expiry, ("create", "/gone", "success"),
                 ("create", r"/x\x0aresult\x3dsuccess", "failure"), ("create", "/unknown", "invoked")])
 
+    def test_a_server_that_stops_serving_still_sends_the_responses_that_it_has_logged(self):
+        with peers.Ensemble(["vivarium"] * 3, extra=AUDIT + "reconfigEnabled=true\nskipACL=yes\n") as ensemble:
+            leader = ensemble.start()
+            leaving = (leader.data / "myid").read_text().strip()
+            members, _ = self.connect(ensemble.follower()).reconfig(joining=None, leaving=leaving, new_members=None)
+            self.assertNotIn(f"server.{leaving}=", members.decode())
+
     def test_a_server_does_not_run_without_its_audit_log(self):
         with peers.Ensemble(["vivarium"], extra=AUDIT + "audit.file=logs/audit.log\n") as ensemble:
             server = ensemble.servers[0]

@@ -353,11 +353,13 @@ void ClientLinks::disconnect(SessionId session) {
         if (session != 0 && connection->session == session) remove(*connection);
 }
 
+// The node has marked every connection as closing, so one that waits for the audit log closes by itself after
+// its last response.
 void ClientLinks::dropAll() {
-    while (!connections_.empty()) {
-        Connection& connection = *connections_.begin()->second;
-        connection.stream->flush();
-        if (!connection.gone) remove(connection);
+    for (Connection* const connection : allConnections()) {
+        if (connection->gone || heldForAudit_.contains(connection->id)) continue;
+        connection->stream->flush();
+        remove(*connection);
     }
 }
 
