@@ -143,6 +143,9 @@ Performed performInBackground(storage::Store& store, std::vector<StoreDuty>& dut
     Performer performer(store, nullptr, performed);
     for (StoreDuty& duty : duties)
         if (performed.result) performed.result = performer.carryOut(duty);
+
+    // This frees the space at once, and no later duty can finish a snapshot that lacks a piece.
+    if (!performed.result) store.abandonSnapshot();
     return performed;
 }
 

@@ -269,7 +269,16 @@ bool Role::checkDiskResult(Performed& performed) {
 }
 
 void Role::snapshotStored(Performed performed) {
-    if (checkDiskResult(performed)) context_.snapshots.backgroundDone();
+    // Nothing depends on a snapshot that an operator has requested, so only the request fails.
+    const bool failsRequest = !performed.result && context_.snapshots.isRequested();
+    if (failsRequest) {
+        performed.warnings.push_back(
+            Core::tr("cannot write the requested snapshot: %1", performed.result.error()));
+        performed.result = Result<void>();
+    }
+
+    if (!checkDiskResult(performed)) return;
+    failsRequest ? context_.snapshots.backgroundFailed() : context_.snapshots.backgroundDone();
 }
 
 void Role::stored(std::uint64_t batch, Performed performed) {

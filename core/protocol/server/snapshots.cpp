@@ -60,6 +60,7 @@ void Snapshots::notify(std::vector<Done> callbacks, std::optional<Zxid> zxid) {
 void Snapshots::begin() {
     since_ = common_.now;
     waiting_ = std::exchange(next_, {});
+    isRequested_ = !waiting_.empty();
     history_.snapshotBegun();
     chooseThreshold();
     view_ = history_.view();
@@ -83,6 +84,12 @@ void Snapshots::backgroundDone() {
         then();
 }
 
+void Snapshots::backgroundFailed() {
+    ++failures_;
+    abandon();
+    backgroundDone();
+}
+
 // Only one piece is queued at a time, so that transactions can be logged between pieces.
 void Snapshots::writePiece() {
     std::string piece;
@@ -99,13 +106,15 @@ void Snapshots::writePiece() {
     common_.store.push(
         FinishSnapshot{common_.config.digestEnabled ? std::optional(view_->digest()) : std::nullopt});
     if (!common_.config.keepsHistory) common_.store.push(Purge{1});
-    afterWritten(
-        [this, zxid = view_->zxid(), since = since_, waiting = std::exchange(waiting_, {})]() mutable {
-            common_.measures.add(Summary::Snapshottime, common_.now - since);
-            notify(std::move(waiting), zxid);
-            if (!view_ && !next_.empty()) begin();
-            common_.tracer.tell(trace::SnapshotTaken{zxid});
-        });
+    afterWritten([this, zxid = view_->zxid(), since = since_, failures = failures_,
+                  waiting = std::exchange(waiting_, {})]() mutable {
+        if (failures != failures_) return notify(std::move(waiting), {});
+
+        common_.measures.add(Summary::Snapshottime, common_.now - since);
+        notify(std::move(waiting), zxid);
+        if (!view_ && !next_.empty()) begin();
+        common_.tracer.tell(trace::SnapshotTaken{zxid});
+    });
     view_.reset();
 }
 

@@ -12,7 +12,7 @@ namespace zk::server {
 
 class Snapshots {
   public:
-    // Receives the snapshot's zxid once it is durable, or nothing if the snapshot was abandoned.
+    // Receives the snapshot's zxid once it is durable, or nothing if it failed or was abandoned.
     using Done = std::function<void(std::optional<Zxid>)>;
 
     Snapshots(Common& common, TxnHistory& history) : common_(common), history_(history) {}
@@ -33,6 +33,10 @@ class Snapshots {
     // Called when the driver starts or finishes background writes. See Performed::snapshotPending.
     void backgroundBegun() { ++inBackground_; }
     void backgroundDone();
+    // Returns true if the snapshot that began last was started by write().
+    bool isRequested() const { return isRequested_; }
+    // Called instead of backgroundDone() if the writes have failed. Every unfinished snapshot fails.
+    void backgroundFailed();
 
   private:
     void begin();
@@ -47,7 +51,8 @@ class Snapshots {
     std::shared_ptr<tree::View> view_; // The snapshot in progress, or null.
     Instant since_{};                  // The snapshot in progress started at this time.
     std::vector<Done> waiting_, next_; // Callbacks for this snapshot and the next.
-    std::size_t inBackground_ = 0;
+    bool isRequested_ = false;
+    std::size_t inBackground_ = 0, failures_ = 0;
     std::vector<std::function<void()>> afterBackground_;
     TxnHistory::Volume threshold_;
     Instant purgeAt_ = kNever;

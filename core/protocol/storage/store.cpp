@@ -424,7 +424,7 @@ Result<void> DiskStore::finishSnapshot(std::optional<std::uint64_t> digest) {
     if (broken_) return *broken_;
     if (!snapshot_) return Error{Errc::Missing, Core::tr("no snapshot is being written")};
     const auto snapshot = std::move(snapshot_);
-    auto done = fatal(snapshot->finish(digest, options_.serializeLastProcessedZxid));
+    auto done = snapshot->finish(digest, options_.serializeLastProcessedZxid);
     if (done) wholeSnapshot_ = std::max(wholeSnapshot_.value_or(snapshot->zxid()), snapshot->zxid());
     if (snapshot->hasReplacedAnother()) replacedSnapshot_ = snapshot->zxid().value;
     return done;

@@ -126,7 +126,9 @@ void AdminServer::snapshot(const admin::CommandRequest& request, const net::Http
     turn_.node().takeSnapshot(
         [this, alive = std::weak_ptr(alive_), streaming, answer](std::optional<Zxid> zxid) {
             if (alive.expired()) return;
-            answer(zxid ? snapshotFile(*zxid, streaming) : json(admin::plain("snapshot", 500)));
+            answer(zxid ? snapshotFile(*zxid, streaming)
+                        : json(admin::failed("snapshot", 500,
+                                             "The snapshot was not written. See the server's log")));
         });
 }
 

@@ -135,15 +135,11 @@ void DiskQueue::runSnapshots() {
         backgroundSince_ = net::now();
         Done done{{}, server::performInBackground(*store_, duties)};
         backgroundSince_ = kNever;
-        const bool failed = done.performed.result.has_error(), frees = endsSnapshot(duties);
+        const bool frees = endsSnapshot(duties);
         duties = {};
         lock.lock();
         done_.push_back(std::move(done));
         background_.pop_front();
-        if (failed) {
-            ending_ = true;
-            waiting_.clear();
-        }
         changed_.notify_all();
         backgroundChanged_.notify_all();
         lock.unlock();

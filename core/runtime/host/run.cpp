@@ -383,12 +383,15 @@ bool Run::collect() {
         for (Sentence& warning : disk_.takeSlowSyncs())
             log(trace::Severity::Warning, std::move(warning));
     for (DiskQueue::Done& done : finished) {
-        if (!done.performed.result) fault_ = done.performed.result.error().sentence();
+        const Sentence failure =
+            done.performed.result ? Sentence() : done.performed.result.error().sentence();
         if (done.batches.empty()) {
             if (std::exchange(isSnapshotStuck_, false)) publishReasonSoon();
             node().snapshotStored(std::move(done.performed));
+            if (failure && !fault_ && hasCrashed()) fault_ = failure;
             continue;
         }
+        if (failure) fault_ = failure;
         sync_.came(net::now());
         if (markFlusher_) markFlusher_->markChanged();
         if (done.performed.snapshotPending) watchSnapshots(stuckWriteAge(config_));

@@ -67,7 +67,7 @@ class Workload {
         const std::string body = snapshotBody({"/" + hex(zxid)});
         if (!store_->snapshotPiece(body.substr(0, 50)) || !store_->snapshotPiece(body.substr(50)))
             return false;
-        if (!store_->finishSnapshot(zxid.value)) return failed();
+        if (!store_->finishSnapshot(zxid.value)) return false;
         believed.snapshotAcknowledged = zxid;
         believed.snapshotAny = true;
         store_->rollLog();

@@ -4,6 +4,8 @@
 #include "net/http_server.h"
 #include "tree/acl.h"
 
+#include <filesystem>
+
 namespace zk::host {
 namespace {
 
@@ -187,6 +189,36 @@ TEST_F(AdminServerTest, SnapshotIsStreamed) {
               std::string::npos);
     EXPECT_EQ(body(answer).substr(0, 4), "ZKSN");
     EXPECT_EQ(statusLine(get("/commands/snap", kSuper)), "HTTP/1.1 429 Too Many Requests");
+}
+
+TEST_F(AdminServerTest, ASnapshotThatCannotBeWrittenFailsOnlyTheRequest) {
+    start([](config::ServerConfig& config) {
+        withSuperUser(config);
+        config.admin.rateLimit = 0ms;
+    });
+    BlockingSession session(optionsFor({host_.view().clientPort}));
+    const auto blockSnapshots = [&](bool isBlocked) {
+        for (char zxid = '1'; zxid <= '9'; ++zxid) {
+            const std::string file = directory_ / (std::string("data/version-2/unfinished.snapshot.") + zxid);
+            if (isBlocked)
+                std::filesystem::create_directories(file + "/obstacle");
+            else
+                std::filesystem::remove_all(file);
+        }
+    };
+
+    // The first snapshot has one piece, and the second has several.
+    for (const std::size_t bytes : {std::size_t{1}, std::size_t{600'000}}) {
+        const std::string path = "/" + std::to_string(bytes);
+        ASSERT_TRUE(create(session, path, std::string(bytes, 'x')));
+        blockSnapshots(true);
+        EXPECT_EQ(statusLine(get("/commands/snapshot", kSuper)), "HTTP/1.1 500 Internal Server Error");
+        EXPECT_TRUE(create(session, path + "/after", ""));
+
+        blockSnapshots(false);
+        EXPECT_EQ(statusLine(get("/commands/snapshot?streaming=false", kSuper)), "HTTP/1.1 200 OK");
+    }
+    EXPECT_NE(record_.text().find("cannot write the requested snapshot"), std::string::npos);
 }
 
 TEST_F(AdminServerTest, SnapshotMayBeTakenWithoutTheStream) {
