@@ -84,7 +84,10 @@ std::optional<admin::CommandResponse> Node::Impl::refusal(const admin::CommandRo
     if (!common.config.admin.snapshotEnabled) return admin::plain(name, 503);
     if (common.now < snapshotsAllowedFrom) {
         ++common.counters[Counter::SnapshotRateLimitedCount];
-        return admin::plain(name, 429);
+        const auto wait = std::chrono::ceil<std::chrono::seconds>(snapshotsAllowedFrom - common.now);
+        return admin::failed(name, 429,
+                             "Snapshots are limited by admin.rateLimiterIntervalInMS. Try again in " +
+                                 std::to_string(wait.count()) + " s");
     }
     snapshotsAllowedFrom = common.now + common.config.admin.rateLimit;
     return {};

@@ -349,7 +349,9 @@ TEST(Admin, SnapshotsAreForTheSuperUserAndComeSeldom) {
         EXPECT_FALSE(ask(other).snapshot);
     }
     EXPECT_TRUE(ask("digest super:root").snapshot);
-    EXPECT_EQ(ask("digest super:root").response.status, 429);
+    const admin::CommandResponse limited = ask("digest super:root").response;
+    EXPECT_EQ(limited.status, 429);
+    EXPECT_NE(limited.json.find("Try again in 300 s"), std::string::npos) << limited.json;
     EXPECT_EQ(figure(world, "snapshot_rate_limited_count"), 1);
     world.pass(std::chrono::minutes(5));
     EXPECT_TRUE(ask("digest super:root").snapshot);
