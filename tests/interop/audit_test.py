@@ -143,6 +143,13 @@ class Audit(unittest.TestCase):
             self.assertEqual(refused.returncode, 1)
             self.assertIn("cannot run without its audit log", refused.stdout)
 
+            for action in ("check", "restart"):
+                refused = subprocess.run([peers.VIV, "server", action, server.config], cwd=server.folder,
+                                         capture_output=True, text=True, timeout=60)
+                self.assertEqual(refused.returncode, 1)
+                self.assertIn("audit.file=", refused.stderr)
+                self.assertNotIn("stop", refused.stdout.lower().split())
+
             (server.folder / "logs").mkdir()
             client = self.connect(ensemble.start())
             shutil.rmtree(server.folder / "logs")

@@ -311,6 +311,8 @@ int restartServer(const ServerArguments& given) {
     // A server that could not start again is left running.
     const auto parsed = readConfig(arguments);
     if (!parsed) return reportConfigError(parsed.error());
+    if (const auto usable = checkAuditDirectory(parsed->config); !usable)
+        return reportConfigError(usable.error());
     arguments.config = parsed->config.file;
     const int status = stopServer(arguments);
     if (status == 0) return startServer(arguments);

@@ -10,6 +10,7 @@
 #include "host/running_servers.h"
 #include "viv/container/translation.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <iostream>
 #include <optional>
@@ -160,6 +161,24 @@ Result<FoundServer> findServer(const ServerArguments& arguments) {
         config->secureClient = running->secureClient;
     }
     return FoundServer{std::move(*config), parsed ? std::nullopt : std::optional(parsed.error())};
+}
+
+Result<void> checkAuditDirectory(const config::ServerConfig& config) {
+    if (!config.audit.enabled) return {};
+
+    std::error_code unknown;
+    const auto whole = [&](const std::string& path) {
+        return std::filesystem::absolute(pathOf(path), unknown).lexically_normal();
+    };
+    const std::filesystem::path directory = whole(config.auditFile()).parent_path();
+    const auto isCreatedWith = [&](const std::string& data) {
+        return !data.empty() && std::ranges::mismatch(directory, whole(data)).in1 == directory.end();
+    };
+    const bool isMissing = !std::filesystem::exists(directory, unknown) && !unknown;
+    if (!isMissing || isCreatedWith(config.dataDir) || isCreatedWith(config.dataLogDir)) return {};
+    return Error{config::Errc::Contradiction,
+                 Sentence::data("The directory of audit.file=" + config.audit.file +
+                                " does not exist. Create it, or correct the setting.")};
 }
 
 Sentence hostNameWarning(const config::ServerConfig& config) {

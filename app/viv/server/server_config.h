@@ -41,6 +41,8 @@ struct FoundServer {
 // Finds the server that was started with the zoo.cfg, even if the file has since been changed, damaged or
 // deleted. Fails like readConfig(), but only if the server's data directory cannot be determined.
 Result<FoundServer> findServer(const ServerArguments& arguments);
+// Fails if the audit log is enabled, and its directory neither exists nor is created when the server starts.
+Result<void> checkAuditDirectory(const config::ServerConfig& config);
 // Returns the warning of examine::loopbackNameWarning(). It looks up host names, so it may take some seconds.
 Sentence hostNameWarning(const config::ServerConfig& config);
 // Warns on standard error if the server could not start again with its zoo.cfg.

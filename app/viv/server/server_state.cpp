@@ -317,8 +317,9 @@ int checkConfig(const ServerArguments& arguments) {
     for (const Sentence& warning : parsed->warnings)
         std::cerr << "warning: " << warning.english() << "\n";
 
-    if (credentials) return 0;
-    std::cerr << credentials.error().message() << "\n";
+    const Result<void> usable = credentials ? checkAuditDirectory(config) : credentials;
+    if (usable) return 0;
+    std::cerr << usable.error().message() << "\n";
     return 1;
 }
 
