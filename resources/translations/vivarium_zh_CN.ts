@@ -9648,10 +9648,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>请检查该机器上是否有进程被暂停、长时间垃圾回收、内存交换或磁盘阻塞，并检查网络。如果服务器没有恢复，且其他投票成员满足法定人数，请保存线程转储后重启它。</translation>
     </message>
     <message>
-        <source>Look for other processes or volume limits that slow the disk down. To give the transaction log a disk of its own, stop the server, set dataLogDir, and move the log files into the version-2 directory there. Restarting a slow leader lets another server take over, but disconnects all clients. Stop a server only while all other voters are serving.</source>
-        <translation>请排查拖慢磁盘的其他进程或存储卷限额。要把事务日志放在独立的磁盘上，请停止服务器，设置 dataLogDir，并把日志文件移到其中的 version-2 目录。重启缓慢的 Leader 可以让另一台服务器接替，但会断开所有客户端。只有其他投票成员都在提供服务时，才可以停止一台服务器。</translation>
-    </message>
-    <message>
         <source>If the sessions belong to one host, look for pauses or network faults there. If they belong to many, check the servers&apos; disks and garbage collection. A longer session timeout, which maxSessionTimeout limits, also helps, but a failed client then keeps its locks for longer.</source>
         <translation>如果这些会话来自同一台主机，请排查该主机的停顿或网络故障。如果来自多台主机，请检查服务器的磁盘和垃圾回收。延长会话超时（上限由 maxSessionTimeout 决定）也有帮助，但故障客户端持有锁的时间也会变长。</translation>
     </message>
@@ -12742,6 +12738,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>the parent&apos;s ACL has changed. Review the changes again.</source>
         <translation>父节点的 ACL 已更改。请重新核对这些更改。</translation>
+    </message>
+    <message>
+        <source>cannot write the requested snapshot: %1</source>
+        <translation>无法写入请求的快照：%1</translation>
+    </message>
+    <message>
+        <source>Look for other processes or volume limits that slow down its data or audit disk. To give the transaction log its own disk, stop the server, set dataLogDir, and move the log files into the version-2 directory there. Restarting a slow leader lets another server take over, but disconnects all clients. Stop a server only while all other voters are serving.</source>
+        <translation>请排查拖慢其数据盘或审计日志盘的其他进程或存储卷限额。要把事务日志放在独立的磁盘上，请停止服务器，设置 dataLogDir，并把日志文件移到其中的 version-2 目录。重启缓慢的 Leader 可以让另一台服务器接替，但会断开所有客户端。只有其他投票成员都在提供服务时，才可以停止一台服务器。</translation>
     </message>
 </context>
 <context>
