@@ -74,15 +74,15 @@ const std::vector<Rule> kRules{
               "that have an outdated one.")},
     {"certificate-expiring", Severity::Warning, 0, Page::None, checkCertificates, "A TLS connection",
      "The certificate of a server's client port expires within 14 days and within a tenth of its lifetime, "
-     "or "
-     "within five minutes.",
+     "or within five minutes.",
      Core::tr("Renew the certificates, also those of the quorum ports if they were issued together. Unless "
               "the servers reload their key stores, restart one at a time, and wait for it to rejoin.")},
     {"slow-disk", Severity::Warning, 3, Page::Sessions, checkDisk, "`mntr`",
      "In three consecutive polls with writes, the mean fsync time is at least 100 ms and five times that of "
      "another server, or at least 250 ms; or the fsyncs between two polls together take a second longer than "
-     "usual. It is critical if all three means reach 500 ms, or if no fsync completes during two polls with "
-     "writes. A write that a server reports as unfinished also counts.",
+     "usual, and the server's maximum is at least a second. It is critical if all three means reach 500 ms, "
+     "or if no fsync completes during two polls with writes. A write that a server reports as unfinished "
+     "also counts.",
      Core::tr(
          "Look for other processes or volume limits that slow down its data or audit disk. To give "
          "the transaction log its own disk, stop the server, set dataLogDir, and move the log files into "
@@ -96,8 +96,8 @@ const std::vector<Rule> kRules{
               "leader. Clients that must not read stale data should call sync first.")},
     {"slow-requests", Severity::Warning, 3, Page::Logs, checkRequests, "A session, `srvr`",
      "On any server, opening a session or a `sync` takes a second longer than the fastest four-letter word, "
-     "or "
-     "the mean write latency is a second or more. It is critical if requests wait and nothing is committed "
+     "or the mean write latency is a second or more. It is critical if requests wait and nothing is "
+     "committed "
      "for 3 s.",
      Core::tr("Check any server that does not respond first, then the slowest server and the leader. Typical "
               "causes are a slow "
@@ -153,8 +153,7 @@ const std::vector<Rule> kRules{
      "critical at the limit.",
      Core::tr("Delete the children that are no longer needed, or spread them over several parents. Otherwise "
               "raise the JVM option -Djute.maxbuffer on every server and client. Clients that list too many "
-              "children lose "
-              "their connection.")},
+              "children lose their connection.")},
     {"large-value", Severity::Warning, 6, Page::Space, checkValues, "Survey",
      "A value takes 80% of the packet limit, or takes 25% and will reach the limit within a week. It is "
      "critical at the limit.",

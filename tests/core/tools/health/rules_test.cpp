@@ -232,8 +232,8 @@ const HarmlessCondition kHarmlessConditions[] = {
     {"one election", [](Model& m) { m.elect(0); }},
     {"followers that still report the previous epoch", [](Model& m) { m.elect(2), m.servers[0].behind = (1LL << 32) - 1000; }},
     {"znode counts that differ while writes are applied", [](Model& m) { m.writesPerSecond = 10, m.eachRound = [&m] { m.servers[0].extraZnodes = m.zxid.counter() % 3; }; }},
-    {"occasional slow syncs", [](Model& m) {
-         m.writesPerSecond = 10;
+    {"occasional syncs of less than a second", [](Model& m) {
+         m.writesPerSecond = 10, m.servers[0].metrics["max_fsynctime"] = 900;
          m.eachRound = [&m] { m.servers[0].fsyncMs = m.servers[0].fsyncMs == 2 ? 900 : 2; };
      }},
     {"a single import", [](Model& m) { m.znodes += 500'000; }},

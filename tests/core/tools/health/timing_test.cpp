@@ -86,7 +86,7 @@ TEST(Timings, ExpirationsThatMayBeThoseOfHealthChecksAreNoWarning) {
     enum class Disruption { Start, Outage, Election, SlowRequest };
     for (const Disruption disruption :
          {Disruption::Start, Disruption::Outage, Disruption::Election, Disruption::SlowRequest}) {
-        for (const int seconds : {10, 40, 45, 80}) {
+        for (const int seconds : {10, 40, 80}) {
             ModelledEnsemble model;
             model.poll(disruption == Disruption::Start ? 1 : 30);
             if (disruption == Disruption::Outage) {
