@@ -83,11 +83,10 @@ const std::vector<Rule> kRules{
      "usual, and the server's maximum is at least a second. It is critical if all three means reach 500 ms, "
      "or if no fsync completes during two polls with writes. A write that a server reports as unfinished "
      "also counts.",
-     Core::tr(
-         "Look for other processes or volume limits that slow down its data or audit disk. To give "
-         "the transaction log its own disk, stop the server, set dataLogDir, and move the log files into "
-         "the version-2 directory there. Restarting a slow leader lets another server take over, but "
-         "disconnects all clients. Stop a server only while all other voters are serving.")},
+     Core::tr("Look for other processes or volume limits that slow down its data or audit disk. To give the "
+              "transaction log its own disk, stop the server, set dataLogDir, and move the log files into "
+              "the version-2 directory there. Restarting a slow leader lets another server take over, but "
+              "disconnects all clients. Stop a server only while all other voters are serving.")},
     {"member-lagging", Severity::Warning, 3, Page::Sessions, checkLag, "`srvr`",
      "A server is at least 1.5 s behind the leader, or the leader is that far behind a follower. Before "
      "ZooKeeper 3.8.1, an idle server must also be 20 transactions behind. Vivarium also reports in "
