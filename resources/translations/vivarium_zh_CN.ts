@@ -2,13 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
-    <name></name>
-    <message>
-        <source>Decide which member has the correct data.</source>
-        <translation>请先确定哪个成员的数据正确。</translation>
-    </message>
-</context>
-<context>
     <name>CaptionText</name>
     <message>
         <source>Correct: %1</source>
@@ -12746,6 +12739,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Look for other processes or volume limits that slow down its data or audit disk. To give the transaction log its own disk, stop the server, set dataLogDir, and move the log files into the version-2 directory there. Restarting a slow leader lets another server take over, but disconnects all clients. Stop a server only while all other voters are serving.</source>
         <translation>请排查拖慢其数据盘或审计日志盘的其他进程或存储卷限额。要把事务日志放在独立的磁盘上，请停止服务器，设置 dataLogDir，并把日志文件移到其中的 version-2 目录。重启缓慢的 Leader 可以让另一台服务器接替，但会断开所有客户端。只有其他投票成员都在提供服务时，才可以停止一台服务器。</translation>
+    </message>
+    <message>
+        <source>Decide which member has the correct data.</source>
+        <translation>请先确定哪个成员的数据正确。</translation>
     </message>
 </context>
 <context>

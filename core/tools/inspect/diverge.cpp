@@ -268,8 +268,8 @@ void MemberComparer::describeDivergence() {
     const std::string zxid = hex(result_.divergence.value().zxid);
     const std::string &first = nameOf(result_.divergence.value().first),
                       &second = nameOf(result_.divergence.value().second);
-    result_.advice =
-        Core::tr("%1 %2", Core::tr("Decide which member has the correct data."), recoverFromOtherMembers({}));
+    const Sentence decision = Core::tr("Decide which member has the correct data.");
+    result_.advice = Core::tr("%1 %2", decision, recoverFromOtherMembers({}));
 
     switch (result_.divergence.value().kind) {
     case Divergence::Kind::Transaction:
