@@ -75,6 +75,11 @@ std::int64_t printRequests(control::ReportQueue& queue, bool json, std::int64_t 
         if (report.skipped > 0)
             std::cerr << Core::tr("The trace could not keep up, and skipped %1 {request|requests}.\n",
                                   report.skipped);
+        if (report.request.isGap()) {
+            std::cout << std::flush;
+            std::cerr << "Requests may be missing here, because a server's reports were interrupted.\n";
+            continue;
+        }
         std::cout << (json ? boost::json::serialize(requestJson(report.request, report.skipped)) + "\n"
                            : requestLine(report.request));
         ++printed;

@@ -1,5 +1,7 @@
 #include "control/remote_faults.h"
 
+#include "net/clock.h"
+
 namespace zk::control {
 
 namespace {
@@ -15,6 +17,9 @@ void ignoreFaultResponse(const Result<std::string>&) {}
 RemoteFaults::RemoteFaults(Send send) : send_(std::move(send)), subscribers_([this] { endUnusedTraces(); }) {}
 
 void RemoteFaults::reconnected() {
+    for (const SessionId session : subscribers_.sessions())
+        subscribers_.deliver({ensemble::TracedRequest::gap(session, 0, net::wallNow())});
+
     const std::lock_guard lock(mutex_);
     for (const SessionId session : traced_)
         send_(faultRequest(FaultOp::Trace, session, true), ignoreFaultResponse);

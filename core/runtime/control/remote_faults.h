@@ -16,7 +16,8 @@ class RemoteFaults final : public ensemble::FaultInjector, public ensemble::Serv
 
     explicit RemoteFaults(Send send);
 
-    // Restarts the traces, which end with a control connection. Call it when the connection is restored.
+    // Restarts the traces, which end with a control connection, and marks the gap in each. Call it when the
+    // connection is restored.
     void reconnected();
     // Passes on an encoded RequestReport from the other process.
     void received(std::string_view bytes);

@@ -31,6 +31,18 @@ struct TracedRequest {
     std::string result;     // "OK", or ZooKeeper's name for the error, such as "NoNode".
     Zxid zxid;              // The zxid in the response.
     bool replyLost = false; // True if FaultKind::LoseReply dropped the response.
+
+    // Returns a marker for a place in the trace where an unknown number of requests may be missing, because
+    // the reports of `server` were interrupted. If `server` is 0, those of all servers were.
+    static TracedRequest gap(SessionId session, Sid server, WallTime at) {
+        TracedRequest marker;
+        marker.session = session;
+        marker.server = server;
+        marker.received = at;
+        return marker;
+    }
+    // Returns true if this is such a marker, and not a request.
+    bool isGap() const { return operation.empty() && result.empty(); }
 };
 
 class FaultInjector {
@@ -50,7 +62,8 @@ class FaultInjector {
 
     // Reports each request of the session until the subscription is destroyed, on any server. `started` is
     // called once the servers are tracing. `request` is called on the lab's threads and must not block. If
-    // it cannot keep up, requests are left out, and `skipped` counts those since the previous call.
+    // it cannot keep up, requests are left out, and `skipped` counts those since the previous call. If
+    // their number is unknown, `request` receives a TracedRequest::gap().
     using TraceSink = std::function<void(const TracedRequest& request, std::uint64_t skipped)>;
     [[nodiscard]] virtual Subscription trace(SessionId session, TraceSink request, Done started) = 0;
 };

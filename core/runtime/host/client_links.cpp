@@ -182,7 +182,11 @@ ClientLinks::ClientLinks(Turn& turn, net::Loop& loop, Doors doors, const config:
     : turn_(turn), loop_(loop), frameLimit_(config.jutemaxbuffer), limits_(config.buffers),
       doors_(std::move(doors)) {}
 
-ClientLinks::~ClientLinks() = default;
+// After a crash, connections remain. Their unanswered writes may still be committed, so a trace needs them.
+ClientLinks::~ClientLinks() {
+    for (const auto& [id, connection] : connections_)
+        probe_.closed(*connection);
+}
 
 void ClientLinks::open() {
     if (doors_.plain) open(*doors_.plain, false);

@@ -280,6 +280,10 @@ void ProcessServer::setLastState(ServerState state, Sentence problem) {
         std::error_code ignored;
         ended->child.terminate(ignored); // Kill the child before closing its control connection.
         ended.reset();
+
+        // The process may have had requests that it had not reported yet.
+        for (const auto& [session, plan] : faults_.sessions)
+            if (plan.traced) reportSink_({ensemble::TracedRequest::gap(session, sid(), net::wallNow())});
     }
     changed_();
 }

@@ -90,6 +90,13 @@ TEST_F(ProcessLab, SupportsAllFaults) {
     local::expectAllFaultsToWork(*lab);
 }
 
+TEST_F(ProcessLab, ATraceMarksTheGapThatAKilledProcessLeaves) {
+    start(3);
+    ASSERT_TRUE(local::isUp(*lab, 2));
+    const std::string gap = "gap at server " + std::to_string(local::leader(*lab)) + "\n";
+    EXPECT_EQ(local::traceOfCrashDuringWrite(*lab, gap), "getData / OK\n" + gap);
+}
+
 TEST_F(ProcessLab, PausesResumesAndStopsInOrder) {
     start(1);
     ASSERT_EQ(one(*lab, Verb::Pause, 1), "");

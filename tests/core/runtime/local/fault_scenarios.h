@@ -71,8 +71,11 @@ class FaultTrace {
     explicit FaultTrace(FaultClient& client) {
         const auto sink = [this](const ensemble::TracedRequest& request, std::uint64_t) {
             const std::lock_guard lock(mutex_);
-            text_ += request.operation + " " + request.path + " " + request.result +
-                     (request.replyLost ? " lost\n" : "\n");
+            if (request.isGap())
+                text_ += "gap at server " + std::to_string(request.server) + "\n";
+            else
+                text_ += request.operation + " " + request.path + " " + request.result +
+                         (request.replyLost ? " lost\n" : "\n");
         };
         EXPECT_EQ(
             outcome([&](auto done) { tracing_ = client.lab.faultInjector()->trace(client.id, sink, done); }),
@@ -195,6 +198,29 @@ inline void expectSlowDisksAndLinks(ensemble::Ensemble& lab) {
     ASSERT_EQ(link(lab, LinkVerb::Cut, 1, 2), "");
     ASSERT_EQ(clearFaults(lab), "");
     EXPECT_TRUE(lab.view().faults.empty() && lab.view().cuts.empty());
+}
+
+// Crashes the leader while a write is in flight there, and returns the writer's trace once it contains
+// `wanted`.
+inline std::string traceOfCrashDuringWrite(ensemble::Ensemble& lab, const std::string& wanted) {
+    const Sid first = leader(lab);
+    FaultClient writer(lab, first);
+    const FaultTrace trace(writer);
+    for (const Sid follower : {first % 3 + 1, (first + 1) % 3 + 1})
+        EXPECT_EQ(one(lab, Verb::Pause, follower), "");
+
+    // Both requests are sent together, so the response to the read shows that the write has arrived.
+    bool hasArrived = false;
+    writer.session.use([&](client::Client& client) {
+        client.getData("/", {}, [&](const auto&) { hasArrived = true; });
+        client.setData("/", "new", -1, [](const auto&) {});
+    });
+    EXPECT_TRUE(writer.session.runUntil([&] { return hasArrived; }, kPatience));
+    EXPECT_TRUE(trace.shows("getData / OK\n"));
+
+    EXPECT_EQ(one(lab, Verb::Crash, first), "");
+    EXPECT_TRUE(trace.shows(wanted));
+    return trace.text();
 }
 
 inline void expectAllFaultsToWork(ensemble::Ensemble& lab) {

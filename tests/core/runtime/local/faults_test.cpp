@@ -55,6 +55,11 @@ TEST_F(LabFaultsTest, WorkInASecuredLabThroughTheControlPort) {
     expectAllFaultsToWork(**attached);
 }
 
+TEST_F(LabFaultsTest, ATraceListsTheRequestsInFlightAtACrash) {
+    start(3);
+    EXPECT_EQ(traceOfCrashDuringWrite(*lab, "setData"), "getData / OK\nsetData / ConnectionLoss\n");
+}
+
 TEST_F(LabFaultsTest, NeitherAWatchNorAPipelinedReadRevealsALostWrite) {
     start(1);
     FaultClient writer(*lab);
