@@ -14,6 +14,9 @@ class FakeLab : public FakeEnsemble, public zk::ensemble::FaultInjector {
     zk::ensemble::EnsembleView view() const override {
         zk::ensemble::EnsembleView all = FakeEnsemble::view();
         all.faults = faults;
+        all.hostExited = all.hostExited || hostExited;
+        for (zk::ensemble::ServerView& server : all.servers)
+            server.inferred = server.inferred || hostExited;
         return all;
     }
     FaultInjector* faultInjector() override { return this; }
@@ -39,6 +42,7 @@ class FakeLab : public FakeEnsemble, public zk::ensemble::FaultInjector {
         return held;
     }
 
+    bool hostExited = false;
     zk::ensemble::Faults faults;
     std::vector<zk::ensemble::LabSession> open;
     zk::Sentence refusal;          // If set, listing, injecting and tracing fail with it.

@@ -34,13 +34,21 @@ RequestTrace::RequestTrace(LabFaults& faults, zk::SessionId session, QObject* pa
                 });
             });
 
-    connect(&faults, &LabFaults::changed, this, [this, &faults] {
-        if (!faults.isAvailable()) setState(State::LabClosed);
-    });
+    // The feed belongs to one process. The lab may continue in another one, which knows nothing of this
+    // trace.
+    const auto checkHost = [this, lab = QPointer(&faults), traced = QPointer(faults.ensemble())] {
+        if (!lab || lab->ensemble() == nullptr)
+            setState(State::LabClosed);
+        else if (lab->ensemble() != traced || lab->view().hostExited)
+            setState(State::HostExited);
+    };
+    connect(&faults, &LabFaults::changed, this, checkHost);
+    connect(faults.ensemble(), &LiveEnsemble::viewChanged, this, checkHost);
 }
 
 void RequestTrace::setState(State state) {
-    if (state_ == state || state_ == State::LabClosed) return;
+    const bool isFinal = state_ == State::HostExited || state_ == State::LabClosed;
+    if (state_ == state || isFinal) return;
     state_ = state;
     Q_EMIT statusChanged();
 }
@@ -52,16 +60,23 @@ QString RequestTrace::statusText() const {
     case State::Failed: return problem_;
     case State::Tracing: parts += paused_ ? tr("Paused.") : tr("Tracing."); break;
     case State::SessionEnded: parts += tr("The session has ended."); break;
+    case State::HostExited:
+        parts +=
+            tr("The trace stopped when the lab's process exited. Start a new trace to see later requests.");
+        break;
     case State::LabClosed: parts += tr("The lab was closed."); break;
     }
     parts += tr("Requests: %1.").arg(countText(received_));
     if (received_ > kMaxRequests) parts += tr("Only the latest %1 are kept.").arg(countText(kMaxRequests));
+    if (hasGap_) parts += tr("Some requests may be missing.");
     if (skipped_ > 0) parts += tr("Skipped because they arrived too quickly: %1.").arg(countText(skipped_));
     return oneAfterTheOther(parts);
 }
 
 void RequestTrace::receiveRequests(const std::vector<TracedRequest>& requests, std::uint64_t skipped) {
-    received_ += requests.size();
+    const auto gaps = std::size_t(std::ranges::count_if(requests, &TracedRequest::isGap));
+    hasGap_ = hasGap_ || gaps > 0;
+    received_ += requests.size() - gaps;
     skipped_ += skipped;
     pending_.insert(pending_.end(), requests.begin(), requests.end());
     if (pending_.size() > kMaxRequests)
@@ -95,6 +110,7 @@ void RequestTrace::clear() {
     rows_.clear();
     pending_.clear();
     received_ = skipped_ = 0;
+    hasGap_ = false;
     endResetModel();
     Q_EMIT statusChanged();
 }
@@ -108,6 +124,12 @@ int RequestTrace::columnCount(const QModelIndex& parent) const {
 }
 
 QString RequestTrace::cell(const TracedRequest& request, int column) {
+    if (request.isGap() && column != Time) {
+        if (column != Path) return {};
+        return request.server == 0 ? tr("Requests may be missing here.")
+                                   : tr("Requests to server %1 may be missing here.").arg(request.server);
+    }
+
     switch (column) {
     case Time:
         return QDateTime::fromMSecsSinceEpoch(request.received.ms).toString(QStringLiteral("HH:mm:ss.zzz"));
@@ -128,7 +150,8 @@ QVariant RequestTrace::data(const QModelIndex& index, int role) const {
     const TracedRequest& request = rows_[std::size_t(index.row())];
     if (role == Qt::DisplayRole) return cell(request, index.column());
     if (role == Qt::TextAlignmentRole) return headerData(index.column(), Qt::Horizontal, role);
-    if (role == Qt::ForegroundRole && request.replyLost) return themeOf(QGuiApplication::palette()).crashed;
+    if (role == Qt::ForegroundRole && (request.replyLost || request.isGap()))
+        return themeOf(QGuiApplication::palette()).crashed;
     return {};
 }
 

@@ -1,5 +1,5 @@
 // RequestTrace lists the requests of one session of a lab, oldest first, from its creation until it is
-// destroyed. GUI thread only.
+// destroyed, or until the process that runs the lab exits. GUI thread only.
 #pragma once
 
 #include <QAbstractTableModel>
@@ -15,7 +15,7 @@ class RequestTrace : public QAbstractTableModel {
 
   public:
     enum Column { Time, Operation, Path, Outcome, Took, Server, Columns };
-    enum class State { Starting, Tracing, Failed, SessionEnded, LabClosed };
+    enum class State { Starting, Tracing, Failed, SessionEnded, HostExited, LabClosed };
     // The trace keeps this many requests, and discards older ones. While paused, it also buffers this many.
     static constexpr std::size_t kMaxRequests = 10'000;
 
@@ -48,7 +48,7 @@ class RequestTrace : public QAbstractTableModel {
     std::size_t received_ = 0, skipped_ = 0;
     State state_ = State::Starting;
     QString problem_;
-    bool paused_ = false;
+    bool paused_ = false, hasGap_ = false;
 };
 
 } // namespace viv

@@ -112,6 +112,9 @@ void RequestTraceDialog::refresh() {
     status_->setText(trace_->statusText());
     pause_->setText(trace_->isPaused() ? tr("Resume") : tr("Pause"));
     pause_->setIcon(icon(trace_->isPaused() ? QStringLiteral("play") : QStringLiteral("pause")));
+
+    // Disabling the focused button would pass the focus to the table, which then scrolls to its first row.
+    if (!isTracing && (focusWidget() == faultsButton_ || focusWidget() == pause_)) filter_->setFocus();
     pause_->setEnabled(isTracing || trace_->isPaused());
     faultsButton_->setEnabled(isTracing);
 

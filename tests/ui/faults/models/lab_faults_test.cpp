@@ -175,6 +175,40 @@ TEST_F(LabFaultsTest, ATraceIsBounded) {
         QStringLiteral("are kept. Skipped because they arrived too quickly: 6.")));
 }
 
+TEST_F(LabFaultsTest, ATraceShowsAGapWithoutCountingItAsARequest) {
+    RequestTrace trace(faults, 0xb);
+    (*lab->sink.lock())(zk::ensemble::TracedRequest::gap(0xb, 2, {}), 0);
+    send(trace, 0, 1);
+    ASSERT_EQ(trace.rowCount(), 2);
+    EXPECT_EQ(cell(trace, 0, RequestTrace::Path), "Requests to server 2 may be missing here.");
+    EXPECT_EQ(trace.statusText().toStdString(), "Tracing. Requests: 1. Some requests may be missing.");
+
+    trace.clear();
+    EXPECT_EQ(trace.statusText().toStdString(), "Tracing. Requests: 0.");
+}
+
+TEST_F(LabFaultsTest, ATraceStopsWithTheProcessThatItTraces) {
+    RequestTrace first(faults, 0xb);
+    send(first, 0, 1);
+    lab->hostExited = true;
+    live.look();
+    EXPECT_EQ(first.state(), State::HostExited);
+
+    const auto nextLab = std::make_shared<FakeLab>(3);
+    nextLab->open = lab->open;
+    LiveEnsemble next(nextLab, true);
+    faults.setEnsemble(&next);
+    const RequestTrace second(faults, 0xb);
+    ASSERT_TRUE(wait([&] { return second.state() == State::Tracing; }));
+    EXPECT_EQ(first.state(), State::HostExited);
+    EXPECT_EQ(first.rowCount(), 1);
+
+    // The lab can also be replaced before the exit of its process has been reported.
+    LiveEnsemble last(std::make_shared<FakeLab>(3), true);
+    faults.setEnsemble(&last);
+    EXPECT_EQ(second.state(), State::HostExited);
+}
+
 TEST_F(LabFaultsTest, ATraceReportsWhyItEnded) {
     RequestTrace trace(faults, 0xb);
     send(trace, 0, 1);

@@ -264,9 +264,11 @@ TEST_F(FaultsWindow, TheTraceShowsReadsALostResponseAndTheEndOfTheSession) {
     child<QLineEdit>("traceFilter", dialog)->setText(QStringLiteral("LOST"));
     EXPECT_EQ(copied().count(QLatin1Char('\n')), 2);
     EXPECT_TRUE(copied().contains(QLatin1String("\t/lock\tOK, response lost\t")));
+    child<QPushButton>("faultsButton", dialog)->setFocus();
     console->lab()->faults().inject({FaultKind::Expire, id});
     const QLabel& status = *child<QLabel>("traceStatus", dialog);
     EXPECT_TRUE(wait([&] { return status.text().startsWith(QLatin1String("The session has ended.")); }));
+    EXPECT_EQ(dialog->focusWidget(), child<QLineEdit>("traceFilter", dialog)) << "the table must not scroll";
 }
 
 TEST_F(FaultsWindow, AFaultFromTheCommandLineIsListedAndCleared) {
