@@ -238,6 +238,13 @@ bool hasProtectedRoute(const std::vector<Connection>& all, const QString& key) {
         all, [&](const Connection& one) { return one.isProtected() && fingerprintsKeyOf(one) == key; });
 }
 
+// See Connections::put().
+void keepUnseenProtection(Connection& edited, const Connection& seen, const Connection& stored) {
+    if (stored.kind != seen.kind) edited.kind = std::max(edited.kind, stored.kind);
+    if (stored.readOnly && !seen.readOnly) edited.readOnly = true;
+    if (!stored.keepHistory && seen.keepHistory) edited.keepHistory = false;
+}
+
 } // namespace
 
 const QColor& markOf(const Connection& connection, const Theme& theme) {
@@ -262,13 +269,17 @@ const Connection* Connections::find(const QString& id) const {
     return found == all_.end() ? nullptr : &*found;
 }
 
-QString Connections::put(Connection connection) {
+QString Connections::put(Connection connection, const Connection* seen) {
     if (connection.id.isEmpty()) connection.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
     connection.learned = {};
     connection.namedAfter.clear();
 
-    change([&connection](std::vector<Connection>& all) {
+    if (seen == nullptr) seen = find(connection.id);
+    const Connection base = seen != nullptr ? *seen : Connection();
+
+    change([&connection, &base](std::vector<Connection>& all) {
         const auto former = std::ranges::find(all, connection.id, &Connection::id);
+        if (former != all.end()) keepUnseenProtection(connection, base, *former);
         if (former != all.end() && former->group == connection.group) {
             *former = connection;
             return;

@@ -216,7 +216,8 @@ ConnectDialog* Connector::showDialog(const Connection& connection, const StoredS
         makeLogin(dialog->connection(), dialog).shareTunnel(entered);
         return entered;
     };
-    connect(dialog, &QDialog::accepted, this, [this, dialog, stored] { finishDialog(*dialog, stored); });
+    connect(dialog, &QDialog::accepted, this,
+            [this, dialog, connection, stored] { finishDialog(*dialog, connection, stored); });
     connect(dialog, &ConnectDialog::diagnosisAsked, this, [this, dialog, options] {
         const Connection entered = dialog->connection();
         diagnose(options(), entered.name.isEmpty() ? entered.hosts : entered.name);
@@ -228,7 +229,9 @@ ConnectDialog* Connector::showDialog(const Connection& connection, const StoredS
     return dialog;
 }
 
-void Connector::finishDialog(const ConnectDialog& dialog, const StoredSecrets& stored) {
+// `shown` is the connection with which the dialog was opened.
+void Connector::finishDialog(const ConnectDialog& dialog, const Connection& shown,
+                             const StoredSecrets& stored) {
     Connection entered = dialog.connection();
     const Secrets secrets = dialog.secrets();
     Secrets typed = secrets;
@@ -239,7 +242,13 @@ void Connector::finishDialog(const ConnectDialog& dialog, const StoredSecrets& s
     if (!entered.name.isEmpty() && saved_ != nullptr) {
         const Connection* const found = saved_->find(entered.id);
         const std::optional<Connection> before = found != nullptr ? std::optional(*found) : std::nullopt;
-        entered.id = saved_->put(entered);
+        entered.id = saved_->put(entered, &shown);
+        if (const Connection* const now = saved_->find(entered.id); now != nullptr && *now != entered) {
+            entered = *now;
+            Q_EMIT said(tr("“%1” was given stricter protection while you were editing it. Your changes were "
+                           "saved, and that protection was kept.")
+                            .arg(entered.name));
+        }
         if (!stored.owner.id.isEmpty() && stored.owner.id != entered.id)
             Q_EMIT duplicated(stored.owner.id, entered.id);
 

@@ -104,7 +104,7 @@ class Connector : public QObject {
     QStringList lockedStores(const Connection& connection, const Secrets& secrets) const;
     ConnectDialog* showDialog(const Connection& connection, const StoredSecrets& stored,
                               const Secrets& used = {});
-    void finishDialog(const ConnectDialog& dialog, const StoredSecrets& stored);
+    void finishDialog(const ConnectDialog& dialog, const Connection& shown, const StoredSecrets& stored);
     void reportNotStored(const QString& problem);
     void showFiles(const Connection& connection, const Secrets& secrets, QWidget* above);
 

@@ -55,6 +55,35 @@ TEST_F(ConnectionsTest, LiveFromOneStartToTheNext) {
     EXPECT_EQ(*again.find(whole.id), whole);
 }
 
+TEST_F(ConnectionsTest, OnlyAConsoleThatHasSeenProtectionCanRemoveIt) {
+    QSettings settings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
+    Connections ours(settings), theirs(settings);
+    std::vector<Connection> variants;
+    for (const auto kind :
+         {Connection::Kind::Development, Connection::Kind::Test, Connection::Kind::Production})
+        for (const bool isStrict : {false, true}) {
+            Connection& one = variants.emplace_back(named("payments"));
+            one.id = one.name;
+            one.kind = kind;
+            one.readOnly = isStrict;
+            one.keepHistory = !isStrict;
+        }
+
+    for (const Connection& seen : variants)
+        for (const Connection& stored : variants)
+            for (const Connection& edited : variants) {
+                theirs.remove(stored.id);
+                theirs.put(stored);
+                ours.put(edited, &seen);
+
+                const Connection& saved = *ours.find(edited.id);
+                EXPECT_EQ(saved.kind,
+                          stored.kind == seen.kind ? edited.kind : std::max(edited.kind, stored.kind));
+                EXPECT_EQ(saved.readOnly, edited.readOnly || (stored.readOnly && !seen.readOnly));
+                EXPECT_EQ(saved.keepHistory, !saved.readOnly);
+            }
+}
+
 // What another process writes, written by hand: within one process all QSettings of a file share what they
 // know.
 void writeElsewhere(const QString& file, const QByteArray& text) {

@@ -11,6 +11,7 @@
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/connection_exchange.h"
 #include "ui/connections/views/connection_import_dialog.h"
+#include "ui/connections/views/connector.h"
 #include "ui/window/views/welcome.h"
 
 #include <QAbstractItemModelTester>
@@ -105,6 +106,27 @@ TEST_F(SavedList, TypingFiltersAndEnterOpensTheFirstEntry) {
     console->closeSession(console->session());
     EXPECT_EQ(namesIn(start()), "Production,kafka,orders,Staging,kafka");
     EXPECT_GT(start().rows().at(4).usedMs, 0);
+}
+
+TEST_F(SavedList, AnOpenDialogDoesNotRemoveProtectionThatWasSetMeanwhile) {
+    saveThree();
+    for (const int row : {0, 1}) {
+        console->window().findChild<Connector*>()->edit(ids[row]);
+        auto* const dialog = shown<ConnectDialog>();
+        ASSERT_NE(dialog, nullptr);
+
+        Connection elsewhere = *console->saved().find(ids[row]);
+        elsewhere.kind = Connection::Kind::Production;
+        elsewhere.readOnly = true;
+        console->saved().put(elsewhere);
+
+        child<QLineEdit>(dialog, "saveAs")->setText(elsewhere.name += u'2');
+        child<QPushButton>(dialog, row == 0 ? "saveOnly" : "connect")->click();
+        EXPECT_EQ(*console->saved().find(ids[row]), elsewhere);
+    }
+
+    ASSERT_TRUE(connected());
+    EXPECT_TRUE(console->session()->readOnly());
 }
 
 TEST_F(SavedList, EnterPrefersTheExactName) {
