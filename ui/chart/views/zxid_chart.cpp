@@ -195,7 +195,7 @@ zk::health::Metric ZxidChart::selectedMetric() const {
 void ZxidChart::display(MetricHistory history) {
     const bool idle = !source_ && !isCompact_ && !range_.pausedAt() && zk::health::isIdle(history) &&
                       !(lab_ && lab_->load().isRunning());
-    idle_->setText(lab_ ? tr("Nothing is being written.") : tr("The last poll found no new writes."));
+    idle_->setText(tr("The last poll found no new writes."));
     idle_->setVisible(idle);
     load_->setVisible(idle && lab_);
     fitControls();

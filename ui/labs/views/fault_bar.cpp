@@ -62,7 +62,7 @@ std::vector<FaultBar::Entry> FaultBar::entries() const {
     for (const QPointer<OpenLab>& lab : labs_) {
         if (!lab) continue;
         for (const ActiveFault& fault : listFaults(lab->faults().view()))
-            all.push_back({labs_.size() > 1 ? tr("%1 (lab %2)").arg(fault.text, lab->name()) : fault.text,
+            all.push_back({labs_.size() > 1 ? tr("%1 (lab “%2”)").arg(fault.text, lab->name()) : fault.text,
                            [lab, fault] {
                                if (lab) lab->faults().end(fault);
                            }});

@@ -50,8 +50,8 @@ LabRemovalDialog::LabRemovalDialog(Act act, const SavedLab& lab, bool openHere, 
       stays_(makeList(this, "stays", tr("Files to be kept"), {tr("Other files (will be kept)")})),
       perform_(new QPushButton(act == Act::Wipe ? tr("&Wipe data") : tr("&Delete the lab"), this)) {
     const QString name = fromUtf8(lab.name);
-    setWindowTitle(act == Act::Wipe ? tr("Wipe the data of lab %1?").arg(name)
-                                    : tr("Delete lab %1?").arg(name));
+    setWindowTitle(act == Act::Wipe ? tr("Wipe the data of lab “%1”?").arg(name)
+                                    : tr("Delete lab “%1”?").arg(name));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(540);
     auto* heading = new ElidedLabel(windowTitle(), this);

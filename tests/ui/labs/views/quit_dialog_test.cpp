@@ -32,8 +32,8 @@ TEST(LabQuestions, TheHeadingsAreQuestions) {
     zk::ensemble::SavedLab lab;
     lab.name = "a";
     EXPECT_EQ(dialogHeading(LabRemovalDialog(LabRemovalDialog::Act::Wipe, lab, false)),
-              "Wipe the data of lab a?");
-    EXPECT_EQ(dialogHeading(LabRemovalDialog(LabRemovalDialog::Act::Delete, lab, false)), "Delete lab a?");
+              "Wipe the data of lab “a”?");
+    EXPECT_EQ(dialogHeading(LabRemovalDialog(LabRemovalDialog::Act::Delete, lab, false)), "Delete lab “a”?");
 }
 
 TEST(LabQuestions, TheDefaultButtonAgreesWithTheCheckboxes) {
