@@ -30,7 +30,7 @@ LabsDialog::LabsDialog(LabsModel& model, QWidget* parent)
           add("deleteLab", tr("&Delete\u2026"), &LabsDialog::deleteAsked, keysOf(Shortcut::Delete).front())) {
     setWindowTitle(tr("Saved labs"));
     setAttribute(Qt::WA_DeleteOnClose);
-    resize(880, 380);
+    resize(940, 380);
     new_->setObjectName(QStringLiteral("newLab"));
     new_->setAutoDefault(false);
     connect(new_, &QPushButton::clicked, this, &LabsDialog::newAsked);
