@@ -1,5 +1,7 @@
 #include "storage/epochs.h"
 
+#include "storage/txn_log.h"
+
 #include <charconv>
 
 namespace zk::storage {
@@ -16,8 +18,8 @@ Result<std::optional<std::int64_t>> readEpoch(Disk& disk, const std::string& pat
     const auto [end, failure] = std::from_chars(digits.data(), digits.data() + digits.size(), epoch);
     if (failure != std::errc() || end != digits.data() + digits.size() || epoch < 0)
         return Error{Errc::Corrupt,
-                     Core::tr("%1 is corrupt at offset %2: expected an epoch (a non-negative integer)", path,
-                              end - digits.data())};
+                     Core::tr("%1 is corrupt at offset %2: expected an epoch (a non-negative integer); %3",
+                              path, end - digits.data(), damageRemedy())};
     return std::optional<std::int64_t>(epoch);
 }
 

@@ -71,11 +71,18 @@ Result<SyncMark> readSyncMark(Disk& disk, const std::string& snapDir, const std:
     if (!bytes) return bytes.error();
     if (bytes->size() < sizeof(MarkBytes)) return unknown;
 
-    // Encoding the mark again checks the version, the epochs and the checksum.
     SyncMark mark = unknown;
     mark.zxid = Zxid(loadBigEndian<std::int64_t>(bytes->data() + kMarkZxid));
     mark.precedesLongWrite = loadBigEndian<std::int32_t>(bytes->data() + kMarkFlags) != 0;
-    const MarkBytes expected = encodeMark(mark);
+
+    // An epoch file that is missing or invalid is no evidence of a new leader, so any stored value matches
+    // it.
+    SyncMark stored = mark;
+    if (*accepted < 0) stored.acceptedEpoch = loadBigEndian<std::int64_t>(bytes->data() + kMarkAccepted);
+    if (*current < 0) stored.currentEpoch = loadBigEndian<std::int64_t>(bytes->data() + kMarkCurrent);
+
+    // Encoding the mark again checks the version, the epochs and the checksum.
+    const MarkBytes expected = encodeMark(stored);
     return *bytes == std::string_view(expected.data(), expected.size()) ? mark : unknown;
 }
 

@@ -6,7 +6,7 @@
 // ahead of the log, it is exact after a stop or a kill, and it may be behind after a power failure.
 //
 // Apache ZooKeeper and older releases ignore the file. They can shorten the log only for a new leader, which
-// changes an epoch file, so the mark is valid only as long as those files have the values that it stores.
+// changes an epoch file, so the mark is outdated if one of those files has another epoch than the mark.
 //
 // If the logs have a directory of their own, that directory can be lost together with the mark, as when its
 // volume is not mounted. The file separateLogs next to the snapshots therefore records that a mark exists.

@@ -207,6 +207,21 @@ TEST_F(LogRepairCase, AnotherProgramMayTruncateTheLogForANewLeader) {
     EXPECT_EQ(recoveredFrom(disk).value(), zxids(1, 10));
 }
 
+TEST_F(LogRepairCase, TheMarkOutlivesTheEpochFiles) {
+    disk.makeDirectories(kRepairFolder).value();
+    for (const char* name : {"/acceptedEpoch", "/currentEpoch"})
+        replaceFile(disk, kRepairFolder + name, "1").value();
+    writeHistory();
+    (*disk.open(kRepairFolder + "/log.1"))->truncate(16 + 10 * 49).value();
+
+    for (const char* name : {"/acceptedEpoch", "/currentEpoch"}) {
+        replaceFile(disk, kRepairFolder + name, "").value();
+        EXPECT_FALSE(recoveredFrom(disk));
+        disk.remove(kRepairFolder + name).value();
+        EXPECT_FALSE(recoveredFrom(disk));
+    }
+}
+
 TEST_F(LogRepairCase, AnEmptyLogDirectoryStopsTheServerUntilItsLossIsAccepted) {
     StoreOptions options = kRepairOptions;
     options.dataLogDir = "logs";
