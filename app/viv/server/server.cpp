@@ -20,6 +20,7 @@
 #include "host/quit.h"
 #include "host/running_servers.h"
 #include "sasl/jaas.h"
+#include "storage/discarded_files.h"
 #include "storage/disk.h"
 
 #include <algorithm>
@@ -31,6 +32,7 @@
 #include <iostream>
 #include <optional>
 #include <thread>
+#include <vector>
 
 namespace zk::viv {
 
@@ -251,6 +253,20 @@ int serveInBackground(const ServerArguments& arguments, const config::Parsed& pa
     return status;
 }
 
+std::vector<std::string> discardedLogsOf(const config::ServerConfig& config) {
+    const std::string& directory = config.dataLogDir.empty() ? config.dataDir : config.dataLogDir;
+    return storage::discardedLogs(*storage::systemDisk(), directory + "/version-2");
+}
+
+// A background server reports a repair only in its log. `known` lists the discarded logs before its start.
+void warnAboutRepairs(const config::ServerConfig& config, const std::vector<std::string>& known) {
+    for (const std::string& path : discardedLogsOf(config))
+        if (!std::ranges::binary_search(known, path))
+            printWarning(Sentence::data("The server has moved the end of a transaction log to " + path +
+                                        ". To see whether data is missing, run viv inspect check on " +
+                                        config.file + "."));
+}
+
 int startServer(const ServerArguments& arguments) {
     const auto parsed = readConfig(arguments);
     if (!parsed) return reportConfigError(parsed.error());
@@ -265,9 +281,11 @@ int startServer(const ServerArguments& arguments) {
         return fail("Cannot write the process ID to " + arguments.pidFile +
                     ". Check that its directory exists and is writable.");
     const std::string logFile = logFileOf(arguments, config);
+    const std::vector<std::string> discarded = discardedLogsOf(config);
     const auto process = runInBackground(
         [&](const Report& report) { return serveInBackground(arguments, *parsed, logFile, report); });
     printWarning(hostNameWarning(config)); // A lookup starts a thread, which must not precede the fork.
+    warnAboutRepairs(config, discarded);
     if (!process)
         return fail("Cannot start the server: " + process.error().message() + "\nSee the log: " + logFile);
     std::cout << "STARTED as process " << *process << ", log in " << logFile << "\n";

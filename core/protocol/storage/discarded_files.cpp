@@ -78,6 +78,17 @@ bool isDiscardedName(std::string_view name) {
     return name.starts_with("discarded.log.") || name.starts_with("discarded.snapshot.");
 }
 
+std::vector<std::string> discardedLogs(Disk& disk, const std::string& directory) {
+    std::vector<std::string> paths;
+    const auto names = disk.list(directory);
+    if (!names) return paths;
+
+    for (const std::string& name : *names)
+        if (name.starts_with("discarded.log.")) paths.push_back((directory + "/").append(name));
+    std::ranges::sort(paths);
+    return paths;
+}
+
 Result<std::string> keepLogBytes(Disk& disk, const std::string& log, std::uint64_t from, std::uint64_t to) {
     const auto source = disk.openToRead(log);
     if (!source) return source.error();

@@ -10,11 +10,14 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace zk::storage {
 
 // Returns true for the name of a file that one of the functions below has created.
 bool isDiscardedName(std::string_view name);
+// Returns the sorted paths of the discarded logs in a directory, or none if it cannot be listed.
+std::vector<std::string> discardedLogs(Disk& disk, const std::string& directory);
 
 // Copies the bytes of a log between two offsets to a new log.
 Result<std::string> keepLogBytes(Disk& disk, const std::string& log, std::uint64_t from, std::uint64_t to);

@@ -7,7 +7,7 @@ zk_module(inspect
     past_tree.cpp past_accuracy.cpp past_dialer.cpp past_export.cpp past_replay.cpp past_snapshot.cpp
     deletion_search.cpp versions.cpp versions_deleted.cpp versions_later.cpp
 
-    check.cpp check_defects.cpp check_epochs.cpp check_logs.cpp check_snapshots.cpp repair.cpp
-    diverge.cpp diverge_states.cpp diverge_trees.cpp
+    check.cpp check_defects.cpp check_discarded.cpp check_epochs.cpp check_logs.cpp check_snapshots.cpp
+    repair.cpp diverge.cpp diverge_states.cpp diverge_trees.cpp
   DEPENDS ensemble formats server shell
   EXTERNAL Boost::json fmt::fmt)

@@ -1,6 +1,7 @@
 #include "inspect/check_run.h"
 
 #include "health/rules_wording.h"
+#include "inspect/check_discarded.h"
 #include "inspect/txn_index.h"
 #include "storage/txn_log.h"
 
@@ -228,6 +229,7 @@ Result<CheckReport> check(const DataDirectory& directory, CheckOptions options, 
     if (wholeDirectory) checkLayout(run);
     if (const auto done = checkSnapshots(run); !done) return done.error();
     if (const auto done = checkLogs(run); !done) return done.error();
+    if (const auto done = checkDiscardedLogs(run); !done) return done.error();
     if (wholeDirectory) {
         checkEpochs(run);
         checkMembership(run);

@@ -1,6 +1,7 @@
 #include "inspect/repair.h"
 
 #include "base/path.h"
+#include "inspect/check_discarded.h"
 #include "inspect/check_run.h"
 #include "inspect/operations.h"
 #include "storage/epochs.h"
@@ -244,6 +245,12 @@ Result<RepairPlan> planRepair(const DataDirectory& directory, const CheckReport&
 
     findLostRanges(directory, plan);
     if (const auto done = findLostPaths(directory, plan, progress); !done) return done.error();
+
+    const auto discarded = findDiscardedLogs(directory, progress);
+    if (!discarded) return discarded.error();
+    for (const DiscardedLog& log : *discarded)
+        if (log.cause == DiscardedLog::Cause::Gap) plan.losses.push_back(log.problem);
+
     describeRepair(directory, plan);
     concludeRepair(plan);
     planRepairedEpochs(directory, plan);

@@ -534,6 +534,51 @@ TEST_F(DirectoryCheck, TheSyncMarkRevealsThatTheEndOfTheLogIsLost) {
     EXPECT_TRUE(repaired().hasOnlyNotes());
 }
 
+// Zeroes a sector of the only log, and lets a server repair it. Returns the last transaction that remains.
+Zxid repairZeroedSector(DirectoryBuilder& server, const std::string& log, std::uint64_t sector) {
+    server.close();
+    server.overwrite(log, 512 * sector, std::string(512, '\0'));
+    const auto disk = storage::systemDisk();
+    return storage::Store::open(*disk, {server.path(), ""}).value()->lastLogged().value();
+}
+
+TEST(DiscardedLogs, ARepairImprovesNoVerdictUntilTheHistoryHasTheTransactionsAgain) {
+    for (const unsigned seed : zk::test::SeedRange(8)) {
+        const std::int64_t epoch = seed % 2;
+        DirectoryBuilder server({.epoch = epoch}), successor({.epoch = epoch});
+        for (int index = 0; index < 30; ++index)
+            server.create("/n" + std::to_string(index), std::string(100, 'x'));
+        const std::string log = server.logPath({epoch, 1}), intact = server.folder() + "/intact";
+        fs::copy(log, intact);
+        ASSERT_LT(repairZeroedSector(server, log, 1 + seed % 7), server.last());
+
+        const CheckReport checked = check(*server.open()).value();
+        ASSERT_FALSE(checked.hasOnlyNotes());
+        EXPECT_NE(checked.findings[0].problem.english().find(hex(server.last())), std::string::npos);
+        EXPECT_EQ(planRepair(*server.open(), checked).value().losses.size(), 1U);
+
+        // Other transactions with the same zxids do not replace the lost ones.
+        successor.advance(1);
+        for (int index = 0; index < 30; ++index)
+            successor.create("/other" + std::to_string(index));
+        fs::copy(successor.logPath({epoch, 1}), log, fs::copy_options::overwrite_existing);
+        EXPECT_FALSE(check(*server.open()).value().hasOnlyNotes());
+
+        fs::copy(intact, log, fs::copy_options::overwrite_existing);
+        EXPECT_TRUE(check(*server.open()).value().verdict.isClean());
+    }
+}
+
+TEST_F(DirectoryCheck, TransactionsThatALeaderDiscardedAreANote) {
+    builder.close();
+    const auto disk = storage::systemDisk();
+    storage::Store::open(*disk, {builder.path(), ""}).value()->truncate({2, 3}).value();
+
+    const CheckReport checked = report();
+    EXPECT_EQ(checked.findings.size(), 1U);
+    EXPECT_TRUE(checked.verdict.isClean());
+}
+
 TEST_F(DirectoryCheck, ReportsThatASeparateLogDirectoryIsMissing) {
     builder.close();
     for (const fs::directory_entry& file : std::vector(fs::directory_iterator(builder.logs()), {}))
