@@ -87,6 +87,9 @@ class Repetition(LabCase):
         self.assertIn("--if-needed", self.ensemble("up", "--detach", status=1).stderr)
         self.ensemble("down")
         self.ensemble("down", status=1)
+        self.assertIn("Deleted", self.ensemble("rm", "--yes", "--if-needed").stdout)
+        self.assertIn("does not exist", self.ensemble("rm", "--yes", "--if-needed").stderr)
+        self.ensemble("rm", "--yes", status=1)
 
     def test_up_succeeds_only_if_the_lab_outlives_a_run(self):
         lab = "--lab", "shop", *SMALL

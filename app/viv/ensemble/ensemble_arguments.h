@@ -42,7 +42,7 @@ struct EnsembleArguments {
     bool isNew = false;             // True if the lab did not exist when the command started.
     bool expectsUsualPorts = false; // The lab is new, and no client port was given.
     bool wait = false, all = false, follow = false, yes = false;
-    bool ifNeeded = false;             // If true, up and down succeed if the lab is already in that state.
+    bool ifNeeded = false;             // If true, up, down and rm accept a lab that is already in that state.
     std::optional<std::size_t> tail;   // The number of lines that `logs` prints.
     std::string copyName;              // The name of a clone.
     std::vector<std::string> settings; // Each value of --set, as KEY=VALUE.

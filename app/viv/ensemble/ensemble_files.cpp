@@ -10,6 +10,7 @@
 #include "local/lab.h"
 #include "local/lab_names.h"
 #include "net/sockets.h"
+#include "storage/disk.h"
 
 #include <fmt/format.h>
 
@@ -69,6 +70,13 @@ bool confirmsDeletion(const std::string& preview, const char* question, const En
 
 int removeWholeLab(const EnsembleArguments& arguments) {
     const auto selected = selectLab(arguments);
+    const bool isAbsent = !selected && selected.error().code == storage::Errc::Missing &&
+                          !local::hasLabFiles(arguments.lab.directory);
+    if (isAbsent && arguments.ifNeeded) {
+        std::cerr << "Lab \"" << local::labWord(arguments.lab.directory) << "\" does not exist.\n";
+        return 0;
+    }
+
     if (!selected) return fail(selected.error().message());
     if (selected->running && selected->running->refusesShutDown())
         return fail("Cannot delete " + selected->title() +
@@ -162,13 +170,15 @@ int printLog(const EnsembleArguments& arguments) {
 } // namespace
 
 void addFileCommands(const AddLabCommand& add, const std::shared_ptr<EnsembleArguments>& arguments) {
-    for (CLI::App* const command :
-         {add("reset", "Delete all znodes of a lab, and keep its servers, ports and settings",
-              [arguments] { return resetLab(*arguments); }),
-          add("rm", "Stop a lab and delete it; files that are not its own are kept",
-              [arguments] { return removeWholeLab(*arguments); })})
+    CLI::App* const reset =
+        add("reset", "Delete all znodes of a lab, and keep its servers, ports and settings",
+            [arguments] { return resetLab(*arguments); });
+    CLI::App* const remove = add("rm", "Stop a lab and delete it; files that are not its own are kept",
+                                 [arguments] { return removeWholeLab(*arguments); });
+    for (CLI::App* const command : {reset, remove})
         command->add_flag("-y,--yes", arguments->yes,
                           "Do not ask for confirmation; required outside a terminal");
+    remove->add_flag("--if-needed", arguments->ifNeeded, "Succeed if the lab does not exist");
 
     CLI::App* const clone = add("clone", "Copy a stopped lab with its data and settings to a new saved lab",
                                 [arguments] { return cloneLab(*arguments); });

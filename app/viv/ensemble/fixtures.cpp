@@ -56,18 +56,19 @@ std::string importErrors(const boost::json::object& result, const ensemble::Ense
     boost::json::array errors = arrayIn(result, "failed");
     if (result.contains("error")) errors.push_back(result);
 
+    // Skipped znodes come first, because they also cause errors about their sequence counters.
     std::string text;
-    std::set<std::string> codes;
-    for (const auto& error : errors) {
-        text += stringIn(error.at("message")) + "\n";
-        codes.insert(stringIn(error.at("error")));
-    }
-
     const boost::json::array skipped = arrayIn(result, "skipped");
     if (!skipped.empty()) {
         text += stringIn(skipped.front().at("path")) + " exists, and could not be compared or overwritten.\n";
         text += "Znodes skipped: " + std::to_string(skipped.size()) +
                 ". If their ACLs deny access, run viv ensemble reset before the import.\n";
+    }
+
+    std::set<std::string> codes;
+    for (const auto& error : errors) {
+        text += stringIn(error.at("message")) + "\n";
+        codes.insert(stringIn(error.at("error")));
     }
 
     if (codes.contains("Unimplemented"))
