@@ -11,6 +11,7 @@
 #include "launch/program.h"
 #include "launch/shared_route.h"
 #include "launch/ssh_words.h"
+#include "net/clock.h"
 #include "storage/disk.h"
 
 #include <boost/asio/io_context.hpp>
@@ -54,13 +55,35 @@ int askVersion(const std::string& program) {
     return output ? sshVersionOf(output->err) : 0;
 }
 
+// The settings of the user's SSH configuration that determine the timeout for connecting.
+struct HostSettings {
+    bool mayUseProxy = true; // This is also true if the configuration could not be read.
+    bool hasConnectTimeout = false;
+};
+
+// Runs "ssh -G", which prints the configuration of the host without logging in.
+HostSettings readHostSettings(const Ssh& ssh, const TunnelOptions& options) {
+    std::vector<std::string> arguments = ssh.arguments;
+    if (options.port != 0) arguments.insert(arguments.end(), {"-p", std::to_string(options.port)});
+    if (!options.user.empty()) arguments.insert(arguments.end(), {"-l", options.user});
+    arguments.insert(arguments.end(), {"-G", "--", options.host});
+
+    const auto output = runProgram(ssh.program, arguments, std::chrono::seconds(2));
+    if (!output || output->status != 0) return {};
+
+    const auto hasLine = [&](const std::string& start) {
+        return output->out.find("\n" + start) != std::string::npos;
+    };
+    return {hasLine("proxyjump ") || hasLine("proxycommand "), !hasLine("connecttimeout none")};
+}
+
 class Tunnel : public SshTunnel {
   public:
     // `troubled` is null unless the tunnel is shared.
     Tunnel(net::Loop& loop, Ssh ssh, TunnelOptions options, ensemble::TunnelEvents events,
            std::function<void(const Sentence&)> troubled)
         : loop_(loop), ssh_(std::move(ssh)), options_(std::move(options)), events_(std::move(events)),
-          troubled_(std::move(troubled)) {}
+          troubled_(std::move(troubled)), proxyTimer_(loop) {}
     ~Tunnel() override {
         *alive_ = false;
         run_.reset();
@@ -151,7 +174,7 @@ class Tunnel : public SshTunnel {
         return {};
     }
 
-    std::vector<std::string> arguments() const {
+    std::vector<std::string> arguments(const HostSettings& settings) const {
         std::vector<std::string> all = ssh_.arguments;
         const auto option = [&all](std::string text) {
             all.push_back("-o");
@@ -165,7 +188,11 @@ class Tunnel : public SshTunnel {
         // It counts the forwards of the user's own configuration too. Only a port can be taken by others.
         if (!net::kLocalSockets) option("ExitOnForwardFailure=yes");
         option("StreamLocalBindUnlink=yes"); // an ssh that was killed leaves its sockets behind
-        option("ConnectTimeout=10");
+        // ssh counts the whole login to a jump host, including its prompts, as time spent connecting.
+        if (settings.mayUseProxy)
+            option("ConnectTimeout=0");
+        else if (!settings.hasConnectTimeout)
+            option("ConnectTimeout=10");
         option("ServerAliveInterval=10");
         option("ServerAliveCountMax=3");
         option("UpdateHostKeys=no");
@@ -200,6 +227,7 @@ class Tunnel : public SshTunnel {
     }
 
     void asked(const std::string& prompt, AskpassDesk::Answer answer) {
+        proxyTimer_.cancel();
         const TunnelQuestion question = questionOf(prompt, destination(options_), version_);
         const auto reply = [this, run = runs_, isSecret = question.kind == TunnelQuestion::Kind::Secret,
                             answer = std::move(answer)](const std::optional<std::string>& text) {
@@ -226,6 +254,12 @@ class Tunnel : public SshTunnel {
         fail(final_);
     }
 
+    void proxyTimedOut() {
+        run_.reset();
+        ++runs_;
+        fail(endingOf("Connection timed out", options_).sentence);
+    }
+
     // Returns a callback that ignores an ssh that has been replaced.
     template <class Value>
     std::function<void(Value)> ofThisRun(void (Tunnel::*handler)(Value)) {
@@ -247,9 +281,12 @@ class Tunnel : public SshTunnel {
         out_ = err_ = partialLine_ = {};
         std::error_code ignored; // An ssh that was killed leaves its control socket behind.
         if (hasControlSocket()) std::filesystem::remove(pathOf(controlSocket()), ignored);
+        const HostSettings settings = readHostSettings(ssh_, options_);
         auto run = Program::start(
-            loop_, ssh_.program, arguments(),
+            loop_, ssh_.program, arguments(settings),
             {ofThisRun(&Tunnel::readOut), ofThisRun(&Tunnel::readErr), ofThisRun(&Tunnel::ended)}, variables);
+        if (run && settings.mayUseProxy)
+            proxyTimer_.at(net::now() + ssh_.proxyTimeout, [this] { proxyTimedOut(); });
         if (run)
             run_ = std::move(*run);
         else if (run.error().code == boost::system::errc::no_such_file_or_directory &&
@@ -277,6 +314,7 @@ class Tunnel : public SshTunnel {
     }
 
     void opened() {
+        proxyTimer_.cancel();
         open_ = true;
         err_.clear(); // A password that was rejected earlier is not the reason why this ssh will end.
         setTrouble({});
@@ -291,6 +329,7 @@ class Tunnel : public SshTunnel {
     }
 
     void ended(int) {
+        proxyTimer_.cancel();
         run_.reset();
         const Ending ending = endingOf(err_, options_);
         if (ending.kind == Ending::Kind::Port && !open_ && attempts_ > 1) return start(attempts_ - 1);
@@ -312,6 +351,7 @@ class Tunnel : public SshTunnel {
     const TunnelOptions options_;
     const ensemble::TunnelEvents events_;
     const std::function<void(const Sentence&)> troubled_;
+    net::Timer proxyTimer_; // See Ssh::proxyTimeout.
     std::vector<client::Address> servers_;
     std::vector<client::Address> ends_; // ours, in the order of servers_
     std::string directory_;             // of the sockets among them

@@ -18,6 +18,9 @@ struct Ssh {
     std::string program = "ssh";
     std::string self; // a program whose main() calls answerAsAskpass(): this one. Empty: nobody can be asked
     std::vector<std::string> arguments; // more of them, before those of ours: "-F", "none"
+    // How long an ssh that connects through a jump host or a proxy may take to log in or to show its first
+    // prompt. No timeout applies after that prompt.
+    Duration proxyTimeout = std::chrono::seconds(30);
 };
 
 // If the options have a SharedTunnel, the routes use its ssh. Otherwise each route has its own.

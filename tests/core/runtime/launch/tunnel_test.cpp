@@ -362,6 +362,44 @@ TEST_F(TunnelTest, TheUnknownKeyOfAJumpHostIsShownWithItsOwnName) {
     EXPECT_EQ(questions[0].fingerprint, jump.fingerprint());
 }
 
+TEST_F(TunnelTest, ASilentProxyTimesOutButAPromptOfAJumpHostDoesNot) {
+    Sshd jump(files / "jump");
+    ASSERT_EQ(jump.start(), "");
+    std::ofstream(files / "config") << "Host silent\nProxyCommand sleep 60\n"
+                                    << "Host 127.0.0.1\nConnectTimeout 1\nProxyJump jump\n"
+                                    << "Host jump\nHostName 127.0.0.1\nPort " << jump.port()
+                                    << "\nIdentitiesOnly yes\nIdentityFile " << jump.key()
+                                    << "\nUserKnownHostsFile " << jump.knownHosts() << "\n";
+    ssh.arguments = {"-F", files / "config"};
+    ssh.proxyTimeout = 2s;
+    dialer = net::makeDialer(makeTunnels(ssh));
+
+    const auto pending = std::make_shared<TunnelOptions::Answer>();
+    client::Options slow = options();
+    slow.tunnel->ask = [this, pending](const TunnelQuestion& question, TunnelOptions::Answer answer) {
+        const std::lock_guard lock(mutex);
+        questions.push_back(question);
+        *pending = std::move(answer);
+    };
+    dial(slow);
+    ASSERT_TRUE(host::eventually([this] { return asked() > 0; }, kPatience));
+
+    // This tunnel starts later, so its failure proves that the prompt has been open for longer than a
+    // timeout.
+    const auto timedOut = std::make_shared<std::atomic<bool>>(false);
+    client::Options silent = options();
+    silent.tunnel->host = "silent";
+    const auto other = dialer->dial(silent, [timedOut](const client::Status& now) {
+        if (now.lastError.english().find("does not respond to SSH") != std::string::npos) *timedOut = true;
+    });
+    ASSERT_TRUE(host::eventually([&] { return timedOut->load(); }, kPatience));
+
+    ASSERT_EQ(asked(), 1u);
+    (*pending)("yes");
+    EXPECT_TRUE(connects()) << last().lastError;
+    EXPECT_EQ(asked(), 1u);
+}
+
 TEST_F(TunnelTest, OneOfSeveralServersIsEnough) {
     dial(options({1, host.view().clientPort}));
     ASSERT_TRUE(connects()) << last().lastError;
