@@ -66,6 +66,7 @@ QRadioButton::indicator:checked, QCheckBox::indicator:indeterminate { border: 5p
 QCheckBox:focus, QRadioButton:focus { color: %accent; }
 QCheckBox::indicator:focus { border-color: %text; }
 QLineEdit:read-only { background: %raised; }
+QLineEdit:disabled, QSpinBox:disabled, QComboBox:disabled { background: %raised; color: %faint; }
 QPlainTextEdit { background: %ground; border: 1px solid %line; border-radius: 6px; padding: 4px;
   selection-background-color: %selection; selection-color: %text; }
 QPlainTextEdit:focus, QsciScintilla:focus, viv--HexView:focus { border-color: %accent; }
