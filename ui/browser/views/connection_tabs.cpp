@@ -199,6 +199,8 @@ void ConnectionTabs::add(Session* session, const Connection& connection) {
     bar_->setTabButton(tab, QTabBar::RightSide, close);
     showTitle(tab);
     connect(session, &Session::statusChanged, browser, [this, session] { showState(tabOf(session)); });
+    if (const Login* const login = Login::of(*session))
+        connect(login, &Login::editRequested, browser, [this, session] { Q_EMIT changeAsked(session); });
     if (const Login* const login = Login::of(*session); login != nullptr && saved_ != nullptr)
         connect(login, &Login::outdatedChanged, browser, [this, session, login] {
             treatAsSaved();

@@ -1,11 +1,13 @@
 #include "ui/connections/views/authenticate_dialog.h"
 
 #include "tree/acl.h"
+#include "ui/bridge/login_name.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/login.h"
 
 #include <QCheckBox>
+#include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -35,11 +37,12 @@ AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QW
     setObjectName(QStringLiteral("authenticate"));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(420);
-    auto* why =
-        new QLabel(tr("If the ACL of %1 restricts access, enter the name and password of a user that it "
-                      "lists. The credentials are valid for this session.")
-                       .arg(path),
-                   this);
+    const zk::client::Options& options = session.options();
+    QString reason = tr("Enter the name and password of a digest user who has access to %1. A Kerberos or "
+                        "SASL password does not work here.")
+                         .arg(path);
+    if (!options.tls && !options.tunnel) reason += u'\n' + tr("The password is sent unencrypted.");
+    auto* why = new QLabel(reason, this);
     why->setWordWrap(true);
     user_->setObjectName(QStringLiteral("user"));
     password_->setObjectName(QStringLiteral("password"));
@@ -66,14 +69,16 @@ AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QW
     buttons->addStretch(1);
     buttons->addWidget(no);
     buttons->addWidget(yes_);
-    setTabOrder(password_, remember_);
-    setTabOrder(remember_, no);
-    setTabOrder(no, yes_);
-    auto* column = makeDialogColumn(*this);
+    auto* digestPage = new QWidget(this);
+    makeDialogColumn(*this)->addWidget(digestPage);
+    auto* column = makeInnerColumn(digestPage, layout()->spacing());
     column->addWidget(why);
     column->addLayout(form);
     column->addWidget(problem_);
     column->addLayout(buttons);
+    setTabOrder(password_, remember_);
+    setTabOrder(remember_, no);
+    setTabOrder(no, yes_);
 
     const Login* const login = Login::of(session);
     remember_->setObjectName(QStringLiteral("remember"));
@@ -85,6 +90,52 @@ AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QW
     const auto digest = std::ranges::find(identities, "digest", &zk::client::Identity::scheme);
     if (digest != identities.end()) user_->setText(fromUtf8(digest->auth).section(u':', 0, 0));
     (user_->text().isEmpty() ? user_ : password_)->setFocus();
+
+    if (options.sasl && digest == identities.end()) layout()->addWidget(makeSaslPage(*digestPage));
+}
+
+// A digest identity never matches a sasl entry, and a protected znode does not reveal its ACL. This page
+// therefore replaces the password field until the user chooses the digest scheme.
+QWidget* AuthenticateDialog::makeSaslPage(QWidget& digestPage) {
+    const QString name = saslNameOf(session_->options());
+    auto* page = new QWidget(this);
+    auto* why = new QLabel(
+        name.isEmpty()
+            ? tr("This session is logged in with the Kerberos ticket cache. To access %1 as another "
+                 "principal, run kinit and open the connection again.")
+                  .arg(fromUtf8(path_))
+            : tr("This session is logged in with SASL as %1. To access %2 as another SASL user, connect "
+                 "with that user's login.")
+                  .arg(name, fromUtf8(path_)));
+    why->setTextFormat(Qt::PlainText);
+    why->setWordWrap(true);
+
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    auto* column = makeInnerColumn(page, layout()->spacing());
+    column->addWidget(why);
+    column->addWidget(buttons);
+
+    QPushButton* const useDigest = buttons->addButton(tr("Use a &digest user"), QDialogButtonBox::ActionRole);
+    useDigest->setObjectName(QStringLiteral("useDigest"));
+    connect(useDigest, &QPushButton::clicked, this, [this, page, &digestPage] {
+        digestPage.show();
+        user_->setFocus();
+        page->hide();
+        yes_->setDefault(true);
+    });
+
+    QPushButton* first = buttons->button(QDialogButtonBox::Cancel);
+    if (Login* const login = Login::of(*session_)) {
+        first = buttons->addButton(tr("Edit &login\u2026"), QDialogButtonBox::ActionRole);
+        first->setObjectName(QStringLiteral("editLogin"));
+        connect(first, &QPushButton::clicked, this, &QDialog::reject);
+        connect(first, &QPushButton::clicked, login, &Login::editRequested);
+    }
+
+    digestPage.hide();
+    first->setFocus();
+    return page;
 }
 
 void AuthenticateDialog::authenticate() {

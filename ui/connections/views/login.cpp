@@ -19,11 +19,14 @@
 namespace viv {
 namespace {
 
-QString sshPromptReason(const zk::TunnelQuestion& question, bool wasRejected) {
+QString sshPromptReason(const zk::TunnelQuestion& question, bool wasRejected, bool followsCode) {
     const QString host = fromUtf8(question.host), key = fromUtf8(question.keyFile);
     if (!key.isEmpty())
         return wasRejected ? Login::tr("The passphrase of the SSH key %1 is wrong. Enter it again.").arg(key)
                            : Login::tr("The SSH key %1 is encrypted.").arg(key);
+    if (!question.account.empty() && wasRejected && followsCode)
+        return Login::tr("The SSH password or the code of %1 was rejected. Enter the password again.")
+            .arg(host);
     if (!question.account.empty())
         return wasRejected ? Login::tr("The SSH password of %1 was rejected. Enter it again.").arg(host)
                            : Login::tr("The SSH tunnel needs the password of %1.").arg(host);
@@ -299,6 +302,12 @@ void Login::answerSsh(const zk::TunnelQuestion& question, int attempt,
 
 void Login::askUser(const zk::TunnelQuestion& question, int attempt,
                     const zk::TunnelOptions::Answer& answer) {
+    // The prompt of an automatic reconnection would take the keyboard from an editor or from an open prompt.
+    if (session_ != nullptr && retriesAtFailure_ == tunnel_->retries()) {
+        hasDeclinedPrompt_ = true;
+        return answer(std::nullopt);
+    }
+
     if (session_ != nullptr) session_->setAbsence({tr("Waiting for the SSH login\u2026"), {}});
 
     // The dialog may also be destroyed with its parent, which cancels the login.
@@ -313,9 +322,10 @@ void Login::askUser(const zk::TunnelQuestion& question, int attempt,
         prompt_->open();
     } else {
         const QString owner = sshSecretOwner(connection_, question);
-        LoginPrompt* const dialog =
-            prompt(missingKeyNote(connection_.tunnel.keyFile) + sshPromptReason(question, attempt > 1),
-                   {sshPromptField(question)}, !owner.isEmpty());
+        const bool followsCode = std::exchange(hasAskedForCode_, owner.isEmpty());
+        LoginPrompt* const dialog = prompt(missingKeyNote(connection_.tunnel.keyFile) +
+                                               sshPromptReason(question, attempt > 1, followsCode),
+                                           {sshPromptField(question)}, !owner.isEmpty());
 
         // After the last wrong passphrase, ssh may log in by other means, so success proves nothing.
         const bool isVerifiable = question.keyFile.empty() || attempt < zk::ensemble::kSshAttempts;
@@ -331,6 +341,7 @@ void Login::askUser(const zk::TunnelQuestion& question, int attempt,
 }
 
 void Login::tunnelOpened() {
+    retriesAtFailure_.reset();
     if (session_ != nullptr) session_->setAbsence({});
 
     QMap<QString, QString> verified;
@@ -368,10 +379,14 @@ void Login::storeSshSecrets(const QMap<QString, QString>& verified, QList<Connec
 }
 
 void Login::tunnelFailed(const zk::Sentence& cause, bool isFinal) {
+    retriesAtFailure_ = tunnel_->retries();
     if (isFinal) ssh_.removeIf([](QMap<QString, SshSecret>::iterator each) { return !each->hasWorked; });
     if (session_ == nullptr) return;
 
     if (!isFinal) return session_->setAbsence({});
+    if (std::exchange(hasDeclinedPrompt_, false))
+        return session_->setAbsence(
+            {tr("The SSH tunnel is not open. Reconnect to log in again."), tr("Reconnect")});
     session_->setAbsence({tr("The SSH tunnel is not open, and the console has stopped trying."),
                           tr("Reconnect"), tr("Cause: %1.").arg(fromCore(cause))});
 }

@@ -14,6 +14,7 @@
 #include <QPointer>
 
 #include <memory>
+#include <optional>
 
 namespace viv {
 
@@ -55,6 +56,8 @@ class Login : public QObject {
   Q_SIGNALS:
     void storingFailed(const QString& problem);
     void outdatedChanged();
+    // Emitted when the user wants to edit the connection's login.
+    void editRequested();
 
   private:
     struct SshSecret {
@@ -94,6 +97,11 @@ class Login : public QObject {
     std::size_t failedAttempts_ = 0; // The session's count when its status last changed.
     QMap<QString, SshSecret> ssh_;   // The key is sshSecretOwner().
     bool asksIfRejected_ = true;     // A prompt opens by itself only in response to the user's own attempt.
+
+    // The tunnel's retries() when ssh last failed. While it is current, the user has requested no new login.
+    std::optional<int> retriesAtFailure_;
+    bool hasDeclinedPrompt_ = false; // True if the console, not the user, has cancelled the SSH login.
+    bool hasAskedForCode_ = false;   // True if the last SSH prompt was not for a password or a passphrase.
 };
 
 } // namespace viv

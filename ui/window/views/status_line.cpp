@@ -179,7 +179,7 @@ QString StatusLine::accessText() const {
         users += saslNameOf(options).isEmpty() ? QStringLiteral("Kerberos") : saslNameOf(options);
     for (const auto& [scheme, auth] : options.identities)
         if (const auto colon = auth.find(':'); scheme == "digest" && colon != std::string::npos)
-            users += fromUtf8(auth.substr(0, colon));
+            users += fromUtf8((options.sasl ? "digest:" : "") + auth.substr(0, colon));
     users.removeDuplicates();
     if (!users.isEmpty()) parts += tr("login: %1").arg(listed(users));
     return parts.join(QStringLiteral(" · "));

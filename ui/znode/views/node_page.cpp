@@ -444,7 +444,7 @@ void NodePage::showWhyNot(const zk::Error& error) {
 QString NodePage::protectedSentence(const std::string& path) const {
     QStringList users;
     for (const auto& identity : session_->options().identities)
-        users += fromUtf8(identity.auth).section(QLatin1Char(':'), 0, 0);
+        users += fromUtf8(identity.scheme + ':' + identity.auth).section(QLatin1Char(':'), 0, 1);
     users.removeDuplicates();
     const QString saslName = saslNameOf(session_->options());
     // A SASL login with a wrong password has no session, so only a digest password can be wrong here.

@@ -20,6 +20,7 @@
 #include <QCheckBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPointer>
 #include <QPushButton>
 #include <QTabBar>
 #include <QTemporaryDir>
@@ -392,6 +393,48 @@ TEST_F(SshLogin, AfterAFinalFailureTheBannerOffersReconnect) {
     Q_EMIT console->session()->remedyAsked();
     EXPECT_EQ(tunnel->retries(), 1);
     EXPECT_EQ(console->session()->absence(), Session::Absence());
+}
+
+TEST_F(SshLogin, AnAutomaticReconnectionOpensNoPromptAndReplacesNone) {
+    open();
+    const auto fail = [this](bool isFinal) {
+        tunnel->events().failed(zk::Sentence::data("the cause"), isFinal);
+        settle();
+    };
+    ask(1);
+    enter("password");
+    ask(1, "");
+    const QPointer typing = find<LoginPrompt>();
+    fail(false);
+    ask(1, "");
+    EXPECT_EQ(reply, "(refused)");
+    ASSERT_TRUE(typing && typing == find<LoginPrompt>());
+    typing->reject();
+
+    tunnel->events().opened();
+    fail(false);
+    ask(1);
+    EXPECT_EQ(reply, "password") << "a known password needs no prompt";
+    ask(1, "");
+    EXPECT_EQ(reply, "(refused)");
+    EXPECT_EQ(find<LoginPrompt>(), nullptr);
+
+    fail(true);
+    EXPECT_TRUE(console->session()->absence().sentence.contains(u"log in again"));
+    Q_EMIT console->session()->remedyAsked();
+    ask(1, "");
+    enter("123456");
+}
+
+TEST_F(SshLogin, AFailureAfterACodeDoesNotBlameThePasswordAlone) {
+    open();
+    ask(1);
+    enter("password");
+    ask(1, "");
+    enter("123456");
+    ask(2);
+    EXPECT_TRUE(find<QLabel>("loginReason")->text().contains(u"password or the code"));
+    find<LoginPrompt>()->reject();
 }
 
 // Applies random operations through the dialogs, and compares everything with a model after each one.

@@ -32,6 +32,7 @@
 #include <QPushButton>
 #include <QSpinBox>
 #include <QTabWidget>
+#include <QTest>
 
 #include <algorithm>
 
@@ -336,6 +337,33 @@ TEST_F(SaslWindow, AuthenticateReplacesAStoredDigestPasswordOnlyIfTheNewOneWorks
     QTest::keyClicks(field, QStringLiteral("new"));
     button->click();
     EXPECT_TRUE(wait([&] { return keychain.secrets.value(item) == u"new"; })) << "the ACL lists its hash";
+}
+
+TEST_F(SaslWindow, AuthenticateAsksForNoPasswordUntilTheUserChoosesDigest) {
+    startServer();
+    logIn(secret);
+    ASSERT_TRUE(connected()) << whyNot();
+    const auto openDialog = [this] {
+        auto* const opened =
+            new AuthenticateDialog(*console->session(), QStringLiteral("/"), &console->window());
+        opened->open();
+        return opened;
+    };
+
+    AuthenticateDialog* dialog = openDialog();
+    EXPECT_FALSE(dialog->findChild<QLineEdit*>(QStringLiteral("password"))->isVisible());
+    savePicture(*dialog, "authenticate-sasl");
+    QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
+    EXPECT_EQ(field<QLineEdit>("saslUser")->text(), u"jo");
+    shown<ConnectDialog>()->reject();
+
+    dialog = openDialog();
+    child<QPushButton>("useDigest", dialog)->click();
+    EXPECT_EQ(dialog->focusWidget(), child<QLineEdit>("user", dialog));
+    savePicture(*dialog, "authenticate-digest");
+    QTest::keyClicks(dialog->focusWidget(), QStringLiteral("ann"));
+    QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
+    EXPECT_TRUE(wait([this] { return !console->session()->options().identities.empty(); }));
 }
 
 class RecreatedServer : public SaslWindow {
