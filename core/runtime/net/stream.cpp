@@ -119,8 +119,8 @@ void Stream::Impl::readableGuarded(error_code error) {
     if (size > 0) user->received(std::string_view(room.data(), size));
     if (user == nullptr) return;
     // With TLS 1.3, a server rejects a certificate after the client has finished its part of the handshake.
-    if (step == TlsSession::Step::Failed && session->faultKind() == TlsFault::OwnCertificate)
-        user->handshakeFailed(TlsFault::OwnCertificate);
+    if (step == TlsSession::Step::Failed && !session->hasReceivedData())
+        user->handshakeFailed(session->faultKind());
     if (step == TlsSession::Step::Closed) return endOfInput(fault);
     if (step == TlsSession::Step::Failed) return end(fault);
     if (step == TlsSession::Step::WantsWrite) return awaitWritable(&Impl::read);

@@ -128,6 +128,8 @@ class TlsSession {
     // After Failed, and after Closed within the handshake: the sentence.
     const Sentence& fault() const { return fault_; }
     TlsFault faultKind() const { return faultKind_; }
+    // Returns true once read() has returned data, which proves that the peer has accepted the handshake.
+    bool hasReceivedData() const { return hasReceivedData_; }
 
   private:
     struct Impl;
@@ -137,6 +139,7 @@ class TlsSession {
     std::unique_ptr<Impl> impl_;
     Sentence fault_;
     TlsFault faultKind_ = TlsFault::Other;
+    bool hasReceivedData_ = false;
 };
 
 // Returns the certificates in a PEM or PKCS12 file. It fails like TlsContext::make(), and the error code is

@@ -116,6 +116,7 @@ Sentence alerted(int alert, TlsContext::Side side, const std::string& keyPrefix)
     case SSL_AD_BAD_CERTIFICATE:
     case SSL_AD_UNSUPPORTED_CERTIFICATE:
     case SSL_AD_CERTIFICATE_REVOKED:
+    case SSL_AD_DECRYPT_ERROR: // The peer could not verify a signature, as after a CA has changed its key.
     case SSL_AD_CERTIFICATE_UNKNOWN: return Core::tr("the peer rejected our certificate (%1)", name);
     case TLS13_AD_CERTIFICATE_REQUIRED:
         return Core::tr("the peer requires a client certificate; set %1", storeKey);
@@ -162,6 +163,7 @@ TlsFault classifyTlsError(const SSL* ssl) {
     case SSL_AD_UNSUPPORTED_CERTIFICATE:
     case SSL_AD_CERTIFICATE_REVOKED:
     case SSL_AD_CERTIFICATE_UNKNOWN:
+    case SSL_AD_DECRYPT_ERROR:
     case TLS13_AD_CERTIFICATE_REQUIRED:
     case SSL_AD_HANDSHAKE_FAILURE: return TlsFault::OwnCertificate;
     default: return TlsFault::Other;
@@ -305,7 +307,9 @@ TlsSession::Step TlsSession::handshake() {
 TlsSession::Step TlsSession::read(char* into, std::size_t room, std::size_t& size) {
     ERR_clear_error();
     size = 0;
-    return outcome(SSL_read_ex(impl_->ssl.get(), into, room, &size));
+    const Step step = outcome(SSL_read_ex(impl_->ssl.get(), into, room, &size));
+    hasReceivedData_ = hasReceivedData_ || size > 0;
+    return step;
 }
 
 TlsSession::Step TlsSession::write(std::string_view bytes, std::size_t& size) {

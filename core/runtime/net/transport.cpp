@@ -68,7 +68,7 @@ void Transport::received(std::string_view bytes) {
 
 // The next attempt reads the key and trust stores again, because the user may have replaced them.
 void Transport::handshakeFailed(TlsFault fault) {
-    if (fault != TlsFault::Other && fault != TlsFault::Closed) tls_.reset();
+    if (fault != TlsFault::Closed) tls_.reset();
 }
 
 void Transport::lost(const Sentence& why) {

@@ -79,9 +79,9 @@ bool Exchange::retry() {
 }
 
 void Exchange::handshakeFailed(net::TlsFault fault) {
-    response_.noAccess = fault != net::TlsFault::Other && fault != net::TlsFault::Closed;
+    response_.noAccess = true;
     response_.certificate.isOutOfDate = fault == net::TlsFault::OutsideValidity;
-    if (response_.noAccess) access_.reloadTls();
+    access_.reloadTls();
 }
 
 // The dial and the handshake get a longer timeout than timer_, so that timedOut() reports every silence.
@@ -129,6 +129,7 @@ void Exchange::lost(const Sentence& why) {
 
     timer_.at(net::now() + kTunnelReasonDelay, [this, outcome, cause] {
         const Sentence trouble = route_->trouble(server_);
+        if (trouble) response_.noAccess = false; // The tunnel closed the connection, not the server.
         if (trouble && retry()) return;
         if (trouble)
             finish(Response::Outcome::Failed, trouble);

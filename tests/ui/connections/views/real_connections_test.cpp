@@ -215,6 +215,40 @@ TEST_F(RealConnection, AnExpiredClientCertificateIsNamedAndItsRenewalIsRead) {
     EXPECT_TRUE(wait([this] { return !health().report()->members.at(0).noAccess; }));
 }
 
+TEST_F(RealConnection, ACertificateOfARenewedAuthorityIsNoAccessUntilItIsReplaced) {
+    const zk::net::Authority former, renewed; // They have the same subject and different keys.
+    server.secureClient = {"127.0.0.1", 0};
+    server.tls.keyStore.location = file("server.pem", renewed.issue({}).both());
+    server.tls.trustStore.location = file("trust.pem", renewed.certificate());
+    start({}, monitors.get());
+    typeHost(host.view().secureClientPort);
+    click("tlsOn");
+    type("Trusted CA certificates", server.tls.trustStore.location);
+    type("Client certificate", file("jo.pem", former.issue({}).both()));
+    click("connect");
+
+    ASSERT_TRUE(
+        wait([this] { return console->session() != nullptr && !health().report()->findings.empty(); }));
+    const zk::health::Member member = health().report()->members.at(0);
+    EXPECT_TRUE(member.noAccess);
+    EXPECT_TRUE(fromCore(member.problem).contains(u"our certificate (decrypt error)")) << member.problem;
+
+    file("jo.pem", renewed.issue({}).both());
+    EXPECT_TRUE(connected()) << console->session()->status().lastError;
+    EXPECT_TRUE(wait([this] { return health().report()->members.at(0).state != zk::health::State::Down; }));
+}
+
+TEST_F(RealConnection, AFailedHandshakeWithAPlaintextPortIsNoAccess) {
+    start({}, monitors.get());
+    typeHost(host.view().clientPort);
+    click("tlsOn");
+    click("connect");
+
+    ASSERT_TRUE(
+        wait([this] { return console->session() != nullptr && !health().report()->findings.empty(); }));
+    EXPECT_TRUE(health().report()->members.at(0).noAccess);
+}
+
 TEST_F(RealConnection, TheNewPasswordOfARenewedKeyStoreIsAskedFor) {
     const zk::net::Authority authority;
     server.secureClient = {"127.0.0.1", 0};
