@@ -7,6 +7,7 @@
 #include "ui/changes/models/review.h"
 #include "ui/changes/models/session_models.h"
 #include "ui/changes/models/znode_edits.h"
+#include "ui/value/models/acl_model.h"
 #include "ui/value/models/value_display.h"
 #include "writes/lost_write.h"
 
@@ -147,10 +148,24 @@ QString PendingChanges::sentText() const {
     return tr("The commit has been sent, and its result is not known yet.");
 }
 
+// The user may have entered another password since choosing the ACL of a pending creation.
+static std::optional<zk::acts::Failure> authFailureOf(const Op& op, const Session& session) {
+    const auto* create = std::get_if<CreateOp>(&op);
+    if (create == nullptr) return std::nullopt;
+
+    const QString fault = authEntryFault(create->acl, identitiesOf({}, session.options()));
+    if (fault.isEmpty()) return std::nullopt;
+    return zk::acts::Failure{zk::acts::OperationType::Create,
+                             create->path,
+                             {make_error_code(zk::Errc::Malformed), zk::Sentence::data(fault.toStdString())}};
+}
+
 ReviewRequest PendingChanges::commitRequest() {
     ReviewRequest request{Review::Kind::Commit, tr("Commit the pending changes to %1"), {}};
     std::vector<plan::TransactionStep> steps;
+    std::optional<zk::acts::Failure> failure;
     for (const Pending& each : all_) {
+        if (!failure) failure = authFailureOf(each.op, session_);
         steps.push_back({each.op, each.before});
         request.roots.push_back(pathOfOp(each.op));
     }
@@ -159,7 +174,8 @@ ReviewRequest PendingChanges::commitRequest() {
     if (steps.size() > 1)
         request.notes +=
             tr("A commit writes the selected changes in one transaction, and leaves the others pending.");
-    request.produce = [steps](zk::client::Client& client, const auto&, const plan::OnPlan& done) {
+    request.produce = [steps, failure](zk::client::Client& client, const auto&, const plan::OnPlan& done) {
+        if (failure) return done(*failure);
         plan::planWithCurrentAcls(client, steps, done);
     };
     request.operation = {.kind = Operation::Kind::Import,

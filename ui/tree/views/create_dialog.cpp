@@ -82,8 +82,14 @@ CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* pa
     ttl_->setToolTip(tr("The znode is deleted if it has no children and is not modified for this long"));
     acl_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     acl_->addItem(tr("Same as the parent"));
-    for (const AclPreset& preset : aclPresets())
+    for (const AclPreset& preset : aclPresets({}))
         acl_->addItem(preset.name);
+    showPresets();
+    connect(&session, &Session::identified, this, &CreateDialog::showPresets);
+    whoAmI(session, this, [this](const auto& reported) {
+        if (reported) reportedIdentities_ = *reported;
+        showPresets();
+    });
     acl_->setObjectName(QStringLiteral("newAcl"));
     addModes();
 
@@ -161,8 +167,9 @@ zk::client::CreateOp CreateDialog::op() const {
     const QString value =
         value_->document()->toRawText().replace(QChar(QChar::ParagraphSeparator), QLatin1Char('\n'));
     const int preset = acl_->currentIndex() - 1;
-    return {path(), value.toStdString(), preset < 0 ? inheritedAcl_ : aclPresets()[std::size_t(preset)].acl,
-            mode(), std::chrono::milliseconds(lives ? ttl_->value() : 0)};
+    return {path(), value.toStdString(),
+            preset < 0 ? inheritedAcl_ : aclPresets(identities_)[std::size_t(preset)].acl, mode(),
+            std::chrono::milliseconds(lives ? ttl_->value() : 0)};
 }
 
 std::string CreateDialog::directParent() const {
@@ -181,6 +188,15 @@ void CreateDialog::showInheritedAcl() {
         inheritedAcl_ = *acl;
         acl_->setItemText(0, tr("Same as the parent: %1").arg(aclText(*acl)));
     });
+}
+
+void CreateDialog::showPresets() {
+    if (!session_) return;
+
+    identities_ = identitiesOf(reportedIdentities_, session_->options());
+    int index = 0;
+    for (const AclPreset& preset : aclPresets(identities_))
+        acl_->setItemText(++index, preset.name);
 }
 
 void CreateDialog::confirm(void (CreateDialog::*then)(const zk::client::CreateOp&)) {

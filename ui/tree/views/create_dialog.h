@@ -48,6 +48,7 @@ class CreateDialog : public QDialog {
     QWidget* makeButtons();
     std::string directParent() const;
     void showInheritedAcl();
+    void showPresets();
     // Calls submit(), after a warning if the value is invalid or has a mask in place of a secret.
     void confirm(void (CreateDialog::*then)(const zk::client::CreateOp&));
     // Calls `then` with the operation that the form describes, once its ACL is known.
@@ -63,7 +64,9 @@ class CreateDialog : public QDialog {
     const std::string parentPath_;
     std::string aclParent_;                   // The path whose ACL was requested last.
     std::vector<zk::jute::Acl> inheritedAcl_; // Its ACL, or empty if that is not known.
-    bool submitted_ = false;                  // True while the dialog waits for the server.
+    std::vector<zk::jute::ClientInfo> reportedIdentities_;
+    std::vector<zk::jute::Id> identities_; // The identities that the presets show.
+    bool submitted_ = false;               // True while the dialog waits for the server.
     bool hasValidName_ = false;
     WriteHandle write_;
     FormLock formLock_;

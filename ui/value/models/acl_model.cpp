@@ -96,13 +96,48 @@ QString permissionWords(std::int32_t permissions) {
     return words.isEmpty() ? AclModel::tr("none") : words.join(QStringLiteral(", "));
 }
 
-std::vector<AclPreset> aclPresets() {
+// Returns ownIdentities() without the earlier passwords of each user.
+static std::vector<OwnIdentity> latestIdentities(const std::vector<zk::jute::Id>& identities) {
+    std::vector<OwnIdentity> latest;
+    for (const OwnIdentity& own : ownIdentities(identities)) {
+        const auto isSameUser = [&own](const OwnIdentity& other) {
+            return other.id.scheme == own.id.scheme &&
+                   zk::tree::userName(other.id) == zk::tree::userName(own.id);
+        };
+        if (std::ranges::none_of(latest, isSameUser)) latest.push_back(own);
+    }
+    return latest;
+}
+
+QString authEntryFault(const std::vector<zk::jute::Acl>& acl, const std::vector<zk::jute::Id>& identities) {
+    const auto isAuth = [](const zk::jute::Acl& entry) { return entry.id.scheme == "auth"; };
+    const bool hasEarlierPassword = latestIdentities(identities).size() < ownIdentities(identities).size();
+    if (!hasEarlierPassword || std::ranges::none_of(acl, isAuth)) return {};
+    return AclModel::tr("The auth scheme would grant access to every password that was entered in this tab, "
+                        "including earlier ones. Choose a preset again, or name the user in a digest entry.");
+}
+
+std::vector<AclPreset> aclPresets(const std::vector<zk::jute::Id>& identities) {
     using namespace zk::jute;
+    QStringList labels;
+    std::vector<Acl> listed;
+    for (const OwnIdentity& each : latestIdentities(identities)) {
+        labels += each.label;
+        listed.push_back({kPermAll, each.id});
+    }
+    const QString who =
+        labels.isEmpty() ? AclModel::tr("this connection's identities") : labels.join(QStringLiteral(", "));
+
+    // "auth" is preferred if it means the same, because only the server knows its digest algorithm.
+    std::vector<Acl> own{{kPermAll, {"auth", ""}}};
+    if (!authEntryFault(own, identities).isEmpty()) own = listed;
+    std::vector<Acl> readable = own;
+    readable.insert(readable.begin(), {kPermRead, {"world", "anyone"}});
+
     return {{AclModel::tr("Full access for everyone"), openAcl()},
             {AclModel::tr("Read-only for everyone"), {{kPermRead, {"world", "anyone"}}}},
-            {AclModel::tr("Full access for this connection's identities only"), {{kPermAll, {"auth", ""}}}},
-            {AclModel::tr("Full access for this connection's identities, read-only for others"),
-             {{kPermRead, {"world", "anyone"}}, {kPermAll, {"auth", ""}}}}};
+            {AclModel::tr("Full access for %1 only").arg(who), own},
+            {AclModel::tr("Full access for %1, read-only for others").arg(who), readable}};
 }
 
 std::vector<AclScheme> aclSchemes() {

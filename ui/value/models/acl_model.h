@@ -56,7 +56,9 @@ struct AclPreset {
     QString name;
     std::vector<zk::jute::Acl> acl;
 };
-std::vector<AclPreset> aclPresets();
+// Returns the presets for a connection with these identities; see ownIdentities(). A preset grants exactly
+// the identities in its name, and never an earlier password of a user.
+std::vector<AclPreset> aclPresets(const std::vector<zk::jute::Id>& identities);
 // A scheme that the ACL editor offers.
 struct AclScheme {
     QString name, description;
@@ -86,6 +88,9 @@ struct OwnIdentity {
 // Returns the SASL, digest and certificate identities, latest first. `identities` must list the digests in
 // the order in which they were entered. The result is empty if the connection has not authenticated.
 std::vector<OwnIdentity> ownIdentities(const std::vector<zk::jute::Id>& identities);
+// Returns an error message if the server would expand an "auth" entry of `acl` to several passwords of one
+// user, and an empty string otherwise.
+QString authEntryFault(const std::vector<zk::jute::Acl>& acl, const std::vector<zk::jute::Id>& identities);
 // Returns true if a connection with these identities could not change the ACL again after applying it.
 bool locksOut(std::vector<zk::jute::Acl> acl, const std::vector<zk::jute::Id>& identities);
 

@@ -97,8 +97,9 @@ QLayout* AclPage::makeEntryButtons() {
         *presets_, "acl.presets", presets_->accessibleName(), "Alt+P");
     presets_->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(presets_);
-    for (const AclPreset& preset : aclPresets())
-        menu->addAction(preset.name, this, [this, acl = preset.acl] { model_->setAcl(acl); });
+    for (std::size_t index = 0; index < aclPresets({}).size(); ++index) // showPermissions() names them.
+        menu->addAction(QString(), this,
+                        [this, index] { model_->setAcl(aclPresets(identities())[index].acl); });
     presets_->setMenu(menu);
     row->addWidget(presets_);
     return row;
@@ -267,12 +268,14 @@ void AclPage::enable() {
         each->setEnabled(editable);
     for (QPushButton* each : {add_, me_, generate_, remove_, apply_, below_})
         each->setToolTip(locked ? tr("Read-only connection.") : QString());
-    const QString fault = aclFault(model_->acl(), read_.acl);
+    QString fault = aclFault(model_->acl(), read_.acl);
+    if (fault.isEmpty()) fault = authEntryFault(model_->acl(), identities());
     remove_->setEnabled(editable && table_->currentIndex().isValid());
     apply_->setEnabled(editable && fault.isEmpty() && modified());
     below_->setEnabled(editable && fault.isEmpty());
     if (editable) below_->setToolTip(fault);
-    hash_->setVisible(editable && std::ranges::any_of(model_->acl(), zk::formats::hasPlainPassword, &Acl::id));
+    hash_->setVisible(editable &&
+                      std::ranges::any_of(model_->acl(), zk::formats::hasPlainPassword, &Acl::id));
     discard_->setEnabled(modified());
     problem_->setText(modified() && !fault.isEmpty() ? fault : readProblem_);
     problem_->setVisible(!problem_->text().isEmpty());
@@ -288,6 +291,9 @@ std::vector<zk::jute::Id> AclPage::identities() const {
 
 void AclPage::showPermissions() {
     const std::vector<zk::jute::Id> all = identities();
+    const std::vector<AclPreset> presets = aclPresets(all);
+    for (std::size_t index = 0; index < presets.size(); ++index)
+        presets_->menu()->actions().at(qsizetype(index))->setText(withoutKeys(presets[index].name));
     me_->setVisible(!ownIdentities(all).empty());
     lockOut_->setVisible(apply_->isEnabled() && locksOut(model_->acl(), all));
     if (!session_ || path_.empty() || !readProblem_.isEmpty()) return mine_->clear();

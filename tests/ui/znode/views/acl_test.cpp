@@ -231,6 +231,36 @@ TEST_F(Access, TheTableShowsWhatTheServerStored) {
     EXPECT_EQ(acl().model().acl(), stored);
 }
 
+TEST_F(Access, NoAclGrantsAnEarlierPassword) {
+    make("/a");
+    for (const char* credentials : {"canal:revoked", "canal:new", "canal:typo", "canal:new"}) {
+        bool authenticated = false;
+        console->session()->authenticate({"digest", credentials}, console.get(),
+                                         [&](const auto& result) { authenticated = bool(result); });
+        ASSERT_TRUE(wait([&] { return authenticated; }));
+    }
+    const std::vector<Acl> shown{{zk::jute::kPermAll, {"digest", zk::tree::digestId("canal:new")}}};
+
+    ASSERT_TRUE(open("/a"));
+    acl().model().add({zk::jute::kPermAll, {"auth", ""}});
+    for (const char* name : {"aclApply", "aclBelow"})
+        EXPECT_FALSE(child<QPushButton>(name)->isEnabled()) << name;
+    preset(2);
+    EXPECT_EQ(acl().model().acl(), shown);
+    press("aclApply");
+    ASSERT_TRUE(wait([this] { return isShown("aclReadBack"); }));
+    EXPECT_EQ(acl().model().acl(), shown);
+
+    auto* dialog = new CreateDialog(*console->session(), "/", &console->window());
+    QSignalSpy created(dialog, &CreateDialog::created);
+    child<QComboBox>("newAcl", dialog)->setCurrentIndex(3);
+    EXPECT_TRUE(child<QComboBox>("newAcl", dialog)->currentText().contains(u"canal (password entered last)"));
+    fill(*dialog, CreateMode::Persistent, "b");
+    ASSERT_TRUE(wait([&] { return !created.isEmpty(); }));
+    ASSERT_TRUE(open("/b"));
+    EXPECT_TRUE(wait([&] { return acl().model().acl() == shown; }));
+}
+
 TEST_F(Access, ALockOutNeedsConfirmation) {
     make("/a");
     ASSERT_TRUE(open("/a"));
