@@ -23,10 +23,7 @@ QStringList importIdentityOf(const Connection& connection) {
         parts += fromUtf8(parsed->chroot);
     }
 
-    constexpr int kSshPort = 22;
-    const Connection::Tunnel& tunnel = connection.tunnel;
-    if (tunnel.on)
-        parts << tunnel.host.toLower() << QString::number(tunnel.port == 0 ? kSshPort : tunnel.port);
+    parts << sshRouteOf(connection);
 
     const Connection::Sasl& sasl = connection.sasl;
     parts << QString::number(int(connection.tls.on)) << QString::number(int(sasl.method)) << sasl.user

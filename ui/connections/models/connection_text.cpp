@@ -1,5 +1,7 @@
 #include "ui/connections/models/connection_text.h"
 
+#include "ui/bridge/ssh_route.h"
+
 #include "client/target.h"
 #include "ui/bridge/text.h"
 
@@ -46,6 +48,13 @@ std::vector<Connection> connectionsNamed(const Connections& saved, const QString
         if (!found.empty()) break;
     }
     return found;
+}
+
+QString sshRouteOf(const Connection& connection) {
+    const Connection::Tunnel& tunnel = connection.tunnel;
+    if (!tunnel.on) return {};
+    return QString::fromStdString(
+        sshRouteSuffix(tunnel.host.toStdString(), tunnel.user.toStdString(), tunnel.port));
 }
 
 } // namespace viv

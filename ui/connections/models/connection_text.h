@@ -18,4 +18,7 @@ QString accessSummary(const Connection& connection);
 // connection matches exactly. GUI thread only.
 std::vector<Connection> connectionsNamed(const Connections& saved, const QString& name);
 
+// Returns the connection's sshRouteSuffix(), or an empty string if it has no tunnel.
+QString sshRouteOf(const Connection& connection);
+
 } // namespace viv

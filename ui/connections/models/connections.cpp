@@ -6,6 +6,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/models/settings_file.h"
 #include "ui/common/models/shared_file.h"
+#include "ui/connections/models/connection_text.h"
 
 #include <QCryptographicHash>
 #include <QSet>
@@ -193,25 +194,42 @@ struct Place {
     std::string chroot;
 };
 
-// Returns the typed and the learned addresses. Through a tunnel, a loopback address means the SSH host.
+// Returns the typed and the learned addresses, with one spelling for the loopback address.
 std::vector<zk::client::Address> knownAddressesOf(const Connection& connection) {
     std::vector<zk::client::Address> all;
     for (const QString& hosts : QStringList(connection.hosts) + connection.learned.addresses)
         if (const auto parsed = zk::client::parseServers(hosts.toStdString()))
             all.insert(all.end(), parsed->servers.begin(), parsed->servers.end());
-    const auto isOwn = [](const std::string& host) { return zk::isLoopback(host) || zk::isWildcard(host); };
-    for (zk::client::Address& server : all) {
-        if (connection.tunnel.on && isOwn(server.host))
-            server.host = connection.tunnel.host.section(u'@', -1).toStdString();
-        if (isOwn(server.host)) server.host = "localhost";
-    }
+
+    for (zk::client::Address& server : all)
+        if (zk::isLoopback(server.host) || zk::isWildcard(server.host)) server.host = "localhost";
     return all;
+}
+
+// Returns the addresses of the servers in this computer's network. Behind a tunnel, only a server on the SSH
+// host has one. An SSH port other than the standard one may be forwarded to another machine.
+std::vector<zk::client::Address> directAddressesOf(const Connection& connection) {
+    constexpr int kStandardSshPort = 22;
+    const Connection::Tunnel& tunnel = connection.tunnel;
+    if (!tunnel.on) return knownAddressesOf(connection);
+    if (tunnel.port != 0 && tunnel.port != kStandardSshPort) return {};
+
+    const std::string sshHost = tunnel.host.section(u'@', -1).toStdString();
+    std::vector<zk::client::Address> direct;
+    for (const zk::client::Address& server : knownAddressesOf(connection))
+        if (server.host == "localhost" || server.host == sshHost)
+            direct.push_back({zk::isLoopback(sshHost) ? "localhost" : sshHost, server.port});
+    return direct;
 }
 
 Place placeOf(const Connection& connection, const HostNames& names) {
     const auto parsed = zk::client::parseServers(connection.hosts.toStdString());
     Place place{connection.learned.fingerprints, parsed ? parsed->chroot : std::string()};
-    for (const zk::client::Address& server : knownAddressesOf(connection)) {
+    if (connection.tunnel.on)
+        for (const zk::client::Address& server : knownAddressesOf(connection))
+            place.servers += fromUtf8(zk::client::toString(server)).toLower() + sshRouteOf(connection);
+
+    for (const zk::client::Address& server : directAddressesOf(connection)) {
         place.servers += fromUtf8(zk::client::toString(server)).toLower();
         for (const QString& address : names.addressesOf(fromUtf8(server.host)))
             place.servers += fromUtf8(zk::client::toString({address.toStdString(), server.port})).toLower();
@@ -219,13 +237,24 @@ Place placeOf(const Connection& connection, const HostNames& names) {
     return place;
 }
 
-// Returns the settings key for the fingerprints of a connection's hosts. "v1" is the version of their format.
-QString fingerprintsKeyOf(const Connection& connection) {
-    const QString route =
-        connection.hosts + u' ' + (connection.tunnel.on ? connection.tunnel.host : QString());
+// "v1" is the version of the fingerprints' format.
+QString fingerprintsKeyOf(const QString& hosts, const QString& tunnel) {
+    const QString route = hosts + u' ' + tunnel;
     return QStringLiteral("fingerprints/v1/") +
            QString::fromLatin1(
                QCryptographicHash::hash(route.toUtf8(), QCryptographicHash::Sha256).left(8).toHex());
+}
+
+// Returns the settings key for the fingerprints of a connection's route.
+QString fingerprintsKeyOf(const Connection& connection) {
+    return fingerprintsKeyOf(connection.hosts, sshRouteOf(connection));
+}
+
+// Like fingerprintsKeyOf(), but falls back to the key of earlier releases, which has only the SSH host.
+QString storedFingerprintsKeyOf(const Connection& connection, const QSettings& settings) {
+    const QString key = fingerprintsKeyOf(connection);
+    const bool isCurrent = !connection.tunnel.on || settings.contains(key);
+    return isCurrent ? key : fingerprintsKeyOf(connection.hosts, connection.tunnel.host);
 }
 
 // Returns the key for the fingerprints of other ensembles that the same hosts have led to.
@@ -384,11 +413,10 @@ Connection Connections::relabelled(Connection open) const {
     const Connection* const saved = find(open.labelId());
     if (saved == nullptr) return open;
 
-    const auto sshHostOf = [](const Connection& one) { return one.tunnel.on ? one.tunnel.host : QString(); };
     const Place own = placeOf(open, names_), other = placeOf(*saved, names_);
     const bool sharesServer = std::ranges::any_of(
         own.servers, [&other](const QString& server) { return other.servers.contains(server); });
-    const bool hasSameRoute = open.id.isEmpty() || sshHostOf(open) == sshHostOf(*saved);
+    const bool hasSameRoute = open.id.isEmpty() || sshRouteOf(open) == sshRouteOf(*saved);
     if (sharesServer && hasSameRoute && own.chroot == other.chroot) {
         open.name = labelOf(*saved);
     } else {
@@ -443,10 +471,8 @@ void Connections::acceptEnsemble(const Connection& open) {
 void Connections::lookUp(const Connection& connection, std::function<void()> then) {
     QStringList hosts;
     const auto add = [&hosts](const Connection& of) {
-        for (const zk::client::Address& server : knownAddressesOf(of)) {
+        for (const zk::client::Address& server : directAddressesOf(of)) {
             const QString host = fromUtf8(server.host);
-            // Names behind a tunnel belong to another network.
-            if (of.tunnel.on && host != of.tunnel.host.section(u'@', -1)) continue;
             if (host != u"localhost" && !zk::client::targetOf({server})) hosts += host;
         }
     };
@@ -469,7 +495,7 @@ const Connection* Connections::sharingServers(const Connection& with) const {
         Connection known = one;
         // Published ports change, so they count only for a tab, whose check has just listed them.
         if (!with.learned.addresses.isEmpty()) {
-            const QString key = fingerprintsKeyOf(one);
+            const QString key = storedFingerprintsKeyOf(one, settings_);
             known.learned = {published_.value(one.hosts),
                              settings_.value(key).toStringList() +
                                  settings_.value(unconfirmedKeyOf(key)).toStringList()};

@@ -57,9 +57,7 @@ bool hasChroot(const QString& hosts) {
 
 // Returns true if `after` has a server that `before` lacks, or reaches its servers by another SSH route.
 bool reachesOtherHosts(const Connection& before, const Connection& after) {
-    if (before.tunnel.on != after.tunnel.on) return true;
-    const auto routeOf = [](const Connection::Tunnel& of) { return std::tie(of.host, of.port, of.user); };
-    if (after.tunnel.on && routeOf(before.tunnel) != routeOf(after.tunnel)) return true;
+    if (sshRouteOf(before) != sshRouteOf(after)) return true;
 
     const auto former = zk::client::parseServers(before.hosts.toStdString()),
                current = zk::client::parseServers(after.hosts.toStdString());

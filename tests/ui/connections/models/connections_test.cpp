@@ -317,9 +317,40 @@ TEST_F(ConnectionsTest, BehindATunnelLoopbackIsAnotherMachine) {
     EXPECT_EQ(connections.sharingServers(typed), nullptr);
     typed.tunnel = far.tunnel;
     EXPECT_NE(connections.sharingServers(typed), nullptr);
-    typed.tunnel.on = false;
-    typed.hosts = QStringLiteral("zk1");
-    EXPECT_NE(connections.sharingServers(typed), nullptr) << "reached without the tunnel, but the same";
+}
+
+TEST_F(ConnectionsTest, AnAddressIsTheSameServerOnlyOnTheSameRouteOrWithTheSameFingerprint) {
+    const QString jump = QStringLiteral("jump");
+    const std::vector<Connection::Tunnel> tunnels{{},
+                                                  {true, jump, {}, {}, 0},
+                                                  {true, jump, {}, {}, 2201},
+                                                  {true, jump, QStringLiteral("jo"), {}, 2201},
+                                                  {true, QStringLiteral("other"), {}, {}, 0}};
+    QSettings settings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
+    Connections connections(settings);
+    Connection production = named("production");
+    production.hosts = QStringLiteral("192.168.1.10:2181");
+    production.kind = Connection::Kind::Production;
+
+    for (const Connection::Tunnel& savedTunnel : tunnels) {
+        production.tunnel = savedTunnel;
+        production.id = connections.put(production);
+        production.learned = {{production.hosts}, {QStringLiteral("production")}};
+        connections.storeFingerprints(production);
+
+        for (const Connection::Tunnel& tunnel : tunnels) {
+            Connection open;
+            open.hosts = production.hosts;
+            open.tunnel = tunnel;
+            open.learned = {{open.hosts}, {QStringLiteral("sandbox")}};
+            EXPECT_EQ(connections.storeFingerprints(open), tunnel != savedTunnel);
+            EXPECT_EQ(connections.sharingServers(open) != nullptr, tunnel == savedTunnel);
+
+            connections.acceptEnsemble(production);
+            open.learned = production.learned;
+            EXPECT_NE(connections.sharingServers(open), nullptr);
+        }
+    }
 }
 
 TEST_F(ConnectionsTest, AnUnknownKindIsHandledWithCare) {
