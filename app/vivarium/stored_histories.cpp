@@ -13,7 +13,9 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QRegularExpression>
+#include <QTimer>
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 #include <vector>
 
@@ -93,6 +95,67 @@ static void reportHistoryLeftBehind(Console& console, const Connection& former) 
         ->until(&console.saved(), &Connections::changed, [hasMoved] { return !hasMoved(); });
 }
 
+// Adds the changes, drafts and operation logs of a shared history to the session's own. The original stays,
+// because the other routes may need it too.
+static void copySharedHistory(Console& console, Session& session, const std::string& sharedKey) {
+    const std::string key = Journal::of(session).key();
+    if (key.empty()) return;
+    if (Drafts::of(session).rowCount() > 0) {
+        console.window().notices().say(
+            StoredHistories::tr("The earlier history could replace your unsaved edits. Save or discard them, "
+                                "and reopen the connection."),
+            &session);
+        return;
+    }
+
+    const auto copied = guarded(&session, [&console, &session, key](const std::error_code& error) {
+        if (error) {
+            console.window().notices().say(
+                StoredHistories::tr(
+                    "Cannot copy the earlier history: %1. Reopen the connection to try again.")
+                    .arg(QString::fromLocal8Bit(error.message().c_str())),
+                &session);
+            return;
+        }
+        if (Journal::of(session).key() != key) return;
+
+        keysOf(console, console.histories()).markSharedCopied(session.options());
+        Drafts::of(session).stopStoring();
+        Journal::of(session).stopStoring();
+        storeChanges(session, console.histories().folder(), key);
+    });
+
+    HistoryFolder& folder = console.histories().folder();
+    const auto pathOf = [&folder](const std::string& of) {
+        return QDir(fromUtf8(zk::undo::ChangeHistory(folder.path(), of).folder())).filesystemPath();
+    };
+    folder.post([from = pathOf(sharedKey), to = pathOf(key), copied] {
+        using std::filesystem::copy_options;
+        std::error_code error;
+        std::filesystem::copy(from, to, copy_options::recursive | copy_options::skip_existing, error);
+        copied(error);
+    });
+}
+
+// Offers a history that an earlier release stored for several routes. Only the user knows whose it is.
+static void offerSharedHistory(Console& console, Session& session) {
+    const HistoryKeys keys = keysOf(console, console.histories());
+    const std::string sharedKey = keys.sharedKeyOf(session.options());
+    if (sharedKey.empty() || keys.isSharedCopied(session.options())) return;
+    const zk::undo::ChangeHistory shared(console.histories().folder().path(), sharedKey);
+    if (QDir(fromUtf8(shared.folder())).isEmpty()) return;
+
+    console.window().notices().offer(
+        StoredHistories::tr("An earlier version stored one undo history, with any unsaved edits, for all "
+                            "connections to %1. It may include changes to another ensemble.")
+            .arg(fromUtf8(sharedKey)),
+        StoredHistories::tr("Open history here"),
+        [&console, sharedKey, alive = QPointer(&session)] {
+            if (alive) copySharedHistory(console, *alive, sharedKey);
+        },
+        &session);
+}
+
 StoredHistories::StoredHistories(Console& console, zk::ensemble::Dialer& dialer,
                                  zk::health::MonitorService* monitors)
     : console_(console), dialer_(dialer), saved_(console.saved()),
@@ -128,6 +191,8 @@ void StoredHistories::store(Session& session, const Connection& connection) {
         if (!saved_.at(row).keepHistory && keys.keyOf(routeOf(saved_.at(row))) == key) keeps = false;
 
     if (monitored_) monitored_->put(session, dialer_, keeps ? key : std::string());
+    if (keeps && Journal::of(session).key().empty()) // The notice needs the tab, which is added next.
+        QTimer::singleShot(0, &session, [this, &session] { offerSharedHistory(console_, session); });
     if (keeps) return storeChanges(session, history_, key);
 
     Drafts::of(session).stopStoring();

@@ -1,6 +1,6 @@
 #include "ui/changes/models/history_keys.h"
 
-#include "base/characters.h"
+#include "ui/bridge/ssh_route.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/shared_file.h"
 #include "undo/history.h"
@@ -27,17 +27,17 @@ QString ownerSettingOf(const std::string& earlierKey) {
     return QStringLiteral("historyRoutes/v1/") + QString::fromLatin1(hash.left(16).toHex());
 }
 
+QString copiedSettingOf(const zk::client::Options& options) {
+    return ownerSettingOf(routeKeyOf(options)) + QStringLiteral("-copied");
+}
+
 } // namespace
 
 std::string routeKeyOf(const zk::client::Options& options) {
     std::string key = zk::undo::historyKey(options.connect, {});
     if (!options.tunnel) return key;
 
-    // Port 0 is not the same as 22, because ssh's configuration may set another port.
-    const zk::TunnelOptions& tunnel = *options.tunnel;
-    key += " through " + (tunnel.user.empty() ? "" : tunnel.user + "@") + zk::lowered(tunnel.host);
-    if (tunnel.port != 0) key += " port " + std::to_string(tunnel.port);
-    return key;
+    return key + sshRouteSuffix(options.tunnel->host, options.tunnel->user, options.tunnel->port);
 }
 
 HistoryKeys::HistoryKeys(QSettings& settings, std::function<bool(const std::string&)> hasHistory)
@@ -69,6 +69,14 @@ std::string HistoryKeys::sharedKeyOf(const zk::client::Options& options) const {
     const std::string earlierKey = earlierKeyOf(options);
     const bool isShared = settings_.contains(ownerSettingOf(earlierKey)) && routeOf(earlierKey) == earlierKey;
     return isShared ? earlierKey : std::string();
+}
+
+void HistoryKeys::markSharedCopied(const zk::client::Options& options) {
+    changeShared(settings_, [&] { settings_.setValue(copiedSettingOf(options), true); });
+}
+
+bool HistoryKeys::isSharedCopied(const zk::client::Options& options) const {
+    return settings_.contains(copiedSettingOf(options));
 }
 
 std::string HistoryKeys::routeOf(const std::string& key) const {

@@ -12,7 +12,6 @@ class QSettings;
 namespace viv {
 
 // Identifies the servers, the chroot and the whole SSH route, as in "zk:2181/app through jo@jump port 2201".
-// A gateway may lead each port or user to another network, in which the same address is another server.
 std::string routeKeyOf(const zk::client::Options& options);
 
 // Earlier releases stored a history under the SSH host alone. HistoryKeys assigns each such history to one
@@ -23,13 +22,17 @@ class HistoryKeys {
     HistoryKeys(QSettings& settings, std::function<bool(const std::string& key)> hasHistory);
 
     // Assigns the earlier histories of these routes, unless they are assigned already. A history that several
-    // routes have shared goes to none, because nothing tells which ensemble each of its changes belongs to.
+    // routes have shared is assigned to none, because its changes do not record their ensemble. The user may
+    // copy it to any of them.
     void assignEarlierHistories(const std::vector<zk::client::Options>& routes);
 
     // Returns the key under which the route's history is stored.
     std::string keyOf(const zk::client::Options& options) const;
     // Returns the key of an earlier history that the route has shared with others, or an empty string.
     std::string sharedKeyOf(const zk::client::Options& options) const;
+    // These record and return whether that shared history has been copied into the route's own.
+    void markSharedCopied(const zk::client::Options& options);
+    bool isSharedCopied(const zk::client::Options& options) const;
     // Returns the routeKeyOf() of the route that owns a stored history, or `key` if none is recorded.
     std::string routeOf(const std::string& key) const;
 

@@ -4,9 +4,11 @@
 #include "tests/ui/support/reviews.h"
 #include "ui/browser/views/changes_panel.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/changes/models/drafts.h"
 #include "ui/common/views/table.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/diff_dialog.h"
+#include "undo/record_file.h"
 
 #include <QDirIterator>
 
@@ -116,6 +118,37 @@ TEST_F(StoredHistory, StaysWithThePreviousHostsAndANoticeLeadsToIt) {
     click("connect");
     EXPECT_TRUE(wait([this] { return journal().rowCount() == 1; }));
     EXPECT_EQ(console->saved().find(shop.id)->hosts, moved.hosts);
+}
+
+TEST_F(StoredHistory, AnEarlierHistoryOfSeveralRoutesOpensWholeForEach) {
+    const zk::undo::ChangeHistory earlier(console->histories().folder().path(), "127.0.0.1:2181 via jump");
+    const std::int64_t now = QDateTime::currentMSecsSinceEpoch();
+    ASSERT_TRUE(earlier.save({.kind = zk::undo::Change::Kind::Create,
+                              .roots = {"/app/b"},
+                              .atMs = now,
+                              .name = zk::undo::uniqueName(now)}));
+    zk::undo::Draft draft;
+    draft.kind = zk::undo::Draft::Kind::Acl;
+    draft.base.path = "/app/b";
+    draft.wanted = {"/app/b", {}, zk::jute::openAcl(), {}};
+    ASSERT_TRUE(zk::undo::DraftStore(earlier, now).save({draft}));
+
+    std::vector<Connection> routes{shop, shop};
+    routes[0].tunnel = {true, QStringLiteral("jump"), {}, {}, 2201};
+    routes[1].tunnel = {true, QStringLiteral("jump"), {}, {}, 2202};
+    routes = console->saved().add(routes);
+    reopen();
+
+    for (const Connection& route : routes) {
+        connectTo(route);
+        ASSERT_TRUE(notifies("An earlier version stored")) << notice().toStdString();
+        EXPECT_EQ(journal().rowCount(), 0);
+
+        pressNoticeButton();
+        EXPECT_TRUE(wait([this] { return journal().rowCount() == 1; }));
+        EXPECT_TRUE(wait([this] { return Drafts::of(*console->session()).rowCount() == 1; }));
+    }
+    EXPECT_EQ(console->settings().problem().toStdString(), "");
 }
 
 TEST_F(StoredHistory, SurvivesClosingTheTabAndQuitting) {
