@@ -53,6 +53,21 @@ QString storePasswordRemedy() {
     return Login::tr("Enter pass&word\u2026");
 }
 
+// `name` is the secret that does not open `file`.
+QString storePasswordReason(const QString& file, const zk::client::Options& options, const QString& name) {
+    return secretsOf(options).of(name).isEmpty() ? Login::tr("%1 needs a password.").arg(file)
+                                                 : Login::tr("The password of %1 has changed.").arg(file);
+}
+
+// A session keeps all digest passwords that were entered, not only the last one of each user.
+bool usesSecret(const zk::client::Options& options, const QString& name, const QString& secret) {
+    const auto isThatPassword = [&](const zk::client::Identity& identity) {
+        const QString credentials = fromUtf8(identity.auth);
+        return passwordOf(credentials.section(u':', 0, 0)) == name && credentials.section(u':', 1) == secret;
+    };
+    return secretsOf(options).of(name) == secret || std::ranges::any_of(options.identities, isThatPassword);
+}
+
 // Ignores the label, the protection, and settings that are turned off.
 bool connectsAlike(const Connection& first, const Connection& second) {
     const auto settingsOf = [](const Connection& of) {
@@ -116,9 +131,9 @@ void Login::compareWithSaved() {
     const Connection* const saved = saved_->find(connection_.id);
     if (saved == nullptr) return;
 
-    const Secrets used = secretsOf(session_->options());
     const bool usesOtherPassword = std::ranges::any_of(secretNames(*saved), [&](const QString& name) {
-        return storedSinceOpening_.byName.contains(name) && storedSinceOpening_.of(name) != used.of(name);
+        return storedSinceOpening_.byName.contains(name) &&
+               !usesSecret(session_->options(), name, storedSinceOpening_.of(name));
     });
     const bool differs = usesOtherPassword || !connectsAlike(connection_, *saved);
     if (std::exchange(isOutdated_, differs) != differs) Q_EMIT outdatedChanged();
@@ -152,8 +167,14 @@ LoginPrompt* Login::prompt(const QString& reason, const std::vector<LoginPrompt:
                            bool mayBeStored) {
     if (prompt_ && prompt_->isVisible()) prompt_->reject();
 
-    auto* const dialog = new LoginPrompt(savedConnection() != nullptr ? *savedConnection() : connection_,
-                                         reason, fields, mayBeStored && canRemember(), front());
+    // The prompt shows the environment of the tab, which another saved connection may have raised.
+    Connection shown = savedConnection() != nullptr ? *savedConnection() : connection_;
+    const bool isProduction =
+        (session_ != nullptr && session_->isProduction()) ||
+        (saved_ != nullptr && saved_->careOf(shown).first == Connection::Kind::Production);
+    if (isProduction) shown.kind = Connection::Kind::Production;
+
+    auto* const dialog = new LoginPrompt(shown, reason, fields, mayBeStored && canRemember(), front());
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         if (!dialog->remembers() || !canRemember() || keepsSecrets()) return;
         Connection keeping = *savedConnection();
@@ -228,25 +249,27 @@ void Login::checkStores() {
     if (locked.isEmpty()) return session_->setAbsence({});
 
     const QString file = fromUtf8(storeOpenedBy(locked.first(), connection_.tls, {}).location);
-    session_->setAbsence({tr("The password of %1 has changed.").arg(file), storePasswordRemedy(),
-                          fromCore(session_->status().lastError)});
+    session_->setAbsence(
+        {storePasswordReason(file, session_->options(), locked.first()), storePasswordRemedy()});
     if (std::exchange(asksIfRejected_, false)) askForStorePasswords(locked);
 }
 
-void Login::askForStorePasswords(const QStringList& names) {
+void Login::askForStorePasswords(const QStringList& names, bool isRetry) {
     std::vector<LoginPrompt::Field> fields;
     for (const QString& name : names)
         fields.push_back(LoginPrompt::fieldFor(name));
     const QString file = fromUtf8(storeOpenedBy(names.first(), connection_.tls, {}).location);
 
-    LoginPrompt* const dialog = prompt(tr("The password of %1 is wrong. Enter it again.").arg(file), fields);
+    const QString reason = isRetry ? tr("The password of %1 is wrong. Enter it again.").arg(file)
+                                   : storePasswordReason(file, session_->options(), names.first());
+    LoginPrompt* const dialog = prompt(reason, fields);
     connect(dialog, &QDialog::accepted, this, [this, dialog, names] {
         Secrets secrets = secretsOf(session_->options());
         secrets.byName.insert(dialog->secrets().byName);
         if (QStringList locked = lockedStoresOf(connection_.tls, secrets, examiner_); !locked.isEmpty()) {
             locked += names;
             locked.removeDuplicates();
-            return askForStorePasswords(locked);
+            return askForStorePasswords(locked, true);
         }
 
         storeWhenConnected(dialog->secrets(), dialog->remembers());

@@ -74,7 +74,7 @@ class Login : public QObject {
     void askForSaslPassword();
     QStringList lockedStores() const;
     void checkStores();
-    void askForStorePasswords(const QStringList& names);
+    void askForStorePasswords(const QStringList& names, bool isRetry = false);
 
     void answerSsh(const zk::TunnelQuestion& question, int attempt, const zk::TunnelOptions::Answer& answer);
     void askUser(const zk::TunnelQuestion& question, int attempt, const zk::TunnelOptions::Answer& answer);

@@ -11,6 +11,7 @@
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/connect_dialog.h"
+#include "ui/connections/views/login.h"
 #include "ui/connections/views/login_prompt.h"
 #include "ui/connections/views/tunnel_dialog.h"
 #include "ui/tree/models/bookmarks.h"
@@ -111,6 +112,28 @@ TEST_F(SavedLogin, ThePromptNamesTheConnectionHasTheFocusAndRemembers) {
     click("accept");
     EXPECT_TRUE(wait([&] { return stored(shop) == u"typed"; }));
     EXPECT_TRUE(console->saved().find(shop.id)->keepSecrets);
+}
+
+TEST_F(SavedLogin, ThePromptShowsTheEnvironmentThatTheTabWillHave) {
+    Connection live = save(QStringLiteral("live"), {});
+    live.kind = Connection::Kind::Production;
+    console->saved().put(live);
+
+    connector().openSaved(save(QStringLiteral("shop"), {}).id);
+    ASSERT_NE(find<LoginPrompt>(), nullptr);
+    EXPECT_EQ(find<QLabel>("loginTarget")->text(), u"shop (Production) at 10.0.0.1:2181");
+    find<LoginPrompt>()->reject();
+}
+
+TEST_F(SavedLogin, AMistypedPasswordDoesNotMakeATabOutdated) {
+    connector().openSaved(save(QStringLiteral("shop"), QStringLiteral("kept")).id);
+    settle();
+    Session& session = *console->session();
+    session.noteIdentity({"digest", "jo:rotated"});
+    Login::of(session)->rememberIdentity(user, QStringLiteral("rotated"));
+
+    session.noteIdentity({"digest", "jo:typo"});
+    EXPECT_FALSE(Login::isOutdated(session));
 }
 
 TEST_F(SavedLogin, APasswordGoesToOtherHostsOnlyAfterAQuestion) {
