@@ -423,11 +423,19 @@ zk::Result<ConnectionFile> readConnectionFile(const QString& path) {
 
     // PrettyZoo exports in Java's default encoding, which on Windows is the system's code page.
     QStringDecoder decoder(QStringDecoder::System);
-    const std::string decoded = QString(decoder(QByteArrayView(*text))).toStdString();
-    if (decoder.hasError())
-        return connectionFileError(
-            ConnectionFileText::tr("%1 is not valid UTF-8. Save the file as UTF-8.").arg(name));
-    return parseConnectionFile(decoded, name);
+    const std::string local = QString(decoder(QByteArrayView(*text))).toStdString();
+    if (!decoder.hasError()) return parseConnectionFile(local, name);
+
+    // The file may come from Chinese Windows. An accented Latin letter can pass for one Chinese character.
+    static const QRegularExpression kChineseWord(QStringLiteral(R"(\p{Han}{2})"));
+    QStringDecoder chinese("GB18030", QStringDecoder::Flag::Stateless);
+    const QString guess = chinese.isValid() ? QString(chinese(QByteArrayView(*text))) : QString();
+    const bool isChinese =
+        !chinese.hasError() && !guess.contains(QChar::ReplacementCharacter) && guess.contains(kChineseWord);
+    if (isChinese) return parseConnectionFile(guess.toStdString(), name);
+
+    return connectionFileError(
+        ConnectionFileText::tr("%1 is not valid UTF-8. Save the file as UTF-8.").arg(name));
 }
 
 QByteArray exportedConnections(const std::vector<Connection>& connections) {

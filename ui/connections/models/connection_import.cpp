@@ -87,6 +87,7 @@ void ConnectionImport::skipDuplicates() {
             row.entry.problem = tr("It repeats an earlier entry.");
 
         earlier.insert(inFile);
+        row.isSaved = copy != nullptr;
         row.isChosen = row.entry.problem.isEmpty();
     }
 }
@@ -107,6 +108,21 @@ void ConnectionImport::numberTakenNames() {
     }
 }
 
+std::vector<std::pair<Connection, const ConnectionFile::Entry*>> ConnectionImport::missingPasswords() const {
+    QHash<QStringList, const ConnectionFile::Entry*> entries;
+    for (const Row& row : rows_)
+        if (row.isSaved && passwordCountOf(row.entry) > 0)
+            entries.insert(importIdentityOf(row.entry.connection), &row.entry);
+
+    std::vector<std::pair<Connection, const ConnectionFile::Entry*>> missing;
+    for (int row = 0; row < saved_.rowCount(); ++row) {
+        const Connection& saved = saved_.at(row);
+        const ConnectionFile::Entry* const entry = entries.value(importIdentityOf(saved));
+        if (entry != nullptr && !saved.keepSecrets) missing.emplace_back(saved, entry);
+    }
+    return missing;
+}
+
 int ConnectionImport::chosenCount() const {
     return int(std::ranges::count(rows_, true, &Row::isChosen));
 }
@@ -115,6 +131,8 @@ int ConnectionImport::passwordCount() const {
     int count = 0;
     for (const Row& row : rows_)
         if (row.isChosen) count += passwordCountOf(row.entry);
+    for (const auto& [saved, entry] : missingPasswords())
+        count += passwordCountOf(*entry);
     return count;
 }
 
@@ -141,18 +159,27 @@ int ConnectionImport::apply(Keychain* keychain, QObject* receiver,
             connection.kind = Connection::Kind::Development;
     }
     connections = saved_.add(std::move(connections));
+    const int added = int(connections.size());
+    if (keychain == nullptr) return added;
+
+    for (auto& [saved, entry] : missingPasswords()) {
+        saved.keepSecrets = true;
+        saved_.put(saved);
+        connections.push_back(saved);
+        entries.push_back(entry);
+    }
 
     const auto done = [failed](const QString& cause) {
         if (!cause.isEmpty()) failed(cause);
     };
-    for (std::size_t index = 0; keychain != nullptr && index < entries.size(); ++index) {
+    for (std::size_t index = 0; index < entries.size(); ++index) {
         const ConnectionFile::Entry& entry = *entries[index];
         for (auto each = entry.digestPasswords.cbegin(); each != entry.digestPasswords.cend(); ++each)
             storeDigestPassword(*keychain, connections[index], each.key(), each.value(), receiver, done);
         if (!entry.sshPassword.isEmpty())
             storeSshPassword(*keychain, connections[index], entry.sshPassword, receiver, done);
     }
-    return int(connections.size());
+    return added;
 }
 
 QVariant ConnectionImport::data(const QModelIndex& index, int role) const {

@@ -1,6 +1,6 @@
 // ConnectionImport is the table in which the user reviews the entries of a file before they are saved. An
-// import only adds connections: it changes no saved connection or password, and connects to nothing. GUI
-// thread only.
+// import adds connections, and passwords to saved duplicates that store none. It overwrites nothing, and
+// connects to nothing. GUI thread only.
 #pragma once
 
 #include "ui/bridge/keychain.h"
@@ -21,7 +21,7 @@ class ConnectionImport : public TableModel {
     ConnectionImport(ConnectionFile file, Connections& saved, QObject* parent = nullptr);
 
     int chosenCount() const;
-    // Returns the number of passwords in the chosen entries.
+    // Returns the number of passwords in the chosen entries, and of those that saved duplicates lack.
     int passwordCount() const;
 
     // Saves the chosen entries, and returns their number. Production connections are saved as read-only.
@@ -35,13 +35,15 @@ class ConnectionImport : public TableModel {
   private:
     struct Row {
         ConnectionFile::Entry entry;
-        bool isChosen = false, isProduction = false;
+        bool isChosen = false, isProduction = false, isSaved = false;
     };
 
     int countRows() const override { return int(rows_.size()); }
     QStringList titles() const override;
     void skipDuplicates();
     void numberTakenNames();
+    // Returns each saved connection that stores no passwords, with a duplicate entry that has some.
+    std::vector<std::pair<Connection, const ConnectionFile::Entry*>> missingPasswords() const;
 
     Connections& saved_;
     std::vector<Row> rows_;

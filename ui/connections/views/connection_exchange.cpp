@@ -48,7 +48,8 @@ void ConnectionExchange::review(const ConnectionFile& file, const QString& path)
         const int count = dialog->import().apply(keychain, this, reportKeychain);
 
         if (usualConnectionFiles().contains(path)) endOfferOf(path);
-        Q_EMIT succeeded(tr("Imported %Ln connections.", nullptr, count));
+        Q_EMIT succeeded(count == 0 && keychain != nullptr ? tr("Imported the passwords.")
+                                                           : tr("Imported %Ln connections.", nullptr, count));
     });
     dialog->open();
 }

@@ -27,7 +27,7 @@ ConnectionImportDialog::ConnectionImportDialog(const ConnectionFile& file, Conne
     resize(900, 480);
 
     auto* hint = new QLabel(tr("Mark the production connections, which then open read-only. Importing "
-                               "connects to nothing, and changes no saved connection."),
+                               "connects to nothing, and overwrites nothing."),
                             this);
     hint->setWordWrap(true);
 
@@ -57,6 +57,7 @@ ConnectionImportDialog::ConnectionImportDialog(const ConnectionFile& file, Conne
     chainTabOrder({table_, mark_, passwords_});
 
     connect(mark_, &QPushButton::clicked, this, &ConnectionImportDialog::markSelected);
+    connect(passwords_, &QCheckBox::toggled, this, &ConnectionImportDialog::updateButtons);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(import_, &ConnectionImport::dataChanged, this, &ConnectionImportDialog::updateButtons);
@@ -93,8 +94,12 @@ void ConnectionImportDialog::updateButtons() {
                                            : tr("&Mark the selected rows as production"));
     mark_->setEnabled(table_->selectionModel()->hasSelection());
     passwords_->setText(tr("&Store %Ln passwords in the system keychain", nullptr, import_->passwordCount()));
-    accept_->setText(tr("Import %Ln connections", nullptr, import_->chosenCount()));
-    accept_->setEnabled(import_->chosenCount() > 0);
+
+    const int chosen = import_->chosenCount();
+    const bool addsOnlyPasswords = chosen == 0 && storesPasswords() && import_->passwordCount() > 0;
+    accept_->setText(addsOnlyPasswords ? tr("Import passwords")
+                                       : tr("Import %Ln connections", nullptr, chosen));
+    accept_->setEnabled(chosen > 0 || addsOnlyPasswords);
 }
 
 } // namespace viv

@@ -147,6 +147,24 @@ TEST(ConnectionFiles, AnUnusableFileIsRejectedWithItsCause) {
     }
 }
 
+#ifdef Q_OS_LINUX // Other builds of Qt may lack GB18030, or have another system encoding.
+TEST(ConnectionFiles, Gb18030IsReadButLatin1IsNotMistakenForIt) {
+    const QTemporaryDir folder;
+    const auto readWithAlias = [&folder](const QByteArray& alias) {
+        QFile file(folder.filePath(QStringLiteral("export")));
+        EXPECT_TRUE(file.open(QIODevice::WriteOnly));
+        file.write(R"({"servers": [{"host": "zk:2181", "alias": ")" + alias + "\"}]}");
+        file.close();
+        return readConnectionFile(file.fileName());
+    };
+
+    const auto chinese = readWithAlias("\xD6\xD0\xCE\xC4");
+    ASSERT_TRUE(chinese);
+    EXPECT_EQ(chinese->entries.at(0).connection.name, u"中文");
+    EXPECT_FALSE(readWithAlias("Z\xFCrich"));
+}
+#endif
+
 // The few names and hosts make an entry likely to collide with a saved connection.
 ConnectionFile::Entry randomFileEntry(std::mt19937& random) {
     ConnectionFile::Entry entry;
@@ -203,7 +221,9 @@ TEST(ConnectionImports, ChangeNoOtherConnectionSecretOrSafeguard) {
             EXPECT_EQ(reloaded.rowCount(), int(before.size()) + chosen);
             for (const auto& [connection, care] : before) {
                 ASSERT_NE(reloaded.find(connection.id), nullptr);
-                EXPECT_EQ(*reloaded.find(connection.id), connection);
+                Connection now = *reloaded.find(connection.id);
+                if (stores && !connection.keepSecrets) now.keepSecrets = false; // It may have got passwords.
+                EXPECT_EQ(now, connection);
                 EXPECT_GE(reloaded.careOf(connection), care);
                 if (!connection.group.isEmpty())
                     EXPECT_EQ(connectionsNamed(reloaded, qualifiedName(connection)).size(), 1U);
@@ -216,6 +236,22 @@ TEST(ConnectionImports, ChangeNoOtherConnectionSecretOrSafeguard) {
             EXPECT_FALSE(written.readAll().contains("secret-"));
         }
     }
+}
+
+TEST(ConnectionImports, ASecondImportAddsMissingPasswordsButReplacesNone) {
+    const QTemporaryDir folder;
+    QSettings settings(folder.filePath(QStringLiteral("vivarium.ini")), settingsFormat());
+    Connections saved(settings);
+    FakeKeychain keychain;
+    const ConnectionFile file = parsedConnections("hosts=a\\:1\nauthScheme=digest\nauthData=jo\\:secret\n");
+    ASSERT_EQ(ConnectionImport(file, saved).apply(nullptr, nullptr, {}), 1);
+
+    ConnectionImport second(file, saved);
+    EXPECT_EQ(second.apply(&keychain, &second, [](const QString&) { FAIL(); }), 0);
+    const QString item = inKeychain(saved.at(0), passwordOf(QStringLiteral("jo")));
+    EXPECT_TRUE(QTest::qWaitFor([&] { return keychain.secrets.value(item) == u"secret"; }));
+    EXPECT_TRUE(saved.at(0).keepSecrets);
+    EXPECT_EQ(ConnectionImport(file, saved).passwordCount(), 0);
 }
 
 TEST(ConnectionImports, AFileCannotUnlockSavedProductionServers) {
