@@ -305,7 +305,7 @@ void ChangesPanel::lookBack() {
     const auto view = differenceViewer(tr("%1: previous and current value").arg(fromUtf8(image->path)), this);
     if (journal.kindOf(row) == Journal::Kind::Acl)
         return session_->acl(image->path, this, [view, before = aclLines(image->acl)](const auto& now) {
-            view(before, now ? aclLines(now->acl) : std::string());
+            view(TextChange{before, now ? aclLines(now->acl) : std::string()});
         });
     session_->data(image->path, false, this, [this, view, open = session_, before = *image](const auto& now) {
         if (open) decodeChange(*open, before.path, before.bytes, now ? now->bytes : zk::Buffer(), this, view);

@@ -26,8 +26,7 @@ ComparedValues compareByLine(const PerSide<ValueDocument>& values) {
         if (listsAll) return {std::move(listed), std::make_shared<const LineChanges>(std::move(*changes))};
     }
 
-    const PerSide<DisplayText> texts = textsForComparison(values);
-    return {differencesOf(texts.left, texts.right)};
+    return {differencesOf(textsForComparison(values))};
 }
 
 } // namespace
@@ -47,10 +46,10 @@ void ReviewDifferences::showRow(std::optional<std::size_t> index) {
     showDifferences(*this, {});
     if (!index || !session_) return;
 
-    const auto compare = [this](const DisplayText& before, const DisplayText& after) {
+    const auto compare = [this](const TextChange& change) {
         BackgroundTask::run(
-            before.revealed.size() + after.revealed.size(), comparison_.get(),
-            [before, after] { return differencesOf(before, after); },
+            change.before.revealed.size() + change.after.revealed.size(), comparison_.get(),
+            [change] { return differencesOf(change); },
             [this](const Differences& found) { showDifferences(*this, found); });
     };
 
@@ -59,7 +58,8 @@ void ReviewDifferences::showRow(std::optional<std::size_t> index) {
     if (row.action == plan::Action::Create)
         return decodeChange(*session_, row.path, {}, row.value(), comparison_.get(), compare);
     if (row.setsAcl() && !row.seen.valueDiffers)
-        return compare(row.seen.acl != nullptr ? aclLines(*row.seen.acl) : std::string(), aclLines(*row.acl));
+        return compare(
+            {row.seen.acl != nullptr ? aclLines(*row.seen.acl) : std::string(), aclLines(*row.acl)});
 
     const zk::Result<Image>* now = values_.find(*index);
     if (now == nullptr || !*now) {

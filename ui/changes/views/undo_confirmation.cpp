@@ -30,8 +30,7 @@ QString undoQuestion(Journal::Kind kind) {
     }
 }
 
-void openUndoConfirmation(Session& session, int id, const DisplayText& now, const DisplayText& restored,
-                          QWidget* parent) {
+void openUndoConfirmation(Session& session, int id, const TextChange& texts, QWidget* parent) {
     Journal& journal = Journal::of(session);
     const zk::undo::Change* change = journal.change(id);
     if (change == nullptr) return;
@@ -43,7 +42,7 @@ void openUndoConfirmation(Session& session, int id, const DisplayText& now, cons
     // After a partial deletion, the one znode to restore need not be the selected one.
     const QString path = change->before ? fromUtf8(change->before->front().path) : rootsText(change->roots);
     const QString question = undoQuestion(change->kind).arg(session.describe(path));
-    auto* dialog = new DiffDialog(question, now, restored, UndoConfirmation::tr("&Undo the change"), parent);
+    auto* dialog = new DiffDialog(question, texts, UndoConfirmation::tr("&Undo the change"), parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     auto* heading = new QLabel(question, dialog);
     heading->setObjectName(QStringLiteral("heading"));
@@ -54,7 +53,7 @@ void openUndoConfirmation(Session& session, int id, const DisplayText& now, cons
         button->setDefault(false);
         button->setAutoDefault(false);
         // A deleted znode with an empty value shows no difference, but can still be restored.
-        if (now == restored) button->setEnabled(true);
+        if (texts.before == texts.after) button->setEnabled(true);
     }
     QObject::connect(dialog, &QDialog::accepted, &journal, [&journal, id] { journal.undoConfirmed(id); });
     dialog->open();
@@ -69,14 +68,14 @@ void decodeChange(Session& session, const std::string& path, const zk::Buffer& b
         [path, before, after, decode = decoderFor(ZnodeEdits::of(session).choices())] {
             return textsForComparison({decode(before, path), decode(after, path)});
         },
-        [open = QPointer<Session>(&session), show = std::move(show)](const PerSide<DisplayText>& texts) {
-            if (open) show(texts.left, texts.right);
+        [open = QPointer<Session>(&session), show = std::move(show)](const TextChange& texts) {
+            if (open) show(texts);
         });
 }
 
 ShowTexts differenceViewer(const QString& title, QWidget* parent) {
-    return [title, parent](const DisplayText& before, const DisplayText& after) {
-        auto* dialog = new DiffDialog(title, before, after, {}, parent);
+    return [title, parent](const TextChange& change) {
+        auto* dialog = new DiffDialog(title, change, {}, parent);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         dialog->open();
     };
@@ -90,13 +89,14 @@ void askToUndo(Session& session, int id, QWidget* parent) {
         const auto text = [](const std::optional<QuotaLimits>& limits) {
             return limits ? toText(*limits) : std::string();
         };
-        return openUndoConfirmation(session, id, text(change->quotaAfter), text(change->quotaBefore), parent);
+        return openUndoConfirmation(session, id, {text(change->quotaAfter), text(change->quotaBefore)},
+                                    parent);
     }
 
     if (!change->before) return;
     const Image& before = change->before->front();
-    const auto ask = [&session, id, parent](const DisplayText& now, const DisplayText& restored) {
-        openUndoConfirmation(session, id, now, restored, parent);
+    const auto ask = [&session, id, parent](const TextChange& texts) {
+        openUndoConfirmation(session, id, texts, parent);
     };
     if (change->kind == Journal::Kind::Delete)
         return decodeChange(session, before.path, {}, before.bytes, parent, ask);
@@ -111,7 +111,7 @@ void askToUndo(Session& session, int id, QWidget* parent) {
 
     if (change->kind == Journal::Kind::Acl)
         return session.acl(before.path, parent, [ask, succeeded, before](const auto& read) {
-            if (succeeded(read)) ask(aclLines(read->acl), aclLines(before.acl));
+            if (succeeded(read)) ask(TextChange{aclLines(read->acl), aclLines(before.acl)});
         });
     session.data(before.path, false, parent, [&session, parent, ask, succeeded, before](const auto& read) {
         if (succeeded(read)) decodeChange(session, before.path, read->bytes, before.bytes, parent, ask);

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/bridge/session.h"
-#include "ui/value/models/value_display.h"
+#include "ui/value/models/compare_text.h"
 
 class QWidget;
 
@@ -12,7 +12,7 @@ namespace viv {
 // Reads the znode and opens the dialog. If the user agrees, the journal undoes the change with this id.
 void askToUndo(Session& session, int id, QWidget* parent);
 
-using ShowTexts = std::function<void(const DisplayText& before, const DisplayText& after)>;
+using ShowTexts = std::function<void(const TextChange& change)>;
 // Decodes two values of a znode, in the background if they are large, and passes their texts to `show`. It is
 // not called if the session or `receiver` has been destroyed by then.
 void decodeChange(Session& session, const std::string& path, const zk::Buffer& before,

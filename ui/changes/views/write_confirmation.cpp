@@ -91,7 +91,7 @@ QWidget* makeChangeView(const TextChange& change, QWidget* parent) {
 
     BackgroundTask::run(
         change.before.revealed.size() + change.after.revealed.size(), lines,
-        [change] { return differencesOf(change.before, change.after); },
+        [change] { return differencesOf(change); },
         [count, lines](const Differences& found) {
             count->setText(differenceCountText(found));
             showDifferences(*lines, found);

@@ -2,7 +2,7 @@
 // production connection. GUI thread only.
 #pragma once
 
-#include "ui/value/models/value_display.h"
+#include "ui/value/models/compare_text.h"
 
 #include <QString>
 
@@ -28,11 +28,6 @@ void addWriteTarget(QDialog& dialog, const Session& session, const std::string& 
 // Opens a warning about a write. The button labelled `action` calls `write`; Enter and Escape cancel.
 void openWriteWarning(QWidget& parent, const Session& session, const std::string& path,
                       const QString& warning, const QString& action, std::function<void()> write);
-
-// The old and the new state of what a write changes, as text.
-struct TextChange {
-    DisplayText before, after;
-};
 
 // Returns a read-only view of the lines that differ, with secrets masked, below the number of differences.
 QWidget* makeChangeView(const TextChange& change, QWidget* parent);

@@ -41,10 +41,10 @@ VersionTexts versionValueTexts(const std::optional<zk::inspect::Version>& previo
     const QString summary = versionValueSummary(document);
     if (old && *old != *shown) {
         auto texts = textsForComparison({decode(*old, path), document});
-        return {summary, std::move(texts.left), std::move(texts.right)};
+        return {summary, std::move(texts.before), std::move(texts.after), std::move(texts.storageChanges)};
     }
 
-    const DisplayText text = textsForComparison({document, document}).left;
+    const DisplayText text = textsForComparison({document, document}).before;
     if (deleted) return {VersionsModel::tr("Last value: %1").arg(summary), text, {}};
     if (created) return {summary, std::string(), text};
     if (version.change == VersionChange::Snapshot) return {summary, {}, text};

@@ -45,6 +45,7 @@ struct VersionTexts {
     std::optional<DisplayText>
         before; // Empty if there is nothing to compare; `after` is then shown as it is.
     DisplayText after;
+    QStringList storageChanges = {}; // See TextChange.
 };
 // Decodes the values as the editor does, which can take long. `previous` is empty for the oldest version.
 VersionTexts versionTextsOf(const std::optional<zk::inspect::Version>& previous,

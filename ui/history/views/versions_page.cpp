@@ -206,9 +206,10 @@ void VersionsPage::compare() {
         [previous = older != nullptr ? std::optional(*older) : std::nullopt, selected = *version,
          path = path_, decode = decoderFor(choices_)](const zk::inspect::OnProgress&) {
             VersionTexts texts = versionTextsOf(previous, selected, path, decode);
-            return zk::Result<Shown>(Shown(texts.summary, texts.before
-                                                              ? differencesOf(*texts.before, texts.after)
-                                                              : Differences{0, std::move(texts.after), {}}));
+            return zk::Result<Shown>(Shown(
+                texts.summary,
+                texts.before ? differencesOf(TextChange{*texts.before, texts.after, texts.storageChanges})
+                             : Differences{0, std::move(texts.after), {}}));
         },
         [this](const zk::Result<Shown>& shown) {
             summary_->setText(shown ? shown->first : fromCore(shown.error().sentence()));

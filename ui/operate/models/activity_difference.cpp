@@ -37,10 +37,10 @@ PerSide<QString> activityPreviews(const zk::queries::ActivityEntry& entry, const
 
 PerSide<AlignedText> activityDifference(const zk::queries::ActivityEntry& entry, const ValueDecoder& decode) {
     if (!entry.before && !entry.after) return {};
-    const PerSide<DisplayText> texts = textsForComparison(
+    const TextChange texts = textsForComparison(
         {decode(wholeCharactersOf(entry.before ? *entry.before : *entry.after), entry.path),
          decode(wholeCharactersOf(entry.after ? *entry.after : *entry.before), entry.path)});
-    PerSide<AlignedText> aligned = alignLines(texts.left, texts.right);
+    PerSide<AlignedText> aligned = alignLines(texts);
     if (!entry.before) aligned.left = {};
     if (!entry.after) aligned.right = {};
     return aligned;

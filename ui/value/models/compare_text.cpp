@@ -3,6 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/value/models/hex_text.h"
 #include "ui/value/models/line_diff.h"
+#include "values/encoding_change.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -148,10 +149,37 @@ QString settingTransitionText(std::string_view before, std::string_view after) {
                                after);
 }
 
-} // namespace
+// Returns "LF" or "CRLF" if all line endings of a text value are of that kind, and otherwise an empty string.
+QString uniformLineEndingOf(const ValueDocument& document) {
+    const std::string text = document.storedLayout(readableText(document).value_or(""));
+    std::size_t all = 0, withReturn = 0;
+    for (const std::string_view line : linesOf(text)) {
+        if (line.ends_with('\n')) ++all;
+        if (line.ends_with("\r\n")) ++withReturn;
+    }
 
-PerSide<DisplayText> textsForComparison(const PerSide<ValueDocument>& documents) {
-    const bool sameBytes = documents.left.raw().value_or("") == documents.right.raw().value_or("");
+    if (all == 0 || (withReturn != 0 && withReturn != all)) return {};
+    return withReturn == 0 ? QStringLiteral("LF") : QStringLiteral("CRLF");
+}
+
+// Mixed line endings need no sentence, because a view marks each line whose ending differs.
+QString lineEndingChangeOf(const PerSide<ValueDocument>& documents) {
+    const QString before = uniformLineEndingOf(documents.left), after = uniformLineEndingOf(documents.right);
+    if (before.isEmpty() || after.isEmpty() || before == after) return {};
+    return CompareText::tr("The line endings change from %1 to %2.").arg(before, after);
+}
+
+std::string withLineFeeds(std::string_view text) {
+    std::string result;
+    for (const std::string_view line : linesOf(text)) {
+        result += line;
+        if (line.ends_with("\r\n")) result.erase(result.size() - 2, 1);
+    }
+    return result;
+}
+
+// Returns the texts of the values, or hex dumps if their texts are equal although `mayBeEqual` is false.
+PerSide<DisplayText> renderingsOf(const PerSide<ValueDocument>& documents, bool mayBeEqual) {
     auto left = readableText(documents.left), right = readableText(documents.right);
 
     // Only long JSON is indented. If just one side were, every line would seem to differ.
@@ -162,11 +190,13 @@ PerSide<DisplayText> textsForComparison(const PerSide<ValueDocument>& documents)
         if (stored.left.revealed != stored.right.revealed) return stored;
     }
 
-    if (left && right && (sameBytes || *left != *right))
+    if (left && right && (mayBeEqual || *left != *right))
         return {displayText(documents.left, std::move(*left)),
                 displayText(documents.right, std::move(*right))};
 
-    const bool onlyCompressionDiffers = !sameBytes && documents.left.content() == documents.right.content();
+    const bool onlyCompressionDiffers =
+        documents.left.raw().value_or("") != documents.right.raw().value_or("") &&
+        documents.left.content() == documents.right.content();
     PerSide<std::string> dumps;
     for (const WhichSide side : kBothSides) {
         const std::string bytes =
@@ -181,8 +211,7 @@ PerSide<DisplayText> textsForComparison(const PerSide<ValueDocument>& documents)
 }
 
 // A mask can cover more than the secret, such as the rest of a URL, so the preview does not name the secret.
-QString changeSummary(const PerSide<ValueDocument>& values) {
-    const PerSide<DisplayText> texts = textsForComparison(values);
+QString textChangeSummary(const PerSide<ValueDocument>& values, const PerSide<DisplayText>& texts) {
     if (texts.left.masked == texts.right.masked && texts.left.revealed != texts.right.revealed)
         return CompareText::tr("masked text differs");
     if (maskedPartsOf(texts.left.revealed, texts.left.masked) !=
@@ -206,6 +235,60 @@ QString changeSummary(const PerSide<ValueDocument>& values) {
         setting = settingTransitionText(maskedLinesOf(texts.left)[changes.front().aFrom],
                                         maskedLinesOf(texts.right)[changes.front().bFrom]);
     return !setting.isEmpty() ? setting : CompareText::tr("%Ln lines differ", nullptr, int(lines));
+}
+
+} // namespace
+
+QString encodingChangeOf(const PerSide<ValueDocument>& documents) {
+    const ValueDecoder known = [&documents](const zk::Buffer& bytes, std::string_view) {
+        return bytes == documents.left.raw() ? documents.left : documents.right;
+    };
+    return fromCore(zk::values::encodingChange({}, documents.left.raw().value_or(""),
+                                               documents.right.raw().value_or(""), contentDecoder(known)));
+}
+
+QStringList storageChangesOf(const PerSide<ValueDocument>& documents) {
+    if (documents.left.raw() == documents.right.raw()) return {};
+
+    QStringList sentences{encodingChangeOf(documents), lineEndingChangeOf(documents)};
+    sentences.removeAll(QString());
+    return sentences;
+}
+
+TextChange textsForComparison(const PerSide<ValueDocument>& documents) {
+    QStringList storageChanges = storageChangesOf(documents);
+    const bool sameBytes = documents.left.raw().value_or("") == documents.right.raw().value_or("");
+    PerSide<DisplayText> texts = renderingsOf(documents, sameBytes || !storageChanges.isEmpty());
+
+    if (!storageChanges.isEmpty() && !lineEndingChangeOf(documents).isEmpty())
+        for (const WhichSide side : kBothSides)
+            texts[side] = {withLineFeeds(texts[side].revealed), withLineFeeds(texts[side].masked)};
+    return {std::move(texts.left), std::move(texts.right), std::move(storageChanges)};
+}
+
+QString changeSummary(const PerSide<ValueDocument>& values) {
+    TextChange change = textsForComparison(values);
+    QStringList parts = std::move(change.storageChanges);
+    if (parts.isEmpty() || change.before.revealed != change.after.revealed)
+        parts.prepend(textChangeSummary(values, {std::move(change.before), std::move(change.after)}));
+    return parts.join(QStringLiteral(" · "));
+}
+
+PerSide<AlignedText> alignLines(const TextChange& change) {
+    PerSide<AlignedText> aligned = alignLines(change.before, change.after);
+    for (const WhichSide side : kBothSides) {
+        std::string rows;
+        for (const QString& sentence : change.storageChanges)
+            rows += (side == WhichSide::Right ? "! " + sentence.toStdString() : std::string()) + '\n';
+
+        AlignedText& text = aligned[side];
+        text.text.insert(0, rows);
+        text.masked.insert(0, rows);
+        text.numbers.insert(text.numbers.begin(), std::size_t(change.storageChanges.size()), 0);
+        for (int& row : text.changedRows)
+            row += int(change.storageChanges.size());
+    }
+    return aligned;
 }
 
 PerSide<AlignedText> alignLines(const DisplayText& left, const DisplayText& right) {

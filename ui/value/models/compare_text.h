@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QString>
+#include <QStringList>
 
 #include "queries/compare.h"
 #include "ui/bridge/acts.h"
@@ -10,14 +11,26 @@
 
 namespace viv {
 
-// Returns two values as text. If either is not text, or if they would look the same although their bytes
-// differ, it returns hex dumps of both.
-PerSide<DisplayText> textsForComparison(const PerSide<ValueDocument>& documents);
+// The old and the new state of something, as text. Every view of a difference displays all three members.
+struct TextChange {
+    DisplayText before, after;
+    QStringList storageChanges = {}; // Sentences about differences in how the texts are stored.
+};
+
+// Describes a change of the encoding, the byte order mark or the compression, or returns an empty string.
+QString encodingChangeOf(const PerSide<ValueDocument>& documents);
+// Returns that sentence, and another one if all line endings change.
+QStringList storageChangesOf(const PerSide<ValueDocument>& documents);
+
+// Returns two values as text. If all line endings change, both texts have line feeds, so that only edited
+// lines differ. If either value is not text, or if nothing else would show that their bytes differ, it
+// returns hex dumps of both.
+TextChange textsForComparison(const PerSide<ValueDocument>& documents);
 
 // The number of characters of a value that a table cell shows.
 inline constexpr qsizetype kPreviewCharacters = 80;
 // Describes the change from the left value to the right one without its secrets, as in "size: 8 → 10" or "3
-// lines differ".
+// lines differ". Changes in storage follow.
 QString changeSummary(const PerSide<ValueDocument>& values);
 
 // One of two texts whose lines have been aligned, so that both have the same number of rows.
@@ -31,5 +44,7 @@ inline constexpr int kMaxAlignedRows = 5000;
 // Aligns two texts line by line. If they differ, long runs of identical lines are replaced by one row that
 // counts them. After kMaxAlignedRows rows, a last row reports that the rest is not shown.
 PerSide<AlignedText> alignLines(const DisplayText& left, const DisplayText& right);
+// Like the overload above, but the first rows state the changes in storage.
+PerSide<AlignedText> alignLines(const TextChange& change);
 
 } // namespace viv

@@ -173,10 +173,43 @@ std::string withJsonSeparators(std::string_view text) {
     return result;
 }
 
+bool isAsciiText(std::string_view text) {
+    return std::ranges::all_of(text, [](unsigned char byte) { return byte < 0x80; });
+}
+
+// UTF-8 is only the default for an ASCII value, so the source is the only evidence of the right encoding.
+ValueDocument withEncodingForLinesOf(const ValueDocument& source, ValueDocument destination) {
+    Reading reading = destination.reading();
+    if (reading.encoding != kUtf8 || !isAsciiText(destination.content())) return destination;
+
+    reading.encoding = source.reading().encoding;
+    const std::string sample = destination.content() + '\n';
+    const bool keepsBytes = encoded(sample, {}, reading.encoding).bytes == sample;
+    return keepsBytes ? ValueDocument(destination.raw(), reading) : destination;
+}
+
+// The way in which a value stores some characters.
+struct StoredCharacters {
+    zk::Buffer bytes;
+    std::string encoding; // The name for a message.
+};
+
+// One quoted string represents the line, so that the layout of JSON has no effect.
+StoredCharacters storedCharactersOf(std::string_view line, const ValueDocument& document) {
+    std::string sample(line);
+    std::erase_if(sample, [](unsigned char byte) { return byte < 0x80; });
+    sample = '"' + sample + '"';
+
+    const std::string stored = document.storedText(sample);
+    const bool isEscaped = isAsciiText(stored) && !isAsciiText(sample);
+    const std::string& encoding = document.reading().encoding;
+    return {encoded(isEscaped ? stored : sample, {}, encoding).bytes, isEscaped ? "\\uXXXX" : encoding};
+}
+
 } // namespace
 
 LineChanges::LineChanges(ValueDocument destination, const ValueDocument& source)
-    : destination_(std::move(destination)),
+    : destination_(withEncodingForLinesOf(source, std::move(destination))), source_(source),
       bothEndWithLineEnd_(destination_.text().ends_with('\n') && source.text().ends_with('\n')),
       texts_{comparableText(destination_, bothEndWithLineEnd_), comparableText(source, bothEndWithLineEnd_)},
       syntax_((destination_.reading().syntax != Syntax::Plain ? destination_ : source).reading().syntax),
@@ -198,6 +231,7 @@ std::optional<LineChanges> LineChanges::between(ValueDocument destination, const
     if (!bytes || ValueDocument(bytes.bytes, found.destination_.reading()).text() != whole) return {};
 
     found.differsInLineEndings_ = whole != source.text();
+    found.encodingChange_ = encodingChangeOf({found.destination_, source});
     return found;
 }
 
@@ -294,6 +328,23 @@ zk::Sentence LineChanges::problemOf(const std::vector<bool>& chosen) const {
             return zk::Core::tr("The selected changes would repeat a key in line %1 of the new value. "
                                 "Also select the change that removes it, or the whole znode.",
                                 index + 1);
+    }
+    return conversionOf(chosen);
+}
+
+zk::Sentence LineChanges::conversionOf(const std::vector<bool>& chosen) const {
+    const TextLines lines = linesOf(texts_.right.revealed);
+    std::size_t number = 0;
+    for (const LineOrigin& origin : linesWith(chosen)) {
+        ++number;
+        if (origin.side == WhichSide::Left) continue;
+
+        const StoredCharacters before = storedCharactersOf(lines[origin.index], source_);
+        const StoredCharacters after = storedCharactersOf(lines[origin.index], destination_);
+        if (before.bytes != after.bytes)
+            return zk::Core::tr("Line %1 of the new value is converted from %2 to %3, so its bytes differ "
+                                "from the source's.",
+                                number, before.encoding, after.encoding);
     }
     return {};
 }

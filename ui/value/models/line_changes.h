@@ -3,6 +3,7 @@
 //
 // Invariant: a line that no chosen change concerns keeps its bytes, and the value keeps its encoding,
 // compression and line endings. The only exception is a JSON comma that a chosen line needs or makes invalid.
+// An ASCII destination has no encoding of its own, so the chosen lines keep the source's.
 // An object is immutable, and may be created and used on any thread.
 #pragma once
 
@@ -29,11 +30,14 @@ class LineChanges {
     std::vector<bool> changesToMaskedText() const;
     // Returns true if copying the whole value would also change line endings, which texts() does not show.
     bool differsInLineEndings() const { return differsInLineEndings_; }
+    // Describes how copying the whole value would change its encoding, or returns an empty string.
+    const QString& encodingChange() const { return encodingChange_; }
 
     // Returns the bytes to write. `chosen` has one element for each change.
     BytesOrWhy apply(const std::vector<bool>& chosen) const;
     // Returns a problem if these changes would move a line into another block, or repeat a key. A change
-    // can depend on others, such as the one that adds its block. The result is empty otherwise.
+    // can depend on others, such as the one that adds its block. It is also a problem if a chosen line
+    // is converted to other bytes than it has in the source. The result is empty otherwise.
     zk::Sentence problemOf(const std::vector<bool>& chosen) const;
 
   private:
@@ -47,8 +51,10 @@ class LineChanges {
     LineChanges(ValueDocument destination, const ValueDocument& source);
     std::vector<LineOrigin> linesWith(const std::vector<bool>& chosen) const;
     std::string textWith(const std::vector<bool>& chosen) const;
+    zk::Sentence conversionOf(const std::vector<bool>& chosen) const;
 
-    ValueDocument destination_;
+    ValueDocument destination_, source_;
+    QString encodingChange_;
     bool bothEndWithLineEnd_;
     bool differsInLineEndings_ = false;
     PerSide<DisplayText> texts_;

@@ -1,6 +1,7 @@
 #include "ui/value/models/text_encoding.h"
 
 #include "ui/bridge/text.h"
+#include "ui/value/models/byte_order_mark.h"
 
 #include <QCoreApplication>
 #include <QStringDecoder>
@@ -21,14 +22,6 @@ struct EncodingText {
 QString wide(std::string_view text) {
     QStringDecoder decoder(QStringDecoder::Utf8, kStateless);
     return decoder(QByteArrayView(text.data(), qsizetype(text.size())));
-}
-
-std::string_view markOf(std::string_view bytes, const std::string& encoding) {
-    const std::string_view mark = encoding == kUtf8        ? "\xef\xbb\xbf"
-                                  : encoding == "UTF-16LE" ? "\xff\xfe"
-                                  : encoding == "UTF-16BE" ? "\xfe\xff"
-                                                           : "";
-    return bytes.starts_with(mark) ? mark : std::string_view();
 }
 
 bool isControl(unsigned char byte) {
@@ -76,7 +69,7 @@ const std::vector<std::string>& encodings() {
 
 std::string encodingOf(std::string_view bytes) {
     for (const char* marked : {"UTF-16LE", "UTF-16BE"})
-        if (!markOf(bytes, marked).empty() && decoded(bytes, marked).exact) return marked;
+        if (!byteOrderMarkOf(bytes, marked).empty() && decoded(bytes, marked).exact) return marked;
     if (isPlainText(bytes)) return kUtf8;
     if (looksLikeUtf16(bytes, 1) && decoded(bytes, "UTF-16LE").exact) return "UTF-16LE";
     if (looksLikeUtf16(bytes, 0) && decoded(bytes, "UTF-16BE").exact) return "UTF-16BE";
@@ -91,7 +84,7 @@ std::string encodingOf(std::string_view bytes) {
 
 Decoded decoded(std::string_view bytes, const std::string& encoding) {
     Decoded result;
-    result.mark = markOf(bytes, encoding);
+    result.mark = byteOrderMarkOf(bytes, encoding);
     const std::string_view rest = bytes.substr(result.mark.size());
     QStringDecoder decoder(encoding.c_str(), kStateless);
     if (!decoder.isValid()) return result;

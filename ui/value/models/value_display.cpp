@@ -2,6 +2,7 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
+#include "ui/value/models/byte_order_mark.h"
 #include "ui/value/models/java_stream.h"
 #include "ui/value/models/view_choices.h"
 
@@ -19,6 +20,8 @@ static zk::Sentence storedFormOf(const ValueDocument& document) {
     const Reading& reading = document.reading();
     const bool isBinary = reading.codecs.format != nullptr || document.isJava();
     zk::Sentence form = isBinary ? zk::Core::tr("binary data") : zk::Core::tr("%1 text", reading.encoding);
+    if (!isBinary && !byteOrderMarkOf(document.content(), reading.encoding).empty())
+        form = zk::Core::tr("%1 text with a byte order mark", reading.encoding);
 
     for (const zk::codecs::Codec* codec : {reading.codecs.framing, reading.codecs.compression})
         if (codec != nullptr) form = zk::Core::tr("%1 inside %2", form, codec->name);

@@ -5,6 +5,7 @@
 #include "codecs/proto_schema.h"
 #include "summary/secrets.h"
 #include "ui/bridge/text.h"
+#include "ui/value/models/byte_order_mark.h"
 #include "ui/value/models/codec_rules.h"
 #include "ui/value/models/java_stream.h"
 
@@ -132,6 +133,8 @@ static QString wordsOf(const Reading& reading, std::string_view content) {
     for (const zk::codecs::Codec* codec : {reading.codecs.framing, reading.codecs.compression})
         if (codec != nullptr) words += fromCore(codec->name);
     if (reading.face == Face::Text && reading.encoding != kUtf8) words += fromUtf8(reading.encoding);
+    if (reading.face == Face::Text && !byteOrderMarkOf(content, reading.encoding).empty())
+        words += QStringLiteral("BOM");
     return words.join(QStringLiteral(" \u00b7 "));
 }
 

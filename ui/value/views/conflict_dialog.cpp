@@ -46,8 +46,10 @@ ComparedSides compared(ConflictDialog::Sides sides) {
     const auto unmasked = [](const std::string& text) { return DisplayText(text, text); };
     const DisplayText base = unmasked(sides.base);
     std::string merged = merge ? merge->displayed(merge->text()) : std::string();
-    return {differencesOf(base, unmasked(sides.mine)), differencesOf(base, unmasked(sides.theirs)),
-            std::move(merge), std::move(merged)};
+    const TextChange theirs{base, unmasked(sides.theirs),
+                            sides.theirStorageChanges ? sides.theirStorageChanges() : QStringList()};
+    return {differencesOf(base, unmasked(sides.mine)), differencesOf(theirs), std::move(merge),
+            std::move(merged)};
 }
 
 } // namespace

@@ -6,9 +6,12 @@
 #pragma once
 
 #include <QDialog>
+#include <QStringList>
 
 #include "client/client.h"
 #include "ui/value/models/value_merge.h"
+
+#include <functional>
 
 class QCheckBox;
 class QHBoxLayout;
@@ -37,6 +40,8 @@ class ConflictDialog : public QDialog {
         std::string base, mine, theirs;
         bool isText = true;
         bool isAcl = false;
+        // If set, it describes how the other client changed the storage. It may be called on any thread.
+        std::function<QStringList()> theirStorageChanges = {};
     };
 
     // `read`: what mine stands on.

@@ -150,12 +150,23 @@ Differences differencesOf(const DisplayText& before, const DisplayText& after) {
     return found;
 }
 
+Differences differencesOf(const TextChange& change) {
+    Differences found = differencesOf(change.before, change.after);
+    for (qsizetype index = change.storageChanges.size(); index-- > 0;)
+        prependWarning(found, change.storageChanges[index]);
+    found.places += std::size_t(change.storageChanges.size());
+    return found;
+}
+
 Differences differencesOf(const LineChanges& changes) {
     Differences found =
         listedWithMasks(changes.changes(), changes.texts().left, withMaskedChangesNoted(changes));
     if (changes.differsInLineEndings())
         prependWarning(found, DiffDialog::tr("The line endings differ too. They are copied only if you "
                                              "select the whole znode."));
+    if (!changes.encodingChange().isEmpty())
+        prependWarning(found,
+                       DiffDialog::tr("If you select the whole znode: %1").arg(changes.encodingChange()));
     return found;
 }
 
@@ -169,8 +180,7 @@ QString differenceCountText(const Differences& found) {
     return DiffDialog::tr("%Ln differences found.", nullptr, int(found.places));
 }
 
-DiffDialog::DiffDialog(const QString& title, const DisplayText& before, const DisplayText& after,
-                       const QString& act, QWidget* parent)
+DiffDialog::DiffDialog(const QString& title, const TextChange& change, const QString& act, QWidget* parent)
     : QDialog(parent), what_(new QLabel(tr("Comparing\u2026"), this)),
       lines_(new CodeEditor(tr("Changes, line by line"), this)) {
     setWindowTitle(title);
@@ -197,9 +207,8 @@ DiffDialog::DiffDialog(const QString& title, const DisplayText& before, const Di
     column->addWidget(lines_, 1);
     column->addLayout(buttons);
     BackgroundTask::run(
-        before.revealed.size() + after.revealed.size(), this,
-        [before, after] { return differencesOf(before, after); },
-        [this](const Differences& found) { display(found); });
+        change.before.revealed.size() + change.after.revealed.size(), this,
+        [change] { return differencesOf(change); }, [this](const Differences& found) { display(found); });
 }
 
 void DiffDialog::display(const Differences& found) {

@@ -5,7 +5,7 @@
 
 #include <QDialog>
 
-#include "ui/value/models/value_display.h"
+#include "ui/value/models/compare_text.h"
 #include "ui/value/views/code_editor.h"
 
 class QLabel;
@@ -31,7 +31,9 @@ struct Differences {
 };
 // Compares two texts. It can take long, and may be called on any thread.
 Differences differencesOf(const DisplayText& before, const DisplayText& after);
-// Like the overload above, but lists each of these changes separately.
+// Like the overload above, but first states each change in storage, which counts as a difference.
+Differences differencesOf(const TextChange& change);
+// Like the overloads above, but lists each of these changes separately.
 Differences differencesOf(const LineChanges& changes);
 void showDifferences(CodeEditor& editor, const Differences& found);
 // Returns a sentence with the number of differences.
@@ -42,8 +44,7 @@ class DiffDialog : public QDialog {
 
   public:
     // `act`: what the button says; empty: there is only a look.
-    DiffDialog(const QString& title, const DisplayText& before, const DisplayText& after, const QString& act,
-               QWidget* parent = nullptr);
+    DiffDialog(const QString& title, const TextChange& change, const QString& act, QWidget* parent = nullptr);
 
     CodeEditor& lines() { return *lines_; }
 

@@ -139,9 +139,8 @@ void HistoryTab::compare() {
         comparison_.get(),
         [before = selected->value, after = current->value, path = path_,
          decode = decoderFor(ZnodeEdits::of(*session_).choices())] {
-            const PerSide<DisplayText> texts =
-                textsForComparison({decode(*before, path), decode(*after, path)});
-            return before == after ? Differences{0, texts.right, {}} : differencesOf(texts.left, texts.right);
+            const TextChange texts = textsForComparison({decode(*before, path), decode(*after, path)});
+            return before == after ? Differences{0, texts.after, {}} : differencesOf(texts);
         },
         [this](const Differences& found) { showDifferences(*lines_, found); });
 }

@@ -8,6 +8,7 @@
 #include "ui/bridge/text.h"
 #include "ui/bridge/write_file.h"
 #include "ui/changes/models/pending_changes.h"
+#include "ui/changes/models/znode_edits.h"
 #include "ui/changes/views/mask_warning.h"
 #include "ui/changes/views/undo_confirmation.h"
 #include "ui/changes/views/write_confirmation.h"
@@ -118,12 +119,9 @@ static void confirmRecreation(NodePage& page, Session& session, const ZnodeEdit&
         if (!session->isProduction())
             return addWriteTarget(*openConfirmation(page, question, action, write), *session, path);
 
-        decodeChange(*session, path, zk::Buffer(""), bytes, &page,
-                     [=, &page](const DisplayText& before, const DisplayText& after) {
-                         if (session)
-                             confirmZnodeWrite(page, *session, path, question, action, write,
-                                               TextChange{before, after});
-                     });
+        decodeChange(*session, path, zk::Buffer(""), bytes, &page, [=, &page](const TextChange& change) {
+            if (session) confirmZnodeWrite(page, *session, path, question, action, write, change);
+        });
     };
     session.use([path = edit.path(), previous = edit.acl(), back = guarded(&page, confirm)](
                     zk::client::Client& client) { zk::plan::readCreationAcl(client, path, previous, back); });
@@ -147,9 +145,9 @@ void NodePage::confirmAndWrite(ZnodeEdit& target, bool recreates) {
         if (!session_->isProduction()) return write();
 
         decodeChange(*session_, edit->path(), edit->base().bytes, ready->bytes, this,
-                     [=, this, path = edit->path()](const DisplayText& before, const DisplayText& after) {
+                     [=, this, path = edit->path()](const TextChange& change) {
                          confirmZnodeWrite(*this, *session_, path, tr("Save your changes to this value?"),
-                                           tr("Save value"), write, TextChange{before, after});
+                                           tr("Save value"), write, change);
                      });
     });
 }
@@ -169,17 +167,28 @@ void NodePage::review(ZnodeEdit& target) {
     });
 }
 
+// Returns a function that describes the changes in storage between two values. It may run on any thread.
+static std::function<QStringList()> storageComparison(Session& session, const std::string& path,
+                                                      const zk::Buffer& before, const zk::Buffer& after) {
+    return [path, before, after, decode = decoderFor(ZnodeEdits::of(session).choices())] {
+        return storageChangesOf({decode(before, path), decode(after, path)});
+    };
+}
+
 // Shows the difference between two values as text, and calls `accepted` if the user confirms.
 void NodePage::showChanges(const ZnodeEdit& edit, const QString& title, const zk::Buffer& before,
                            const zk::Buffer& after, const QString& act, std::function<void()> accepted) {
+    if (!session_) return;
+
     BackgroundTask::run(
         (before ? before->size() : 0) + (after ? after->size() : 0), this,
-        [before, after, decodeText = edit.textDecoder(), reading = edit.reading()] {
-            return std::pair(displayText({before, reading}, decodeText(before)),
-                             displayText({after, reading}, decodeText(after)));
+        [before, after, decodeText = edit.textDecoder(), reading = edit.reading(),
+         storageChanges = storageComparison(*session_, edit.path(), before, after)] {
+            return TextChange{displayText({before, reading}, decodeText(before)),
+                              displayText({after, reading}, decodeText(after)), storageChanges()};
         },
         [this, title, act, path = edit.path(), accepted = std::move(accepted)](const auto& texts) {
-            auto* dialog = new DiffDialog(title, texts.first, texts.second, act, this);
+            auto* dialog = new DiffDialog(title, texts, act, this);
             dialog->setAttribute(Qt::WA_DeleteOnClose);
             if (session_) addWriteTarget(*dialog, *session_, path);
             connect(dialog, &QDialog::accepted, this, accepted);
@@ -232,8 +241,10 @@ bool NodePage::keep(const ZnodeEdit& edit, zk::client::Op op) {
 // Shows both sides' changes after a conflict. Nothing is written until the user chooses.
 void NodePage::compare(ZnodeEdit& edit, const ZnodeEdit::Conflict& conflict) {
     const auto& [current, isText, baseText, mineText, theirText] = conflict;
-    auto* dialog = new ConflictDialog(fromUtf8(edit.path()), {baseText, mineText, theirText, isText},
-                                      edit.base().stat, current.stat, this);
+    ConflictDialog::Sides sides{baseText, mineText, theirText, isText};
+    sides.theirStorageChanges = storageComparison(*session_, edit.path(), edit.base().bytes, current.bytes);
+    auto* dialog =
+        new ConflictDialog(fromUtf8(edit.path()), std::move(sides), edit.base().stat, current.stat, this);
     dialog->setObjectName(QStringLiteral("conflict"));
     addWriteTarget(*dialog, *session_, edit.path());
     connect(dialog, &ConflictDialog::chosen, &edit,

@@ -578,7 +578,7 @@ TEST(ReviewedLines, AreIndentedAlikeOnBothSides) {
     ASSERT_TRUE(longer.isLaidOut());
 
     const auto texts = textsForComparison({decode(R"({"a":1,"host":"x"})", "/db"), longer});
-    EXPECT_EQ(differencesOf(texts.left, texts.right).marks.size(), 2U);
+    EXPECT_EQ(differencesOf(texts).marks.size(), 2U);
 }
 
 TEST(ReviewedLines, KeepTheirNumbersIfOthersAreOmitted) {

@@ -24,11 +24,15 @@ TEST(ComparedTexts, AreAlignedFoldedAndBounded) {
 
 TEST(ComparedTexts, AreDecodedUnlessThatHidesTheDifference) {
     const auto display = [decode = decoderFor(nullptr)](const zk::Buffer& left, const zk::Buffer& right) {
-        return textsForComparison({decode(left, "/a"), decode(right, "/b")}).left.revealed;
+        return textsForComparison({decode(left, "/a"), decode(right, "/b")}).before.revealed;
     };
     const std::string compressed = zk::formats::packed("timeout 30", zk::formats::Packing::Gzip);
     EXPECT_EQ(display(compressed, "timeout 60"), "timeout 30");
-    EXPECT_TRUE(display(compressed, "timeout 30").starts_with("00000000  1f 8b"));
+    EXPECT_EQ(display(compressed, "timeout 30"), "timeout 30");
+
+    std::string withTimestamp = compressed;
+    ++withTimestamp[4];
+    EXPECT_TRUE(display(compressed, withTimestamp).starts_with("00000000  1f 8b"));
 }
 
 TEST(ComparedTexts, EveryDifferenceThatDecodingHidesGetsAWarning) {

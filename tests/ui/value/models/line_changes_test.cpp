@@ -81,7 +81,10 @@ TEST(LineChanges, RandomChoicesChangeOnlyTheChosenLinesAndKeepTheStoredForm) {
         const std::vector<Change>& changes = found->changes();
         ASSERT_EQ(found->apply(std::vector(changes.size(), false)).bytes, form.bytesOf(before));
         ASSERT_EQ(found->apply(std::vector(changes.size(), true)).bytes, form.bytesOf(after));
-        ASSERT_FALSE(found->problemOf(std::vector(changes.size(), true)));
+        const bool writesLines =
+            std::ranges::any_of(changes, [](const Change& change) { return change.bFrom < change.bTo; });
+        ASSERT_EQ(!found->problemOf(std::vector(changes.size(), true)).empty(),
+                  writesLines && form.isUtf16 != sourceForm.isUtf16);
 
         std::vector<bool> chosen;
         for (const Change& change : changes) {

@@ -222,7 +222,7 @@ TEST_F(ValueCodecs, ASecretIsMaskedAndTheMaskIsNeverSaved) {
 }
 
 TEST_F(ValueCodecs, AComparisonMasksSecretsUntilTheyAreRevealed) {
-    DiffDialog dialog(QStringLiteral("Changes"), "token=old\n", "token=new\n", {});
+    DiffDialog dialog(QStringLiteral("Changes"), {"token=old\n", "token=new\n"}, {});
     EXPECT_EQ(dialog.lines().text(), "- token=***\n+ token=***\n");
     dialog.lines().findChild<QPushButton*>()->click();
     EXPECT_EQ(dialog.lines().text(), "- token=old\n+ token=new\n");

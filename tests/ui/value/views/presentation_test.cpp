@@ -180,9 +180,9 @@ TEST(ValuePresentation, AComparisonMasksSecretsWhoseNamesItOmits) {
     for (const auto& [path, start] : cases) {
         const auto texts = textsForComparison(
             {documentOf(start + "hunter1", path, {}), documentOf(start + "hunter2", path, {})});
-        const AlignedText aligned = alignLines(texts.left, texts.right).right;
+        const AlignedText aligned = alignLines(texts).right;
         for (const DisplayText& text :
-             {differencesOf(texts.left, texts.right).text, DisplayText(aligned.text, aligned.masked)}) {
+             {differencesOf(texts).text, DisplayText(aligned.text, aligned.masked)}) {
             EXPECT_NE(text.revealed.find("hunter2"), std::string::npos);
             EXPECT_EQ(text.masked.find("hunter"), std::string::npos);
             EXPECT_EQ(std::ranges::count(text.masked, '\n'), std::ranges::count(text.revealed, '\n'));

@@ -166,7 +166,7 @@ TEST_F(ZnodePages, DialogsFitASmallScreen) {
     Session& session = *console->session();
     session.setLabel(QStringLiteral("Shop"), true);
     auto* create = new CreateDialog(session, path, &page());
-    auto* diff = new DiffDialog(shownPath, "a", "b", QStringLiteral("Save"), &page());
+    auto* diff = new DiffDialog(shownPath, {"a", "b"}, QStringLiteral("Save"), &page());
     auto* conflict =
         new ConflictDialog(shownPath, {R"({"a":1})", R"({"a":2})", R"({"a":3})"}, {}, {}, &page());
     addWriteTarget(*diff, session, path);
