@@ -56,19 +56,18 @@ std::string importErrors(const boost::json::object& result, const ensemble::Ense
     boost::json::array errors = arrayIn(result, "failed");
     if (result.contains("error")) errors.push_back(result);
 
-    // Skipped znodes come first, because they also cause errors about their sequence counters.
     std::string text;
+    std::set<std::string> codes;
+    for (const auto& error : errors) {
+        text += stringIn(error.at("message")) + "\n";
+        codes.insert(stringIn(error.at("error")));
+    }
+
     const boost::json::array skipped = arrayIn(result, "skipped");
     if (!skipped.empty()) {
         text += stringIn(skipped.front().at("path")) + " exists, and could not be compared or overwritten.\n";
         text += "Znodes skipped: " + std::to_string(skipped.size()) +
                 ". If their ACLs deny access, run viv ensemble reset before the import.\n";
-    }
-
-    std::set<std::string> codes;
-    for (const auto& error : errors) {
-        text += stringIn(error.at("message")) + "\n";
-        codes.insert(stringIn(error.at("error")));
     }
 
     if (codes.contains("Unimplemented"))
@@ -90,8 +89,9 @@ Result<void> importFixture(const ensemble::EnsembleView& lab, const std::string&
     options.tls = lab.clientTls;
     options.sasl = lab.clientSasl;
 
-    std::ostringstream out;
-    Printer printer(out, notices);
+    // The shell's warnings are held back, so that a failed import names its cause first.
+    std::ostringstream out, warnings;
+    Printer printer(out, warnings);
     int status = 0;
     {
         const auto dialer = net::makeDialer();
@@ -101,6 +101,7 @@ Result<void> importFixture(const ensemble::EnsembleView& lab, const std::string&
     boost::system::error_code ignored;
     const boost::json::value parsed = boost::json::parse(out.str(), ignored);
     const boost::json::object result = parsed.is_object() ? parsed.get_object() : boost::json::object();
+    if (status == 0) notices << warnings.str();
     printImportChanges(result, argument, notices);
     if (status == 0) return {};
 
@@ -108,7 +109,8 @@ Result<void> importFixture(const ensemble::EnsembleView& lab, const std::string&
     const std::string causes = parsed.is_object() ? importErrors(result, lab) : out.str();
     return Error{
         make_error_code(status == shell::kStatusInterrupted ? errc::operation_canceled : errc::io_error),
-        Sentence::data(causes + "--import " + argument + " failed, so the command was not run.")};
+        Sentence::data(causes + warnings.str() + "--import " + argument +
+                       " failed, so the command was not run.")};
 }
 
 } // namespace zk::viv
