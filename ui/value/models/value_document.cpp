@@ -58,10 +58,23 @@ const ViewedFormat* viewedFormatOf(std::string_view content) {
     return nullptr;
 }
 
+// Windows editors store the euro sign, quotation marks and dashes where ISO 8859-1 has control characters.
+bool isWindows1252Properties(std::string_view content, std::string_view path) {
+    constexpr std::string_view kPunctuation = "\x80\x85\x91\x92\x93\x94\x95\x96\x97\x99";
+    constexpr char kLatin1Dot = '\xB7';
+    if (content.find_first_of(kPunctuation) == std::string_view::npos) return false;
+
+    std::string latin1(content);
+    std::ranges::replace_if(
+        latin1, [&](char byte) { return kPunctuation.find(byte) != std::string_view::npos; }, kLatin1Dot);
+    return zk::values::isLatin1Properties(latin1, path) && decoded(content, "windows-1252").exact;
+}
+
 // Returns the encoding of a znode's text, or an empty string if its content is not text.
 std::string encodingAt(std::string_view path, std::string_view content) {
-    const std::string encoding = encodingOf(content);
-    return encoding.empty() && zk::values::isLatin1Properties(content, path) ? "ISO-8859-1" : encoding;
+    if (std::string encoding = encodingOf(content); !encoding.empty()) return encoding;
+    if (zk::values::isLatin1Properties(content, path)) return "ISO-8859-1";
+    return isWindows1252Properties(content, path) ? "windows-1252" : "";
 }
 
 zk::codecs::Detected detectCodecs(std::string_view bytes, std::string_view path,

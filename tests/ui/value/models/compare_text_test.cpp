@@ -61,6 +61,17 @@ TEST(ComparedTexts, EveryDifferenceThatDecodingHidesGetsAWarning) {
         }
 }
 
+TEST(ComparedTexts, IncludePropertiesInWindows1252) {
+    if (std::ranges::count(encodings(), "windows-1252") == 0) GTEST_SKIP() << "This build of Qt lacks it.";
+
+    const auto textOf = [](const std::string& bytes) {
+        return readableText(documentOf(bytes, "/a.properties", {}));
+    };
+    EXPECT_EQ(textOf("# l\x92\xE9t\xE9 \x96 2\nfee=5 \x80\n"), "# l’été – 2\nfee=5 €\n");
+    for (const char* other : {"a=\x83\x65", "a=\x93\xFA\x96\x7B", "a=it\xE2\x80\x99s \xFC", "a=\x80\x01"})
+        EXPECT_FALSE(textOf(other)) << other;
+}
+
 TEST(ComparedTexts, ShowALineBreakThatOnlyOneSideHas) {
     EXPECT_EQ(alignLines("on\n", "on").left.text, "on↵");
     EXPECT_EQ(alignLines("on\n", "on").right.text, "on");
