@@ -64,6 +64,7 @@ ReviewList::ReviewList(Review& review, QWidget* parent)
 
     connect(&model_, &ReviewModel::totalsChanged, this, &ReviewList::showTotals);
     connect(&model_, &ReviewModel::modelReset, this, [this] {
+        fitValueColumn();
         table_->setCurrentIndex(model_.index(0, ReviewModel::PathColumn));
         if (model_.rowCount() == 0) showValues();
     });
@@ -272,15 +273,27 @@ void ReviewList::showTotals() {
     showCurrentRow();
 }
 
+// Long paths take width from the values, because the whole value also appears next to the table.
+void ReviewList::fitValueColumn() {
+    constexpr int kMeasuredRows = 200, kSlack = 4;
+    int shared = table_->viewport()->width();
+    for (const int fixed : {ReviewModel::CheckColumn, ReviewModel::ActionColumn, ReviewModel::WarningColumn})
+        shared -= table_->columnWidth(fixed);
+    shared = std::max(0, shared);
+
+    int longestPath = 0;
+    for (int row = 0; row < std::min(model_.rowCount(), kMeasuredRows); ++row)
+        longestPath = std::max(longestPath,
+                               table_->sizeHintForIndex(model_.index(row, ReviewModel::PathColumn)).width());
+
+    const int widest = shared * (request_.isComparison ? 50 : 40) / 100, narrowest = shared * 30 / 100;
+    table_->header()->resizeSection(ReviewModel::ValueColumn,
+                                    std::clamp(shared - longestPath - kSlack, narrowest, widest));
+}
+
 bool ReviewList::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize) {
-        // The path gets at least half. The whole value appears next to the table.
-        int shared = table_->viewport()->width();
-        for (const int fixed :
-             {ReviewModel::CheckColumn, ReviewModel::ActionColumn, ReviewModel::WarningColumn})
-            shared -= table_->columnWidth(fixed);
-        table_->header()->resizeSection(ReviewModel::ValueColumn,
-                                        std::max(0, shared) * (request_.isComparison ? 50 : 40) / 100);
+        fitValueColumn();
         watchVisibleRows();
     }
     return QWidget::eventFilter(watched, event);

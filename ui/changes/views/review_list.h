@@ -49,6 +49,7 @@ class ReviewList : public QWidget {
     void makeFilters();
     void makeTable();
     void fitActionColumn();
+    void fitValueColumn();
     void makeDetails(Review& review);
     void colourSides();
     void listCategories();

@@ -74,6 +74,41 @@ static QString pathWithLongestName(const QModelIndex& cell, const QFontMetrics& 
     return prefix + elidedName(cell, kZnodeNameRole, metrics, width - metrics.horizontalAdvance(prefix));
 }
 
+// Returns `usual`, unless a nearby znode with the same name would look the same. The result then shows where
+// their ancestors begin to differ.
+static QString pathWithDistinctAncestor(const QModelIndex& cell, const QString& usual,
+                                        const QFontMetrics& metrics, int width) {
+    constexpr int kNearbyRows = 40;
+    constexpr qsizetype kContext = 3; // Characters at the start, and before the difference.
+    const QString whole = cell.data().toString(), name = cell.data(kZnodeNameRole).toString();
+
+    qsizetype difference = whole.size();
+    for (int row = std::max(0, cell.row() - kNearbyRows); row <= cell.row() + kNearbyRows; ++row) {
+        const QModelIndex other = cell.siblingAtRow(row);
+        if (other.data(kZnodeNameRole).toString() != name) continue;
+
+        const QString path = other.data().toString();
+        const qsizetype shared = std::ranges::mismatch(whole, path).in1 - whole.begin();
+        if (shared < difference && pathWithLongestName(other, metrics, width) == usual) difference = shared;
+    }
+    if (difference == whole.size()) return usual;
+
+    // The name may get only half of the width, which must still distinguish it from the adjacent ones.
+    const QString shortName = elidedName(cell, kZnodeNameRole, metrics, width / 2);
+    for (const int row : {cell.row() - 1, cell.row() + 1}) {
+        const QModelIndex other = cell.siblingAtRow(row);
+        const bool hasOtherName = other.data(kZnodeNameRole).toString() != name;
+        if (hasOtherName && elidedName(other, kZnodeNameRole, metrics, width / 2) == shortName) return usual;
+    }
+
+    QString ancestors = whole.chopped(name.size());
+    if (difference > 2 * kContext) ancestors.replace(kContext, difference - 2 * kContext, u'…');
+    ancestors = metrics.elidedText(ancestors, Qt::ElideRight,
+                                   std::max(width / 2, width - metrics.horizontalAdvance(name)));
+    return ancestors +
+           elidedName(cell, kZnodeNameRole, metrics, width - metrics.horizontalAdvance(ancestors));
+}
+
 QString elidedPath(const QModelIndex& cell, const QFontMetrics& metrics, int width) {
     const QString whole = cell.data().toString();
     QString usual = pathWithLongestName(cell, metrics, width);
@@ -92,7 +127,7 @@ QString elidedPath(const QModelIndex& cell, const QFontMetrics& metrics, int wid
         starts.insert(std::max<qsizetype>(0, difference - kContext));
         if (pathWithLongestName(neighbour, metrics, width) == usual) isAmbiguous = true;
     }
-    if (!isAmbiguous) return usual;
+    if (!isAmbiguous) return pathWithDistinctAncestor(cell, usual, metrics, width);
 
     // If the first part reaches the second difference, a second part would repeat it.
     const QString between = whole.mid(*starts.begin(), *starts.rbegin() - *starts.begin() + 2 * kContext);

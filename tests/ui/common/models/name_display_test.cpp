@@ -44,6 +44,29 @@ TEST(ElidedPath, NeighboursWithLongPathsLookDifferent) {
     }
 }
 
+TEST(ElidedPath, TheSameSettingOfSeveralProfilesLooksDifferent) {
+    QStandardItemModel model;
+    for (const char* service : {"billing-service", "card-service"})
+        for (const char* profile : {"", ",eu", ",us"})
+            for (const QString& name : {QStringLiteral("maximum-pool-size"), QStringLiteral("password")}) {
+                auto* const item = new QStandardItem(
+                    QString::asprintf("%s%s/spring/datasource/hikari/", service, profile) + name);
+                item->setData(name, kZnodeNameRole);
+                model.appendRow(item);
+            }
+
+    const QFontMetrics metrics{QFont()};
+    for (int characters = 24; characters < 70; ++characters) {
+        const int width = metrics.horizontalAdvance(QString(characters, u'0'));
+        std::set<QString> texts;
+        for (int row = 0; row < model.rowCount(); ++row) {
+            const QString text = elidedPath(model.index(row, 0), metrics, width);
+            ASSERT_TRUE(texts.insert(text).second) << characters << ": " << text.toStdString();
+            ASSERT_LE(metrics.horizontalAdvance(text), width + 1);
+        }
+    }
+}
+
 TEST(KeepingMatch, AShortenedPathContainsItsMatch) {
     const QFontMetrics metrics{QFont()};
     const QString whole =
