@@ -364,6 +364,10 @@
             <numerusform>%Ln 处不同：%1</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The line endings change from %1 to %2.</source>
+        <translation>换行符从 %1 变为 %2。</translation>
+    </message>
 </context>
 <context>
     <name>ConnectionFileText</name>
@@ -4075,10 +4079,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>Windows error %1</source>
         <translation>Windows 错误 %1</translation>
-    </message>
-    <message>
-        <source>%1 is corrupt at offset %2: expected an epoch (a non-negative integer)</source>
-        <translation>%1 在偏移 %2 处损坏：应为纪元（非负整数）</translation>
     </message>
     <message>
         <source>simulated disk crash: %1</source>
@@ -12744,6 +12744,34 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>Decide which member has the correct data.</source>
         <translation>请先确定哪个成员的数据正确。</translation>
     </message>
+    <message>
+        <source>%1 is corrupt at offset %2: expected an epoch (a non-negative integer); %3</source>
+        <translation>%1 在偏移 %2 处损坏：应为纪元（非负整数）；%3</translation>
+    </message>
+    <message>
+        <source>%1 contains %2 valid {transaction|transactions} that the logs lack, from zxid %3 to zxid %4.</source>
+        <translation>%1 含有 %2 个日志中没有的有效事务，从 zxid %3 到 zxid %4。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read, and may contain lost transactions.</source>
+        <translation>无法读取 %1，其中可能含有丢失的事务。</translation>
+    </message>
+    <message>
+        <source>The server removed them because its leader did not have them. They were never acknowledged, unless that leader had lost data.</source>
+        <translation>服务器移除了这些事务，因为它的 Leader 没有这些事务。除非该 Leader 丢失过数据，否则它们从未被确认。</translation>
+    </message>
+    <message>
+        <source>The server removed these transactions because they followed a gap in its log. Unless a power failure caused the gap, they may have been acknowledged. Read them with viv inspect log, repeat any writes that the tree lacks, and then move the file out of the directory.</source>
+        <translation>服务器移除了这些事务，因为它们位于日志中的缺口之后。除非缺口由断电造成，否则它们可能已被确认。请用 viv inspect log 读取它们，重做树中缺少的写入，然后把该文件移出目录。</translation>
+    </message>
+    <message>
+        <source>Line %1 of the new value is converted from %2 to %3, so its bytes differ from the source&apos;s.</source>
+        <translation>新值的第 %1 行将从 %2 转换为 %3，因此其字节与源值不同。</translation>
+    </message>
+    <message>
+        <source>%1 text with a byte order mark</source>
+        <translation>带字节顺序标记的 %1 文本</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -16193,14 +16221,6 @@ The rest of the value cannot be shown. %1</source>
         <translation>所有人只读</translation>
     </message>
     <message>
-        <source>Full access for this connection&apos;s identities only</source>
-        <translation>仅此连接的身份拥有全部权限</translation>
-    </message>
-    <message>
-        <source>Full access for this connection&apos;s identities, read-only for others</source>
-        <translation>此连接的身份拥有全部权限，其他人只读</translation>
-    </message>
-    <message>
         <source>For the world scheme, the id must be “anyone”.</source>
         <translation>world scheme 的 id 必须是“anyone”。</translation>
     </message>
@@ -16283,6 +16303,22 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>%1 (earlier password %2)</source>
         <translation>%1（较早的密码 %2）</translation>
+    </message>
+    <message>
+        <source>The auth scheme would grant access to every password that was entered in this tab, including earlier ones. Choose a preset again, or name the user in a digest entry.</source>
+        <translation>auth 方案会授权给此标签页中输入过的所有密码，包括旧密码。请重新选择预设，或用 digest 条目指定用户。</translation>
+    </message>
+    <message>
+        <source>this connection&apos;s identities</source>
+        <translation>此连接的身份</translation>
+    </message>
+    <message>
+        <source>Full access for %1 only</source>
+        <translation>仅 %1 拥有全部权限</translation>
+    </message>
+    <message>
+        <source>Full access for %1, read-only for others</source>
+        <translation>%1 拥有全部权限，其他人只读</translation>
     </message>
 </context>
 <context>
@@ -16780,10 +16816,6 @@ The rest of the value cannot be shown. %1</source>
         <translation>服务器拒绝了此凭据：%1</translation>
     </message>
     <message>
-        <source>If the ACL of %1 restricts access, enter the name and password of a user that it lists. The credentials are valid for this session.</source>
-        <translation>如果 %1 的 ACL 限制了访问，请输入其中某个用户的用户名和密码。凭据在本次会话中有效。</translation>
-    </message>
-    <message>
         <source>&amp;Remember</source>
         <translation>记住(&amp;R)</translation>
     </message>
@@ -16798,6 +16830,30 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>The password was not stored, because %1 does not prove that it is correct. Check the password, or authenticate on a znode that only this user can read.</source>
         <translation>密码未保存，因为无法通过 %1 确认它是否正确。请检查密码，或在只有该用户能读取的 znode 上进行认证。</translation>
+    </message>
+    <message>
+        <source>Enter the name and password of a digest user who has access to %1. A Kerberos or SASL password does not work here.</source>
+        <translation>请输入有权访问 %1 的 digest 用户的用户名和密码。Kerberos 或 SASL 密码在此无效。</translation>
+    </message>
+    <message>
+        <source>The password is sent unencrypted.</source>
+        <translation>密码将以明文发送。</translation>
+    </message>
+    <message>
+        <source>This session is logged in with the Kerberos ticket cache. To access %1 as another principal, run kinit and open the connection again.</source>
+        <translation>此会话使用 Kerberos 票据缓存登录。要以其他主体访问 %1，请运行 kinit，然后重新打开连接。</translation>
+    </message>
+    <message>
+        <source>This session is logged in with SASL as %1. To access %2 as another SASL user, connect with that user&apos;s login.</source>
+        <translation>此会话已通过 SASL 以 %1 的身份登录。要以其他 SASL 用户访问 %2，请使用该用户的登录信息连接。</translation>
+    </message>
+    <message>
+        <source>Use a &amp;digest user</source>
+        <translation>使用 digest 用户(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Edit &amp;login…</source>
+        <translation>编辑登录(&amp;L)…</translation>
     </message>
 </context>
 <context>
@@ -18842,6 +18898,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
             <numerusform>%1 在这台计算机上保存了 %Ln 个连接。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Imported the passwords.</source>
+        <translation>已导入密码。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ConnectionExportDialog</name>
@@ -18926,10 +18986,6 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <translation>从 %1 导入连接</translation>
     </message>
     <message>
-        <source>Mark the production connections, which then open read-only. Importing connects to nothing, and changes no saved connection.</source>
-        <translation>请标记生产环境的连接，它们会以只读方式打开。导入时不会连接任何服务器，也不会修改已保存的连接。</translation>
-    </message>
-    <message>
         <source>Otherwise the passwords are discarded, and you enter them when you connect.</source>
         <translation>否则这些密码会被丢弃，需要在连接时输入。</translation>
     </message>
@@ -18952,6 +19008,14 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <translation>
             <numerusform>导入 %Ln 个连接</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Mark the production connections, which then open read-only. Importing connects to nothing, and overwrites nothing.</source>
+        <translation>请标记生产环境的连接，它们将以只读方式打开。导入不会连接任何服务器，也不会覆盖任何内容。</translation>
+    </message>
+    <message>
+        <source>Import passwords</source>
+        <translation>导入密码</translation>
     </message>
 </context>
 <context>
@@ -19285,6 +19349,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>The password of %1 is wrong. Enter it again.</source>
         <translation>%1 的密码不正确，请重新输入。</translation>
+    </message>
+    <message>
+        <source>“%1” was given stricter protection while you were editing it. Your changes were saved, and that protection was kept.</source>
+        <translation>在你编辑期间，“%1”被设置了更严格的保护。你的更改已保存，该保护也已保留。</translation>
     </message>
 </context>
 <context>
@@ -19927,6 +19995,10 @@ What to do: %2</source>
         <source>[masked text differs in this line]</source>
         <translation>[此行被遮盖的文本不同]</translation>
     </message>
+    <message>
+        <source>If you select the whole znode: %1</source>
+        <translation>如果勾选整个节点：%1</translation>
+    </message>
 </context>
 <context>
     <name>viv::DirectoryPages</name>
@@ -20552,10 +20624,6 @@ This lab runs in another process.</source>
         <translation>清除所有故障</translation>
     </message>
     <message>
-        <source>%1 (lab %2)</source>
-        <translation>%1（实验集群 %2）</translation>
-    </message>
-    <message>
         <source>and %1 more</source>
         <translation>以及另外 %1 个</translation>
     </message>
@@ -20564,6 +20632,10 @@ This lab runs in another process.</source>
         <translation>
             <numerusform>%Ln 个故障生效中</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 (lab “%2”)</source>
+        <translation>%1（实验集群“%2”）</translation>
     </message>
 </context>
 <context>
@@ -22089,14 +22161,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>清除数据(&amp;W)</translation>
     </message>
     <message>
-        <source>Wipe the data of lab %1?</source>
-        <translation>清除实验集群 %1 的数据？</translation>
-    </message>
-    <message>
-        <source>Delete lab %1?</source>
-        <translation>删除实验集群 %1？</translation>
-    </message>
-    <message>
         <source>The lab&apos;s servers and their settings will be deleted. The directory %1 will also be deleted unless it contains other files.</source>
         <translation>将删除实验集群的服务器及其设置。目录 %1 中若没有其他文件，也会一并删除。</translation>
     </message>
@@ -22129,6 +22193,14 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>The servers keep their ports and settings, and will start with no data. Restart any connected applications afterwards, because they may be unable to reconnect.</source>
         <translation>服务器会保留端口和设置，并以空数据启动。之后请重启已连接的应用，因为它们可能无法重连。</translation>
+    </message>
+    <message>
+        <source>Wipe the data of lab “%1”?</source>
+        <translation>清除实验集群“%1”的数据？</translation>
+    </message>
+    <message>
+        <source>Delete lab “%1”?</source>
+        <translation>删除实验集群“%1”？</translation>
     </message>
 </context>
 <context>
@@ -23041,6 +23113,18 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>The SSH key file %1 does not exist. To use a key, correct the path in the connection.</source>
         <translation>SSH 密钥文件 %1 不存在。如需使用密钥，请在连接中更正路径。</translation>
+    </message>
+    <message>
+        <source>The SSH password or the code of %1 was rejected. Enter the password again.</source>
+        <translation>%1 的 SSH 密码或验证码被拒绝。请重新输入密码。</translation>
+    </message>
+    <message>
+        <source>%1 needs a password.</source>
+        <translation>%1 需要密码。</translation>
+    </message>
+    <message>
+        <source>The SSH tunnel is not open. Reconnect to log in again.</source>
+        <translation>SSH 隧道未打开。请重新连接以再次登录。</translation>
     </message>
 </context>
 <context>
@@ -25883,6 +25967,22 @@ You see a preview before anything is written.</source>
     <message>
         <source>Server</source>
         <translation>服务器</translation>
+    </message>
+    <message>
+        <source>The trace stopped when the lab&apos;s process exited. Start a new trace to see later requests.</source>
+        <translation>实验集群的进程已退出，跟踪随之停止。要查看之后的请求，请重新开始跟踪。</translation>
+    </message>
+    <message>
+        <source>Some requests may be missing.</source>
+        <translation>可能缺少部分请求。</translation>
+    </message>
+    <message>
+        <source>Requests may be missing here.</source>
+        <translation>此处可能缺少请求。</translation>
+    </message>
+    <message>
+        <source>Requests to server %1 may be missing here.</source>
+        <translation>此处可能缺少发往服务器 %1 的请求。</translation>
     </message>
 </context>
 <context>
@@ -29202,6 +29302,22 @@ A scan sends one read request per znode. It does not read values or change anyth
         <source>Open previous hosts…</source>
         <translation>打开原主机…</translation>
     </message>
+    <message>
+        <source>The earlier history could replace your unsaved edits. Save or discard them, and reopen the connection.</source>
+        <translation>以前的历史可能会替换您未保存的修改。请先保存或放弃这些修改，再重新打开连接。</translation>
+    </message>
+    <message>
+        <source>Cannot copy the earlier history: %1. Reopen the connection to try again.</source>
+        <translation>无法复制以前的历史：%1。请重新打开连接后再试。</translation>
+    </message>
+    <message>
+        <source>An earlier version stored one undo history, with any unsaved edits, for all connections to %1. It may include changes to another ensemble.</source>
+        <translation>旧版本为所有到 %1 的连接保存了同一份撤销历史及未保存的修改，其中可能包含对其他集群的更改。</translation>
+    </message>
+    <message>
+        <source>Open history here</source>
+        <translation>在此打开历史</translation>
+    </message>
 </context>
 <context>
     <name>viv::SuccessMessage</name>
@@ -30650,10 +30766,6 @@ Click to see the tree just before.</source>
     <message>
         <source>Zxid chart</source>
         <translation>zxid 图表</translation>
-    </message>
-    <message>
-        <source>Nothing is being written.</source>
-        <translation>当前没有写入。</translation>
     </message>
     <message>
         <source>The last poll found no new writes.</source>
