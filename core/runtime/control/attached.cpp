@@ -190,8 +190,8 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
         linkAgain();
     }
 
-    void linkAgain() {
-        again_.at(net::now() + kRelinkPause, [this] { link(); });
+    void linkAgain(Duration pause = kRelinkPause) {
+        again_.at(net::now() + pause, [this] { link(); });
     }
 
     // The host has sent its view, so it takes requests.
@@ -263,7 +263,8 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
         const bool was = std::exchange(linked_, false);
         if (!was && ++refusals_ >= kRelinkRefusals) return end();
         failAll(cutOff());
-        linkAgain();
+        // If the host has exited, find that out before another process can take the ports of its servers.
+        linkAgain(was ? Duration::zero() : kRelinkPause);
     }
 
     void end() {

@@ -6,7 +6,8 @@
 
 namespace zk::ensemble {
 
-// Returns true if the address may be dialled now. It is called on the dialer's thread before each attempt.
+// Returns true if the address may be dialled now. It is called on the dialer's thread before each attempt,
+// and whenever data arrives: a connection to an address that it rejects is dropped.
 using AddressFilter = std::function<bool(const client::Address&)>;
 
 class RestrictableDialer : public Dialer {

@@ -61,6 +61,12 @@ void Transport::sendHandshake() {
 }
 
 void Transport::received(std::string_view bytes) {
+    // The filter may have been out of date when this connection was made.
+    if (mayDial_ && server_ && !mayDial_(*server_)) {
+        stream_.reset();
+        return lost(Core::tr("the server is not running"));
+    }
+
     if (handshake_ && !handshake_->receivedAt) handshake_->receivedAt = now();
     session_->received(now(), bytes);
     pump();

@@ -19,6 +19,8 @@
 #include <QSignalSpy>
 #include <QSpinBox>
 
+#include <atomic>
+
 namespace viv::test {
 namespace {
 
@@ -407,6 +409,28 @@ TEST_F(States, AnotherServerOnTheLabsPortIsNotTheLab) {
     EXPECT_EQ(console->lab(), nullptr);
     EXPECT_FALSE(command("lab.samples")->isAvailable());
     EXPECT_FALSE(lab().session()->connected());
+}
+
+TEST_F(States, AConnectionMadeBeforeTheLabReportedItsEndIsDropped) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    stopLab();
+    ASSERT_NO_FATAL_FAILURE(takePort());
+
+    const zk::client::Address address = session().options().connect.servers.front();
+    LabDialer& dialer = lab().dialer();
+    dialer.setPorts({address.port});
+    const auto isConnected = std::make_shared<std::atomic<bool>>(false);
+    const auto connection = dialer.dial(session().options(), [isConnected](const zk::client::Status& status) {
+        *isConnected = status.state == zk::client::SessionState::Connected;
+    });
+    ASSERT_TRUE(wait([&] {
+        dialer.setPorts({address.port}); // The lab corrects the ports whenever its view changes.
+        return isConnected->load();
+    }));
+
+    dialer.setPorts({});
+    connection->use([](zk::client::Client& client) { client.sync("/", [](const auto&) {}); });
+    EXPECT_TRUE(wait([&] { return !*isConnected; }));
 }
 
 TEST_F(States, OperateDoesNotContactAnotherServerOnTheLabsPort) {
