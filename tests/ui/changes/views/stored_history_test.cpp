@@ -6,6 +6,7 @@
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/changes/models/drafts.h"
 #include "ui/common/views/table.h"
+#include "ui/connections/models/secrets.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/diff_dialog.h"
 #include "undo/record_file.h"
@@ -140,13 +141,16 @@ TEST_F(StoredHistory, AnEarlierHistoryOfSeveralRoutesOpensWholeForEach) {
     reopen();
 
     for (const Connection& route : routes) {
-        connectTo(route);
+        console->connectTo(optionsOf(route).value(), route);
+        ASSERT_TRUE(connected());
         ASSERT_TRUE(notifies("An earlier version stored")) << notice().toStdString();
         EXPECT_EQ(journal().rowCount(), 0);
 
         pressNoticeButton();
         EXPECT_TRUE(wait([this] { return journal().rowCount() == 1; }));
-        EXPECT_TRUE(wait([this] { return Drafts::of(*console->session()).rowCount() == 1; }));
+        Drafts& drafts = Drafts::of(*console->session());
+        ASSERT_TRUE(wait([&drafts] { return drafts.rowCount() == 1; }));
+        drafts.discard(drafts.at(0));
     }
     EXPECT_EQ(console->settings().problem().toStdString(), "");
 }

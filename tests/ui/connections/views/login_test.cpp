@@ -174,7 +174,6 @@ TEST_F(SavedLogin, ATabUsesTheSavedSettingsOrShowsThatItDoesNot) {
         [](Connection& edited) { edited.timeoutSeconds = 5; },
         [](Connection& edited) { edited.tls.on = true; },
         [](Connection& edited) { edited.sasl.method = Connection::Sasl::Method::Kerberos; },
-        [](Connection& edited) { edited.tunnel.port = 2202; },
         [](Connection& edited) { edited.tunnel.keyFile = QStringLiteral("/key"); }};
     for (const auto& edit : edits) {
         Connection edited = shop;
@@ -196,6 +195,16 @@ TEST_F(SavedLogin, ATabUsesTheSavedSettingsOrShowsThatItDoesNot) {
     settle();
     EXPECT_EQ(tabs.titles(), QStringList({QStringLiteral("shop (previous settings)"), shop.name}));
     EXPECT_EQ(secretsOf(console->session()->options()).of(passwordOf(user)), u"rotated");
+}
+
+TEST_F(SavedLogin, ATabLosesItsLabelIfTheSavedRouteChanges) {
+    Connection tab = save(QStringLiteral("shop"), {});
+    tab.tunnel = {true, QStringLiteral("jump"), {}, {}, 2201};
+    Connection edited = tab;
+    edited.tunnel.port = 2202;
+    console->saved().put(edited);
+
+    EXPECT_EQ(console->saved().relabelled(tab).name, QString());
 }
 
 TEST_F(SavedLogin, OnlyConnectionsWithTheSameRouteShareAHistory) {
