@@ -376,10 +376,14 @@ QString rowAclText(const plan::Row& row) {
 }
 
 QString runProgressText(const RunResult& result) {
-    QStringList sentences{appliedRowsText(result)};
     if (result.progress.stage == plan::Progress::Stage::Waiting)
-        sentences += Review::tr("The connection was lost. The operation resumes after reconnecting.");
-    else if (result.progress.count(plan::Outcome::NotAttempted) == 0 && result.plan->summary.counterSteps > 0)
+        return oneAfterTheOther(
+            {Review::tr("Confirmed changes: %1 of %2. The server may have applied more.")
+                 .arg(countText(result.applied()), countText(result.plan->summary.applied())),
+             Review::tr("The connection was lost. The operation resumes after reconnecting.")});
+
+    QStringList sentences{appliedRowsText(result)};
+    if (result.progress.count(plan::Outcome::NotAttempted) == 0 && result.plan->summary.counterSteps > 0)
         sentences += Review::tr("Advancing the sequence counters…");
     return oneAfterTheOther(sentences);
 }

@@ -65,7 +65,7 @@ TEST_F(PreviewResults, QuittingDuringTheSecondHalfOfAMoveAsks) {
     failDeletionOf("/app/a");
     planMove();
     click("write");
-    ASSERT_TRUE(reviewShows("Deleted 2 of 4 znodes. The connection was lost."));
+    ASSERT_TRUE(reviewShows("Confirmed changes: 2 of 4. The server may have applied more."));
 
     console->window().close();
     ASSERT_TRUE(reviewShows("An operation is still changing znodes"));
