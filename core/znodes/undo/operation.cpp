@@ -22,6 +22,7 @@ std::string encodeOperation(const Operation& operation) {
     out.bytes(operation.place);
     out.i64(operation.atMs);
     writeOrigin(out, operation.origin);
+    out.i32(operation.sessionTimeoutMs);
     return bytes;
 }
 
@@ -36,6 +37,7 @@ std::optional<Operation> decodeOperation(std::string_view bytes) {
     operation.place = in.ustring();
     operation.atMs = in.i64();
     operation.origin = readOrigin(in);
+    if (in.left() > 0) operation.sessionTimeoutMs = in.i32(); // Earlier releases did not write it.
     if (!in.ok() || operation.roots.empty() || kind < 0 ||
         kind > static_cast<int>(Operation::Kind::CreateSequential))
         return {};

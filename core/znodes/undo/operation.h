@@ -27,6 +27,7 @@ struct Operation {
     std::string place = {};      // The connection's historyKey().
     std::int64_t atMs = 0;       // Milliseconds since 1970.
     Origin origin = {};
+    std::int32_t sessionTimeoutMs = 0; // The timeout of the session that sends it, or 0 if it is unknown.
 
     // Returns true for an edit or a commit, which is applied completely or not at all.
     bool isOneRequest() const {

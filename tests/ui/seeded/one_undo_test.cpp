@@ -358,7 +358,8 @@ TEST(OneUndo, AWriteThatWasUnconfirmedAtExitIsReportedAndCanBeUndone) {
 
         user.desktop.restart();
         Journal& journal = Journal::of(user.desktop.session(0));
-        ASSERT_TRUE(user.desktop.runUntil([&] { return journal.interruption().has_value(); }));
+        ASSERT_TRUE(user.desktop.runUntil(
+            [&] { return journal.interruption() && journal.interruption()->isFinal(); }));
         ASSERT_EQ(user.state() != before, arrives);
         user.showTab(0);
         user.desktop.runFor(200);

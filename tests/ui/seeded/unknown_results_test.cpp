@@ -60,6 +60,29 @@ TEST_F(UnknownResults, AQuotaChangeIsCheckedAfterARestartAndCanBeUndone) {
         }
 }
 
+TEST_F(UnknownResults, AWriteIsUnknownWhileItsSessionMayExist) {
+    for (const bool arrivesLate : {false, true}) {
+        desktop.server().loseNextWrite(LostPart::Request, 1s);
+        createWithParents(session(), {"/late", "1", zk::jute::openAcl()}, &session(), [](const auto&) {});
+        ASSERT_NO_FATAL_FAILURE(restartDuringOutage());
+        ASSERT_TRUE(reports("may still apply"));
+
+        Journal& journal = Journal::of(session());
+        journal.discardInterruption();
+        desktop.runFor(int(session().status().timeout.count()));
+        ASSERT_TRUE(journal.interruption());
+        EXPECT_FALSE(journal.interruption().value().isFinal());
+
+        // The second client's write takes the place of the retransmitted request.
+        if (arrivesLate) desktop.server().changeLater({}, "/late", "1");
+        ASSERT_TRUE(reports(arrivesLate ? "has applied it" : "was not applied"));
+        EXPECT_EQ(journal.rowCount(), arrivesLate ? 1 : 0);
+
+        journal.discardInterruption();
+        EXPECT_FALSE(journal.interruption());
+    }
+}
+
 TEST_F(UnknownResults, ASequentialCreationIsReportedAsUnknownAfterARestart) {
     desktop.server().loseNextWrite(LostPart::Response, 3s);
     createWithParents(session(),

@@ -32,6 +32,10 @@ static std::vector<std::string> displayedPaths(const zk::undo::Change& change) {
 Journal::Journal(Session& session, QObject* parent) : TableModel(ColumnCount, parent), session_(session) {
     connect(&session, &Session::renewed, this, &Journal::examineInterruption);
     connect(&session, &Session::identified, this, &Journal::examineInterruption);
+
+    recheck_.setSingleShot(true);
+    recheck_.setInterval(std::chrono::seconds(2));
+    connect(&recheck_, &QTimer::timeout, this, &Journal::examineInterruption);
 }
 
 Journal& Journal::of(Session& session) {

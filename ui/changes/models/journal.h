@@ -11,7 +11,9 @@
 #include "ui/common/models/table_model.h"
 #include "undo/operation.h"
 
+#include <QDeadlineTimer>
 #include <QPointer>
+#include <QTimer>
 
 #include <deque>
 #include <set>
@@ -164,13 +166,19 @@ class Journal : public TableModel {
         int change = 0;                              // The id of the change that a rollback undoes, or 0.
         std::size_t unknown = 0;                     // The number of znodes that could not be checked.
         std::vector<zk::writes::Revision> seen = {}; // See OperationLog::plan().
+        // True if a single request has not been applied so far, but the session that sent it may still exist.
+        // Until that changes, the journal keeps the log and repeats the check.
+        bool mayStillArrive = false;
+
+        // Returns true if another check cannot have a different result.
+        bool isFinal() const { return unknown == 0 && !mayStillArrive; }
     };
     const std::optional<Interruption>& interruption() const { return interruption_; }
     // Undoes the interrupted operation, with the usual preview or confirmation.
     void rollBack();
-    // Discards the interruption of the operation that started at this time, unless it has unknown znodes.
+    // Discards the interruption of the operation that started at this time, if its result is final.
     void resolveInterruption(std::int64_t atMs);
-    // Deletes the log of the interrupted operation, and looks for another one.
+    // Deletes the log of the interrupted operation, unless it may still arrive, and looks for another one.
     void discardInterruption();
 
     QVariant data(const QModelIndex& index, int role) const override;
@@ -207,7 +215,7 @@ class Journal : public TableModel {
     void lookForInterruption();
     void examineInterruption();
     void finishInterruptedLog();
-    void addInterruption(zk::undo::AppliedChange applied);
+    void addInterruption(zk::undo::AppliedChange applied, bool senderHasEnded);
     void addRecovered(zk::undo::Change done);
     const Entry* findNamed(const std::string& name) const;
     std::string nameOfCopyAt(const std::vector<std::string>& roots) const;
@@ -250,6 +258,8 @@ class Journal : public TableModel {
     std::shared_ptr<zk::undo::OperationLog> interruptedLog_;
     std::shared_ptr<const zk::undo::OperationLog::Contents> interruptedContents_;
     std::optional<Interruption> interruption_;
+    std::optional<QDeadlineTimer> senderExpiry_; // When the session that wrote interruptedLog_ has expired.
+    QTimer recheck_;
 };
 
 // Refers to a change in the journal of a session.

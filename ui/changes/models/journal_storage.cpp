@@ -83,6 +83,7 @@ Operation Journal::stamped(Operation operation) const {
     operation.connection = session_.name().toStdString();
     operation.place = key_;
     operation.atMs = QDateTime::currentMSecsSinceEpoch();
+    operation.sessionTimeoutMs = std::int32_t(session_.status().timeout.count());
     return operation;
 }
 
@@ -153,36 +154,50 @@ void Journal::lookForInterruption() {
 // connection. If the session expires, the check is repeated for the new session. While some znodes cannot be
 // read, it is also repeated for each new identity.
 void Journal::examineInterruption() {
-    if (!interruptedLog_ || (interruption_ && interruption_->unknown == 0)) return;
+    if (!interruptedLog_ || (interruption_ && interruption_->isFinal())) return;
 
     const Operation operation = interruptedLog_->operation();
     if (operation.isOneRequest() && interruptedContents_->announced.empty()) return finishInterruptedLog();
 
-    const auto examined = guarded(this, [this, operation](zk::Result<zk::undo::AppliedChange> done) {
-        if (!interruptedLog_ || interruptedLog_->operation().atMs != operation.atMs) return;
-        if (done) return addInterruption(std::move(*done));
-        if (isInDoubt(done.error())) return examineInterruption();
-        if (zk::client::is(done.error(), zk::jute::ErrorCode::SessionExpired)) return;
-        Q_EMIT refused(oneAfterTheOther(
-            {interruptionText(operation, session_.describe(rootsText(operation.roots))),
-             tr("The progress of the operation could not be checked. Reconnect to try again. Cause: %1")
-                 .arg(fromCore(done.error().sentence()))}));
-    });
+    // Only a check that starts after the end of the sending session can show that a request was not applied.
+    const bool senderHasEnded = senderExpiry_ && senderExpiry_->hasExpired();
+    const auto examined =
+        guarded(this, [this, operation, senderHasEnded](zk::Result<zk::undo::AppliedChange> done) {
+            if (!interruptedLog_ || interruptedLog_->operation().atMs != operation.atMs) return;
+            if (done) return addInterruption(std::move(*done), senderHasEnded);
+            if (isInDoubt(done.error())) return examineInterruption();
+            if (zk::client::is(done.error(), zk::jute::ErrorCode::SessionExpired)) return;
+            Q_EMIT refused(oneAfterTheOther(
+                {interruptionText(operation, session_.describe(rootsText(operation.roots))),
+                 tr("The progress of the operation could not be checked. Reconnect to try again. Cause: %1")
+                     .arg(fromCore(done.error().sentence()))}));
+        });
 
     session_.use([operation, contents = interruptedContents_, examined](zk::client::Client& client) {
         zk::undo::findAppliedChange(client, operation, *contents, examined);
     });
 }
 
-void Journal::addInterruption(zk::undo::AppliedChange applied) {
+void Journal::addInterruption(zk::undo::AppliedChange applied, bool senderHasEnded) {
     // A check that started before the user authenticated can end after a later one.
-    if (interruption_ && (interruption_->unknown == 0 || interruption_->unknown < applied.unknown)) return;
+    if (interruption_ && (interruption_->isFinal() || interruption_->unknown < applied.unknown)) return;
 
     zk::undo::Change& done = applied.change;
     const Operation& operation = interruptedLog_->operation();
     Interruption found{operation, {interruptedContents_, &interruptedContents_->wanted}, done.count};
     found.unknown = applied.unknown;
     found.seen = interruptedContents_->seen;
+
+    // The operating system keeps retransmitting a request after its socket has been closed. The server cannot
+    // be asked whether a session exists, so this waits for twice the timeout: servers round the expiry up to
+    // a tick, and a delayed ping can extend it.
+    const auto timeout =
+        std::max(std::chrono::milliseconds(operation.sessionTimeoutMs), session_.status().timeout);
+    if (!senderExpiry_) senderExpiry_.emplace(2 * timeout);
+    const bool isCheckableRequest =
+        operation.isOneRequest() && operation.kind != Operation::Kind::CreateSequential;
+    found.mayStillArrive = isCheckableRequest && found.changed == 0 && !senderHasEnded;
+    if (found.mayStillArrive) recheck_.start();
 
     const bool endsMove = operation.kind == Operation::Kind::DeleteSource && !operation.others.empty();
     if (endsMove) {
@@ -259,16 +274,17 @@ void Journal::rollBack() {
 
 void Journal::resolveInterruption(std::int64_t atMs) {
     if (!interruption_ || interruption_->operation.atMs != atMs) return;
-    if (interruption_->unknown > 0) return examineInterruption();
+    if (!interruption_->isFinal()) return examineInterruption();
     discardInterruption();
 }
 
 void Journal::discardInterruption() {
-    if (interruption_) finishInterruptedLog();
+    if (interruption_ && !interruption_->mayStillArrive) finishInterruptedLog();
 }
 
 void Journal::finishInterruptedLog() {
     interruption_.reset();
+    senderExpiry_.reset();
     interruptedContents_.reset();
     const auto finishLog = [log = std::exchange(interruptedLog_, nullptr)] { log->finish(); };
     if (folder_)

@@ -64,6 +64,9 @@ void InterruptionBar::refresh() {
         progress =
             tr("The result is unknown, because the server chooses the name of a sequential znode. Look "
                "for the znode before you create it again.");
+    else if (found.mayStillArrive)
+        progress = tr("The result is unknown, because the server may still apply the change. The console "
+                      "keeps checking until the previous session has expired.");
     else if (isOneRequest && found.changed > 0)
         progress = tr("The server has applied it.");
     else if (isOneRequest)
@@ -80,6 +83,7 @@ void InterruptionBar::refresh() {
     finish_->setEnabled(!locked);
     rollBack_->setVisible(leavesChoice);
     rollBack_->setEnabled(!locked && !hasNoCopy && (isChecked || found.change != 0));
+    dismiss_->setVisible(!found.mayStillArrive);
     dismiss_->setText(isChecked ? tr("Leave as is") : tr("Discard recovery data"));
     dismiss_->setToolTip(isChecked
                              ? tr("Make no changes now. The changes already made stay in the undo history.")
