@@ -22,13 +22,10 @@ Cause fatalProblem(std::string_view id, Sentence title, Sentence remedy) {
 
 Cause consequence(std::string_view id, Weight weight, Sentence title, Sentence remedy,
                   Sentence evidence = {}) {
-    return {id,
-            weight,
-            Ending::Joined,
-            Rank::Consequence,
-            std::move(title),
-            std::move(remedy),
-            std::move(evidence)};
+    Cause cause =
+        ownProblem(id, weight, Ending::Joined, std::move(title), std::move(remedy), std::move(evidence));
+    cause.rank = Rank::Consequence;
+    return cause;
 }
 
 Cause unresolvedName(const Server& server, const std::string& host, std::optional<Sid> peer) {
@@ -425,6 +422,12 @@ std::optional<Cause> synchronisationProblem(const Server& server, const Entry& e
             entry.learnerZxid > entry.vote.zxid
                 ? Core::tr("Its last transaction was %1.", hex(entry.learnerZxid))
                 : Sentence());
+    case Kind::TooFarBehind:
+        return ownProblem(
+            "member-lagging", Weight::Fault, Ending::Restarted,
+            Core::tr("%1 fell too far behind the leader, and stopped accepting clients", who),
+            Core::tr("Check its disk and its network connection. Writes may depend on it, so stop "
+                     "it only if the other voters form a quorum."));
     case Kind::RollbackFailed:
         return fatalProblem(
             "rollback-failed",
@@ -525,12 +528,6 @@ std::optional<Cause> machineProblem(const Server& server, const Entry& entry) {
                           Core::tr("%1 ran out of memory, threads or file descriptors", who),
                           Core::tr("Raise the limit that the message names, and restart this server. Check "
                                    "whether the tree or the number of connections has grown."));
-    case Kind::TooFarBehind:
-        return ownProblem(
-            "member-lagging", Weight::Fault, Ending::Restarted,
-            Core::tr("%1 fell too far behind the leader, and stopped accepting clients", who),
-            Core::tr("Check its disk and its network connection. Writes may depend on it, so stop "
-                     "it only if the other voters form a quorum."));
     case Kind::SlowDisk:
         return ownProblem(
             "slow-disk", Weight::Fault, Ending::Quiet,

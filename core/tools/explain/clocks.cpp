@@ -4,8 +4,6 @@
 #include "base/time_format.h"
 #include "explain/servers.h"
 
-#include <algorithm>
-
 namespace zk::explain {
 
 using namespace std::chrono_literals;

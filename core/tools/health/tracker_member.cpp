@@ -3,7 +3,6 @@
 #include "health/responses.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace zk::health::rules {
 
