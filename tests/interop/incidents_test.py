@@ -216,7 +216,7 @@ class Standalone(Incidents):
         watch = self.watch()
         for _ in range(8):
             self.connect(self.server, timeout_ms=2000, source=OTHER_HOST)  # These clients never ping.
-        watch.appears("sessions-expiring", "sessions expired in the last")
+        watch.appears("sessions-expiring", "attempts in the last")
         watch.clears("sessions-expiring")
 
     @covers("connection-limit")

@@ -103,9 +103,9 @@ std::optional<Cause> clientProblem(const Server& server, const Entry& entry) {
     case Kind::SessionExpired:
         return clientNotice(
             "sessions-expiring",
-            Core::tr("%1 expired a session, because no heartbeat arrived within its timeout", who),
-            Core::tr("Search the clients' logs for the session ID. The client may have exited, paused or "
-                     "lost its network."));
+            Core::tr("%1 tried to expire a session, because it saw no heartbeat within the timeout", who),
+            Core::tr("The session expired only if this server still led a quorum, which a paused or replaced "
+                     "leader may not. The client's log shows whether it lost the session."));
     default: return std::nullopt;
     }
 }

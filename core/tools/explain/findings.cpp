@@ -11,7 +11,6 @@ namespace zk::explain {
 
 using namespace std::chrono_literals;
 using health::Severity;
-using health::rules::followedBy;
 
 namespace {
 
@@ -51,6 +50,13 @@ class Examination {
         const std::optional<bool> hasJoined = server_.status().hasJoined;
         const Entry& last = entries_[problem.entries.back()];
         if (weight == Weight::ClientFault) return Severity::Warning;
+
+        // A replaced leader steps down within seconds, and its attempts to expire sessions have no effect.
+        const bool keptLeading =
+            hasJoined != false && server_.timeAfter(problem.entries.back()) >= kLongElection &&
+            (server_.joinings.empty() || server_.joinings.back() < problem.entries.front());
+        const bool isBurst = count >= 5 && spanOf(server_, problem) <= 1min;
+        if (last.kind == Kind::SessionExpired && isBurst && keptLeading) return Severity::Warning;
 
         // A healthy server is behind a client only for a moment.
         const bool staysBehind =

@@ -126,9 +126,9 @@ const std::vector<Rule> kRules{
               "that is too low.")},
     {"sessions-expiring", Severity::Warning, 3, Page::Sessions, checkExpiries,
      "`mntr` of the leader (ZooKeeper 3.6 or later)",
-     "At least 5 sessions, and 5% of all, expired within 12 polls. Expirations within about 50 s of the "
-     "start of monitoring, an outage or a slow request are only information, because they may be those of "
-     "health checks.",
+     "The latest leader tried to expire at least 5 sessions, and 5% of all, within 12 polls. Within about "
+     "50 s of the start of monitoring, an outage or a slow request, this is only information, because they "
+     "may be those of health checks.",
      Core::tr("If the sessions belong to one host, look for pauses or network faults there. If they belong "
               "to many, check the servers' disks and garbage collection. A longer session timeout, which "
               "maxSessionTimeout limits, also helps, but a failed client then keeps its locks for longer.")},

@@ -143,26 +143,26 @@ void checkRequests(const Situation& situation, Alarm& alarm) {
     finding.evidence = followedBy(failures, finding.evidence);
 }
 
-// During a disruption, no monitor can close its sessions, and the counter does not show whose sessions
-// expired.
+// The counter shows attempts, which have no effect on a replaced leader, so only the latest leader counts.
 void checkExpiries(const Situation& situation, Alarm& alarm) {
     constexpr auto kMonitorSessionLifetime = 45s; // Its timeout, which the server rounds up to a tick.
+    const MemberTrend* leader = situation.reference();
+    if (!leader) return;
+
     const Instant from = situation.ago(kRecentPolls);
     const Instant ownExpiredAt = situation.disruptedAt + kMonitorSessionLifetime + situation.interval;
-    double expired = 0, ofOthers = 0, connections = 0;
-    for (const MemberTrend& each : situation.members) {
-        expired += each.sumSince(from, &Reading::expiredSessions);
-        ofOthers += each.sumSince(std::max(from, ownExpiredAt), &Reading::expiredSessions);
+    const double expired = leader->sumSince(from, &Reading::expiredSessions);
+    double connections = 0;
+    for (const MemberTrend& each : situation.members)
         connections += each.metric("num_alive_connections").value_or(0);
-    }
 
     const double many = std::max(5.0, (connections + expired) / 20);
     if (expired < many) return;
 
-    Finding& finding = alarm.raise(kEnsemble, Core::tr("Many sessions have expired"),
-                                   Core::tr("At least %1 sessions expired in the last %2.", grouped(expired),
+    Finding& finding = alarm.raise(kEnsemble, Core::tr("A server tried to expire many sessions"),
+                                   Core::tr("It made at least %1 attempts in the last %2.", grouped(expired),
                                             durationText(situation.interval * kRecentPolls)));
-    if (ofOthers >= many) return;
+    if (leader->sumSince(std::max(from, ownExpiredAt), &Reading::expiredSessions) >= many) return;
 
     finding.severity = Severity::Info;
     finding.evidence = followedBy(finding.evidence,

@@ -125,6 +125,29 @@ TEST(LogFindings, EachCauseIsNamedOnceAndIsPastAfterACleanRestart) {
     }
 }
 
+TEST(LogFindings, ExpiringSessionsIsAnAttemptAndWarnsOnlyIfTheLeaderRemains) {
+    const std::string leads = "Peer state changed: leading - broadcast";
+    std::string attempts = logged(0, leads);
+    for (int session = 1; session <= 6; ++session)
+        attempts += logged(40, "Expiring session 0x" + std::to_string(session));
+
+    const std::string steppedDown = logged(41, "LOOKING"), later = logged(70, "Snapshotting");
+    const std::pair<std::string, health::Severity> cases[] = {
+        {"", health::Severity::Info},
+        {steppedDown + later, health::Severity::Info},
+        {steppedDown + logged(42, kJoined) + later, health::Severity::Info},
+        {steppedDown + logged(42, leads) + later, health::Severity::Info},
+        {later, health::Severity::Warning},
+    };
+    for (const auto& [ending, severity] : cases) {
+        const std::vector<Finding> findings = explained(attempts + ending).findings;
+        const auto found = std::ranges::find(findings, "sessions-expiring", &Finding::id);
+        ASSERT_NE(found, findings.end()) << ending;
+        EXPECT_EQ(found->severity, severity) << ending;
+        EXPECT_NE(found->title.english().find("tried to expire"), std::string::npos);
+    }
+}
+
 TEST(LogFindings, ARefusedSecondProcessDoesNotChangeTheState) {
     for (const unsigned seed : zk::test::SeedRange(30)) {
         std::mt19937 random(seed);

@@ -136,7 +136,7 @@ const ModelledIncident kModelledIncidents[] = {
          m.servers[0].connections.clear(), m.servers[2].metrics["stale_sessions_expired"] += 6;
      },
      restoreServers,
-     "At least 6 sessions expired in the last 60 s."},
+     "It made at least 6 attempts in the last 60 s."},
     {"write-flood", Severity::Warning, 3,
      [](Model& m) { m.writesPerSecond = 900, m.connect(0, "10.0.0.9", "SETD", 900), m.connect(1, "10.0.0.1", "GETD", 5000); },
      restoreServers,

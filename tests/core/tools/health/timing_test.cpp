@@ -109,6 +109,33 @@ TEST(Timings, ExpirationsThatMayBeThoseOfHealthChecksAreNoWarning) {
     }
 }
 
+TEST(Timings, OnlyTheLatestLeadersAttemptsToExpireSessionsCount) {
+    for (const State resumed : {State::Leading, State::Following}) {
+        ModelledEnsemble model;
+        model.poll(30);
+        const Zxid pausedAt = model.zxid;
+        model.elect(1);
+        model.servers[2].state = State::NotResponding;
+        model.poll(5);
+
+        model.servers[2].state = resumed;
+        if (resumed == State::Leading) model.servers[2].behind = model.zxid.value - pausedAt.value;
+        model.poll();
+        model.servers[2].metrics["stale_sessions_expired"] += 25;
+        model.poll();
+        model.servers[2].state = State::Following;
+        model.servers[2].behind = 0;
+        model.poll();
+        EXPECT_EQ(model.finding("sessions-expiring"), nullptr);
+
+        model.servers[1].metrics["stale_sessions_expired"] += 6;
+        model.poll();
+        ASSERT_NE(model.finding("sessions-expiring"), nullptr);
+        EXPECT_TRUE(
+            model.finding("sessions-expiring")->evidence.english().starts_with("It made at least 6 "));
+    }
+}
+
 TEST(Timings, APollThatCloselyFollowsALateResponseHasNoWriteRate) {
     ModelledEnsemble model;
     model.writesPerSecond = 10;
