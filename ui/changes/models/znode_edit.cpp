@@ -218,8 +218,22 @@ void ZnodeEdit::setDocument(Document document, Text typed) {
     Q_EMIT changed();
 }
 
+// A return to the stored value withdraws the saves of other values. If one has already been sent, the edit
+// remains unsaved, because the server is about to have a different value.
 void ZnodeEdit::updateOrigin() {
     origin_ = document_->raw() == base_.bytes ? Origin::Base : Origin::Edit;
+    if (modified() || !writing_) return;
+
+    const auto changesValue = [this](const Ready& ready) { return ready->bytes != base_.bytes.value_or(""); };
+    if (next_ && changesValue(next_)) next_ = nullptr;
+
+    const bool isDiscarded = writing_->ready->count.edits != generation_.edits;
+    if (isDiscarded || !changesValue(writing_->ready)) return;
+
+    if (!writing_->handle.withdraw())
+        origin_ = Origin::Edit;
+    else if (std::exchange(writing_, nullptr)->needsReload)
+        reload();
 }
 
 void ZnodeEdit::type(std::string now) {
@@ -229,6 +243,7 @@ void ZnodeEdit::type(std::string now) {
     const bool before = modified();
     typed_ = nullptr;
     if (now != *shown()) typed_ = std::make_shared<const std::string>(std::move(now));
+    if (writing_) updateOrigin();
     if (modified() != before) Q_EMIT changed();
     Q_EMIT textEdited();
 }
@@ -384,8 +399,15 @@ bool ZnodeEdit::checkWritable() {
 void ZnodeEdit::setValue(const Ready& ready, WriteKind kind) {
     if (!isCurrent(ready->count) || !checkWritable()) return;
     if (writing_) {
-        next_ = ready->bytes == writing_->ready->bytes ? nullptr : ready;
-        return;
+        const bool isRepeated = ready->bytes == writing_->ready->bytes;
+        if (isRepeated || writing_->kind == WriteKind::Recreate || !writing_->handle.withdraw()) {
+            next_ = isRepeated ? nullptr : ready;
+            return;
+        }
+
+        // The earlier save had not been sent, so this one replaces it.
+        if (std::exchange(writing_, nullptr)->needsReload) reload();
+        Q_EMIT changed();
     }
     if (isDeleted())
         return Q_EMIT refused(tr("%1 was not saved, because it has been deleted. To keep your edit, open the "
@@ -403,6 +425,10 @@ void ZnodeEdit::setValue(const Ready& ready, WriteKind kind) {
     const VersionCheck check = kind == WriteKind::AnyVersion ? VersionCheck::None : VersionCheck::Required;
     writing_->handle =
         saveValue(session_, {path_, base_.bytes, acl_, base_.stat}, ready->bytes, check, this, receive);
+    if (modified()) return;
+
+    updateOrigin(); // The user returned to the stored value while the save was being prepared.
+    Q_EMIT changed();
 }
 
 void ZnodeEdit::recreate(const Ready& ready) {
@@ -456,6 +482,7 @@ void ZnodeEdit::onWriteResponse(const zk::Result<zk::jute::Stat>& result) {
 
     if (!result) {
         next_ = nullptr;
+        if (!isBusy()) updateOrigin();
         Q_EMIT changed();
         if (isMerging()) return compare();
 

@@ -40,6 +40,40 @@ static bool isSameAcl(const zk::jute::Stat& one, const zk::jute::Stat& other) {
     return one.czxid == other.czxid && one.aversion == other.aversion;
 }
 
+namespace {
+
+// A write of an ACL that has no result yet. It is withdrawn when its draft ends, which happens when the user
+// returns to the stored ACL. It belongs to the session's edits, because the page may show another znode by
+// then.
+struct AclWrite : QObject {
+    AclWrite(ZnodeEdits& edits, std::string znode) : QObject(&edits), path(std::move(znode)) {
+        connect(&edits, &ZnodeEdits::edited, this, [this, &edits] {
+            if (!edits.aclDraft(path)) withdraw();
+        });
+    }
+
+    // Deletes this object, unless the write has already been sent.
+    void withdraw() {
+        if (handle.withdraw()) delete this;
+    }
+
+    std::string path;
+    WriteHandle handle;
+};
+
+std::vector<AclWrite*> aclWritesOf(Session& session) {
+    std::vector<AclWrite*> writes;
+    for (QObject* child : ZnodeEdits::of(session).children())
+        if (auto* write = dynamic_cast<AclWrite*>(child)) writes.push_back(write);
+    return writes;
+}
+
+bool isWritingAcl(Session* session, const std::string& path) {
+    return session != nullptr && std::ranges::count(aclWritesOf(*session), path, &AclWrite::path) > 0;
+}
+
+} // namespace
+
 AclPage::AclPage(QWidget* parent)
     : QWidget(parent), model_(new AclModel(this)), table_(new AclTable(*model_, this)),
       mine_(new QLabel(this)), problem_(new QLabel(this)), lockOut_(new QLabel(this)),
@@ -229,7 +263,11 @@ void AclPage::show(const std::string& path, const zk::Result<zk::client::AclAndS
 }
 
 int AclPage::unsaved() const {
-    return session_ ? int(ZnodeEdits::of(*session_).aclDrafts().size()) : 0;
+    if (!session_) return 0;
+
+    const auto& drafts = ZnodeEdits::of(*session_).aclDrafts();
+    const auto isRevertedTooLate = [&drafts](const AclWrite* write) { return !drafts.contains(write->path); };
+    return int(drafts.size()) + int(std::ranges::count_if(aclWritesOf(*session_), isRevertedTooLate));
 }
 
 void AclPage::freeze() {
@@ -276,7 +314,7 @@ void AclPage::enable() {
     if (editable) below_->setToolTip(fault);
     hash_->setVisible(editable &&
                       std::ranges::any_of(model_->acl(), zk::formats::hasPlainPassword, &Acl::id));
-    discard_->setEnabled(modified());
+    discard_->setEnabled(modified() || isWritingAcl(session_, path_));
     problem_->setText(modified() && !fault.isEmpty() ? fault : readProblem_);
     problem_->setVisible(!problem_->text().isEmpty());
     if (modified()) readBack_->hide();
@@ -333,8 +371,16 @@ void AclPage::apply() {
 void AclPage::write(const AclChange& change) {
     if (window()->focusWidget() == apply_) table_->setFocus();
     apply_->setEnabled(false);
-    write_ = saveAcl(
-        *change.session, change.path, change.before, change.after, this, [this, change](const auto& result) {
+
+    for (AclWrite* earlier : aclWritesOf(*change.session))
+        if (earlier->path == change.path) earlier->withdraw();
+
+    const QPointer pending(new AclWrite(ZnodeEdits::of(*change.session), change.path));
+    write_ = pending->handle = saveAcl(
+        *change.session, change.path, change.before, change.after, this,
+        [this, change, pending](const auto& result) {
+            if (!pending) return; // It has been withdrawn.
+            delete pending.data();
             if (!change.session) return; // Its tab has been closed.
             if (!result) {
                 enable();

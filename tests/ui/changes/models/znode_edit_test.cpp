@@ -290,6 +290,8 @@ TEST_F(Edits, WhatIsTypedWhileSavingIsSavedByTheNextSave) {
     const QSignalSpy versionMismatch(&edit, &ZnodeEdit::versionMismatch);
     edit.type("two");
     edit.save();
+    for (const QDeadlineTimer deadline(kPatienceMs); bytesOf("/a") != "two";)
+        ASSERT_FALSE(deadline.hasExpired());
     edit.type("three");
     edit.save();
     edit.type("four");
@@ -300,6 +302,22 @@ TEST_F(Edits, WhatIsTypedWhileSavingIsSavedByTheNextSave) {
     EXPECT_FALSE(edit.modified());
     EXPECT_EQ(Journal::of(session).rowCount(), 2);
     EXPECT_TRUE(versionMismatch.isEmpty());
+}
+
+TEST_F(Edits, RevertedAfterBeingSentRemainUnsaved) {
+    ZnodeEdit& edit = open("/a");
+    edit.type("two");
+    edit.save();
+    // No events are processed, so the edit does not receive the response yet.
+    for (const QDeadlineTimer deadline(kPatienceMs); bytesOf("/a") != "two";)
+        ASSERT_FALSE(deadline.hasExpired());
+
+    edit.type("one");
+    EXPECT_TRUE(edit.modified());
+
+    edit.save();
+    ASSERT_TRUE(wait([&] { return edit.base().stat.version == 2 && !edit.modified(); }));
+    EXPECT_EQ(bytesOf("/a"), "one");
 }
 
 TEST_F(Edits, DiscardedAfterBeingSentShowWhatTheServerHas) {

@@ -11,6 +11,7 @@
 #include "ui/labs/views/lab_settings_dialog.h"
 #include "ui/shell/views/shell_panel.h"
 #include "ui/tree/views/create_dialog.h"
+#include "ui/znode/views/children_page.h"
 #include "ui/znode/views/loading_cover.h"
 
 #include <QDir>
@@ -283,6 +284,66 @@ TEST_F(States, DiscardAndCancelWithdrawWhatHasNotBeenSent) {
     ASSERT_NO_FATAL_FAILURE(settle());
     EXPECT_EQ(versionsOn(options()), before);
     EXPECT_EQ(PendingChanges::of(session()).rowCount(), 1);
+}
+
+TEST_F(States, AReturnToTheStoredValueWithdrawsTheSaveInEachView) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    const std::string before = versionsOn(options());
+    ChildrenPage& children = page().childrenPage();
+    page().tabs().setCurrentWidget(&children);
+    ASSERT_TRUE(wait([&] { return children.model().rowCount() > 0 && children.model().dataAt(0); }));
+    actOnAll(Verb::Pause);
+
+    for (const char* text : {"new", "old"}) {
+        children.editor().open(session(), 0);
+        QWidget* field = window().focusWidget();
+        ASSERT_TRUE(field->inherits("QLineEdit"));
+        QTest::keyClicks(field, QString::fromLatin1(text));
+        EXPECT_EQ(page().unsaved(), text == std::string("new") ? 1 : 0);
+        QTest::keyClick(field, Qt::Key_Return);
+    }
+
+    page().tabs().setCurrentWidget(&editor());
+    type("new");
+    page().save();
+    ASSERT_TRUE(wait([this] { return child<QLabel>("valueSummary")->text().contains(u"saving"); }));
+    type("old");
+    EXPECT_FALSE(child<QLabel>("valueSummary")->text().contains(u"saving"));
+
+    AclPage& acl = page().aclPage();
+    page().tabs().setCurrentWidget(&acl);
+    acl.model().add({zk::jute::kPermRead, {"ip", "10.0.0.1"}});
+    press("aclApply");
+    acl.model().remove(1);
+    EXPECT_EQ(page().unsaved(), 0);
+
+    actOnAll(Verb::Resume);
+    ASSERT_NO_FATAL_FAILURE(settle());
+    EXPECT_EQ(versionsOn(options()), before);
+    EXPECT_EQ(page().unsaved(), 0);
+}
+
+TEST_F(States, ASecondSaveReplacesOneThatHasNotBeenSent) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    actOnAll(Verb::Pause);
+
+    for (const char* text : {"first", "second"}) {
+        type(text);
+        page().save();
+    }
+
+    AclPage& acl = page().aclPage();
+    page().tabs().setCurrentWidget(&acl);
+    for (const char* address : {"10.0.0.1", "10.0.0.2"}) {
+        acl.model().add({zk::jute::kPermRead, {"ip", address}});
+        press("aclApply");
+    }
+
+    actOnAll(Verb::Resume);
+    ASSERT_TRUE(wait([this] { return page().unsaved() == 0; }));
+    EXPECT_EQ(bytesOf("/app/config"), "second");
+    EXPECT_EQ(acl.readAcl().size(), 3U);
+    EXPECT_NE(versionsOn(options()).find("/app/config (1, 1, 2)"), std::string::npos);
 }
 
 TEST_F(States, StopDoesNotWaitForAServerThatDoesNotRespond) {
