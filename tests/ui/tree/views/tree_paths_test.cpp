@@ -152,7 +152,7 @@ TEST_F(TreePaths, AProtectedZnodeIsOpenedInPlaceWithAnotherIdentity) {
     auto* dialog = child<QDialog>("authenticate", &tree());
     ASSERT_NE(dialog, nullptr);
     EXPECT_TRUE(std::ranges::any_of(dialog->findChildren<QLabel*>(), [](const QLabel* label) {
-        return label->text().startsWith(u"If the ACL of /vault restricts access");
+        return label->text().contains(u"a digest user who has access to /vault");
     })) << "The dialog also opens for znodes that everyone can read.";
     child<QLineEdit>("user", dialog)->setText(QStringLiteral("joe"));
     child<QLineEdit>("password", dialog)->setText(QStringLiteral("secret"));

@@ -68,7 +68,10 @@ TEST_F(ValuesEverywhere, InChildrenVersionsAndCompare) {
     press("compareTool");
     comparePaths("/n/a", "/n/b");
     const auto* lines = settledReview().findChild<CodeEditor*>();
-    EXPECT_TRUE(wait([lines] { return lines->text() == "- 16909061\n+ 16909060\n"; })) << lines->text();
+    EXPECT_TRUE(wait([lines] {
+        return lines->text() == "! The encoding changes from binary data to binary data inside gzip.\n"
+                                "- 16909061\n+ 16909060\n";
+    })) << lines->text();
 }
 
 TEST_F(ValuesEverywhere, InSearchWithMaskedSecrets) {
