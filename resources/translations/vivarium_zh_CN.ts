@@ -5021,10 +5021,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>服务器 %1 的磁盘缓慢</translation>
     </message>
     <message>
-        <source>Many sessions have expired</source>
-        <translation>大量会话已过期</translation>
-    </message>
-    <message>
         <source>The busiest client is %1.</source>
         <translation>最繁忙的客户端是 %1。</translation>
     </message>
@@ -10581,14 +10577,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>如果持续出现，很可能是服务器丢失了数据，或者客户端属于另一个集群。请检查 dataDir 是否持久保存。如果是有意重置数据，请重启客户端。</translation>
     </message>
     <message>
-        <source>%1 expired a session, because no heartbeat arrived within its timeout</source>
-        <translation>%1 因超时时间内未收到心跳而使会话过期</translation>
-    </message>
-    <message>
-        <source>Search the clients&apos; logs for the session ID. The client may have exited, paused or lost its network.</source>
-        <translation>请在客户端日志中搜索该会话 ID。客户端可能已退出、暂停或断网。</translation>
-    </message>
-    <message>
         <source>Give each server a different number in the file myid in its dataDir, and a server.N line with that number. In a container, check the variable that sets the ID.</source>
         <translation>请在每台服务器的 dataDir 下的 myid 文件中写入不同的数字，并添加对应的 server.N 行。在容器中，请检查设置 ID 的环境变量。</translation>
     </message>
@@ -12705,10 +12693,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>服务器 %1 的数据目录很大或持续增长</translation>
     </message>
     <message>
-        <source>At least %1 sessions expired in the last %2.</source>
-        <translation>最近 %2 内至少有 %1 个会话过期。</translation>
-    </message>
-    <message>
         <source>They may include sessions that health checks could not close.</source>
         <translation>其中可能包含健康检查未能关闭的会话。</translation>
     </message>
@@ -12771,6 +12755,22 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 text with a byte order mark</source>
         <translation>带字节顺序标记的 %1 文本</translation>
+    </message>
+    <message>
+        <source>%1 tried to expire a session, because it saw no heartbeat within the timeout</source>
+        <translation>%1 在超时时间内未看到心跳，因此尝试使一个会话过期</translation>
+    </message>
+    <message>
+        <source>The session expired only if this server still led a quorum, which a paused or replaced leader may not. The client&apos;s log shows whether it lost the session.</source>
+        <translation>只有该服务器当时仍是拥有法定人数的 Leader，会话才会过期；暂停过或已被取代的 Leader 未必如此。客户端的日志会显示它是否丢失了会话。</translation>
+    </message>
+    <message>
+        <source>A server tried to expire many sessions</source>
+        <translation>一台服务器尝试使大量会话过期</translation>
+    </message>
+    <message>
+        <source>It made at least %1 attempts in the last %2.</source>
+        <translation>它在最近 %2 内至少尝试了 %1 次。</translation>
     </message>
 </context>
 <context>
@@ -21380,6 +21380,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>The result is unknown, because the server chooses the name of a sequential znode. Look for the znode before you create it again.</source>
         <translation>顺序 znode 的名称由服务器分配，因此结果未知。再次创建之前，请先查找该 znode。</translation>
     </message>
+    <message>
+        <source>The result is unknown, because the server may still apply the change. The console keeps checking until the previous session has expired.</source>
+        <translation>结果未知，因为服务器仍可能应用此更改。控制台会持续检查，直到上一个会话过期。</translation>
+    </message>
 </context>
 <context>
     <name>viv::Journal</name>
@@ -26977,6 +26981,10 @@ You see a preview before anything is written.</source>
         <translation>
             <numerusform>应用到 %Ln 个节点(&amp;P)</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Confirmed changes: %1 of %2. The server may have applied more.</source>
+        <translation>已确认的更改：%1 项，共 %2 项。服务器可能已应用更多更改。</translation>
     </message>
 </context>
 <context>
