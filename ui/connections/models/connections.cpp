@@ -191,50 +191,54 @@ const Connection& unreadableConnection() {
 
 struct Place {
     QStringList servers; // each written in one way
+    QStringList fingerprints;
+    QString sshHost; // It is empty for a direct connection.
     std::string chroot;
 };
 
-// Returns the typed and the learned addresses, with one spelling for the loopback address.
+QString sshHostOf(const Connection& connection) {
+    return connection.tunnel.on ? connection.tunnel.host.section(u'@', -1) : QString();
+}
+
+// Returns the typed and the learned addresses. Through a tunnel, a loopback address means the SSH host.
 std::vector<zk::client::Address> knownAddressesOf(const Connection& connection) {
     std::vector<zk::client::Address> all;
     for (const QString& hosts : QStringList(connection.hosts) + connection.learned.addresses)
         if (const auto parsed = zk::client::parseServers(hosts.toStdString()))
             all.insert(all.end(), parsed->servers.begin(), parsed->servers.end());
 
-    for (zk::client::Address& server : all)
-        if (zk::isLoopback(server.host) || zk::isWildcard(server.host)) server.host = "localhost";
+    const auto isOwn = [](const std::string& host) { return zk::isLoopback(host) || zk::isWildcard(host); };
+    for (zk::client::Address& server : all) {
+        if (connection.tunnel.on && isOwn(server.host)) server.host = sshHostOf(connection).toStdString();
+        if (isOwn(server.host)) server.host = "localhost";
+    }
     return all;
-}
-
-// Returns the addresses of the servers in this computer's network. Behind a tunnel, only a server on the SSH
-// host has one. An SSH port other than the standard one may be forwarded to another machine.
-std::vector<zk::client::Address> directAddressesOf(const Connection& connection) {
-    constexpr int kStandardSshPort = 22;
-    const Connection::Tunnel& tunnel = connection.tunnel;
-    if (!tunnel.on) return knownAddressesOf(connection);
-    if (tunnel.port != 0 && tunnel.port != kStandardSshPort) return {};
-
-    const std::string sshHost = tunnel.host.section(u'@', -1).toStdString();
-    std::vector<zk::client::Address> direct;
-    for (const zk::client::Address& server : knownAddressesOf(connection))
-        if (server.host == "localhost" || server.host == sshHost)
-            direct.push_back({zk::isLoopback(sshHost) ? "localhost" : sshHost, server.port});
-    return direct;
 }
 
 Place placeOf(const Connection& connection, const HostNames& names) {
     const auto parsed = zk::client::parseServers(connection.hosts.toStdString());
-    Place place{connection.learned.fingerprints, parsed ? parsed->chroot : std::string()};
-    if (connection.tunnel.on)
-        for (const zk::client::Address& server : knownAddressesOf(connection))
-            place.servers += fromUtf8(zk::client::toString(server)).toLower() + sshRouteOf(connection);
-
-    for (const zk::client::Address& server : directAddressesOf(connection)) {
+    Place place{{},
+                connection.learned.fingerprints,
+                sshHostOf(connection).toLower(),
+                parsed ? parsed->chroot : std::string()};
+    for (const zk::client::Address& server : knownAddressesOf(connection)) {
         place.servers += fromUtf8(zk::client::toString(server)).toLower();
         for (const QString& address : names.addressesOf(fromUtf8(server.host)))
             place.servers += fromUtf8(zk::client::toString({address.toStdString(), server.port})).toLower();
     }
     return place;
+}
+
+// Two SSH hosts may lead to different networks, in which the same address is another server. In every other
+// case, a common address counts, so that a protected ensemble stays protected on a VPN or for another user.
+bool shareServers(const Place& one, const Place& other) {
+    const auto overlap = [](const QStringList& first, const QStringList& second) {
+        return std::ranges::any_of(first, [&](const QString& each) { return second.contains(each); });
+    };
+    const bool areOtherNetworks =
+        !one.sshHost.isEmpty() && !other.sshHost.isEmpty() && one.sshHost != other.sshHost;
+    return overlap(one.fingerprints, other.fingerprints) ||
+           (!areOtherNetworks && overlap(one.servers, other.servers));
 }
 
 // "v1" is the version of the fingerprints' format.
@@ -414,10 +418,8 @@ Connection Connections::relabelled(Connection open) const {
     if (saved == nullptr) return open;
 
     const Place own = placeOf(open, names_), other = placeOf(*saved, names_);
-    const bool sharesServer = std::ranges::any_of(
-        own.servers, [&other](const QString& server) { return other.servers.contains(server); });
     const bool hasSameRoute = open.id.isEmpty() || sshRouteOf(open) == sshRouteOf(*saved);
-    if (sharesServer && hasSameRoute && own.chroot == other.chroot) {
+    if (shareServers(own, other) && hasSameRoute && own.chroot == other.chroot) {
         open.name = labelOf(*saved);
     } else {
         open.id.clear();
@@ -471,8 +473,10 @@ void Connections::acceptEnsemble(const Connection& open) {
 void Connections::lookUp(const Connection& connection, std::function<void()> then) {
     QStringList hosts;
     const auto add = [&hosts](const Connection& of) {
-        for (const zk::client::Address& server : directAddressesOf(of)) {
+        for (const zk::client::Address& server : knownAddressesOf(of)) {
             const QString host = fromUtf8(server.host);
+            // Names behind a tunnel belong to another network.
+            if (of.tunnel.on && host != sshHostOf(of)) continue;
             if (host != u"localhost" && !zk::client::targetOf({server})) hosts += host;
         }
     };
@@ -485,10 +489,6 @@ void Connections::lookUp(const Connection& connection, std::function<void()> the
 
 const Connection* Connections::sharingServers(const Connection& with) const {
     const Place wanted = placeOf(with, names_);
-    const auto shares = [&](const Place& place) {
-        return std::any_of(place.servers.begin(), place.servers.end(),
-                           [&](const QString& server) { return wanted.servers.contains(server); });
-    };
     const Connection* found = nullptr;
     std::tuple<Connection::Kind, bool, bool> most;
     for (const Connection& one : all_) {
@@ -502,7 +502,7 @@ const Connection* Connections::sharingServers(const Connection& with) const {
         }
         const Place place = placeOf(known, names_);
         const std::tuple care(one.kind, one.readOnly, place.chroot == wanted.chroot);
-        if (!shares(place) || (found != nullptr && care <= most)) continue;
+        if (!shareServers(place, wanted) || (found != nullptr && care <= most)) continue;
         found = &one;
         most = care;
     }

@@ -317,9 +317,12 @@ TEST_F(ConnectionsTest, BehindATunnelLoopbackIsAnotherMachine) {
     EXPECT_EQ(connections.sharingServers(typed), nullptr);
     typed.tunnel = far.tunnel;
     EXPECT_NE(connections.sharingServers(typed), nullptr);
+    typed.tunnel.on = false;
+    typed.hosts = QStringLiteral("zk1");
+    EXPECT_NE(connections.sharingServers(typed), nullptr) << "reached without the tunnel, but the same";
 }
 
-TEST_F(ConnectionsTest, AnAddressIsTheSameServerOnlyOnTheSameRouteOrWithTheSameFingerprint) {
+TEST_F(ConnectionsTest, AnAddressIsTheSameServerUnlessItIsBehindTwoDifferentSshHosts) {
     const QString jump = QStringLiteral("jump");
     const std::vector<Connection::Tunnel> tunnels{{},
                                                   {true, jump, {}, {}, 0},
@@ -344,7 +347,8 @@ TEST_F(ConnectionsTest, AnAddressIsTheSameServerOnlyOnTheSameRouteOrWithTheSameF
             open.tunnel = tunnel;
             open.learned = {{open.hosts}, {QStringLiteral("sandbox")}};
             EXPECT_EQ(connections.storeFingerprints(open), tunnel != savedTunnel);
-            EXPECT_EQ(connections.sharingServers(open) != nullptr, tunnel == savedTunnel);
+            const bool areOtherNetworks = tunnel.on && savedTunnel.on && tunnel.host != savedTunnel.host;
+            EXPECT_EQ(connections.sharingServers(open) == nullptr, areOtherNetworks);
 
             connections.acceptEnsemble(production);
             open.learned = production.learned;
