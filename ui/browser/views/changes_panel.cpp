@@ -21,14 +21,13 @@
 #include <QHeaderView>
 #include <QIdentityProxyModel>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QShowEvent>
 #include <QSortFilterProxyModel>
 #include <QStackedWidget>
 #include <QTabBar>
 #include <QTabWidget>
 #include <QVBoxLayout>
-
-#include <algorithm>
 
 #include <algorithm>
 #include <array>
@@ -192,7 +191,7 @@ void ChangesPanel::makeJournal() {
     connect(journalRows_, &QAbstractItemModel::rowsInserted, this, &ChangesPanel::fitJournalColumns);
     connect(journalRows_, &QAbstractItemModel::dataChanged, this, &ChangesPanel::fitJournalColumns);
     connect(journalRows_, &QAbstractItemModel::modelReset, this, &ChangesPanel::fitJournalColumns);
-    journal_->viewport()->installEventFilter(this);
+    journal_->installEventFilter(this);
     QHBoxLayout* const row = addSection(journal_);
     lookBack_ = appendButton(*row, tr("Com&pare\u2026"), "lookBack");
     undo_ = appendButton(*row, tr("U&ndo"), "undoChange");
@@ -243,7 +242,9 @@ void ChangesPanel::fitJournalColumns() {
     // first.
     std::array shared{Journal::What, Journal::Path, Journal::Before};
     std::ranges::sort(shared, {}, [&widths](Journal::Column column) { return widths[column]; });
-    int room = journal_->viewport()->width() - widths[Journal::When] - widths[Journal::State];
+    // The viewport's width would depend on the scroll bars, which in turn depend on the result.
+    const int scrollBar = journal_->verticalScrollBar()->sizeHint().width();
+    int room = journal_->contentsRect().width() - scrollBar - widths[Journal::When] - widths[Journal::State];
     int left = int(shared.size());
     if (!journal_->isVisible()) room = left * kWidest; // A hidden table has not been laid out.
     for (const Journal::Column column : shared) {
