@@ -195,8 +195,12 @@ void Reconfigurer::repairIfStranded(Sid sid, const config::Members& current) {
     if (!world_.isUp(sid) || world_.node(sid)->serving()) return;
     World::Machine& machine = world_.machine(sid);
     const bool reachesAVoter = std::ranges::any_of(machine.addresses, [&](const auto& known) {
-        return known.first != sid && known.second.role == config::Role::Participant &&
-               world_.isUp(known.first) && world_.canAddress(sid, known.first, trace::Port::Election);
+        if (known.first == sid || !world_.isUp(known.first)) return false;
+        // Two outdated servers may reach only each other.
+        const bool isStillInUse =
+            current.servers.contains(known.first) || world_.node(known.first)->serving();
+        return isStillInUse && known.second.role == config::Role::Participant &&
+               world_.canAddress(sid, known.first, trace::Port::Election);
     });
     if (reachesAVoter) return;
     world_.stop(sid);
