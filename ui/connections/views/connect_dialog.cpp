@@ -414,8 +414,12 @@ void ConnectDialog::recognise() {
     if (saved_ == nullptr || !zk::client::parseServers(entered.hosts.toStdString())) return;
     const Connection* found = saved_->sharingServers(entered);
     const Connection now = found != nullptr ? *found : Connection();
+    const bool areHostsEdited = before_ && std::exchange(before_->hosts, entered.hosts) != entered.hosts;
     if (now.id == known_.id && now.name == known_.name) return;
+
     known_ = now;
+    // An edit on another tab must not lower the protection, because the user would not see that.
+    if (!areHostsEdited) before_.reset();
     if (found != nullptr) {
         if (!before_) before_ = entered;
         Connection raised = *before_;

@@ -215,6 +215,25 @@ TEST_F(Production, AnotherEntryNeverLowersProtectionInTheDialog) {
     EXPECT_TRUE(edit.connection().readOnly);
 }
 
+TEST_F(Production, EditingTheSshTabKeepsTheProtectionThatWasShown) {
+    Connection payments = console->saved().at(0);
+    payments.tunnel.on = true;
+    payments.tunnel.host = QStringLiteral("10.0.9.1");
+    console->saved().put(payments);
+
+    Connection entered;
+    entered.hosts = QStringLiteral("10.0.3.1:2181");
+    entered.tunnel = payments.tunnel;
+    ConnectDialog edit({}, &console->saved());
+    edit.setConnection(entered);
+    typeHosts(&edit, "10.0.0.1:2181");
+    expectLocked(&edit, true);
+
+    child<QLineEdit>("tunnelHost", &edit)->setText(QStringLiteral("10.0.9.2"));
+    EXPECT_EQ(edit.connection().kind, Connection::Kind::Production);
+    EXPECT_TRUE(edit.connection().readOnly);
+}
+
 TEST_F(Production, OnlyAnEditOfItsOwnEntryLowersTheProtectionOfATab) {
     Connection own = console->saved().at(0);
     Connection duplicate;
