@@ -34,8 +34,6 @@ class ChangesPanel : public QWidget {
 
   protected:
     void showEvent(QShowEvent* event) override;
-
-  protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:

@@ -104,7 +104,7 @@ class ValueDocument {
     Reading reading_;
     std::string content_;
     Decoded text_;
-    std::string laidOut_;                   // the text, where it stands in one line
+    std::string laidOut_;        // the text, where it stands in one line
     zk::values::TextConversion conversion_; // It describes how laidOut_ differs from the stored text.
     QString unpackProblem_, textProblem_, notice_;
     // Found once, by whoever makes it: of a large value it takes long.
