@@ -139,7 +139,7 @@ QString ReviewDifferences::chosenLinesWarning() const {
         sentences += tr("Masked text changes in %Ln selected lines.", nullptr, int(total.masked));
     if (total.hasBlock && total.written > 0)
         sentences += tr("The selected changes write %Ln lines.", nullptr, int(total.written));
-    if (total.hasBlock && total.removed > 0)
+    if (total.removed > 0)
         sentences += tr("The selected changes remove %Ln lines.", nullptr, int(total.removed));
     return oneAfterTheOther(sentences);
 }

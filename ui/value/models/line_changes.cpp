@@ -36,141 +36,38 @@ DisplayText comparableText(const ValueDocument& document, bool bothEndWithLineEn
             joinedWithLineFeeds(maskedLinesOf(text)) + lastLine};
 }
 
-// The lines of one text with their keys.
-struct KeyedLines {
-    TextLines text;
-    const std::vector<LineKey>& keys;
-};
-
-// Returns a string that is equal for two lines if they have the same key path and the same text.
-std::string keyAndText(const KeyedLines& lines, std::size_t index) {
-    return std::to_string(lines.keys[index].path).append(" ").append(lines.text[index]);
-}
-
-// Returns a string that is equal for two lines if they have the same setting.
-std::string keyOfSetting(const KeyedLines& lines, std::size_t index) {
-    const std::string_view line = lines.text[index];
-    const std::size_t length = lines.keys[index].isNamed ? 0 : line.find_first_of(":=>");
-    return std::to_string(lines.keys[index].path).append(" ").append(line.substr(0, length));
-}
-
-// Compares the lines of a block by what `describe` returns for them.
-std::vector<Change> changesInBlock(const KeyedLines& before, const KeyedLines& after, const Change& block,
-                                   std::string (*describe)(const KeyedLines&, std::size_t)) {
-    std::vector<std::string> left, right;
-    for (std::size_t index = block.aFrom; index < block.aTo; ++index)
-        left.push_back(describe(before, index));
-    for (std::size_t index = block.bFrom; index < block.bTo; ++index)
-        right.push_back(describe(after, index));
-
-    std::vector<Change> changes =
-        changesBetween(TextLines(left.begin(), left.end()), TextLines(right.begin(), right.end()));
-    for (Change& each : changes)
-        each = {block.aFrom + each.aFrom, block.aFrom + each.aTo, block.bFrom + each.bFrom,
-                block.bFrom + each.bTo};
-    return changes;
-}
-
-// Returns the name of the line's setting without the spaces around it, or nothing if the line has none.
-std::optional<std::string_view> settingNameOf(std::string_view line) {
-    const std::size_t end = line.find_first_of(":=>");
-    if (end == std::string_view::npos) return {};
-
-    return trimmedLine(line.substr(0, end));
-}
-
-// Returns true if two lines have the same setting. Lines without a setting must share half of their text,
-// unless each is a whole value.
-bool areVersionsOfOneLine(std::string_view one, std::string_view other, bool areWholeValues) {
-    const auto name = settingNameOf(one), otherName = settingNameOf(other);
-    if (name || otherName) return name == otherName;
-    if (areWholeValues) return true;
-
-    one = withoutLineEnding(one);
-    other = withoutLineEnding(other);
-    const auto head = std::mismatch(one.begin(), one.end(), other.begin(), other.end()).first - one.begin();
-    const auto tail =
-        std::mismatch(one.rbegin(), one.rend() - head, other.rbegin(), other.rend() - head).first -
-        one.rbegin();
-    return 2 * std::size_t(head + tail) >= std::max(one.size(), other.size());
-}
-
-void appendRemovalAndAddition(std::vector<Change>& changes, const Change& block) {
-    if (block.aFrom < block.aTo) changes.push_back({block.aFrom, block.aTo, block.bFrom, block.bFrom});
-    if (block.bFrom < block.bTo) changes.push_back({block.aTo, block.aTo, block.bFrom, block.bTo});
-}
-
-// Appends one change for each line that has a new version. The lines between those are removed and added.
-void appendPairedLines(std::vector<Change>& changes, const KeyedLines& before, const KeyedLines& after,
-                       Change block) {
-    const bool areWholeValues = before.text.size() == 1 && after.text.size() == 1;
-    for (std::size_t left = block.aFrom, right = block.bFrom; left < block.aTo && right < block.bTo;
-         ++left, ++right) {
-        if (before.keys[left].path != after.keys[right].path) continue;
-        if (!before.keys[left].isNamed &&
-            !areVersionsOfOneLine(before.text[left], after.text[right], areWholeValues))
-            continue;
-
-        appendRemovalAndAddition(changes, {block.aFrom, left, block.bFrom, right});
-        changes.push_back({left, left + 1, right, right + 1});
-        block.aFrom = left + 1;
-        block.bFrom = right + 1;
-    }
-    appendRemovalAndAddition(changes, block);
-}
-
-// Lines with the same setting are paired first, so that a new line next to a changed one is its own change.
-std::vector<Change> singleChangesBetween(const KeyedLines& before, const KeyedLines& after) {
-    std::vector<Change> changes;
-    const Change all{0, before.text.size(), 0, after.text.size()};
-    for (const Change& block : changesInBlock(before, after, all, keyAndText)) {
-        std::size_t nextBefore = block.aFrom, nextAfter = block.bFrom;
-        for (const Change& unmatched : changesInBlock(before, after, block, keyOfSetting)) {
-            appendPairedLines(changes, before, after,
-                              {nextBefore, unmatched.aFrom, nextAfter, unmatched.bFrom});
-            appendPairedLines(changes, before, after, unmatched);
-            nextBefore = unmatched.aTo;
-            nextAfter = unmatched.bTo;
-        }
-        appendPairedLines(changes, before, after, {nextBefore, block.aTo, nextAfter, block.bTo});
-    }
-
-    // The block of a very large difference includes equal lines.
-    std::erase_if(changes, [&](const Change& each) {
-        return each.aFrom < each.aTo && each.bFrom < each.bTo &&
-               before.text[each.aFrom] == after.text[each.bFrom];
-    });
-    return changes;
-}
-
 // The text of a binary format is normalised when it is encoded, so its other lines could change.
 bool isEditableAsLines(const ValueDocument& document) {
     return document.reading().codecs.format == nullptr && !document.isJava() &&
            document.textLockedBecause().isEmpty() && readableText(document).has_value();
 }
 
-bool isValidJsonText(std::string_view text) {
-    return zk::syntax::laidOut(text, Syntax::Json, zk::syntax::Layout::Compact).has_value();
-}
-
-// Adds or removes the comma at the end of each JSON line, as the next line requires.
+// Adds or removes the comma after the last value of each JSON line, as the next line requires.
 std::string withJsonSeparators(std::string_view text) {
     constexpr std::string_view kSpace = " \t\r\n";
+    const std::string withoutComments = blankJsonComments(text);
+
     std::string result;
-    for (const std::string_view line : linesOf(text)) {
-        text.remove_prefix(line.size());
-        std::string adjusted(line);
+    std::string_view rest = withoutComments;
+    for (const std::string_view line : linesOf(withoutComments)) {
+        std::string adjusted(text.substr(text.size() - rest.size(), line.size()));
+        rest.remove_prefix(line.size());
+
         const std::size_t last = line.find_last_not_of(kSpace);
-        const std::size_t next = last == std::string_view::npos ? last : text.find_first_not_of(kSpace);
+        const std::size_t next = last == std::string_view::npos ? last : rest.find_first_not_of(kSpace);
         if (next != std::string_view::npos) {
             const bool endsValue = std::string_view("{[:,").find(line[last]) == std::string_view::npos;
-            const bool valueFollows = std::string_view("}]:,").find(text[next]) == std::string_view::npos;
+            const bool valueFollows = std::string_view("}]:,").find(rest[next]) == std::string_view::npos;
             if (endsValue && valueFollows) adjusted.insert(last + 1, ",");
             if (line[last] == ',' && !valueFollows) adjusted.erase(last, 1);
         }
         result += adjusted;
     }
     return result;
+}
+
+bool hasRegularCommas(const ValueDocument& document) {
+    return withJsonSeparators(document.text()) == document.text();
 }
 
 bool isAsciiText(std::string_view text) {
@@ -212,12 +109,14 @@ LineChanges::LineChanges(ValueDocument destination, const ValueDocument& source)
     : destination_(withEncodingForLinesOf(source, std::move(destination))), source_(source),
       bothEndWithLineEnd_(destination_.text().ends_with('\n') && source.text().ends_with('\n')),
       texts_{comparableText(destination_, bothEndWithLineEnd_), comparableText(source, bothEndWithLineEnd_)},
-      syntax_((destination_.reading().syntax != Syntax::Plain ? destination_ : source).reading().syntax),
-      areBothValidJson_(syntax_ == Syntax::Json && isValidJsonText(destination_.text()) &&
-                        isValidJsonText(source.text())),
-      keys_(lineKeysOf({linesOf(texts_.left.revealed), linesOf(texts_.right.revealed)}, syntax_)),
-      changes_(singleChangesBetween({linesOf(texts_.left.revealed), keys_.left},
-                                    {linesOf(texts_.right.revealed), keys_.right})) {}
+      syntax_((destination_.reading().syntax != Syntax::Plain ? destination_ : source).reading().syntax) {
+    const PerSide<TextLines> lines{linesOf(texts_.left.revealed), linesOf(texts_.right.revealed)};
+    keys_ = lineKeysOf(lines, syntax_);
+    changes_ = changesByKey(lines, keys_);
+
+    const bool replacesOnlyLine = lines.left.size() == 1 && lines.right.size() == 1 && !changes_.empty();
+    if (replacesOnlyLine) changes_ = {{0, 1, 0, 1}};
+}
 
 std::optional<LineChanges> LineChanges::between(ValueDocument destination, const ValueDocument& source) {
     if (!isEditableAsLines(destination) || !isEditableAsLines(source)) return {};
@@ -225,6 +124,8 @@ std::optional<LineChanges> LineChanges::between(ValueDocument destination, const
 
     LineChanges found(std::move(destination), source);
     if (found.changes_.empty()) return {};
+    if (found.syntax_ == Syntax::Json && !(hasRegularCommas(found.destination_) && hasRegularCommas(source)))
+        return {};
 
     const std::string whole = found.textWith(std::vector(found.changes_.size(), true));
     const BytesOrWhy bytes = found.destination_.ofText(whole);
@@ -290,7 +191,7 @@ std::string LineChanges::textWith(const std::vector<bool>& chosen) const {
     }
 
     if (bothEndWithLineEnd_) text.append(ending);
-    return areBothValidJson_ ? withJsonSeparators(text) : text;
+    return syntax_ == Syntax::Json ? withJsonSeparators(text) : text;
 }
 
 zk::Sentence LineChanges::problemOf(const std::vector<bool>& chosen) const {

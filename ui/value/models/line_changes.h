@@ -15,8 +15,9 @@ namespace viv {
 
 class LineChanges {
   public:
-    // Returns nothing if the values have the same lines, if one is not text, or if the source's text cannot
-    // be stored exactly in the destination's form. Such a value can only be copied whole.
+    // Returns nothing if the values have the same lines, if one is not text or is JSON with a missing or
+    // extra comma, or if the source's text cannot be stored exactly in the destination's form. Such a value
+    // can only be copied whole.
     static std::optional<LineChanges> between(ValueDocument destination, const ValueDocument& source);
 
     // Returns the destination's text on the left and the source's on the right. Each line ends with a line
@@ -59,7 +60,6 @@ class LineChanges {
     bool differsInLineEndings_ = false;
     PerSide<DisplayText> texts_;
     Syntax syntax_;
-    bool areBothValidJson_;
     PerSide<std::vector<LineKey>> keys_;
     std::vector<Change> changes_;
 };

@@ -2,27 +2,30 @@
 
 #include "ui/bridge/text.h"
 #include "ui/value/models/line_outline.h"
+#include "ui/value/models/text_matching.h"
 
-#include <QHashFunctions>
 #include <QRegularExpression>
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 
 namespace viv {
 namespace {
 
+constexpr std::size_t kComparedLevels = 8; // Lines that are nested more deeply do not identify a block.
+
 // A line with the lines that it encloses.
 struct KeyedBlock {
     LinePlace line;
     WhichSide side = {};
-    const KeyedBlock* parent = nullptr; // It is null for a document and for a comment.
+    KeyedBlock* parent = nullptr; // It is null for a document and for a comment.
     std::size_t depth = 0;
+    std::vector<std::string_view> content = {}; // Its lines, without their indentation and final commas.
     std::string identifier = {};
-    std::size_t contentHash = 0;
+    std::string label = {}; // It distinguishes the block from others that have the same name.
     std::size_t path = 0;
 };
 
@@ -74,49 +77,62 @@ std::vector<KeyedBlock> keyedBlocksOf(const std::vector<std::string_view>& lines
         block.depth = block.parent->depth + 1;
     }
 
-    for (std::size_t index = lines.size(); index-- > 0;) {
-        KeyedBlock& block = blocks[index];
-        if (block.parent == nullptr) continue;
-
+    for (std::size_t index = 0; index < lines.size(); ++index) {
         std::string_view text = trimmedLine(lines[index]);
         if (text.ends_with(',')) text.remove_suffix(1);
-        const bool hasChildren = block.contentHash != 0;
-        if (hasChildren && block.line.name.empty()) block.line.name = text;
 
-        block.contentHash = qHashBits(text.data(), text.size(), block.contentHash);
-        std::size_t& ofParent = blocks[block.line.parent].contentHash;
-        ofParent = qHashMulti(ofParent, block.contentHash);
+        KeyedBlock* block = &blocks[index];
+        for (std::size_t level = 0; block != nullptr && level < kComparedLevels; ++level) {
+            block->content.push_back(text);
+            block = block->parent;
+        }
     }
+
+    for (KeyedBlock& block : blocks)
+        if (block.line.name.empty() && block.content.size() > 1) block.line.name = block.content.front();
     return blocks;
 }
 
-using KeyStep = std::pair<std::size_t, std::string>; // The path of a block's parent, and the block's name.
+// The path of a block's parent, and the block's name and label.
+using KeyStep = std::tuple<std::size_t, std::string, std::string>;
+using Namesakes = PerSide<std::vector<KeyedBlock*>>;
 
 KeyStep keyStepOf(const KeyedBlock& block) {
-    return {block.parent != nullptr ? block.parent->path : 0, block.line.name};
+    return {block.parent != nullptr ? block.parent->path : 0, block.line.name, block.label};
 }
 
-// Returns the names that occur more than once in one block of either text.
-std::set<KeyStep> repeatedNames(const std::vector<KeyedBlock*>& blocks) {
-    PerSide<std::set<KeyStep>> seen;
-    std::set<KeyStep> repeated;
-    for (const KeyedBlock* block : blocks)
-        if (!block->line.name.empty() && !seen[block->side].insert(keyStepOf(*block)).second)
-            repeated.insert(keyStepOf(*block));
-    return repeated;
+std::map<KeyStep, Namesakes> groupedByKey(const std::vector<KeyedBlock*>& blocks) {
+    std::map<KeyStep, Namesakes> groups;
+    for (KeyedBlock* block : blocks)
+        groups[keyStepOf(*block)][block->side].push_back(block);
+    return groups;
 }
 
-// Extends the names of blocks of one depth until they are unambiguous.
-void distinguishNames(const std::vector<KeyedBlock*>& blocks) {
-    std::set<KeyStep> repeated = repeatedNames(blocks);
-    for (KeyedBlock* block : blocks)
-        if (block->line.isListEntry || repeated.contains(keyStepOf(*block)))
-            block->line.name += '\n' + block->identifier;
+bool isRepeated(const Namesakes& blocks) {
+    return blocks.left.size() > 1 || blocks.right.size() > 1;
+}
 
-    repeated = repeatedNames(blocks);
-    for (KeyedBlock* block : blocks)
-        if (repeated.contains(keyStepOf(*block)))
-            block->line.name += '\n' + std::to_string(block->contentHash);
+void labelByContent(const Namesakes& blocks) {
+    PerSide<std::vector<TextBlock>> contents;
+    for (const WhichSide side : kBothSides)
+        for (const KeyedBlock* block : blocks[side])
+            contents[side].emplace_back(block->content);
+
+    const PerSide<std::vector<std::size_t>> numbers = matchTexts(contents);
+    for (const WhichSide side : kBothSides)
+        for (std::size_t index = 0; index < blocks[side].size(); ++index)
+            blocks[side][index]->label += '\n' + std::to_string(numbers[side][index]);
+}
+
+// Labels the blocks of one depth whose names do not identify them.
+void labelNamesakes(const std::vector<KeyedBlock*>& blocks) {
+    for (const auto& [step, group] : groupedByKey(blocks))
+        for (const WhichSide side : kBothSides)
+            for (KeyedBlock* block : group[side])
+                if (block->line.isListEntry || isRepeated(group)) block->label = block->identifier;
+
+    for (const auto& [step, group] : groupedByKey(blocks))
+        if (isRepeated(group) || std::get<1>(step).empty()) labelByContent(group);
 }
 
 } // namespace
@@ -128,12 +144,12 @@ PerSide<std::vector<LineKey>> lineKeysOf(const PerSide<std::vector<std::string_v
     for (const WhichSide side : kBothSides) {
         blocks[side] = keyedBlocksOf(lines[side], syntax, side);
         for (KeyedBlock& block : blocks[side])
-            if (!block.line.isComment) byDepth[block.depth].push_back(&block);
+            byDepth[block.depth].push_back(&block);
     }
 
     std::map<KeyStep, std::size_t> paths;
     for (const auto& [depth, level] : byDepth) {
-        distinguishNames(level);
+        labelNamesakes(level);
         for (KeyedBlock* block : level)
             block->path = paths.try_emplace(keyStepOf(*block), paths.size() + 1).first->second;
     }
@@ -142,9 +158,34 @@ PerSide<std::vector<LineKey>> lineKeysOf(const PerSide<std::vector<std::string_v
     for (const WhichSide side : kBothSides)
         for (std::size_t index = 0; index < lines[side].size(); ++index) {
             const KeyedBlock& block = blocks[side][index];
-            keys[side].push_back({block.path, keyStepOf(block).first, !block.line.name.empty()});
+            keys[side].push_back({block.path, std::get<0>(keyStepOf(block)), !block.line.name.empty()});
         }
     return keys;
+}
+
+std::vector<Change> changesByKey(const PerSide<std::vector<std::string_view>>& lines,
+                                 const PerSide<std::vector<LineKey>>& keys) {
+    PerSide<std::vector<std::string>> paths;
+    for (const WhichSide side : kBothSides)
+        for (const LineKey& key : keys[side])
+            paths[side].push_back(std::to_string(key.path));
+
+    std::vector<Change> changes;
+    std::size_t left = 0, right = 0;
+    const auto pairLinesUntil = [&](std::size_t end) {
+        for (; left < end; ++left, ++right)
+            if (lines.left[left] != lines.right[right]) changes.push_back({left, left + 1, right, right + 1});
+    };
+    for (const Change& block :
+         changesBetween({paths.left.begin(), paths.left.end()}, {paths.right.begin(), paths.right.end()})) {
+        pairLinesUntil(block.aFrom);
+        if (left < block.aTo) changes.push_back({left, block.aTo, right, right});
+        if (right < block.bTo) changes.push_back({block.aTo, block.aTo, right, block.bTo});
+        left = block.aTo;
+        right = block.bTo;
+    }
+    pairLinesUntil(lines.left.size());
+    return changes;
 }
 
 } // namespace viv

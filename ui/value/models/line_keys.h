@@ -1,10 +1,11 @@
 // Identifies the setting of each line in two versions of a text, whatever the order of their blocks. The
-// function may be called on any thread.
+// functions may be called on any thread.
 #pragma once
 
 #include "queries/compare.h"
 #include "syntax/structured_text.h"
 #include "ui/bridge/acts.h"
+#include "ui/value/models/line_diff.h"
 
 #include <cstddef>
 #include <string_view>
@@ -12,16 +13,23 @@
 
 namespace viv {
 
-// Key paths are represented by numbers, which are equal in both texts if the paths are equal.
+// Key paths are represented by numbers, which are equal for two versions of one line.
 struct LineKey {
-    std::size_t path = 0;   // It is 0 for a comment. The unnamed lines of one block share a path.
-    std::size_t parent = 0; // The path of the enclosing block.
+    std::size_t path = 0;
+    std::size_t parent = 0; // The path of the enclosing block. It is 0 for a comment.
     bool isNamed = false;
 };
 
 // Returns one key for each line. Blocks that have the same name, such as the entries of a list, are
-// identified by their "id", "name" or "key", and otherwise by their whole text, but never by their position.
+// identified by their "id", "name" or "key", and otherwise by the words that only they share, but never by
+// their position.
 PerSide<std::vector<LineKey>> lineKeysOf(const PerSide<std::vector<std::string_view>>& lines,
                                          zk::syntax::Syntax syntax);
+
+// Returns the changes from the left text to the right one, in order. A change replaces one line with another
+// version of it, or adds or removes a block of lines. A line that has moved to another block is removed and
+// added, even if its text is the same.
+std::vector<Change> changesByKey(const PerSide<std::vector<std::string_view>>& lines,
+                                 const PerSide<std::vector<LineKey>>& keys);
 
 } // namespace viv

@@ -1,6 +1,7 @@
 #include "ui/value/models/line_merge.h"
 
 #include "base/assert.h"
+#include "ui/value/models/line_keys.h"
 
 #include <algorithm>
 #include <limits>
@@ -71,9 +72,13 @@ LineMerge::LineMerge(std::string_view base, std::string_view mine, std::string_v
     const auto plain = [&](std::string text) {
         if (!text.empty()) pieces_.push_back({false, {}, std::move(text), {}, Side::Mine});
     };
+    // Lines are compared with their blocks, so that an edit cannot move to an equal line of another block.
+    const auto changesTo = [&, syntax = zk::syntax::syntaxOf(base, {})](const Lines& changed) {
+        const PerSide<Lines> lines{baseLines, changed};
+        return changesByKey(lines, lineKeysOf(lines, syntax));
+    };
     std::size_t at = 0;
-    for (const MergePlace& place :
-         placesThatDiffer(changesBetween(baseLines, mineLines), changesBetween(baseLines, theirLines))) {
+    for (const MergePlace& place : placesThatDiffer(changesTo(mineLines), changesTo(theirLines))) {
         plain(joined(baseLines, at, place.base.from));
         at = place.base.to;
         std::string my = joined(mineLines, place.mine.from, place.mine.to),

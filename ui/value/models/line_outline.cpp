@@ -1,5 +1,7 @@
 #include "ui/value/models/line_outline.h"
 
+#include "ui/value/models/line_diff.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -89,7 +91,13 @@ Outline outlineOfJson(const OutlinedText& lines) {
     std::vector<std::pair<char, std::size_t>> open; // Each open bracket and the index of its line.
     const auto innermost = [&] { return open.empty() ? lines.size() : open.back().second; };
     const auto isInArray = [&] { return !open.empty() && open.back().first == '['; };
-    for (const std::string_view line : lines) {
+
+    std::string joined;
+    for (const std::string_view line : lines)
+        joined.append(trimmedLine(line)).push_back('\n');
+    const std::string withoutComments = blankJsonComments(joined);
+
+    for (const std::string_view line : linesOf(withoutComments)) {
         const std::string_view text = trimmedLine(line);
         LinePlace found{.parent = innermost(), .isComment = text.empty()};
         if (text.starts_with('"') && !isInArray()) found.name = text.substr(0, endOfJsonString(text, 0));
@@ -185,6 +193,23 @@ std::vector<LinePlace> lineOutlineOf(const std::vector<std::string_view>& lines,
     if (syntax == Syntax::Xml) return outlineOfXml(lines);
     if (syntax == Syntax::Properties) return outlineOfProperties(lines);
     return outlineByIndentation(lines, syntax == Syntax::Yaml);
+}
+
+std::string blankJsonComments(std::string_view text) {
+    std::string result(text);
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        const std::string_view rest = text.substr(at);
+        if (rest.starts_with('"')) at = endOfJsonString(text, at);
+        if (!rest.starts_with("//") && !rest.starts_with("/*")) continue;
+
+        const std::string_view closing = rest[1] == '/' ? "\n" : "*/";
+        const std::size_t length =
+            std::min(rest.find(closing, 2), rest.size() - closing.size()) + closing.size();
+        for (std::size_t offset = 0; offset < length; ++offset)
+            if (rest[offset] != '\n') result[at + offset] = ' ';
+        at += length - 1;
+    }
+    return result;
 }
 
 std::string_view trimmedLine(std::string_view line) {

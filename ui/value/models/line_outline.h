@@ -23,6 +23,9 @@ struct LinePlace {
 // Returns one element for each line. Plain text is divided by its indentation and by "[section]" lines.
 std::vector<LinePlace> lineOutlineOf(const std::vector<std::string_view>& lines, zk::syntax::Syntax syntax);
 
+// Replaces each byte of the comments in a JSON text with a space, except for line feeds.
+std::string blankJsonComments(std::string_view text);
+
 // Returns the line without the white space around it.
 std::string_view trimmedLine(std::string_view line);
 

@@ -181,6 +181,14 @@ TEST_F(CompareWindow, TheFooterStatesTheSizeOfAChosenBlock) {
     EXPECT_TRUE(reviewShows("The selected changes write 3 lines."));
 }
 
+TEST_F(CompareWindow, TheFooterWarnsAboutASingleRemovedLine) {
+    setByOther("/a/config", "a=1\n");
+    setByOther("/b/config", "a=1\nb=1\n");
+    open();
+    toggleLine(QStringLiteral("- b=1"));
+    EXPECT_TRUE(reviewShows("The selected changes remove 1 line."));
+}
+
 TEST_F(CompareWindow, ChosenLinesAreCheckedAndNeverReplaceALaterVersion) {
     setByOther("/a/config", "{\n\"a\": [2,\n3]\n}");
     setByOther("/b/config", "{\n\"a\": 1\n}");

@@ -1,6 +1,7 @@
 // Chooses single changes between two values.
 #include "tests/seeds.h"
 #include "ui/value/models/line_changes.h"
+#include "ui/value/models/line_merge.h"
 
 #include <gtest/gtest.h>
 
@@ -206,6 +207,86 @@ TEST(LineChanges, AChosenLineChangesOnlyItsOwnSettingWhenBlocksAreReordered) {
     }
 }
 
+// A list whose entries have no "id", "name" or "key". "@" stands for a service and "$" for its timeout.
+const std::array<BlockFormat, 4> kAnonymousLists{
+    {{"/a.xml", "<beans>\n", "", "  <dubbo:service interface=\"com.shop.@\" timeout=\"$\"/>\n", "",
+      "</beans>\n"},
+     {"/a.xml", "<all>\n", "", "<origin host='@'>\n  <a/>\n  <timeout>$</timeout>\n  <b/>\n</origin>\n", "",
+      "</all>\n"},
+     {"/a.yml", "configs:\n", "", "- side: consumer\n  applications: [@]\n  parameters:\n    timeout: $\n",
+      "", ""},
+     {"/a.json", "[\n", "", "{\n  \"timeout\": $,\n  \"url\": \"http://@/v1\"\n},\n", "", "null\n]\n"}}};
+
+struct ServiceEntry {
+    std::string service;
+    unsigned timeout;
+};
+
+std::vector<ServiceEntry> randomServices(std::mt19937& random) {
+    std::vector<ServiceEntry> entries;
+    for (const char* service : {"orders", "payment", "stock", "users"})
+        entries.push_back({service, 1000 * unsigned(1 + random() % 3)});
+    return entries;
+}
+
+std::string textOfServices(const BlockFormat& format, const std::vector<ServiceEntry>& entries) {
+    std::string text = format.head;
+    for (const ServiceEntry& entry : entries) {
+        text += format.setting;
+        text.replace(text.find('@'), 1, entry.service);
+        text.replace(text.find('$'), 1, std::to_string(entry.timeout));
+    }
+    return text + format.tail;
+}
+
+TEST(LineChanges, EachChangedEntryOfAListWithoutIdentifiersIsOneChange) {
+    for (const unsigned seed : zk::test::SeedRange(400, 0)) {
+        std::mt19937 random(seed);
+        const BlockFormat& format = kAnonymousLists[seed % kAnonymousLists.size()];
+        const std::vector<ServiceEntry> before = randomServices(random), after = randomServices(random);
+
+        std::vector<bool> chosen;
+        std::vector<ServiceEntry> expected = before;
+        for (std::size_t index = 0; index < before.size(); ++index) {
+            if (before[index].timeout == after[index].timeout) continue;
+
+            chosen.push_back(random() % 2 == 0);
+            if (chosen.back()) expected[index] = after[index];
+        }
+        if (chosen.empty()) continue;
+
+        const LineChanges found =
+            LineChanges::between(documentOf(textOfServices(format, before), format.path, {}),
+                                 documentOf(textOfServices(format, after), format.path, {}))
+                .value();
+        ASSERT_EQ(found.changes().size(), chosen.size()) << textOfServices(format, after);
+        ASSERT_EQ(found.apply(chosen).bytes, textOfServices(format, expected));
+        ASSERT_FALSE(found.problemOf(chosen));
+    }
+}
+
+TEST(LineChanges, AMergeWithoutConflictsKeepsAnEditInItsEntryWhenTheListIsReordered) {
+    int merged = 0;
+    for (const unsigned seed : zk::test::SeedRange(400, 0)) {
+        std::mt19937 random(seed);
+        const BlockFormat& format = kAnonymousLists[seed % kAnonymousLists.size()];
+        const std::vector<ServiceEntry> base = randomServices(random);
+        std::vector<ServiceEntry> mine = base, theirs = base;
+        ServiceEntry& edited = mine[random() % mine.size()];
+        edited.timeout = 9000;
+        std::ranges::shuffle(theirs, random);
+
+        const LineMerge merge(textOfServices(format, base), textOfServices(format, mine),
+                              textOfServices(format, theirs));
+        if (merge.conflicts() > 0) continue;
+
+        ++merged;
+        *std::ranges::find(theirs, edited.service, &ServiceEntry::service) = edited;
+        ASSERT_EQ(merge.text(), textOfServices(format, theirs));
+    }
+    EXPECT_GT(merged, 0);
+}
+
 TEST(LineChanges, YamlDocumentsArePairedByTheirProfiles) {
     const auto document = [](const std::string& profile, const std::string& size) {
         return "---\nspring:\n  profiles: " + profile + "\nsize: " + size + "\n";
@@ -250,6 +331,17 @@ TEST(LineChanges, AddingOrRemovingTheLastJsonKeyAdjustsTheComma) {
     EXPECT_EQ(withChosenChanges(shorter, longer, {true, false}), "{\n  \"a\": 2\n}\n");
     EXPECT_EQ(withChosenChanges(longer, shorter, {false, true}), "{\n  \"a\": 2\n}\n");
     EXPECT_EQ(withChosenChanges(longer, shorter, {true, false}), "{\n  \"a\": 1,\n  \"b\": 3\n}\n");
+}
+
+TEST(LineChanges, CommasAreAdjustedInJsonWithComments) {
+    const auto between = [](const std::string& destination, const std::string& source) {
+        return LineChanges::between(documentOf(destination, "/a.json", {}),
+                                    documentOf(source, "/a.json", {}));
+    };
+    const std::string head = "{\n/* [\"pool\n*/\n", longer = head + "\"a\": \"//2\", // x\n\"b\": 3\n}\n";
+    EXPECT_EQ(between(head + "\"a\": \"//1\" // x\n}\n", longer).value().apply({false, true}).bytes,
+              head + "\"a\": \"//1\", // x\n\"b\": 3\n}\n");
+    EXPECT_FALSE(between(head + "\"a\": 1,\n}\n", longer)) << "An unchosen line would lose its comma.";
 }
 
 TEST(LineChanges, JsonOnOneLineStaysOnOneLine) {
