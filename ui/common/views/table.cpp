@@ -151,7 +151,14 @@ void Table::setModel(QAbstractItemModel* model) {
     if (this->model() != nullptr) this->model()->disconnect(&shareLater_);
     QTreeView::setModel(model);
     neededWidths_.clear();
+    updateDescription();
     if (model == nullptr) return;
+
+    const auto describe = [this] { updateDescription(); };
+    connect(model, &QAbstractItemModel::modelReset, &shareLater_, describe);
+    connect(model, &QAbstractItemModel::rowsInserted, &shareLater_, describe);
+    connect(model, &QAbstractItemModel::rowsRemoved, &shareLater_, describe);
+    connect(model, &QAbstractItemModel::layoutChanged, &shareLater_, describe);
 
     connect(model, &QAbstractItemModel::modelReset, &shareLater_, [this] { neededWidths_.clear(); });
     const auto start = qOverload<>(&QTimer::start);
@@ -160,6 +167,13 @@ void Table::setModel(QAbstractItemModel* model) {
     connect(model, &QAbstractItemModel::layoutChanged, &shareLater_, start);
     connect(model, &QAbstractItemModel::dataChanged, &shareLater_, start);
     shareLater_.start();
+}
+
+void Table::currentChanged(const QModelIndex& current, const QModelIndex& previous) {
+    if (hasFocus()) return QTreeView::currentChanged(current, previous);
+
+    // In Qt 6.4, QTreeView would report to screen readers that the cell has the focus, even in a hidden table.
+    QAbstractItemView::currentChanged(current, previous); // NOLINT(bugprone-parent-virtual-call)
 }
 
 void Table::resizeEvent(QResizeEvent* event) {
@@ -215,13 +229,21 @@ void Table::shareSpareWidth() {
 
 void Table::setEmptyText(const QString& sentence) {
     emptyText_ = sentence;
-    setAccessibleDescription(sentence);
+    updateDescription();
     viewport()->update();
+}
+
+QString Table::shownEmptyText() const {
+    return model() != nullptr && model()->rowCount() == 0 ? emptyText_ : QString();
+}
+
+void Table::updateDescription() {
+    if (const QString text = shownEmptyText(); text != accessibleDescription()) setAccessibleDescription(text);
 }
 
 void Table::paintEvent(QPaintEvent* event) {
     QTreeView::paintEvent(event);
-    if (emptyText_.isEmpty() || model() == nullptr || model()->rowCount() > 0) return;
+    if (shownEmptyText().isEmpty()) return;
     QPainter painter(viewport());
     painter.setPen(themeOf(*this).quiet);
     painter.drawText(viewport()->rect().adjusted(12, 0, -12, 0), Qt::AlignCenter | Qt::TextWordWrap,

@@ -33,7 +33,7 @@ class Table : public QTreeView {
     // `monospaced`: columns in the fixed-width font.
     Table(const QString& accessibleName, std::vector<int> monospaced, QWidget* parent = nullptr);
     void setModel(QAbstractItemModel* model) override;
-    // What there will be, while there is no row.
+    // Sets the text that appears, and that screen readers report, while the table has no rows.
     void setEmptyText(const QString& sentence);
     // Sets a function that adds entries to the top of a cell's context menu.
     using MenuEntries = std::function<void(QMenu& menu, const QModelIndex& cell)>;
@@ -45,6 +45,7 @@ class Table : public QTreeView {
     QString selectedText() const;
 
   protected:
+    void currentChanged(const QModelIndex& current, const QModelIndex& previous) override;
     void resizeEvent(QResizeEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override; // Ctrl+C copies the selected rows.
@@ -52,6 +53,8 @@ class Table : public QTreeView {
     void contextMenuEvent(QContextMenuEvent* event) override;
 
   private:
+    QString shownEmptyText() const;
+    void updateDescription();
     void copyRows();
     int neededWidth(int column);
     void shareSpareWidth();
