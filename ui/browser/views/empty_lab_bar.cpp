@@ -1,5 +1,7 @@
 #include "ui/browser/views/empty_lab_bar.h"
 
+#include "ui/common/views/banner.h"
+
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
@@ -9,6 +11,7 @@ namespace viv {
 EmptyLabBar::EmptyLabBar(QWidget* parent)
     : QFrame(parent), settings_(new QPushButton(tr("Client settings\u2026"), this)) {
     setObjectName(QStringLiteral("labHint"));
+    announceAsBanner(*this);
     auto* samples = new QPushButton(tr("Add sample znodes"), this);
     samples->setObjectName(QStringLiteral("addSamples"));
     connect(samples, &QPushButton::clicked, this, &EmptyLabBar::samplesRequested);

@@ -4,6 +4,7 @@
 #include "ui/browser/views/browser.h"
 #include "ui/changes/models/drafts.h"
 #include "ui/changes/models/pending_changes.h"
+#include "ui/common/views/banner.h"
 #include "ui/common/views/buttons.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/transfer.h"
@@ -17,6 +18,7 @@ namespace viv {
 
 PendingBar::PendingBar(Browser& browser) : QFrame(&browser), browser_(browser), text_(new QLabel(this)) {
     setObjectName(QStringLiteral("labHint")); // For the style sheet.
+    announceAsBanner(*this);
     text_->setObjectName(QStringLiteral("pendingCount"));
     text_->setWordWrap(true);
 

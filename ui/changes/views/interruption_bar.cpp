@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
+#include "ui/common/views/banner.h"
 #include "ui/common/views/style.h"
 
 #include <QHBoxLayout>
@@ -15,7 +16,7 @@ InterruptionBar::InterruptionBar(Session& session, QWidget* parent)
     : QFrame(parent), session_(&session), text_(new QLabel(this)),
       finish_(new QPushButton(tr("Finish\u2026"), this)),
       rollBack_(new QPushButton(tr("Roll back\u2026"), this)), dismiss_(new QPushButton(this)) {
-    setObjectName(QStringLiteral("notice")); // For the style sheet.
+    markAsBanner(*this);
     setAccessibleName(tr("Interrupted operation"));
     text_->setObjectName(QStringLiteral("interruption"));
     text_->setWordWrap(true);

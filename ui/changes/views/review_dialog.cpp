@@ -5,6 +5,7 @@
 #include "ui/changes/views/review_differences.h"
 #include "ui/changes/views/review_list.h"
 #include "ui/common/models/name_display.h"
+#include "ui/common/views/banner.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
@@ -255,7 +256,7 @@ void ReviewDialog::addOptions(QBoxLayout& place, bool aboveList) {
 
 void ReviewDialog::addBanner(QBoxLayout& column) {
     auto* frame = new QFrame(body_);
-    frame->setObjectName(QStringLiteral("notice")); // For the style sheet.
+    markAsBanner(*frame);
     auto* symbol = new QLabel(frame);
     symbol->setPixmap(icon(QStringLiteral("warning")).pixmap(zoomed(18)));
     banner_ = new QLabel(frame);

@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
+#include "ui/common/views/banner.h"
 #include "ui/common/views/buttons.h"
 
 #include <QHBoxLayout>
@@ -11,7 +12,7 @@
 namespace viv {
 
 UnknownWritesBar::UnknownWritesBar(Session& session, QWidget* parent) : QFrame(parent) {
-    setObjectName(QStringLiteral("notice")); // For the style sheet.
+    markAsBanner(*this);
     auto* text = new QLabel(this);
     text->setObjectName(QStringLiteral("unknownWrites"));
     text->setTextFormat(Qt::PlainText);

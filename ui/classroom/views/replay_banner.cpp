@@ -1,5 +1,6 @@
 #include "ui/classroom/views/replay_banner.h"
 
+#include "ui/common/views/banner.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/elided_label.h"
@@ -12,6 +13,7 @@
 namespace viv {
 
 ReplayBanner::ReplayBanner(QWidget* parent) : QWidget(parent), text_(new ElidedLabel(this)) {
+    announceAsBanner(*this);
     text_->setObjectName(QStringLiteral("replayText"));
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(12, 1, 2, 1);

@@ -1,6 +1,7 @@
 #include "ui/common/views/check_table.h"
 
 #include "ui/common/models/zoom.h"
+#include "ui/common/views/announcement.h"
 
 #include <QCheckBox>
 #include <QHeaderView>
@@ -78,7 +79,16 @@ void CheckTable::addCheckColumn(int column) {
 
 void CheckTable::keyPressEvent(QKeyEvent* event) {
     if (event->key() != Qt::Key_Space) return Table::keyPressEvent(event);
-    if (currentIndex().isValid()) toggleCheckBox(*model(), currentIndex().siblingAtColumn(0));
+
+    const QPersistentModelIndex box = currentIndex().siblingAtColumn(0);
+    const QVariant before = box.data(Qt::CheckStateRole);
+    if (!before.isValid()) return;
+    toggleCheckBox(*model(), box);
+
+    // Screen readers follow only the current cell, which need not be the one with the check box.
+    const QVariant after = box.data(Qt::CheckStateRole);
+    if (after.isValid() && after != before)
+        announce(*this, after.toInt() == Qt::Unchecked ? tr("Not checked") : tr("Checked"));
 }
 
 } // namespace viv

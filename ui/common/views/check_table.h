@@ -7,6 +7,8 @@
 namespace viv {
 
 class CheckTable : public Table {
+    Q_OBJECT
+
   public:
     CheckTable(const QString& accessibleName, std::vector<int> monospaced, QAbstractItemModel& rows,
                QWidget* parent);

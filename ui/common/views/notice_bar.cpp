@@ -1,6 +1,7 @@
 #include "ui/common/views/notice_bar.h"
 
 #include "ui/bridge/session.h"
+#include "ui/common/views/banner.h"
 #include "ui/common/views/icons.h"
 
 #include <QHBoxLayout>
@@ -18,7 +19,7 @@ Notice::Notice(QString says, const Session* of, QObject* parent)
 
 NoticeBar::NoticeBar(QWidget* parent)
     : QFrame(parent), text_(new QLabel(this)), button_(new QPushButton(this)) {
-    setObjectName(QStringLiteral("notice"));
+    markAsBanner(*this);
     setAccessibleName(tr("Notice"));
     auto* sign = new QLabel(this);
     sign->setPixmap(icon(QStringLiteral("warning")).pixmap(20, 20));

@@ -1,5 +1,7 @@
 #include "ui/common/views/question.h"
 
+#include "ui/common/views/banner.h"
+
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
@@ -15,6 +17,7 @@ Question::Question(QWidget* parent)
     : QFrame(parent), text_(new QLabel(this)), yes_(new QPushButton(this)),
       no_(new QPushButton(tr("Not now"), this)) {
     setObjectName(QStringLiteral("question"));
+    announceAsBanner(*this);
     text_->setObjectName(QStringLiteral("questionText"));
     text_->setWordWrap(true);
     yes_->setObjectName(QStringLiteral("questionYes"));

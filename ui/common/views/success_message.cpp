@@ -1,5 +1,6 @@
 #include "ui/common/views/success_message.h"
 
+#include "ui/common/views/banner.h"
 #include "ui/common/views/elided_label.h"
 
 #include <QEvent>
@@ -18,6 +19,7 @@ SuccessMessage::SuccessMessage(QWidget& place, Placement placement)
     : QFrame(&place), placement_(placement), text_(new ElidedLabel(this)),
       undo_(new QPushButton(tr("Undo"), this)) {
     setObjectName(QStringLiteral("quietMessage"));
+    announceAsBanner(*this);
     setAccessibleName(tr("Last completed operation"));
     setAutoFillBackground(true);
     undo_->setObjectName(QStringLiteral("undoThis"));

@@ -2,6 +2,7 @@
 
 #include "base/time_format.h"
 #include "ui/bridge/text.h"
+#include "ui/common/views/banner.h"
 #include "ui/common/views/icons.h"
 #include "ui/connections/models/login_text.h"
 #include "ui/connections/views/login.h"
@@ -41,7 +42,7 @@ LinkStrip::LinkStrip(Session* session, QWidget* parent)
       retry_(new QPushButton(tr("Reconnect"), this)), renew_(new QPushButton(tr("Open a new session"), this)),
       change_(new QPushButton(this)), diagnose_(new QPushButton(tr("&Diagnose\u2026"), this)),
       close_(new QToolButton(this)) {
-    setObjectName(QStringLiteral("notice"));
+    markAsBanner(*this, BannerText::Counting);
     setAccessibleName(tr("Connection status"));
     text_->setObjectName(QStringLiteral("linkState"));
     text_->setWordWrap(true);

@@ -1,6 +1,7 @@
 #include "ui/connections/views/obstacle_bar.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/banner.h"
 #include "ui/common/views/buttons.h"
 #include "ui/connections/views/lock_button.h"
 
@@ -12,7 +13,7 @@ namespace viv {
 
 ObstacleBar::ObstacleBar(QWidget* parent)
     : QFrame(parent), text_(new QLabel(this)), unlock_(new LockButton(this)) {
-    setObjectName(QStringLiteral("notice")); // For the style sheet.
+    markAsBanner(*this);
     text_->setObjectName(QStringLiteral("obstacle"));
     text_->setTextFormat(Qt::PlainText);
     text_->setWordWrap(true);

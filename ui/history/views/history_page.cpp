@@ -6,6 +6,7 @@
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/znode_edits.h"
+#include "ui/common/views/banner.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/sizing.h"
@@ -48,7 +49,7 @@ QToolButton* addHistoryToolButton(QWidget& bar, const char* name, const QString&
 // Returns a hidden strip that shows the label.
 QWidget* makeHistoryNotice(QLabel& label, QWidget* parent) {
     auto* notice = new QFrame(parent);
-    notice->setObjectName(QStringLiteral("notice"));
+    markAsBanner(*notice);
     label.setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto* row = new QHBoxLayout(notice);
     row->setContentsMargins(12, 0, 12, 0);

@@ -1,6 +1,7 @@
 #include "ui/labs/views/fault_bar.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/banner.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/faults/views/fault_menu.h"
@@ -12,7 +13,7 @@
 namespace viv {
 
 FaultBar::FaultBar(QWidget* parent) : QFrame(parent), count_(new QLabel(this)), list_(new ElidedLabel(this)) {
-    setObjectName(QStringLiteral("notice")); // For the style sheet.
+    markAsBanner(*this);
     setAccessibleName(tr("Active faults"));
 
     count_->setObjectName(QStringLiteral("faultCount"));

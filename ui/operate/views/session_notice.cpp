@@ -1,5 +1,6 @@
 #include "ui/operate/views/session_notice.h"
 
+#include "ui/common/views/banner.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 
@@ -14,7 +15,7 @@ namespace viv {
 SessionNotice::SessionNotice(QWidget* parent)
     : QFrame(parent), text_(new QLabel(this)), setting_(new ElidedLabel(this)), offer_(new QPushButton(this)),
       copy_(new QPushButton(tr("Copy setting"), this)) {
-    setObjectName(QStringLiteral("notice")); // For the style sheet.
+    markAsBanner(*this);
     text_->setObjectName(QStringLiteral("pageNotice"));
     text_->setWordWrap(true);
     setting_->setFont(fixedFont());

@@ -1,5 +1,6 @@
 #include "ui/tree/views/tree_bar.h"
 
+#include "ui/common/views/banner.h"
 #include "ui/common/views/moving_bar.h"
 
 #include <QHBoxLayout>
@@ -12,7 +13,7 @@ namespace viv {
 TreeBar::TreeBar(QWidget* parent)
     : QFrame(parent), text_(new QLabel(this)), moving_(new MovingBar(this)), yes_(new QPushButton(this)),
       no_(new QPushButton(this)) {
-    setObjectName(QStringLiteral("notice"));
+    markAsBanner(*this, BannerText::Counting);
     setAccessibleName(tr("Subtree status"));
     text_->setWordWrap(true);
     moving_->setRange(0, 0);

@@ -5,6 +5,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/models/name_display.h"
 #include "ui/common/models/settings.h"
+#include "ui/common/views/banner.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/elided_label.h"
@@ -180,7 +181,7 @@ QWidget* NodePage::makeHead() {
 
 QWidget* NodePage::makeDeletedBar() {
     deletedBar_ = new QFrame(this);
-    deletedBar_->setObjectName(QStringLiteral("notice")); // For the style sheet.
+    markAsBanner(*deletedBar_);
     deletedBar_->hide();
     deleted_ = new QLabel(deletedBar_);
     deleted_->setObjectName(QStringLiteral("deleted"));

@@ -13,6 +13,7 @@
 #include "ui/znode/views/value_editor.h"
 #include "undo/history.h"
 
+class QFrame;
 class QLabel;
 class QMenu;
 class QPushButton;
@@ -143,7 +144,7 @@ class NodePage : public QWidget {
     QToolButton* saveOtherwise_;
     LockButton* lock_;
     LoadingCover* loading_;
-    QWidget* deletedBar_;
+    QFrame* deletedBar_;
     QLabel* deleted_;
     QPushButton* recreate_;
     QTabWidget* tabs_;
