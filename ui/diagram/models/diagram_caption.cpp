@@ -104,6 +104,19 @@ double captionHeight(const DiagramInput& input, double width, bool stacked) {
     return usual + std::max(0.0, needed - room.height());
 }
 
+QStringList captionPartsOf(const SlideStep& step) {
+    if (!step.question || step.question->revealed) {
+        const ProtocolText::Caption caption = captionOfLesson(step);
+        return {caption.title, caption.reason, step.problem};
+    }
+
+    const SlideQuestion& question = *step.question;
+    QStringList parts{question.ask};
+    for (qsizetype each = 0; each < question.answers.size(); ++each)
+        parts += QStringLiteral("%1: %2").arg(question.keys.value(each), question.answers[each]);
+    return parts;
+}
+
 void drawCaption(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
     constexpr QSizeF kReplayButton(116, 38);
     const LiveCaption described = captionOfDiagram(input);

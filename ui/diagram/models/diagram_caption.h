@@ -12,6 +12,9 @@ double captionHeight(const DiagramInput& input, double width, bool stacked);
 // Draws the text of the lesson's step or of the replay's step, or else a summary of the scene. If a live
 // caption describes an election, the item "replay" keeps a place free for the button that replays it.
 void drawCaption(Canvas& canvas, const DiagramInput& input, const QRectF& area);
+// Returns the texts of the step's caption, or those of its open question, in reading order. Some may be
+// empty.
+QStringList captionPartsOf(const SlideStep& step);
 
 // Returns the question that belongs in the panel, or null. If the panel has no room for the input's question,
 // that question replaces the caption instead.

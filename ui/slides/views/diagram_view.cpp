@@ -2,8 +2,10 @@
 
 #include "ui/bridge/text.h"
 #include "ui/chart/views/zxid_chart.h"
+#include "ui/common/views/announcement.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
+#include "ui/diagram/models/diagram_caption.h"
 #include "ui/diagram/models/frame_painter.h"
 #include "ui/diagram/models/pulses.h"
 #include "ui/replay/models/live_caption.h"
@@ -81,6 +83,7 @@ void DiagramView::follow(LessonPlayback* lesson) {
     if (lesson == lesson_) return;
     if (lesson_) lesson_->disconnect(this);
     lesson_ = lesson;
+    announced_.clear();
     chosenView_.reset();
     chartChoice_.reset();
     chosen_.reset();
@@ -96,6 +99,18 @@ void DiagramView::followStep() {
         QToolTip::hideText();
     }
     refresh();
+}
+
+// A step's title appears before its text, so only the new parts are announced.
+void DiagramView::announceCaption(const DiagramInput& input) {
+    const bool showsPreviousStep = lesson_ && lesson_->isBusy();
+    if (!isVisible() || showsPreviousStep) return;
+
+    QStringList parts = input.lesson ? captionPartsOf(*input.lesson) : QStringList();
+    const QStringList before = std::exchange(announced_, parts);
+    parts.removeIf([&before](const QString& part) { return part.isEmpty() || before.contains(part); });
+    parts.removeDuplicates();
+    announce(*this, parts.join(u'\n'));
 }
 
 // Playback moves 60 times a second even if the ensemble is idle, so this avoids needless layouts.
@@ -220,6 +235,7 @@ void DiagramView::refresh() {
         view_ = input.view;
         status_ = {statusOf(input), statusExplanation(input), playbackText(), replayText()};
         frame = layOut(input);
+        announceCaption(input);
         if (!input.reducedMotion) movePulses(frame, LiveEnsemble::now());
         scene_ = ensemble_->scene();
         events_ = ensemble_->recording().countAt(input.moment);

@@ -115,6 +115,7 @@ class DiagramView : public PaintedWidget {
     double windowScale() const;
     Frame layOut(const DiagramInput& input);
     const FrameItem* itemAt(QPointF position) const { return frame_.itemAt(position / scale_); }
+    void announceCaption(const DiagramInput& input);
     void chooseAnswer(std::size_t answer);
     void cutAcross(const QLineF& line);
 
@@ -126,6 +127,7 @@ class DiagramView : public PaintedWidget {
     View view_ = View::Votes;
     std::optional<View> chosenView_;  // Overrides the view of the lesson's step.
     std::size_t step_ = 0;            // The step to which chosenView_ applies.
+    QStringList announced_;           // The parts of the caption that have been announced.
     std::optional<QLineF> stroke_;    // The line that the user is dragging, in widget coordinates.
     std::optional<bool> chartChoice_; // This is empty until the user chooses a view.
     bool showsChart_ = false;

@@ -1,6 +1,7 @@
 // Tests lessons in the normal window.
 #include "tests/ui/classroom/views/classroom_fixture.h"
 
+#include "tests/ui/support/announcements.h"
 #include "ui/classroom/views/timeline_view.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/question.h"
@@ -61,6 +62,28 @@ TEST_F(LessonWindow, TheStepIsTheCaptionAndTheQuestionIsInThePanel) {
     EXPECT_EQ(lesson().answered().chosen, 1U);
     child<QPushButton>("lessonPrevious").click();
     EXPECT_FALSE(lesson().answered().revealed);
+}
+
+TEST_F(LessonWindow, EachPartOfAStepIsAnnouncedOnceWhenItAppears) {
+    const auto announced = [this] {
+        std::string all;
+        for (const std::string& text : takeAnnouncements(view))
+            all += text + '\n';
+        return all;
+    };
+    teach("title: T\nsteps: [{title: First, text: One., do: start 1, until: 100 ms have passed,\n"
+          "  question: {ask: Which, answers: [Left, Right], right: 2, why: Because.}},\n"
+          "  {title: Second, text: Two., do: start 2, until: 100 ms have passed}]");
+    EXPECT_EQ(announced(), "First\n");
+
+    press("PgDown");
+    EXPECT_EQ(announced(), "One.\n");
+    press("PgDown");
+    EXPECT_EQ(announced(), "Which\n1: Left\n2: Right\n");
+    lesson().answer(0);
+    EXPECT_EQ(announced(), "Incorrect. The answer is “Right”\nBecause.\n");
+    press("PgDown");
+    EXPECT_EQ(announced(), "Second\n");
 }
 
 TEST_F(LessonWindow, AVeryLongTextIsOnTheSlideAndInADialogWithTheClientsOutput) {
