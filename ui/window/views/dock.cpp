@@ -24,7 +24,7 @@ namespace viv {
 static constexpr int kDockPercent = 48; // The panels' initial share of the height.
 static constexpr int kDetachedBy = 32;
 static constexpr int kUsefulDockHeight = 270;    // The chart of seven servers needs this much.
-static constexpr int kCollapseBelowHeight = 580; // In a lower window, the panels start collapsed.
+static constexpr int kCollapseBelowHeight = 660; // In a lower window, the panels start collapsed.
 static constexpr QSize kSmallestPanel(120, 56);
 // The version number of a saved layout records whether the user collapsed the panels.
 static constexpr int kExpandedLayout = 0, kCollapsedLayout = 1;
@@ -34,6 +34,9 @@ Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* p
     setObjectName(name);
     setAttribute(Qt::WA_StyledBackground); // with the frame of a detached one
     setWidget(new OverflowArea(panel, kSmallestPanel, this));
+    QSizePolicy policy = widget()->sizePolicy();
+    policy.setRetainSizeWhenHidden(true); // The size of a tab group must not depend on the selected tab.
+    widget()->setSizePolicy(policy);
     auto* bar = new QFrame(this);
     bar->setObjectName(QStringLiteral("dockTitle"));
     auto* row = makeInnerRow(bar, 0);
@@ -73,6 +76,7 @@ Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* p
     });
     connect(close, &QToolButton::clicked, this, &Dock::closeRequested);
     connect(this, &QDockWidget::topLevelChanged, this, &Dock::showFloating);
+    connect(this, &QDockWidget::topLevelChanged, this, &Dock::hideContentIfCovered);
 }
 
 void Dock::setGroup(const QList<Dock*>& group) {
@@ -114,6 +118,26 @@ void Dock::setVisible(bool visible) {
 void Dock::showEvent(QShowEvent* event) {
     QDockWidget::showEvent(event);
     if (isFloating()) QMetaObject::invokeMethod(this, &Dock::addWindowFrame, Qt::QueuedConnection);
+}
+
+void Dock::moveEvent(QMoveEvent* event) {
+    QDockWidget::moveEvent(event);
+    hideContentIfCovered();
+}
+
+// Qt does not hide a covered dock, but moves it outside the window.
+bool Dock::isCovered() const {
+    return !isFloating() && geometry().right() < 0;
+}
+
+// Otherwise the controls of a covered dock would still take the focus and respond to their access keys.
+void Dock::hideContentIfCovered() {
+    const bool covered = isCovered();
+    if (covered == widget()->isHidden()) return;
+
+    if (covered && isVisible() && isAncestorOf(window()->focusWidget())) Q_EMIT wentWithFocus();
+    titleBarWidget()->setHidden(covered);
+    widget()->setHidden(covered);
 }
 
 // Qt omits the desktop's title bar if a dock has its own. Changing that during a drag would end the drag.
@@ -309,10 +333,9 @@ void DockArea::arrange() {
     updateBar();
 }
 
-// Qt moves the docks of the other tabs outside the window.
 Dock* DockArea::frontDock() const {
     for (const auto& [dock, button] : buttons_)
-        if (!dock->isHidden() && isAtBottom(dock) && dock->geometry().right() > 0) return dock;
+        if (!dock->isHidden() && isAtBottom(dock) && !dock->isCovered()) return dock;
     return nullptr;
 }
 

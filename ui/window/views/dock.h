@@ -25,6 +25,8 @@ class Dock : public QDockWidget {
     void setVisible(bool visible) override;
     // Selects the tab of this dock, or raises its window if it is detached.
     void toFront();
+    // Returns true if another dock of the same tab group is in front of this one.
+    bool isCovered() const;
     // Returns the widget that was passed to the constructor.
     QWidget* panel() const { return panel_; }
     // Shows a tab in the title bar for each of these docks, which include this one.
@@ -38,8 +40,10 @@ class Dock : public QDockWidget {
 
   protected:
     void showEvent(QShowEvent* event) override;
+    void moveEvent(QMoveEvent* event) override;
 
   private:
+    void hideContentIfCovered();
     void addWindowFrame();
     void showFloating(bool floating);
     void switchTo(int tab);
@@ -76,7 +80,7 @@ class DockArea : public QMainWindow {
     void restore(const QByteArray& state);
 
   Q_SIGNALS:
-    // A panel that had the keyboard's focus was put away: whoever is told gives the focus a place.
+    // A panel that had the keyboard's focus was closed or covered. The receiver must move the focus.
     void focusLost();
 
   protected:
