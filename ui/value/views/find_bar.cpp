@@ -6,6 +6,7 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/page_layout.h"
 #include "ui/common/views/style.h"
+#include "ui/common/views/tab_order.h"
 #include "ui/value/views/code_editor.h"
 
 #include <QCheckBox>
@@ -51,6 +52,7 @@ FindBar::FindBar(CodeEditor& editor, QWidget* parent)
     column->addWidget(makeReplaceRow());
     column->addWidget(message_);
     setTabOrder(searchText_, replacement_);
+    keepOwnTabOrder(*this);
 
     connect(&editor_, &CodeEditor::textChanged, this, &FindBar::noticeNewText);
     hide();

@@ -6,6 +6,7 @@
 #include "ui/common/views/notice_bar.h"
 #include "ui/common/views/overflow_area.h"
 #include "ui/common/views/style.h"
+#include "ui/common/views/tab_order.h"
 #include "ui/window/views/command_registry.h"
 
 #include <QApplication>
@@ -184,6 +185,10 @@ bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
         return true;
     }
     return QMainWindow::eventFilter(watched, event);
+}
+
+bool MainWindow::focusNextPrevChild(bool next) {
+    return moveFocusInReadingOrder(*this, next) || QMainWindow::focusNextPrevChild(next);
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
