@@ -394,6 +394,9 @@ void inspect(QWidget& widget, const QSet<QString>& latin, QStringList& findings)
         label != nullptr && label->text().contains(u'&') && label->buddy() != nullptr &&
         label->buddy()->focusPolicy() == Qt::NoFocus)
         find(QStringLiteral("the access key of “%1” does nothing").arg(plain(label->text())));
+    if (widget.testAttribute(Qt::WA_InputMethodEnabled) && widget.window()->windowType() == Qt::Popup &&
+        !widget.inherits("QAbstractItemView"))
+        find(QStringLiteral("takes text in a popup window, which gets no input method on Wayland"));
     if (control && keepsTab(widget)) find(QStringLiteral("cannot be left with Tab"));
     if (control && !hasKeyboard(widget)) find(QStringLiteral("cannot be reached with the keyboard"));
     for (const QAction* action : widget.actions())

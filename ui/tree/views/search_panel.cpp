@@ -19,6 +19,8 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QDialog>
+#include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -26,42 +28,11 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QLocale>
-#include <QMenu>
 #include <QPushButton>
 #include <QSpinBox>
 #include <QVBoxLayout>
-#include <QWidgetAction>
 
 namespace viv {
-
-namespace {
-
-// A menu that shows a form. Unlike in other menus, Tab moves between the fields.
-class FormMenu : public QMenu {
-  public:
-    FormMenu(QWidget* form, QWidget* parent) : QMenu(parent) {
-        auto* entry = new QWidgetAction(this);
-        entry->setDefaultWidget(form);
-        addAction(entry);
-    }
-
-  protected:
-    bool focusNextPrevChild(bool next) override {
-        return QWidget::focusNextPrevChild(next); // NOLINT(bugprone-parent-virtual-call)
-    }
-    void showEvent(QShowEvent* event) override {
-        QMenu::showEvent(event);
-        focusNextPrevChild(true);
-    }
-    void keyPressEvent(QKeyEvent* event) override {
-        if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
-            close();
-        else
-            QMenu::keyPressEvent(event);
-    }
-};
-
-} // namespace
 
 SearchPanel::SearchPanel(QWidget* parent)
     : QWidget(parent), moving_(new MovingBar(this)), state_(new QLabel(this)),
@@ -155,8 +126,11 @@ QWidget* SearchPanel::makeQuestion() {
     return box;
 }
 
+// The limits are in a dialog, because the fields of a popup window get no input method on Wayland.
 void SearchPanel::makeLimits(QWidget* parent) {
-    auto* form = new QWidget;
+    auto* form = new QDialog(this);
+    form->setObjectName(QStringLiteral("searchLimits"));
+    form->setWindowTitle(tr("Limits"));
     const auto number = [form](const QString& description, int most, int value, const QString& suffix) {
         auto* made = new QSpinBox(form);
         made->setRange(1, most);
@@ -173,15 +147,21 @@ void SearchPanel::makeLimits(QWidget* parent) {
     znodes_->setObjectName(QStringLiteral("mostZnodes"));
     megabytes_ = number(tr("Maximum total size of the values to read, in megabytes"), 100'000, 64, tr(" MB"));
 
-    auto* rows = new QFormLayout(form);
+    auto* rows = new QFormLayout;
     rows->addRow(tr("Last modified"), age_);
     rows->addRow(tr("Search at most"), znodes_);
     rows->addRow(tr("Read at most"), megabytes_);
 
+    auto* buttons = new QDialogButtonBox(form);
+    buttons->addButton(tr("Close"), QDialogButtonBox::AcceptRole);
+    connect(buttons, &QDialogButtonBox::accepted, form, &QDialog::accept);
+    QVBoxLayout* const column = makeDialogColumn(*form);
+    column->addLayout(rows);
+    column->addWidget(buttons);
+
     limits_ = new QPushButton(tr("Limits"), parent);
     limits_->setObjectName(QStringLiteral("limits"));
-    limits_->setMenu(new FormMenu(form, limits_));
-    makeMenuButton(*limits_);
+    connect(limits_, &QPushButton::clicked, form, &QDialog::open);
 
     // The status line reports the other limits, but an age would hide results without any indication.
     connect(age_->findChild<QComboBox*>(), &QComboBox::currentIndexChanged, this,

@@ -3,6 +3,7 @@
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 
+#include <QApplication>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
@@ -53,14 +54,15 @@ class CommandDelegate : public QStyledItemDelegate {
 
 CommandPalette::CommandPalette(std::vector<Command> commands, std::function<void(const QString& path)> goTo,
                                QWidget* parent)
-    : QDialog(parent, Qt::Popup), goTo_(std::move(goTo)), commands_(new Commands(std::move(commands), this)),
+    : QDialog(parent), goTo_(std::move(goTo)), commands_(new Commands(std::move(commands), this)),
       line_(new QLineEdit(this)), none_(new QLabel(this)), list_(new QListView(this)) {
+    setWindowFlags(Qt::Widget);
+    setAttribute(Qt::WA_NoMousePropagation);
     setWindowTitle(tr("Commands"));
     setObjectName(QStringLiteral("palette"));
     setAttribute(Qt::WA_DeleteOnClose);
     line_->setPlaceholderText(tr("Search for an action, connection or bookmark"));
     line_->setAccessibleName(tr("Command"));
-    line_->installEventFilter(this);
     list_->setAccessibleName(tr("Matches"));
     list_->setFrameShape(QFrame::NoFrame);
     list_->setFocusPolicy(Qt::NoFocus);
@@ -81,8 +83,37 @@ CommandPalette::CommandPalette(std::vector<Command> commands, std::function<void
     connect(line_, &QLineEdit::textChanged, this, &CommandPalette::type);
     connect(list_, &QListView::clicked, this, &CommandPalette::run);
     type({});
-    resize(std::min(kWidth, parent->width() - 32), std::min(kHeight, parent->height() - kFromTop));
-    move(parent->mapToGlobal(QPoint((parent->width() - width()) / 2, kFromTop)));
+    place();
+}
+
+CommandPalette::~CommandPalette() {
+    returnFocus();
+}
+
+void CommandPalette::place() {
+    const QSize room = parentWidget()->size();
+    resize(std::min(kWidth, room.width() - 32), std::min(kHeight, room.height() - kFromTop));
+    move((room.width() - width()) / 2, kFromTop);
+}
+
+void CommandPalette::setVisible(bool visible) {
+    if (!visible) returnFocus();
+    QDialog::setVisible(visible);
+    if (!visible) return;
+
+    previousFocus_ = window()->focusWidget();
+    line_->setFocus(Qt::PopupFocusReason);
+    qApp->installEventFilter(this);
+}
+
+void CommandPalette::returnFocus() {
+    qApp->removeEventFilter(this);
+    if (!isVisible() || window()->focusWidget() != line_) return;
+
+    if (previousFocus_ && previousFocus_->isVisible())
+        previousFocus_->setFocus(Qt::PopupFocusReason);
+    else
+        line_->clearFocus();
 }
 
 void CommandPalette::type(const QString& text) {
@@ -96,10 +127,25 @@ void CommandPalette::type(const QString& text) {
                   .arg(text.trimmed()));
 }
 
-// The line keeps the keyboard; what moves through the list is handed on to it.
+// While the palette is open, the window's shortcuts are off. Using another part of the window closes it.
 bool CommandPalette::eventFilter(QObject* watched, QEvent* event) {
-    if (watched != line_ || event->type() != QEvent::KeyPress) return QDialog::eventFilter(watched, event);
-    const int key = static_cast<QKeyEvent*>(event)->key();
+    const auto* widget = qobject_cast<QWidget*>(watched);
+    if (widget == nullptr || widget->window() != window()) return false;
+
+    const QEvent::Type kind = event->type();
+    if (widget == line_ && kind == QEvent::KeyPress) return handleKey(static_cast<QKeyEvent*>(event)->key());
+    if (widget == line_ && kind == QEvent::ShortcutOverride) {
+        event->accept();
+        return true;
+    }
+
+    if (widget == parentWidget() && kind == QEvent::Resize) place();
+    if ((kind == QEvent::MouseButtonPress || kind == QEvent::FocusIn) && !isAncestorOf(widget)) close();
+    return false;
+}
+
+// The line keeps the focus, so it passes on the keys that move through the list.
+bool CommandPalette::handleKey(int key) {
     const int row = list_->currentIndex().row(), page = std::max(1, list_->height() / zoomed(kRowHeight) - 1);
     const auto choose = [&](int to) {
         list_->setCurrentIndex(commands_->index(std::clamp(to, 0, std::max(0, commands_->rowCount() - 1))));
@@ -112,7 +158,7 @@ bool CommandPalette::eventFilter(QObject* watched, QEvent* event) {
     case Qt::Key_PageDown: return choose(row + page);
     case Qt::Key_Return:
     case Qt::Key_Enter: run(); return true;
-    default: return QDialog::eventFilter(watched, event);
+    default: return false;
     }
 }
 

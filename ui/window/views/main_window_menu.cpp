@@ -11,7 +11,7 @@
 
 #include <QAbstractButton>
 #include <QApplication>
-#include <QLineEdit>
+#include <QDockWidget>
 #include <QMenuBar>
 #include <QMessageBox>
 #include <QPointer>
@@ -130,10 +130,11 @@ void MainWindow::showPalette() {
         };
     }
     Q_EMIT searchOpening(all);
-    auto* palette =
-        new CommandPalette(std::move(all), [this](const QString& path) { Q_EMIT pathEntered(path); }, this);
-    palette->show();
-    palette->line().setFocus();
+
+    // A detached panel shows the palette itself, because Wayland may refuse to activate another window.
+    QWidget* host = qobject_cast<QDockWidget*>(QApplication::activeWindow());
+    if (host == nullptr) host = this;
+    (new CommandPalette(std::move(all), [this](const QString& path) { Q_EMIT pathEntered(path); }, host))->show();
 }
 
 // Returns the help window. It is recreated if the shortcuts that it lists have changed.

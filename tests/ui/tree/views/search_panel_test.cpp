@@ -112,24 +112,25 @@ TEST_F(SearchTabs, OffersToSearchBeyondItsLimit) {
     EXPECT_FALSE(child<QPushButton>("searchFurther", panel)->isVisible());
 }
 
-TEST_F(SearchTabs, HasOneRowOfControlsAndItsLimitsInAMenu) {
+TEST_F(SearchTabs, HasOneRowOfControlsAndItsLimitsInADialog) {
     auto* const limits = child<QPushButton>("limits", panel);
     for (const QWidget* control : limits->parentWidget()->findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
         EXPECT_TRUE(wait([&] {
             return std::abs(control->geometry().center().y() - limits->geometry().center().y()) <= 1;
         }));
 
-    QMenu& menu = *limits->menu();
-    menu.popup(limits->mapToGlobal(QPoint()));
-    ASSERT_NE(menu.focusWidget(), nullptr);
-    QTest::keyClick(menu.focusWidget(), Qt::Key_Down);
+    limits->click();
+    QDialog& dialog = *child<QDialog>("searchLimits", panel);
+    ASSERT_TRUE(wait([&] { return QApplication::activeWindow() == &dialog; }));
+    ASSERT_NE(dialog.focusWidget(), nullptr);
+    QTest::keyClick(dialog.focusWidget(), Qt::Key_Down);
     EXPECT_EQ(limits->text(), u"Limited by age");
 
     for (int step = 0; step < 3; ++step) // The age has an amount and a unit.
-        QTest::keyClick(menu.focusWidget(), Qt::Key_Tab);
-    EXPECT_EQ(menu.focusWidget()->accessibleName(), u"Maximum number of znodes to search");
-    QTest::keyClick(menu.focusWidget(), Qt::Key_Return);
-    EXPECT_FALSE(menu.isVisible());
+        QTest::keyClick(dialog.focusWidget(), Qt::Key_Tab);
+    EXPECT_EQ(dialog.focusWidget()->accessibleName(), u"Maximum number of znodes to search");
+    QTest::keyClick(dialog.focusWidget(), Qt::Key_Return);
+    EXPECT_FALSE(dialog.isVisible());
 }
 
 TEST_F(SearchTabs, OffersToAuthenticateForAProtectedSubtree) {
