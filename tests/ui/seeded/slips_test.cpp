@@ -130,6 +130,20 @@ TEST_F(Slips, SaveAndUndoAskIfTheValueIsHidden) {
     EXPECT_EQ(dialogText(), "- new\n+ 102\n");
 }
 
+TEST_F(Slips, SaveAppliesTheVisibleAclAndNotTheHiddenValue) {
+    replaceValue("/app/a", "new");
+    AclPage& acl = page().aclPage();
+    page().tabs().setCurrentWidget(&acl);
+    desktop.runFor(2000);
+    const std::vector<zk::jute::Acl> edited = {
+        {zk::jute::kPermRead | zk::jute::kPermAdmin, {"world", "anyone"}}};
+    acl.model().setAcl(edited);
+
+    pressAndWait("Ctrl+S");
+    EXPECT_EQ(desktop.server().acls().at("/app/a"), edited);
+    EXPECT_EQ(stored().at("/app/a"), "102");
+}
+
 TEST_F(Slips, RepeatedDeletionsStayAmongTheSiblings) {
     open("/app/b");
     for (const char* next : {"/app/c", "/app/only1", "/app/a", ""}) {

@@ -471,12 +471,7 @@ void BrowseWorkspace::addConnectionCommands() {
     set.section = MenuSection::EditSave;
     const auto current = [this] { return session(); };
     set.add("value.save", tr("Save the value"), "save", standardKeys(QKeySequence::Save),
-            [this] {
-                if (page().showsActiveEdit())
-                    page().save();
-                else
-                    page().reviewAndSave();
-            })
+            [this] { page().saveVisibleEdit(); })
         ->require(Need::Write, current);
     set.enabled = [this] { return session() != nullptr && page().mayDo("review"); };
     set.add("value.review", tr("Review changes and save…"), nullptr, "Ctrl+Shift+S",

@@ -78,6 +78,8 @@ class NodePage : public QWidget {
     ZnodeEdit* edit() { return edit_; } // of the znode that is open; null: none is
     // Returns the edit that saving applies to: that of a child which is edited in place, or else edit().
     ZnodeEdit* activeEdit() const;
+    // Saves the value or the edited ACL that is on screen. A value that is not on screen is reviewed first.
+    void saveVisibleEdit();
     // Returns true if the value of activeEdit() is on screen.
     bool showsActiveEdit() const;
     // Undoes one step of the unsaved value or ACL that is on screen. Returns false if there is no such edit.

@@ -82,6 +82,15 @@ void NodePage::save() {
     saveEdit(activeEdit());
 }
 
+void NodePage::saveVisibleEdit() {
+    if (acl_->isVisible() && acl_->modified())
+        acl_->apply();
+    else if (showsActiveEdit())
+        save();
+    else
+        reviewAndSave();
+}
+
 void NodePage::saveEdit(ZnodeEdit* edit) {
     if (edit == nullptr || edit->isMerging()) return;
     if (edit->replacesUnseen() || (settings_ != nullptr && settings_->value(Choice::Review).toBool()))
