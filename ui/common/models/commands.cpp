@@ -70,15 +70,23 @@ Commands::Commands(std::vector<Command> all, QObject* parent)
 
 void Commands::type(const QString& text) {
     const QStringList words = text.split(u' ', Qt::SkipEmptyParts);
+
+    // An unavailable command must not precede an available entry that contains exactly what was typed.
+    const bool hasExactMatch = std::ranges::any_of(all_, [phrase = text.simplified()](const Command& entry) {
+        return entry.available && entry.text.contains(phrase, Qt::CaseInsensitive);
+    });
+
     // Entries that contain all words, in any order, come first. Only these are listed even if unavailable.
-    std::vector<std::pair<std::tuple<WordMatch, bool, int>, std::size_t>> fitting;
+    std::vector<std::pair<std::tuple<bool, WordMatch, bool, int>, std::size_t>> fitting;
     for (std::size_t each = 0; each < all_.size(); ++each) {
         const Command& entry = all_[each];
         const WordMatch match = matchWords(words, entry);
         const auto score =
             entry.isSecondary || match == WordMatch::Keywords ? std::nullopt : fit(text, entry.text);
-        if (match != WordMatch::None || (score && entry.available))
-            fitting.emplace_back(std::tuple(match, entry.available, score.value_or(0)), each);
+        const bool hasAllWords = match != WordMatch::None;
+        const bool mayLead = hasAllWords && (entry.available || !hasExactMatch);
+        if (hasAllWords || (score && entry.available))
+            fitting.emplace_back(std::tuple(mayLead, match, entry.available, score.value_or(0)), each);
     }
     // Equally good ones stay in the order in which they were given; of two texts the shorter one says it
     // better.

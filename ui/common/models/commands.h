@@ -24,7 +24,8 @@ struct Command {
     QString id = {}; // Set if the entry is also registered as a command.
     // Other words that find the entry, separated by spaces. Such a match is listed after those of `text`.
     QString keywords = {};
-    // True for an entry such as a lesson, which is found only by its words, and is listed after the commands.
+    // True for an entry such as a lesson, which is found only by its words, and is listed after the
+    // available commands.
     bool isSecondary = false;
 };
 

@@ -45,5 +45,16 @@ TEST(Commands, OfferTheBestFirstAndNotMoreThanAnybodyReads) {
     EXPECT_EQ(commands.rowCount(), 0);
 }
 
+TEST(Commands, AnUnavailableCommandFollowsAnExactMatchButPrecedesScatteredLetters) {
+    Commands commands({{{}, QStringLiteral("Replay the last election"), {}, {}, false},
+                       {{}, QStringLiteral("Delete connection"), {}, {}},
+                       {{}, QStringLiteral("An election"), {}, {}, true, {}, {}, true}});
+    commands.type(QStringLiteral("election"));
+
+    ASSERT_EQ(commands.rowCount(), 3);
+    EXPECT_EQ(commands.at(0).text, u"An election");
+    EXPECT_EQ(commands.at(1).text, u"Replay the last election");
+}
+
 } // namespace
 } // namespace viv
