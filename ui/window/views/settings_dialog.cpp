@@ -3,6 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/file_field.h"
+#include "ui/common/views/overflow_area.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/view_choices.h"
 #include "ui/value/views/codec_rules_dialog.h"
@@ -13,6 +14,7 @@
 #include <QGridLayout>
 #include <QLabel>
 #include <QPushButton>
+#include <QScreen>
 #include <QSpinBox>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -68,10 +70,17 @@ SettingsDialog::SettingsDialog(Settings& settings, ViewChoices* choices, QWidget
     buttons->addStretch(1);
     QPushButton* const close = appendButton(*buttons, tr("Close"), "close");
     connect(close, &QPushButton::clicked, this, &QDialog::accept);
+
+    // On a small screen the settings scroll, so that the buttons stay visible.
+    constexpr double kScreenShare = 0.7;
+    auto* form = new QWidget(this);
+    QVBoxLayout* const formColumn = makeInnerColumn(form, 0);
+    formColumn->addLayout(grid_);
+    formColumn->addStretch(1);
+    const QSize limit(QWIDGETSIZE_MAX, int(screen()->availableSize().height() * kScreenShare));
+
     auto* column = makeDialogColumn(*this);
-    column->addLayout(grid_);
-    column->addSpacing(8);
-    column->addStretch(1);
+    column->addWidget(new OverflowArea(form, limit, this), 1);
     column->addWidget(where);
     column->addLayout(buttons);
     close->setDefault(true);
