@@ -103,6 +103,7 @@ void confirmLosses(NoticeBar& notices, const LossQuestion& question) {
     };
     Notice* const notice = notices.offer(oneAfterTheOther({question.question, lossesText(shown)}),
                                          question.button, confirmed, question.about);
+    notices.takeFocus();
 
     auto* poll = new QTimer(notice);
     notice->until(poll, &QTimer::timeout, [list = question.list] { return list().empty(); });

@@ -11,6 +11,7 @@
 #include <QToolButton>
 
 #include <algorithm>
+#include <utility>
 
 namespace viv {
 
@@ -18,18 +19,17 @@ Notice::Notice(QString says, const Session* of, QObject* parent)
     : QObject(parent), sentence(std::move(says)), about(of) {}
 
 NoticeBar::NoticeBar(QWidget* parent)
-    : QFrame(parent), text_(new QLabel(this)), button_(new QPushButton(this)) {
+    : QFrame(parent), text_(new QLabel(this)), button_(new QPushButton(this)), close_(new QToolButton(this)) {
     markAsBanner(*this);
     setAccessibleName(tr("Notice"));
     auto* sign = new QLabel(this);
     sign->setPixmap(icon(QStringLiteral("warning")).pixmap(20, 20));
     text_->setWordWrap(true);
     text_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    auto* close = new QToolButton(this);
-    close->setIcon(icon(QStringLiteral("close")));
-    close->setAccessibleName(tr("Close the notice"));
-    close->setToolTip(tr("Close"));
-    connect(close, &QToolButton::clicked, this, [this] { drop(inSight()); });
+    close_->setIcon(icon(QStringLiteral("close")));
+    close_->setAccessibleName(tr("Close the notice"));
+    close_->setToolTip(tr("Close"));
+    connect(close_, &QToolButton::clicked, this, [this] { drop(inSight()); });
     connect(button_, &QPushButton::clicked, this, [this] {
         Notice* const notice = inSight();
         if (notice == nullptr || !notice->action) return;
@@ -43,7 +43,7 @@ NoticeBar::NoticeBar(QWidget* parent)
     row->addWidget(sign);
     row->addWidget(text_, 1);
     row->addWidget(button_);
-    row->addWidget(close);
+    row->addWidget(close_);
     hide();
 }
 
@@ -107,12 +107,28 @@ Notice* NoticeBar::inSight() const {
 
 void NoticeBar::refresh() {
     const Notice* notice = inSight();
-    if (notice == nullptr) return hide();
+    if (notice == nullptr) {
+        returnFocus();
+        return hide();
+    }
+
     text_->setText(notice->sentence);
     setAccessibleDescription(notice->sentence);
     button_->setText(notice->button);
     button_->setVisible(!notice->button.isEmpty());
     show();
+}
+
+void NoticeBar::takeFocus() {
+    if (isHidden() || isAncestorOf(window()->focusWidget())) return;
+
+    previousFocus_ = window()->focusWidget();
+    close_->setFocus();
+}
+
+void NoticeBar::returnFocus() {
+    const QPointer<QWidget> previous = std::exchange(previousFocus_, nullptr);
+    if (previous && previous->isVisible() && isAncestorOf(window()->focusWidget())) previous->setFocus();
 }
 
 QString NoticeBar::sentence() const {

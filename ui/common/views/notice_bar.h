@@ -4,12 +4,14 @@
 #pragma once
 
 #include <QFrame>
+#include <QPointer>
 
 #include <functional>
 #include <vector>
 
 class QLabel;
 class QPushButton;
+class QToolButton;
 
 namespace viv {
 
@@ -49,6 +51,9 @@ class NoticeBar : public QFrame {
     Notice* say(const QString& sentence, const Session* about = nullptr);
     Notice* offer(const QString& sentence, const QString& button, std::function<void()> action,
                   const Session* about = nullptr);
+    // Moves the focus to the close button, so that a stray key cannot accept the offer. The focus returns when
+    // the bar disappears. Call it only for a notice that asks about a command that the user has just given.
+    void takeFocus();
     // Removes the notice about this connection, if there is one.
     void dismiss(const Session* about);
     QString sentence() const;
@@ -63,9 +68,12 @@ class NoticeBar : public QFrame {
     void followObstacle(Notice& notice);
     void drop(Notice* notice);
     void refresh();
+    void returnFocus();
 
     QLabel* text_;
     QPushButton* button_;
+    QToolButton* close_;
+    QPointer<QWidget> previousFocus_;
     std::vector<Notice*> all_; // the newest last
     const Session* front_ = nullptr;
 };
