@@ -57,4 +57,8 @@ QString sshRouteOf(const Connection& connection) {
         sshRouteSuffix(tunnel.host.toStdString(), tunnel.user.toStdString(), tunnel.port));
 }
 
+QString sshHostOf(const Connection& connection) {
+    return connection.tunnel.on ? connection.tunnel.host.section(u'@', -1) : QString();
+}
+
 } // namespace viv

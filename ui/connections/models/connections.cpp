@@ -196,10 +196,6 @@ struct Place {
     std::string chroot;
 };
 
-QString sshHostOf(const Connection& connection) {
-    return connection.tunnel.on ? connection.tunnel.host.section(u'@', -1) : QString();
-}
-
 // Returns the typed and the learned addresses. Through a tunnel, a loopback address means the SSH host.
 std::vector<zk::client::Address> knownAddressesOf(const Connection& connection) {
     std::vector<zk::client::Address> all;
