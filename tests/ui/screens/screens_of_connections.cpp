@@ -19,6 +19,7 @@ void connectionListScreens(Tour& tour) {
             connection.hosts = QStringLiteral("10.0.%1.1:2181,10.0.%1.2:2181").arg(file.entries.size());
             if (file.entries.size() <= 2) connection.kind = Connection::Kind::Production;
         }
+    file.entries[0].connection.tunnel = {true, tour.text("bastion"), tour.text("ops"), {}};
     file.entries[0].sshPassword = tour.text("secret");
 
     Connections& saved = tour.console->saved();

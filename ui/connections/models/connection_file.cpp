@@ -5,6 +5,7 @@
 #include "base/text_file.h"
 #include "config/properties.h"
 #include "ui/bridge/text.h"
+#include "ui/connections/models/connection_text.h"
 #include "ui/connections/models/secrets.h"
 
 #include <QCoreApplication>
@@ -436,6 +437,18 @@ zk::Result<ConnectionFile> readConnectionFile(const QString& path) {
 
     return connectionFileError(
         ConnectionFileText::tr("%1 is not valid UTF-8. Save the file as UTF-8.").arg(name));
+}
+
+FileEntry withSshUser(FileEntry entry, const QString& user) {
+    Connection::Tunnel& tunnel = entry.connection.tunnel;
+    if (!tunnel.on || user.isEmpty() || user == tunnel.user) return entry;
+
+    tunnel.host = sshHostOf(entry.connection);
+    tunnel.user = user;
+    tunnel.keyFile.clear();
+    entry.sshPassword.clear();
+    if (entry.problem.isEmpty()) entry.problem = importProblemOf(entry.connection);
+    return entry;
 }
 
 QByteArray exportedConnections(const std::vector<Connection>& connections) {

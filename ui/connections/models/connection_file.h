@@ -35,6 +35,10 @@ zk::Result<ConnectionFile> parseConnectionFile(std::string_view text, const QStr
 // Reads and parses a file. It also fails if the file is unreadable or larger than 4 MiB.
 zk::Result<ConnectionFile> readConnectionFile(const QString& path);
 
+// Returns the entry with another SSH user, and without the key file and the SSH password of the former user.
+// An invalid user becomes the entry's problem. If `user` is empty or there is no tunnel, nothing changes.
+ConnectionFile::Entry withSshUser(ConnectionFile::Entry entry, const QString& user);
+
 // Returns the connections in the console's format. Paths in the home directory start with "~/".
 QByteArray exportedConnections(const std::vector<Connection>& connections);
 

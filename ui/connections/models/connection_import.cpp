@@ -39,24 +39,38 @@ int passwordCountOf(const ConnectionFile::Entry& entry) {
 
 ConnectionImport::ConnectionImport(ConnectionFile file, Connections& saved, QObject* parent)
     : TableModel(kColumns, parent), saved_(saved) {
+    const bool isAnyProtected = saved.strictestCare() != Care();
     for (ConnectionFile::Entry& entry : file.entries) {
-        const bool isValid = entry.problem.isEmpty();
-        rows_.push_back({std::move(entry), isValid});
+        Connection& connection = entry.connection;
+        const auto [kind, readOnly] =
+            entry.problem.isEmpty() && isAnyProtected ? saved.careOf(connection) : Care();
+        connection.readOnly = connection.readOnly || readOnly;
+        const bool isProduction = std::max(connection.kind, kind) == Connection::Kind::Production;
+        rows_.push_back({.original = std::move(entry), .isProduction = isProduction});
+    }
+    setSshUser({});
+}
+
+void ConnectionImport::setSshUser(const QString& user) {
+    for (Row& row : rows_) {
+        row.entry = withSshUser(row.original, user);
+        row.isChosen = row.entry.problem.isEmpty();
+        row.isSaved = false;
     }
     skipDuplicates();
     numberTakenNames();
 
-    const bool isAnyProtected = saved.strictestCare() != Care();
-    for (Row& row : rows_) {
-        Connection& connection = row.entry.connection;
-        const auto [kind, readOnly] = row.isChosen && isAnyProtected ? saved.careOf(connection) : Care();
-        connection.readOnly = connection.readOnly || readOnly;
-        row.isProduction = std::max(connection.kind, kind) == Connection::Kind::Production;
-    }
+    for (Row& row : rows_)
+        row.isChosen = row.isChosen && !row.isDeclined;
+    if (!rows_.empty()) Q_EMIT dataChanged(index(0, 0), index(countRows() - 1, kColumns - 1));
+}
+
+bool ConnectionImport::hasTunnels() const {
+    return std::ranges::any_of(rows_, [](const Row& row) { return row.entry.connection.tunnel.on; });
 }
 
 QStringList ConnectionImport::titles() const {
-    return {QString(), tr("Name"), tr("Hosts"), tr("Production"), tr("Details")};
+    return {QString(), tr("Name"), tr("Hosts"), tr("SSH tunnel"), tr("Production"), tr("Details")};
 }
 
 // Within the file, entries with different names or safeguards are kept, because their author chose both.
@@ -182,6 +196,18 @@ int ConnectionImport::apply(Keychain* keychain, QObject* receiver,
     return added;
 }
 
+QString ConnectionImport::detailsOf(const Row& row) {
+    if (!row.entry.problem.isEmpty()) return tr("Skipped: %1").arg(row.entry.problem);
+
+    Connection connection = row.entry.connection;
+    connection.tunnel.on = false; // The tunnel has its own column.
+    const bool isRenamed = connection.name != row.original.connection.name;
+    const QString outcome = isRenamed ? tr("Added as a separate entry. “%1” is not replaced.")
+                                            .arg(qualifiedName(row.original.connection))
+                                      : QString();
+    return oneAfterTheOther({row.entry.warning, outcome, accessSummary(connection)});
+}
+
 QVariant ConnectionImport::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
 
@@ -198,9 +224,9 @@ QVariant ConnectionImport::data(const QModelIndex& index, int role) const {
     switch (index.column()) {
     case kName: return qualifiedName(entry.connection);
     case kHosts: return entry.connection.hosts.left(300).simplified();
-    case kDetails:
-        if (!entry.problem.isEmpty()) return tr("Skipped: %1").arg(entry.problem);
-        return oneAfterTheOther({entry.warning, accessSummary(entry.connection)});
+    case kSsh:
+        return entry.connection.tunnel.on ? sshRouteText(entry.connection.tunnel).simplified() : QString();
+    case kDetails: return detailsOf(row);
     default: return {};
     }
 }
@@ -210,6 +236,7 @@ bool ConnectionImport::setData(const QModelIndex& index, const QVariant& value, 
 
     Row& row = rows_[std::size_t(index.row())];
     (index.column() == kChosen ? row.isChosen : row.isProduction) = value.toInt() == Qt::Checked;
+    if (index.column() == kChosen) row.isDeclined = !row.isChosen;
     Q_EMIT dataChanged(index, index);
     return true;
 }

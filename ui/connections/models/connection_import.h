@@ -14,11 +14,16 @@ class ConnectionImport : public TableModel {
 
   public:
     // kChosen and kProduction have a Qt::CheckStateRole in the rows that can be imported.
-    enum Column { kChosen, kName, kHosts, kProduction, kDetails, kColumns };
+    enum Column { kChosen, kName, kHosts, kSsh, kProduction, kDetails, kColumns };
 
     // Chooses all entries that are valid and not duplicates. An entry gets the safeguards of any saved
     // connection that shares its servers, and a number if its name is taken. `saved` must outlive the import.
     ConnectionImport(ConnectionFile file, Connections& saved, QObject* parent = nullptr);
+
+    // Applies withSshUser() to the file's entries, and looks for duplicates again. The user's marks are kept.
+    void setSshUser(const QString& user);
+    // Returns true if any entry uses an SSH tunnel.
+    bool hasTunnels() const;
 
     int chosenCount() const;
     // Returns the number of passwords in the chosen entries, and of those that saved duplicates lack.
@@ -34,12 +39,15 @@ class ConnectionImport : public TableModel {
 
   private:
     struct Row {
-        ConnectionFile::Entry entry;
+        ConnectionFile::Entry original,
+            entry = {}; // `entry` has the SSH user and the name that will be saved.
         bool isChosen = false, isProduction = false, isSaved = false;
+        bool isDeclined = false; // The user has cleared the row's check box.
     };
 
     int countRows() const override { return int(rows_.size()); }
     QStringList titles() const override;
+    static QString detailsOf(const Row& row);
     void skipDuplicates();
     void numberTakenNames();
     // Returns each saved connection that stores no passwords, with a duplicate entry that has some.

@@ -10,6 +10,7 @@
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -21,10 +22,10 @@ ConnectionImportDialog::ConnectionImportDialog(const ConnectionFile& file, Conne
                                                bool hasKeychain, QWidget* parent)
     : QDialog(parent), import_(new ConnectionImport(file, saved, this)),
       table_(new CheckTable(tr("Connections to import"), {ConnectionImport::kHosts}, *import_, this)),
-      passwords_(new QCheckBox(this)) {
+      details_(new QLabel(this)), sshUser_(new QLineEdit(this)), passwords_(new QCheckBox(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Import connections from %1").arg(file.program));
-    resize(900, 480);
+    resize(940, 500);
 
     auto* hint = new QLabel(tr("Mark the production connections, which then open read-only. Importing "
                                "connects to nothing, and overwrites nothing."),
@@ -34,9 +35,15 @@ ConnectionImportDialog::ConnectionImportDialog(const ConnectionFile& file, Conne
     table_->setObjectName(QStringLiteral("importedConnections"));
     table_->setSelectionMode(QAbstractItemView::ExtendedSelection);
     table_->addCheckColumn(ConnectionImport::kProduction);
-    table_->header()->resizeSection(ConnectionImport::kName, zoomed(190));
-    table_->header()->resizeSection(ConnectionImport::kHosts, zoomed(230));
+    table_->header()->resizeSection(ConnectionImport::kName, zoomed(180));
+    table_->header()->resizeSection(ConnectionImport::kHosts, zoomed(import_->hasTunnels() ? 170 : 230));
+    table_->header()->resizeSection(ConnectionImport::kSsh, zoomed(170));
+    table_->setColumnHidden(ConnectionImport::kSsh, !import_->hasTunnels());
     table_->header()->setStretchLastSection(true);
+
+    details_->setObjectName(QStringLiteral("importDetails"));
+    details_->setTextFormat(Qt::PlainText);
+    details_->setWordWrap(true);
 
     passwords_->setObjectName(QStringLiteral("storePasswords"));
     passwords_->setVisible(hasKeychain && import_->passwordCount() > 0);
@@ -52,9 +59,11 @@ ConnectionImportDialog::ConnectionImportDialog(const ConnectionFile& file, Conne
     QVBoxLayout* const column = makeDialogColumn(*this);
     column->addWidget(hint);
     column->addWidget(table_, 1);
+    column->addWidget(details_);
+    column->addWidget(makeSshUserRow());
     column->addLayout(options);
     column->addWidget(buttons);
-    chainTabOrder({table_, mark_, passwords_});
+    chainTabOrder({table_, sshUser_, mark_, passwords_});
 
     connect(mark_, &QPushButton::clicked, this, &ConnectionImportDialog::markSelected);
     connect(passwords_, &QCheckBox::toggled, this, &ConnectionImportDialog::updateButtons);
@@ -63,9 +72,33 @@ ConnectionImportDialog::ConnectionImportDialog(const ConnectionFile& file, Conne
     connect(import_, &ConnectionImport::dataChanged, this, &ConnectionImportDialog::updateButtons);
     connect(table_->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &ConnectionImportDialog::updateButtons);
+    connect(import_, &ConnectionImport::dataChanged, this, &ConnectionImportDialog::showDetails);
+    connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            &ConnectionImportDialog::showDetails);
     table_->setCurrentIndex(import_->index(0, 0));
     table_->setFocus();
     updateButtons();
+}
+
+QWidget* ConnectionImportDialog::makeSshUserRow() {
+    auto* const both = new QWidget(this);
+    auto* const label = new QLabel(tr("SSH &user"), both);
+    label->setBuddy(sshUser_);
+    sshUser_->setObjectName(QStringLiteral("importSshUser"));
+    sshUser_->setPlaceholderText(tr("optional: replaces the file's SSH users and omits their key files"));
+    connect(sshUser_, &QLineEdit::textChanged, this,
+            [this](const QString& user) { import_->setSshUser(user.trimmed()); });
+
+    QHBoxLayout* const row = makeInnerRow(both, 12);
+    row->addWidget(label);
+    row->addWidget(sshUser_, 1);
+    both->setVisible(import_->hasTunnels());
+    return both;
+}
+
+// Shows the current row's details in full, because the column may be too narrow for them.
+void ConnectionImportDialog::showDetails() {
+    details_->setText(table_->currentIndex().siblingAtColumn(ConnectionImport::kDetails).data().toString());
 }
 
 bool ConnectionImportDialog::storesPasswords() const {

@@ -7,6 +7,8 @@
 #include <QDialog>
 
 class QCheckBox;
+class QLabel;
+class QLineEdit;
 class QPushButton;
 
 namespace viv {
@@ -28,9 +30,13 @@ class ConnectionImportDialog : public QDialog {
     bool areSelectedProduction() const;
     void markSelected();
     void updateButtons();
+    void showDetails();
+    QWidget* makeSshUserRow();
 
     ConnectionImport* const import_;
     CheckTable* const table_;
+    QLabel* const details_;
+    QLineEdit* const sshUser_;
     QCheckBox* const passwords_;
     QPushButton *mark_ = nullptr, *accept_ = nullptr;
 };

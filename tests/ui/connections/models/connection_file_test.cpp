@@ -254,6 +254,36 @@ TEST(ConnectionImports, ASecondImportAddsMissingPasswordsButReplacesNone) {
     EXPECT_EQ(ConnectionImport(file, saved).passwordCount(), 0);
 }
 
+TEST(ConnectionImports, OneSshUserReplacesThoseOfTheFile) {
+    const QTemporaryDir folder;
+    QSettings settings(folder.filePath(QStringLiteral("vivarium.ini")), settingsFormat());
+    Connections saved(settings);
+    ConnectionFile file{
+        {},
+        {onlyOwnEntry(R"({"name": "a", "hosts": "a:1", "ssh": {"host": "ann@jump", "keyFile": "/ann"}})"),
+         onlyOwnEntry(R"({"name": "b", "hosts": "b:1", "ssh": {"host": "jump", "user": "ann"}})")}};
+    file.entries[0].sshPassword = QStringLiteral("secret");
+
+    ConnectionImport import(file, saved);
+    import.setData(import.index(0, ConnectionImport::kProduction), int(Qt::Checked), Qt::CheckStateRole);
+    import.setData(import.index(1, ConnectionImport::kChosen), int(Qt::Unchecked), Qt::CheckStateRole);
+    import.setSshUser(QStringLiteral("-v"));
+    EXPECT_EQ(import.chosenCount(), 0);
+    import.setSshUser(QStringLiteral("jo"));
+    EXPECT_EQ(import.index(0, ConnectionImport::kSsh).data().toString(), u"jo@jump");
+    EXPECT_EQ(import.passwordCount(), 0);
+    ASSERT_EQ(import.apply(nullptr, nullptr, {}), 1);
+    EXPECT_EQ(saved.at(0).tunnel,
+              (Connection::Tunnel{true, QStringLiteral("jump"), QStringLiteral("jo"), {}}));
+    EXPECT_TRUE(saved.at(0).readOnly);
+
+    ConnectionImport again(file, saved);
+    const QModelIndex details = again.index(0, ConnectionImport::kDetails);
+    EXPECT_EQ(details.data().toString(), u"Added as a separate entry. “a” is not replaced.");
+    again.setSshUser(QStringLiteral("jo"));
+    EXPECT_EQ(details.data().toString(), u"Skipped: It is already saved as “a”.");
+}
+
 TEST(ConnectionImports, AFileCannotUnlockSavedProductionServers) {
     const QTemporaryDir folder;
     QSettings settings(folder.filePath(QStringLiteral("vivarium.ini")), settingsFormat());
