@@ -136,7 +136,7 @@ void LinkStrip::refresh() {
                       ? tr("The session expires after %1 without a connection.").arg(spanText(timeout))
                       : tr("The session may have expired. The console will check after it reconnects."));
     if (!status.lastError.empty())
-        whole += QLatin1Char('\n') + (knownCause_.isEmpty() ? fromCore(status.lastError) : knownCause_);
+        whole.prepend((knownCause_.isEmpty() ? fromCore(status.lastError) : knownCause_) + u'\n');
     say(whole, true, false);
     renew_->setVisible(wasConnected_ && status.failedAttempts > 0);
 }

@@ -410,8 +410,8 @@ void Login::tunnelFailed(const zk::Sentence& cause, bool isFinal) {
     if (std::exchange(hasDeclinedPrompt_, false))
         return session_->setAbsence(
             {tr("The SSH tunnel is not open. Reconnect to log in again."), tr("Reconnect")});
-    session_->setAbsence({tr("The SSH tunnel is not open, and the console has stopped trying."),
-                          tr("Reconnect"), tr("Cause: %1.").arg(fromCore(cause))});
+    session_->setAbsence(
+        {tr("SSH tunnel: %1.").arg(fromCore(cause)), tr("Reconnect"), tr("The console has stopped trying.")});
 }
 
 } // namespace viv

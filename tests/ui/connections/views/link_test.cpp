@@ -43,6 +43,7 @@ TEST_F(FakeLink, ALostOneSaysSinceWhenWhomItTriesAndWhy) {
          {"10.0.0.2:2181", "attempt 4", "in 4 s", "reset the connection", "session expires after"})
         EXPECT_TRUE(strip()->sentence().contains(QLatin1String(part)))
             << part << " in " << strip()->sentence().toStdString();
+    EXPECT_TRUE(strip()->sentence().startsWith(u"10.0.0.1:2181: the other side reset the connection\n"));
     EXPECT_FALSE(strip()->accessibleDescription().isEmpty());
     dialer.loseAll("no answer", std::chrono::seconds(32)); // longer than the session's timeout
     EXPECT_TRUE(says(*console, "The session may have expired. The console will check after it reconnects."));

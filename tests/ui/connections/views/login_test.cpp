@@ -419,7 +419,7 @@ TEST_F(SshLogin, AfterAFinalFailureTheBannerOffersReconnect) {
     tunnel->events().failed(zk::Sentence::data("the cause"), true);
     settle();
     const Session::Absence absence = console->session()->absence();
-    EXPECT_TRUE(absence.sentence.contains(u"stopped trying") && absence.advice.contains(u"the cause"));
+    EXPECT_TRUE(absence.sentence.contains(u"the cause") && absence.advice.contains(u"stopped trying"));
     EXPECT_EQ(absence.remedy, u"Reconnect");
 
     Q_EMIT console->session()->remedyAsked();
