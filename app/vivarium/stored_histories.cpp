@@ -87,10 +87,11 @@ static void reportHistoryLeftBehind(Console& console, const Connection& former) 
     unsaved.name.clear();
     console.window()
         .notices()
-        .offer(StoredHistories::tr("The undo and monitoring history of “%1” stays with its previous hosts, "
-                                   "because the new ones may be another ensemble. To see it, connect to %2.")
+        .offer(StoredHistories::tr(
+                   "The undo and monitoring history of “%1” stays with its previous settings, "
+                   "because the new ones may lead to another ensemble. To see it, connect to %2.")
                    .arg(former.name, fromUtf8(routeKeyOf(routeOf(former)))),
-               StoredHistories::tr("Open previous hosts…"),
+               StoredHistories::tr("Open previous settings…"),
                [&console, unsaved] { console.window().askToConnectTo(unsaved); })
         ->until(&console.saved(), &Connections::changed, [hasMoved] { return !hasMoved(); });
 }
