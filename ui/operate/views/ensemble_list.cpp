@@ -12,22 +12,32 @@
 namespace viv {
 namespace {
 
+constexpr int kOneLineHeight = 30, kTwoLineHeight = 44, kSideMargin = 16, kDotWidth = 19, kStatusGap = 6;
+constexpr double kStatusScale = 0.88;
+
 class EnsembleRowDelegate : public QStyledItemDelegate {
   public:
     explicit EnsembleRowDelegate(EnsembleList* list) : QStyledItemDelegate(list), list_(*list) {}
 
-    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         const bool heading = !(index.flags() & Qt::ItemIsEnabled);
-        if (!heading) return {120, zoomed(30)};
-        return {120, zoomed(index.row() == 0 ? 36 : 44)};
+        if (heading) return {120, zoomed(index.row() == 0 ? 36 : 44)};
+
+        // The status moves to a second line if it would shorten the name.
+        const EnsembleList::Row& row = list_.rows()[std::size_t(index.row())];
+        const int needed = 2 * kSideMargin + kDotWidth + option.fontMetrics.horizontalAdvance(row.name) +
+                           kStatusGap +
+                           QFontMetrics(scaled(option.font, kStatusScale)).horizontalAdvance(row.status);
+        const bool fits = row.status.isEmpty() || needed < list_.viewport()->width();
+        return {120, zoomed(fits ? kOneLineHeight : kTwoLineHeight)};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
                const QModelIndex& index) const override {
         const Theme& theme = themeOf(option.palette);
         const EnsembleList::Row& row = list_.rows()[std::size_t(index.row())];
-        QFont small = scaled(option.font, 0.88);
-        QRect room = option.rect.adjusted(16, 0, -16, 0);
+        QFont small = scaled(option.font, kStatusScale);
+        QRect room = option.rect.adjusted(kSideMargin, 0, -kSideMargin, 0);
 
         painter->save();
         if (row.kind == EnsembleList::Row::Kind::Heading) {
@@ -61,12 +71,18 @@ class EnsembleRowDelegate : public QStyledItemDelegate {
         painter->setPen(QPen(colour, 1.2));
         painter->setBrush(closed ? QBrush() : QBrush(colour));
         painter->drawEllipse(QPointF(room.left() + 5, room.top() + room.height() / 2.0), 4.4, 4.4);
-        room.setLeft(room.left() + 19);
+        room.setLeft(room.left() + kDotWidth);
 
         painter->setFont(small);
         painter->setPen(row.level >= HealthLevel::Warning ? colour : theme.quiet);
-        painter->drawText(room, Qt::AlignRight | Qt::AlignVCenter, row.status);
-        room.setRight(room.right() - painter->fontMetrics().horizontalAdvance(row.status) - 6);
+        if (room.height() > zoomed(kOneLineHeight)) {
+            room.adjust(0, zoomed(5), 0, -zoomed(5));
+            painter->drawText(room, Qt::AlignLeft | Qt::AlignBottom, row.status);
+            room.setHeight(option.fontMetrics.height());
+        } else {
+            painter->drawText(room, Qt::AlignRight | Qt::AlignVCenter, row.status);
+            room.setRight(room.right() - painter->fontMetrics().horizontalAdvance(row.status) - kStatusGap);
+        }
 
         painter->setFont(option.font);
         painter->setPen(closed ? theme.quiet : theme.text);
@@ -86,6 +102,7 @@ EnsembleList::EnsembleList(QWidget* parent) : QListWidget(parent) {
     setAccessibleName(tr("Connections, labs and data directories"));
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setWordWrap(true); // This makes the view measure its rows again when it is resized.
     setMouseTracking(true);
     setItemDelegate(new EnsembleRowDelegate(this));
     connect(this, &QListWidget::clicked, this, [this](const QModelIndex& index) { choose(index.row()); });

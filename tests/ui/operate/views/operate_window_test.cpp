@@ -170,6 +170,20 @@ const char* const kUnresolvedPeerLog =
     "[myid:1] - WARN Cannot open channel to 3 at election address zk3:3888\n"
     "java.net.UnknownHostException: <b>zk3</b>";
 
+TEST(OperateSidebar, AStatusNeverShortensAName) {
+    using Kind = EnsembleList::Row::Kind;
+    EnsembleList list;
+    list.resize(208, 300);
+    list.show();
+    list.setRows({{Kind::Closed, QStringLiteral("zk"), QStringLiteral("not connected")},
+                  {Kind::Closed, QStringLiteral("orders-eu-west-1"), QStringLiteral("not connected")}});
+
+    const auto heightOf = [&list](int row) { return list.visualItemRect(list.item(row)).height(); };
+    EXPECT_GT(heightOf(1), heightOf(0));
+    list.resize(500, 300);
+    EXPECT_TRUE(QTest::qWaitFor([&] { return heightOf(1) == heightOf(0); }, kPatienceMs));
+}
+
 TEST_F(OperateWindow, AFindingLeadsToTheLogsAndAPastedLogShowsItsLines) {
     connectTo();
     zk::health::Report report = healthyThreeMembers();
