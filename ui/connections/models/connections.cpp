@@ -268,6 +268,20 @@ bool hasProtectedRoute(const std::vector<Connection>& all, const QString& key) {
 }
 
 // See Connections::put().
+void keepUneditedFields(Connection& edited, const Connection& seen, const Connection& stored) {
+    const auto merge = [](auto& into, const auto& base, const auto& current, auto... fields) {
+        ((into.*fields = into.*fields == base.*fields ? current.*fields : into.*fields), ...);
+    };
+    merge(edited, seen, stored, &Connection::name, &Connection::group, &Connection::notes, &Connection::hosts,
+          &Connection::users, &Connection::colour, &Connection::timeoutSeconds, &Connection::keepSecrets,
+          &Connection::tls, &Connection::sasl);
+
+    using Tunnel = Connection::Tunnel;
+    merge(edited.tunnel, seen.tunnel, stored.tunnel, &Tunnel::on, &Tunnel::host, &Tunnel::user,
+          &Tunnel::keyFile, &Tunnel::port);
+}
+
+// See Connections::put().
 void keepUnseenProtection(Connection& edited, const Connection& seen, const Connection& stored) {
     if (stored.kind != seen.kind) edited.kind = std::max(edited.kind, stored.kind);
     if (stored.readOnly && !seen.readOnly) edited.readOnly = true;
@@ -308,7 +322,10 @@ QString Connections::put(Connection connection, const Connection* seen) {
 
     change([&connection, &base](std::vector<Connection>& all) {
         const auto former = std::ranges::find(all, connection.id, &Connection::id);
-        if (former != all.end()) keepUnseenProtection(connection, base, *former);
+        if (former != all.end()) {
+            keepUneditedFields(connection, base, *former);
+            keepUnseenProtection(connection, base, *former);
+        }
         if (former != all.end() && former->group == connection.group) {
             *former = connection;
             return;

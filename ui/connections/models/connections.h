@@ -101,9 +101,10 @@ class Connections : public QAbstractListModel {
     // Replaces the connection with the same ID. If there is none, or if its group has changed, the connection
     // is appended to its group. Returns the ID, which is new if the connection had none.
     //
+    // `seen` is the connection on which the edit was based. By default, it is the one that find() returns.
     // Protection is removed only by a caller that has seen it: if the stored environment, lock or history
-    // setting differs from that of `seen`, the stricter of the stored and the new value is saved. `seen` is
-    // the connection on which the edit was based. By default, it is the one that find() returns.
+    // setting differs from that of `seen`, the stricter of the stored and the new value is saved. Any other
+    // field keeps its stored value unless the caller has changed it.
     QString put(Connection connection, const Connection* seen = nullptr);
     // Appends the connections with a single write, and returns them with their new IDs.
     std::vector<Connection> add(std::vector<Connection> connections);

@@ -12,6 +12,7 @@
 
 #include <QWidget>
 
+#include <tuple>
 #include <utility>
 
 namespace viv {
@@ -34,6 +35,19 @@ QString noteAbout(const StoredSecrets& stored) {
     return Connector::tr("An older version of Vivarium saved the passwords for “%1” without "
                          "recording which hosts they are for. Check the hosts before you connect.")
         .arg(stored.owner.name);
+}
+
+auto loginSettingsOf(const Connection& connection) {
+    return std::tie(connection.hosts, connection.tunnel, connection.tls, connection.users, connection.sasl);
+}
+
+QString concurrentEditNote(const Connection& saved, bool discardsPasswords) {
+    return oneAfterTheOther(
+        {Connector::tr("“%1” was changed elsewhere while you were editing it. Your changes were merged with "
+                       "those, and the stricter protection was kept.")
+             .arg(saved.name),
+         discardsPasswords ? Connector::tr("The passwords that you entered were not used or saved.")
+                           : QString()});
 }
 
 } // namespace
@@ -244,10 +258,10 @@ void Connector::finishDialog(const ConnectDialog& dialog, const Connection& show
         const std::optional<Connection> before = found != nullptr ? std::optional(*found) : std::nullopt;
         entered.id = saved_->put(entered, &shown);
         if (const Connection* const now = saved_->find(entered.id); now != nullptr && *now != entered) {
+            const bool isOtherLogin = loginSettingsOf(*now) != loginSettingsOf(entered);
             entered = *now;
-            Q_EMIT said(tr("“%1” was given stricter protection while you were editing it. Your changes were "
-                           "saved, and that protection was kept.")
-                            .arg(entered.name));
+            Q_EMIT said(concurrentEditNote(entered, isOtherLogin && !typed.byName.isEmpty()));
+            if (isOtherLogin) return finishWithoutPasswords(before.value_or(shown), entered, dialog.savesOnly());
         }
         if (!stored.owner.id.isEmpty() && stored.owner.id != entered.id)
             Q_EMIT duplicated(stored.owner.id, entered.id);
@@ -274,6 +288,15 @@ void Connector::finishDialog(const ConnectDialog& dialog, const Connection& show
                     [this, entered](const zk::client::Options& options, Login& own) {
                         Q_EMIT ready(options, entered, &own);
                     });
+}
+
+// The dialog's passwords were confirmed only for the settings that it showed, so they are neither stored nor
+// sent if another edit has changed those settings.
+void Connector::finishWithoutPasswords(const Connection& before, const Connection& saved, bool savesOnly) {
+    if (ports_.keychain != nullptr)
+        updateSecrets(*ports_.keychain, &before, saved, {}, {}, this,
+                      [this](const QString& problem) { reportNotStored(problem); });
+    if (!savesOnly) open(saved);
 }
 
 void Connector::diagnose(const Connection& connection) {

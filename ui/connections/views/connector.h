@@ -105,6 +105,7 @@ class Connector : public QObject {
     ConnectDialog* showDialog(const Connection& connection, const StoredSecrets& stored,
                               const Secrets& used = {});
     void finishDialog(const ConnectDialog& dialog, const Connection& shown, const StoredSecrets& stored);
+    void finishWithoutPasswords(const Connection& before, const Connection& saved, bool savesOnly);
     void reportNotStored(const QString& problem);
     void showFiles(const Connection& connection, const Secrets& secrets, QWidget* above);
 

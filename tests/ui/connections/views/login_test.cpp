@@ -125,6 +125,50 @@ TEST_F(SavedLogin, ThePromptShowsTheEnvironmentThatTheTabWillHave) {
     find<LoginPrompt>()->reject();
 }
 
+TEST_F(SavedLogin, AStaleDialogKeepsTheNewHostsAndSendsThemNoPassword) {
+    const Connection shop = save(QStringLiteral("shop"), QStringLiteral("old"));
+    connector().edit(shop.id);
+    type("Name", QStringLiteral("renamed"));
+
+    Connection moved = shop;
+    moved.hosts = QStringLiteral("10.0.0.2:2181");
+    Connections(console->settings().file()).put(moved);
+    keychain.secrets = {{inKeychain(moved, passwordOf(user)), QStringLiteral("rotated")}};
+    click("connect");
+
+    moved.name = QStringLiteral("renamed");
+    EXPECT_TRUE(*console->saved().find(shop.id) == moved);
+    EXPECT_EQ(stored(moved), u"rotated");
+    ASSERT_TRUE(wait([this] { return console->session() != nullptr; }));
+    EXPECT_EQ(console->session()->options().connect.servers.at(0).host, "10.0.0.2");
+    EXPECT_EQ(console->session()->options().identities.at(0).auth, "jo:rotated");
+}
+
+TEST_F(SavedLogin, ConcurrentEditsOfDifferentFieldsAreBothKept) {
+    using Edit = void (*)(Connection&);
+    const std::vector<Edit> edits{
+        [](Connection& one) { one.name += u'2'; },       [](Connection& one) { one.group += u'2'; },
+        [](Connection& one) { one.notes += u'2'; },      [](Connection& one) { one.hosts += u"/app"; },
+        [](Connection& one) { one.users.clear(); },      [](Connection& one) { one.keepSecrets = true; },
+        [](Connection& one) { one.tls.on = true; },      [](Connection& one) { one.tunnel.host += u'2'; },
+        [](Connection& one) { one.tunnel.user += u'2'; }};
+    for (const Edit ours : edits)
+        for (const Edit theirs : edits) {
+            if (ours == theirs) continue;
+
+            const Connection seen = save(QStringLiteral("shop"), {});
+            Connection edited = seen, expected = seen;
+            theirs(expected);
+            Connections(console->settings().file()).put(expected);
+            ours(edited);
+            console->saved().put(edited, &seen);
+
+            ours(expected);
+            EXPECT_TRUE(*console->saved().find(seen.id) == expected);
+            console->saved().remove(seen.id);
+        }
+}
+
 TEST_F(SavedLogin, AMistypedPasswordDoesNotMakeATabOutdated) {
     connector().openSaved(save(QStringLiteral("shop"), QStringLiteral("kept")).id);
     settle();
