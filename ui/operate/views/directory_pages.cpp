@@ -48,14 +48,15 @@ DirectoryPages::DirectoryPages(OpenDirectory& directory, ConnectionTabs& connect
     connect(&directory_, &OpenDirectory::aboutToChangeTree, this, &DirectoryPages::dropTreePages);
 }
 
-// The shortcut for finding a znode searches this directory instead of switching to a connection.
-bool DirectoryPages::event(QEvent* event) {
+// The shortcut for finding a znode searches this directory instead of switching to a connection. The filter
+// is on the window, because the focus may be outside this page.
+bool DirectoryPages::eventFilter(QObject*, QEvent* event) {
     const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
-    const CommandAction* const goToPath = isKey ? findCommand(*this, "tree.path") : nullptr;
+    const CommandAction* const goToPath = isKey && isVisible() ? findCommand(*this, "tree.path") : nullptr;
     const bool findsZnode =
         goToPath != nullptr &&
         goToPath->shortcuts().contains(QKeySequence(static_cast<QKeyEvent*>(event)->keyCombination()));
-    if (!findsZnode) return QFrame::event(event);
+    if (!findsZnode) return false;
 
     event->accept();
     if (event->type() == QEvent::KeyPress) showHistory().search();
@@ -234,6 +235,7 @@ HistoryPage& DirectoryPages::showHistory() {
 
 void DirectoryPages::showEvent(QShowEvent* event) {
     QFrame::showEvent(event);
+    window()->installEventFilter(this);
     refresh();
 }
 

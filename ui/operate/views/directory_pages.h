@@ -46,7 +46,7 @@ class DirectoryPages : public QFrame {
     void closeRequested();
 
   protected:
-    bool event(QEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
   private:

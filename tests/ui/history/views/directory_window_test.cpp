@@ -101,6 +101,18 @@ TEST_F(DirectoryWindow, TheShortcutForFindingAZnodeSearchesTheDirectory) {
     EXPECT_NE(shownChild<QDialog>(window(), "pastSearch"), nullptr);
 }
 
+TEST_F(DirectoryWindow, TheShortcutSearchesTheDirectoryWhileTheSidebarHasTheFocus) {
+    Q_EMIT window().ensemblePanel().menu().historyRequested();
+    ASSERT_TRUE(hasTree());
+    window().activateWindow();
+    auto* const list = window().findChild<EnsembleList*>();
+    list->setFocus();
+    ASSERT_TRUE(wait([&] { return list->hasFocus(); }));
+
+    QTest::keyClick(list, Qt::Key_L, Qt::ControlModifier);
+    EXPECT_NE(shownChild<QDialog>(window(), "pastSearch"), nullptr);
+}
+
 TEST_F(DirectoryWindow, ADeletedSubtreeIsFoundRestoredAndUndone) {
     make("/app");
     make("/app/config", "top");
