@@ -29,6 +29,9 @@ constexpr std::string_view kHarmlessNouns[] = {"service", "server", "name",     
 // Outside a JAAS section, these settings are not the passwords of users called "id", "name" and so on.
 constexpr std::string_view kUserAttributes[] = {"id",   "name", "agent", "email",
                                                 "home", "dir",  "role",  "group"};
+// Dubbo stores a rule under the name of its service or application, followed by one of these suffixes.
+constexpr std::string_view kDubboRuleSuffixes[] = {".configurators", ".condition-router", ".tag-router",
+                                                   ".script-router"};
 
 bool isOneOf(std::string_view word, std::span<const std::string_view> words) {
     return std::ranges::find(words, word) != words.end();
@@ -363,6 +366,9 @@ std::optional<std::size_t> firstMaskedLine(std::string_view text) {
 
 bool isSecretZnode(std::string_view path) {
     const std::string name = acts::decodedName(path.substr(path.rfind('/') + 1));
+    if (std::ranges::any_of(kDubboRuleSuffixes, [&name](auto suffix) { return name.ends_with(suffix); }))
+        return false;
+
     // A URL may mention a secret in any parameter, but its value is an ordinary one.
     return name.find("://") == std::string::npos && isSecretName(name);
 }

@@ -137,6 +137,17 @@ TEST(Secrets, SettingsThatOnlyDescribeOneAreNotMasked) {
         EXPECT_FALSE(isSecretZnode(path)) << path;
 }
 
+TEST(Secrets, ADubboRuleIsNotASecretBecauseOfItsName) {
+    for (const std::string service : {"com.x.TokenService::", "com.x.PasswordApi:1.0.0:a", "token-app"})
+        for (const char* suffix : {".configurators", ".condition-router", ".tag-router", ".script-router"})
+            EXPECT_FALSE(isSecretZnode("/dubbo/config/dubbo/" + service + suffix)) << service << suffix;
+    for (const char* path : {"/password.router", "/configurators.token", "/a.configurators/token"})
+        EXPECT_TRUE(isSecretZnode(path)) << path;
+
+    const std::string rule = "key: com.x.TokenService:1.0.0\nconfigs:\n- parameters:\n    timeout: 6000\n";
+    EXPECT_EQ(withoutSecrets(rule + "    token: abc\n"), rule + "    token: ***\n");
+}
+
 TEST(Secrets, ACellKeepsItsTextForRevealing) {
     EXPECT_EQ(textCell("token=a").text.english(), "token=***");
     EXPECT_EQ(textCell("token=a").revealed.english(), "token=a");
