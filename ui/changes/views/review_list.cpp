@@ -10,6 +10,7 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/plain_text.h"
 #include "ui/common/views/style.h"
+#include "ui/value/views/find_bar.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
@@ -19,6 +20,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScrollBar>
+#include <QShortcut>
 #include <QSplitter>
 #include <QStyledItemDelegate>
 
@@ -153,6 +155,8 @@ void ReviewList::makeDetails(Review& review) {
     path_ = new ElidedLabel(pane);
     path_->setFont(inBold(fixedFont()));
     lines_ = new ReviewDifferences(review, *values_, pane);
+    connect(new QShortcut(QKeySequence::Find, lines_), &QShortcut::activated, this,
+            &ReviewList::findInDifferences);
     note_ = new QLabel(pane);
     note_->setObjectName(QStringLiteral("rowNote"));
     note_->setWordWrap(true);
@@ -188,6 +192,14 @@ void ReviewList::makeDetails(Review& review) {
     column->addWidget(lines_, 1);
     column->addWidget(note_);
     column->addStretch();
+}
+
+void ReviewList::findInDifferences() {
+    if (find_ == nullptr) {
+        find_ = new FindBar(*lines_);
+        lines_->layout()->addWidget(find_);
+    }
+    find_->open(FindBar::Mode::Find);
 }
 
 void ReviewList::setCompact(bool compact) {

@@ -14,6 +14,7 @@ class QSplitter;
 
 namespace viv {
 
+class FindBar;
 class ReviewDifferences;
 class Table;
 
@@ -51,6 +52,7 @@ class ReviewList : public QWidget {
     void fitActionColumn();
     void fitValueColumn();
     void makeDetails(Review& review);
+    void findInDifferences();
     void colourSides();
     void listCategories();
     void applyFilter();
@@ -72,7 +74,8 @@ class ReviewList : public QWidget {
     QLabel *path_ = nullptr, *destination_ = nullptr, *source_ = nullptr, *note_ = nullptr;
     QPushButton* open_ = nullptr;
     ReviewDifferences* lines_ = nullptr;
-    int actionWidth_ = 0; // The width that fitActionColumn() has set last.
+    FindBar* find_ = nullptr; // Created when it is first needed.
+    int actionWidth_ = 0;     // The width that fitActionColumn() has set last.
 };
 
 } // namespace viv
