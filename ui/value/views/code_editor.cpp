@@ -1,14 +1,11 @@
 #include "ui/value/views/code_editor.h"
 
 #include "ui/common/views/style.h"
-#include "ui/value/models/line_diff.h"
 #include "ui/value/models/timestamp_text.h"
 #include "ui/value/views/scintilla.h"
 
 #include <QAccessibleWidget>
-#include <QDeadlineTimer>
 #include <QKeyEvent>
-#include <QPushButton>
 #include <QToolTip>
 #include <QVBoxLayout>
 
@@ -109,6 +106,10 @@ CodeEditor::CodeEditor(const QString& accessibleName, QWidget* parent)
     sci_->indicatorDefine(QsciScintilla::StraightBoxIndicator, kFoundIndicator);
     sci_->setIndicatorDrawUnder(true, kFoundIndicator);
     sci_->indicatorDefine(QsciScintilla::StraightBoxIndicator, kChangeIndicator);
+    sci_->indicatorDefine(QsciScintilla::TextColorIndicator, kLinkIndicator);
+    sci_->setIndicatorHoverStyle(QsciScintilla::PlainIndicator, kLinkIndicator);
+    // The text must not change while QScintilla is still handling the click.
+    connect(sci_, &QsciScintilla::indicatorReleased, this, &CodeEditor::expandOmittedLines, Qt::QueuedConnection);
     for (int mark = 0; mark < 3; ++mark)
         sci_->markerDefine(QsciScintilla::Background, mark);
     setUpMargins();
@@ -205,70 +206,6 @@ void CodeEditor::setText(std::string_view utf8) {
     text_ = filled_ < utf8.size() ? std::string(utf8) : std::string();
     Q_EMIT textChanged();
     isWhole() ? finish() : fillOn_.start();
-}
-
-// Returns the offset of the first line that is marked or differs from its counterpart, or of the first
-// changed word in that line.
-static std::optional<std::size_t>
-startOfFirstChange(std::string_view text, std::string_view counterpart,
-                   const std::vector<std::pair<int, CodeEditor::Mark>>& marks) {
-    const auto lines = linesOf(text), others = linesOf(counterpart);
-    const std::size_t firstMarked = marks.empty() ? lines.size() : std::size_t(std::ranges::min(marks).first);
-    for (std::size_t row = 0; row < lines.size(); ++row) {
-        const bool differs = row < others.size() && lines[row] != others[row];
-        if (!differs && row != firstMarked) continue;
-
-        const auto words = differs ? changedWords(lines[row], others[row]) : std::vector<std::string_view>();
-        return std::size_t((words.empty() ? lines[row] : words.front()).data() - text.data());
-    }
-    return {};
-}
-
-void CodeEditor::showMasked(const zk::summary::DisplayText& text,
-                            const std::vector<std::pair<int, Mark>>& marks,
-                            const zk::summary::DisplayText& counterpart) {
-    sci_->setCaretLineVisible(false); // It would cover the colour of a marked line.
-    const auto display = [this, marks](const std::string& shown, const std::string& other) {
-        if (reveal_ != nullptr && reveal_->hasFocus()) setFocus();
-        if (reveal_ != nullptr) reveal_->hide();
-        clearMarks();
-        setText(shown);
-        onceWhole([this] { numberLines(); });
-        for (const auto& [line, mark] : marks)
-            markLine(line, mark);
-        showCheckBoxes();
-        if (!other.empty() && isWhole()) markChangedWords(shown, other);
-        if (const auto start = startOfFirstChange(shown, other, marks))
-            onceWhole([this, start] { sci_->SendScintilla(QsciScintilla::SCI_GOTOPOS, ulong(*start)); });
-    };
-    checkBoxes_.clear();
-    display(text.masked, counterpart.masked);
-    if (!text.hasSecret()) return;
-    if (reveal_ == nullptr) {
-        reveal_ = new QPushButton(tr("Reveal secrets"), this);
-        reveal_->setAutoDefault(false);
-        reveal_->setFocusPolicy(Qt::TabFocus); // A click leaves the focus where the user is working.
-        makeLink(*reveal_);
-        static_cast<QVBoxLayout*>(layout())->addWidget(reveal_, 0, Qt::AlignRight);
-    }
-    disconnect(reveal_, &QPushButton::clicked, this, nullptr);
-    connect(reveal_, &QPushButton::clicked, this,
-            [display, text, counterpart] { display(text.revealed, counterpart.revealed); });
-    reveal_->show();
-}
-
-// If the comparison takes long, the remaining lines get no marks for words.
-void CodeEditor::markChangedWords(std::string_view text, std::string_view counterpart) {
-    const QDeadlineTimer deadline(200);
-    const auto lines = linesOf(text), others = linesOf(counterpart);
-    sci_->SendScintilla(QsciScintilla::SCI_SETINDICATORCURRENT, kChangeIndicator);
-    for (std::size_t row = 0; row < std::min(lines.size(), others.size()) && !deadline.hasExpired(); ++row) {
-        if (lines[row] == others[row] || others[row] == "\n") continue;
-        for (const std::string_view part : changedWords(lines[row], others[row])) {
-            const auto start = static_cast<unsigned long>(part.data() - text.data());
-            sci_->SendScintilla(QsciScintilla::SCI_INDICATORFILLRANGE, start, long(part.size()));
-        }
-    }
 }
 
 void CodeEditor::append(std::string_view utf8) {

@@ -67,15 +67,21 @@ class CodeEditor : public QWidget {
     enum class Mark { Added, Removed, Conflict };
     void markLine(int line, Mark mark);
     void clearMarks();
+    // Consecutive lines that a view omits. One line, counted from 0, is their placeholder.
+    struct OmittedLines {
+        int placeholder, firstNumber;
+        zk::summary::DisplayText text; // Each line ends with a line feed.
+    };
     // Shows a text that is only to be read, with these lines marked. Its secrets are masked until the user
     // clicks a button, which appears below the text. If `counterpart` has the aligned lines of another
     // text, the words that differ from it are marked too. The view scrolls to the first change.
+    // A click or Space on a placeholder replaces it with its omitted lines, which requires setLineNumbers().
     void showMasked(const zk::summary::DisplayText& text, const std::vector<std::pair<int, Mark>>& marks,
-                    const zk::summary::DisplayText& counterpart = {});
+                    const zk::summary::DisplayText& counterpart = {}, std::vector<OmittedLines> omitted = {});
     // For a view that omits lines: shows these numbers in the margin from the next showMasked() on. A line
     // with the number 0 has none.
     void setLineNumbers(std::vector<int> numbers) { lineNumbers_ = std::move(numbers); }
-    // A check box in the margin. It belongs to the lines from `first` to before `end`, counted from 0.
+    // A check box in the margin. It belongs to the lines from `first` to before `end`, counted from 0 in the text that was passed to showMasked().
     struct CheckBox {
         int first, end;
         bool isChecked;
@@ -115,12 +121,26 @@ class CodeEditor : public QWidget {
     void keyPressEvent(QKeyEvent* event) override;
 
   private:
-    static constexpr int kFaultIndicator = 8, kFoundIndicator = 9, kChangeIndicator = 10;
+    static constexpr int kFaultIndicator = 8, kFoundIndicator = 9, kChangeIndicator = 10, kLinkIndicator = 11;
 
     static constexpr int kCheckMargin = 1, kFoldMargin = 2;
     // These markers follow those of Mark. The grey background covers theirs.
     static constexpr int kGreyMarker = 3, kUncheckedMarker = 4, kCheckedMarker = 5;
 
+    // The arguments of showMasked(), as the user's actions have changed them.
+    struct Listing {
+        zk::summary::DisplayText text, counterpart;
+        std::vector<std::pair<int, Mark>> marks;
+        std::vector<OmittedLines> omitted;
+        // Each entry has a placeholder that was expanded, and the number of lines that this added.
+        std::vector<std::pair<int, int>> expansions = {};
+        bool isRevealed = false;
+    };
+
+    void showListing();
+    void showRevealButton();
+    void expandOmittedLines(int line);
+    int lineAfterExpansions(int line) const;
     void setUpMargins();
     void colourMargins();
     void showCheckBoxes();
@@ -139,6 +159,7 @@ class CodeEditor : public QWidget {
 
     QsciScintilla* sci_;
     std::function<std::string()> complete_; // It is null unless the text is a preview.
+    Listing listing_;
     std::vector<int> lineNumbers_;
     std::vector<CheckBox> checkBoxes_;
     QPushButton* reveal_ = nullptr; // Created when showMasked() first needs it.

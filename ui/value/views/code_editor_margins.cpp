@@ -51,6 +51,7 @@ void CodeEditor::setUpMargins() {
 void CodeEditor::colourMargins() {
     const Theme& theme = themeOf(*this);
     sci_->setMarkerBackgroundColor(theme.raised, kGreyMarker);
+    sci_->setIndicatorForegroundColor(theme.accent, kLinkIndicator);
     sci_->markerDefine(checkBoxImage(theme, false), kUncheckedMarker);
     sci_->markerDefine(checkBoxImage(theme, true), kCheckedMarker);
 
@@ -82,22 +83,25 @@ void CodeEditor::showCheckBoxes() {
 
         const bool hasChoice = std::ranges::any_of(checkBoxes_, &CheckBox::isChecked);
         for (const CheckBox& box : checkBoxes_) {
-            sci_->markerAdd(box.first, box.isChecked ? kCheckedMarker : kUncheckedMarker);
+            sci_->markerAdd(lineAfterExpansions(box.first),
+                            box.isChecked ? kCheckedMarker : kUncheckedMarker);
             for (int line = box.first; line < box.end && hasChoice && !box.isChecked; ++line)
-                sci_->markerAdd(line, kGreyMarker);
+                sci_->markerAdd(lineAfterExpansions(line), kGreyMarker);
         }
     });
 }
 
 void CodeEditor::clickCheckBoxAt(int line) {
-    const auto box = std::ranges::find_if(
-        checkBoxes_, [line](const CheckBox& each) { return each.first <= line && line < each.end; });
+    const auto box = std::ranges::find_if(checkBoxes_, [this, line](const CheckBox& each) {
+        return lineAfterExpansions(each.first) <= line && line < lineAfterExpansions(each.end);
+    });
     if (box != checkBoxes_.end()) Q_EMIT checkBoxClicked(std::size_t(box - checkBoxes_.begin()));
 }
 
 void CodeEditor::keyPressEvent(QKeyEvent* event) {
     if (event->key() != Qt::Key_Space) return QWidget::keyPressEvent(event);
     clickCheckBoxAt(place().line);
+    expandOmittedLines(place().line);
 }
 
 void CodeEditor::toggleFold() {

@@ -31,6 +31,14 @@ std::optional<std::string_view> lineBefore(const std::vector<std::string_view>& 
     return index < end ? std::optional(lines[index]) : std::nullopt;
 }
 
+// Lists the lines from `first` to before `end`, and fills only the revealed text.
+DisplayText listedAsIdentical(const std::vector<std::string_view>& lines, std::size_t first, std::size_t end) {
+    DisplayText text;
+    for (std::size_t index = first; index < end; ++index)
+        appendListedLine(text.revealed, "  ", lines[index]);
+    return text;
+}
+
 // Lists the changes with these lines, and fills only the revealed texts.
 Differences listedChanges(const std::vector<Change>& changes, const std::vector<std::string_view>& a,
                           const std::vector<std::string_view>& b) {
@@ -60,6 +68,8 @@ Differences listedChanges(const std::vector<Change>& changes, const std::vector<
         for (; at < head; ++at)
             put("  ", a[at], at - last.aTo + last.bTo + 1);
         if (beforeChange ? tail > head : to > head) {
+            if (line < kLinesAtMost)
+                found.omitted.push_back({line, int(head - last.aTo + last.bTo + 1), listedAsIdentical(a, head, tail)});
             put("", viv::DiffDialog::tr("… %Ln identical lines", nullptr, int(tail - head)).toStdString(), 0);
             at = beforeChange ? tail : to;
         }
@@ -92,6 +102,8 @@ Differences listedWithMasks(const std::vector<Change>& changes, const DisplayTex
     Differences masked = listedChanges(changes, maskedLinesOf(before), maskedLinesOf(after));
     found.text.masked = std::move(masked.text.revealed);
     found.counterpart.masked = std::move(masked.counterpart.revealed);
+    for (std::size_t index = 0; index < found.omitted.size(); ++index)
+        found.omitted[index].text.masked = std::move(masked.omitted[index].text.revealed);
     return found;
 }
 
@@ -103,6 +115,8 @@ void prependWarning(Differences& found, const QString& sentence) {
     found.numbers.insert(found.numbers.begin(), 0);
     for (auto& mark : found.marks)
         ++mark.first;
+    for (CodeEditor::OmittedLines& lines : found.omitted)
+        ++lines.placeholder;
     for (auto& [first, end] : found.changeLines) {
         ++first;
         ++end;
@@ -172,7 +186,7 @@ Differences differencesOf(const LineChanges& changes) {
 
 void showDifferences(CodeEditor& editor, const Differences& found) {
     editor.setLineNumbers(found.numbers);
-    editor.showMasked(found.text, found.marks, found.counterpart);
+    editor.showMasked(found.text, found.marks, found.counterpart, found.omitted);
 }
 
 QString differenceCountText(const Differences& found) {

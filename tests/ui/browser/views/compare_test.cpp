@@ -173,6 +173,51 @@ TEST_F(CompareWindow, AMaskedLineIsChosenWithTheKeyboardWithoutRevealingIt) {
     EXPECT_EQ(bytesOf("/b/config"), "password=one\nhost=db2\n");
 }
 
+TEST_F(CompareWindow, IdenticalLinesExpandWithoutMovingACheckBoxOrRevealingASecret) {
+    const std::string gap(12, '\n'), start = "[db]\npassword=one\n" + gap;
+    setByOther("/a/config", start + "host=db1\n" + gap + "port=1\n");
+    setByOther("/b/config", start + "host=db2\n" + gap + "port=2\n");
+    open();
+    auto* const lines = settledReview().findChild<CodeEditor*>();
+    ASSERT_TRUE(wait([&] { return lines->text().starts_with("… 11 identical lines\n"); }));
+    const auto pressSpaceAt = [&](const char* part) {
+        const std::size_t offset = lines->text().find(part);
+        ASSERT_NE(offset, std::string::npos) << part;
+        lines->select({offset, offset});
+        QTest::keyClick(lines->focusProxy(), Qt::Key_Space);
+    };
+
+    auto* const view = lines->findChild<QsciScintilla*>();
+    QTest::mouseClick(view->viewport(), Qt::LeftButton, {},
+                      QPoint(int(view->SendScintilla(QsciScintilla::SCI_POINTXFROMPOSITION, 0UL, 8L)), 4));
+    ASSERT_TRUE(wait([&] { return lines->text().starts_with("  [db]\n  password=***\n"); })) << lines->text();
+    pressSpaceAt("… 6 identical lines");
+    EXPECT_EQ(std::ranges::count(lines->text(), '\n'), 30);
+
+    pressSpaceAt("+ port=1");
+    clickInReview("write");
+    ASSERT_TRUE(reviewShows("Applied 1 change."));
+    EXPECT_EQ(bytesOf("/b/config"), start + "host=db2\n" + gap + "port=1\n");
+}
+
+TEST_F(CompareWindow, TheShortcutForFindSearchesTheDifferences) {
+    open();
+    auto* const lines = settledReview().findChild<CodeEditor*>();
+    ASSERT_TRUE(wait([&] { return lines->text().starts_with("- host=db2"); }));
+    settledReview().activateWindow();
+    ASSERT_TRUE(wait([&] { return settledReview().isActiveWindow(); }));
+
+    QTest::keyClick(&settledReview(), Qt::Key_F, Qt::ControlModifier);
+    QTest::keyClicks(settledReview().focusWidget(), QStringLiteral("host"));
+    EXPECT_EQ(lines->selectedText(), u"host");
+    const TextRange first = lines->selection();
+    QTest::keyClick(settledReview().focusWidget(), Qt::Key_F3);
+    EXPECT_NE(lines->selection(), first);
+
+    QTest::keyClick(settledReview().focusWidget(), Qt::Key_Escape);
+    EXPECT_TRUE(lines->isVisible() && lines->hasFocus());
+}
+
 TEST_F(CompareWindow, TheFooterStatesTheSizeOfAChosenBlock) {
     setByOther("/a/config", "a=1\nb=1\nc=1\nd=1\n");
     setByOther("/b/config", "a=1\n");

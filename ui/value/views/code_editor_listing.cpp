@@ -1,0 +1,138 @@
+// The read-only listings of CodeEditor: marked lines and words, masked secrets, and omitted lines.
+#include "ui/value/views/code_editor.h"
+
+#include "ui/common/views/style.h"
+#include "ui/value/models/line_diff.h"
+#include "ui/value/views/scintilla.h"
+
+#include <QDeadlineTimer>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <numeric>
+
+namespace viv {
+
+// Returns the offset of the first line that is marked or differs from its counterpart, or of the first
+// changed word in that line.
+static std::optional<std::size_t>
+startOfFirstChange(std::string_view text, std::string_view counterpart,
+                   const std::vector<std::pair<int, CodeEditor::Mark>>& marks) {
+    const auto lines = linesOf(text), others = linesOf(counterpart);
+    const std::size_t firstMarked = marks.empty() ? lines.size() : std::size_t(std::ranges::min(marks).first);
+    for (std::size_t row = 0; row < lines.size(); ++row) {
+        const bool differs = row < others.size() && lines[row] != others[row];
+        if (!differs && row != firstMarked) continue;
+
+        const auto words = differs ? changedWords(lines[row], others[row]) : std::vector<std::string_view>();
+        return std::size_t((words.empty() ? lines[row] : words.front()).data() - text.data());
+    }
+    return {};
+}
+
+static void replaceListedLine(std::string& text, int line, std::string_view replacement) {
+    const std::string_view old = linesOf(text).at(std::size_t(line));
+    text.replace(std::size_t(old.data() - text.data()), old.size(), replacement);
+}
+
+void CodeEditor::showMasked(const zk::summary::DisplayText& text,
+                            const std::vector<std::pair<int, Mark>>& marks,
+                            const zk::summary::DisplayText& counterpart, std::vector<OmittedLines> omitted) {
+    sci_->setCaretLineVisible(false); // It would cover the colour of a marked line.
+    listing_ = {text, counterpart, marks, std::move(omitted)};
+    checkBoxes_.clear();
+    showListing();
+}
+
+void CodeEditor::showListing() {
+    const std::string& shown = listing_.isRevealed ? listing_.text.revealed : listing_.text.masked;
+    const std::string& other =
+        listing_.isRevealed ? listing_.counterpart.revealed : listing_.counterpart.masked;
+
+    clearMarks();
+    setText(shown);
+    onceWhole([this] {
+        numberLines();
+        for (const OmittedLines& each : listing_.omitted)
+            sci_->fillIndicatorRange(each.placeholder, 0, each.placeholder + 1, 0, kLinkIndicator);
+    });
+    for (const auto& [line, mark] : listing_.marks)
+        markLine(line, mark);
+    showCheckBoxes();
+    showRevealButton();
+
+    if (!other.empty() && isWhole()) markChangedWords(shown, other);
+    if (const auto start = startOfFirstChange(shown, other, listing_.marks))
+        onceWhole([this, start] { sci_->SendScintilla(QsciScintilla::SCI_GOTOPOS, ulong(*start)); });
+}
+
+void CodeEditor::showRevealButton() {
+    const bool isNeeded = listing_.text.hasSecret() && !listing_.isRevealed;
+    if (reveal_ == nullptr && !isNeeded) return;
+
+    if (reveal_ == nullptr) {
+        reveal_ = new QPushButton(tr("Reveal secrets"), this);
+        reveal_->setAutoDefault(false);
+        reveal_->setFocusPolicy(Qt::TabFocus); // A click leaves the focus where the user is working.
+        makeLink(*reveal_);
+        static_cast<QVBoxLayout*>(layout())->addWidget(reveal_, 0, Qt::AlignRight);
+        connect(reveal_, &QPushButton::clicked, this, [this] {
+            listing_.isRevealed = true;
+            showListing();
+        });
+    }
+    if (reveal_->hasFocus()) setFocus();
+    reveal_->setVisible(isNeeded);
+}
+
+void CodeEditor::expandOmittedLines(int line) {
+    const auto found = std::ranges::find(listing_.omitted, line, &OmittedLines::placeholder);
+    if (found == listing_.omitted.end()) return;
+    const OmittedLines omitted = std::move(*found);
+    listing_.omitted.erase(found);
+
+    for (zk::summary::DisplayText* text : {&listing_.text, &listing_.counterpart}) {
+        replaceListedLine(text->revealed, line, omitted.text.revealed);
+        replaceListedLine(text->masked, line, omitted.text.masked);
+    }
+
+    const int added = int(std::ranges::count(omitted.text.revealed, '\n')) - 1;
+    const bool precedesChange = std::size_t(line) + 1 < lineNumbers_.size();
+    const auto numbers = lineNumbers_.insert(lineNumbers_.begin() + line, std::size_t(added), 0);
+    std::iota(numbers, numbers + added + 1, omitted.firstNumber);
+
+    listing_.expansions.emplace_back(line, added);
+    for (auto& mark : listing_.marks)
+        if (mark.first > line) mark.first += added;
+    for (OmittedLines& each : listing_.omitted)
+        if (each.placeholder > line) each.placeholder += added;
+
+    // The view shows the end of the new lines that is next to a change.
+    showListing();
+    const int nearest = precedesChange ? line + added : line;
+    const int halfScreen = int(sci_->SendScintilla(QsciScintilla::SCI_LINESONSCREEN)) / 2;
+    setPlace({.line = nearest, .topLine = std::max(0, nearest - halfScreen)});
+}
+
+int CodeEditor::lineAfterExpansions(int line) const {
+    for (const auto& [placeholder, added] : listing_.expansions)
+        if (line > placeholder) line += added;
+    return line;
+}
+
+// If the comparison takes long, the remaining lines get no marks for words.
+void CodeEditor::markChangedWords(std::string_view text, std::string_view counterpart) {
+    const QDeadlineTimer deadline(200);
+    const auto lines = linesOf(text), others = linesOf(counterpart);
+    sci_->SendScintilla(QsciScintilla::SCI_SETINDICATORCURRENT, kChangeIndicator);
+    for (std::size_t row = 0; row < std::min(lines.size(), others.size()) && !deadline.hasExpired(); ++row) {
+        if (lines[row] == others[row] || others[row] == "\n") continue;
+        for (const std::string_view part : changedWords(lines[row], others[row])) {
+            const auto start = static_cast<unsigned long>(part.data() - text.data());
+            sci_->SendScintilla(QsciScintilla::SCI_INDICATORFILLRANGE, start, long(part.size()));
+        }
+    }
+}
+
+} // namespace viv
