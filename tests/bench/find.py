@@ -7,17 +7,11 @@ Half of the tree is a Dubbo registry, and half is configuration. For comparison,
 needs find_bench, which the target `benchmarks` builds. Prints Markdown.
 """
 import argparse
-import multiprocessing
 import pathlib
-import shutil
-import socket
 import subprocess
 import time
 import urllib.parse
 
-from kazoo.client import KazooClient
-
-import compare
 import link
 import space
 
@@ -39,9 +33,9 @@ def paths():
     yield from (f"/locks/lock-{number}" for number in range(493))
 
 
-def time_find(viv, port):
+def time_find(viv, address):
     start = time.monotonic()
-    subprocess.run([viv, "shell", "-server", f"127.0.0.1:{port}", "find", "/", "-name", "app1"], check=True, stdout=subprocess.DEVNULL)
+    subprocess.run([viv, "shell", "-server", address, "find", "/", "-name", "app1"], check=True, stdout=subprocess.DEVNULL)
     return time.monotonic() - start
 
 
@@ -52,26 +46,12 @@ def main():
     arguments = parser.parse_args()
     folder, viv = pathlib.Path(arguments.dir).resolve() / "find", pathlib.Path(arguments.viv).resolve()
 
-    compare.OTHER = compare.JAVA
-    server = compare.Team("other", folder, str(viv), 1)
-    listener = socket.create_server(("127.0.0.1", 0))
-    proxy = (listener, server.connect(), multiprocessing.Array("q", 2))
-    multiprocessing.Process(target=link.run_proxy, args=proxy, daemon=True).start()
-    direct, slow = server.connect().split(":")[1], str(listener.getsockname()[1])
-
-    client = KazooClient(server.connect(), timeout=40)
-    try:
-        server.start()
-        client.start()
+    with link.server_with_proxy(folder, viv) as (client, direct, slow, _):
         space.load(client, ((path, b"") for path in paths()))
         time_find(viv, direct)  # This warms up the JVM.
-        for port, options in ((direct, []), (slow, ["--slow"])):
-            subprocess.run([viv.with_name("find_bench"), "--port", port, *options], check=False)
-            print(f"| `find -name` | {1000 * time_find(viv, port):.1f} ms | |\n", flush=True)
-    finally:
-        client.stop()
-        server.stop()
-        shutil.rmtree(folder)
+        for address, options in ((direct, []), (slow, ["--slow"])):
+            subprocess.run([viv.with_name("find_bench"), "--port", address.split(":")[1], *options], check=False)
+            print(f"| `find -name` | {1000 * time_find(viv, address):.1f} ms | |\n", flush=True)
 
 
 if __name__ == "__main__":

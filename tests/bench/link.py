@@ -9,6 +9,7 @@ The operations of the console need link_bench, which the target `benchmarks` bui
 """
 import argparse
 import asyncio
+import contextlib
 import multiprocessing
 import pathlib
 import shutil
@@ -47,6 +48,25 @@ def run_proxy(listener, server, carried):
         await (await asyncio.start_server(accept, sock=listener)).serve_forever()
 
     asyncio.run(serve())
+
+
+@contextlib.contextmanager
+def server_with_proxy(folder, viv):
+    """Runs an Apache server in `folder`. Yields a direct client, the addresses of the server and the proxy, and the proxy's byte counts."""
+    compare.OTHER = compare.JAVA
+    server = compare.Team("other", folder, str(viv), 1)
+    listener, carried = socket.create_server(("127.0.0.1", 0)), multiprocessing.Array("q", 2)
+    multiprocessing.Process(target=run_proxy, args=(listener, server.connect(), carried), daemon=True).start()
+
+    client = KazooClient(server.connect(), timeout=40)
+    try:
+        server.start()
+        client.start()
+        yield client, server.connect(), f"127.0.0.1:{listener.getsockname()[1]}", carried
+    finally:
+        client.stop()
+        server.stop()
+        shutil.rmtree(folder)
 
 
 def create_trees(client):
@@ -91,26 +111,17 @@ def main():
     if not set(arguments.operations) <= set(known):
         parser.error(f"the operations are {', '.join(known)}")
     folder, viv = pathlib.Path(arguments.dir).resolve() / "link", pathlib.Path(arguments.viv).resolve()
-    compare.OTHER = compare.JAVA
-    server = compare.Team("other", folder, str(viv), 1)
-    listener, carried = socket.create_server(("127.0.0.1", 0)), multiprocessing.Array("q", 2)
-    multiprocessing.Process(target=run_proxy, args=(listener, server.connect(), carried), daemon=True).start()
-    address = server.connect() if arguments.direct else f"127.0.0.1:{listener.getsockname()[1]}"
-    commands = {"idle": ["sleep", "3"]}
-    commands |= {name: [viv, "shell", "-server", address, *line.split()] for name, line in SHELL.items()}
-    commands |= {name: [viv.with_name("link_bench"), address, name] for name in CONSOLE}
-    client = KazooClient(server.connect(), timeout=40)
-    try:
-        server.start()
-        client.start()
+
+    with server_with_proxy(folder, viv) as (client, direct, slow, carried):
+        address = direct if arguments.direct else slow
+        commands = {"idle": ["sleep", "3"]}
+        commands |= {name: [viv, "shell", "-server", address, *line.split()] for name, line in SHELL.items()}
+        commands |= {name: [viv.with_name("link_bench"), address, name] for name in CONSOLE}
+
         create_trees(client)
         print("| Operation | Time (s) | Link (s) | Other client, median (ms) | 99th percentile (ms) |\n|---|---|---|---|---|")
         for name in arguments.operations:
             measure(name, commands[name], client, carried)
-    finally:
-        client.stop()
-        server.stop()
-        shutil.rmtree(folder)
 
 
 if __name__ == "__main__":
