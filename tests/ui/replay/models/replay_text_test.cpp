@@ -383,7 +383,6 @@ TEST(Replays, ANewerRoundIsTheReasonOnlyForGivingUpABetterVote) {
 // may wait for a better one before it follows.
 TEST(Replays, ARejoiningServerHasNoStepForAnOldVote) {
     using enum zk::trace::ServerState;
-    using Kind = ReplayStep::Kind;
     const auto at = &SimulatedClassroom::at;
     std::vector<zk::ensemble::ServerView> servers = SimulatedClassroom(3).ensemble.servers();
     for (const std::size_t index : {1U, 2U}) {
@@ -402,10 +401,11 @@ TEST(Replays, ARejoiningServerHasNoStepForAnOldVote) {
                                 {at(3), {}, 1, zk::trace::VoteSent{3, Looking, old}},
                                 {at(decided), {}, 1, zk::trace::ElectionDecided{Following, old}}});
 
-        std::vector<Kind> kinds;
+        std::vector<ReplayStep::Kind> kinds;
         for (const ReplayStep& step : recording.elections().at(0).steps)
             kinds.push_back(step.kind);
-        EXPECT_EQ(kinds, (std::vector{Kind::Looking, Kind::FirstVotes, Kind::Decided}))
+        EXPECT_EQ(kinds, (std::vector{ReplayStep::Kind::Looking, ReplayStep::Kind::FirstVotes,
+                                      ReplayStep::Kind::Decided}))
             << narrationOf(recording);
     }
 }
