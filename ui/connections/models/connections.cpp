@@ -257,6 +257,13 @@ QString storedFingerprintsKeyOf(const Connection& connection, const QSettings& s
     return isCurrent ? key : fingerprintsKeyOf(connection.hosts, connection.tunnel.host);
 }
 
+// Returns true if fingerprints will show whether `open` reaches the ensemble of `saved`. A connection that has
+// not been checked yet is read-only until its fingerprints have been read.
+bool canCompareFingerprints(const Connection& saved, const Connection& open, const QSettings& settings) {
+    const bool hasFoundNone = !open.learned.addresses.isEmpty() && open.learned.fingerprints.isEmpty();
+    return !hasFoundNone && settings.contains(storedFingerprintsKeyOf(saved, settings));
+}
+
 // Returns the key for the fingerprints of other ensembles that the same hosts have led to.
 QString unconfirmedKeyOf(const QString& fingerprintsKey) {
     return fingerprintsKey + QStringLiteral("-unconfirmed");
@@ -513,7 +520,12 @@ const Connection* Connections::sharingServers(const Connection& with) const {
                              settings_.value(key).toStringList() +
                                  settings_.value(unconfirmedKeyOf(key)).toStringList()};
         }
-        const Place place = placeOf(known, names_);
+
+        // Two SSH hosts may also lead to the same network, so only fingerprints can end the protection.
+        Place place = placeOf(known, names_);
+        if (one.isProtected() && one.tunnel.on && !canCompareFingerprints(one, with, settings_))
+            place.sshHost.clear();
+
         const std::tuple care(one.kind, one.readOnly, place.chroot == wanted.chroot);
         if (!shareServers(place, wanted) || (found != nullptr && care <= most)) continue;
         found = &one;

@@ -357,6 +357,33 @@ TEST_F(ConnectionsTest, AnAddressIsTheSameServerUnlessItIsBehindTwoDifferentSshH
     }
 }
 
+TEST_F(ConnectionsTest, AnotherSshHostIsProtectedUntilFingerprintsShowAnotherEnsemble) {
+    QSettings settings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
+    Connections connections(settings);
+    Connection production = named("production");
+    production.hosts = QStringLiteral("192.168.1.10:2181");
+    production.kind = Connection::Kind::Production;
+    production.tunnel = {true, QStringLiteral("jump"), {}, {}, 0};
+    production.id = connections.put(production);
+
+    const auto isProtected = [&](const Connection::Learned& learned) {
+        Connection open;
+        open.hosts = production.hosts;
+        open.tunnel = {true, QStringLiteral("jump.example.org"), {}, {}, 0};
+        open.learned = learned;
+        return connections.sharingServers(open) != nullptr;
+    };
+    const Connection::Learned sandbox{{production.hosts}, {QStringLiteral("sandbox")}};
+    EXPECT_TRUE(isProtected({}));
+    EXPECT_TRUE(isProtected(sandbox)) << "The saved connection has never been opened.";
+
+    production.learned = {{production.hosts}, {QStringLiteral("production")}};
+    connections.storeFingerprints(production);
+    EXPECT_TRUE(isProtected(production.learned));
+    EXPECT_TRUE(isProtected({{production.hosts}, {}})) << "No top-level znode is readable.";
+    EXPECT_FALSE(isProtected(sandbox));
+}
+
 TEST_F(ConnectionsTest, AnUnknownKindIsHandledWithCare) {
     QSettings settings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
     settings.beginWriteArray(QStringLiteral("connections"), 1);

@@ -220,6 +220,8 @@ TEST_F(Production, EditingTheSshTabKeepsTheProtectionThatWasShown) {
     payments.tunnel.on = true;
     payments.tunnel.host = QStringLiteral("10.0.9.1");
     console->saved().put(payments);
+    payments.learned = {{payments.hosts}, {QStringLiteral("payments")}};
+    console->saved().storeFingerprints(payments);
 
     Connection entered;
     entered.hosts = QStringLiteral("10.0.3.1:2181");
