@@ -5,11 +5,15 @@
 #include "ui/value/views/scintilla.h"
 
 #include <QAccessibleWidget>
+#include <QGuiApplication>
+#include <QInputMethod>
 #include <QKeyEvent>
+#include <QScopedValueRollback>
 #include <QToolTip>
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <optional>
 
 namespace viv {
 namespace {
@@ -18,6 +22,14 @@ constexpr int kBeforeChange = QsciScintilla::SC_MOD_BEFOREINSERT | QsciScintilla
 constexpr int kAnything = QsciScintilla::SC_MODEVENTMASKALL;
 constexpr std::size_t kStretch = 2 * 1024 * 1024; // bytes that are put in in one turn
 
+// The result is valid until the next change.
+std::string_view contentOf(const QsciScintilla& view) {
+    const auto length = std::size_t(view.SendScintilla(QsciScintilla::SCI_GETLENGTH));
+    const auto* bytes =
+        static_cast<const char*>(view.SendScintillaPtrResult(QsciScintilla::SCI_GETCHARACTERPOINTER));
+    return bytes == nullptr ? std::string_view() : std::string_view(bytes, length);
+}
+
 // Says when an event is over, which may have changed the text.
 class TextView : public QsciScintilla {
   public:
@@ -25,6 +37,20 @@ class TextView : public QsciScintilla {
              std::function<QByteArray(const QByteArray&)> textToCopy)
         : QsciScintilla(parent), afterEvent_(std::move(afterEvent)), textToCopy_(std::move(textToCopy)) {
         QAccessible::installFactory(&TextView::largeToReaders);
+        // An edit that the input method did not make outdates the text from before the composition.
+        connect(this, &QsciScintilla::SCN_MODIFIED, this, [this](int, int what) {
+            if ((what & kBeforeChange) != 0 && !isInInputMethodEvent_) beforeComposition_.reset();
+        });
+    }
+    // QScintilla inserts an input method's unfinished composition into the document. While it is there, this
+    // function returns the text without it.
+    const std::optional<std::string>& beforeComposition() const { return beforeComposition_; }
+    void cancelComposition() {
+        if (!beforeComposition_) return;
+
+        QInputMethodEvent empty;
+        inputMethodEvent(&empty);
+        if (hasFocus()) QGuiApplication::inputMethod()->reset();
     }
     void leaveAlone() { afterEvent_ = nullptr; }
     void setLarge(bool large) {
@@ -42,14 +68,23 @@ class TextView : public QsciScintilla {
         if (afterEvent_) afterEvent_();
         return taken;
     }
+    void inputMethodEvent(QInputMethodEvent* event) override {
+        const bool composes =
+            !isReadOnly() && event->commitString().isEmpty() && !event->preeditString().isEmpty();
+        if (!composes)
+            beforeComposition_.reset();
+        else if (!beforeComposition_)
+            beforeComposition_ = std::string(contentOf(*this));
+
+        const QScopedValueRollback<bool> guard(isInInputMethodEvent_, true);
+        QsciScintilla::inputMethodEvent(event);
+    }
     bool viewportEvent(QEvent* event) override {
         if (event->type() != QEvent::ToolTip) return QsciScintilla::viewportEvent(event);
         const auto* help = static_cast<QHelpEvent*>(event);
         const long at = SendScintilla(SCI_CHARPOSITIONFROMPOINTCLOSE, static_cast<unsigned long>(help->x()),
                                       long(help->y()));
-        const std::string_view all(static_cast<const char*>(SendScintillaPtrResult(SCI_GETCHARACTERPOINTER)),
-                                   std::size_t(SendScintilla(SCI_GETLENGTH)));
-        QToolTip::showText(help->globalPos(), timestampText(all, std::size_t(at)), viewport());
+        QToolTip::showText(help->globalPos(), timestampText(contentOf(*this), std::size_t(at)), viewport());
         return true;
     }
     // Alt with a letter or digit is a shortcut, even while its button is disabled or hidden. Keys that
@@ -81,6 +116,8 @@ class TextView : public QsciScintilla {
 
     std::function<void()> afterEvent_;
     const std::function<QByteArray(const QByteArray&)> textToCopy_;
+    std::optional<std::string> beforeComposition_;
+    bool isInInputMethodEvent_ = false;
     bool isLarge_ = false;
 };
 
@@ -157,6 +194,8 @@ void CodeEditor::freeKeys() {
 }
 
 void CodeEditor::setText(std::string_view utf8) {
+    static_cast<TextView*>(sci_)->cancelComposition();
+
     // If another client changes the value just before the user types, the cursor must not jump to the start.
     int line = 0, column = 0, topLine = 0;
     if (sci_->hasFocus()) {
@@ -239,6 +278,8 @@ void CodeEditor::onceWhole(std::function<void()> act) {
 }
 
 void CodeEditor::replaceText(std::string_view utf8) {
+    static_cast<TextView*>(sci_)->cancelComposition();
+
     // Whole lines that are the same at both ends stay.
     const std::string_view now = view();
     const std::size_t most = std::min(now.size(), utf8.size());
@@ -264,6 +305,7 @@ void CodeEditor::replaceText(std::string_view utf8) {
 }
 
 void CodeEditor::undo() {
+    static_cast<TextView*>(sci_)->cancelComposition();
     sci_->undo();
     tellChange();
 }
@@ -284,7 +326,8 @@ void CodeEditor::numberLines() {
 }
 
 std::string CodeEditor::text() const {
-    return std::string(view());
+    const std::optional<std::string>& before = static_cast<TextView*>(sci_)->beforeComposition();
+    return before ? *before : std::string(view());
 }
 
 std::size_t CodeEditor::textSize() const {
@@ -303,13 +346,11 @@ QByteArray CodeEditor::textToCopy(const QByteArray& selected) {
 
 // Until the next change.
 std::string_view CodeEditor::view() const {
-    const auto length = std::size_t(sci_->SendScintilla(QsciScintilla::SCI_GETLENGTH));
-    const auto* bytes =
-        static_cast<const char*>(sci_->SendScintillaPtrResult(QsciScintilla::SCI_GETCHARACTERPOINTER));
-    return bytes == nullptr ? std::string_view() : std::string_view(bytes, length);
+    return contentOf(*sci_);
 }
 
 void CodeEditor::setReadOnly(bool readOnly) {
+    if (readOnly) static_cast<TextView*>(sci_)->cancelComposition();
     isReadOnly_ = readOnly;
     sci_->setAccessibleDescription(readOnly ? QString() : tr("Tab indents. Press Esc to leave the editor."));
     if (isWhole()) sci_->setReadOnly(readOnly);

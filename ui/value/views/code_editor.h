@@ -46,12 +46,13 @@ class CodeEditor : public QWidget {
     void setPreviewOf(std::function<std::string()> complete) { complete_ = std::move(complete); }
     // Returns text(), or the complete text of a preview.
     std::string completeText() const { return complete_ ? complete_() : text(); }
-    // Returns the size of text() in bytes.
+    // Returns the size of the displayed text in bytes.
     std::size_t textSize() const;
     // As an edit that can be undone.
     void replaceText(std::string_view utf8);
     // Undoes the latest edit, unless the view is read-only.
     void undo();
+    // Returns the text without an input method's unfinished composition.
     std::string text() const;
     QString toPlainText() const { return QString::fromStdString(text()); }
     void setPlainText(const QString& text) { replaceText(text.toStdString()); }

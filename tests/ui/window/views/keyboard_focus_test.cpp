@@ -117,6 +117,33 @@ TEST_F(KeyboardFocus, TheCommandSearchTakesTextInTheMainWindowAndReturnsTheFocus
     EXPECT_TRUE(wait([&] { return second.isNull(); }));
 }
 
+TEST_F(KeyboardFocus, AnUnfinishedCompositionIsNotPartOfTheValue) {
+    const auto compose = [](const char* unfinished, const char* finished) {
+        QInputMethodEvent event(QString::fromUtf8(unfinished), {});
+        event.setCommitString(QString::fromUtf8(finished));
+        QCoreApplication::sendEvent(QApplication::focusWidget(), &event);
+    };
+    focus(editor().edit());
+    editor().edit().goToEnd();
+
+    compose("ni", "");
+    compose("", "你");
+    compose("h", "");
+    compose("hao", "");
+    send("Ctrl+S");
+    ASSERT_TRUE(serverHas("/app", "value你"));
+
+    compose("", "好");
+    send("Ctrl+S");
+    EXPECT_TRUE(serverHas("/app", "value你好"));
+
+    compose("ma", "");
+    editor().edit().replaceText("other");
+    compose("", "");
+    EXPECT_EQ(editor().edit().text(), "other");
+    EXPECT_EQ(editor().edit().textSize(), 5U);
+}
+
 TEST_F(KeyboardFocus, TheQuitQuestionTakesTheFocusAndEscapeCancelsIt) {
     focus(editor().edit());
     type("x");
