@@ -16969,10 +16969,6 @@ The rest of the value cannot be shown. %1</source>
         <translation>撤销上一次更改</translation>
     </message>
     <message>
-        <source>Save the value</source>
-        <translation>保存值</translation>
-    </message>
-    <message>
         <source>Search znodes…</source>
         <translation>搜索节点…</translation>
     </message>
@@ -17045,6 +17041,10 @@ The rest of the value cannot be shown. %1</source>
         <translation>
             <numerusform>已移除 %Ln 个保存的连接。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Save the value or ACL</source>
+        <translation>保存值或 ACL</translation>
     </message>
 </context>
 <context>
@@ -17646,6 +17646,17 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Write the copy anyway</source>
         <translation>仍然写入副本</translation>
+    </message>
+</context>
+<context>
+    <name>viv::CheckTable</name>
+    <message>
+        <source>Not checked</source>
+        <translation>未勾选</translation>
+    </message>
+    <message>
+        <source>Checked</source>
+        <translation>已勾选</translation>
     </message>
 </context>
 <context>
@@ -18974,6 +18985,14 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <source>It is a production connection, but the saved copy “%1” is not. Edit that copy to protect it.</source>
         <translation>这是生产环境的连接，但已保存的副本“%1”不是。请编辑该副本以启用保护。</translation>
     </message>
+    <message>
+        <source>SSH tunnel</source>
+        <translation>SSH 隧道</translation>
+    </message>
+    <message>
+        <source>Added as a separate entry. “%1” is not replaced.</source>
+        <translation>将添加为单独的条目，不会替换“%1”。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ConnectionImportDialog</name>
@@ -19016,6 +19035,14 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>Import passwords</source>
         <translation>导入密码</translation>
+    </message>
+    <message>
+        <source>SSH &amp;user</source>
+        <translation>SSH 用户(&amp;U)</translation>
+    </message>
+    <message>
+        <source>optional: replaces the file&apos;s SSH users and omits their key files</source>
+        <translation>可选：替换文件中的 SSH 用户，并忽略其密钥文件</translation>
     </message>
 </context>
 <context>
@@ -19351,8 +19378,12 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <translation>%1 的密码不正确，请重新输入。</translation>
     </message>
     <message>
-        <source>“%1” was given stricter protection while you were editing it. Your changes were saved, and that protection was kept.</source>
-        <translation>在你编辑期间，“%1”被设置了更严格的保护。你的更改已保存，该保护也已保留。</translation>
+        <source>“%1” was changed elsewhere while you were editing it. Your changes were merged with those, and the stricter protection was kept.</source>
+        <translation>在您编辑期间，“%1”已在别处被修改。两处的更改已合并，并保留了较严格的保护。</translation>
+    </message>
+    <message>
+        <source>The passwords that you entered were not used or saved.</source>
+        <translation>您输入的密码未被使用，也未保存。</translation>
     </message>
 </context>
 <context>
@@ -23091,16 +23122,8 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>正在等待 SSH 登录…</translation>
     </message>
     <message>
-        <source>The SSH tunnel is not open, and the console has stopped trying.</source>
-        <translation>SSH 隧道未建立，控制台已停止尝试。</translation>
-    </message>
-    <message>
         <source>Reconnect</source>
         <translation>重新连接</translation>
-    </message>
-    <message>
-        <source>Cause: %1.</source>
-        <translation>原因：%1。</translation>
     </message>
     <message>
         <source>Enter pass&amp;word…</source>
@@ -23129,6 +23152,14 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>The SSH tunnel is not open. Reconnect to log in again.</source>
         <translation>SSH 隧道未打开。请重新连接以再次登录。</translation>
+    </message>
+    <message>
+        <source>SSH tunnel: %1.</source>
+        <translation>SSH 隧道：%1。</translation>
+    </message>
+    <message>
+        <source>The console has stopped trying.</source>
+        <translation>控制台已停止尝试。</translation>
     </message>
 </context>
 <context>
@@ -27609,6 +27640,10 @@ A text that contains / or @ is the principal of all servers.</source>
         <source>Limited by age</source>
         <translation>已按时间限制</translation>
     </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
 </context>
 <context>
     <name>viv::SearchResults</name>
@@ -29303,14 +29338,6 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>连接</translation>
     </message>
     <message>
-        <source>The undo and monitoring history of “%1” stays with its previous hosts, because the new ones may be another ensemble. To see it, connect to %2.</source>
-        <translation>“%1”的撤销历史和监控历史仍保留在原主机名下，因为新主机可能属于另一个集群。如需查看，请连接到 %2。</translation>
-    </message>
-    <message>
-        <source>Open previous hosts…</source>
-        <translation>打开原主机…</translation>
-    </message>
-    <message>
         <source>The earlier history could replace your unsaved edits. Save or discard them, and reopen the connection.</source>
         <translation>以前的历史可能会替换您未保存的修改。请先保存或放弃这些修改，再重新打开连接。</translation>
     </message>
@@ -29325,6 +29352,14 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Open history here</source>
         <translation>在此打开历史</translation>
+    </message>
+    <message>
+        <source>The undo and monitoring history of “%1” stays with its previous settings, because the new ones may lead to another ensemble. To see it, connect to %2.</source>
+        <translation>“%1”的撤销历史和监控历史仍保留在原设置下，因为新设置可能指向另一个集群。如需查看，请连接到 %2。</translation>
+    </message>
+    <message>
+        <source>Open previous settings…</source>
+        <translation>打开原设置…</translation>
     </message>
 </context>
 <context>
