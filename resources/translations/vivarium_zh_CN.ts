@@ -17043,8 +17043,8 @@ The rest of the value cannot be shown. %1</source>
         </translation>
     </message>
     <message>
-        <source>Save the value or ACL</source>
-        <translation>保存值或 ACL</translation>
+        <source>Save the value</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
