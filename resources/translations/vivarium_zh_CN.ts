@@ -17044,7 +17044,7 @@ The rest of the value cannot be shown. %1</source>
     </message>
     <message>
         <source>Save the value</source>
-        <translation type="unfinished"></translation>
+        <translation>保存值</translation>
     </message>
 </context>
 <context>
