@@ -33,6 +33,7 @@ SELECTED = {
     ],
     "watches, sessions and stats": [
         "TreeLive.*", "ActivityLive.*", "SessionsLive.*", "SpaceOnAServer.*", "ShellWindow.WatchEvents*",
+        "ShellWatches.*",
         "SearchTabs.AReplacedSession*", "ChildrenTab.ShowsDecodedValues*", "TreeSelection.SortsByStatFields",
         "Summaries.KeepTheSelection*", "LiveLink.AGoodConnection*", "ProductionFingerprints.*",
     ],

@@ -41,6 +41,8 @@ class Session : public QObject {
     ~Session() override;
 
     const zk::client::Options& options() const { return options_; }
+    // Returns the dialer, with which another session to the same servers can be opened.
+    zk::ensemble::Dialer& dialer() const { return dialer_; }
     // As last told; round trip, watches and pending requests are at most half a second old.
     const zk::client::Status& status() const { return status_; }
     bool connected() const { return status_.state == zk::client::SessionState::Connected; }

@@ -12,6 +12,7 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/recording_client.h"
 #include "ui/changes/models/znode_edits.h"
+#include "ui/shell/models/watch_session.h"
 #include "ui/value/models/acl_model.h"
 #include "ui/value/models/value_display.h"
 
@@ -137,16 +138,17 @@ void Shell::setSession(Session* session, const QString& name, bool careful) {
     confirmed_.clear();
 }
 
-void Shell::setBusy(bool busy) {
+void Shell::setBusy(bool busy, Session* session) {
     ++command_;
     asked_.reset();
     write_.reset();
     if (serverCommandEnded_) *std::exchange(serverCommandEnded_, nullptr) = true;
     patience_.stop();
-    spoken_ = busy ? session_.data() : nullptr;
+    spoken_ = session;
     if (spoken_) {
         connect(spoken_, &Session::statusChanged, this, &Shell::watchServer, Qt::UniqueConnection);
         connect(spoken_, &Session::renewed, this, &Shell::onRenewed, Qt::UniqueConnection);
+        connect(session_, &Session::renewed, this, &Shell::onRenewed, Qt::UniqueConnection);
         connect(spoken_, &QObject::destroyed, this, &Shell::onClosed, Qt::UniqueConnection);
         watchServer();
     }
@@ -163,8 +165,12 @@ void Shell::watchServer() {
 
 // Of any session that was spoken to: what it was given here has gone with the old one.
 void Shell::onRenewed() {
-    Q_EMIT printed(Kind::Note, tr("The session expired and a new one was opened. The watches and ephemeral "
-                                  "znodes that you created in this shell no longer exist."));
+    if (qobject_cast<WatchSession*>(sender()) != nullptr)
+        Q_EMIT printed(Kind::Note, tr("The session that held this shell's watches expired. Set them again."));
+    else
+        Q_EMIT printed(Kind::Note, tr("The session expired and a new one was opened. The watches and ephemeral "
+                                      "znodes that you created in this shell no longer exist."));
+
     if (spoken_ && spoken_ == sender() && !serverCommandEnded_ && spoken_->unknownWrites().empty())
         loseCommand();
 }
@@ -243,7 +249,7 @@ void Shell::begin(const zk::shell::Command& command) {
         confirmed_ = line_; // It stays confirmed, because the command may first display the current state.
         if (!again) return requestRepetition(Kind::Note, question);
     }
-    setBusy(true);
+    setBusy(true, WatchSession::isNeededFor(command) ? &WatchSession::of(*session_) : session_.data());
     if (const auto root = reviewedDownloadRoot(command)) {
         const std::string folder = zk::pathText(zk::shell::fileArgument(command.arguments[1]));
         return Q_EMIT downloadRequested(*root, fromUtf8(folder));
@@ -269,10 +275,11 @@ zk::shell::Environment Shell::makeEnvironment() {
     // A renewed session ends the command, so `then` never runs after its client has been replaced.
     const auto resume = whileUnderWay(
         [this](const std::function<void()>& then) { spoken_->use([then](zk::client::Client&) { then(); }); });
+    Session& tab = WatchSession::tabOf(*spoken_);
     zk::shell::Environment environment;
-    environment.readOnly = spoken_->readOnly();
+    environment.readOnly = tab.readOnly();
     environment.console = true;
-    environment.identities = spoken_->options().identities;
+    environment.identities = tab.options().identities;
     environment.now = [] { return zk::WallTime{QDateTime::currentMSecsSinceEpoch()}; };
     environment.background =
         guarded(this, [this, resume](const std::function<void()>& work, const std::function<void()>& then) {
@@ -282,11 +289,11 @@ zk::shell::Environment Shell::makeEnvironment() {
             };
             BackgroundTask::run(this, perform, resume);
         });
-    environment.decode = [decode = decoderFor(ZnodeEdits::of(*spoken_).choices())](const std::string& path,
+    environment.decode = [decode = decoderFor(ZnodeEdits::of(tab).choices())](const std::string& path,
                                                                                    const std::string& bytes) {
         return shellText(decode(bytes, path));
     };
-    environment.encode = [decode = decoderFor(ZnodeEdits::of(*spoken_).choices())](
+    environment.encode = [decode = decoderFor(ZnodeEdits::of(tab).choices())](
                              const auto& path, const auto& bytes, const auto& text) {
         return shellBytes(decode(bytes, path), text);
     };
@@ -312,8 +319,12 @@ void Shell::run(const zk::shell::Command& command, const std::function<void()>& 
     if (zk::shell::writesZnodes(command.spec->verb)) write_.emplace();
     asked_ = spoken_->ask(
         [command, watched, ended, environment = makeEnvironment(), writer = spoken_->writer(), write = write_,
-         recorder = RecordingClient::recorderOf(*spoken_)](zk::client::Client& client,
+         recorder = RecordingClient::recorderOf(WatchSession::tabOf(*spoken_))](zk::client::Client& client,
                                                            const Session::GivenUp& givenUp) {
+            // The watch session may use another server, which must first catch up with the shell's writes.
+            if (WatchSession::isNeededFor(command) && command.spec->verb != Verb::RemoveWatches)
+                client.sync("/", [](const zk::Result<void>&) {});
+
             const auto gate = write ? makeWriteGate(writer, *write, {}) : nullptr;
             const auto recording = std::make_shared<RecordingClient>(gate ? *gate : client, recorder);
             const zk::shell::Runner runner{*recording, false, watched, givenUp, environment};
@@ -367,7 +378,7 @@ void Shell::askServers(const zk::shell::Command& command, bool confirmed) {
     zk::health::Monitor* const monitor = monitors_ ? monitors_(session_) : nullptr;
     if (monitor == nullptr)
         return Q_EMIT printed(Kind::Error, tr("Server commands are not available for this connection."));
-    setBusy(true);
+    setBusy(true, session_);
     serverCommandEnded_ = std::make_shared<std::atomic<bool>>(false);
     watchServer(); // The command does not wait for a session.
     const auto ended = guarded(this, whileUnderWay([this](const QString& out, const QString& err) {

@@ -1,7 +1,7 @@
 // Shell: the shell of the window: lines in, texts out, by the same tools/shell as `viv shell`. It speaks
 // through the session of the connection in front, so whatever holds for that one holds here: its chroot,
 // identities, tunnel and lock. One command at a time, which can be given up; watch events come whenever they
-// do, many at once.
+// do, many at once. Commands that set or remove watches run on the WatchSession of that connection instead.
 //
 // What a command has changed goes into the session's journal, and can be undone from there. So what a delete
 // takes away is read first, and what could not be put back stays until the line comes a second time. So does
@@ -101,7 +101,8 @@ class Shell : public QObject {
     void checkAcl(const zk::shell::Command& command);
     void askToDelete(const std::string& path);
     void handOn(const std::vector<std::string>& paths);
-    void setBusy(bool busy);
+    // `session` runs the command. It is null unless `busy` is true.
+    void setBusy(bool busy, Session* session = nullptr);
     bool withdraw();
     void watchServer();
     void onRenewed();
