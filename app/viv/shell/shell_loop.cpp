@@ -170,7 +170,7 @@ int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
     }
 
     session_->setCodecs(decode_, encode_);
-    shell::Outcome outcome = session_->run(command);
+    shell::Outcome outcome = session_->run(command, readsLines_ && scriptLine_ == 0);
     const client::Status status = session_->status();
     const bool isLost = status.state == client::SessionState::Expired ||
                         (status.state == client::SessionState::Connecting && status.session != 0);

@@ -37,6 +37,12 @@ writes::Evidence evidenceFor(const shell::Command& command) {
     return competes ? writes::Evidence::Proof : writes::Evidence::MatchingState;
 }
 
+// Returns true for a command of many requests, which checks for Ctrl-C and reports its own progress.
+bool stopsByItself(const shell::Command& command) {
+    const shell::Verb verb = command.spec->verb;
+    return shell::isSubtreeCommand(verb) || verb == shell::Verb::DeleteAll || command.has("R");
+}
+
 // Runs a command through `writer`, which checks a write whose response is lost.
 void runResolvingWrite(const shell::Runner& runner, const std::shared_ptr<writes::ResolvingClient>& writer,
                        const shell::Command& command, const shell::Finish& finish) {
@@ -193,7 +199,11 @@ shell::Outcome ShellSession::abandon(const std::shared_ptr<Running>& running, bo
         report = running->outcome;
     } while (!report && Clock::now() < deadline);
     if (report && !report->reportsWrites) report.reset();
-    if (InterruptScope::requested()) return report.value_or(shell::interrupted(json));
+    if (InterruptScope::requested()) {
+        shell::Outcome outcome = report.value_or(shell::interrupted(json));
+        if (running->writer) outcome.err += "The write may already have been applied.\n";
+        return outcome;
+    }
 
     Sentence why = status().lastError;
     if (why.empty())
@@ -205,17 +215,18 @@ shell::Outcome ShellSession::abandon(const std::shared_ptr<Running>& running, bo
             report->err + shell::notConnected(connect_, why, false).err};
 }
 
-shell::Outcome ShellSession::run(const shell::Command& command) {
+shell::Outcome ShellSession::run(const shell::Command& command, bool interactive) {
     const shell::Verb verb = command.spec->verb;
     const bool json = json_ || command.has("json");
     std::optional<InterruptScope> interrupts;
-    if (shell::isSubtreeCommand(verb)) interrupts.emplace();
+    if (interactive || shell::isSubtreeCommand(verb)) interrupts.emplace();
     const auto running = start(command, json);
     std::unique_lock lock(shared_->mutex);
     while (!running->outcome) {
         const bool overdue = InterruptScope::requested() || Clock::now() >= shared_->alone + patience_;
         const bool hasNoServer = shared_->status.state == SessionState::Connecting && overdue;
-        if (running->checksWrite && (hasNoServer || shared_->status.state == SessionState::Expired)) {
+        const bool givesUp = hasNoServer || (InterruptScope::requested() && !stopsByItself(command));
+        if (running->checksWrite && (givesUp || shared_->status.state == SessionState::Expired)) {
             // The write may have been applied, so the command must not report that it could not connect.
             lock.unlock();
             connection_->use([running](client::Client& client) {
@@ -224,12 +235,12 @@ shell::Outcome ShellSession::run(const shell::Command& command) {
             });
             lock.lock();
             if (running->outcome) break;
-        } else if (hasNoServer && !running->work) {
+        } else if (givesUp && !running->work) {
             lock.unlock();
             using enum shell::Verb;
             const bool appliesPlan =
                 verb == Cp || verb == Import || verb == Replace || (verb == SetAcl && command.has("R"));
-            return abandon(running, appliesPlan, json);
+            return abandon(running, appliesPlan || (verb == DeleteAll && InterruptScope::requested()), json);
         }
         advance(*running, lock);
     }

@@ -7,6 +7,7 @@
 #include "shell/value_file.h"
 #include "subtrees/delete_subtree.h"
 #include "writes/lost_write.h"
+#include "writes/overwrite.h"
 #include "writes/request_limit.h"
 
 #include "formats/packing.h"
@@ -180,17 +181,30 @@ void Task::remove() const {
         answer<void>([](const Task& task) { task.print("", {{"path", task.path}, {"deleted", 1}}); }));
 }
 
+// The message of a refusal is that of zkCli, so the number of deleted znodes follows on a line of its own.
+static void failDeletion(Task task, const acts::Failure& failure, std::size_t deleted) {
+    const bool wasStopped = failure.error.code == boost::system::errc::operation_canceled;
+    const bool statesCount = wasStopped || writes::isInDoubt(failure.error);
+
+    task.path = failure.path;
+    task.finish = [=, report = task.finish](Outcome outcome) {
+        outcome.reportsWrites = wasStopped || deleted > 0;
+        if (deleted > 0 && !statesCount)
+            outcome.err += Core::tr("Deleted %1 {znode|znodes} before the error.", deleted).english() + "\n";
+        report(std::move(outcome));
+    };
+    task.fail(failure.error);
+}
+
 void Task::removeAll() const {
     const std::int64_t batch = command.number("b", std::numeric_limits<std::int32_t>::max());
     if (batch < 1) return misuse(Core::tr("-b argument must be greater than 0"));
+
+    const auto progress = std::make_shared<std::size_t>(0);
     subtrees::deleteSubtree(
         client, path, static_cast<std::size_t>(batch), stopped,
-        [task = *this](const acts::OrFailure<std::size_t>& deleted) {
-            if (!deleted) {
-                Task failed = task;
-                failed.path = deleted.error().path;
-                return failed.fail(deleted.error().error);
-            }
+        [task = *this, progress](const acts::OrFailure<std::size_t>& deleted) {
+            if (!deleted) return failDeletion(task, deleted.error(), *progress);
 
             const std::size_t count = *deleted;
             Outcome outcome = done("", {{"path", task.path}, {"deleted", count}}, task.json);
@@ -198,7 +212,7 @@ void Task::removeAll() const {
                 outcome.err =
                     Core::tr("Deleted %1 {znode|znodes} below the root (/).", count).english() + "\n";
             task.finish(std::move(outcome));
-        });
+        }, [progress] { ++*progress; });
 }
 
 void Task::getAcl() const {

@@ -34,6 +34,7 @@ struct Deletion {
 
     const std::size_t window;
     const scheduling::Stopped stopped;
+    std::function<void()> onDeleted;
     // The hashes of the paths that had children in the first pass. A collision costs only one listing.
     std::unordered_set<std::size_t> parents;
     std::vector<Next> next;                        // A stack of the znodes to delete.
@@ -68,8 +69,8 @@ struct Deletion {
             return Error{error->code, Core::tr("%1. Deleted znodes: %2. Deletions with an unknown result: "
                                                "%3. Run the command again to delete the rest.",
                                                *error, deleted, unknown)};
-        if (error) return *error;
-        if (givenUp) return stoppedError(Core::tr("%1 {znode was|znodes were} deleted", deleted));
+        if (error && error->code != boost::system::errc::operation_canceled) return *error;
+        if (error || givenUp) return stoppedError(Core::tr("%1 {znode was|znodes were} deleted", deleted));
         return deleted;
     }
 
@@ -105,6 +106,7 @@ struct Deletion {
         client.remove(one.path, -1, [this, one](const Result<void>& removed) {
             --inFlight;
             deleted += removed.has_value();
+            if (removed && onDeleted) onDeleted();
             unknown += !removed && writes::isInDoubt(removed.error());
 
             if (removed || (is(removed.error(), ErrorCode::NoNode) && (one.above || one.emptied)))
@@ -133,8 +135,10 @@ struct Deletion {
 } // namespace
 
 void deleteSubtree(Client& client, const std::string& path, std::size_t window,
-                   const scheduling::Stopped& stopped, acts::OnFinished<std::size_t> done) {
+                   const scheduling::Stopped& stopped, acts::OnFinished<std::size_t> done,
+                   std::function<void()> onDeleted) {
     const auto deletion = std::make_shared<Deletion>(window, stopped);
+    deletion->onDeleted = std::move(onDeleted);
     deletion->hasChroot = !client.status().chroot.empty();
     if (path == "/")
         deletion->unlisted.push_back(std::make_shared<Parent>(Parent{path, nullptr}));

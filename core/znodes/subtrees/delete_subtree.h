@@ -11,8 +11,10 @@ namespace zk::subtrees {
 
 // Calls back with the number of deleted znodes. For "/", deletes the descendants except /zookeeper. Stops at
 // the first error, and names its znode. A missing `path` is an error, but a descendant that disappears is
-// not. `window` is the user's limit on the operations in flight, and must be positive.
+// not. `window` is the user's limit on the operations in flight, and must be positive. `onDeleted`, if set,
+// is called after each successful deletion.
 void deleteSubtree(client::Client& client, const std::string& path, std::size_t window,
-                   const scheduling::Stopped& stopped, acts::OnFinished<std::size_t> done);
+                   const scheduling::Stopped& stopped, acts::OnFinished<std::size_t> done,
+                   std::function<void()> onDeleted = {});
 
 } // namespace zk::subtrees

@@ -334,4 +334,24 @@ TEST(ShellLoop, CtrlCStopsASubtreeCommandAndEndsOnlyAScript) {
     EXPECT_EQ(std::signal(SIGINT, previous), SIG_DFL) << "between commands, Ctrl-C ends the process";
 }
 
+TEST(ShellLoop, CtrlCReturnsToThePromptFromEveryCommand) {
+    const auto previous = std::signal(SIGINT, SIG_DFL);
+    for (const bool reachable : {true, false})
+        for (const char* line : {"deleteall /a", "setAcl -R /a world:anyone:r", "delete /a", "get /a"}) {
+            std::ostringstream out, err;
+            Printer printer(out, err);
+            InterruptingDialer dialer;
+            dialer.reachable = reachable;
+            client::Options options;
+            options.connect = *client::parseConnectString("one:2181");
+            ShellLoop loop(dialer, options, false, printer, 20ms);
+
+            Typed reader({line, "printwatches"}, true);
+            EXPECT_EQ(loop.runLines(reader), shell::kStatusOk) << line;
+            EXPECT_NE(err.str(), "") << line;
+            EXPECT_EQ(out.str(), "printwatches is on\n") << line;
+        }
+    std::signal(SIGINT, previous);
+}
+
 } // namespace zk::viv

@@ -149,6 +149,23 @@ TEST(ShellRun, DeleteAllStopsAtARefusal) {
     EXPECT_FALSE(bench.client.znodes.contains("/m"));
 }
 
+TEST(ShellRun, AFailedDeleteAllReportsWhatItDeleted) {
+    struct BusyClient : acts::FakeClient {
+        void remove(std::string path, std::int32_t version, client::Callback<void> done) override {
+            if (path == "/a/b") znodes["/a/new"] = {};
+            acts::FakeClient::remove(std::move(path), version, std::move(done));
+        }
+    } client;
+    client.znodes["/a"] = client.znodes["/a/b"] = client.znodes["/a/c"] = {};
+
+    Outcome outcome;
+    Runner{client, false, {}}.run(parseCommand({"deleteall", "/a"}).value(),
+                                  [&](Outcome result) { outcome = std::move(result); });
+    EXPECT_EQ(outcome.status, kStatusFailed);
+    EXPECT_EQ(outcome.out, "");
+    EXPECT_EQ(outcome.err, "Node not empty: /a\nDeleted 2 znodes before the error.\n");
+}
+
 TEST(ShellRun, ALostOversizedWriteNamesItsSizeAndTheLimit) {
     Bench bench;
     bench.client.refusals["/"] = bench.client.refusals["/a"] = jute::ErrorCode::ConnectionLoss;
