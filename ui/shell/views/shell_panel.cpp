@@ -6,6 +6,7 @@
 #include "ui/changes/models/download_review.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/elided_label.h"
+#include "ui/common/views/keeps_focus.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/shell/views/transcript.h"
@@ -70,6 +71,7 @@ QWidget* ShellPanel::makeEntry() {
     line_->setFont(fixedFont());
     line_->setMaxLength(std::numeric_limits<int>::max()); // The default limit would silently cut a value.
     line_->setAccessibleName(tr("Command"));
+    markAsKeepingFocus(*line_);
     moving_ = new MovingBar(entry);
     moving_->setRange(0, 0);
     moving_->setTextVisible(false);

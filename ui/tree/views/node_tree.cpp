@@ -5,6 +5,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/elided_label.h"
+#include "ui/common/views/keeps_focus.h"
 #include "ui/common/views/scroll_anchor.h"
 #include "ui/common/views/style.h"
 #include "ui/tree/models/znode_finder.h"
@@ -219,7 +220,7 @@ void NodeTree::onStatus() {
     const auto& status = session_->status();
     if (status.state == SessionState::Connected) {
         stack_->setCurrentWidget(view_);
-        view_->setFocus();
+        offerFocus(*view_);
     } else if (status.state == SessionState::AuthFailed)
         setEmptyText(tr("The znodes cannot be shown because authentication failed."));
     else if (status.loginStalled)

@@ -367,6 +367,7 @@ TEST_F(ShellWindow, ConnectCloseAndQuitMeanWhatTheyDoInTheWindow) {
     type(("connect " + connectString() + "/app").c_str());
     ASSERT_TRUE(wait([&] { return console->session() != lab && console->session()->connected(); }));
     EXPECT_EQ(console->session()->options().sessionTimeout, std::chrono::seconds(12));
+    EXPECT_EQ(console->window().focusWidget(), &line());
     EXPECT_TRUE(say("ls /").ends_with("\n[inside]"));
     type("close");
     ASSERT_TRUE(wait([&] { return console->session() == lab; }));

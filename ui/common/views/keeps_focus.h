@@ -1,0 +1,23 @@
+// Marks an input field that must not lose the keyboard focus to a view that finishes loading in the
+// background. GUI thread only.
+#pragma once
+
+#include <QVariant>
+#include <QWidget>
+
+namespace viv {
+
+inline constexpr const char* kKeepsFocusProperty = "keepsFocus";
+
+// Prevents offerFocus() from taking the focus away from `field`.
+inline void markAsKeepingFocus(QWidget& field) {
+    field.setProperty(kKeepsFocusProperty, true);
+}
+
+// Gives `view` the focus, unless a marked field of its window has it.
+inline void offerFocus(QWidget& view) {
+    const QWidget* const focus = view.window()->focusWidget();
+    if (focus == nullptr || !focus->property(kKeepsFocusProperty).toBool()) view.setFocus();
+}
+
+} // namespace viv
