@@ -99,7 +99,7 @@ std::string completedLine(std::string_view line, const std::vector<std::string>&
     std::string word = asWord(common);
     if (word.empty() || (!unique && common.size() <= unfinished.stem.size())) return std::string(line);
     if (unique)
-        word += ' ';
+        word += common.starts_with('/') ? "" : " "; // A path may continue with another level.
     else if (word != common)
         word.pop_back(); // The quote stays open for the rest of the name.
     else if (line.substr(unfinished.start).find_first_of("\"'") == 0)

@@ -59,7 +59,8 @@ TEST(ShellComplete, PathsThatBeginLikeTheStem) {
 TEST(ShellComplete, WritesOnAsFarAsAllAgree) {
     EXPECT_EQ(completedLine("get /l", {"/lock", "/log"}), "get /lo");
     EXPECT_EQ(completedLine("get /lo", {"/lock", "/log"}), "get /lo");
-    EXPECT_EQ(completedLine("get /a", {"/app"}), "get /app ");
+    EXPECT_EQ(completedLine("get /a", {"/app"}), "get /app");
+    EXPECT_EQ(completedLine("hist", {"history"}), "history ");
     EXPECT_EQ(completedLine("/a", {"/a", "/ab"}), "/a");
     EXPECT_EQ(completedLine("get /", {"/配", "/酒"}), "get /");
     EXPECT_EQ(completedLine("get /a", {"/a b", "/a c"}), "get \"/a ");

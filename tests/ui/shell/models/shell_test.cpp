@@ -124,9 +124,9 @@ TEST_F(ShellTest, TabCompletesCommandsOptionsAndPaths) {
     EXPECT_EQ(more("hist"), "history |");
     EXPECT_EQ(more("get /l"), "get /lo|");
     EXPECT_EQ(more("get /lo"), "|/lock /log");
-    EXPECT_EQ(more("ls -s /log/"), "ls -s /log/one |");
+    EXPECT_EQ(more("ls -s /log/"), "ls -s /log/one|");
     make("/two words");
-    EXPECT_EQ(more("get /tw"), "get \"/two words\" |");
+    EXPECT_EQ(more("get /tw"), "get \"/two words\"|");
     EXPECT_EQ(more("ls -"), "|-s -w -R");
 }
 

@@ -185,16 +185,15 @@ TEST_F(ShellWindow, TabCompletesAndUpGoesBack) {
     make("/config/database");
     QTest::keyClicks(&line(), QStringLiteral("get /conf"));
     QTest::keyClick(&line(), Qt::Key_Tab);
-    ASSERT_TRUE(wait([this] { return line().text() == QStringLiteral("get /config "); }));
-    QTest::keyClick(&line(), Qt::Key_Backspace);
+    ASSERT_TRUE(wait([this] { return line().text() == QStringLiteral("get /config"); }));
     QTest::keyClicks(&line(), QStringLiteral("/"));
     QTest::keyClick(&line(), Qt::Key_Tab);
-    ASSERT_TRUE(wait([this] { return line().text() == QStringLiteral("get /config/database "); }));
+    ASSERT_TRUE(wait([this] { return line().text() == QStringLiteral("get /config/database"); }));
     QTest::keyClick(&line(), Qt::Key_Return);
     ASSERT_TRUE(ready());
     EXPECT_TRUE(line().text().isEmpty());
     QTest::keyClick(&line(), Qt::Key_Up);
-    EXPECT_EQ(line().text(), QStringLiteral("get /config/database "));
+    EXPECT_EQ(line().text(), QStringLiteral("get /config/database"));
     QTest::keyClick(&line(), Qt::Key_Down);
     EXPECT_TRUE(line().text().isEmpty());
 }
