@@ -188,9 +188,12 @@ class TerminalReader : public LineReader {
         HistEvent event{};
         history(saved, &event, H_SETSIZE, kHistoryLines);
         history(saved, &event, H_SETUNIQUE, 1);
-        for (int at = history(history_, &event_, H_LAST); at != -1; at = history(history_, &event_, H_PREV))
-            if (const std::string kept = shell::withoutValues(event_.str); !kept.empty())
-                history(saved, &event, H_ENTER, kept.c_str());
+        for (int at = history(history_, &event_, H_LAST); at != -1; at = history(history_, &event_, H_PREV)) {
+            std::string kept = shell::withoutValues(event_.str);
+            // libedit drops one trailing space when it recalls a line, but a new value must follow a space.
+            if (kept != event_.str && kept.ends_with(' ')) kept += ' ';
+            if (!kept.empty()) history(saved, &event, H_ENTER, kept.c_str());
+        }
         history(saved, &event, H_SAVE, historyFile_.c_str());
         history_end(saved);
     }
