@@ -172,8 +172,9 @@ int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
     session_->setCodecs(decode_, encode_);
     shell::Outcome outcome = session_->run(command, readsLines_ && scriptLine_ == 0);
     const client::Status status = session_->status();
-    const bool isLost = status.state == client::SessionState::Expired ||
-                        (status.state == client::SessionState::Connecting && status.session != 0);
+    // After a lost connection the session reconnects by itself, so the advice waits until that has timed out.
+    const bool hasTimedOut = outcome.status == shell::kStatusNoConnection && status.session != 0;
+    const bool isLost = status.state == client::SessionState::Expired || hasTimedOut;
     if (outcome.status != shell::kStatusOk && isLost && readsLines_ && !json_ && !command.has("json"))
         outcome.err += "Use \"connect\" to open a new session.\n";
 
