@@ -113,7 +113,7 @@ std::optional<Error> SessionMachine::refusalOf(OpCode op, std::string_view body)
     if (auto error = tooNew(op)) return error;
     if (options_.readOnly && !isRead(op))
         return refusal(ErrorCode::NotReadOnly,
-                       Core::tr("this connection is read-only, so %1 is not allowed", jute::name(op)));
+                       Core::tr("this connection is read-only, so writes are not allowed"));
     if (Sentence fault = quotaFaultOfRequest(op, body))
         return refusal(ErrorCode::BadArguments, std::move(fault));
     if (pending_.size() >= kPendingMax)
