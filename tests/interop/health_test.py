@@ -1,5 +1,6 @@
 """Tests the options, the output and the exit statuses of `viv health` on Apache servers. incidents_test.py tests the findings."""
 import json
+import os
 import pathlib
 import signal
 import socket
@@ -9,6 +10,7 @@ import subprocess
 import tempfile
 import threading
 import unittest
+import unittest.mock
 import urllib.request
 
 from kazoo.client import KazooClient
@@ -17,6 +19,7 @@ import certificates
 import peers
 import proxy
 import stores
+from kdc import Kdc
 
 
 def health(servers, *options):
@@ -218,6 +221,27 @@ class DifferentPasswords(unittest.TestCase):
             ran = health(f"{ensemble[1].address},{ensemble[2].address}", "--json", "--jaas", folder / "client", "--timeout", "30")
             evidence = {each["id"]: each["evidence"] for each in json.loads(ran.stdout)["findings"]}
             self.assertIn(f"{ensemble[2].address} rejected", evidence.get("login-rejected", ""), ran.stdout)
+
+    def test_a_member_with_an_outdated_keytab_is_named(self):
+        kdc, service = self.enterContext(Kdc()), "zookeeper/shared"
+        (kdc.folder / "old").write_text(kdc.jaas("Server", service).replace("storeKey=true", "storeKey=true isInitiator=false"))
+        kdc.change_key(service)
+        (kdc.folder / "new").write_text(kdc.jaas("Server", service))
+        (kdc.folder / "client").write_text(kdc.jaas("Client", "bob"))
+        variables = {**kdc.environment(), "CLIENT_JVMFLAGS": f"-Dzookeeper.server.principal={service}"}
+
+        provider = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n"
+        with peers.Ensemble(["apache"] * 2, extra=provider) as ensemble:
+            for server, keys in zip(ensemble.servers, ("new", "old")):
+                server.java = [f"-Djava.security.auth.login.config={kdc.folder / keys}", *kdc.java_options]
+            ensemble.start()
+
+            for _ in range(4):  # The main session chooses its server at random.
+                with unittest.mock.patch.dict(os.environ, variables):
+                    ran = health(f"{ensemble[1].address},{ensemble[2].address}", "--json", "--jaas", kdc.folder / "client", "--timeout", "30")
+                evidence = {each["id"]: each["evidence"] for each in json.loads(ran.stdout)["findings"]}
+                self.assertIn(f"{ensemble[2].address} rejected the Kerberos ticket for the service principal {service}",
+                              evidence.get("login-rejected", ""), ran.stdout)
 
 
 class BeyondTheFourLetterWords(unittest.TestCase):

@@ -68,7 +68,7 @@ const std::vector<Rule> kRules{
               "are a full disk, a name that does not resolve, a blocked port and a different server list. "
               "Until you know the cause, do not delete its data or restart the other servers.")},
     {"login-rejected", Severity::Warning, 0, Page::None, checkLogin, "A session",
-     "A server rejects the connection's credentials. A SASL password is tried on every member.",
+     "A server rejects the connection's credentials. They are tried on every member.",
      Core::tr("Correct the user name and the password, or renew the Kerberos ticket, and connect again. If "
               "only some servers reject the login, compare the JAAS files of all servers, and restart those "
               "that have an outdated one.")},

@@ -383,7 +383,7 @@ Sentence EnsembleMonitor::loginProblem() const {
     if (isLoginRejected()) return session_->problem();
 
     for (const auto& [name, session] : memberSessions_)
-        if (session.hasWrongPassword()) return session.problem();
+        if (session.wasRejected() && hasCredentials(options_.connection)) return session.problem();
     return {};
 }
 
@@ -464,13 +464,11 @@ void EnsembleMonitor::publish() {
 void EnsembleMonitor::addUntimedMembers(health::Report& report) const {
     std::vector<std::string> names;
     for (const health::Member& member : report.members)
-        if (health::isServing(member.state) && !member.timing)
-            names.push_back(health::rules::shortName(member));
+        if (health::isServing(member.state) && !member.timing) names.push_back(toString(member.address));
     if (names.empty() || !session_ || !report.quorum.exists || report.rounds < health::kRoundsOfACheck)
         return;
 
-    const Sentence missing =
-        Core::tr("No request was timed on these servers: %1.", health::rules::listText(names));
+    const Sentence missing = Core::tr("No request was timed on %1.", health::rules::listText(names));
     report.gaps.insert(report.gaps.begin(), health::gapInChecks("not-timed", missing, {}));
 }
 

@@ -108,8 +108,7 @@ void OwnSession::statusChanged(const client::Status& status) {
         close();
         if (status.state == client::SessionState::AuthFailed) {
             hasWorked_ = false;
-            authFailed_ = true;
-            hasWrongPassword_ = status.authProblem == client::AuthProblem::WrongPassword;
+            authProblem_ = status.authProblem;
         } else {
             reopen_.at(net::now() + reopenDelay_, [this] { open(); });
             reopenDelay_ = std::min(2 * reopenDelay_, kLongestReopenDelay);

@@ -74,8 +74,12 @@ class OwnSession {
     // Returns why the servers refuse the session, or an empty message. A lost connection does not count.
     const Sentence& problem() const { return problem_; }
     // Returns true if authentication has failed. The session is then not opened again.
-    bool hasFailedAuthentication() const { return authFailed_; }
-    bool hasWrongPassword() const { return hasWrongPassword_; }
+    bool hasFailedAuthentication() const { return authProblem_.has_value(); }
+    // Returns true if authentication has failed, unless Kerberos had no ticket to send to the server.
+    bool wasRejected() const {
+        using enum client::AuthProblem;
+        return authProblem_ && authProblem_ != NoTicket && authProblem_ != WrongPrincipal;
+    }
 
   private:
     enum class SurveyState {
@@ -107,7 +111,7 @@ class OwnSession {
     SessionId id_ = 0;
     SurveyState surveyState_ = SurveyState::Idle;
     bool watching_ = false, hasWorked_ = false;
-    bool authFailed_ = false, hasWrongPassword_ = false;
+    std::optional<client::AuthProblem> authProblem_;
     std::optional<Instant> syncSentAt_;
     Sentence problem_;
     Duration reopenDelay_;
