@@ -90,6 +90,9 @@ class Walk {
             finding.took = net::now() - since_;
         if (finding.step > Step::Tunnel && finding.step < Step::Session)
             finding.server = client::toString(server());
+        if (finding.step == Step::Authentication && finding.outcome != Outcome::Skipped)
+            if (const auto tried = status_.server ? status_.server : status_.trying)
+                finding.server = client::toString(*tried);
         found_(finding);
     }
     const client::Address& server() const { return options_.connect.servers[at_]; }
@@ -103,7 +106,9 @@ class Walk {
             return route_->find(server(), [this](Result<client::Address> at) {
                 later([this, at = std::move(at)] {
                     if (at) return connect(at->host, at->port);
-                    tell(failedTunnel(at.error().sentence()));
+                    Finding failed = failedTunnel(at.error().sentence());
+                    failed.server = client::toString(server());
+                    tell(failed);
                     if (isTarget_) return skipServer(Core::tr("the tunnel could not be opened"));
                     rest(Core::tr("the SSH tunnel could not be opened"));
                 });

@@ -134,8 +134,8 @@ Finding ofWord(const Probe::Outcome& seen, const Probe::Outcome* securely, const
                                 "running and able to reach each other's quorum and election ports."));
     if (!trouble.empty())
         return finding(Step::Word, Outcome::Failed, trouble,
-                       Core::tr("The SSH host cannot reach the server. Enter the server's host name and port "
-                                "as seen from the SSH host."));
+                       Core::tr("The SSH host cannot reach this server. Check that the server is running, and "
+                                "that the SSH host can reach it at this address."));
     if (securely != nullptr && securely->speaksTls())
         return finding(Step::Word, Outcome::Failed,
                        Core::tr("this port requires TLS, but the connection is plaintext"),

@@ -5,6 +5,8 @@
 
 #include <QLocale>
 
+#include <algorithm>
+
 namespace viv {
 
 using zk::ensemble::Finding;
@@ -56,11 +58,40 @@ void DiagnosisModel::add(const Finding& finding) {
     endInsertRows();
 }
 
+// Returns the finding of a step that has passed, or null.
+const Finding* DiagnosisModel::passed(zk::ensemble::Step step) const {
+    const auto found = std::ranges::find(all_, step, &Finding::step);
+    return found != all_.end() && found->outcome == Finding::Outcome::Fine ? &*found : nullptr;
+}
+
 int DiagnosisModel::firstProblem() const {
+    for (int row = 0; row < rowCount(); ++row)
+        if (at(row).step > zk::ensemble::Step::Session && at(row).outcome == Finding::Outcome::Failed)
+            return row;
+
     for (const auto outcome : {Finding::Outcome::Failed, Finding::Outcome::Doubtful})
         for (int row = 0; row < rowCount(); ++row)
             if (at(row).outcome == outcome) return row;
     return -1;
+}
+
+QString DiagnosisModel::verdict() const {
+    const Finding* const login = passed(zk::ensemble::Step::Authentication);
+    const bool hasSeveralServers = std::ranges::count(all_, zk::ensemble::Step::Name, &Finding::step) > 1;
+    const QString limit = login != nullptr && hasSeveralServers
+                              ? tr("The login was tested only on %1.").arg(fromUtf8(login->server))
+                              : QString();
+
+    const int row = firstProblem();
+    if (row < 0) return oneAfterTheOther({tr("All steps passed."), limit});
+
+    const QString step = stepWord(at(row).step), server = fromUtf8(at(row).server);
+    if (at(row).outcome != Finding::Outcome::Failed)
+        return oneAfterTheOther({tr("The connection works, but the step “%1” has a warning.").arg(step), limit});
+    if (passed(zk::ensemble::Step::Read) == nullptr)
+        return tr("The connection fails at the step “%1”.").arg(step);
+    return oneAfterTheOther(
+        {tr("The connection works, but the server %1 fails at the step “%2”.").arg(server, step), limit});
 }
 
 QString DiagnosisModel::asText(const QString& connection) const {

@@ -20,8 +20,11 @@ class DiagnosisModel : public TableModel {
     void clear();
     void add(const zk::ensemble::Finding& finding);
     const zk::ensemble::Finding& at(int row) const { return all_[std::size_t(row)]; }
-    // The row of the first step that failed, then of the first doubtful one; -1: all is well.
+    // Returns the row of the first failure, or else of the first warning, or -1. Once a session has been
+    // opened, a later failure takes priority over those of single servers.
     int firstProblem() const;
+    // Returns the conclusion of a finished examination.
+    QString verdict() const;
     // Everything, to be pasted into a ticket.
     QString asText(const QString& connection) const;
 
@@ -30,6 +33,7 @@ class DiagnosisModel : public TableModel {
   private:
     int countRows() const override { return int(all_.size()); }
     QStringList titles() const override;
+    const zk::ensemble::Finding* passed(zk::ensemble::Step step) const;
 
     std::vector<zk::ensemble::Finding> all_;
 };

@@ -104,15 +104,7 @@ void DiagnosisDialog::finished() {
     progress_->hide();
     again_->setEnabled(true);
     const int problem = model_.firstProblem();
-    using Outcome = zk::ensemble::Finding::Outcome;
-    if (problem < 0)
-        verdict_->setText(tr("All steps passed."));
-    else if (model_.at(problem).outcome == Outcome::Failed)
-        verdict_->setText(
-            tr("The connection fails at the step “%1”.").arg(stepWord(model_.at(problem).step)));
-    else
-        verdict_->setText(tr("The connection works, but the step “%1” has a warning.")
-                              .arg(stepWord(model_.at(problem).step)));
+    verdict_->setText(model_.verdict());
     verdict_->setAccessibleDescription(verdict_->text());
     table_->setCurrentIndex(model_.index(std::max(problem, 0), 0));
     showCurrent();

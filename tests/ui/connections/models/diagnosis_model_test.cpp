@@ -43,6 +43,22 @@ TEST(DiagnosisModel, ItsTextHasEveryStepWithResultTimeAndAdvice) {
     EXPECT_EQ(model.rowCount(), 0);
 }
 
+TEST(DiagnosisModel, TheVerdictClaimsOnlyWhatWasTested) {
+    using enum zk::ensemble::Step;
+    const auto verdictIfFailing = [](const std::vector<zk::ensemble::Step>& failing) {
+        DiagnosisModel model;
+        for (const auto step : {Name, Name, Word, Session, Authentication, Read}) {
+            const bool fails = std::ranges::count(failing, step) != 0;
+            model.add(finding(step, fails ? Finding::Outcome::Failed : Finding::Outcome::Fine, ""));
+        }
+        return model.verdict().toStdString();
+    };
+
+    EXPECT_EQ(verdictIfFailing({}), "All steps passed. The login was tested only on zk1:2181.");
+    EXPECT_TRUE(verdictIfFailing({Word}).starts_with("The connection works, but the server zk1:2181 fails"));
+    EXPECT_EQ(verdictIfFailing({Word, Read}), "The connection fails at the step “First read”.");
+}
+
 TEST(Secrets, AConnectionWithEverythingBecomesOptions) {
     Connection one;
     one.hosts = QStringLiteral("zk1:2181/app");
