@@ -1,5 +1,6 @@
 #include "ui/bridge/session.h"
 
+#include "client/hosts.h"
 #include "tree/quota.h"
 #include "ui/bridge/unlock_hold.h"
 #include "writes/resolving_client.h"
@@ -114,6 +115,10 @@ void Session::goTo(std::vector<zk::client::Address> servers) {
 
 void Session::retry() {
     if (!connection_) return dial();
+
+    // The other servers may accept the login.
+    if (status_.state == SessionState::AuthFailed && status_.trying)
+        options_.seed = zk::client::seedAvoiding(*status_.trying, options_.connect.servers, options_.seed);
     status_ = {};
     renew();
     Q_EMIT statusChanged();

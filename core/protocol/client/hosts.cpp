@@ -30,4 +30,12 @@ Hosts::Attempt Hosts::next() {
     return attempt;
 }
 
+std::uint64_t seedAvoiding(const Address& avoided, const std::vector<Address>& servers, std::uint64_t seed) {
+    const bool hasChoice = std::ranges::any_of(servers, [&](const Address& each) { return each != avoided; });
+    ++seed;
+    while (hasChoice && Hosts(servers, kLongestPause, seed).pass() == avoided)
+        ++seed;
+    return seed;
+}
+
 } // namespace zk::client

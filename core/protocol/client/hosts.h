@@ -43,4 +43,7 @@ class Hosts {
     std::size_t failures_ = 0; // attempts since the last success
 };
 
+// Returns a seed other than `seed`, with which the first attempt avoids this server if there is another one.
+std::uint64_t seedAvoiding(const Address& avoided, const std::vector<Address>& servers, std::uint64_t seed);
+
 } // namespace zk::client

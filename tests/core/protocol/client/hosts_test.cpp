@@ -19,6 +19,15 @@ std::string round(Hosts& hosts) {
     return order;
 }
 
+TEST(Hosts, ANewSeedAvoidsTheServerThatWasTriedFirst) {
+    const std::vector<Address> servers{{"a", 1}, {"b", 1}, {"c", 1}};
+    for (std::uint64_t seed = 0; seed < 100; ++seed) {
+        const Address first = Hosts(servers, kLongestPause, seed).next().server;
+        EXPECT_NE(Hosts(servers, kLongestPause, seedAvoiding(first, servers, seed)).next().server, first);
+        EXPECT_NE(seedAvoiding(first, {first, first}, seed), seed);
+    }
+}
+
 } // namespace
 
 TEST(Hosts, EveryRoundVisitsEveryServerInTheSameOrder) {
