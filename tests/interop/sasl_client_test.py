@@ -207,7 +207,8 @@ class SaslClient(unittest.TestCase):
 
     def test_the_principal_of_another_service(self):
         self.kdc.add("zookeeper/elsewhere")
-        self.assert_refused(self.kerberos_server, self.keytab, "rejected the Kerberos ticket", "service principal",
+        self.assert_refused(self.kerberos_server, self.keytab, "rejected the Kerberos ticket for the service principal zookeeper/elsewhere",
+                            "service principal",
                             CLIENT_JVMFLAGS="-Dzookeeper.server.principal=zookeeper/elsewhere")
 
     def test_clock_skew(self):

@@ -16,8 +16,11 @@ std::optional<Obstacle> Session::whyNot(Need need) const {
     using enum Obstacle::Kind;
     if (need == Need::Nothing) return {};
 
-    if (status_.state == zk::client::SessionState::AuthFailed)
-        return Obstacle{Unavailable, tr("Authentication failed."), tr("Edit the connection, and try again.")};
+    if (status_.state == zk::client::SessionState::AuthFailed) {
+        QString causeAndRemedy = fromCore(status_.lastError);
+        if (causeAndRemedy.endsWith(u'.') || causeAndRemedy.endsWith(u'。')) causeAndRemedy.chop(1);
+        return Obstacle{Unavailable, tr("Authentication failed: %1.").arg(causeAndRemedy), {}};
+    }
     if (!connected() && !absence_.sentence.isEmpty())
         return Obstacle{Unavailable, absence_.sentence, absence_.advice, absence_.remedy};
     if (!connected())

@@ -53,6 +53,8 @@ class Exchange {
     virtual bool mayBlock() const = 0;
     // Returns true if step() can wait for a KDC, which may take a minute.
     virtual bool mayContactKdc() const { return false; }
+    // Returns the Kerberos principal for which the first step has requested a ticket, or an empty name.
+    virtual std::string requestedService() const { return {}; }
     // These two are valid on the side that accepts, once the exchange is complete. The first returns the
     // peer's user name or full principal. The second returns the name that the peer asked to act as, which is
     // not authenticated and may be empty.

@@ -41,13 +41,15 @@ class KerberosClient final : public CheckedExchange {
     KerberosClient(SaslLogin login, Target target) : login_(std::move(login)), target_(std::move(target)) {}
     bool mayBlock() const override { return true; }
     bool mayContactKdc() const override { return !context_; }
+    std::string requestedService() const override { return printable(service_); }
 
   private:
     Result<Token> advance(std::string_view token, int round) override {
         if (round == 0) {
             const auto server = servicePrincipal(target_);
             if (!server) return server.error();
-            auto opened = openInitiator(login_, *server);
+            service_ = *server;
+            auto opened = openInitiator(login_, service_);
             if (!opened) return opened.error();
             context_ = std::move(*opened);
             return asToken(context_->establish({}));
@@ -70,6 +72,7 @@ class KerberosClient final : public CheckedExchange {
 
     SaslLogin login_;
     Target target_;
+    std::string service_;
     std::unique_ptr<KerberosContext> context_;
 };
 

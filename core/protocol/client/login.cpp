@@ -99,10 +99,10 @@ Login::Failed Login::rejected() const {
                 Core::tr("%1 rejected the SASL login of user %2; check the user name and the password",
                          server_, user_)};
     return {AuthProblem::Other,
-            Core::tr("%1 rejected the Kerberos ticket; check that the server uses Kerberos and not "
-                     "DIGEST-MD5, that the service principal is the one in its keytab, and that its clock "
-                     "is correct",
-                     server_)};
+            Core::tr("%1 rejected the Kerberos ticket for the service principal %2; check that the server's "
+                     "keytab has the current key of that principal, that the server uses Kerberos and not "
+                     "DIGEST-MD5, and that its clock is correct",
+                     server_, exchange_->requestedService())};
 }
 
 } // namespace zk::client

@@ -16,14 +16,14 @@ QString authProblemTitle(AuthProblem problem) {
     case AuthProblem::IdentityRejected: return Connections::tr("The server rejected an identity.");
     case AuthProblem::Required: return Connections::tr("The server requires a login.");
     case AuthProblem::WrongPassword: return Connections::tr("The user name or the password is wrong.");
-    case AuthProblem::NoTicket: return Connections::tr("There is no valid Kerberos ticket.");
-    case AuthProblem::WrongPrincipal: return Connections::tr("The server's Kerberos principal is wrong.");
-    case AuthProblem::ClockSkew: return Connections::tr("The clocks differ too much for Kerberos.");
     case AuthProblem::ServerWithoutSasl: return Connections::tr("The server does not offer SASL.");
+    case AuthProblem::NoTicket:
+    case AuthProblem::WrongPrincipal:
+    case AuthProblem::ClockSkew:
     case AuthProblem::None:
     case AuthProblem::Other: break;
     }
-    return Connections::tr("Authentication failed.");
+    return {};
 }
 
 QString authProblemAction(AuthProblem problem) {

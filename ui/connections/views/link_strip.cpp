@@ -122,7 +122,7 @@ void LinkStrip::refresh() {
         return remedy_->setVisible(!known.remedy.isEmpty());
     }
     if (status.loginStalled)
-        return say(tr("Waiting for the SASL login.") + QLatin1Char('\n') + fromCore(status.lastError), true,
+        return say(tr("Waiting for the SASL login: %1").arg(fromCore(status.lastError)), true,
                    false);
     if (!wasConnected_ && status.failedAttempts == 0 && status.lastError.empty()) return hide();
     const QString since = wasConnected_
@@ -149,7 +149,10 @@ void LinkStrip::setKnownCause(const QString& cause) {
 void LinkStrip::showAuthFailure(const Status& status) {
     expiry_.clear();
     wasConnected_ = false; // The next attempt starts a new session.
-    say(authProblemTitle(status.authProblem) + QLatin1Char('\n') + fromCore(status.lastError), true, false);
+    const QString title = authProblemTitle(status.authProblem);
+    say(title.isEmpty() ? session_->whyNot(Need::Write).value().text()
+                        : title + QLatin1Char('\n') + fromCore(status.lastError),
+        true, false);
     change_->setText(authProblemAction(status.authProblem));
     retry_->setVisible(isWorthRetrying(status.authProblem));
     remedy_->setText(tr("Enter pass&word\u2026"));
