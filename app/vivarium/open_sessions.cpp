@@ -1,5 +1,6 @@
 #include "vivarium/open_sessions.h"
 
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/changes/models/drafts.h"
@@ -9,10 +10,13 @@
 #include "vivarium/console.h"
 #include "vivarium/production_check.h"
 
+#include <QDeadlineTimer>
+
 namespace viv {
 
 static const QString kRecentKey = QStringLiteral("recent");
 static constexpr int kMaxRecent = 10;
+static constexpr std::chrono::seconds kContextTimeout{10};
 
 void OpenSessions::attachTo(ConsoleWindow& window) {
     window_ = &window;
@@ -86,7 +90,26 @@ void OpenSessions::connectWithCare(const zk::client::Options& options, const Con
     });
 }
 
+// Everything in a tab connects with the session's options, so a Docker target is pinned to its engine first.
 void OpenSessions::connectTo(const zk::client::Options& options, const Connection& connection, Login* login) {
+    const auto target = zk::client::targetOf(options.connect.servers);
+    const bool isDocker = target && target->platform == zk::client::Target::Platform::Docker;
+    if (!isDocker || !console_.finder()) return openTab(options, connection, login);
+
+    BackgroundTask::run(
+        this,
+        [finder = console_.finder(), wanted = *target] {
+            const QDeadlineTimer deadline(kContextTimeout);
+            return finder->pinned(wanted, [&] { return !deadline.hasExpired(); });
+        },
+        [=, this, alive = QPointer(login)](const zk::client::Target& pinned) {
+            zk::client::Options onEngine = options;
+            onEngine.connect.servers.front().host = toString(pinned);
+            if (!console_.isClosing()) openTab(onEngine, connection, alive);
+        });
+}
+
+void OpenSessions::openTab(const zk::client::Options& options, const Connection& connection, Login* login) {
     Session* const session = add(std::make_unique<Session>(dialer_, options));
     if (login != nullptr) login->attach(*session);
     console_.histories().store(*session, connection);

@@ -39,6 +39,7 @@ class OpenSessions : public QObject {
     void onEntered(const zk::client::Options& options, const Connection& connection, Login* login);
     void connectWithCare(const zk::client::Options& options, const Connection& connection, Care shown,
                          Login* login = nullptr);
+    void openTab(const zk::client::Options& options, const Connection& connection, Login* login);
 
     Console& console_;
     zk::ensemble::Dialer& dialer_;

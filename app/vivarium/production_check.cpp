@@ -88,11 +88,12 @@ void ProductionCheck::listContainers(const zk::ensemble::EnsembleIdentity& ident
 
     using Published = std::map<QString, QStringList>;
     listing_.start(
-        [routes, ownHosts = own.hosts,
+        [routes, ownHosts = own.hosts, pinned = fromUtf8(toString(session_.options().connect.servers)),
          finder = console_.finder()](const zk::inspect::OnProgress& proceed) -> zk::Result<Published> {
             Published published;
             for (const QString& hosts : routes) {
-                const auto addresses = publishedAddressesOf(hosts, finder.get(), proceed);
+                const auto addresses =
+                    publishedAddressesOf(hosts == ownHosts ? pinned : hosts, finder.get(), proceed);
                 if (!addresses && hosts == ownHosts) return addresses.error();
                 published[hosts] = addresses ? *addresses : QStringList(); // A saved target may be stopped.
             }

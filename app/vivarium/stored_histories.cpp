@@ -182,7 +182,10 @@ void StoredHistories::erase(const std::string& key) {
 void StoredHistories::store(Session& session, const Connection& connection) {
     HistoryKeys keys = keysOf(console_, *this);
     keys.assignEarlierHistories({session.options()}); // The saved connections have had theirs since startup.
-    const std::string key = keys.keyOf(session.options());
+    // The session's target is pinned, but its history belongs to the target as the connection has it.
+    const zk::client::Options entered = routeOf(connection);
+    const std::string key =
+        keys.keyOf(zk::client::targetOf(entered.connect.servers) ? entered : session.options());
 
     const Connection* own = saved_.find(connection.labelId());
     const Connection* sharing = saved_.sharingServers(connection);

@@ -25,10 +25,10 @@ std::optional<Target> splitTarget(std::string_view text) {
     const auto platform = std::ranges::find(kPlatformNames, takeUntil(text, ':'));
     if (platform == kPlatformNames.end() || parseInteger(text)) return std::nullopt;
     Target target{static_cast<Target::Platform>(platform - kPlatformNames.begin())};
-    if (target.platform == Target::Platform::Kubernetes) {
+    if (target.platform != Target::Platform::Podman) {
         const std::string_view place = takeUntil(text, '@');
         target.context = urlDecoded(text, '+');
-        text = place.substr(0, place.rfind('.'));
+        text = target.platform == Target::Platform::Kubernetes ? place.substr(0, place.rfind('.')) : place;
         if (text != place) target.space = place.substr(text.size() + 1);
     }
     target.name = urlDecoded(text, '+');

@@ -1,6 +1,6 @@
 // A target names an ensemble in Kubernetes, Docker or Podman, instead of listing its servers:
 //
-//     kubernetes:NAME.NAMESPACE@CONTEXT    docker:NAME    podman:NAME
+//     kubernetes:NAME.NAMESPACE@CONTEXT    docker:NAME[@CONTEXT]    podman:NAME
 //
 // A ConnectString holds a target as its only server, with port 0. The driver looks up the members when it
 // connects (net/route.h). These functions may be called on any thread.
@@ -14,7 +14,7 @@ struct Target {
     enum class Platform { Kubernetes, Docker, Podman };
     Platform platform = Platform::Kubernetes;
     std::string name = {};
-    std::string space = {}, context = {}; // The Kubernetes namespace and context.
+    std::string space = {}, context = {}; // The Kubernetes namespace, and the context of kubectl or docker.
 
     // Returns false if the target would depend on kubectl's current context, which can change at any time.
     bool isComplete() const {

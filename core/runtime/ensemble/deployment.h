@@ -54,8 +54,11 @@ class DeploymentFinder {
     // Returns the namespaces of a context. Many users lack the permission for this.
     virtual Result<std::vector<std::string>> namespaces(const std::string& context,
                                                         const Proceed& proceed) const = 0;
-    // Returns the ensembles that match `scope`, in which an empty name or namespace matches all. `selector`
-    // is empty, or comes from an earlier result. Fails if there is none.
+    // Adds the current context to a Docker target that has none, so that it keeps leading to the same engine
+    // after "docker context use". Returns any other target unchanged, also if Docker reports no context.
+    virtual client::Target pinned(client::Target target, const Proceed&) const { return target; }
+    // Returns the ensembles that match `scope`, in which an empty name or namespace matches all. Their
+    // targets are pinned. `selector` is empty, or comes from an earlier result. Fails if there is none.
     virtual Result<std::vector<Deployment>> find(const client::Target& scope, const std::string& selector,
                                                  const Proceed& proceed) const = 0;
     // Returns the last lines of an instance's output. `target` and `instance` come from a result of find().

@@ -28,6 +28,13 @@ std::string programOf(const Target& scope) {
     return kPrograms[static_cast<int>(scope.platform)];
 }
 
+// Makes a docker command use the context of `scope` instead of the current one.
+std::vector<std::string> onEngine(const Target& scope, std::vector<std::string> arguments) {
+    if (scope.platform == Target::Platform::Docker && !scope.context.empty())
+        arguments.insert(arguments.begin(), "--context=" + scope.context);
+    return arguments;
+}
+
 std::string targetList(const std::vector<Deployment>& all) {
     return joinWith(all, ", ", [](const Deployment& each) { return toString(each.target); });
 }
@@ -103,8 +110,24 @@ class ProgramFinder : public ensemble::DeploymentFinder {
                          proceed);
     }
 
-    Result<std::vector<Deployment>> find(const Target& scope, const std::string& selector,
+    Target pinned(Target target, const Proceed& proceed) const override {
+        if (target.platform != Target::Platform::Docker || !target.context.empty()) return target;
+
+        // Docker has "context show" only since version 23.
+        for (const Words& query :
+             {Words{"context", "show"}, Words{"context", "ls", "--format={{if .Current}}{{.Name}}{{end}}"}}) {
+            const auto names = readLines(target, query, proceed);
+            if (!names || names->size() != 1) continue;
+
+            target.context = names->front();
+            break;
+        }
+        return target;
+    }
+
+    Result<std::vector<Deployment>> find(const Target& wanted, const std::string& selector,
                                          const Proceed& proceed) const override {
+        const Target scope = pinned(wanted, proceed);
         auto all = scope.platform == Target::Platform::Kubernetes ? findPods(scope, selector, proceed)
                                                                   : findContainers(scope, selector, proceed);
         if (!all) return all;
@@ -128,8 +151,8 @@ class ProgramFinder : public ensemble::DeploymentFinder {
         else
             arguments.insert(arguments.begin() + 1, "--timestamps");
 
-        auto output = runProgram(directory_ + programOf(target), arguments, kListingTimeout, proceed,
-                                 loginVariables(), isPod ? KeptErrors::Tail : KeptErrors::All);
+        auto output = runProgram(directory_ + programOf(target), onEngine(target, arguments), kListingTimeout,
+                                 proceed, loginVariables(), isPod ? KeptErrors::Tail : KeptErrors::All);
         if (!output) return explainStartFailure(target, output.error());
         if (output->status != 0 && output->err.find("pods/log") != std::string::npos)
             return net::noAccess(Core::tr("you may not read the logs in namespace %1. Ask the cluster's "
@@ -144,8 +167,8 @@ class ProgramFinder : public ensemble::DeploymentFinder {
     using Words = std::vector<std::string>;
 
     Result<std::string> run(const Target& scope, const Words& arguments, const Proceed& proceed) const {
-        auto output =
-            runProgram(directory_ + programOf(scope), arguments, kListingTimeout, proceed, loginVariables());
+        auto output = runProgram(directory_ + programOf(scope), onEngine(scope, arguments), kListingTimeout,
+                                 proceed, loginVariables());
         if (!output) return explainStartFailure(scope, output.error());
         if (output->status != 0 && !onlyLacksContainers(*output)) return explainFailure(scope, output->err);
         return std::move(output->out);
@@ -193,7 +216,14 @@ class ProgramFinder : public ensemble::DeploymentFinder {
         words->insert(words->begin(), {"container", "inspect"});
         const auto containers = readJson(scope, *words, proceed);
         if (!containers) return containers.error();
-        return ensemblesInContainers(*containers, scope.platform, engineEndpoint(scope, proceed));
+        if (isStoppedEnsemble(*containers, scope.name))
+            return net::serverAbsent(
+                Core::tr("the containers of ensemble %1 are stopped. Start them first", scope.name));
+
+        auto all = ensemblesInContainers(*containers, scope.platform, engineEndpoint(scope, proceed));
+        for (Deployment& each : all)
+            each.target.context = scope.context;
+        return all;
     }
 
     std::string engineEndpoint(const Target& scope, const Proceed& proceed) const {

@@ -205,13 +205,15 @@ class ContainerRoute : public net::Route {
     void listIfDue() {
         if (net::now() < listAt_ || std::exchange(listing_, true)) return;
         listedSince_ = net::now();
-        thread_.post([this, selector = known_ ? known_->selector : ""] {
-            const auto found =
-                makeFinder(directory_)->find(target_, selector, [this] { return alive_->load(); });
-            loop_.post([this, alive = alive_, found] {
-                if (*alive) listed(found);
+        // The target of an earlier listing is pinned to its engine.
+        thread_.post(
+            [this, target = known_ ? known_->target : target_, selector = known_ ? known_->selector : ""] {
+                const auto found =
+                    makeFinder(directory_)->find(target, selector, [this] { return alive_->load(); });
+                loop_.post([this, alive = alive_, found] {
+                    if (*alive) listed(found);
+                });
             });
-        });
     }
 
     void listed(const Result<std::vector<Deployment>>& found) {

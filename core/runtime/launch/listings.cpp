@@ -211,6 +211,23 @@ bool isFinishedJob(const Json& container, const Json& all) {
     });
 }
 
+bool isMember(const Json& container, const Json& containers) {
+    const bool isServer = namesServer(textAt(container, "/Config/Image")) ||
+                          composeLabel(container, "service") == "zookeeper" ||
+                          !itemsAt(container, "/HostConfig/PortBindings/2181~1tcp").empty();
+    return isServer && composeLabel(container, "oneoff") != "True" && !isFinishedJob(container, containers);
+}
+
+std::string containerName(const Json& container) {
+    const std::string name = textAt(container, "/Name");
+    return name.starts_with('/') ? name.substr(1) : name;
+}
+
+std::string ensembleOfContainer(const Json& container) {
+    const std::string project = composeLabel(container, "project");
+    return project.empty() ? containerName(container) : project;
+}
+
 } // namespace
 
 Error unpublishedPort(const std::string& container, std::uint16_t port) {
@@ -259,14 +276,10 @@ std::vector<Deployment> ensemblesInContainers(const Json& containers, client::Ta
     std::set<std::string> running;
     for (const Json& container : itemsAt(containers, "")) {
         const auto compose = [&](const std::string& key) { return composeLabel(container, key); };
-        const bool isServer = namesServer(textAt(container, "/Config/Image")) ||
-                              compose("service") == "zookeeper" ||
-                              !itemsAt(container, "/HostConfig/PortBindings/2181~1tcp").empty();
-        if (!isServer || compose("oneoff") == "True" || isFinishedJob(container, containers)) continue;
+        if (!isMember(container, containers)) continue;
 
         Instance instance;
-        instance.name = textAt(container, "/Name");
-        if (instance.name.starts_with('/')) instance.name.erase(0, 1);
+        instance.name = containerName(container);
         instance.host = textAt(container, "/Config/Hostname");
         if (textAt(container, "/Id").starts_with(instance.host)) // The user has not chosen a host name.
             instance.host = compose("container-number") == "1" ? compose("service") : instance.name;
@@ -274,7 +287,7 @@ std::vector<Deployment> ensemblesInContainers(const Json& containers, client::Ta
         readContainerPorts(container, engineHostOf(endpoint), instance);
 
         const std::string state = textAt(container, "/State/Status"), project = compose("project");
-        const std::string name = project.empty() ? instance.name : project;
+        const std::string name = ensembleOfContainer(container);
         instance.ready =
             state == "running" && isOneOf(textAt(container, "/State/Health/Status"), {"", "healthy"});
         if (state == "running")
@@ -289,6 +302,16 @@ std::vector<Deployment> ensemblesInContainers(const Json& containers, client::Ta
 
     std::erase_if(all, [&](const Deployment& each) { return !running.contains(each.target.name); });
     return all;
+}
+
+bool isStoppedEnsemble(const Json& containers, const std::string& name) {
+    bool exists = false;
+    for (const Json& container : itemsAt(containers, "")) {
+        if (ensembleOfContainer(container) != name || !isMember(container, containers)) continue;
+        if (textAt(container, "/State/Status") == "running") return false;
+        exists = true;
+    }
+    return exists && !name.empty();
 }
 
 } // namespace zk::launch

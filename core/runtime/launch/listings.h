@@ -17,6 +17,8 @@ std::vector<ensemble::Deployment> ensemblesInPods(const boost::json::value& pods
 std::vector<ensemble::Deployment> ensemblesInContainers(const boost::json::value& containers,
                                                         client::Target::Platform platform,
                                                         std::string_view endpoint);
+// Returns true if the output of "container inspect" has servers of this ensemble, but none of them runs.
+bool isStoppedEnsemble(const boost::json::value& containers, const std::string& name);
 // Returns the error for a port that the container does not publish.
 Error unpublishedPort(const std::string& container, std::uint16_t port);
 

@@ -225,6 +225,12 @@ Place placeOf(const Connection& connection, const HostNames& names) {
     return place;
 }
 
+// A Docker target without a context may lead to the ensemble of that name on any engine.
+bool isPinnedFormOf(const Place& pinned, const Place& unpinned) {
+    const QString target = unpinned.servers.value(0);
+    return target.startsWith(u"docker:") && pinned.servers.value(0).startsWith(target + u'@');
+}
+
 // Two SSH hosts may lead to different networks, in which the same address is another server. In every other
 // case, a common address counts, so that a protected ensemble stays protected on a VPN or for another user.
 bool shareServers(const Place& one, const Place& other) {
@@ -233,6 +239,7 @@ bool shareServers(const Place& one, const Place& other) {
     };
     const bool areOtherNetworks =
         !one.sshHost.isEmpty() && !other.sshHost.isEmpty() && one.sshHost != other.sshHost;
+    if (isPinnedFormOf(one, other) || isPinnedFormOf(other, one)) return true;
     return overlap(one.fingerprints, other.fingerprints) ||
            (!areOtherNetworks && overlap(one.servers, other.servers));
 }

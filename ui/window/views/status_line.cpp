@@ -2,6 +2,7 @@
 
 #include "base/time_format.h"
 #include "health/chart.h"
+#include "client/target.h"
 #include "ui/bridge/login_name.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/drafts.h"
@@ -172,6 +173,8 @@ QString StatusLine::accessText() const {
     if (const auto& ssh = options.tunnel)
         parts +=
             tr("SSH: %1").arg(sshRouteText({true, fromUtf8(ssh->host), fromUtf8(ssh->user), {}, ssh->port}));
+    if (const auto target = zk::client::targetOf(options.connect.servers); target && !target->context.empty())
+        parts += tr("context: %1").arg(fromUtf8(target->context));
     if (options.tls) parts += QStringLiteral("TLS");
 
     QStringList users;

@@ -184,6 +184,40 @@ TEST_F(ContainersTest, AListingIsReusedUntilAConnectionFails) {
     EXPECT_EQ(port(*quiet), 1);
 }
 
+TEST_F(ContainersTest, ATargetStaysOnTheEngineThatItFirstResolved) {
+    programs.addDockerContexts({{"dev", 1}, {"prod", 2}});
+    programs.write("current", "dev");
+    auto connect = client::parseServers("docker:shop").value();
+    const auto route = tunnels(loop, {}, connect.servers);
+    const auto port = [&](net::Route& on) {
+        std::optional<std::uint16_t> found;
+        on.trouble({"zoo1", 2181});
+        on.find({"zoo1", 2181}, [&](const Result<client::Address>& at) { found = at.value().port; });
+        EXPECT_TRUE(until([&] { return found.has_value(); }));
+        return found.value();
+    };
+    ASSERT_EQ(port(*route), 1);
+    ASSERT_TRUE(completeTarget(connect, *makeFinder(programs.directory())));
+    EXPECT_EQ(toString(connect.servers), "docker:shop@dev");
+
+    programs.write("current", "prod");
+    programs.addDockerContexts({{"dev", 3}});
+    ASSERT_TRUE(until([&] { return port(*route) != 1; }));
+    EXPECT_EQ(port(*route), 3);
+    EXPECT_EQ(port(*tunnels(loop, {}, connect.servers)), 3);
+    EXPECT_EQ(port(*tunnels(loop, {}, client::parseServers("docker:shop").value().servers)), 2);
+}
+
+TEST_F(ContainersTest, AStoppedEnsembleIsNotReportedAsMissing) {
+    programs.write("containers",
+                   R"([{"Name": "/pay", "State": {"Status": "exited"}, "Config": {"Image": "zookeeper"}},
+                       {"Name": "/shop", "State": {"Status": "running"}, "Config": {"Image": "zookeeper"}}])");
+    dial("docker:pay");
+    expectError("the containers of ensemble pay are stopped");
+    dial("docker:other");
+    expectError("ensemble other was not found");
+}
+
 TEST_F(ContainersTest, ABrowserOfALoginNeitherDelaysAProgramNorEndsWithIt) {
     for (const bool cancelled : {false, true}) {
         programs.script("login", std::string("sleep 600 & echo $! >>forwards; echo done") +

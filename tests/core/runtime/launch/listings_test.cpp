@@ -12,6 +12,7 @@ TEST(Targets, SurviveBeingWrittenAndRead) {
     for (const client::Target& target :
          {client::Target{Platform::Kubernetes, "a.b", "shop", "jo@arn:eks/a b,+%2f"},
           {Platform::Docker, "2024"},
+          {Platform::Docker, "my.app", "", "desktop-linux"},
           {Platform::Podman, "my_app.1"}}) {
         const auto parsed = client::parseServers(toString(target) + "/kafka");
         ASSERT_TRUE(parsed) << parsed.error().message();

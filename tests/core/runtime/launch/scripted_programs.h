@@ -6,6 +6,7 @@
 #include "tests/core/runtime/host/fixture.h"
 
 #include <fstream>
+#include <map>
 
 namespace zk::launch {
 
@@ -55,6 +56,17 @@ class ScriptedPrograms {
             "Config": {"Image": "zookeeper:3.9", "Hostname": "zoo1", "Labels": {"com.docker.compose.project": "shop"}},
             "NetworkSettings": {"Ports": {"2181/tcp": )" +
                                 (port == 0 ? "null" : binding) + "}}}]");
+    }
+    // Gives Docker contexts, each of which lists the containers in the file of its name. The file "current"
+    // names the current one.
+    void addDockerContexts(const std::map<std::string, std::uint16_t>& ports) const {
+        for (const auto& [context, port] : ports) {
+            setContainer(port);
+            std::filesystem::rename(files_ / "containers", files_ / context);
+        }
+        script("docker", R"(context=$(cat current)
+            case $1 in --context=*) context=${1#*=}; shift ;; esac
+            case "$1 $2" in "context show") echo $context ;; ps*) echo 0123 ;; container*) cat $context ;; esac)");
     }
 
   private:

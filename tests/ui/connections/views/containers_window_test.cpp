@@ -123,6 +123,20 @@ TEST_F(ContainersWindow, ATargetIsSavedAndRecognisedAgain) {
     EXPECT_FALSE(optionsOf(typed)) << "the tunnel must not be ignored";
 }
 
+TEST_F(ContainersWindow, ATabStaysOnItsDockerEngine) {
+    dialog->reject();
+    if (ports.empty()) GTEST_SKIP() << "This test needs the scripted programs.";
+    programs.addDockerContexts({{"dev", ports[0]}, {"prod", 0}});
+    programs.write("current", "dev");
+    console->sessions().connectToHosts(QStringLiteral("docker:shop"), {});
+    ASSERT_TRUE(wait([&] { return console->session() != nullptr; }) && connected());
+
+    programs.write("current", "prod");
+    console->session()->retry();
+    EXPECT_TRUE(connected()) << whyNot();
+    EXPECT_EQ(toString(health().options().connection.connect.servers), "docker:shop@dev");
+}
+
 TEST_F(ContainersWindow, AMissingProgramAndAnUnpublishedPortAreExplained) {
     auto* source = child<QComboBox>("containerSource", dialog);
     ASSERT_TRUE(wait([&] { return source->count() == 4; }));

@@ -72,6 +72,15 @@ TEST_F(ProductionRoutes, ContainersAndTunnels) {
     EXPECT_FALSE(recognises("203.0.113.1", "localhost", "203.0.113.2"));
 }
 
+TEST_F(ProductionRoutes, ASavedDockerTargetWithoutAContextCoversEveryEngine) {
+    console->saved().put(lockedProductionAt("docker:shop"));
+    Connection listed;
+    listed.hosts = QStringLiteral("docker:shop@dev");
+    EXPECT_NE(console->saved().sharingServers(listed), nullptr);
+    listed.hosts = QStringLiteral("docker:shop2@dev");
+    EXPECT_EQ(console->saved().sharingServers(listed), nullptr);
+}
+
 TEST_F(ProductionRoutes, MembersWithoutClientPorts) {
     make("/zookeeper/config",
          "server.1=203.0.113.1:2888:3888:participant\nserver.2=0.0.0.0:2888:3888:participant\nversion=0");
