@@ -334,12 +334,13 @@ void LogChecker::reportGap(Position position, Zxid last, bool replayed) {
         // A log that continues after the gap may contain transactions that the server needs.
         const bool beginsLog = position == logs_[place.log].first;
         finding.remedy =
-            beginsLog ? Core::tr("If Apache ZooKeeper uses this directory, move the logs that are older than "
-                                 "%1 out of it. Then compare the members, in case one has already lost data.",
+            beginsLog ? Core::tr("First compare the members, in case data has already been lost. Then, if "
+                                 "Apache ZooKeeper uses this directory, move the logs that are older than "
+                                 "%1 out of it, and keep them.",
                                  fileNameIn(finding.file))
-                      : Core::tr("If Apache ZooKeeper uses this directory, run it with the JVM option "
-                                 "-Dzookeeper.snapshotSizeFactor=-1 until %1 has been purged. Then compare "
-                                 "the members, in case one has already lost data.",
+                      : Core::tr("First compare the members, in case data has already been lost. Then, if "
+                                 "Apache ZooKeeper uses this directory, run it with the JVM option "
+                                 "-Dzookeeper.snapshotSizeFactor=-1 until %1 has been purged.",
                                  fileNameIn(finding.file));
         return run_.add(std::move(finding));
     }

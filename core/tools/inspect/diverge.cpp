@@ -1,12 +1,15 @@
 #include "inspect/diverge.h"
 
 #include "base/path.h"
+#include "health/rules_wording.h"
 #include "inspect/check_run.h"
+#include "inspect/diverge_epochs.h"
 #include "inspect/diverge_states.h"
 #include "inspect/moment.h"
 #include "storage/txn_log.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace zk::inspect {
 namespace {
@@ -29,25 +32,6 @@ Result<std::vector<std::size_t>> hashTransactions(const DataDirectory& directory
     };
     if (const auto done = directory.scan(0, directory.size(), hash, progress); !done) return done.error();
     return hashes;
-}
-
-// Returns true if a snapshot is named after a zxid between the transactions at `next - 1` and `next`. The
-// member then probably received its state from a leader, whatever its log contains.
-bool hasSnapshotBefore(const DataDirectory& directory, Position next) {
-    const Zxid after = directory.zxidAt(next - 1);
-    return std::ranges::any_of(directory.files().snapshots, [&](const DataFile& snapshot) {
-        return snapshot.zxid > after && (next == directory.size() || snapshot.zxid < directory.zxidAt(next));
-    });
-}
-
-// Returns true if the member went straight from the transaction before `next` into a new epoch.
-bool leftEpochBefore(const DataDirectory& directory, Position next) {
-    if (next == 0 || next == directory.size()) return false;
-    const Zxid last = directory.zxidAt(next - 1);
-    return storage::follows(last, directory.zxidAt(next)) && !hasSnapshotBefore(directory, next) &&
-           std::ranges::none_of(directory.damage(), [&](const Damage& damage) {
-               return damage.next == next && mayHideTransactions(directory, damage, last);
-           });
 }
 
 bool isSameMember(const Files& one, const Files& other) {
@@ -82,6 +66,12 @@ bool omitMissingEvidence(const DataDirectory& member, const std::string& name, V
     return true;
 }
 
+// Returns the key that sorts the most serious divergence first.
+std::pair<int, Zxid> rankOf(const Divergence& divergence) {
+    if (divergence.kind == Divergence::Kind::Uncommitted) return {2, divergence.zxid};
+    return {divergence.kind == Divergence::Kind::Tree ? 1 : 0, divergence.zxid};
+}
+
 class MemberComparer {
   public:
     MemberComparer(const MemberDirectories& members, const OnProgress& progress)
@@ -91,23 +81,25 @@ class MemberComparer {
   private:
     void listMembers();
     Result<void> compareLogs(std::size_t left, std::size_t right);
-    // Examines transactions that `owner` has from `position` on, and that `other` has skipped before
-    // `otherNext`. Returns the position of the owner's next transaction that has to be compared.
-    Position examineUnshared(std::size_t owner, Position position, std::size_t other, Position otherNext);
+    void compareEpochs(std::size_t owner, std::size_t other);
+    void omitUnknownEpochEnds(std::size_t owner);
     Result<void> compareAllStates();
     Result<void> compareStates(std::size_t behind, std::size_t ahead);
-    void record(Divergence divergence);
+    // Returns true if the two members are known to serve different data.
+    bool haveDiverged(std::size_t one, std::size_t other) const;
     Result<void> listOperations(Zxid from);
     void describeAgreement();
-    void describeAbandonedTail();
-    void describeDivergence();
+    Sentence statementOf(const Divergence& divergence) const;
+    Sentence adviceFor(const Divergence& divergence) const;
+    void addNotes(const Divergence& divergence);
+    void describeDivergences();
     const std::string& nameOf(std::size_t member) const { return result_.members[member].name; }
 
     const MemberDirectories& members_;
     const OnProgress& progress_;
     std::vector<std::vector<std::size_t>> hashes_;
     std::vector<Zxid> committedEnds_; // The last zxid of each member, or the one before its uncommitted tail.
-    std::optional<Divergence> uncommitted_;
+    std::vector<Divergence> found_;
     MemberComparison result_;
 };
 
@@ -128,51 +120,67 @@ void MemberComparer::listMembers() {
     }
 }
 
-void MemberComparer::record(Divergence divergence) {
-    auto& lowest = divergence.kind == Divergence::Kind::Uncommitted ? uncommitted_ : result_.divergence;
-    if (divergence.kind == Divergence::Kind::Uncommitted) {
-        Zxid& end = committedEnds_[divergence.first];
-        end = std::min(end, zxidBefore(*members_[divergence.first], divergence.zxid));
-    }
-    if (!lowest || divergence.zxid < lowest->zxid) lowest = std::move(divergence);
-}
-
-Position MemberComparer::examineUnshared(std::size_t owner, Position position, std::size_t other,
-                                         Position otherNext) {
-    const DataDirectory &has = *members_[owner], &lacks = *members_[other];
-    const Position end = has.countUpTo(Zxid(lacks.zxidAt(otherNext).value - 1));
-    if (!leftEpochBefore(lacks, otherNext)) return end;
-    const Zxid zxid = has.zxidAt(position);
-    if (!hasSnapshotBefore(has, end))
-        record({end == has.size() ? Divergence::Kind::Uncommitted : Divergence::Kind::Missing, zxid, owner,
-                other});
-    else if (result_.notes.size() < kMaxFindingsOfAKind)
-        result_.notes.push_back(Core::tr("%1 logged transaction %2, which %3 does not have. A later snapshot "
-                                         "has replaced it.",
-                                         nameOf(owner), hex(zxid), nameOf(other)));
-    return end;
-}
-
+// Finds the first zxid at which both members have logged a transaction, and the two differ.
 Result<void> MemberComparer::compareLogs(std::size_t left, std::size_t right) {
     const DataDirectory &one = *members_[left], &other = *members_[right];
     const Sentence stage = Core::tr("Comparing the logs");
     std::size_t steps = 0;
     for (Position here = 0, there = 0; here < one.size() && there < other.size();) {
         if (steps++ % 65536 == 0 && progress_ && !progress_({stage, here, one.size()})) return cancelled();
-        const Zxid zxid = one.zxidAt(here), otherZxid = other.zxidAt(there);
-        if (result_.divergence && std::min(zxid, otherZxid) >= result_.divergence->zxid) break;
 
-        if (zxid < otherZxid) {
-            here = examineUnshared(left, here, right, there);
-        } else if (otherZxid < zxid) {
-            there = examineUnshared(right, there, left, here);
-        } else {
-            ++result_.transactionsCompared;
-            if (hashes_[left][here++] != hashes_[right][there++])
-                record({Divergence::Kind::Transaction, zxid, left, right});
+        const Zxid zxid = one.zxidAt(here), otherZxid = other.zxidAt(there);
+        if (zxid != otherZxid) {
+            ++(zxid < otherZxid ? here : there);
+            continue;
         }
+
+        ++result_.transactionsCompared;
+        if (hashes_[left][here++] == hashes_[right][there++]) continue;
+        found_.push_back({Divergence::Kind::Transaction, zxid, left, right});
+        break;
     }
     return {};
+}
+
+void MemberComparer::compareEpochs(std::size_t owner, std::size_t other) {
+    using Fate = SkippedTransactions::Fate;
+    const DataDirectory& has = *members_[owner];
+    for (const SkippedTransactions& skipped : findSkippedTransactions(has, *members_[other])) {
+        const auto kind =
+            skipped.fate == Fate::Kept ? Divergence::Kind::Missing : Divergence::Kind::Uncommitted;
+        found_.push_back({.kind = kind,
+                          .zxid = skipped.first,
+                          .first = owner,
+                          .second = other,
+                          .lastSkipped = skipped.last,
+                          .skippedCount = skipped.count});
+        if (skipped.fate != Fate::Last) continue;
+
+        const Zxid end = loggedPosition(has, skipped.first) ? zxidBefore(has, skipped.first) : skipped.before;
+        committedEnds_[owner] = std::min(committedEnds_[owner], end);
+    }
+}
+
+// A snapshot from the leader makes the trees equal, so only logs can show that transactions were discarded.
+void MemberComparer::omitUnknownEpochEnds(std::size_t owner) {
+    for (const Zxid end : replacedEpochEnds(*members_[owner])) {
+        const auto showsIt = [end](const auto& member) { return showsEndOfEpoch(*member, end.epoch()); };
+        if (std::ranges::any_of(members_, showsIt)) continue;
+
+        return result_.verdict.omit(
+            {"epoch-end-unknown",
+             Core::tr("The logs do not show whether the ensemble kept the transactions that %1 had up to "
+                      "zxid %2.",
+                      nameOf(owner), hex(end)),
+             Core::tr("Add a member or a backup whose logs include the election after that zxid.")});
+    }
+}
+
+bool MemberComparer::haveDiverged(std::size_t one, std::size_t other) const {
+    return std::ranges::any_of(found_, [&](const Divergence& each) {
+        return each.kind != Divergence::Kind::Uncommitted &&
+               std::minmax(each.first, each.second) == std::minmax(one, other);
+    });
 }
 
 Result<void> MemberComparer::compareStates(std::size_t behind, std::size_t ahead) {
@@ -196,7 +204,8 @@ Result<void> MemberComparer::compareStates(std::size_t behind, std::size_t ahead
         return {};
     }
 
-    record({Divergence::Kind::Tree, zxid, behind, ahead, std::move(states->znodes), states->differing});
+    found_.push_back(
+        {Divergence::Kind::Tree, zxid, behind, ahead, std::move(states->znodes), states->differing});
     if (states->leftCaveat || states->rightCaveat)
         result_.notes.push_back(Core::tr(
             "If these are the members' complete directories, they serve different data. If files were "
@@ -204,15 +213,21 @@ Result<void> MemberComparer::compareStates(std::size_t behind, std::size_t ahead
     return {};
 }
 
-// Compares each member with the next more recent one, which is the likeliest to still have its last zxid.
+// Compares each member with the next more recent one, which is the likeliest to still have its last zxid. If
+// the two differ, the one after that is compared too, so that one faulty member does not hide another.
 Result<void> MemberComparer::compareAllStates() {
     std::vector<std::size_t> order;
     for (std::size_t member = 0; member < members_.size(); ++member)
         if (omitMissingEvidence(*members_[member], nameOf(member), result_.verdict)) order.push_back(member);
 
     std::ranges::stable_sort(order, {}, [this](std::size_t member) { return committedEnds_[member]; });
-    for (std::size_t index = 0; index + 1 < order.size() && !result_.divergence; ++index)
-        if (const auto done = compareStates(order[index], order[index + 1]); !done) return done;
+    for (auto behind = order.begin(); behind != order.end(); ++behind) {
+        for (auto ahead = behind + 1; ahead != order.end(); ++ahead) {
+            if (haveDiverged(*behind, *ahead)) continue;
+            if (const auto done = compareStates(*behind, *ahead); !done) return done;
+            if (!haveDiverged(*behind, *ahead)) break;
+        }
+    }
     return {};
 }
 
@@ -243,50 +258,77 @@ void MemberComparer::describeAgreement() {
             : Core::tr("The comparison is incomplete. The members have no logged transaction in common."));
 }
 
-// The files do not show whether the transactions were committed.
-void MemberComparer::describeAbandonedTail() {
-    const Divergence& divergence = result_.divergence.value();
-    const DataDirectory& owner = *members_[divergence.first];
+Sentence MemberComparer::statementOf(const Divergence& divergence) const {
+    const std::string zxid = hex(divergence.zxid);
     const std::string &first = nameOf(divergence.first), &second = nameOf(divergence.second);
-    const Position start = owner.countUpTo(divergence.zxid) - 1, last = owner.size() - 1;
 
-    result_.verdict.setFound(Core::tr(
-        "%1 has %2 {transaction|transactions} from zxid %3 on, which %4 left out when it started a new "
-        "epoch.",
-        first, owner.size() - start, hex(divergence.zxid), second));
-    result_.advice = Core::tr(
-        "If %1 lost its data or was restored from a backup, acknowledged writes are missing there. Otherwise "
-        "these transactions were never committed, which is normal only for the last seconds before an "
-        "election. Copy the directory of %2 before that server rejoins, because it then discards them.",
-        second, first);
-    if (last > start)
-        result_.notes.push_back(Core::tr("These transactions were logged from %1 to %2.",
-                                         isoTime(owner.timeAt(start)), isoTime(owner.timeAt(last))));
+    switch (divergence.kind) {
+    case Divergence::Kind::Transaction:
+        return Core::tr("%1 and %2 have different transactions at zxid %3.", first, second, zxid);
+    case Divergence::Kind::Missing:
+        return Core::tr("%1 has transaction %2, but %3 does not.", first, zxid, second);
+    case Divergence::Kind::Uncommitted:
+        return Core::tr("%1 has %2 {transaction|transactions} from zxid %3 on, which %4 left out when it "
+                        "started a new epoch.",
+                        first, divergence.skippedCount, zxid, second);
+    case Divergence::Kind::Tree: break;
+    }
+    return Core::tr("The trees of %1 and %2 differ in %3 {znode|znodes} at zxid %4.", first, second,
+                    divergence.differingZnodes, zxid);
 }
 
-void MemberComparer::describeDivergence() {
-    const std::string zxid = hex(result_.divergence.value().zxid);
-    const std::string &first = nameOf(result_.divergence.value().first),
-                      &second = nameOf(result_.divergence.value().second);
-    const Sentence decision = Core::tr("Decide which member has the correct data.");
-    result_.advice = Core::tr("%1 %2", decision, recoverFromOtherMembers({}));
+Sentence MemberComparer::adviceFor(const Divergence& divergence) const {
+    if (divergence.kind != Divergence::Kind::Uncommitted)
+        return health::rules::followedBy(Core::tr("Decide which member has the correct data."),
+                                         recoverFromOtherMembers({}));
 
-    switch (result_.divergence.value().kind) {
-    case Divergence::Kind::Transaction:
-        result_.verdict.setFound(
-            Core::tr("%1 and %2 have different transactions at zxid %3.", first, second, zxid));
-        break;
-    case Divergence::Kind::Missing:
-        result_.verdict.setFound(Core::tr("%1 has transaction %2, but %3 does not.", first, zxid, second));
-        break;
-    case Divergence::Kind::Uncommitted: describeAbandonedTail(); break;
-    case Divergence::Kind::Tree:
-        result_.verdict.setFound(Core::tr("The trees of %1 and %2 differ in %3 {znode|znodes} at zxid %4.",
-                                          first, second, result_.divergence.value().differingZnodes, zxid));
-        if (result_.divergence.value().differingZnodes > kMaxDivergentZnodes)
-            result_.notes.push_back(Core::tr("Only the first %1 znodes are listed.", kMaxDivergentZnodes));
-        break;
+    // The files do not show whether the transactions were committed.
+    return Core::tr(
+        "If a member lost its data or was restored from a backup, acknowledged writes are missing "
+        "from the ensemble. Otherwise the transactions that were left out were never committed, "
+        "which is normal only for the last seconds before an election. Copy the directory of %1 "
+        "now, because that server deletes them when it rejoins or purges its logs.",
+        nameOf(divergence.first));
+}
+
+void MemberComparer::addNotes(const Divergence& divergence) {
+    if (divergence.kind != Divergence::Kind::Uncommitted) return;
+
+    const DataDirectory& owner = *members_[divergence.first];
+    const auto first = loggedPosition(owner, divergence.zxid),
+               last = loggedPosition(owner, divergence.lastSkipped);
+    if (first && last && *first < *last)
+        result_.notes.push_back(Core::tr("The transactions from zxid %1 on were logged from %2 to %3.",
+                                         hex(divergence.zxid), isoTime(owner.timeAt(*first)),
+                                         isoTime(owner.timeAt(*last))));
+}
+
+void MemberComparer::describeDivergences() {
+    std::ranges::stable_sort(found_, {}, rankOf);
+    result_.divergence = found_.front();
+    if (found_.front().differingZnodes > kMaxDivergentZnodes)
+        result_.notes.push_back(Core::tr("Only the first %1 znodes are listed.", kMaxDivergentZnodes));
+
+    Sentence statements;
+    std::vector<Sentence> advice;
+    for (auto each = found_.begin(); each != found_.end(); ++each) {
+        // Transactions that several members have left out are reported once.
+        const auto hasSameTransactions = [&each](const Divergence& earlier) {
+            return earlier.skippedCount > 0 && earlier.first == each->first &&
+                   rankOf(earlier) == rankOf(*each);
+        };
+        if (std::any_of(found_.begin(), each, hasSameTransactions)) continue;
+
+        statements = health::rules::followedBy(statements, statementOf(*each));
+        addNotes(*each);
+        if (Sentence next = adviceFor(*each); std::ranges::count(advice, next) == 0)
+            advice.push_back(std::move(next));
     }
+
+    // The advice to copy the evidence must precede the advice to replace a member's files.
+    result_.verdict.setFound(statements);
+    for (const Sentence& each : advice)
+        result_.advice = health::rules::followedBy(each, result_.advice);
 }
 
 Result<MemberComparison> MemberComparer::run() {
@@ -302,17 +344,22 @@ Result<MemberComparison> MemberComparer::run() {
             if (const auto done = compareLogs(left, right); !done) return done.error();
     hashes_.clear();
 
-    if (const auto done = compareAllStates(); !done) return done.error();
-    if (!result_.divergence) result_.divergence = uncommitted_;
+    for (std::size_t owner = 0; owner < members_.size(); ++owner)
+        for (std::size_t other = 0; other < members_.size(); ++other)
+            if (other != owner) compareEpochs(owner, other);
 
-    if (!result_.divergence) {
+    if (const auto done = compareAllStates(); !done) return done.error();
+    for (std::size_t owner = 0; owner < members_.size(); ++owner)
+        omitUnknownEpochEnds(owner);
+
+    if (found_.empty()) {
         describeAgreement();
         return std::move(result_);
     }
 
-    describeDivergence();
-    if (result_.divergence->kind != Divergence::Kind::Tree)
-        if (const auto done = listOperations(result_.divergence->zxid); !done) return done.error();
+    describeDivergences();
+    if (found_.front().kind != Divergence::Kind::Tree)
+        if (const auto done = listOperations(found_.front().zxid); !done) return done.error();
     return std::move(result_);
 }
 

@@ -29,7 +29,7 @@ struct Divergence {
     enum class Kind {
         Transaction, // The two members have different transactions with this zxid.
         Missing,     // Only the first has this transaction, although both have continued in a later epoch.
-        Uncommitted, // The first member's log ends with transactions that a later epoch has left out.
+        Uncommitted, // A later epoch left out transactions of the first member, which has not built on them.
         Tree,        // No logged transaction differs, but the trees at this zxid do.
     };
     Kind kind = Kind::Transaction;
@@ -38,6 +38,9 @@ struct Divergence {
     // For Kind::Tree, this holds the first kMaxDivergentZnodes differences. `first` is the left side.
     std::vector<ZnodeDifference> znodes = {};
     std::size_t differingZnodes = 0; // Counts all differences, including those that are not listed.
+    // For Kind::Missing and Kind::Uncommitted, these are the last of the transactions and their number.
+    Zxid lastSkipped = {};
+    std::uint64_t skippedCount = 0;
 };
 // Returns the name that JSON output uses, such as "uncommitted".
 std::string_view name(Divergence::Kind kind);
@@ -51,7 +54,8 @@ struct MemberComparison {
         std::vector<Operation> operations;
     };
     std::vector<Member> members;
-    // The divergence with the lowest zxid. Kind::Uncommitted is often harmless, so it hides no other kind.
+    // The most serious divergence: the lowest one in the logs, else one in the trees, else the lowest of
+    // Kind::Uncommitted, which is often harmless. The verdict and the advice cover all divergences.
     std::optional<Divergence> divergence;
     std::uint64_t transactionsCompared = 0; // The count is summed over all pairs of members.
     std::size_t treesCompared = 0;          // The number of pairs whose trees were compared.
@@ -62,7 +66,8 @@ struct MemberComparison {
 
 // Compares the logs of each pair of members. If they agree, it also compares the trees at the last zxid that
 // two members share, with two trees in memory. A member that is behind, has purged its logs, or has received
-// a snapshot from the leader has not diverged. Agreement is reported only if the trees were compared.
+// a snapshot from the leader has not diverged, but transactions that such a snapshot discarded are reported.
+// Agreement is reported only if the trees were compared.
 // Fails if there are fewer than two different directories.
 Result<MemberComparison> compareMembers(const std::vector<std::shared_ptr<const DataDirectory>>& members,
                                         const OnProgress& progress = {});
