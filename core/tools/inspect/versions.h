@@ -100,6 +100,8 @@ Sentence missingZnodesWarning(const FullerTree& fuller, const std::string& path)
 // was deleted and created again counts as changed, and one that was created and deleted again is ignored.
 class LaterChanges {
   public:
+    // Fails unless the logs cover the whole period up to the directory's last zxid, because a znode without a
+    // mark would appear to be unchanged.
     static Result<std::shared_ptr<const LaterChanges>> of(std::shared_ptr<const PastTree> tree,
                                                           const OnProgress& progress = {});
     struct Mark {

@@ -1,6 +1,8 @@
 // Compares a past tree with the end of the logs, without building a second tree.
 #include "inspect/past_changes.h"
+#include "inspect/past_replay.h"
 #include "inspect/versions.h"
+#include "storage/disk.h"
 
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <boost/unordered/unordered_flat_set.hpp>
@@ -63,11 +65,27 @@ struct LaterFates {
     boost::unordered_flat_set<SessionId> closed = {};          // Sessions that ended without a list of paths.
 };
 
+// Returns true if the logs contain every transaction from `zxid` to the directory's latest state.
+bool logsContinueFrom(const DataDirectory& directory, Zxid zxid) {
+    if (zxid >= directory.lastZxid()) return true;
+
+    const bool reachesBack = loggedPosition(directory, zxid) || loggedPosition(directory, zxid.next()) ||
+                             (zxid == Zxid() && logsStartAtOrigin(directory));
+    const LogCoverage coverage = logCoverage(directory, zxid, directory.lastZxid());
+    return reachesBack && !coverage.gap && !coverage.doubt;
+}
+
 } // namespace
 
 Result<std::shared_ptr<const LaterChanges>> LaterChanges::of(std::shared_ptr<const PastTree> tree,
                                                              const OnProgress& progress) {
     const DataDirectory& directory = *tree->directory();
+    if (!logsContinueFrom(directory, tree->zxid()))
+        return Error{storage::Errc::Missing,
+                     Core::tr("The logs do not cover the whole period from zxid %1 to zxid %2, so later "
+                              "changes are not marked.",
+                              hex(tree->zxid()), hex(directory.lastZxid()))};
+
     LaterFates fates{tree->tree()};
     const auto take = [&fates](Position, const jute::Txn& txn) {
         fates.take(txn);
