@@ -141,6 +141,20 @@ void checkFolderName(CheckRun& run, const std::string& folder) {
             {.incomplete = kAllServers});
 }
 
+// With fewer than two server lines, a server can run standalone, and then needs no ID.
+void checkServerId(CheckRun& run) {
+    const Files& files = run.directory.files();
+    if (files.listedServers.size() < 2 || (files.myid && files.listedServers.contains(*files.myid))) return;
+
+    run.add({.kind = Finding::Kind::Layout,
+             .file = storage::parentOf(files.snapshotDirectory) + "/myid",
+             .problem = files.myid ? Core::tr("The file myid contains %1, but zoo.cfg has no server.%1 line.",
+                                              *files.myid)
+                                   : Core::tr("The file myid is missing, or does not contain a server ID."),
+             .remedy = Core::tr("Write the number of this server's server.N line in zoo.cfg into the file.")},
+            {kMemberServers});
+}
+
 } // namespace
 
 void checkLayout(CheckRun& run) {
@@ -154,6 +168,8 @@ void checkLayout(CheckRun& run) {
 }
 
 void checkMembership(CheckRun& run) {
+    checkServerId(run);
+
     const std::string& folder = run.directory.files().snapshotDirectory;
     config::ServerConfig config;
     config.dataDir = storage::parentOf(folder);

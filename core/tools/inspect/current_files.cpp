@@ -13,7 +13,7 @@ bool hasSameListing(const Files& one, const Files& other) {
     const auto key = [](const DataFile& file) { return std::tie(file.path, file.bytes, file.modifiedMs); };
     return std::ranges::equal(one.snapshots, other.snapshots, {}, key, key) &&
            std::ranges::equal(one.logs, other.logs, {}, key, key) && one.myid == other.myid &&
-           one.maxBuffer == other.maxBuffer;
+           one.maxBuffer == other.maxBuffer && one.listedServers == other.listedServers;
 }
 
 bool hasSameRecords(const DataDirectory& one, const DataDirectory& other) {

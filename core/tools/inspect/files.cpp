@@ -9,8 +9,12 @@
 #include "inspect/single_file.h"
 #include "storage/txn_log.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <map>
+#include <ranges>
 
 namespace zk::inspect {
 
@@ -134,6 +138,20 @@ Result<void> useLogsAt(Files& files, const std::string& path) {
     return {};
 }
 
+bool isSameDirectory(const std::string& one, const std::string& other) {
+    std::error_code ignored;
+    return std::filesystem::equivalent(pathOf(one), pathOf(other), ignored);
+}
+
+// Finds a configured directory that has been moved or copied together with the zoo.cfg.
+Result<std::string> findCopiedDirectory(const std::string& configFile, const config::Property& setting) {
+    const std::string home = storage::parentOf(configFile),
+                      name = fileNameIn(withoutFinalSlash(setting.value));
+    std::string copy = (fileNameIn(home) == "conf" ? storage::parentOf(home) : home) + "/" + name;
+    if (auto found = requireExistingPath(copy + "/version-2"); !found) return found.error();
+    return copy;
+}
+
 // A server resolves a relative path against its working directory, which is usually the directory of its
 // zoo.cfg or the one above.
 Result<std::string> findConfiguredDirectory(const std::string& configFile, const config::Property& setting) {
@@ -153,22 +171,18 @@ Result<std::string> findConfiguredDirectory(const std::string& configFile, const
                               "not find the files there. Remove it from the setting.",
                               configFile, setting.key, setting.value)};
 
-    // The directory may have been moved or copied together with the zoo.cfg, which still names the original.
-    std::string copy =
-        (fileNameIn(home) == "conf" ? storage::parentOf(home) : home) + "/" + fileNameIn(named);
-    const bool hasCopy = isExistingDirectory(copy + "/version-2");
-    std::error_code ignored;
-    if (hasCopy && isExistingDirectory(named) &&
-        !std::filesystem::equivalent(pathOf(copy), pathOf(named), ignored))
+    // The zoo.cfg of a copy still names the original.
+    auto copy = findCopiedDirectory(configFile, setting);
+    if (copy && isExistingDirectory(named) && !isSameDirectory(*copy, named))
         return Error{
             storage::Errc::Missing,
             Core::tr("%1 sets %2 to \"%3\", but it may have been copied together with %4. Choose one of "
                      "these directories instead of the file.",
-                     configFile, setting.key, setting.value, copy)};
+                     configFile, setting.key, setting.value, *copy)};
     if (isExistingDirectory(named)) return named;
     if (std::string moved = home + "/" + fileNameIn(named); isExistingDirectory(moved + "/version-2"))
         return moved;
-    if (hasCopy) return copy;
+    if (copy) return copy;
 
     return Error{
         storage::Errc::Missing,
@@ -178,95 +192,141 @@ Result<std::string> findConfiguredDirectory(const std::string& configFile, const
             configFile, setting.key, setting.value)};
 }
 
-// Returns nothing if the file cannot be read, or does not set a valid jute.maxbuffer.
-std::optional<std::uint32_t> configuredMaxBuffer(const std::string& configFile) {
-    if (!isExistingFile(configFile)) return std::nullopt;
-    const auto text = readTextFile(configFile, kSmallFileLimit);
-    if (!text) return std::nullopt;
-    const auto properties = config::readProperties(*text, configFile);
-    if (!properties) return std::nullopt;
+// The keys of a zoo.cfg that matter here. No others are read, so that a zoo.cfg with which no server would
+// start still works.
+struct ServerSettings {
+    std::string file;
+    config::Property data = {}, logs = {};
+    std::optional<std::uint32_t> maxBuffer = {};
+    std::set<Sid> servers = {};
+};
 
-    std::optional<std::int64_t> bytes;
-    for (const config::Property& property : *properties)
-        if (config::withoutPrefix(property.key) == "jute.maxbuffer")
-            bytes = config::decodedNumber(property.value);
-    if (!bytes || *bytes < 1 || *bytes > INT32_MAX) return std::nullopt;
-    return static_cast<std::uint32_t>(*bytes);
+Error notAServerFile(const std::string& path) {
+    return {
+        storage::Errc::Missing,
+        Core::tr("%1 is not a ZooKeeper snapshot, a transaction log, or a zoo.cfg that sets dataDir.", path)};
 }
 
-// Reads only the keys that it needs, so that a zoo.cfg with which no server would start still works.
-Result<Files> listConfiguredFiles(const std::string& configFile, bool withLogs) {
-    Error unknown{
-        storage::Errc::Missing,
-        Core::tr("%1 is not a ZooKeeper snapshot, a transaction log, or a zoo.cfg that sets dataDir.",
-                 configFile)};
+std::optional<Sid> parseServerId(std::string_view text) {
+    const auto sid = parseInteger<Sid>(text);
+    return sid && *sid >= 0 ? sid : std::nullopt;
+}
+
+Result<ServerSettings> readServerSettings(const std::string& configFile) {
+    constexpr std::string_view kServerKey = "server.";
     const auto text = readTextFile(configFile, kSmallFileLimit);
-    if (!text) return unknown;
+    if (!text) return notAServerFile(configFile);
     const auto properties = config::readProperties(*text, configFile);
     if (!properties) return properties.error();
 
-    config::Property data, logs;
+    ServerSettings settings{configFile};
+    std::optional<std::int64_t> bytes;
     for (const config::Property& property : *properties) {
-        if (property.key == "dataDir") data = property;
-        if (property.key == "dataLogDir") logs = property;
+        if (property.key == "dataDir") settings.data = property;
+        if (property.key == "dataLogDir") settings.logs = property;
+        if (config::withoutPrefix(property.key) == "jute.maxbuffer")
+            bytes = config::decodedNumber(property.value);
+        if (property.key.starts_with(kServerKey))
+            if (const auto sid = parseServerId(property.key.substr(kServerKey.size())))
+                settings.servers.insert(*sid);
     }
-    if (data.value.empty()) return unknown;
 
-    const auto dataDir = findConfiguredDirectory(configFile, data);
-    if (!dataDir) return dataDir.error();
-    auto files = listDataDirectory(*dataDir);
-    if (files) files->isConfigured = true;
-    if (files) files->maxBuffer = configuredMaxBuffer(configFile);
-    if (!files || !withLogs || logs.value.empty()) return files;
+    if (bytes && *bytes >= 1 && *bytes <= INT32_MAX) settings.maxBuffer = static_cast<std::uint32_t>(*bytes);
+    return settings;
+}
 
-    const auto logDir = findConfiguredDirectory(configFile, logs);
-    if (!logDir) return logDir.error();
-    if (auto used = useLogsAt(*files, *logDir); !used) return used.error();
+Files withSettings(Files files, const ServerSettings& settings) {
+    files.maxBuffer = settings.maxBuffer;
+    files.listedServers = settings.servers;
     return files;
 }
 
-// Searches a directory that contains one server's dataDir, and perhaps its dataLogDir or its zoo.cfg. The
-// data that is inside has priority over the zoo.cfg, which in a copy still names the original.
-Result<Files> listServerHome(const std::string& home, bool withLogs) {
+using FindDirectory = Result<std::string> (*)(const std::string& configFile, const config::Property& setting);
+
+Result<Files> listConfiguredFiles(const ServerSettings& settings, bool withLogs, FindDirectory find) {
+    if (settings.data.value.empty()) return notAServerFile(settings.file);
+    const auto dataDir = find(settings.file, settings.data);
+    if (!dataDir) return dataDir.error();
+    auto files = listDataDirectory(*dataDir);
+    if (!files) return files;
+    files->isConfigured = true;
+
+    if (withLogs && !settings.logs.value.empty()) {
+        const auto logDir = find(settings.file, settings.logs);
+        if (!logDir) return logDir.error();
+        if (auto used = useLogsAt(*files, *logDir); !used) return used.error();
+    }
+    return withSettings(std::move(*files), settings);
+}
+
+// Lists the subdirectories of `home` that have snapshots or logs in their version-2.
+Result<std::vector<Files>> listInnerDirectories(const std::string& home) {
     const auto names = storage::systemDisk()->list(home);
     if (!names) return names.error();
 
-    std::vector<Files> data, logs;
+    std::vector<Files> inner;
     for (const std::string& name : *names) {
         if (!isExistingDirectory(home + "/" + name + "/version-2")) continue;
         auto files = listDataDirectory(home + "/" + name);
-        if (!files) return files;
-        if (hasDataFiles(*files)) (files->snapshots.empty() ? logs : data).push_back(std::move(*files));
+        if (!files) return files.error();
+        if (hasDataFiles(*files)) inner.push_back(std::move(*files));
     }
-    if (data.size() > 1 || logs.size() > 1)
-        return Error{storage::Errc::Missing,
-                     Core::tr("%1 contains several data directories. Choose one of them.", home)};
+    return inner;
+}
 
-    Files files;
-    if (!data.empty())
-        files = data.front();
-    else if (!logs.empty())
-        files = logs.front();
-    if (files.logs.empty() && !logs.empty()) {
-        files.logs = logs.front().logs;
-        files.logDirectory = logs.front().logDirectory;
-    }
+// Takes the only directory with snapshots as the dataDir, and the only one with logs as the dataLogDir.
+Result<Files> combineInnerDirectories(const std::string& home, const std::vector<Files>& inner) {
+    Files files = inner.empty() ? Files() : inner.front();
+    for (const Files& each : inner | std::views::drop(1)) {
+        const bool isAmbiguous = (!each.snapshots.empty() && !files.snapshots.empty()) ||
+                                 (!each.logs.empty() && !files.logs.empty());
+        if (isAmbiguous)
+            return Error{storage::Errc::Missing,
+                         Core::tr("%1 contains several data directories. Choose one of them.", home)};
 
-    const std::vector<std::string> configFiles{home + "/zoo.cfg", home + "/conf/zoo.cfg"};
-    if (const auto found = std::ranges::find_if(configFiles, isExistingFile); found != configFiles.end())
-        files.maxBuffer = configuredMaxBuffer(*found);
-    if (!files.logs.empty()) return files;
-
-    for (const std::string& configFile : configFiles) {
-        if (!isExistingFile(configFile)) continue;
-        auto configured = listConfiguredFiles(configFile, withLogs);
-        if (!hasDataFiles(files)) return configured;
-        std::error_code ignored;
-        if (configured && std::filesystem::equivalent(pathOf(configured->snapshotDirectory),
-                                                      pathOf(files.snapshotDirectory), ignored))
-            return configured;
+        if (!each.snapshots.empty()) {
+            files.snapshots = each.snapshots;
+            files.snapshotDirectory = each.snapshotDirectory;
+        }
+        if (!each.logs.empty()) {
+            files.logs = each.logs;
+            files.logDirectory = each.logDirectory;
+        }
     }
     return files;
+}
+
+// Lists a folder that contains one server's directories or its zoo.cfg. The result is that of opening the
+// zoo.cfg, unless the folder is a copy whose zoo.cfg still names the original. Only if the zoo.cfg does not
+// lead to the data in the folder are the directories identified by their contents.
+Result<Files> listServerHome(const std::string& home, bool withLogs) {
+    const auto inner = listInnerDirectories(home);
+    if (!inner) return inner.error();
+
+    const std::vector<std::string> configFiles{home + "/zoo.cfg", home + "/conf/zoo.cfg"};
+    const auto configFile = std::ranges::find_if(configFiles, isExistingFile);
+    if (configFile == configFiles.end()) return combineInnerDirectories(home, *inner);
+    const auto settings = readServerSettings(*configFile);
+    if (!settings) return inner->empty() ? settings.error() : combineInnerDirectories(home, *inner);
+
+    const auto usesInnerData = [&inner](const Result<Files>& files) {
+        return files && std::ranges::any_of(*inner, [&files](const Files& each) {
+                   return isSameDirectory(each.snapshotDirectory, files->snapshotDirectory);
+               });
+    };
+    auto configured = listConfiguredFiles(*settings, withLogs, findConfiguredDirectory);
+    if (inner->empty() || usesInnerData(configured)) return configured;
+    if (auto copied = listConfiguredFiles(*settings, withLogs, findCopiedDirectory)) return copied;
+
+    auto files = combineInnerDirectories(home, *inner);
+    if (!files) return files;
+
+    // A server with a separate dataLogDir does not start on a directory that has both kinds of file.
+    const bool needsTwo = withLogs && !settings->logs.value.empty() &&
+                          withoutFinalSlash(settings->logs.value) != withoutFinalSlash(settings->data.value);
+    const bool hasOne = inner->size() == 1 && !files->logs.empty() && !files->snapshots.empty();
+    if (needsTwo && hasOne && !configured) return configured;
+    return withSettings(std::move(*files), *settings);
 }
 
 Result<Files> listOneServer(const std::string& path, bool withLogs, const OnProgress& progress) {
@@ -284,13 +344,31 @@ Result<Files> listOneServer(const std::string& path, bool withLogs, const OnProg
     if (*contents == FileContents::Archive)
         return Error{storage::Errc::Missing,
                      Core::tr("%1 is an archive. Extract it, and choose the extracted files.", path)};
-    if (*contents == FileContents::Other) return listConfiguredFiles(path, withLogs);
-    return listSingleFile(path, *contents, progress);
+    if (*contents != FileContents::Other) return listSingleFile(path, *contents, progress);
+
+    const auto settings = readServerSettings(path);
+    if (!settings) return settings.error();
+    return listConfiguredFiles(*settings, withLogs, findConfiguredDirectory);
 }
 
-std::optional<Sid> parseServerId(std::string_view text) {
-    const auto sid = parseInteger<Sid>(text);
-    return sid && *sid >= 0 ? sid : std::nullopt;
+// Returns the error for a folder without data files. It names the subdirectories that can be opened instead.
+Error noServerIn(const std::string& folder) {
+    constexpr std::size_t kMostNames = 9;
+    auto names = storage::systemDisk()->list(folder);
+    if (!names) return noDataFilesIn(folder);
+    std::ranges::sort(*names);
+
+    std::vector<std::string> members;
+    for (const std::string& name : *names) {
+        if (members.size() == kMostNames || !isExistingDirectory(folder + "/" + name)) continue;
+        const auto files = listOneServer(folder + "/" + name, false, {});
+        if (files && hasDataFiles(*files)) members.push_back(name);
+    }
+    if (members.empty()) return noDataFilesIn(folder);
+
+    return {storage::Errc::Missing,
+            Core::tr("%1 is not the directory of one server. Choose one of its subdirectories, such as: %2.",
+                     folder, fmt::format("{}", fmt::join(members, ", ")))};
 }
 
 std::string absoluteDirectory(const std::string& path) {
@@ -365,7 +443,7 @@ Result<std::vector<Files>> findMembers(const Location& location, const OnProgres
     if (!files) return files.error();
     if (!location.logPath.empty())
         if (auto used = useLogsAt(*files, withoutFinalSlash(location.logPath)); !used) return used.error();
-    if (!hasDataFiles(*files)) return noDataFilesIn(files->snapshotDirectory);
+    if (!hasDataFiles(*files)) return noServerIn(files->snapshotDirectory);
     identifyServer(*files);
     members.push_back(std::move(*files));
     return members;

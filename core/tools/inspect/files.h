@@ -5,6 +5,7 @@
 #include "inspect/progress.h"
 
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -34,6 +35,7 @@ struct Files {
     std::vector<DataFile> snapshots, logs; // Each list starts with the oldest file.
     std::optional<Sid> myid;
     std::optional<std::uint32_t> maxBuffer; // The jute.maxbuffer in the server's zoo.cfg, in bytes.
+    std::set<Sid> listedServers;            // The IDs of the server.N lines in that file.
     bool singleFile = false;                // True if the location names one snapshot or log.
     bool isConfigured = false;              // True if a zoo.cfg has named the directories.
     std::size_t otherMembers = 0;           // The number of a lab's servers that findFiles() did not choose.

@@ -11,13 +11,10 @@ std::optional<Verdict::Omission> missingLogs(const Files& files) {
         kNoLogs,
         Core::tr("No transaction logs were found for %1, so changes after its last snapshot are unknown.",
                  files.name),
-        files.isConfigured
-            ? Core::tr(
-                  "This is normal if the server has not logged a write since a repair or resynchronisation. "
-                  "Otherwise check dataLogDir in the zoo.cfg, or specify the log directory (--log-dir).")
-            : Core::tr("If the server has a dataLogDir, specify it as the log directory (--log-dir), or "
-                       "choose the "
-                       "server's zoo.cfg.")};
+        Core::tr(
+            "This is normal for a repaired copy, and for a server that has not logged a write since a "
+            "resynchronisation. Otherwise open the server's zoo.cfg, or specify its dataLogDir as the log "
+            "directory (--log-dir on the command line).")};
 }
 
 std::optional<Verdict::Omission> missingSnapshots(const Files& files) {

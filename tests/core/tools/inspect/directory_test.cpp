@@ -159,6 +159,16 @@ TEST(FindFiles, ChoosesTheMostRecentServerOfALab) {
     EXPECT_EQ(findFiles({lab + "/server2/zoo.cfg"}).value().logs.size(), 1u);
 }
 
+TEST(FindFiles, NamesTheMembersInAFolder) {
+    const DirectoryBuilder builder;
+    const std::string ensemble = builder.folder() + "/ensemble";
+    for (const char* const member : {"/zk2/data", "/zk1/data"})
+        copyInspectedFiles(builder.path(), ensemble + member);
+    builder.writeFile(ensemble + "/notes/readme.txt", "hello");
+
+    EXPECT_TRUE(whyNoFiles({ensemble}).ends_with(": zk1, zk2.")) << whyNoFiles({ensemble});
+}
+
 TEST(FindFiles, ExplainsWhatIsWrong) {
     const DirectoryBuilder builder({.firstSnapshot = false});
     const std::string folder = builder.folder();

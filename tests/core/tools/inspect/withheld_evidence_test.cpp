@@ -154,6 +154,148 @@ TEST(WithheldEvidence, TheTransactionsThatARestoredMemberLacksAreCounted) {
     }
 }
 
+// The ensemble discards the last `lost` transactions of `owner`, which then rejoins and receives a snapshot.
+struct DiscardedWrites {
+    DiscardedWrites(unsigned seed, std::mt19937& random) : lost(2 + random() % 30) {
+        for (DirectoryBuilder* const member : {&owner, &leader})
+            writeHistory(*member, seed, 0, kHistorySteps, random);
+        kept = leader.last();
+        for (auto count = lost; count > 0; --count) {
+            owner.createSession();
+            if (random() % 9 == 0) owner.snapshot();
+        }
+        leader.newEpoch();
+        leader.create("/new");
+        owner.close();
+    }
+    void rejoin() {
+        const std::string snapshot = leader.snapshot();
+        std::filesystem::copy_file(pathOf(snapshot), pathOf(owner.snapshots() + "/" + fileNameIn(snapshot)));
+        const Zxid next = leader.create("/later");
+        std::filesystem::copy_file(pathOf(leader.logPath(next)), pathOf(owner.logPath(next)));
+    }
+    MemberComparison compared() const { return compareMembers({owner.open(), leader.open()}).value(); }
+
+    DirectoryBuilder owner, leader;
+    std::uint64_t lost;
+    Zxid kept;
+};
+
+TEST(WithheldEvidence, DiscardedTransactionsAreReportedAlikeAfterASnapshotHasReplacedThem) {
+    for (const unsigned seed : test::SeedRange(12)) {
+        std::mt19937 random(seed);
+        DiscardedWrites members(seed, random);
+        const MemberComparison before = members.compared();
+        members.rejoin();
+        const MemberComparison after = members.compared();
+
+        EXPECT_EQ(after.divergence.value().skippedCount, members.lost);
+        EXPECT_EQ(after.divergence.value().zxid, members.kept.next());
+        EXPECT_EQ(after.verdict.summary(), before.verdict.summary());
+        EXPECT_EQ(after.advice, before.advice);
+    }
+}
+
+TEST(WithheldEvidence, MembersNeverAgreeWhileAFileShowsADiscardedTransaction) {
+    for (const unsigned seed : test::SeedRange(40)) {
+        std::mt19937 random(seed);
+        DiscardedWrites members(seed, random);
+        members.rejoin();
+
+        // Each step deletes the oldest log of a member, as a purge does.
+        for (;;) {
+            DirectoryBuilder& purged = random() % 2 == 0 ? members.owner : members.leader;
+            const std::vector<DataFile> logs = findFiles(purged.location()).value().logs;
+            if (logs.size() == 1) break;
+            std::filesystem::remove(pathOf(logs.front().path));
+
+            const auto owner = members.owner.open();
+            const auto isDiscarded = [&members](Zxid zxid) {
+                return zxid > members.kept && zxid.epoch() == members.kept.epoch();
+            };
+            const bool hasTrace = owner->zxidAt(0).epoch() <= members.kept.epoch() ||
+                                  std::ranges::any_of(owner->files().snapshots, isDiscarded, &DataFile::zxid);
+            const Verdict verdict = members.compared().verdict;
+            EXPECT_TRUE(!hasTrace || verdict.outcome() != VerdictOutcome::NoneFound) << verdict.summary();
+        }
+    }
+}
+
+TEST(WithheldEvidence, AFaultyMemberDoesNotHideTheLossBetweenTwoOthers) {
+    for (const unsigned seed : test::SeedRange(6)) {
+        std::mt19937 random(seed);
+        DiscardedWrites members(seed, random);
+        if (seed % 2 == 0) members.rejoin();
+        DirectoryBuilder faulty;
+        faulty.create("/wrong");
+
+        const MemberComparison result =
+            compareMembers({faulty.open(), members.owner.open(), members.leader.open()}).value();
+        EXPECT_EQ(result.divergence.value().kind, Divergence::Kind::Transaction);
+        EXPECT_NE(result.verdict.summary().english().find(std::to_string(members.lost) + " transactions"),
+                  std::string::npos);
+        EXPECT_NE(result.advice.english().find("acknowledged writes are missing"), std::string::npos);
+    }
+}
+
+TEST(WithheldEvidence, LaterChangesAreCompleteOrUnknown) {
+    for (const unsigned seed : test::SeedRange(40)) {
+        std::mt19937 random(seed);
+        DirectoryBuilder member;
+        writeHistory(member, seed, 0, kHistorySteps / 2, random);
+        const Zxid then = member.last();
+        member.snapshot();
+        writeHistory(member, seed, kHistorySteps / 2, kHistorySteps, random);
+        member.snapshot();
+
+        const auto marksAfter = [&] { return LaterChanges::of(PastTree::at(member.open(), then).value()); };
+        const std::size_t changed = marksAfter().value()->markOf("/").changedBelow;
+
+        member.close();
+        const Files files = findFiles(member.location()).value();
+        for (const DataFile& log : files.logs)
+            if (random() % 2 == 0) std::filesystem::remove(pathOf(log.path));
+        const auto marks = marksAfter();
+        EXPECT_TRUE(!marks || (*marks)->markOf("/").changedBelow == changed) << "seed " << seed;
+    }
+}
+
+TEST(WithheldEvidence, AFolderHasTheVerdictOfItsConfiguration) {
+    enum class Fault { None, LogsCopied, LogsMoved, NoServerId, UnlistedServerId };
+    for (const unsigned seed : test::SeedRange(15)) {
+        std::mt19937 random(seed);
+        DirectoryBuilder member({.separateLogs = true});
+        writeHistory(member, seed, 0, kHistorySteps, random);
+        member.close();
+
+        const auto fault = static_cast<Fault>(seed % 5);
+        if (fault == Fault::LogsCopied || fault == Fault::LogsMoved)
+            std::filesystem::copy(pathOf(member.logs()), pathOf(member.snapshots()));
+        const Files files = findFiles(member.location()).value();
+        for (const DataFile& log : files.logs)
+            if (fault == Fault::LogsMoved) std::filesystem::remove(pathOf(log.path));
+        if (fault != Fault::NoServerId)
+            member.writeFile(member.path() + "/myid", fault == Fault::UnlistedServerId ? "7" : "2");
+
+        const std::string config = member.folder() + "/zoo.cfg";
+        const std::string home = random() % 2 == 0 ? member.folder() : "/no/such/home";
+        member.writeFile(config, "dataDir=" + home + "/data\ndataLogDir=" + home +
+                                     "/logs\nserver.1=a:1:2\nserver.2=b:1:2\n");
+        const DirectoryBuilder elsewhere;
+        const std::string copy = elsewhere.folder() + "/copy";
+        std::filesystem::copy(pathOf(member.folder()), pathOf(copy),
+                              std::filesystem::copy_options::recursive);
+
+        for (const std::string& path : {config, member.folder(), copy}) {
+            const CheckReport report = check(*DataDirectory::open(findFiles({path}).value()).value()).value();
+            EXPECT_EQ(report.verdict.isClean(), fault == Fault::None) << path << report.verdict.summary();
+            for (const StartPrediction& each : report.predictions)
+                EXPECT_TRUE(!each.member ||
+                            (each.outcome == StartPrediction::Outcome::Fails) == (fault != Fault::None));
+        }
+    }
+}
+
 TEST(WithheldEvidence, FilesOutsideVersion2AreNotSound) {
     for (const unsigned seed : test::SeedRange(8)) {
         std::mt19937 random(seed);
