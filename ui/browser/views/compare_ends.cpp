@@ -83,8 +83,9 @@ void CompareEnds::connectFields() {
     // While two trees are compared at the same path, editing the source's path edits both.
     connect(fromPath_, &QLineEdit::textEdited, this, [this](const QString& path) {
         const bool isBetweenTrees = sessionIn(*from_) != nullptr && sessionIn(*from_) != destination();
-        const bool wereSame = toPath_->text() == previousFromPath_;
-        if (wereSame && isBetweenTrees) toPath_->setText(path);
+        const Session *const from = sessionIn(*from_), *const to = destination();
+        const bool wereSame = toPath_->text() == counterpartOf(previousFromPath_, from, to);
+        if (wereSame && isBetweenTrees) toPath_->setText(counterpartOf(path, from, to));
     });
     connect(fromPath_, &QLineEdit::textChanged, this,
             [this](const QString& path) { previousFromPath_ = path; });
@@ -101,11 +102,13 @@ void CompareEnds::connectFields() {
             fromPath_->clear();
         else if (fromPath_->text().isEmpty())
             fromPath_->setText(toPath_->text());
+        updateDestinationPath();
         showSourceKind();
         Q_EMIT compareRequested();
     });
     connect(to_, &QComboBox::currentIndexChanged, this, [this] {
         if (openIfSaved(*to_)) return;
+        updateDestinationPath();
         showSourceKind();
         Q_EMIT compareRequested();
     });
@@ -127,9 +130,29 @@ void CompareEnds::startFrom(const ComparisonSource& source) {
         if (to == source.session) to = browser->session();
 
     listSessions(source.session, to);
-    fromPath_->setText(fromUtf8(source.path));
-    toPath_->setText(fromUtf8(source.path));
+    QString path = fromUtf8(source.path);
+    if (to != nullptr && counterpartOf(path, source.session, to).isEmpty())
+        path = fromUtf8(to->options().connect.chroot);
+
+    fromPath_->setText(path);
+    toPath_->setText(counterpartOf(path, source.session, to));
     showSourceKind();
+}
+
+// Returns the path on `to` that corresponds to `path` on `from`. Either session may be null.
+QString CompareEnds::counterpartOf(const QString& path, const Session* from, const Session* to) const {
+    const bool isFromPast = from != nullptr && from == past_;
+    return isFromPast && to != nullptr ? pastPathOn(*to, path.toStdString()) : path;
+}
+
+// After another end has been chosen, paths that corresponded to each other still do.
+void CompareEnds::updateDestinationPath() {
+    const Session* const from = sessionIn(*from_);
+    if (from == nullptr || from != past_) return;
+
+    const QString path = fromPath_->text();
+    if (toPath_->text() == counterpartOf(path, sessionAt(fromIndex_), sessionAt(toIndex_)))
+        toPath_->setText(counterpartOf(path, from, destination()));
 }
 
 void CompareEnds::focusDestination() {
@@ -257,9 +280,12 @@ void CompareEnds::swapEnds() {
     Q_EMIT compareRequested();
 }
 
+Session* CompareEnds::sessionAt(int index) const {
+    return std::size_t(index) < sessions_.size() ? sessions_[std::size_t(index)].data() : nullptr;
+}
+
 Session* CompareEnds::sessionIn(const QComboBox& box) const {
-    const auto index = std::size_t(box.currentIndex());
-    return index < sessions_.size() ? sessions_[index].data() : nullptr;
+    return sessionAt(box.currentIndex());
 }
 
 std::optional<ComparisonSource> CompareEnds::source() const {

@@ -23,7 +23,8 @@ class CompareEnds : public QWidget {
     CompareEnds(ConnectionTabs& tabs, QWidget* parent);
 
     // Chooses a source, which must have a session, and the same path on another connection if there is one.
-    // A session without a tab is a past tree.
+    // A session without a tab is a past tree. If its path is outside the chroot of the destination, the
+    // comparison starts from that chroot instead.
     void startFrom(const ComparisonSource& source);
     // Moves the focus to the path of the destination.
     void focusDestination();
@@ -52,6 +53,9 @@ class CompareEnds : public QWidget {
     void updateSessions();
     void showSourceKind();
     void swapEnds();
+    void updateDestinationPath();
+    QString counterpartOf(const QString& path, const Session* from, const Session* to) const;
+    Session* sessionAt(int index) const;
     Session* sessionIn(const QComboBox& box) const;
 
     ConnectionTabs& tabs_;

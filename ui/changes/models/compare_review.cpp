@@ -1,5 +1,7 @@
 #include "ui/changes/models/compare_review.h"
 
+#include "client/typed_input.h"
+#include "health/ownership.h"
 #include "tree/path.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
@@ -176,6 +178,12 @@ QString problemOfEnds(const ComparisonSource& source, const Session& destination
 }
 
 } // namespace
+
+QString pastPathOn(const Session& connection, const std::string& path) {
+    const std::string& chroot = connection.options().connect.chroot;
+    if (chroot.empty()) return fromUtf8(path);
+    return fromUtf8(zk::health::pathInChroot(zk::client::withoutTrailingSlash(path), chroot).value_or(""));
+}
 
 std::unique_ptr<Review> comparisonOf(const ComparisonSource& source, Session& destination,
                                      const std::string& path) {

@@ -17,6 +17,10 @@ struct ComparisonSource {
     bool operator==(const ComparisonSource&) const = default;
 };
 
+// Converts a path in a data directory, which is absolute, to the path of the same znode on a connection,
+// which is relative to its chroot. Returns an empty string if the znode is outside the chroot.
+QString pastPathOn(const Session& connection, const std::string& path);
+
 // Returns the review that compares the source with this path. If a path is invalid or the ends are the same,
 // the review stays in Stage::Idle and explains that.
 std::unique_ptr<Review> comparisonOf(const ComparisonSource& source, Session& destination,

@@ -26,6 +26,22 @@ OpenDirectory& OpenDirectories::open(zk::inspect::Location location) {
     return opened;
 }
 
+QString OpenDirectories::labelOf(const OpenDirectory& directory) const {
+    QStringList namesakes;
+    for (const auto& other : all_)
+        if (other.get() != &directory && other->name() == directory.name())
+            namesakes += fromUtf8(other->location().path);
+    if (namesakes.isEmpty()) return directory.name();
+
+    const QString path = fromUtf8(directory.location().path);
+    for (int parts = 2; parts <= path.count(u'/'); ++parts) {
+        const QString end = path.section(u'/', -parts);
+        const auto hasSameEnd = [&](const QString& other) { return other.section(u'/', -parts) == end; };
+        if (std::ranges::none_of(namesakes, hasSameEnd)) return QDir::toNativeSeparators(end);
+    }
+    return QDir::toNativeSeparators(path);
+}
+
 void OpenDirectories::close(const OpenDirectory& directory) {
     Q_EMIT aboutToClose(&directory);
     const auto at = std::ranges::find_if(all_, [&](const auto& each) { return each.get() == &directory; });

@@ -18,6 +18,8 @@ class OpenDirectories : public QObject {
     // Opens the location, or reloads it if it is already open.
     OpenDirectory& open(zk::inspect::Location location);
     void close(const OpenDirectory& directory);
+    // Returns the name of the directory or, if another has the same name, the end of its path.
+    QString labelOf(const OpenDirectory& directory) const;
     // Returns the directories in the order in which they were opened.
     const std::vector<std::unique_ptr<OpenDirectory>>& all() const { return all_; }
 

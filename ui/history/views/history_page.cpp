@@ -317,6 +317,10 @@ void HistoryPage::showZnode(const std::string& path) {
     if (zk::tree::isValidPath(path)) tree_->select(path);
 }
 
+std::string HistoryPage::selectedZnode() const {
+    return tree_->model().nearestExisting(tree_->selected());
+}
+
 void HistoryPage::offerRestore(zk::Zxid zxid, const std::string& path) {
     open_.goTo(zxid);
     if (!zk::tree::isValidPath(path)) return;

@@ -36,6 +36,8 @@ class HistoryPage : public QWidget {
     void setViewChoices(ViewChoices* choices);
     // Selects a znode in the tree, as soon as the tree is ready.
     void showZnode(const std::string& path);
+    // Returns the path of the selected znode, or of its nearest ancestor that exists at this moment.
+    std::string selectedZnode() const;
     // Opens the list of deleted znodes whose path contains `text`.
     void findDeleted(const QString& text = {});
     // Opens the search over the names and values in the tree.

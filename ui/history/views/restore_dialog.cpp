@@ -5,6 +5,7 @@
 #include "ui/bridge/text.h"
 #include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/changes/models/compare_review.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/lock_button.h"
 #include "ui/history/models/directory_text.h"
@@ -168,15 +169,10 @@ Browser* RestoreDialog::chosenBrowser() const {
                                                                                       : nullptr;
 }
 
-// The files have whole paths, but the paths of a connection are relative to its chroot.
 void RestoreDialog::showConnection() {
     Session* const session = chosenBrowser() != nullptr ? chosenBrowser()->session() : nullptr;
     lock_->setSession(session);
-    if (session != nullptr && !target_->isModified()) {
-        const std::string& chroot = session->options().connect.chroot;
-        const bool inside = !chroot.empty() && zk::tree::isAtOrBelow(path_, chroot);
-        target_->setText(fromUtf8(inside ? movedFrom(chroot, {path_}, "/").front() : path_));
-    }
+    if (session != nullptr && !target_->isModified()) target_->setText(pastPathOn(*session, path_));
     validate();
 }
 

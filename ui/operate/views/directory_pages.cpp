@@ -85,7 +85,9 @@ QLayout* DirectoryPages::makeHeader() {
     compare_->setObjectName(QStringLiteral("comparePastTree"));
     compare_->setToolTip(tr("Compare the tree at the chosen moment with a connection"));
     connect(compare_, &QPushButton::clicked, this, [this] {
-        if (directory_.session() != nullptr) Q_EMIT compareRequested();
+        if (directory_.session() == nullptr) return;
+        const auto* history = static_cast<const HistoryPage*>(pages_[std::size_t(Page::History)].page);
+        Q_EMIT compareRequested(history != nullptr ? history->selectedZnode() : "/");
     });
 
     auto* row = new QHBoxLayout;

@@ -41,7 +41,7 @@ class DirectoryPages : public QFrame {
     // The first three signals are emitted only while the directory has a tree.
     void restoreRequested(const std::string& path);
     void labRequested();
-    void compareRequested();
+    void compareRequested(const std::string& path);
     void openRequested(const zk::inspect::Location& location);
     void closeRequested();
 

@@ -363,7 +363,7 @@ DirectoryPages& OperateWorkspace::showDirectory(OpenDirectory& directory) {
                 [this](const zk::inspect::Location& location) { openDirectory(location); });
         connect(pages, &DirectoryPages::closeRequested, this, &OperateWorkspace::closeDirectory);
         connect(pages, &DirectoryPages::compareRequested, this,
-                [this, &directory] { comparePastTree(directory); });
+                [this, &directory](const std::string& path) { comparePastTree(directory, path); });
     }
 
     directory_ = pages;
@@ -420,7 +420,7 @@ void OperateWorkspace::addDirectoryRows(std::vector<EnsembleList::Row>& rows) {
         else if (unread)
             status = tr("not read");
 
-        rows.push_back({Kind::Open, each->name(), status,
+        rows.push_back({Kind::Open, directories_.labelOf(*each), status,
                         unread ? HealthLevel::Warning : HealthLevel::Unknown,
                         directory_ != nullptr && &directory_->directory() == each.get(),
                         [this, chosen = QPointer<OpenDirectory>(each.get())] {
@@ -542,11 +542,11 @@ DirectoryPages& OperateWorkspace::revealDirectory(const zk::inspect::Location& l
     return pages;
 }
 
-void OperateWorkspace::comparePastTree(OpenDirectory& directory) {
+void OperateWorkspace::comparePastTree(OpenDirectory& directory, const std::string& path) {
     if (browse_.session() != nullptr)
         return CompareDialog::showFor(
             tabs_,
-            {.session = directory.session(), .path = "/", .warning = inexactTreeWarning(*directory.tree())});
+            {.session = directory.session(), .path = path, .warning = inexactTreeWarning(*directory.tree())});
 
     window_.notices()
         .offer(tr("To compare this tree, first connect to an ensemble."), tr("Connect…"),

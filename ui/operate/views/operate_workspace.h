@@ -62,7 +62,7 @@ class OperateWorkspace : public QFrame, public Workspace {
     // These open the dialogs that choose a data directory and download a snapshot.
     void askForDirectory();
     void askForSnapshot();
-    void comparePastTree(OpenDirectory& directory);
+    void comparePastTree(OpenDirectory& directory, const std::string& path);
     // Calls openDirectory(), and switches the window to this workspace.
     DirectoryPages& revealDirectory(const zk::inspect::Location& location);
 

@@ -24,6 +24,7 @@
 #include "undo/history.h"
 
 #include <QCheckBox>
+#include <QComboBox>
 #include <QDir>
 #include <QDropEvent>
 #include <QLabel>
@@ -314,6 +315,51 @@ TEST_F(DirectoryWindow, SpaceAndCompareWorkOnThePastTree) {
     ASSERT_TRUE(reviewShows("The two subtrees have the same"));
     directory().reload();
     EXPECT_TRUE(reviewShows("The source has been closed."));
+}
+
+TEST_F(DirectoryWindow, AComparisonPairsEachPastZnodeWithTheSameZnodeBelowAChroot) {
+    DirectoryBuilder files;
+    files.create("/shop");
+    const zk::Zxid last = files.create("/shop/db");
+    make("/shop");
+    zk::client::Options below = options();
+    below.connect.chroot = "/shop";
+    console->connectTo(below, Connection());
+    ASSERT_TRUE(connected());
+    ASSERT_TRUE(openAt(files, last));
+
+    const auto paths = [] {
+        return (reviewPart<QLineEdit>("fromPath").text() + u' ' + reviewPart<QLineEdit>("toPath").text())
+            .toStdString();
+    };
+    press("comparePastTree");
+    EXPECT_EQ(paths(), "/shop /");
+    QTest::keyClicks(&reviewPart<QLineEdit>("fromPath"), QStringLiteral("/d"));
+    EXPECT_EQ(paths(), "/shop/d /d");
+
+    window().shownDirectory()->showHistory().showZnode("/shop/db");
+    press("comparePastTree");
+    EXPECT_EQ(paths(), "/shop/db /db");
+
+    auto& destinations = reviewPart<QComboBox>("compareTo");
+    const int withChroot = destinations.currentIndex();
+    destinations.setCurrentIndex(1 - withChroot);
+    EXPECT_EQ(paths(), "/shop/db /shop/db");
+    destinations.setCurrentIndex(withChroot);
+    EXPECT_EQ(paths(), "/shop/db /db");
+
+    reviewPart<QLineEdit>("fromPath").selectAll();
+    QTest::keyClicks(&reviewPart<QLineEdit>("fromPath"), QStringLiteral("/"));
+    EXPECT_EQ(paths(), "/ ");
+}
+
+TEST_F(DirectoryWindow, DirectoriesWithTheSameNameHaveDifferentRows) {
+    DirectoryBuilder one, other;
+    ASSERT_TRUE(openAt(one, one.create("/a")));
+    ASSERT_TRUE(openAt(other, other.create("/a")));
+
+    for (const DirectoryBuilder* const files : {&one, &other})
+        EXPECT_EQ(listedRows().filter(fromUtf8(zk::inspect::fileNameIn(files->folder()))).size(), 1);
 }
 
 TEST_F(DirectoryWindow, ClientAddressesComeFromOpenAndSavedConnections) {
