@@ -117,6 +117,7 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
         *dialer, *options, arguments.json, printer, patience,
         [tls = options->tls](const client::ConnectString& connect) { return whyNoServer(connect, tls); });
     loop.setMonitors([] { return monitor::makeService(launch::makeContainerTunnels()); });
+    loop.setPinTarget([](const auto& target) { return launch::makeFinder()->pinned(target, {}); });
     loop.setCodecs(launch::consoleDecoder(), launch::consoleEncoder());
     if (terminals().out) loop.setHelpWidth(helpWidth());
     const bool asksUser = canAskUser() && (words.empty() || wasStartedByHand());

@@ -219,6 +219,9 @@ int ShellLoop::connect(const shell::Command& command) {
     std::string remark;
     if (!command.arguments.empty()) {
         client::ConnectString next = *client::parseServers(command.arguments[0]);
+        if (const auto target = client::targetOf(next.servers); target && pinTarget_)
+            next.servers.front().host = toString(pinTarget_(*target));
+
         const auto& known = options_.connect.servers;
         const bool elsewhere =
             std::any_of(next.servers.begin(), next.servers.end(), [&](const client::Address& server) {

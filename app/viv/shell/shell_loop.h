@@ -2,6 +2,7 @@
 // a session of its own carries out; connect, close and quit are about that session.
 #pragma once
 
+#include "client/target.h"
 #include "viv/common/terminal.h"
 #include "viv/shell/line_reader.h"
 #include "viv/shell/shell_session.h"
@@ -60,6 +61,9 @@ class ShellLoop {
     // Sets the function that is called before `deleteall /`. If it returns an error, nothing is deleted.
     using RootGuard = std::function<Result<void>(const client::ConnectString& connect)>;
     void setRootGuard(RootGuard guard) { rootGuard_ = std::move(guard); }
+    // Sets the function that ties the target of a `connect` command to the engine that is current then.
+    using PinTarget = std::function<client::Target(const client::Target&)>;
+    void setPinTarget(PinTarget pin) { pinTarget_ = std::move(pin); }
 
     // See shell::Interpreter::setHelpWidth().
     void setHelpWidth(std::size_t columns) { interpreter_.setHelpWidth(columns); }
@@ -91,6 +95,7 @@ class ShellLoop {
     MakeMonitors makeMonitors_;
     shell::Decode decode_;
     shell::Encode encode_;
+    PinTarget pinTarget_;
     RootGuard rootGuard_;
     std::unique_ptr<health::MonitorService> monitors_;
     std::unique_ptr<health::Monitor> monitor_; // It is kept between commands, to remember the members.
