@@ -108,7 +108,7 @@ void ReviewDifferences::showChosenChanges() {
 ReviewDifferences::ChosenLines ReviewDifferences::countLines(const LineChanges& changes,
                                                              const std::vector<bool>& chosen) {
     const std::vector<bool> isMasked = changes.changesToMaskedText();
-    ChosenLines lines;
+    ChosenLines lines{.mayBeMisplaced = changes.mayMisplaceLines(chosen)};
     for (std::size_t index = 0; index < chosen.size(); ++index) {
         if (!chosen[index]) continue;
 
@@ -132,6 +132,7 @@ QString ReviewDifferences::chosenLinesWarning() const {
         total.removed += lines.removed;
         total.masked += lines.masked;
         total.hasBlock = total.hasBlock || lines.hasBlock;
+        total.mayBeMisplaced = total.mayBeMisplaced || lines.mayBeMisplaced;
     }
 
     QStringList sentences;
@@ -141,6 +142,8 @@ QString ReviewDifferences::chosenLinesWarning() const {
         sentences += tr("The selected changes write %Ln lines.", nullptr, int(total.written));
     if (total.removed > 0)
         sentences += tr("The selected changes remove %Ln lines.", nullptr, int(total.removed));
+    if (total.mayBeMisplaced)
+        sentences += tr("The format is unknown, so check that the selected lines are in the right block.");
     return oneAfterTheOther(sentences);
 }
 

@@ -28,7 +28,7 @@ class ReviewDifferences : public CodeEditor {
     // What the chosen changes of one row do.
     struct ChosenLines {
         std::size_t written = 0, removed = 0, masked = 0; // Each is a number of lines.
-        bool hasBlock = false;
+        bool hasBlock = false, mayBeMisplaced = false;
     };
 
     // A row whose changes can be chosen one by one.

@@ -222,7 +222,7 @@ zk::Sentence LineChanges::problemOf(const std::vector<bool>& chosen) const {
         if (isAtTop && !firstDocument) firstDocument = key.parent;
         if (line.isComment || key.parent != (isAtTop ? firstDocument : keys[line.parent].path))
             return zk::Core::tr("The selected changes would put line %1 of the new value into another block. "
-                                "Select the related changes too, or the whole znode.",
+                                "To change only that setting, edit the znode instead.",
                                 index + 1);
 
         if (key.isNamed && ++counts[key.path] > std::max(allowed[key.path].left, allowed[key.path].right))
@@ -231,6 +231,21 @@ zk::Sentence LineChanges::problemOf(const std::vector<bool>& chosen) const {
                                 index + 1);
     }
     return conversionOf(chosen);
+}
+
+bool LineChanges::mayMisplaceLines(const std::vector<bool>& chosen) const {
+    if (syntax_ != Syntax::Plain) return false;
+
+    bool mayDifferInBlocks = false;
+    for (std::size_t index = 0; index < changes_.size(); ++index) {
+        const Change& change = changes_[index];
+        const bool writesLines = change.bFrom < change.bTo;
+        const bool changesSetting =
+            writesLines && change.aFrom < change.aTo && keys_.left[change.aFrom].isNamed;
+        if (chosen[index] && writesLines && mayDifferInBlocks) return true;
+        if (!chosen[index] && !changesSetting) mayDifferInBlocks = true;
+    }
+    return false;
 }
 
 zk::Sentence LineChanges::conversionOf(const std::vector<bool>& chosen) const {

@@ -40,6 +40,9 @@ class LineChanges {
     // can depend on others, such as the one that adds its block. It is also a problem if a chosen line
     // is converted to other bytes than it has in the source. The result is empty otherwise.
     zk::Sentence problemOf(const std::vector<bool>& chosen) const;
+    // Returns true if the format is unknown, and a chosen line follows an unchosen change that might open or
+    // close a block. problemOf() cannot rule out that such a line ends up in another block.
+    bool mayMisplaceLines(const std::vector<bool>& chosen) const;
 
   private:
     // A line of texts() that is part of the rebuilt value.

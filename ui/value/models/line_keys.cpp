@@ -135,6 +135,26 @@ void labelNamesakes(const std::vector<KeyedBlock*>& blocks) {
         if (isRepeated(group) || std::get<1>(step).empty()) labelByContent(group);
 }
 
+// The deeper line comes first, because a line with less depth ends the block that the other one belongs to.
+void appendRemovalsAndAdditions(std::vector<Change>& changes, const Change& block,
+                                const PerSide<std::vector<LineKey>>& keys) {
+    std::size_t left = block.aFrom, right = block.bFrom;
+    const auto removalIsNext = [&] {
+        return left < block.aTo && (right == block.bTo || keys.left[left].depth >= keys.right[right].depth);
+    };
+
+    while (left < block.aTo || right < block.bTo) {
+        const std::size_t firstRemoved = left, firstAdded = right;
+        while (removalIsNext())
+            ++left;
+        if (left > firstRemoved) changes.push_back({firstRemoved, left, right, right});
+
+        while (right < block.bTo && !removalIsNext())
+            ++right;
+        if (right > firstAdded) changes.push_back({left, left, firstAdded, right});
+    }
+}
+
 } // namespace
 
 PerSide<std::vector<LineKey>> lineKeysOf(const PerSide<std::vector<std::string_view>>& lines,
@@ -155,11 +175,15 @@ PerSide<std::vector<LineKey>> lineKeysOf(const PerSide<std::vector<std::string_v
     }
 
     PerSide<std::vector<LineKey>> keys;
-    for (const WhichSide side : kBothSides)
-        for (std::size_t index = 0; index < lines[side].size(); ++index) {
+    for (const WhichSide side : kBothSides) {
+        keys[side].resize(lines[side].size());
+        std::size_t depth = 0;
+        for (std::size_t index = lines[side].size(); index-- > 0;) {
             const KeyedBlock& block = blocks[side][index];
-            keys[side].push_back({block.path, std::get<0>(keyStepOf(block)), !block.line.name.empty()});
+            if (!block.line.isComment) depth = block.depth;
+            keys[side][index] = {block.path, std::get<0>(keyStepOf(block)), depth, !block.line.name.empty()};
         }
+    }
     return keys;
 }
 
@@ -179,8 +203,7 @@ std::vector<Change> changesByKey(const PerSide<std::vector<std::string_view>>& l
     for (const Change& block :
          changesBetween({paths.left.begin(), paths.left.end()}, {paths.right.begin(), paths.right.end()})) {
         pairLinesUntil(block.aFrom);
-        if (left < block.aTo) changes.push_back({left, block.aTo, right, right});
-        if (right < block.bTo) changes.push_back({block.aTo, block.aTo, right, block.bTo});
+        appendRemovalsAndAdditions(changes, block, keys);
         left = block.aTo;
         right = block.bTo;
     }

@@ -17,18 +17,19 @@ namespace viv {
 struct LineKey {
     std::size_t path = 0;
     std::size_t parent = 0; // The path of the enclosing block. It is 0 for a comment.
+    std::size_t depth = 0;  // The number of enclosing blocks. A comment has the depth of the line after it.
     bool isNamed = false;
 };
 
 // Returns one key for each line. Blocks that have the same name, such as the entries of a list, are
-// identified by their "id", "name" or "key", and otherwise by the words that only they share, but never by
-// their position.
+// identified by their "id", "name" or "key", and otherwise by matchTexts().
 PerSide<std::vector<LineKey>> lineKeysOf(const PerSide<std::vector<std::string_view>>& lines,
                                          zk::syntax::Syntax syntax);
 
 // Returns the changes from the left text to the right one, in order. A change replaces one line with another
 // version of it, or adds or removes a block of lines. A line that has moved to another block is removed and
-// added, even if its text is the same.
+// added, even if its text is the same. Each added line is placed in its own block, before any
+// removed block that follows that one.
 std::vector<Change> changesByKey(const PerSide<std::vector<std::string_view>>& lines,
                                  const PerSide<std::vector<LineKey>>& keys);
 

@@ -34,11 +34,13 @@ Outline outlineByIndentation(const OutlinedText& lines, bool isYaml) {
         }
         hasContent = true;
 
-        // The entries of a YAML list may have the same indentation as its key.
-        const bool isSection = !isYaml && line.starts_with('[') && text.ends_with(']');
+        // The entries of a YAML list may have the same indentation as its key, and so may a block's brace.
+        const std::string_view heading = trimmedLine(text.substr(0, text.find_first_of("#;")));
+        const bool isSection = !isYaml && line.starts_with('[') && heading.ends_with(']');
         const bool isEntry = text == "-" || text.starts_with("- ");
         const std::size_t indentation = line.find_first_not_of(" \t");
-        const std::size_t level = isSeparator || isSection ? 0 : 2 * indentation + (isEntry ? 2 : 1);
+        const std::size_t level =
+            isSeparator || isSection ? 0 : 2 * indentation + (isEntry || text == "{" ? 2 : 1);
         while (!open.empty() && open.back().first >= level)
             open.pop_back();
 
@@ -48,7 +50,7 @@ Outline outlineByIndentation(const OutlinedText& lines, bool isYaml) {
         if (!name.empty()) name.insert(0, indentation, ' ');
 
         outline.push_back({.parent = open.empty() ? lines.size() : open.back().second,
-                           .name = isSection ? std::string(text) : name,
+                           .name = isSection ? std::string(heading) : name,
                            .isListEntry = isEntry,
                            .startsDocument = isSeparator});
         open.emplace_back(level, outline.size() - 1);

@@ -20,19 +20,29 @@ std::set<std::string_view> wordsOfEntry(const TextBlock& entry) {
                 words.insert(line.substr(start, end - start));
                 start = line.find_first_not_of(separators, end);
             }
-    words.erase("-"); // It starts every entry of a YAML list.
+
+    // Different entries often have the same number by coincidence, and each entry of a YAML list has a
+    // hyphen.
+    std::erase_if(words, [](std::string_view word) {
+        return word.find_first_not_of("-0123456789") == std::string_view::npos;
+    });
     return words;
 }
 
-// Settings often have the same number by coincidence, whereas a long name rarely repeats.
-std::size_t weightOfWord(std::string_view word) {
-    return word.find_first_not_of("0123456789") == std::string_view::npos ? 1 : 1 + word.size();
+bool shareAnyWord(const TextBlock& one, const TextBlock& other) {
+    const std::set<std::string_view> words = wordsOfEntry(one);
+    return std::ranges::any_of(wordsOfEntry(other),
+                               [&](std::string_view word) { return words.contains(word); });
 }
 
-// Maps the number of an entry to the weight of the words that it shares with each entry of the other side.
+// The entries of each side by their numbers, which ascend in the order of the list.
+using NumberedEntries = PerSide<std::map<std::size_t, const TextBlock*>>;
+
+// Maps the number of an entry to the total length of the words that it shares with each entry of the other
+// side.
 using SharedWeights = std::map<std::size_t, std::map<std::size_t, std::size_t>>;
 
-SharedWeights weighSharedWords(const PerSide<std::map<std::size_t, const TextBlock*>>& entries) {
+SharedWeights weighSharedWords(const NumberedEntries& entries) {
     std::map<std::string_view, PerSide<std::vector<std::size_t>>> owners;
     for (const WhichSide side : kBothSides)
         for (const auto& [number, entry] : entries[side])
@@ -43,8 +53,8 @@ SharedWeights weighSharedWords(const PerSide<std::map<std::size_t, const TextBlo
     for (const auto& [word, numbers] : owners) {
         if (numbers.left.size() != 1 || numbers.right.size() != 1) continue;
 
-        weights[numbers.left.front()][numbers.right.front()] += weightOfWord(word);
-        weights[numbers.right.front()][numbers.left.front()] += weightOfWord(word);
+        weights[numbers.left.front()][numbers.right.front()] += word.size();
+        weights[numbers.right.front()][numbers.left.front()] += word.size();
     }
     return weights;
 }
@@ -62,12 +72,35 @@ std::size_t closestEntryTo(std::size_t number, const SharedWeights& weights) {
     return closest;
 }
 
+// Maps the number of each right entry that has a left version to the number of that version.
+std::map<std::size_t, std::size_t> leftVersionsOf(NumberedEntries entries) {
+    std::map<std::size_t, std::size_t> versions;
+    const SharedWeights weights = weighSharedWords(entries);
+    for (const auto& [number, entry] : entries.right) {
+        const std::size_t closest = closestEntryTo(number, weights);
+        if (closest != number && closestEntryTo(closest, weights) == number) versions[number] = closest;
+    }
+
+    for (const auto& [right, left] : versions) {
+        entries.left.erase(left);
+        entries.right.erase(right);
+    }
+    if (entries.left.size() != entries.right.size()) return versions;
+
+    auto left = entries.left.begin();
+    for (const auto& [number, entry] : entries.right) {
+        if (shareAnyWord(*left->second, *entry)) versions[number] = left->first;
+        ++left;
+    }
+    return versions;
+}
+
 } // namespace
 
 PerSide<std::vector<std::size_t>> matchTexts(const PerSide<std::vector<TextBlock>>& entries) {
     std::map<TextBlock, std::size_t> numberOfText;
     PerSide<std::vector<std::size_t>> numbers;
-    PerSide<std::map<std::size_t, const TextBlock*>> unmatched;
+    NumberedEntries unmatched;
     for (const WhichSide side : kBothSides)
         for (const TextBlock& entry : entries[side]) {
             numbers[side].push_back(numberOfText.try_emplace(entry, numberOfText.size()).first->second);
@@ -76,11 +109,9 @@ PerSide<std::vector<std::size_t>> matchTexts(const PerSide<std::vector<TextBlock
     for (const std::size_t number : numbers.right)
         if (unmatched.left.erase(number) > 0) unmatched.right.erase(number);
 
-    const SharedWeights weights = weighSharedWords(unmatched);
-    for (std::size_t& number : numbers.right) {
-        const std::size_t closest = closestEntryTo(number, weights);
-        if (closestEntryTo(closest, weights) == number) number = closest;
-    }
+    const std::map<std::size_t, std::size_t> leftVersions = leftVersionsOf(std::move(unmatched));
+    for (std::size_t& number : numbers.right)
+        if (leftVersions.contains(number)) number = leftVersions.at(number);
     return numbers;
 }
 

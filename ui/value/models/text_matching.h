@@ -1,5 +1,4 @@
-// Finds the versions of the same entry in two lists, by their content and not by their position. The function
-// may be called on any thread.
+// Finds the versions of the same entry in two lists. The function may be called on any thread.
 #pragma once
 
 #include "queries/compare.h"
@@ -13,9 +12,9 @@ namespace viv {
 
 using TextBlock = std::vector<std::string_view>; // The lines of one entry.
 
-// Returns a number for each entry. Two entries have the same number if their lines are equal. Among the other
-// entries, a left and a right one have the same number if they share more words with each other than with any
-// third. Only words that occur in one entry of each side count, and a number counts less than a name.
+// Returns a number for each entry, which is the same for two versions of an entry. Equal entries are matched
+// first. Two of the others match if they have the most words that no third one has. If equally many entries
+// then remain on both sides, they are matched in order, unless they share no word at all.
 PerSide<std::vector<std::size_t>> matchTexts(const PerSide<std::vector<TextBlock>>& entries);
 
 } // namespace viv

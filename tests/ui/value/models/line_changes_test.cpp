@@ -168,6 +168,8 @@ TEST(LineChanges, AChosenLineChangesOnlyItsOwnSettingWhenBlocksAreReordered) {
         {"/a.yml", "pools:\n", "- name: @\n", "  %: $\n", "", ""},
         {"/a.properties", "", "", "@.%=$\n", "", ""},
         {"/a.ini", "", "[@]\n", "% = $\n", "", ""},
+        {"/a.toml", "", "[@] # a pool\n", "% = $\n", "", ""},
+        {"/a.conf", "", "location /@\n{\n", "  % = $;\n", "}\n", ""},
         {"/a.xml", "<all>\n<!--\n<old>\n-->\n", "<@>\n", "<%>$</%>\n", "</@>\n", "</all>\n"},
         {"/a.xml", "<all>\n", "<bean id='@'>\n", "<set name='%' value='$'/>\n", "</bean>\n", "</all>\n"},
         {"/a.xml", "<all>\n", "<pool>\n<name>@</name>\n", "<%>$</%>\n", "</pool>\n", "</all>\n"},
@@ -263,6 +265,64 @@ TEST(LineChanges, EachChangedEntryOfAListWithoutIdentifiersIsOneChange) {
         ASSERT_EQ(found.apply(chosen).bytes, textOfServices(format, expected));
         ASSERT_FALSE(found.problemOf(chosen));
     }
+}
+
+TEST(LineChanges, EntriesWhoseAddressesAllDifferAreMatchedInOrder) {
+    const auto rule = [](const std::string& network, const std::vector<std::string>& timeouts) {
+        std::string text = "configs:\n";
+        for (std::size_t index = 0; index < timeouts.size(); ++index)
+            text += "- addresses: [" + network + std::to_string(index) + "]\n  timeout: " + timeouts[index] +
+                    "\n";
+        return text;
+    };
+    EXPECT_EQ(withChosenChanges(rule("10.1.3.", {"300", "500"}), rule("10.9.3.", {"500", "800"}),
+                                {false, true, false, false}),
+              rule("10.1.3.", {"500", "500"}));
+}
+
+TEST(LineChanges, ANewLastLineStaysInItsBlockBeforeABlockThatOnlyTheDestinationHas) {
+    const std::vector<BlockFormat> formats{{"/a.yml", "pools:\n", "  @:\n", "    %: 1\n", "", "rules: 1\n"},
+                                           {"/a.toml", "", "\n[@] # a pool\n", "% = 1\n", "", ""},
+                                           {"/a.conf", "", "location /@ {\n", "  % 1;\n", "}\n", ""}};
+    for (const unsigned seed : zk::test::SeedRange(100, 0)) {
+        std::mt19937 random(seed);
+        const BlockFormat& format = formats[seed % formats.size()];
+        const std::size_t shared = 1 + random() % 3, extra = 1 + random() % 2;
+        const auto text = [&](std::size_t blocks, bool hasNewLine) {
+            std::string all = format.head;
+            for (std::size_t index = 0; index < blocks; ++index) {
+                all += format.open + format.setting;
+                all.replace(all.find('@'), 1, "ds_" + std::to_string(index))
+                    .replace(all.find('%'), 1, "size");
+                if (hasNewLine && index + 1 == shared)
+                    all.append(format.setting).replace(all.find('%'), 1, "idle");
+                all += format.close;
+            }
+            return all + format.tail;
+        };
+
+        const LineChanges found =
+            LineChanges::between(documentOf(text(shared + extra, false), format.path, {}),
+                                 documentOf(text(shared, true), format.path, {}))
+                .value();
+        ASSERT_EQ(found.changes().size(), 2U) << text(shared, true);
+        ASSERT_EQ(found.apply({true, false}).bytes, text(shared + extra, true));
+        ASSERT_FALSE(found.problemOf({true, false}));
+    }
+}
+
+TEST(LineChanges, ALineAfterAnUnchosenBlockOfAnUnknownFormatHasAWarning) {
+    const LineChanges found = changesOfValues("location /seat {\n}\nlocation /pay {\ntimeout 5;\n}\n",
+                                              "location /seat {\ntimeout 30;\n}\n")
+                                  .value();
+    std::vector<bool> chosen;
+    for (const Change& change : found.changes())
+        chosen.push_back(change.bFrom < change.bTo);
+    EXPECT_TRUE(found.mayMisplaceLines(chosen));
+    EXPECT_FALSE(found.mayMisplaceLines(std::vector(chosen.size(), true)));
+    EXPECT_FALSE(changesOfValues("[a]\nx = 1\ny = 1\n", "[a]\nx = 2\ny = 2\n")
+                     .value()
+                     .mayMisplaceLines({false, true}));
 }
 
 TEST(LineChanges, AMergeWithoutConflictsKeepsAnEditInItsEntryWhenTheListIsReordered) {
