@@ -14,10 +14,15 @@ inline void markAsKeepingFocus(QWidget& field) {
     field.setProperty(kKeepsFocusProperty, true);
 }
 
+// Returns true if a marked field has the focus in the window of `widget`.
+inline bool isFocusKept(const QWidget& widget) {
+    const QWidget* const focus = widget.window()->focusWidget();
+    return focus != nullptr && focus->property(kKeepsFocusProperty).toBool();
+}
+
 // Gives `view` the focus, unless a marked field of its window has it.
 inline void offerFocus(QWidget& view) {
-    const QWidget* const focus = view.window()->focusWidget();
-    if (focus == nullptr || !focus->property(kKeepsFocusProperty).toBool()) view.setFocus();
+    if (!isFocusKept(view)) view.setFocus();
 }
 
 } // namespace viv

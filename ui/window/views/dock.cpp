@@ -2,6 +2,7 @@
 
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/keeps_focus.h"
 #include "ui/common/views/overflow_area.h"
 #include "ui/common/views/style.h"
 
@@ -282,6 +283,7 @@ void DockArea::putBack() {
 void DockArea::suspend(const QList<QWidget*>& panels) {
     if (panels == suspended_) return;
     suspended_ = panels;
+    if (isFocusKept(*this)) choiceWithSuspended_ = false; // The panel that the user types in stays open.
     arrange();
 }
 
