@@ -37,12 +37,17 @@ int ServersModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : int(servers_.size());
 }
 
+bool hasReportedPosition(const ServerView& server) {
+    return zk::ensemble::isRunning(server.state) || server.epoch != 0 || server.zxid != zk::Zxid();
+}
+
 QVariant ServersModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
     const ServerView& server = at(index.row());
     switch (role) {
     case Qt::DisplayRole:
     case Qt::AccessibleTextRole:
+        if (!hasReportedPosition(server)) return tr("Server %1, %2").arg(server.sid).arg(stateWord(server.state));
         return tr("Server %1, %2, zxid %3")
             .arg(server.sid)
             .arg(stateWord(server.state), zxidText(server.zxid));

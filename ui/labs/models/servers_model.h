@@ -10,6 +10,10 @@
 
 namespace viv {
 
+// Returns false if the server is not running and has reported no epoch or zxid, for example because it failed
+// to start. Its data directory can still hold transactions, so neither value may be shown as 0.
+bool hasReportedPosition(const zk::ensemble::ServerView& server);
+
 class ServersModel : public QAbstractListModel {
     Q_OBJECT
 

@@ -91,10 +91,12 @@ ServerCard::ServerCard(OpenLab& lab, zk::Sid sid, QWidget* parent)
 }
 
 void ServerCard::setServer(const ServerView& server) {
-    brief_->setText(tr("port %1  epoch %2  zxid %3")
+    const bool hasPosition = hasReportedPosition(server);
+    brief_->setText(hasPosition ? tr("port %1  epoch %2  zxid %3")
                         .arg(server.clientPort)
                         .arg(server.epoch)
-                        .arg(fromUtf8(zk::health::zxidLabel(server.zxid))));
+                        .arg(fromUtf8(zk::health::zxidLabel(server.zxid))) : tr("port %1").arg(server.clientPort));
+
     ServerView lasting = server; // zxids move on ten times a second
     lasting.zxid = {};
     if (lasting == shown_) return;
@@ -105,7 +107,7 @@ void ServerCard::setServer(const ServerView& server) {
     setAccessibleName(tr("Server %1: %2").arg(server.sid).arg(word_->text()));
     setToolTip(tr("%1, epoch %2\nClient port %3, quorum port %4, election port %5\nDouble-click for details")
                    .arg(server.observer ? tr("Observer") : tr("Voting server"))
-                   .arg(server.epoch)
+                   .arg(hasPosition ? QString::number(server.epoch) : tr("unknown"))
                    .arg(server.clientPort)
                    .arg(server.quorumPort)
                    .arg(server.electionPort));

@@ -200,8 +200,11 @@ QList<QStringList> ServerPage::facts(const ServerView& server,
                                : tr("not serving"));
     addFact(tr("Peer ports"),
             tr("quorum port %1, election port %2").arg(server.quorumPort).arg(server.electionPort));
-    addFact(tr("Epoch"), QString::number(server.epoch));
-    addFact(tr("Zxid"), QStringLiteral("%1 (%2)").arg(zxidText(server.zxid), fromUtf8(zk::hex(server.zxid))));
+    if (hasReportedPosition(server)) {
+        addFact(tr("Epoch"), QString::number(server.epoch));
+        addFact(tr("Zxid"),
+                QStringLiteral("%1 (%2)").arg(zxidText(server.zxid), fromUtf8(zk::hex(server.zxid))));
+    }
     if (!server.problem.empty()) addFact(tr("Problem"), fromCore(server.problem));
     if (!server.directory.empty()) addFact(tr("Directory"), fromUtf8(server.directory));
     if (!status) return all;

@@ -83,10 +83,15 @@ class SeededLab {
             if (changed != nullptr && changed->state == ServerState::Leading && !changed->why)
                 votesAtElection_[event.server] = ownVotes_;
             if (changed == nullptr || !zk::ensemble::isAwake(changed->state)) continue;
-            if (const auto card = restingCards_.extract(event.server))
-                eventFindings_.require(card.mapped().ends_with(" " + label(std::max(changed->zxid, Zxid()))),
-                                       "a server started at " + label(changed->zxid) + " after " +
-                                           card.mapped());
+            const auto card = restingCards_.extract(event.server);
+            if (!card) continue;
+
+            // The card of a server without data shows no zxid.
+            const bool showsItsZxid = changed->zxid > Zxid()
+                                          ? card.mapped().ends_with(" " + label(changed->zxid))
+                                          : card.mapped().find("zxid") == std::string::npos;
+            eventFindings_.require(showsItsZxid,
+                                   "a server started at " + label(changed->zxid) + " after " + card.mapped());
         }
     }
 
