@@ -8,7 +8,6 @@
 #include "ui/common/views/banner.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/elided_label.h"
-#include "ui/common/views/icons.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/plain_text.h"
 #include "ui/common/views/style.h"
@@ -257,8 +256,7 @@ void ReviewDialog::addOptions(QBoxLayout& place, bool aboveList) {
 void ReviewDialog::addBanner(QBoxLayout& column) {
     auto* frame = new QFrame(body_);
     markAsBanner(*frame);
-    auto* symbol = new QLabel(frame);
-    symbol->setPixmap(icon(QStringLiteral("warning")).pixmap(zoomed(18)));
+    QWidget* const symbol = makeWarningIcon(zoomed(18), frame);
     banner_ = new QLabel(frame);
     banner_->setObjectName(QStringLiteral("banner"));
     banner_->setWordWrap(true);

@@ -1,9 +1,11 @@
 #include "ui/common/views/banner.h"
 
 #include "ui/common/views/announcement.h"
+#include "ui/common/views/icons.h"
 
 #include <QEvent>
 #include <QLabel>
+#include <QPainter>
 #include <QSet>
 #include <QTimer>
 
@@ -55,7 +57,25 @@ class BannerAnnouncer : public QObject {
     QSet<QString> announced_; // These wordings are not repeated until the banner appears again.
 };
 
+// A QLabel would keep a pixmap in the colour of the theme that was active when it was created.
+class WarningIcon : public QWidget {
+  public:
+    using QWidget::QWidget;
+
+  protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter painter(this);
+        icon(QStringLiteral("warning")).paint(&painter, rect());
+    }
+};
+
 } // namespace
+
+QWidget* makeWarningIcon(int size, QWidget* parent) {
+    auto* warning = new WarningIcon(parent);
+    warning->setFixedSize(size, size);
+    return warning;
+}
 
 void markAsBanner(QWidget& frame, BannerText kind) {
     frame.setObjectName(QStringLiteral("notice")); // For the style sheet.

@@ -15,5 +15,7 @@ enum class BannerText {
 void markAsBanner(QWidget& frame, BannerText kind = BannerText::Static);
 // Has a banner announced without changing its style.
 void announceAsBanner(QWidget& banner, BannerText kind = BannerText::Static);
+// Returns a banner's warning icon, which follows the theme. `size` is in pixels, and `parent` owns the icon.
+QWidget* makeWarningIcon(int size, QWidget* parent);
 
 } // namespace viv

@@ -22,8 +22,7 @@ NoticeBar::NoticeBar(QWidget* parent)
     : QFrame(parent), text_(new QLabel(this)), button_(new QPushButton(this)), close_(new QToolButton(this)) {
     markAsBanner(*this);
     setAccessibleName(tr("Notice"));
-    auto* sign = new QLabel(this);
-    sign->setPixmap(icon(QStringLiteral("warning")).pixmap(20, 20));
+    QWidget* const sign = makeWarningIcon(20, this);
     text_->setWordWrap(true);
     text_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     close_->setIcon(icon(QStringLiteral("close")));

@@ -67,8 +67,7 @@ LinkStrip::LinkStrip(Session* session, QWidget* parent)
         expiry_.clear();
         refresh();
     });
-    auto* sign = new QLabel(this);
-    sign->setPixmap(icon(QStringLiteral("warning")).pixmap(20, 20));
+    QWidget* const sign = makeWarningIcon(20, this);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(12, 6, 8, 6);
     row->setSpacing(12);
