@@ -11,6 +11,7 @@
 #include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QHeaderView>
+#include <QKeyEvent>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScrollBar>
@@ -35,6 +36,13 @@ RequestTraceDialog::RequestTraceDialog(LabFaults& faults, zk::SessionId session,
     column->addWidget(status_);
     connect(trace_, &RequestTrace::statusChanged, this, &RequestTraceDialog::refresh);
     refresh();
+}
+
+void RequestTraceDialog::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Escape && focusWidget() == filter_)
+        filter_->clear();
+    else
+        QDialog::keyPressEvent(event);
 }
 
 QLayout* RequestTraceDialog::makeControls(LabFaults& faults, zk::SessionId session) {

@@ -23,6 +23,10 @@ class RequestTraceDialog : public QDialog {
 
     const RequestTrace& trace() const { return *trace_; }
 
+  protected:
+    // In the filter field, Esc clears the filter instead of closing the window.
+    void keyPressEvent(QKeyEvent* event) override;
+
   private:
     QLayout* makeControls(LabFaults& faults, zk::SessionId session);
     void setUpTable();

@@ -61,10 +61,16 @@ zk::SessionId SessionFaultDialog::selected() const {
     return sessions_->idAt(table_->selectionModel()->selectedRows().value(0));
 }
 
-// At first this selects an application's session. If the selected session ends, no other one takes its place.
+// Selects an application's session only if there has never been another one to choose. If the selected
+// session ends, no other one takes its place.
 void SessionFaultDialog::onSessionsRefreshed() {
-    const zk::SessionId first = sessions_->idAt(sessions_->index(0, 0));
-    if (chosen_ == 0 && !sessions_->isConsole(first)) chosen_ = first;
+    const auto isApplication = [this](int row) { // The console's own sessions are listed last.
+        return row < sessions_->rowCount() &&
+               !sessions_->isConsole(sessions_->idAt(sessions_->index(row, 0)));
+    };
+    if (isApplication(1)) hasOfferedChoice_ = true;
+    if (chosen_ == 0 && isApplication(0) && !hasOfferedChoice_)
+        chosen_ = sessions_->idAt(sessions_->index(0, 0));
     if (selected() != chosen_) table_->setCurrentIndex(sessions_->indexOf(chosen_));
 
     if (sessions_->isLoaded())

@@ -38,7 +38,8 @@ class SessionFaultDialog : public FaultDialog {
     const bool choosing_;
     LabSessionList* sessions_;
     Table* table_ = nullptr;
-    zk::SessionId chosen_; // The session that was selected last. It may have ended.
+    zk::SessionId chosen_;          // The session that was selected last. It may have ended.
+    bool hasOfferedChoice_ = false; // True once the table has listed several sessions of applications.
 };
 
 } // namespace viv

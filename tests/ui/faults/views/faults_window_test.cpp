@@ -1,4 +1,5 @@
 // Injects faults into a real lab through the window, and checks what an application's session observes.
+#include "tests/ui/faults/fake_injector.h"
 #include "tests/ui/support/fake_window.h"
 #include "tests/ui/support/lab_window.h"
 
@@ -168,6 +169,19 @@ TEST_F(FaultsWindow, ThePaletteExpiresTheApplicationsSessionAfterAConfirmation) 
     EXPECT_FALSE(exists("/lock"));
 }
 
+TEST_F(FaultsWindow, NoSessionIsPreselectedIfThereIsAChoice) {
+    const auto fake = std::make_shared<FakeLab>(3);
+    fake->open = {{0xa, {}, {}, {}, 0}, {0xb, {}, {}, {}, 0}};
+    LiveEnsemble live(fake, true);
+    LabFaults faults;
+    faults.setEnsemble(&live);
+
+    SessionFaultDialog dialog(faults, zk::ensemble::findFaultType(FaultKind::Expire), 0, nullptr);
+    const Table& table = *child<Table>("labSessions", &dialog);
+    ASSERT_TRUE(wait([&] { return table.model()->rowCount() == 2; }));
+    EXPECT_FALSE(child<QPushButton>("applyFault", &dialog)->isEnabled());
+}
+
 TEST_F(FaultsWindow, TheSessionsPageStallsAndDelaysASession) {
     MonitorSettings often = health().settings();
     often.intervalSeconds = 1;
@@ -264,6 +278,13 @@ TEST_F(FaultsWindow, TheTraceShowsReadsALostResponseAndTheEndOfTheSession) {
     child<QLineEdit>("traceFilter", dialog)->setText(QStringLiteral("LOST"));
     EXPECT_EQ(copied().count(QLatin1Char('\n')), 2);
     EXPECT_TRUE(copied().contains(QLatin1String("\t/lock\tOK, response lost\t")));
+
+    QLineEdit* const filter = child<QLineEdit>("traceFilter", dialog);
+    filter->setFocus();
+    QTest::keyClick(filter, Qt::Key_Escape);
+    ASSERT_TRUE(dialog->isVisible());
+    EXPECT_TRUE(filter->text().isEmpty());
+
     child<QPushButton>("faultsButton", dialog)->setFocus();
     console->lab()->faults().inject({FaultKind::Expire, id});
     const QLabel& status = *child<QLabel>("traceStatus", dialog);
