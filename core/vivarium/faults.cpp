@@ -159,6 +159,7 @@ struct RequestTrace::Impl {
     // The lab's threads share only this part, so that they never end the subscription themselves.
     struct Unread {
         void add(const zk::ensemble::TracedRequest& request, std::uint64_t skippedBefore) {
+            if (request.isEnd()) return;
             const std::lock_guard lock(mutex);
             const bool isFull = requests.size() == kMaxUnread;
             skipped += skippedBefore + (isFull ? 1 : 0);

@@ -19,6 +19,7 @@ struct RequestFeed::Batch {
     std::mutex mutex;
     std::vector<TracedRequest> requests;
     std::uint64_t skipped = 0;
+    bool isLast = false;
 };
 
 RequestFeed::RequestFeed(LiveEnsemble& ensemble, zk::SessionId session, QObject* parent)
@@ -26,7 +27,9 @@ RequestFeed::RequestFeed(LiveEnsemble& ensemble, zk::SessionId session, QObject*
     const auto collect = [batch = batch_](const TracedRequest& request, std::uint64_t skipped) {
         const std::lock_guard lock(batch->mutex);
         batch->skipped += skipped;
-        if (batch->requests.size() < kLargestBatch)
+        if (request.isEnd())
+            batch->isLast = true;
+        else if (batch->requests.size() < kLargestBatch)
             batch->requests.push_back(request);
         else
             ++batch->skipped;
@@ -41,12 +44,15 @@ RequestFeed::RequestFeed(LiveEnsemble& ensemble, zk::SessionId session, QObject*
 void RequestFeed::deliver() {
     std::vector<TracedRequest> requests;
     std::uint64_t skipped = 0;
+    bool isLast = false;
     {
         const std::lock_guard lock(batch_->mutex);
         requests.swap(batch_->requests);
         skipped = std::exchange(batch_->skipped, 0);
+        isLast = std::exchange(batch_->isLast, false);
     }
-    if (!requests.empty()) Q_EMIT received(requests, skipped);
+    if (!requests.empty() || skipped > 0) Q_EMIT received(requests, skipped);
+    if (isLast) Q_EMIT ended();
 }
 
 } // namespace viv

@@ -28,6 +28,8 @@ class RequestFeed : public QObject {
     void started(const zk::Result<void>& result);
     // `skipped` is the number of requests that were left out since the previous batch.
     void received(const std::vector<zk::ensemble::TracedRequest>& requests, std::uint64_t skipped);
+    // Emitted after the last batch, when the session has ended and all its requests have been reported.
+    void ended();
 
   private:
     struct Batch;

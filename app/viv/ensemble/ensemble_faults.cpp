@@ -67,25 +67,28 @@ int printActiveFaults(const FaultArguments& arguments, ensemble::Ensemble& lab) 
     return 0;
 }
 
-// Prints up to `left` waiting requests, and returns how many it printed.
-std::int64_t printRequests(control::ReportQueue& queue, bool json, std::int64_t left) {
-    std::int64_t printed = 0;
-    for (const ensemble::RequestReport& report : queue.popBatch()) {
-        if (printed == left) break;
+// Prints the reports, and subtracts the printed requests from `left`. It becomes 0 at the end of the trace.
+void printReports(const std::vector<ensemble::RequestReport>& reports, bool json, std::int64_t& left) {
+    for (const ensemble::RequestReport& report : reports) {
+        if (left == 0) break;
         if (report.skipped > 0)
             std::cerr << Core::tr("The trace could not keep up, and skipped %1 {request|requests}.\n",
                                   report.skipped);
-        if (report.request.isGap()) {
+
+        if (report.request.isEnd()) {
+            std::cout << std::flush;
+            std::cerr << "Session " << hex(report.request.session) << " has ended.\n";
+            left = 0;
+        } else if (report.request.isGap()) {
             std::cout << std::flush;
             std::cerr << "Requests may be missing here, because a server's reports were interrupted.\n";
-            continue;
+        } else {
+            std::cout << (json ? boost::json::serialize(requestJson(report.request, report.skipped)) + "\n"
+                               : requestLine(report.request));
+            --left;
         }
-        std::cout << (json ? boost::json::serialize(requestJson(report.request, report.skipped)) + "\n"
-                           : requestLine(report.request));
-        ++printed;
     }
     std::cout << std::flush;
-    return printed;
 }
 
 int traceSession(const FaultArguments& arguments, ensemble::Ensemble& lab) {
@@ -104,23 +107,18 @@ int traceSession(const FaultArguments& arguments, ensemble::Ensemble& lab) {
     if (!started) return fail(started.error().message());
     std::cerr << "Tracing session " << hex(session) << ". Press Ctrl+C to stop.\n";
 
-    bool hasEnded = false;
     std::int64_t left = arguments.count;
     for (int idle = 0; left > 0 && std::cout;) {
-        const std::int64_t printed = printRequests(queue, arguments.json, left);
-        left -= printed;
-        if (quit.wait(printed > 0 ? std::chrono::milliseconds(0) : kIdleInterval)) break;
-        idle = printed > 0 ? 0 : idle + 1;
+        const std::vector<ensemble::RequestReport> reports = queue.popBatch();
+        printReports(reports, arguments.json, left);
+        if (quit.wait(reports.empty() ? kIdleInterval : std::chrono::milliseconds(0))) break;
+        idle = reports.empty() ? idle + 1 : 0;
         if (idle < kIntervalsPerCheck) continue;
+
         idle = 0;
-        if (hasEnded) { // The previous check found that, so the last requests have had time to arrive.
-            std::cerr << "Session " << hex(session) << " has ended.\n";
-            break;
-        }
         const auto sessions = fetchSessions(lab);
         if (!sessions && std::ranges::all_of(lab.view().servers, &ensemble::ServerView::inferred))
             return fail(sessions.error().message()); // The lab's process has exited.
-        hasEnded = sessions && std::ranges::count(*sessions, session, &ensemble::LabSession::id) == 0;
     }
     return 0;
 }

@@ -309,7 +309,7 @@ void Clients::probeCommit(const Origin& origin, const jute::TxnHeader& header, c
     if (connection == nullptr || connection->stage != Connection::Stage::Open ||
         err == ErrorCode::SessionMoved)
         return;
-    if (probe_->losesReply(connection->link, header, applied.result)) close(*connection);
+    if (probe_->losesReply(connection->link, header, applied)) close(*connection);
 }
 
 void Clients::committed(const Origin& origin, const jute::TxnHeader& header, const tree::Applied& applied) {

@@ -25,7 +25,7 @@ class RequestProbe {
     // Called when a write has been committed, even if it has failed. If it returns true, the node closes the
     // connection without sending the response, the write's watch events, or any later response.
     virtual bool losesReply(const ClientLink& link, const jute::TxnHeader& write,
-                            const tree::OpResult& result) = 0;
+                            const tree::Applied& applied) = 0;
 };
 
 } // namespace zk::server

@@ -23,6 +23,7 @@ std::vector<ensemble::RequestReport> ReportQueue::popBatch() {
     std::vector<ensemble::RequestReport> batch;
     for (; !reports_.empty() && batch.size() < kBatch; reports_.pop_front()) {
         ensemble::RequestReport& report = batch.emplace_back(std::move(reports_.front()));
+        if (report.isLoss()) continue; // No subscriber would receive its count.
         if (const auto count = skipped_.extract(report.request.session)) report.skipped += count.mapped();
     }
     return batch;
@@ -67,6 +68,8 @@ std::set<SessionId> TraceSubscribers::sessions() const {
 }
 
 void TraceSubscribers::deliver(const ensemble::RequestReport& report) {
+    if (report.isLoss()) return;
+
     const std::lock_guard lock(state_->mutex);
     const auto& current = state_->subscribers;
     const auto before = current; // A sink may add or end subscriptions.

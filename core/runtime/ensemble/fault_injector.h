@@ -25,12 +25,13 @@ struct TracedRequest {
     SessionId session = 0;
     Sid server = 0;
     WallTime received;
-    Duration took{};        // The server took this long from receiving the request to having the response.
-    std::string operation;  // This is ZooKeeper's name, such as "getData" or "multi".
-    std::string path;       // A multi has the path of its first operation. The path may be empty.
-    std::string result;     // "OK", or ZooKeeper's name for the error, such as "NoNode".
-    Zxid zxid;              // The zxid in the response.
-    bool replyLost = false; // True if FaultKind::LoseReply dropped the response.
+    Duration took{};       // The server took this long from receiving the request to having the response.
+    std::string operation; // This is ZooKeeper's name, such as "getData" or "multi".
+    std::string path;      // A multi has the path of its first operation. The path may be empty.
+    std::string result;    // "OK", or ZooKeeper's name for the error, such as "NoNode".
+    Zxid zxid;             // The zxid in the response.
+    bool replyLost =
+        false; // True if the server had a response, but the connection closed before it was sent.
 
     // Returns a marker for a place in the trace where an unknown number of requests may be missing, because
     // the reports of `server` were interrupted. If `server` is 0, those of all servers were.
@@ -42,7 +43,15 @@ struct TracedRequest {
         return marker;
     }
     // Returns true if this is such a marker, and not a request.
-    bool isGap() const { return operation.empty() && result.empty(); }
+    bool isGap() const { return operation.empty() && result.empty() && !isEnd(); }
+
+    // Returns the last entry of a trace: the session has ended, and all its requests have been reported.
+    static TracedRequest end(SessionId session, WallTime at) { return gap(session, kEndOfTrace, at); }
+    // Returns true if this is that entry, and not a request.
+    bool isEnd() const { return server == kEndOfTrace; }
+
+  private:
+    static constexpr Sid kEndOfTrace = -1;
 };
 
 class FaultInjector {
@@ -63,7 +72,8 @@ class FaultInjector {
     // Reports each request of the session until the subscription is destroyed, on any server. `started` is
     // called once the servers are tracing. `request` is called on the lab's threads and must not block. If
     // it cannot keep up, requests are left out, and `skipped` counts those since the previous call. If
-    // their number is unknown, `request` receives a TracedRequest::gap().
+    // their number is unknown, `request` receives a TracedRequest::gap(). Only TracedRequest::end() shows
+    // that the trace is complete, because a server can still hold requests of a session that has ended.
     using TraceSink = std::function<void(const TracedRequest& request, std::uint64_t skipped)>;
     [[nodiscard]] virtual Subscription trace(SessionId session, TraceSink request, Done started) = 0;
 };

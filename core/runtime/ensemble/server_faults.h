@@ -34,11 +34,18 @@ struct FaultPlan {
     bool operator==(const FaultPlan&) const = default;
 };
 
-// A completed request of a traced session, or a request whose response was lost.
+// A completed request of a traced session, or the notice that FaultKind::LoseReply has dropped a response.
 struct RequestReport {
     TracedRequest request;
     std::uint64_t skipped = 0;   // The number of the session's reports that were left out before this one.
     std::int64_t lossTicket = 0; // If it is not 0, the report must reach the injector.
+
+    // Returns such a notice. It is not part of a trace.
+    static RequestReport loss(SessionId session, std::int64_t ticket) {
+        return {TracedRequest::gap(session, 0, {}), 0, ticket};
+    }
+    // Returns true if this is such a notice.
+    bool isLoss() const { return lossTicket != 0 && request.isGap(); }
 };
 using ReportSink = std::function<void(RequestReport report)>;
 

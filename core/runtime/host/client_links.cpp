@@ -30,7 +30,9 @@ struct FaultyPath {
     const SessionId session;
     bool stalled = false;
     DelayLine line;
+    std::deque<SessionProbe::Mark> lineMarks; // There is one mark for each message in `line`.
     std::string wire;
+    SessionProbe::Mark wireMark = 0;
 };
 
 struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
@@ -71,8 +73,11 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
             if (faults.empty()) return;
             faulty = std::make_unique<FaultyPath>(of, owner.loop_, [this](const std::string& bytes) {
                 faulty->wire += bytes;
+                faulty->wireMark = faulty->lineMarks.front();
+                faulty->lineMarks.pop_front();
                 stream->flush();
             });
+            faulty->wireMark = owner.probe_.outputMark(*this);
             faulty->wire.swap(out); // The stream may be in the middle of writing it.
             stream->start(*this, faulty->wire);
         }
@@ -84,6 +89,7 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
     // Moves the node's output into the delay line, and closes the connection after the last of it.
     void forwardOutput() {
         if (!out.empty() && faulty->line.bytes() + faulty->wire.size() < kDelayedOutputLimit) {
+            faulty->lineMarks.push_back(owner.probe_.outputMark(*this));
             faulty->line.push(std::exchange(out, {}));
             outputTaken();
         }
@@ -137,7 +143,11 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
         steer();
     }
 
-    void drained() override { faulty ? forwardOutput() : outputTaken(); }
+    void drained() override {
+        if (owner.hasFaults_) [[unlikely]]
+            owner.probe_.sent(*this, faulty ? faulty->wireMark : owner.probe_.outputMark(*this));
+        faulty ? forwardOutput() : outputTaken();
+    }
 
     void progressed() override {
         if (paused || outputPaused) owner.turn_.node().clientActive(*this);
@@ -346,9 +356,11 @@ void ClientLinks::setFaults(Sid sid, const ensemble::FaultPlan& plan, ensemble::
 std::vector<ensemble::ServerSessions::Connection>
 ClientLinks::connectionsOf(const std::set<SessionId>& sessions) const {
     std::vector<ensemble::ServerSessions::Connection> found;
-    for (const auto& [id, link] : connections_)
-        if (link->session != 0 && !link->closing && (sessions.empty() || sessions.contains(link->session)))
+    for (const auto& [id, link] : connections_) {
+        const bool isInUse = !link->closing || probe_.hasUnsentResponses(*link);
+        if (link->session != 0 && isInUse && (sessions.empty() || sessions.contains(link->session)))
             found.push_back({link->session, hostAndPort(link->address, link->port), link->acceptedAt.ms});
+    }
     return found;
 }
 

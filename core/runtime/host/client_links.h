@@ -48,7 +48,8 @@ class ClientLinks {
 
     // Replaces the faults of sessions, for current and future connections. See SessionProbe::setPlan().
     void setFaults(Sid sid, const ensemble::FaultPlan& plan, ensemble::ReportSink sink);
-    // Returns the connections of these sessions, or of all sessions if the set is empty.
+    // Returns the connections of these sessions, or of all sessions if the set is empty. A connection that is
+    // closing is included only while a trace waits for its responses.
     std::vector<ensemble::ServerSessions::Connection>
     connectionsOf(const std::set<SessionId>& sessions) const;
     // Closes the session's connections at once.

@@ -88,12 +88,44 @@ bool SessionProbe::postponesClose(const server::ClientLink& link) const {
            found->second.lossTicket == planOf(link.session).lossTicket;
 }
 
+// The node responds in the order of the requests, so a result waits for all earlier requests.
+SessionProbe::Mark SessionProbe::outputMark(const server::ClientLink& link) const {
+    const auto found = connections_.find(&link);
+    if (found == connections_.end() || link.listing) return 0;
+
+    const Connection& connection = found->second;
+    const Mark unanswered =
+        connection.requests.empty() ? nextPosition_ : connection.requests.front().position;
+    return std::min(unanswered, connection.dropped.value_or(unanswered));
+}
+
+void SessionProbe::sent(const server::ClientLink& link, Mark mark) {
+    const auto found = connections_.find(&link);
+    if (found == connections_.end()) return;
+
+    Connection& connection = found->second;
+    while (!connection.unreported.empty() && connection.unreported.begin()->first < mark)
+        reportOldest(connection);
+}
+
 void SessionProbe::closed(const server::ClientLink& link) {
     const auto found = connections_.find(&link);
     if (found == connections_.end()) return;
-    for (Request& request : found->second.requests)
-        report(link, std::move(request), Zxid(), jute::ErrorCode::ConnectionLoss);
+
+    Connection& connection = found->second;
+    for (auto& [position, request] : connection.unreported)
+        request.replyLost = true;
+    for (Request& request : connection.requests)
+        complete(link, std::move(request), Zxid(), jute::ErrorCode::ConnectionLoss);
+
+    while (!connection.unreported.empty())
+        reportOldest(connection);
     connections_.erase(found);
+}
+
+bool SessionProbe::hasUnsentResponses(const server::ClientLink& link) const {
+    const auto found = connections_.find(&link);
+    return found != connections_.end() && !found->second.unreported.empty();
 }
 
 SessionProbe::Action SessionProbe::requested(const server::ClientLink& link, std::int32_t xid,
@@ -108,8 +140,8 @@ SessionProbe::Action SessionProbe::requested(const server::ClientLink& link, std
         connection.requests.pop_front();
         ++connection.skipped;
     }
-    connection.requests.push_back(
-        {xid, op, shortened(requestedPath(op, body), kTracedPathBytes), net::wallNow(), net::now()});
+    connection.requests.push_back({xid, op, shortened(requestedPath(op, body), kTracedPathBytes),
+                                   net::wallNow(), net::now(), nextPosition_++});
     if (!plan_.interceptor) return usual;
 
     Request& request = connection.requests.back();
@@ -122,11 +154,12 @@ SessionProbe::Action SessionProbe::requested(const server::ClientLink& link, std
 
 void SessionProbe::answered(const server::ClientLink& link, std::int32_t xid, Zxid zxid,
                             jute::ErrorCode err) {
-    if (auto request = takeRequest(link, xid)) report(link, std::move(*request), zxid, err);
+    if (auto request = takeRequest(link, xid)) complete(link, std::move(*request), zxid, err);
 }
 
 bool SessionProbe::losesReply(const server::ClientLink& link, const jute::TxnHeader& write,
-                              const tree::OpResult& result) {
+                              const tree::Applied& applied) {
+    const tree::OpResult& result = applied.result;
     const auto op = static_cast<jute::OpCode>(write.type);
     const bool isPlanned = result.err == jute::ErrorCode::Ok && op != jute::OpCode::CloseSession &&
                            faults().find(ensemble::FaultKind::LoseReply, link.session).isActive();
@@ -135,13 +168,16 @@ bool SessionProbe::losesReply(const server::ClientLink& link, const jute::TxnHea
     std::optional<Request> request = takeRequest(link, write.cxid);
     if (lossTicket != 0) {
         connections_[&link].lossTicket = lossTicket;
+        sink_(ensemble::RequestReport::loss(link.session, lossTicket));
         // The request is unknown if it arrived before the plan.
-        if (!request) request = Request{write.cxid, op, {}, net::wallNow(), net::now()};
+        if (!request) request = Request{write.cxid, op, {}, net::wallNow(), net::now(), nextPosition_++};
     }
     if (!request) return false;
 
     const bool isLost = lossTicket != 0 || request->decision.treatment == Treatment::LoseReply;
-    report(link, std::move(*request), write.zxid, result.err, lossTicket, result.path);
+    if (isLost) connections_.at(&link).dropped = request->position;
+
+    complete(link, std::move(*request), write.zxid, result.err, result.path);
     return isLost;
 }
 
@@ -157,23 +193,31 @@ std::optional<SessionProbe::Request> SessionProbe::takeRequest(const server::Cli
     return request;
 }
 
-void SessionProbe::report(const server::ClientLink& link, Request request, Zxid zxid, jute::ErrorCode err,
-                          std::int64_t lossTicket, std::string_view resultPath) {
+void SessionProbe::complete(const server::ClientLink& link, Request request, Zxid zxid, jute::ErrorCode err,
+                            std::string_view resultPath) {
     if (plan_.interceptor && request.decision.ticket != 0)
         plan_.interceptor->completed(request.decision.ticket, err, resultPath);
+    if (!planOf(link.session).traced) return;
 
-    if (lossTicket == 0 && !planOf(link.session).traced) return;
-    sink_({.request = {.session = link.session,
-                       .server = sid_,
-                       .received = request.wall,
-                       .took = net::now() - request.arrived,
-                       .operation = std::string(jute::name(request.op)),
-                       .path = std::move(request.path),
-                       .result = std::string(err == jute::ErrorCode::Ok ? "OK" : jute::name(err)),
-                       .zxid = zxid,
-                       .replyLost = lossTicket != 0},
-           .skipped = std::exchange(connections_.at(&link).skipped, 0),
-           .lossTicket = lossTicket});
+    Connection& connection = connections_.at(&link);
+    if (connection.unreported.size() >= kUnsentResponseLimit) {
+        connection.unreported.erase(connection.unreported.begin());
+        ++connection.skipped;
+    }
+    connection.unreported[request.position] = {
+        .session = link.session,
+        .server = sid_,
+        .received = request.wall,
+        .took = net::now() - request.arrived,
+        .operation = std::string(jute::name(request.op)),
+        .path = std::move(request.path),
+        .result = std::string(err == jute::ErrorCode::Ok ? "OK" : jute::name(err)),
+        .zxid = zxid};
+}
+
+void SessionProbe::reportOldest(Connection& connection) {
+    const auto oldest = connection.unreported.extract(connection.unreported.begin());
+    sink_({.request = std::move(oldest.mapped()), .skipped = std::exchange(connection.skipped, 0)});
 }
 
 } // namespace zk::host

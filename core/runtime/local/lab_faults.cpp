@@ -13,6 +13,8 @@ namespace {
 
 constexpr Duration kSessionPollInterval = std::chrono::milliseconds(100);
 constexpr Duration kExpiryPollInterval = std::chrono::milliseconds(10);
+// The reports of a server in another process can arrive slightly after its response to a later query.
+constexpr Duration kLastReportsDelay = std::chrono::milliseconds(500);
 
 } // namespace
 
@@ -186,9 +188,7 @@ void LabFaults::apply(Done done) {
     publish();
     pollSessions();
 
-    const ensemble::ReportSink sink = [this](ensemble::RequestReport report) {
-        if (reports_.put(std::move(report))) thread_.post([this] { deliverReports(); });
-    };
+    const ensemble::ReportSink sink = std::bind_front(&LabFaults::queueReport, this);
     queryAll(
         [&](Sid sid, ensemble::ServerFaults& server, const Respond& respond) {
             server.setFaults(planFor(sid), sink, [respond] { respond({}); });
@@ -232,18 +232,30 @@ ensemble::FaultPlan LabFaults::planFor(Sid sid) const {
 
 // Events would not be enough: a wiped lab reports no closed sessions, and a child process may drop events.
 void LabFaults::pollSessions() {
+    const std::set<SessionId> traced = subscribers_.sessions();
+    std::erase_if(endedTraces_, [&](SessionId session) { return !traced.contains(session); });
+
     SessionQuery query;
+    std::ranges::set_difference(traced, endedTraces_, std::inserter(query.sessions, query.sessions.end()));
     for (const auto& [session, faults] : faults_.bySession())
         query.sessions.insert(session);
     if (polling_ || query.sessions.empty()) return;
 
     polling_ = true;
     beginRound(kSessionPollInterval, [this, query](Round&) {
-        survey(query, [this, query](const SessionSurvey& found) {
+        const auto ask = [&query](Sid, ensemble::ServerFaults& server, Respond respond) {
+            server.querySessions(query, std::move(respond));
+        };
+        queryAll(ask, [this, query](Round& round) {
             polling_ = false;
+            const SessionSurvey found(std::move(round.responses));
             bool changed = false;
-            for (const SessionId session : query.sessions)
-                if (found.hasEnded(session) && forget(session)) changed = true;
+            for (const SessionId session : query.sessions) {
+                if (!found.hasEnded(session)) continue;
+                if (forget(session)) changed = true;
+                // A server that did not respond may have a connection too.
+                if (round.waiting.empty() && !found.isConnected(session)) endTrace(session);
+            }
 
             if (changed)
                 apply();
@@ -251,6 +263,18 @@ void LabFaults::pollSessions() {
                 pollSessions();
         });
     });
+}
+
+void LabFaults::endTrace(SessionId session) {
+    if (!subscribers_.sessions().contains(session) || !endedTraces_.insert(session).second) return;
+    beginRound(kLastReportsDelay, [this, session](Round&) {
+        queueReport({ensemble::TracedRequest::end(session, net::wallNow())});
+    });
+}
+
+// This function may be called from any thread.
+void LabFaults::queueReport(ensemble::RequestReport report) {
+    if (reports_.put(std::move(report))) thread_.post([this] { deliverReports(); });
 }
 
 void LabFaults::deliverReports() {

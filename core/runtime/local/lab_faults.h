@@ -1,6 +1,6 @@
 // LabFaults is the FaultInjector of a lab that this process hosts. It owns the active faults, and sends each
-// server its plan (see ensemble/server_faults.h). While a session has faults, it polls the servers to find
-// out when the session ends. It does no work while there are no faults.
+// server its plan (see ensemble/server_faults.h). While a session has faults or is traced, it polls the
+// servers to find out when the session ends. Otherwise it does no work.
 //
 // After a lost response, the connection closes only when every server has been notified, so that the client's
 // retry on another server is not lost too.
@@ -62,6 +62,8 @@ class LabFaults final : public ensemble::FaultInjector {
     void awaitExpiry(SessionId session, Instant deadline, const Done& done);
     void restoreLinks(const Done& done);
     void pollSessions();
+    void endTrace(SessionId session);
+    void queueReport(ensemble::RequestReport report);
     void deliverReports();
     void completeLoss(SessionId session, std::int64_t ticket);
     ensemble::FaultPlan planFor(Sid sid) const;
@@ -81,6 +83,7 @@ class LabFaults final : public ensemble::FaultInjector {
     std::uint64_t lastRound_ = 0;
     std::map<std::uint64_t, Round> rounds_;
     bool polling_ = false;
+    std::set<SessionId> endedTraces_; // These sessions still have subscribers, but need no more polling.
     control::ReportQueue reports_;
     mutable std::mutex mutex_; // Guards active_.
     ensemble::Faults active_;

@@ -26,8 +26,11 @@ class FakeLab : public FakeEnsemble, public zk::ensemble::FaultInjector {
         done(zk::Error{zk::make_error_code(zk::Errc::Malformed), refusal});
     }
     void inject(zk::ensemble::Fault fault, Done done) override {
-        if (fault.kind == zk::ensemble::FaultKind::Expire)
+        if (fault.kind == zk::ensemble::FaultKind::Expire) {
             std::erase_if(open, [&](const auto& each) { return each.id == fault.subject; });
+            if (const auto tracing = sink.lock())
+                (*tracing)(zk::ensemble::TracedRequest::end(fault.subject, {}), 0);
+        }
         faults.set(fault);
         done(refusal);
     }

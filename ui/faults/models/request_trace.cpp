@@ -4,7 +4,6 @@
 #include "ui/bridge/request_feed.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/theme.h"
-#include "ui/faults/models/lab_session_list.h"
 
 #include <QDateTime>
 #include <QGuiApplication>
@@ -20,19 +19,13 @@ RequestTrace::RequestTrace(LabFaults& faults, zk::SessionId session, QObject* pa
     : QAbstractTableModel(parent) {
     auto* feed = new RequestFeed(*faults.ensemble(), session, this);
     connect(feed, &RequestFeed::received, this, &RequestTrace::receiveRequests);
-    connect(feed, &RequestFeed::started, this,
-            [this, lab = QPointer(&faults), session](const zk::Result<void>& result) {
-                problem_ = errorText(result);
-                setState(result ? State::Tracing : State::Failed);
-                if (state_ != State::Tracing || !lab) return;
-
-                // An expiry is not a request, so only the list of sessions reveals it.
-                auto* list = new LabSessionList(*lab, session, this);
-                connect(list, &LabSessionList::refreshed, this, [this, list] {
-                    if (list->isLoaded())
-                        setState(list->rowCount() == 0 ? State::SessionEnded : State::Tracing);
-                });
-            });
+    connect(feed, &RequestFeed::started, this, [this](const zk::Result<void>& result) {
+        problem_ = errorText(result);
+        setState(result ? State::Tracing : State::Failed);
+    });
+    connect(feed, &RequestFeed::ended, this, [this] {
+        if (state_ == State::Tracing) setState(State::SessionEnded);
+    });
 
     // The feed belongs to one process. The lab may continue in another one, which knows nothing of this
     // trace.
@@ -150,7 +143,10 @@ QVariant RequestTrace::data(const QModelIndex& index, int role) const {
     const TracedRequest& request = rows_[std::size_t(index.row())];
     if (role == Qt::DisplayRole) return cell(request, index.column());
     if (role == Qt::TextAlignmentRole) return headerData(index.column(), Qt::Horizontal, role);
-    if (role == Qt::ForegroundRole && (request.replyLost || request.isGap()))
+
+    const bool lacksResponse =
+        request.replyLost || request.result == zk::jute::name(zk::jute::ErrorCode::ConnectionLoss);
+    if (role == Qt::ForegroundRole && (lacksResponse || request.isGap()))
         return themeOf(QGuiApplication::palette()).crashed;
     return {};
 }

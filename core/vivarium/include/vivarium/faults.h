@@ -50,7 +50,7 @@ struct TracedRequest {
     std::string path;                 // A multi has the path of its first operation. The path may be empty.
     std::string result;               // "OK", or ZooKeeper's name for the error, such as "NoNode".
     std::int64_t zxid = 0;            // The zxid in the response.
-    bool replyLost = false;           // True if Ensemble::loseReply() dropped the response.
+    bool replyLost = false;           // True if the connection closed before the server's response was sent.
 };
 
 // Collects the requests of one session, except pings, until it or its Ensemble is destroyed. Create it with

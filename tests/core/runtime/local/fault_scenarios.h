@@ -71,7 +71,9 @@ class FaultTrace {
     explicit FaultTrace(FaultClient& client) {
         const auto sink = [this](const ensemble::TracedRequest& request, std::uint64_t) {
             const std::lock_guard lock(mutex_);
-            if (request.isGap())
+            if (request.isEnd())
+                text_ += "end\n";
+            else if (request.isGap())
                 text_ += "gap at server " + std::to_string(request.server) + "\n";
             else
                 text_ += request.operation + " " + request.path + " " + request.result +

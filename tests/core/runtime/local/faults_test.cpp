@@ -1,6 +1,7 @@
 // Tests the faults of labs in this process, directly and through the control port.
 #include "fault_scenarios.h"
 
+#include "base/rng.h"
 #include "control/request_reports.h"
 #include "host/client_links.h"
 #include "host/quorum_links.h"
@@ -58,6 +59,67 @@ TEST_F(LabFaultsTest, WorkInASecuredLabThroughTheControlPort) {
 TEST_F(LabFaultsTest, ATraceListsTheRequestsInFlightAtACrash) {
     start(3);
     EXPECT_EQ(traceOfCrashDuringWrite(*lab, "setData"), "getData / OK\nsetData / ConnectionLoss\n");
+}
+
+TEST_F(LabFaultsTest, ATraceShowsAPlainOkOnlyForResponsesThatTheClientReceived) {
+    start(1);
+    FaultClient writer(*lab), observer(*lab);
+    const FaultTrace trace(writer);
+    Rng rng(1);
+
+    for (int round = 0; round < 40; ++round) {
+        SCOPED_TRACE(round);
+        const bool isHeld = rng.below(3) != 0, losesReply = rng.below(4) == 0;
+        ASSERT_EQ(writer.inject(FaultKind::Delay, isHeld ? 5s : 1ms * rng.below(3)), "");
+        if (losesReply) {
+            ASSERT_EQ(writer.inject(FaultKind::LoseReply), "");
+        }
+
+        const std::string path = "/job" + std::to_string(round);
+        const int lossesBefore = writer.losses;
+        std::optional<bool> isAcknowledged;
+        writer.session.use([&](client::Client& client) {
+            client.create(path, "", jute::openAcl(), jute::CreateMode::Persistent,
+                          [&](const auto& created) { isAcknowledged = created.has_value(); });
+        });
+        ASSERT_TRUE(eventually([&] {
+            writer.session.runUntil([&] { return isAcknowledged.has_value(); }, 1ms);
+            return get(observer.session, path).has_value();
+        }));
+
+        // The server has produced the response. Another fault now decides whether the client receives it.
+        const bool disconnects = isHeld && rng.below(2) == 0;
+        if (isHeld && rng.below(2) == 0) {
+            ASSERT_EQ(writer.inject(FaultKind::Stall), "");
+        }
+        if (disconnects) {
+            ASSERT_EQ(writer.inject(FaultKind::Disconnect), "");
+        }
+        ASSERT_EQ(clearFaults(*lab), "");
+
+        ASSERT_TRUE(writer.session.runUntil([&] { return isAcknowledged.has_value(); }, kPatience));
+        ASSERT_TRUE(trace.shows(path + (isAcknowledged.value() ? " OK\n" : " OK lost\n")));
+        ASSERT_TRUE(
+            writer.reaches(client::SessionState::Connected, lossesBefore + (disconnects || losesReply)));
+    }
+}
+
+TEST_F(LabFaultsTest, ATraceEndsOnlyAfterTheRequestsInFlightAtAnExpiry) {
+    start(3);
+    const Sid first = leader(*lab), follower = first == 1 ? 2 : 1;
+    FaultClient writer(*lab, follower), observer(*lab, first);
+    const FaultTrace trace(writer);
+    ASSERT_EQ(delayLink({first, follower}, 1500ms), "");
+
+    beginWrite(writer, "new");
+    ASSERT_TRUE(eventually([&] {
+        writer.session.runUntil([&] { return written > 0; }, 1ms);
+        return get(observer.session, "/")->bytes == "new";
+    }));
+    ASSERT_EQ(writer.inject(FaultKind::Expire), "");
+
+    ASSERT_TRUE(trace.shows("end\n"));
+    EXPECT_TRUE(trace.text().starts_with("setData / ") && trace.text().ends_with("end\n")) << trace.text();
 }
 
 TEST_F(LabFaultsTest, NeitherAWatchNorAPipelinedReadRevealsALostWrite) {
