@@ -69,8 +69,6 @@ Sentence Following::membersChanged() {
 void Following::describe(admin::NodeStatus& status, admin::Parts parts) const {
     State::describe(status, parts);
     status.leader = leader_;
-    if (parts.has(admin::Part::Measures))
-        status.counters[Counter::LearnerCommitReceivedCount] = history_.commits();
 }
 
 // --- The link to the leader ---
@@ -245,6 +243,7 @@ void Following::syncDue(std::uint64_t) {
 }
 
 Origin Following::applied(const jute::Txn& txn, const TxnHistory::Waiting&) {
+    ++common_.counters[Counter::LearnerCommitReceivedCount];
     common_.measures.applied(txn, false, true);
     const auto place = writes_.find(txn.header.clientId);
     if (place == writes_.end()) return {};

@@ -127,7 +127,6 @@ void TxnHistory::setAcceptedEpoch(std::int64_t epoch) {
 zab::TxnBytes TxnHistory::propose(Zxid zxid, std::string_view txn, Origin origin) {
     zab::TxnBytes bytes = txnRoom_.keep(txn);
     lastProposed_ = zxid;
-    ++proposals_;
     proposalSizes_.add(bytes->size());
     waiting_.push_back({zxid, bytes, origin});
     return bytes;
@@ -184,7 +183,6 @@ TxnHistory::Committed TxnHistory::apply(const Waiting& committed, bool watched) 
         common_.members.agreeUpTo(committed.zxid);
         saveMembers();
     }
-    ++commits_;
     remember(committed);
     if (common_.config.digestEnabled) common_.measures.digest(committed.zxid, tree_->digest());
     return {txn, std::move(result)};
@@ -226,7 +224,6 @@ void TxnHistory::describe(admin::NodeStatus& status, admin::Parts parts) const {
 }
 
 void TxnHistory::resetCounts() {
-    proposals_ = commits_ = 0;
     proposalSizes_ = {};
 }
 

@@ -104,8 +104,6 @@ class TxnHistory : public zab::History {
     void snapshotBegun() { sinceSnapshot_ = {}; }
 
     void describe(admin::NodeStatus& status, admin::Parts parts) const;
-    std::int64_t proposals() const { return proposals_; }
-    std::int64_t commits() const { return commits_; }
     void resetCounts();
 
   private:
@@ -123,7 +121,6 @@ class TxnHistory : public zab::History {
     std::int64_t currentEpoch_ = 0, acceptedEpoch_ = 0;
     bool lacksLog_ = false, truncating_ = false;
     Volume sinceSnapshot_;
-    std::int64_t proposals_ = 0, commits_ = 0;
     Sizes proposalSizes_;
 };
 

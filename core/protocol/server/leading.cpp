@@ -274,7 +274,7 @@ void Leading::missedRead(const LogPiece& piece) {
 // --- Status ---
 
 void Leading::describe(admin::NodeStatus& status, admin::Parts parts) const {
-    Proposing::describe(status, parts);
+    State::describe(status, parts);
     status.leader = common_.sid;
     if (serving_) {
         status.leaderUptimeMs =
@@ -284,10 +284,6 @@ void Leading::describe(admin::NodeStatus& status, admin::Parts parts) const {
     }
 
     status.pendingSyncs = static_cast<std::int64_t>(syncs_.size());
-    if (parts.has(admin::Part::Measures)) {
-        status.counters[Counter::ProposalCount] = history_.proposals();
-        status.counters[Counter::CommitCount] = history_.commits();
-    }
 
     for (const zab::LearnerStatus& learner : leader_.learners()) {
         ++status.learners;

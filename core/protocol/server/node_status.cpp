@@ -77,9 +77,7 @@ void Node::Impl::describeCounters(admin::NodeStatus& status) const {
     const Measures& measures = common.measures;
     status.counters = common.counters;
     status.quotaRefusals = common.quotaRefusals;
-    status.counters[Counter::PrepProcessorRequestQueued] = history.proposals();
     status.counters[Counter::SyncProcessorRequestQueued] = measures.appends();
-    status.counters[Counter::RequestCommitQueued] = common.config.standalone() ? 0 : history.commits();
     status.counters[Counter::LearnerProposalReceivedCount] = measures.proposalsReceived();
     if (!common.config.standalone()) status.quorumSize = common.members.quorum().voters().size();
     status.summaries = measures.summaries();

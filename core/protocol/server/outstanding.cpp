@@ -89,10 +89,7 @@ void Outstanding::put(const tree::PathKey& key, Future znode) {
     if (!isNew) unindexEphemeral(entry.path, entry.znode);
     if (inMulti_) undo_.push_back({&entry, isNew ? std::optional<Future>() : std::move(entry.znode)});
     indexEphemeral(entry.path, znode);
-    if (!again) {
-        order_.push_back({znode.zxid, &entry});
-        ++put_;
-    }
+    if (!again) order_.push_back({znode.zxid, &entry});
     entry.znode = std::move(znode);
 }
 
@@ -129,7 +126,6 @@ void Outstanding::rollBack() {
         entry.znode = std::move(*before->znode);
     }
     keep();
-    put_ -= static_cast<std::int64_t>(order_.size() - orderBefore_);
     order_.resize(orderBefore_);
     digest_ = digestBefore_;
 }

@@ -41,8 +41,14 @@ Instant Proposing::wakeAt() const {
 
 zab::TxnBytes Proposing::prepare(const WriteRequest& request, const Origin& origin, Zxid zxid) {
     Preparer& preparer = proposer_->preparer;
+    const std::int64_t changesBefore = preparer.queuedChanges();
     zab::TxnBytes txn =
         history_.propose(zxid, preparer.prepare(request, zxid, common_.wall, common_.now), origin);
+
+    common_.counters[Counter::OutstandingChangesQueued] += preparer.queuedChanges() - changesBefore;
+    ++common_.counters[Counter::PrepProcessorRequestQueued];
+    if (kind() == trace::ServerState::Leading) ++common_.counters[Counter::ProposalCount];
+
     if (origin.connection != 0) {
         writeBytes_ += zab::costOf(*txn);
         ++writeCount_;
@@ -68,22 +74,22 @@ void Proposing::quotaExceeded(const QuotaExcess& excess) {
 }
 
 Origin Proposing::applied(const jute::Txn& txn, const TxnHistory::Waiting& committed) {
-    proposer_->preparer.applied(committed.zxid);
+    Preparer& preparer = proposer_->preparer;
+    const std::int64_t changesBefore = preparer.queuedChanges();
+    preparer.applied(committed.zxid);
+
+    const bool leads = kind() == trace::ServerState::Leading;
+    common_.counters[Counter::OutstandingChangesRemoved] += changesBefore - preparer.queuedChanges();
+    if (leads) ++common_.counters[Counter::CommitCount];
+
     if (committed.origin.connection != 0) {
         writeBytes_ -= zab::costOf(*committed.bytes);
         --writeCount_;
     }
-    common_.measures.applied(txn, kind() == trace::ServerState::Leading, false);
+    common_.measures.applied(txn, leads, false);
     if (txn.header.type == static_cast<std::int32_t>(OpCode::CloseSession))
         proposer_->sessions.remove(txn.header.clientId);
     return committed.origin;
-}
-
-void Proposing::describe(admin::NodeStatus& status, admin::Parts parts) const {
-    State::describe(status, parts);
-    if (!proposer_ || !parts.has(admin::Part::Measures)) return;
-    status.counters[Counter::OutstandingChangesQueued] = proposer_->preparer.changes();
-    status.counters[Counter::OutstandingChangesRemoved] = proposer_->preparer.changesApplied();
 }
 
 // --- Standalone ---

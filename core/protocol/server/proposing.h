@@ -17,7 +17,6 @@ class Proposing : public State {
     void tick() override;
     Instant wakeAt() const override;
     void expireSession(SessionId session) override;
-    void describe(admin::NodeStatus& status, admin::Parts parts) const override;
 
   protected:
     // Starts to serve, with the sessions that are in the tree.

@@ -85,6 +85,7 @@ void State::apply(const TxnHistory::Waiting& committed) {
     clients_.committing(committed.session());
     const auto& [txn, result] = history_.apply(committed, clients_.hasWatches());
     const Origin origin = applied(txn, committed);
+    if (!common_.config.standalone()) ++common_.counters[Counter::RequestCommitQueued];
     // Before the server serves clients, its tree may be ahead, because an Apache leader's snapshot can
     // already include later transactions.
     if (result.digestDiffers && serving_) {

@@ -1,8 +1,10 @@
 // What operators ask of a server and what it measures.
+#include "admin/monitor.h"
 #include "driver.h"
 #include "server/measures.h"
 #include "tree/acl.h"
 
+#include <random>
 #include <regex>
 
 namespace zk::server::testing {
@@ -26,6 +28,16 @@ std::int64_t figure(World& world, const std::string& key, Sid server = 1) {
     const auto values = admin::parseMntr(word(world, "mntr", server));
     const auto at = values.find("zk_" + key);
     return at == values.end() ? -1 : std::stoll(at->second);
+}
+
+using CounterValues = std::map<std::string, std::int64_t>;
+
+// Returns every counter that Prometheus receives from the server.
+CounterValues countersOf(World& world, Sid server) {
+    CounterValues values;
+    for (const auto& counter : admin::monitorCounters(world.node(server).status(admin::partsOf("mntr"))))
+        values[counter.name] = std::get<std::int64_t>(counter.value);
+    return values;
 }
 
 } // namespace
@@ -391,6 +403,63 @@ TEST(Admin, ASnapshotThatWasAskedForIsDurableAndOfThatMoment) {
     EXPECT_EQ(told[1], Zxid(2));
     EXPECT_TRUE(*world.server().disk->exists(world.server().config.dataDir + "/version-2/snapshot.2"));
     EXPECT_EQ(figure(world, "cnt_snapshottime"), 2);
+}
+
+TEST(Admin, CountersNeverDecreaseAndCountOnlyTheEventsOfTheirRole) {
+    for (unsigned seed = 1; seed <= 8; ++seed) {
+        SCOPED_TRACE(seed);
+        std::mt19937 random(seed);
+        World world{3};
+        std::map<Sid, CounterValues> last;
+        std::map<Sid, std::int64_t> committedAsLeader;
+        const auto sample = [&](Sid sid) {
+            const CounterValues current = countersOf(world, sid);
+            for (const auto& [name, value] : current)
+                EXPECT_GE(value, last[sid][name]) << name << " of server " << sid;
+            last[sid] = current;
+        };
+
+        for (int round = 0; round < 8; ++round) {
+            const Sid leader = world.awaitLeader();
+            for (const Sid sid : {1, 2, 3})
+                ASSERT_TRUE(world.awaitServing(sid));
+            for (const Sid sid : {1, 2, 3})
+                sample(sid);
+
+            auto before = last;
+            const std::int64_t writes = 1 + static_cast<std::int64_t>(random() % 9);
+            {
+                TestClient client{world, static_cast<Sid>(1 + random() % 3)};
+                ASSERT_TRUE(client.connect());
+                for (std::int64_t count = 0; count < writes; ++count)
+                    client.set("/", "x");
+                client.call(OpCode::CloseSession);
+            }
+
+            const std::int64_t transactions = writes + 2; // The session is opened and closed.
+            committedAsLeader[leader] += transactions;
+            for (const Sid sid : {1, 2, 3}) {
+                sample(sid);
+                const std::string received = "learner_commit_received_count";
+                EXPECT_EQ(last[sid]["commit_count"], committedAsLeader[sid]) << sid;
+                EXPECT_EQ(last[sid]["proposal_count"], committedAsLeader[sid]) << sid;
+                EXPECT_EQ(last[sid][received] - before[sid][received], sid == leader ? 0 : transactions);
+            }
+
+            // The survivor changes its role without a restart. It is the leader in about a third of the rounds.
+            const auto survivor = static_cast<Sid>(1 + random() % 3);
+            const std::array<Sid, 2> others{survivor % 3 + 1, (survivor + 1) % 3 + 1};
+            for (const Sid sid : others) {
+                world.crash(sid);
+                last.erase(sid);
+                committedAsLeader.erase(sid);
+            }
+            world.pass(std::chrono::seconds(30));
+            sample(survivor);
+            for (const Sid sid : others)
+                world.start(sid);
+        }
+    }
 }
 
 } // namespace zk::server::testing
