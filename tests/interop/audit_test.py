@@ -156,6 +156,7 @@ class Audit(unittest.TestCase):
             self.assertRaises(ConnectionLoss, client.create, "/unlogged")
             self.assertEqual(server.process.wait(60), 1)
             self.assertIn("cannot run without its audit log", server.log_text())
+            self.assertRegex(server.log_text(), r"unwritten audit line: .*znode=/unlogged")
 
     def test_a_failed_start_is_logged_and_nothing_is_logged_by_default(self):
         with peers.Ensemble(["vivarium"]) as ensemble:

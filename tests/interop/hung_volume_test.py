@@ -139,6 +139,22 @@ class HungVolume(unittest.TestCase):
                     reader.exists("/")
                     self.assertNotIn(f":{port}[", peers.word(server.client_port, "cons"))
 
+    def test_a_server_that_stops_while_its_audit_log_hangs_logs_the_waiting_lines(self):
+        with peers.Ensemble(["vivarium"], extra="audit.enable=true\n") as ensemble, self.own_volume(ensemble.servers[0]):
+            server = ensemble.servers[0]
+            server.log = ensemble.folder / "text.log"
+            server.config.write_text(server.config.read_text() + f"\ndataLogDir={ensemble.folder / 'transactions'}\n")
+            ensemble.start()
+            with connected(server) as reader, connected(server) as writer, self.frozen(server):
+                for number in range(3):
+                    writer.create_async(f"/audited{number}")
+                peers.wait_for("the commits", lambda: reader.exists("/audited2"), 30)
+
+                server.process.terminate()
+                peers.wait_for("the last line", lambda: "znode=/audited2" in server.log_text(), 20)
+                self.assertIn("may lack its last 3 lines", server.log_text())
+                self.assertEqual(re.findall(r"unwritten audit line: .*znode=/audited(\d)", server.log_text()), ["0", "1", "2"])
+
     @unittest.skipUnless(shutil.which("strace"), "strace is not installed")
     def test_the_network_thread_touches_no_file(self):
         with peers.Ensemble(["vivarium"] * 3, extra="audit.enable=true\nsnapCount=4\n") as ensemble:

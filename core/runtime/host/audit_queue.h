@@ -1,5 +1,6 @@
-// AuditQueue writes a server's audit log on a thread of its own, and never drops a line. Positions count the
-// bytes that have been submitted, so that the server can hold a response until its line has been written.
+// AuditQueue writes a server's audit log on a thread of its own, and keeps each line until it is written.
+// Positions count the bytes that have been submitted, so that the server can hold a response until its line
+// has been written.
 // Call all functions on the server's thread.
 #pragma once
 
@@ -7,6 +8,8 @@
 #include "host/file_thread.h"
 
 #include <atomic>
+#include <condition_variable>
+#include <deque>
 #include <vector>
 
 namespace zk::host {
@@ -39,14 +42,19 @@ class AuditQueue {
     Duration writeAge() const;
     // Waits until every submitted line has been written, or the log has failed.
     void drain() { thread_.drain(); }
+    // Waits like drain(), but at most for `timeout`. Returns the lines that are still not written, without
+    // their line breaks. They remain queued.
+    std::vector<std::string> awaitUnwritten(Duration timeout);
 
   private:
-    void write(const std::string& lines);
+    void writeNext();
 
     const std::function<void()> progressed_;
     std::uint64_t submitted_ = 0;
-    std::mutex mutex_; // It guards progress_.
+    std::mutex mutex_; // It guards progress_ and unwritten_.
+    std::condition_variable changed_;
     Progress progress_;
+    std::deque<std::string> unwritten_; // Each element has the lines of one call of submit().
     std::atomic<Instant> writingSince_ = kNever;
     std::unique_ptr<AuditLog> log_;
     FileThread thread_; // It is last, because its jobs use the other members.

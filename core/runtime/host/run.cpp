@@ -20,6 +20,10 @@ constexpr std::uint64_t kPrefillBytes = 1024 * 1024;
 // An election that succeeds within this time does not rewrite the registration.
 constexpr std::chrono::milliseconds kReasonDelay{500};
 constexpr std::chrono::seconds kReportedPause{2};
+// This is shorter than the 10 seconds after which "docker stop" kills a process.
+constexpr std::chrono::seconds kAuditStopTimeout{5};
+// The queue of the server's log has room for this much, so that none of the copied lines is dropped.
+constexpr std::size_t kCopiedAuditBytes = std::size_t{2} << 20;
 
 storage::Compression compressionOf(const config::ServerConfig& config) {
     switch (config.snapshotCompression) {
@@ -359,6 +363,23 @@ void Run::watchAudit() {
     auditTimer_.at(net::now() + kInterval, [this] { watchAudit(); });
 }
 
+void Run::reportUnwrittenAudit() {
+    if (!audit_) return;
+    const std::vector<std::string> lines = audit_->awaitUnwritten(kAuditStopTimeout);
+    if (lines.empty()) return;
+
+    std::size_t copied = 0;
+    for (std::size_t bytes = 0; copied < lines.size() && bytes < kCopiedAuditBytes; ++copied)
+        bytes += lines[copied].size();
+
+    log(trace::Severity::Error,
+        Core::tr("the server is stopping, and the audit log %1 may lack its last %2 {line|lines}; lines copied "
+                 "below: %3",
+                 config_.auditFile(), lines.size(), copied));
+    for (std::size_t index = 0; index < copied; ++index)
+        log(trace::Severity::Error, Core::tr("unwritten audit line: %1", Sentence::data(lines[index])));
+}
+
 // A stuck snapshot or purge does not delay the log, so it is not part of the server's condition. But the
 // epochs are in the same directory, and the next election would wait for it.
 void Run::watchSnapshots(Duration wait) {
@@ -462,6 +483,9 @@ void Run::stop() {
     clients_->closePorts(); // Clients must not wait here while the disk finishes.
     disk_.setSyncDelay({});
     node().stop();
+    finishTurn();
+    reportUnwrittenAudit();
+
     do {
         finishTurn();
         queue_->drain();
@@ -474,6 +498,7 @@ void Run::stop() {
 
 void Run::kill() {
     if (hasCrashed()) clients_->abandon();
+    reportUnwrittenAudit();
     if (audit_) audit_->drain();
     disk_.shut();
 }

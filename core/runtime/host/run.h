@@ -73,6 +73,9 @@ class Run : public Turn {
     Result<void> openAuditLog();
     void collectAudit();
     void watchAudit();
+    // Waits briefly for the audit log, then copies the lines that it has not written to the server's log.
+    // Call it before any unlimited wait for a disk, because the process may be ended during that wait.
+    void reportUnwrittenAudit();
     void watchSnapshots(Duration wait);
     // Tells the node what has become durable. Was there anything?
     bool collect();
