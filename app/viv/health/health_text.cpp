@@ -159,8 +159,10 @@ std::string findingTitle(const health::Finding& finding) {
 std::string briefNotes(const health::Report& report, const std::vector<Verdict::Omission>& omissions) {
     const auto information = std::ranges::find_if_not(report.findings, &health::Finding::isProblem);
     std::string text = information == report.findings.end() ? "" : findingTitle(*information);
-    for (const Verdict::Omission& omission : omissions)
-        text += withoutControls(omission.reason.english()) + " ";
+    for (const Verdict::Omission& omission : omissions) {
+        const std::string reason = withoutControls(omission.reason.english());
+        text += reason + (reason.ends_with('.') ? " " : ". ");
+    }
     return text.empty() ? text : text + "Add --verbose for more.\n";
 }
 
