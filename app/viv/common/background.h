@@ -8,12 +8,21 @@
 
 namespace zk::viv {
 
-// Runs `work` in a process of its own that outlives this one and has no terminal. `work` is given a function
-// to report with, once: an empty string when it runs, or the reason why it cannot. Gives the process's id,
-// after that report. On Windows that process is this program on the same command line, which has to come to
-// this call again. Errors: the reason.
-using Report = std::function<void(const std::string& problem)>;
-Result<long> runInBackground(const std::function<int(const Report&)>& work);
+struct StartOutcome {
+    std::string problem = {}; // Why the work cannot start. It is empty if the work has started.
+    std::string warning = {}; // What the user should know about work that has started.
+};
+using Report = std::function<void(const StartOutcome& outcome)>;
+
+struct BackgroundProcess {
+    long id = 0;
+    std::string warning; // See StartOutcome.
+};
+
+// Runs `work` in a process of its own that outlives this one and has no terminal. `work` must call its Report
+// once, and this function returns after that call. On Windows, the process is this program with the same
+// command line, which must reach this call again. Fails with the reported problem.
+Result<BackgroundProcess> runInBackground(const std::function<int(const Report&)>& work);
 
 bool isRunning(long process);
 // From now on nobody but this user can look into what this process makes.

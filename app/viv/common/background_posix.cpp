@@ -72,7 +72,7 @@ std::string readWhole(int from) {
 
 } // namespace
 
-Result<long> runInBackground(const std::function<int(const Report&)>& work) {
+Result<BackgroundProcess> runInBackground(const std::function<int(const Report&)>& work) {
     const std::vector<int> inherited = inheritedDescriptors();
     int ends[2];
     if (::pipe(ends) != 0) return systemError(Core::tr("Cannot start a background process"));
@@ -84,13 +84,13 @@ Result<long> runInBackground(const std::function<int(const Report&)>& work) {
         ::close(ends[0]);
         leaveTerminal();
         int out = ends[1];
-        // "+" that it runs, or "-" and the reason.
-        const int status = work([&out, &inherited](const std::string& problem) {
+        // The report is "+" followed by the warning, or "-" followed by the problem.
+        const int status = work([&out, &inherited](const StartOutcome& outcome) {
             if (out < 0) return;
             // They stay open during the start, because an argument may name one, as in /dev/fd/3.
             for (const int descriptor : inherited)
                 ::close(descriptor);
-            writeWhole(out, problem.empty() ? "+" : "-" + problem);
+            writeWhole(out, outcome.problem.empty() ? "+" + outcome.warning : "-" + outcome.problem);
             ::close(out);
             out = -1;
         });
@@ -99,7 +99,7 @@ Result<long> runInBackground(const std::function<int(const Report&)>& work) {
     ::close(ends[1]);
     const std::string report = readWhole(ends[0]);
     ::close(ends[0]);
-    if (report == "+") return static_cast<long>(child);
+    if (report.starts_with('+')) return BackgroundProcess{static_cast<long>(child), report.substr(1)};
     int status = 0;
     ::waitpid(child, &status, 0);
     return Error{boost::system::errc::make_error_code(boost::system::errc::operation_canceled),

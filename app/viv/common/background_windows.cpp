@@ -1,5 +1,5 @@
 // Windows has no fork(), so the program starts a second copy of itself. An environment variable names the
-// pipe on which the child reports "+" if it is running, or "-" followed by the error.
+// pipe on which the child reports "+" followed by a warning, if any, or "-" followed by the error.
 #include "viv/common/background.h"
 
 #include "viv/common/system_windows.h"
@@ -18,9 +18,9 @@ constexpr const char* kPipeVariable = "VIVARIUM_REPORT_TO";
     // Processes started by `work` must inherit neither the variable nor the pipe.
     SetEnvironmentVariableA(kPipeVariable, nullptr);
     SetHandleInformation(pipe, HANDLE_FLAG_INHERIT, 0);
-    std::exit(work([&pipe](const std::string& problem) {
+    std::exit(work([&pipe](const StartOutcome& outcome) {
         if (pipe == nullptr) return;
-        const std::string report = problem.empty() ? "+" : "-" + problem;
+        const std::string report = outcome.problem.empty() ? "+" + outcome.warning : "-" + outcome.problem;
         DWORD written = 0;
         WriteFile(pipe, report.data(), DWORD(report.size()), &written, nullptr);
         CloseHandle(std::exchange(pipe, nullptr));
@@ -62,7 +62,7 @@ Result<long> startChild(HANDLE pipe) {
 
 } // namespace
 
-Result<long> runInBackground(const std::function<int(const Report&)>& work) {
+Result<BackgroundProcess> runInBackground(const std::function<int(const Report&)>& work) {
     if (const char* const pipe = std::getenv(kPipeVariable)) runAndExit(work, LongToHandle(std::atol(pipe)));
 
     HANDLE from = nullptr, to = nullptr;
@@ -77,7 +77,8 @@ Result<long> runInBackground(const std::function<int(const Report&)>& work) {
         report.append(piece, count);
     CloseHandle(from);
 
-    if (!process || report == "+") return process;
+    if (!process) return process.error();
+    if (report.starts_with('+')) return BackgroundProcess{*process, report.substr(1)};
     return Error{boost::system::errc::make_error_code(boost::system::errc::operation_canceled),
                  report.empty() ? Core::tr("the server process exited without reporting an error")
                                 : Sentence::phrase(report.substr(1))};

@@ -244,7 +244,7 @@ int runDetached(const EnsembleArguments& arguments, const Report& report) {
         local::hostLab(arguments.lab, quit, started, memberFactoryOf(arguments), startLogFile);
     if (!hosted) failure = hosted.error().message();
     if (failure.empty()) return 0;
-    report(failure);
+    report({.problem = failure});
     return 1;
 }
 
@@ -332,7 +332,7 @@ int labUp(EnsembleArguments arguments, const CLI::App& parsed) {
     if (!process)
         return failToStart(arguments, "Cannot start lab \"" + local::labWord(arguments.lab.directory) +
                                           "\": " + process.error().message());
-    if (!arguments.json) std::cout << "Started as process " << *process << "\n" << std::flush;
+    if (!arguments.json) std::cout << "Started as process " << process->id << "\n" << std::flush;
     if (const auto attached = local::attachLab(arguments.lab.directory))
         (void)awaitServing(**attached, kDetachTimeout);
     return printLabStatus(arguments, true);

@@ -169,19 +169,19 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
         host.status([&log](const std::optional<admin::NodeStatus>& status) { logState(log, {}, status); });
     });
     if (!awaitOwnName(parsed.config, log, quit)) {
-        report("the server was stopped before its host name could be resolved");
+        report({.problem = "the server was stopped before its host name could be resolved"});
         return 0;
     }
     if (const Sentence warning = hostNameWarning(parsed.config)) warn(warning);
     if (const std::string problem = askAndWait([&](const auto& done) { host.start(parsed.config, done); });
         !problem.empty()) {
-        report(problem); // the log has it from the host
+        report({.problem = problem}); // The host has already logged it.
         return 1;
     }
     log.say(trace::Severity::Info,
             "viv " VIV_VERSION " is listening for clients on port " + std::to_string(host.view().clientPort));
     log.flush();
-    report({});
+    report({.warning = host.view().warning.english()});
     quit.wait();
     int status = 0;
     if (const host::HostView view = host.view(); view.state == trace::ServerState::Crashed) {
@@ -220,9 +220,10 @@ int runServer(const ServerArguments& arguments) {
         if (!file) return fail(file.error().message());
         log = std::move(*file);
     }
-    const int status = serve(arguments, *parsed, *log, [&](const std::string& problem) {
-        if (!problem.empty() && !arguments.logFile.empty())
-            std::cerr << "Cannot start the server: " << problem << "\n";
+    const int status = serve(arguments, *parsed, *log, [&](const StartOutcome& outcome) {
+        if (arguments.logFile.empty()) return;
+        if (!outcome.problem.empty()) std::cerr << "Cannot start the server: " << outcome.problem << "\n";
+        if (!outcome.warning.empty()) printWarning(Sentence::data(outcome.warning));
     });
 
     // The exit status describes the server, and not its log. A normal exit would wait for a blocked output.
@@ -235,15 +236,15 @@ int serveInBackground(const ServerArguments& arguments, const config::Parsed& pa
                       const std::string& logFile, const Report& report) {
     auto log = ServerLog::toFile(logFile);
     if (!log) {
-        report(log.error().message());
+        report({.problem = log.error().message()});
         return 1;
     }
     const std::string file = pidFile(arguments, parsed.config);
     bool hasStarted = false;
-    const int status = serve(arguments, parsed, **log, [&](const std::string& problem) {
-        hasStarted = problem.empty();
+    const int status = serve(arguments, parsed, **log, [&](const StartOutcome& outcome) {
+        hasStarted = outcome.problem.empty();
         if (hasStarted) std::ofstream(file) << host::processId() << "\n";
-        report(problem);
+        report(outcome);
     });
 
     (*log)->flush(); // viv server stop returns when the file is deleted.
@@ -288,7 +289,8 @@ int startServer(const ServerArguments& arguments) {
     warnAboutRepairs(config, discarded);
     if (!process)
         return fail("Cannot start the server: " + process.error().message() + "\nSee the log: " + logFile);
-    std::cout << "STARTED as process " << *process << ", log in " << logFile << "\n";
+    if (!process->warning.empty()) printWarning(Sentence::data(process->warning));
+    std::cout << "STARTED as process " << process->id << ", log in " << logFile << "\n";
     return 0;
 }
 

@@ -104,14 +104,26 @@ std::optional<host::RunningServer> findServerStartedWith(const std::string& file
     return found;
 }
 
+// Returns true if the key is set in zoo.cfg or as a system property.
+bool isSet(const config::ServerConfig& config, const std::string& key) {
+    return config.properties.contains(key) || container::settingsIn(config.text).contains(key);
+}
+
+// Apache ZooKeeper enables the AdminServer by default, so its users set only the port.
+void warnAboutUnusedAdminPort(config::Parsed& parsed) {
+    const config::ServerConfig& config = parsed.config;
+    if (config.admin.enabled || isSet(config, "admin.enableServer") || !isSet(config, "admin.serverPort"))
+        return;
+    parsed.warnings.push_back(
+        Sentence::data("admin.serverPort has no effect, because the AdminServer is "
+                       "disabled by default. To enable it, set admin.enableServer=true"));
+}
+
 // In the container image, the AdminServer listens on all addresses by default, because HTTP probes come from
 // outside. It must not bypass the protection of the client port, though.
 void exposeAdminServer(config::Parsed& parsed) {
     config::ServerConfig& config = parsed.config;
-    const std::string key = "admin.serverAddress";
-    if (!config.admin.enabled || config.properties.contains(key) ||
-        container::settingsIn(config.text).contains(key))
-        return;
+    if (!config.admin.enabled || isSet(config, "admin.serverAddress")) return;
     if (config.sasl.enforcedSchemes.empty() && (config.plainClients || !config.secureClient))
         config.admin.at.host = isWildcard(config.client.host) ? "0.0.0.0" : config.client.host;
     else
@@ -141,6 +153,7 @@ Result<config::Parsed> readConfig(const ServerArguments& arguments) {
             Core::tr("--jaas %1 conflicts with java.security.auth.login.config in %2. Remove one of them.",
                      arguments.jaas, *file)};
     if (parsed && !config::processVariable(config::kContainerVariable).empty()) exposeAdminServer(*parsed);
+    if (parsed) warnAboutUnusedAdminPort(*parsed);
     return parsed;
 }
 

@@ -26,8 +26,11 @@ void ReadinessLog::event(const trace::Event& event) {
     log_.event(event);
     const auto* const message = event.as<trace::Log>();
     if (loggedPorts_ || message == nullptr) return;
-    if (const std::string text = message->text.english(); text.starts_with(kAdminPortOpened))
-        adminPort_ = text.substr(kAdminPortOpened.size());
+
+    const std::string text = message->text.english();
+    if (!text.starts_with(kAdminPortOpened)) return;
+    const std::size_t start = kAdminPortOpened.size();
+    adminPort_ = text.substr(start, text.find(' ', start) - start);
 }
 
 void ReadinessLog::update(const host::HostView& view) {

@@ -112,8 +112,8 @@ struct Running {
     static void WINAPI run(DWORD, char** names) {
         handle = RegisterServiceCtrlHandlerA(names[0], control);
         reportState(SERVICE_START_PENDING);
-        status = work([](const std::string& problem) {
-            if (problem.empty()) reportState(SERVICE_RUNNING);
+        status = work([](const StartOutcome& outcome) {
+            if (outcome.problem.empty()) reportState(SERVICE_RUNNING);
         });
         reportState(SERVICE_STOPPED);
     }

@@ -39,6 +39,26 @@ TEST_F(ServerCommands, CheckPrintsWhatWasUnderstoodAndStartsNothing) {
     EXPECT_TRUE(has(store.err, "/none.pem")) << store.err;
 }
 
+TEST_F(ServerCommands, CheckWarnsIfOnlyThePortOfTheAdminServerIsSet) {
+    const auto warnings = [&](const std::string& lines) {
+        return runViv({"server", "check", standalone("a", "admin.serverPort=8081\n" + lines)}).err;
+    };
+    EXPECT_TRUE(has(warnings(""), "set admin.enableServer=true"));
+    EXPECT_EQ(warnings("admin.enableServer=true\n"), "");
+    EXPECT_EQ(warnings("admin.enableServer=false\n"), "");
+}
+
+TEST_F(ServerCommands, StartWarnsIfAnHttpPortIsInUse) {
+    boost::asio::io_context context;
+    const boost::asio::ip::tcp::acceptor taken(context, {boost::asio::ip::make_address("127.0.0.1"), 0});
+    const std::string busyPort = std::to_string(taken.local_endpoint().port());
+
+    const Ran ran = start(standalone("a", "admin.enableServer=true\nadmin.serverPort=" + busyPort + "\n"));
+    EXPECT_EQ(ran.status, 0);
+    EXPECT_TRUE(ran.out.starts_with("STARTED")) << ran.out;
+    EXPECT_TRUE(has(ran.err, "AdminServer port cannot be opened")) << ran.err;
+}
+
 TEST_F(ServerCommands, TheConfigurationMayBeLeftOut) {
     const auto tickTime = [](const Ran& ran) {
         const auto at = ran.out.find("tickTime=");
