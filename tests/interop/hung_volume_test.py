@@ -111,7 +111,10 @@ class HungVolume(unittest.TestCase):
                     peers.wait_for("the commit", lambda: reader.exists_async("/audited").get(timeout=30), 30)
                     reader.exists_async("/").get(timeout=30)
                     self.assertFalse(result.ready())
+                    self.assertGreaterEqual(int(peers.mntr(server.client_port)["zk_outstanding_requests"]), 1)
+                    self.assertEqual(peers.mntr(server.client_port)["zk_cnt_updatelatency"], "0")
                 result.get(timeout=30)
+                self.assertEqual(peers.mntr(server.client_port)["zk_cnt_updatelatency"], "1")
                 self.assertIn("znode=/audited", (server.data / "zookeeper_audit.log").read_text())
 
     def test_a_hung_audit_log_is_reported_and_holds_no_abandoned_connection(self):

@@ -144,6 +144,7 @@ void Clients::closed(ClientLink& link) {
     if (link.greeting && !link.closing) ++common_.counters[Counter::UnsuccessfulHandshake];
 
     handshakeEnded(link);
+    releaseResponses(connection); // A client that gives up has waited too.
     close(connection);
     const auto fromThere = perAddress_.find(link.address);
     if (fromThere != perAddress_.end() && --fromThere->second <= 0) perAddress_.erase(fromThere);

@@ -76,12 +76,16 @@ class Clients {
     }
     // Continues the responses that were waiting for their clients to read. Call it once per turn.
     void continueListings();
+    // Ends the latency of this turn's responses, except those that wait for the audit log. If that log is
+    // enabled, call it at the end of each turn.
+    void releaseUnheldResponses();
 
     // --- Calls from the driver; see Node ---
     void accepted(ClientLink& link);
     void secured(ClientLink& link, const std::string* subject);
     std::size_t received(ClientLink& link, std::string_view bytes);
     void clientActive(ClientLink& link);
+    void outputReleased(ClientLink& link);
     void saslStepped(std::uint64_t id, const Result<std::optional<std::string>>& result);
     void setDefaultRealm(std::string realm) { defaultRealm_ = std::move(realm); }
     void closed(ClientLink& link);
@@ -185,7 +189,11 @@ class Clients {
     template <class Write>
     void respond(const Origin& origin, Write write);
     void drain(Connection& connection, bool mayWait = true);
-    void recordResponse(Connection& connection, jute::OpCode op, std::int32_t xid, Zxid zxid, Instant since);
+    void recordResponse(Connection& connection, jute::OpCode op, std::int32_t xid, Zxid zxid);
+    // Call it when a response enters the connection's output. Its latency ends when that output is released.
+    void responseQueued(Connection& connection, ResponseTiming timing);
+    void recordLatency(Connection& connection, ResponseTiming timing);
+    void releaseResponses(Connection& connection);
     void countResponse(std::size_t size);
     void probeResponse(const Connection& connection, std::int32_t xid, Zxid zxid, jute::ErrorCode err) {
         if (probe_ != nullptr) [[unlikely]]
@@ -240,6 +248,7 @@ class Clients {
 
     std::int64_t authFailures_ = 0; // The srst command does not reset this count.
     Latency latency_;
+    std::int64_t unreleased_ = 0; // The size of Connection::unreleased, summed over all connections.
     std::int64_t packetsReceived_ = 0, packetsSent_ = 0, bytesReceived_ = 0, bytesSent_ = 0, watchBytes_ = 0;
     Sizes responses_;
 };

@@ -118,17 +118,52 @@ void Clients::submitSync(Connection& connection, std::int32_t xid, std::string_v
 // --- Responses ---
 
 // Updates the statistics for a response that has just been written.
-void Clients::recordResponse(Connection& connection, OpCode op, std::int32_t xid, Zxid zxid, Instant since) {
-    const std::int64_t latencyMs =
-        std::chrono::duration_cast<std::chrono::milliseconds>(common_.now - since).count();
-    latency_.add(latencyMs);
+void Clients::recordResponse(Connection& connection, OpCode op, std::int32_t xid, Zxid zxid) {
     ++packetsSent_;
     ++connection.sent;
-    connection.latency.add(latencyMs);
     connection.lastOp = op;
     if (xid >= 0) connection.lastCxid = xid; // Ping, auth and setWatches have negative xids.
     connection.lastZxid = zxid;
     connection.lastResponseMs = common_.wall.ms;
+}
+
+// With an audit log, a later write in the same turn may still hold the whole output of the connection.
+void Clients::responseQueued(Connection& connection, ResponseTiming timing) {
+    if (!common_.audit) [[likely]]
+        return recordLatency(connection, timing);
+    connection.unreleased.push_back(timing);
+    ++unreleased_;
+}
+
+void Clients::recordLatency(Connection& connection, ResponseTiming timing) {
+    const Duration latency = common_.now - timing.since;
+    const std::int64_t latencyMs = std::chrono::duration_cast<std::chrono::milliseconds>(latency).count();
+    latency_.add(latencyMs);
+    connection.latency.add(latencyMs);
+
+    if (timing.isUpdate)
+        common_.measures.add(Summary::Updatelatency, latency);
+    else
+        common_.measures.readAnswered(timing.since);
+}
+
+void Clients::releaseResponses(Connection& connection) {
+    for (const ResponseTiming timing : connection.unreleased)
+        recordLatency(connection, timing);
+    unreleased_ -= std::ssize(connection.unreleased);
+    connection.unreleased.clear();
+    connection.isHeldForAudit = false;
+}
+
+void Clients::releaseUnheldResponses() {
+    for (const ClientLink* const link : common_.ready.dirty) {
+        Connection* const connection = find(link->id);
+        if (connection != nullptr && !connection->isHeldForAudit) releaseResponses(*connection);
+    }
+}
+
+void Clients::outputReleased(ClientLink& link) {
+    if (Connection* const connection = find(link.id)) releaseResponses(*connection);
 }
 
 void Clients::countResponse(std::size_t size) {
@@ -149,8 +184,8 @@ void Clients::respondToRead(Connection& connection, std::string& out, std::int32
     const RequestKind way = requestKindOf(op);
     const Zxid zxid = std::max(history_.tree().lastZxid(), connection.seen);
     markDirty(connection.link);
-    recordResponse(connection, op, xid, zxid, since);
-    common_.measures.readAnswered(since);
+    recordResponse(connection, op, xid, zxid);
+    responseQueued(connection, {since, false});
     if (way == RequestKind::Unknown) return respondToUnknown(connection, out, xid, op);
 
     const bool mayList = (op == OpCode::GetChildren || op == OpCode::GetChildren2) && !connection.listing;
@@ -192,12 +227,14 @@ void Clients::respondWithoutBody(Connection& connection, std::int32_t xid, OpCod
     std::string bytes;
     Reply reply(bytes, xid, zxid, err);
     countResponse(reply.finish());
-    if (connection.pending.empty())
+    if (connection.pending.empty()) {
         connection.output() += bytes;
-    else
+        responseQueued(connection, {common_.now, false});
+    } else {
         enqueue(connection, xid, op, Pending::Kind::Answered, 0).bytes = std::move(bytes);
+    }
     markDirty(connection.link);
-    recordResponse(connection, op, xid, zxid, common_.now);
+    recordResponse(connection, op, xid, zxid);
     probeResponse(connection, xid, zxid, err);
 }
 
@@ -227,25 +264,23 @@ void Clients::respond(const Origin& origin, Write write) {
     const Instant since = pending->since;
     const OpCode op = pending->op;
     const std::int32_t xid = pending->xid;
+    const bool isUpdate = op != OpCode::Sync;
     Zxid zxid;
     if (pending == connection.pending.begin()) {
         const Pending first = dequeue(connection);
         zxid = write(connection.output(), first);
+        responseQueued(connection, {since, isUpdate});
         markDirty(connection.link);
     } else {
         std::string bytes;
         zxid = write(bytes, *pending);
         pending->bytes = std::move(bytes);
         pending->kind = Pending::Kind::Answered;
+        pending->isUpdate = isUpdate;
     }
 
-    recordResponse(connection, op, xid, zxid, since);
-    if (op == OpCode::Sync) {
-        common_.measures.readAnswered(since);
-    } else {
-        common_.measures.add(Summary::Updatelatency, common_.now - since);
-        common_.measures.add(Summary::WriteCommitprocTime, common_.now - since);
-    }
+    recordResponse(connection, op, xid, zxid);
+    if (isUpdate) common_.measures.add(Summary::WriteCommitprocTime, common_.now - since);
     drain(connection);
 }
 
@@ -265,9 +300,10 @@ void Clients::drain(Connection& connection, bool mayWait) {
 
         const Pending first = dequeue(connection);
         markDirty(connection.link);
-        if (first.kind == Pending::Kind::Answered)
+        if (first.kind == Pending::Kind::Answered) {
             connection.output() += first.bytes;
-        else {
+            responseQueued(connection, {first.since, first.isUpdate});
+        } else {
             respondToRead(connection, connection.output(), first.xid, first.op, first.bytes, first.since);
             measures.add(Summary::ReadCommitprocTime, common_.now - first.since);
             ++reads;
@@ -323,7 +359,7 @@ void Clients::committed(const Origin& origin, const jute::TxnHeader& header, con
     if (type == OpCode::CreateSession) return sessionOpened(origin, header.clientId);
 
     if (Connection* const audited = common_.ready.audit.empty() ? nullptr : find(origin.connection)) {
-        audited->link.awaitsAudit = true;
+        audited->link.awaitsAudit = audited->isHeldForAudit = true;
         markDirty(audited->link);
     }
 

@@ -38,7 +38,7 @@ admin::ConnectionStatus statusOf(const Connection& connection) {
     status.address = addressOf(connection.link);
     status.session = connection.session;
     status.timeoutMs = connection.timeoutMs;
-    status.queued = static_cast<std::int32_t>(connection.pending.size());
+    status.queued = static_cast<std::int32_t>(connection.pending.size() + connection.unreleased.size());
     status.received = connection.received;
     status.sent = connection.sent;
     status.lastOperation = abbreviation(connection.lastOp);
@@ -64,7 +64,7 @@ void Clients::describe(admin::NodeStatus& status, admin::Parts parts) const {
     status.authFailures = authFailures_;
     status.dropProbability = tokens_.dropProbability();
 
-    status.outstanding = pipeline_.requests();
+    status.outstanding = pipeline_.requests() + unreleased_;
     status.avgLatencyMs = latency_.averageMs();
     status.minLatencyMs = latency_.minMs;
     status.maxLatencyMs = latency_.maxMs;

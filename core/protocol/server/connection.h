@@ -40,6 +40,7 @@ struct Pending {
     std::size_t size = 0;         // of the request
     std::size_t responseSize = 0; // An estimate for a waiting read, and 0 otherwise.
     bool isLargeWrite = false;
+    bool isUpdate = false; // True if a transaction has produced the response in `bytes`.
     std::string bytes;
 };
 
@@ -56,6 +57,12 @@ struct Listing {
 // many bytes of names an answer can have: its length is a 32-bit number.
 inline constexpr std::size_t kListedInATurn = 4000, kListingOutput = 256 * 1024,
                              kLargestListing = INT32_MAX - 1024;
+
+// Describes a response for the latency metrics.
+struct ResponseTiming {
+    Instant since{};       // When the request arrived.
+    bool isUpdate = false; // True if a transaction has produced the response.
+};
 
 struct Latency {
     std::int64_t count = 0, sumMs = 0, minMs = 0, maxMs = 0, lastMs = 0;
@@ -147,6 +154,9 @@ struct Connection {
     Instant lastHeard{};
     jute::OpCode lastOp = jute::OpCode::Error;
     Latency latency;
+    // These are used only with an audit log. `unreleased` has the responses that the driver cannot send yet.
+    std::vector<ResponseTiming> unreleased;
+    bool isHeldForAudit = false;
 };
 
 } // namespace zk::server

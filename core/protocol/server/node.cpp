@@ -68,6 +68,7 @@ Ready Node::Impl::take() {
     role.current().endTurn(handsBatch());
     common.ready.wakeAt = wakeAt();
     clients.continueListings();
+    if (common.audit) clients.releaseUnheldResponses();
     // What was committed or answered just now may have made room for them.
     common.ready.again = common.ready.again || clients.canResumeThrottled();
     for (ClientLink* const link : common.ready.dirty)
@@ -96,6 +97,9 @@ std::size_t Node::received(ClientLink& link, std::string_view bytes) {
 }
 void Node::clientActive(ClientLink& link) {
     impl_->clients.clientActive(link);
+}
+void Node::outputReleased(ClientLink& link) {
+    impl_->clients.outputReleased(link);
 }
 void Node::saslStepped(std::uint64_t connection, const Result<std::optional<std::string>>& result) {
     impl_->clients.saslStepped(connection, result);

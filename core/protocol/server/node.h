@@ -62,7 +62,8 @@ struct ClientLink {
         false; // set by the driver before accepted(): a TLS handshake comes first; the node clears it
     bool secure = false; // TLS is spoken on it
     SessionId session = 0; // The node sets it when it has accepted the ConnectRequest.
-    // The node sets it for a response that must wait until Ready::audit is written. The driver clears it.
+    // The node sets it for a response that must wait until Ready::audit is written. The driver clears it,
+    // and calls Node::outputReleased() when the wait is over.
     bool awaitsAudit = false;
     // The node sets it while the driver must empty the socket of a paused link, within the limits for reading
     // ahead. This shows whether the client is still sending.
@@ -234,6 +235,9 @@ class Node {
     // Reports that the client has read output, or has sent input that the node cannot take yet. This renews
     // its session, because the client's pings may be waiting in that input.
     void clientActive(ClientLink& link);
+    // Reports that the link's output no longer waits for the audit log; see ClientLink::awaitsAudit. This ends
+    // the latency of its responses.
+    void outputReleased(ClientLink& link);
     // Completes a step from Ready::saslSteps. It does nothing if the connection has been closed.
     void saslStepped(std::uint64_t connection, const Result<std::optional<std::string>>& result);
     // Sets the default Kerberos realm, which the rules for user names refer to. Call it before start().

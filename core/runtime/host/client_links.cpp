@@ -252,7 +252,7 @@ void ClientLinks::accepted(std::unique_ptr<net::Stream> stream, bool secure) {
 
 void ClientLinks::finish(const server::Ready& ready, std::uint64_t auditPosition) {
     for (server::ClientLink* link : ready.dirty) {
-        if (!std::exchange(link->awaitsAudit, false) || auditPosition <= auditWritten_) continue;
+        if (!std::exchange(link->awaitsAudit, false)) continue;
         heldForAudit_[link->id] = auditPosition;
         static_cast<Connection&>(*link).stream->holdOutput(true);
     }
@@ -274,7 +274,6 @@ void ClientLinks::finish(const server::Ready& ready, std::uint64_t auditPosition
 }
 
 void ClientLinks::auditWritten(std::uint64_t position) {
-    auditWritten_ = position;
     std::vector<std::uint64_t> released;
     for (const auto& [id, awaited] : heldForAudit_)
         if (awaited <= position) released.push_back(id);
@@ -284,6 +283,7 @@ void ClientLinks::auditWritten(std::uint64_t position) {
         // If the flag is set, the current turn has added a response whose line is not even queued yet.
         if (found == connections_.end() || found->second->awaitsAudit) continue;
         heldForAudit_.erase(id);
+        turn_.node().outputReleased(*found->second);
         found->second->stream->holdOutput(false);
         found->second->stream->flush();
     }

@@ -77,7 +77,6 @@ class ClientLinks {
     SessionProbe probe_;
     std::uint64_t lastId_ = 0;
     Instant awakeUntil_{};
-    std::uint64_t auditWritten_ = 0;
     std::map<std::uint64_t, std::uint64_t> heldForAudit_; // Maps a connection's ID to the position it awaits.
     std::unordered_map<std::uint64_t, std::unique_ptr<Connection>> connections_;
     std::vector<std::unique_ptr<Connection>> gone_; // until the end of the turn: the node may still name them

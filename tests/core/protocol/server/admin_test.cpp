@@ -462,4 +462,30 @@ TEST(Admin, CountersNeverDecreaseAndCountOnlyTheEventsOfTheirRole) {
     }
 }
 
+TEST(Admin, LatencyEndsWhenTheAuditLogReleasesTheResponse) {
+    World world{0, [](config::ServerConfig& config) { config.audit.enabled = true; }};
+    TestClient writer{world, 1}, reader{world, 1};
+    ASSERT_TRUE(writer.connect() && reader.connect());
+
+    // The simulated driver holds no output, but the node knows only what outputReleased() reports.
+    writer.create("/a");
+    world.pass(milliseconds(500));
+    writer.get("/a");
+    reader.get("/a");
+    world.pass(milliseconds(1000));
+    EXPECT_EQ(figure(world, "outstanding_requests"), 2);
+    EXPECT_EQ(figure(world, "cnt_updatelatency"), 0);
+    EXPECT_EQ(figure(world, "cnt_readlatency"), 1);
+
+    world.node().outputReleased(writer.link());
+    EXPECT_EQ(figure(world, "outstanding_requests"), 0);
+    EXPECT_EQ(figure(world, "sum_updatelatency"), 1500);
+    EXPECT_EQ(figure(world, "sum_readlatency"), 1000);
+    EXPECT_EQ(figure(world, "max_latency"), 1500);
+    EXPECT_NE(word(world, "cons").find("llat=1000,minlat=1000,avglat=1250"), std::string::npos);
+
+    writer.get("/a");
+    EXPECT_EQ(figure(world, "cnt_readlatency"), 3);
+}
+
 } // namespace zk::server::testing
