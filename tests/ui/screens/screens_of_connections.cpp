@@ -34,7 +34,7 @@ void connectionListScreens(Tour& tour) {
     tour.closeDialogs();
 
     Welcome& page = tour.window().browse().welcome();
-    page.list().selectFirstEntry();
+    page.list().selectBestMatch();
     tour.look("start", tour.window());
     tour.look("menu-start", *tour.child<QPushButton>("startPageMore", &page)->menu());
     while (saved.rowCount() > 0)

@@ -343,7 +343,7 @@ void savedListShortcuts(Typist& user) {
 
     ConnectionListView& list = user.window().browse().welcome().list();
     user.focus(list);
-    list.selectFirstEntry();
+    list.selectBestMatch();
     user.expect("Ctrl+Shift+Down", [&] { return saved.at(1).name == u"first"; });
     user.expect("Ctrl+Shift+Up", [&] { return saved.at(0).name == u"first"; });
 }

@@ -2,6 +2,7 @@
 
 #include "client/target.h"
 #include "ui/bridge/text.h"
+#include "ui/common/models/commands.h"
 #include "ui/connections/models/connection_text.h"
 
 #include <QDateTime>
@@ -9,6 +10,7 @@
 #include <algorithm>
 #include <chrono>
 #include <iterator>
+#include <tuple>
 #include <utility>
 
 namespace viv {
@@ -18,6 +20,11 @@ static constexpr QLatin1String kFoldedGroupsKey("connectionList/v1/folded"),
     kLastUsePrefix("connectionList/v1/used/");
 // The key of a group's heading is this prefix and its name, so a group may be called "Labs".
 static constexpr QLatin1String kGroupHeadingPrefix("group:");
+
+static QStringList searchedTextsOf(const Connection& connection) {
+    return {connection.group + u'/' + connection.name, connection.hosts,
+            connection.tunnel.on ? connection.tunnel.host : QString()};
+}
 
 ConnectionList::ConnectionList(Connections& saved, QSettings& settings, QObject* parent)
     : QAbstractListModel(parent), saved_(saved), settings_(settings) {
@@ -33,6 +40,30 @@ int ConnectionList::rowOf(Row::Kind kind, const QString& key) const {
     const auto found =
         std::ranges::find_if(rows_, [&](const Row& row) { return row.kind == kind && row.key == key; });
     return found == rows_.end() ? -1 : int(found - rows_.begin());
+}
+
+int ConnectionList::bestMatch() const {
+    const auto scoreOfWords = [words = filter_.split(u' ', Qt::SkipEmptyParts)](const QString& text) {
+        int score = 0;
+        for (const QString& word : words)
+            score += fit(word, text).value_or(0);
+        return score;
+    };
+
+    // A match at the start of a word counts most. Next, saved connections and matches in a name are
+    // preferred.
+    const auto rankOf = [&](int row) {
+        const Connection* const saved = connectionAt(row);
+        const QString name = saved != nullptr ? qualifiedName(*saved) : at(row).name;
+        const QString all = saved != nullptr ? searchedTextsOf(*saved).join(u' ') : name;
+        return std::tuple(at(row).kind != Row::Kind::Hosts, scoreOfWords(all), saved != nullptr,
+                          scoreOfWords(name), fit(filter_, name));
+    };
+
+    int best = -1;
+    for (int row = 0; row < rowCount(); ++row)
+        if (at(row).kind != Row::Kind::Heading && (best < 0 || rankOf(row) > rankOf(best))) best = row;
+    return best;
 }
 
 const Connection* ConnectionList::connectionAt(int row) const {
@@ -126,9 +157,7 @@ void ConnectionList::appendSaved(std::vector<Row>& rows) const {
     QMap<QString, std::vector<Row>> byGroup;
     for (int row = 0; row < saved_.rowCount(); ++row) {
         const Connection& each = saved_.at(row);
-        if (matches(
-                {each.group + u'/' + each.name, each.hosts, each.tunnel.on ? each.tunnel.host : QString()}))
-            byGroup[each.group].push_back(savedRow(each));
+        if (matches(searchedTextsOf(each))) byGroup[each.group].push_back(savedRow(each));
     }
 
     rows = byGroup.value(QString());

@@ -48,6 +48,9 @@ class ConnectionList : public QAbstractListModel {
     const Row& at(int row) const { return rows_[std::size_t(row)]; }
     // Returns the number of the row, or -1 if it is not listed.
     int rowOf(Row::Kind kind, const QString& key) const;
+    // Returns the row of the entry that matches the filter best, or -1 if no entry is listed. Of equally good
+    // entries, it returns the first.
+    int bestMatch() const;
     // Returns the saved connection in a row, or null.
     const Connection* connectionAt(int row) const;
     // Returns the IDs of the connection in a row, or of those in a heading's group.

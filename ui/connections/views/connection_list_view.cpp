@@ -127,11 +127,8 @@ void ConnectionListView::select(const QString& id) {
     setCurrentIndex(rows_->index(rows_->rowOf(ListRowKind::Saved, id)));
 }
 
-void ConnectionListView::selectFirstEntry() {
-    int row = 0;
-    while (row < rows_->rowCount() && rows_->at(row).kind == ListRowKind::Heading)
-        ++row;
-    setCurrentIndex(rows_->index(row));
+void ConnectionListView::selectBestMatch() {
+    setCurrentIndex(rows_->index(rows_->bestMatch()));
 }
 
 void ConnectionListView::activateCurrent() {

@@ -23,8 +23,8 @@ class ConnectionListView : public QListView {
     ConnectionList& rows() const { return *rows_; }
     // Selects a saved connection. If it is not listed, clears the selection.
     void select(const QString& id);
-    // Selects the first row that is not a heading, if there is one.
-    void selectFirstEntry();
+    // Selects the entry that matches the filter best, or the first entry if there is no filter.
+    void selectBestMatch();
     // Opens the current row, or folds or unfolds it if it is a heading.
     void activateCurrent();
 

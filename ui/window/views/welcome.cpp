@@ -167,7 +167,7 @@ QWidget* Welcome::makeListPage(Connections& saved, QSettings& settings) {
 
     connect(filter_, &QLineEdit::textChanged, this, &Welcome::applyFilter);
     connect(filter_, &QLineEdit::returnPressed, this, [this] {
-        if (!list_->currentIndex().isValid()) list_->selectFirstEntry();
+        if (!list_->currentIndex().isValid()) list_->selectBestMatch();
         list_->activateCurrent();
     });
     connect(list_, &ConnectionListView::labRequested, this,
@@ -203,7 +203,7 @@ void Welcome::applyFilter() {
     else if (!named.empty())
         list_->select(named.front().id);
     else
-        list_->selectFirstEntry();
+        list_->selectBestMatch();
 }
 
 // The cards are centred vertically, and the list starts at the top.

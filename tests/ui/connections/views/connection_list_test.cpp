@@ -144,6 +144,24 @@ TEST_F(SavedList, EnterPrefersTheExactName) {
     EXPECT_EQ(tabs().current().connection().id, ids[1]);
 }
 
+TEST_F(SavedList, EnterPrefersMatchesAtTheStartOfWords) {
+    for (const char* name : {"Shanghai ClickHouse", "US East ClickHouse", "Tokyo ClickHouse"}) {
+        Connection connection;
+        connection.name = QLatin1String(name);
+        connection.hosts = QStringLiteral("10.0.0.%1:2181").arg(ids.size() + 1);
+        ids += console->saved().put(connection);
+    }
+    QCoreApplication::processEvents();
+
+    for (const char* typed : {"US ClickHouse", "clickhouse us", "us"}) {
+        filter()->setText(QLatin1String(typed));
+        EXPECT_EQ(start().currentIndex().data().toString(), u"US East ClickHouse") << typed;
+    }
+    QTest::keyClick(filter(), Qt::Key_Return);
+    ASSERT_TRUE(connected());
+    EXPECT_EQ(tabs().current().connection().id, ids[1]);
+}
+
 TEST_F(SavedList, HostsThatMatchNothingConnectDirectly) {
     saveThree();
     QTest::keyClicks(filter(), QStringLiteral("10.0.0.9:2181"));
