@@ -296,6 +296,7 @@ void ConnectDialog::makeFields(const QStringList& recent) {
     name_->setPlaceholderText(tr("enter a name to save this connection"));
     name_->setAccessibleName(tr("Name"));
     group_->setEditable(true);
+    group_->setMinimumContentsLength(14);
     if (saved_ != nullptr) group_->addItems(saved_->groups());
     group_->setCurrentText({});
     group_->lineEdit()->setPlaceholderText(tr("none"));
