@@ -80,11 +80,7 @@ AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QW
     setTabOrder(remember_, no);
     setTabOrder(no, yes_);
 
-    const Login* const login = Login::of(session);
-    remember_->setObjectName(QStringLiteral("remember"));
-    remember_->setToolTip(tr("Add this user to the saved connection, and store or replace the password in "
-                             "the system keychain"));
-    remember_->setVisible(login != nullptr && login->canRemember());
+    setUpRemember();
 
     const auto& identities = session.options().identities;
     const auto digest = std::ranges::find(identities, "digest", &zk::client::Identity::scheme);
@@ -92,6 +88,22 @@ AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QW
     (user_->text().isEmpty() ? user_ : password_)->setFocus();
 
     if (options.sasl && digest == identities.end()) layout()->addWidget(makeSaslPage(*digestPage));
+}
+
+// Until the user clicks it, Remember is selected only for a user whose password is stored. A temporary login,
+// for example as the superuser, is therefore not saved by default.
+void AuthenticateDialog::setUpRemember() {
+    const Login* const login = Login::of(*session_);
+    remember_->setObjectName(QStringLiteral("remember"));
+    remember_->setToolTip(tr("Add this user to the saved connection, and store or replace the password in "
+                             "the system keychain"));
+    remember_->setVisible(login != nullptr && login->canRemember());
+    if (login == nullptr) return;
+
+    const auto following = connect(user_, &QLineEdit::textChanged, login, [this, login](const QString& user) {
+        remember_->setChecked(login->keepsPasswordOf(user));
+    });
+    connect(remember_, &QCheckBox::clicked, this, [following] { disconnect(following); });
 }
 
 // A digest identity never matches a sasl entry, and a protected znode does not reveal its ACL. This page

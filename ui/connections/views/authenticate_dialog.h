@@ -22,6 +22,7 @@ class AuthenticateDialog : public QDialog {
     AuthenticateDialog(Session& session, const QString& path, QWidget* parent = nullptr);
 
   private:
+    void setUpRemember();
     QWidget* makeSaslPage(QWidget& digestPage);
     void authenticate();
     void send(bool wasDenied);

@@ -156,6 +156,10 @@ bool Login::keepsSecrets() const {
     return canRemember() && savedConnection()->keepSecrets;
 }
 
+bool Login::keepsPasswordOf(const QString& user) const {
+    return keepsSecrets() && savedConnection()->users.contains(user);
+}
+
 QWidget* Login::front() const {
     if (!window_) return nullptr;
     for (auto* diagnosis : window_->findChildren<DiagnosisDialog*>())

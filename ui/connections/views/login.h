@@ -44,6 +44,8 @@ class Login : public QObject {
 
     // Returns true if the connection is saved, and the system has a keychain.
     bool canRemember() const;
+    // Returns true if the saved connection has this digest user, and stores its passwords.
+    bool keepsPasswordOf(const QString& user) const;
     // Opens a prompt for this connection. If the user selects Remember, the connection keeps secrets.
     LoginPrompt* prompt(const QString& reason, const std::vector<LoginPrompt::Field>& fields,
                         bool mayBeStored = true);

@@ -309,7 +309,10 @@ TEST_F(SaslWindow, AuthenticateReplacesAStoredDigestPasswordOnlyIfTheNewOneWorks
     dialog->open();
     EXPECT_EQ(child<QLineEdit>("user", dialog)->text(), u"jo");
     EXPECT_EQ(dialog->focusWidget(), child<QLineEdit>("password", dialog));
-    child<QCheckBox>("remember", dialog)->click();
+    EXPECT_TRUE(child<QCheckBox>("remember", dialog)->isChecked());
+    child<QLineEdit>("user", dialog)->setText(QStringLiteral("super"));
+    EXPECT_FALSE(child<QCheckBox>("remember", dialog)->isChecked());
+    child<QLineEdit>("user", dialog)->setText(QStringLiteral("jo"));
     for (const char* password : {"typo", "new"}) {
         ASSERT_TRUE(wait([&] { return child<QPushButton>("yes", dialog)->isEnabled(); }));
         EXPECT_EQ(keychain.secrets.value(item), u"old");
@@ -323,7 +326,7 @@ TEST_F(SaslWindow, AuthenticateReplacesAStoredDigestPasswordOnlyIfTheNewOneWorks
     const QPointer again =
         new AuthenticateDialog(*console->session(), QStringLiteral("/jo"), &console->window());
     again->open();
-    child<QCheckBox>("remember", again)->click();
+    EXPECT_TRUE(child<QCheckBox>("remember", again)->isChecked());
     auto* const field = child<QLineEdit>("password", again);
     auto* const button = child<QPushButton>("yes", again);
     field->setText(QStringLiteral("typo"));
