@@ -3,9 +3,12 @@
 #include "base/address.h"
 #include "client/target.h"
 #include "ui/bridge/text.h"
+#include "ui/common/models/theme.h"
 #include "ui/connections/models/connection_text.h"
 #include "ui/connections/models/secrets.h"
 
+#include <QGuiApplication>
+#include <QPalette>
 #include <QSet>
 
 #include <algorithm>
@@ -55,7 +58,7 @@ void ConnectionImport::setSshUser(const QString& user) {
     for (Row& row : rows_) {
         row.entry = withSshUser(row.original, user);
         row.isChosen = row.entry.problem.isEmpty();
-        row.isSaved = false;
+        row.isSaved = row.hasUnprotectedCopy = false;
     }
     skipDuplicates();
     numberTakenNames();
@@ -90,8 +93,9 @@ void ConnectionImport::skipDuplicates() {
         const QStringList inFile =
             identity + QStringList{connection.group, connection.name, kindWord(connection.kind)};
         const Connection* const copy = savedCopies.value(identity);
-        if (copy != nullptr && connection.kind == Connection::Kind::Production &&
-            copy->kind != connection.kind)
+        row.hasUnprotectedCopy = copy != nullptr && connection.kind == Connection::Kind::Production &&
+                                 copy->kind != connection.kind;
+        if (row.hasUnprotectedCopy)
             row.entry.problem = tr("It is a production connection, but the saved copy “%1” is not. Edit that "
                                    "copy to protect it.")
                                     .arg(qualifiedName(*copy));
@@ -135,6 +139,11 @@ std::vector<std::pair<Connection, const ConnectionFile::Entry*>> ConnectionImpor
         if (entry != nullptr && !saved.keepSecrets) missing.emplace_back(saved, entry);
     }
     return missing;
+}
+
+int ConnectionImport::firstUnprotectedRow() const {
+    const auto found = std::ranges::find_if(rows_, &Row::hasUnprotectedCopy);
+    return found == rows_.end() ? -1 : int(found - rows_.begin());
 }
 
 int ConnectionImport::chosenCount() const {
@@ -197,6 +206,7 @@ int ConnectionImport::apply(Keychain* keychain, QObject* receiver,
 }
 
 QString ConnectionImport::detailsOf(const Row& row) {
+    if (row.hasUnprotectedCopy) return tr("Warning: %1").arg(row.entry.problem);
     if (!row.entry.problem.isEmpty()) return tr("Skipped: %1").arg(row.entry.problem);
 
     Connection connection = row.entry.connection;
@@ -219,6 +229,8 @@ QVariant ConnectionImport::data(const QModelIndex& index, int role) const {
         return int(isChecked ? Qt::Checked : Qt::Unchecked);
     }
     if (index.column() == kDetails && role == kElideRole) return int(Qt::ElideRight);
+    if (role == Qt::ForegroundRole && row.hasUnprotectedCopy)
+        return themeOf(QGuiApplication::palette()).crashed;
     if (role != Qt::DisplayRole) return {};
 
     switch (index.column()) {

@@ -25,6 +25,9 @@ class ConnectionImport : public TableModel {
     // Returns true if any entry uses an SSH tunnel.
     bool hasTunnels() const;
 
+    // Returns the first row that is a production connection although its saved copy is not, or -1.
+    int firstUnprotectedRow() const;
+
     int chosenCount() const;
     // Returns the number of passwords in the chosen entries, and of those that saved duplicates lack.
     int passwordCount() const;
@@ -43,6 +46,7 @@ class ConnectionImport : public TableModel {
             entry = {}; // `entry` has the SSH user and the name that will be saved.
         bool isChosen = false, isProduction = false, isSaved = false;
         bool isDeclined = false; // The user has cleared the row's check box.
+        bool hasUnprotectedCopy = false;
     };
 
     int countRows() const override { return int(rows_.size()); }

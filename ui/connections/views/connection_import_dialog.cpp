@@ -46,7 +46,7 @@ ConnectionImportDialog::ConnectionImportDialog(const ConnectionFile& file, Conne
     details_->setWordWrap(true);
 
     passwords_->setObjectName(QStringLiteral("storePasswords"));
-    passwords_->setVisible(hasKeychain && import_->passwordCount() > 0);
+    passwords_->setEnabled(hasKeychain);
     passwords_->setToolTip(tr("Otherwise the passwords are discarded, and you enter them when you connect."));
 
     auto* options = new QHBoxLayout;
@@ -75,7 +75,7 @@ ConnectionImportDialog::ConnectionImportDialog(const ConnectionFile& file, Conne
     connect(import_, &ConnectionImport::dataChanged, this, &ConnectionImportDialog::showDetails);
     connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this,
             &ConnectionImportDialog::showDetails);
-    table_->setCurrentIndex(import_->index(0, 0));
+    table_->setCurrentIndex(import_->index(std::max(0, import_->firstUnprotectedRow()), 0));
     table_->setFocus();
     updateButtons();
 }
@@ -98,7 +98,9 @@ QWidget* ConnectionImportDialog::makeSshUserRow() {
 
 // Shows the current row's details in full, because the column may be too narrow for them.
 void ConnectionImportDialog::showDetails() {
-    details_->setText(table_->currentIndex().siblingAtColumn(ConnectionImport::kDetails).data().toString());
+    const QModelIndex cell = table_->currentIndex().siblingAtColumn(ConnectionImport::kDetails);
+    details_->setText(cell.data().toString());
+    markAsProblem(*details_, cell.data(Qt::ForegroundRole).isValid());
 }
 
 bool ConnectionImportDialog::storesPasswords() const {
@@ -127,6 +129,7 @@ void ConnectionImportDialog::updateButtons() {
                                            : tr("&Mark the selected rows as production"));
     mark_->setEnabled(table_->selectionModel()->hasSelection());
     passwords_->setText(tr("&Store %Ln passwords in the system keychain", nullptr, import_->passwordCount()));
+    passwords_->setVisible(passwords_->isEnabled() && import_->passwordCount() > 0);
 
     const int chosen = import_->chosenCount();
     const bool addsOnlyPasswords = chosen == 0 && storesPasswords() && import_->passwordCount() > 0;

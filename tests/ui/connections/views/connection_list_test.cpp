@@ -330,6 +330,27 @@ TEST_F(SavedList, ThePrettyZooFileIsOfferedOnceAndExportedWithoutPasswords) {
     EXPECT_TRUE(text.contains("\"jo\"") && !text.contains("hunter2")) << text.toStdString();
 }
 
+TEST_F(SavedList, AnImportShowsAnUnprotectedCopyFirstAndOffersOnlyExistingPasswords) {
+    saveThree();
+    ConnectionFile file;
+    file.entries.resize(2);
+    file.entries[0].connection.name = QStringLiteral("new");
+    file.entries[0].connection.hosts = QStringLiteral("10.0.0.9:2181");
+    file.entries[0].digestPasswords.insert(QStringLiteral("jo"), QStringLiteral("secret"));
+    file.entries[1].connection = console->saved().at(0);
+    file.entries[1].connection.kind = Connection::Kind::Production;
+
+    auto* const dialog = new ConnectionImportDialog(file, console->saved(), true, &console->window());
+    dialog->open();
+    EXPECT_TRUE(child<QLabel>(dialog, "importDetails")->text().startsWith(u"Warning: It is a production"));
+
+    const auto* const passwords = child<QCheckBox>(dialog, "storePasswords");
+    EXPECT_TRUE(passwords->isVisible());
+    dialog->import().setData(dialog->import().index(0, 0), int(Qt::Unchecked), Qt::CheckStateRole);
+    EXPECT_FALSE(passwords->isVisible());
+    dialog->reject();
+}
+
 TEST_F(SavedList, AnImportedSshPasswordIsNotKeptForAnotherAccount) {
     Connection before;
     before.id = QStringLiteral("far");
