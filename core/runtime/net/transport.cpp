@@ -79,7 +79,12 @@ void Transport::handshakeFailed(TlsFault fault) {
 
 void Transport::lost(const Sentence& why) {
     const Sentence trouble = route_ && server_ ? route_->trouble(*server_) : Sentence();
-    session_->disconnected(now(), trouble.empty() ? why : trouble);
+
+    // A tunnel accepts a connection before it reaches the server, so its failure is not a rejected handshake.
+    if (trouble && session_->status().session == 0)
+        session_->connectFailed(now(), Core::tr("%1: %2", toString(server_.value()), trouble));
+    else
+        session_->disconnected(now(), trouble.empty() ? why : trouble);
     pump();
 }
 
