@@ -82,6 +82,11 @@ static void reportHistoryLeftBehind(Console& console, const Connection& former) 
     StoredHistories& histories = console.histories();
     if (!hasHistory(histories, keysOf(console, histories).keyOf(routeOf(former)))) return;
 
+    const ConnectionTabs& tabs = console.window().connections();
+    const auto showsOtherConnection = [&tabs, id = former.id] {
+        return tabs.current().session() != nullptr && tabs.current().connection().id != id;
+    };
+
     Connection unsaved = former; // It keeps the environment and the lock.
     unsaved.id.clear();
     unsaved.name.clear();
@@ -93,7 +98,8 @@ static void reportHistoryLeftBehind(Console& console, const Connection& former) 
                    .arg(former.name, fromUtf8(routeKeyOf(routeOf(former)))),
                StoredHistories::tr("Open previous settings…"),
                [&console, unsaved] { console.window().askToConnectTo(unsaved); })
-        ->until(&console.saved(), &Connections::changed, [hasMoved] { return !hasMoved(); });
+        ->until(&console.saved(), &Connections::changed, [hasMoved] { return !hasMoved(); })
+        ->until(&tabs, &ConnectionTabs::currentChanged, showsOtherConnection);
 }
 
 // Adds the changes, drafts and operation logs of a shared history to the session's own. The original stays,
