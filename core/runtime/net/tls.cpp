@@ -52,7 +52,7 @@ Result<void> useTrust(SSL_CTX* context, const TlsOptions& options, TlsContext::S
         takeOpensslError();
         return {};
     }
-    const auto store = readStore(options.trustStore, keyPrefix + ".trustStore");
+    const auto store = readStore(options.trustStore, keyPrefix + ".trustStore", side);
     if (!store) return store.error();
     if (store->certificates.empty())
         return refusal(Core::tr("the trust store %1 contains no certificates", options.trustStore.location));

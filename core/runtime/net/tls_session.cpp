@@ -2,6 +2,7 @@
 #include "base/bytes.h"
 #include "base/time_format.h"
 #include "net/tls_impl.h"
+#include "net/tls_store.h"
 
 #include <boost/asio/error.hpp>
 #include <boost/asio/ip/address.hpp>
@@ -62,11 +63,6 @@ BIO_METHOD* wireMethod() {
         return made;
     }();
     return method.get();
-}
-
-// Returns the name of a setting. A client's is a phrase, so that the console can name its own field instead.
-Sentence tlsSetting(TlsContext::Side side, const std::string& key) {
-    return side == TlsContext::Side::Client ? Sentence::phrase(key) : Sentence::data(key);
 }
 
 // Why we do not accept the other side's certificate.

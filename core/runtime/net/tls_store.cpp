@@ -28,11 +28,11 @@ Error asPasswordError(Error error) {
     return error;
 }
 
-Result<std::string> content(const std::string& file, const std::string& purpose, const char* suffix) {
+Result<std::string> content(const std::string& file, const std::string& purpose, const char* suffix, TlsContext::Side side = TlsContext::Side::Server) {
     auto bytes = readBytes(file, kKeyStoreLimit);
     if (bytes) return bytes;
     if (purpose.empty()) return Error{Errc::Malformed, bytes.error().sentence()};
-    return Error{Errc::Malformed, Core::tr("%1: %2", purpose + suffix, bytes.error())};
+    return Error{Errc::Malformed, Core::tr("%1: %2", tlsSetting(side, purpose + suffix), bytes.error())};
 }
 
 // Decodes a PEM file and removes indentation, which OpenSSL does not accept.
@@ -438,8 +438,12 @@ std::string issuerName(const X509* certificate) {
     return written(X509_get_issuer_name(certificate));
 }
 
+Sentence tlsSetting(TlsContext::Side side, const std::string& key) {
+    return side == TlsContext::Side::Client ? Sentence::phrase(key) : Sentence::data(key);
+}
+
 Result<Store> readStore(const KeyStore& from, const std::string& purpose, TlsContext::Side side) {
-    auto bytes = content(from.location, purpose, ".location");
+    auto bytes = content(from.location, purpose, ".location", side);
     if (!bytes) return bytes.error();
     auto password = passwordOf(from, purpose);
     if (!password) return password.error();

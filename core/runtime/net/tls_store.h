@@ -42,6 +42,9 @@ struct Store {
 Result<Store> readStore(const KeyStore& store, const std::string& purpose,
                         TlsContext::Side side = TlsContext::Side::Server);
 
+// Returns the name of a setting. A client's is a phrase, so that the console can name its own field instead.
+Sentence tlsSetting(TlsContext::Side side, const std::string& key);
+
 // "CN=a,OU=x+O=b": RFC 2253 as Java's X500Principal.getName() writes it, which is what x509 ACLs hold.
 std::string subjectName(const X509* certificate);
 

@@ -9,6 +9,7 @@
 #include "examine/examination.h"
 #include "launch/tunnel.h"
 #include "tree/acl.h"
+#include "net/tls.h"
 #include "ui/bridge/text.h"
 #include "ui/connections/views/certificate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
@@ -183,6 +184,15 @@ TEST_F(RealConnection, AnUntrustedCertificateIsNotReportedAsAServerThatIsDown) {
     const zk::Sentence problem = health().report()->members.at(0).problem;
     EXPECT_TRUE(fromCore(problem).contains(u"Trusted CAs"));
     EXPECT_NE(problem.english().find("set ssl.trustStore.location to"), std::string::npos);
+}
+
+TEST_F(RealConnection, AMissingCertificateFileIsReportedWithItsField) {
+    zk::TlsOptions tls;
+    tls.keyStore.location = file("client.pem", "") + ".absent";
+    const auto context = zk::net::TlsContext::make(tls, zk::net::TlsContext::Side::Client);
+    ASSERT_FALSE(context);
+    EXPECT_TRUE(fromCore(context.error().sentence()).startsWith(u"“Certificate”"));
+    EXPECT_TRUE(context.error().sentence().english().starts_with("ssl.keyStore.location: "));
 }
 
 TEST_F(RealConnection, AnExpiredClientCertificateIsNamedAndItsRenewalIsRead) {
