@@ -9,6 +9,7 @@ namespace viv {
 void chooseFiles(QWidget& parent, const FileRequest& request, std::function<void(const QString&)> chosen) {
     auto* dialog = new QFileDialog(&parent, request.title, request.start, request.filter);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setDefaultSuffix(request.suffix);
 
     switch (request.kind) {
     case FileRequest::Kind::File: dialog->setFileMode(QFileDialog::ExistingFile); break;

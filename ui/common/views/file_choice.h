@@ -18,6 +18,7 @@ struct FileRequest {
     QString title;
     QString filter = {}; // Such as "Lessons (*.yaml);;All files (*)".
     QString start = {};  // The directory or the file that is proposed.
+    QString suffix = {}; // The extension, without a dot, for a name that is typed without one.
 };
 
 // Opens a window-modal dialog, and returns at once. If the user accepts it, calls `chosen` for each path.

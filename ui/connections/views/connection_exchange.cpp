@@ -59,7 +59,7 @@ void ConnectionExchange::askToExport(const QStringList& ids) {
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         chooseFiles(window_,
                     {FileRequest::Kind::NewFile, tr("Export connections"), tr("JSON files (*.json)"),
-                     QStringLiteral("connections.json")},
+                     QStringLiteral("connections.json"), QStringLiteral("json")},
                     [this, chosen = dialog->chosen()](const QString& path) { write(chosen, path); });
     });
     dialog->open();

@@ -322,7 +322,7 @@ TEST_F(SavedList, ThePrettyZooFileIsOfferedOnceAndExportedWithoutPasswords) {
     auto* files = shown<QFileDialog>();
     ASSERT_NE(files, nullptr);
     QFile exported(folder.filePath(QStringLiteral("team.json")));
-    child<QLineEdit>(files, "fileNameEdit")->setText(exported.fileName());
+    child<QLineEdit>(files, "fileNameEdit")->setText(folder.filePath(QStringLiteral("team")));
     static_cast<QDialog*>(files)->accept();
     ASSERT_TRUE(wait([&] { return exported.exists(); }));
     ASSERT_TRUE(exported.open(QIODevice::ReadOnly));
