@@ -50,14 +50,13 @@ QString wrappedText(const QString& text, const QFont& font, int width) {
     return lines.join(QLatin1Char('\n'));
 }
 
-QString breakableText(const QString& text) {
-    constexpr int kLongWord = 32;
+QString breakableText(const QString& text, int longWord) {
     QString result;
     int length = 0;
     for (const QChar character : text) {
         // Chinese text has no spaces, but wraps by itself.
         length = character.isSpace() || character.script() == QChar::Script_Han ? 0 : length + 1;
-        if (length > kLongWord && !character.isLowSurrogate() && !character.isMark()) result += u'\u200b';
+        if (length > longWord && !character.isLowSurrogate() && !character.isMark()) result += u'\u200b';
         result += character;
     }
     return result;

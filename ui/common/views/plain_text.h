@@ -16,6 +16,7 @@ void keepLabelsPlain(QApplication& application);
 QString wrappedText(const QString& text, const QFont& font, int width);
 
 // Returns the text with invisible break points in its very long words, so that a label can wrap them.
-QString breakableText(const QString& text);
+// The first `longWord` characters of a word stay together.
+QString breakableText(const QString& text, int longWord = 32);
 
 } // namespace viv

@@ -6,6 +6,7 @@
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/keeps_focus.h"
+#include "ui/common/views/plain_text.h"
 #include "ui/common/views/scroll_anchor.h"
 #include "ui/common/views/style.h"
 #include "ui/tree/models/znode_finder.h"
@@ -47,7 +48,7 @@ NodeTree::NodeTree(QWidget* parent)
     empty_ = new QLabel(this);
     empty_->setWordWrap(true);
     empty_->setAlignment(Qt::AlignCenter);
-    empty_->setContentsMargins(24, 24, 24, 24);
+    empty_->setMargin(24);
     makeQuiet(*empty_);
     auto* body = new QWidget(this);
     stack_ = new QStackedLayout(body);
@@ -239,7 +240,8 @@ QTreeView& NodeTree::view() {
 }
 
 void NodeTree::setEmptyText(const QString& sentence) {
-    empty_->setText(sentence);
+    constexpr int kLongWord = 16; // The tree can be narrow.
+    empty_->setText(breakableText(sentence, kLongWord));
 }
 
 std::string NodeTree::currentPath() const {
