@@ -235,6 +235,7 @@ void ReviewModel::count() {
         if (entry >= rows.size()) break;
         totals_.shownSelectable += rows[entry].action != plan::Action::None;
         totals_.shownSelected += rows[entry].isApplied();
+        totals_.shownPartial += reviewCheckStateOf(rows[entry]) == Qt::PartiallyChecked;
     }
 
     announceVisibleRows();

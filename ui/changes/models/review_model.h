@@ -34,6 +34,7 @@ class ReviewModel : public TableModel {
         std::array<std::size_t, CategoryCount> listed = {};
         std::size_t selectable = 0, selectedExtras = 0;
         std::size_t shownSelectable = 0, shownSelected = 0; // These count only the rows that pass the filter.
+        std::size_t shownPartial = 0; // Those of them in which only some lines are selected.
         std::size_t withheld = 0,
                     firstWithheld = 0; // The unselected rows with a warning, and the first index.
         std::size_t irreversible = 0;  // The selected rows that an undo may fail to revert.

@@ -169,7 +169,10 @@ void ReviewList::makeDetails(Review& review) {
     auto* title = new QHBoxLayout;
     column->addLayout(title);
     title->setSpacing(16);
-    title->addWidget(path_);
+
+    // With a stretch factor, the path gets only the width that the sides' names leave.
+    path_->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
+    title->addWidget(path_, 1);
     for (const auto& [label, name] :
          {std::pair(&destination_, "destinationName"), {&source_, "sourceName"}}) {
         *label = new ElidedLabel(pane);
@@ -276,8 +279,8 @@ void ReviewList::showTotals() {
     listCategories();
     fitActionColumn();
 
-    const Qt::CheckState some =
-        totals.shownSelected == totals.shownSelectable ? Qt::Checked : Qt::PartiallyChecked;
+    const bool isAllSelected = totals.shownSelected == totals.shownSelectable && totals.shownPartial == 0;
+    const Qt::CheckState some = isAllSelected ? Qt::Checked : Qt::PartiallyChecked;
     all_->setCheckState(totals.shownSelected == 0 ? Qt::Unchecked : some);
     all_->setVisible(totals.shownSelectable > 0);
     const bool isFiltered = totals.listed[ReviewModel::All] > 0 && !model_.isFiltering();

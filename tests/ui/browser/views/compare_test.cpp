@@ -9,6 +9,7 @@
 #include "ui/common/views/file_field.h"
 #include "ui/value/views/scintilla.h"
 
+#include <QCheckBox>
 #include <QDateTime>
 #include <QDir>
 #include <QFile>
@@ -140,6 +141,7 @@ TEST_F(CompareWindow, PromotesOneLineToLockedProductionInFourActionsAndUndoesIt)
     CompareDialog::showFor(tabs());           // Action 2.
     toggleLine(QStringLiteral("- pool: 10")); // Action 3.
     EXPECT_EQ(goToReviewRow("/app.yml").data().toString(), u"1 of 3 changes");
+    EXPECT_EQ(reviewPart<QCheckBox>("selectAll").checkState(), Qt::PartiallyChecked);
     EXPECT_EQ(reviewPart<QLabel>("destinationName").text(), u"− prod");
     EXPECT_EQ(reviewPart<QLabel>("sourceName").text(), u"+ staging");
     EXPECT_EQ(reviewPart<QLabel>("assurance").text(), u"You can undo this.");
