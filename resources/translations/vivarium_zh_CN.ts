@@ -627,10 +627,6 @@
         <translation>名称不能以点或空格开头或结尾。</translation>
     </message>
     <message>
-        <source>The %1 is %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
         <source>control port</source>
         <translation>控制端口</translation>
     </message>
@@ -1389,10 +1385,6 @@
     <message>
         <source>priority %1 is out of range (0 to 999)</source>
         <translation>优先级 %1 超出范围（0 到 999）</translation>
-    </message>
-    <message>
-        <source>this connection is read-only, so %1 is not allowed</source>
-        <translation>此连接是只读的，不允许执行 %1</translation>
     </message>
     <message>
         <source>too many outstanding requests (%1); wait for some of them to complete</source>
@@ -2685,10 +2677,6 @@
     <message>
         <source>Check the other servers. More than half of the voting servers must be running and able to reach each other&apos;s quorum and election ports.</source>
         <translation>请检查其他服务器。必须有过半数的投票服务器在运行，并且能互相访问 quorum 端口和选举端口。</translation>
-    </message>
-    <message>
-        <source>The SSH host cannot reach the server. Enter the server&apos;s host name and port as seen from the SSH host.</source>
-        <translation>SSH 主机无法访问该服务器。请填写从 SSH 主机访问该服务器时使用的主机名和端口。</translation>
     </message>
     <message>
         <source>Turn TLS on for this connection, or use the server&apos;s clientPort instead.</source>
@@ -5725,10 +5713,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>%1 拒绝了用户 %2 的 SASL 登录；请检查用户名和密码</translation>
     </message>
     <message>
-        <source>%1 rejected the Kerberos ticket; check that the server uses Kerberos and not DIGEST-MD5, that the service principal is the one in its keytab, and that its clock is correct</source>
-        <translation>%1 拒绝了 Kerberos 票据；请确认服务器使用的是 Kerberos 而非 DIGEST-MD5、服务主体与其 keytab 中的一致，且其时钟准确</translation>
-    </message>
-    <message>
         <source>%1 accepted the session but did not respond to the SASL login</source>
         <translation>%1 已接受会话，但未响应 SASL 登录</translation>
     </message>
@@ -7175,10 +7159,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>Parts of the logs of %1 cannot be read, and were not compared.</source>
         <translation>%1 的部分日志无法读取，因此未进行比较。</translation>
-    </message>
-    <message>
-        <source>%1 logged transaction %2, which %3 does not have. A later snapshot has replaced it.</source>
-        <translation>%1 记录了事务 %2，而 %3 没有该事务。之后的快照已将其取代。</translation>
     </message>
     <message>
         <source>Comparing the logs</source>
@@ -11677,10 +11657,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>未找到 %1 的事务日志，因此无法得知最后一个快照之后的更改。</translation>
     </message>
     <message>
-        <source>If the server has a dataLogDir, specify it as the log directory (--log-dir), or choose the server&apos;s zoo.cfg.</source>
-        <translation>如果服务器配置了 dataLogDir，请把它指定为日志目录（--log-dir），或选择服务器的 zoo.cfg。</translation>
-    </message>
-    <message>
         <source>The logs end before zxid %1, which a snapshot has reached, so later logs may be missing.</source>
         <translation>快照已到达 zxid %1，而日志在此之前就结束了，因此可能缺少较新的日志。</translation>
     </message>
@@ -12029,28 +12005,12 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>服务器会从之后的快照启动。但是，Apache ZooKeeper 的 Leader 用日志同步落后的 Follower 时，可能跳过这些事务，导致该 Follower 丢失数据。Vivarium 则会改为发送快照。删除日志或从 Leader 接收快照，都会留下这样的缺口。</translation>
     </message>
     <message>
-        <source>If Apache ZooKeeper uses this directory, move the logs that are older than %1 out of it. Then compare the members, in case one has already lost data.</source>
-        <translation>如果 Apache ZooKeeper 使用此目录，请把早于 %1 的日志移出目录。然后比较各成员，确认是否已有成员丢失数据。</translation>
-    </message>
-    <message>
-        <source>If Apache ZooKeeper uses this directory, run it with the JVM option -Dzookeeper.snapshotSizeFactor=-1 until %1 has been purged. Then compare the members, in case one has already lost data.</source>
-        <translation>如果 Apache ZooKeeper 使用此目录，在 %1 被清理之前，请使用 JVM 选项 -Dzookeeper.snapshotSizeFactor=-1 运行它。然后比较各成员，确认是否已有成员丢失数据。</translation>
-    </message>
-    <message>
         <source>The digest of the tree does not match the one recorded at zxid %1. The difference may be older.</source>
         <translation>节点树的摘要与 zxid %1 处记录的摘要不一致。差异可能出现得更早。</translation>
     </message>
     <message>
         <source>%1 has %2 {transaction|transactions} from zxid %3 on, which %4 left out when it started a new epoch.</source>
         <translation>%1 有从 zxid %3 开始的 %2 个事务，而 %4 开始新纪元时没有包含它们。</translation>
-    </message>
-    <message>
-        <source>If %1 lost its data or was restored from a backup, acknowledged writes are missing there. Otherwise these transactions were never committed, which is normal only for the last seconds before an election. Copy the directory of %2 before that server rejoins, because it then discards them.</source>
-        <translation>如果 %1 丢失过数据或是从备份恢复的，那么它缺少已确认的写入。否则这些事务从未提交，而这种情况只有在选举前的最后几秒才是正常的。请在 %2 重新加入之前复制它的目录，因为它届时会丢弃这些事务。</translation>
-    </message>
-    <message>
-        <source>These transactions were logged from %1 to %2.</source>
-        <translation>这些事务记录于 %1 至 %2。</translation>
     </message>
     <message>
         <source>%1 sets %2 to &quot;%3&quot;, but it may have been copied together with %4. Choose one of these directories instead of the file.</source>
@@ -12533,10 +12493,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>在最近的一次轮询中，经服务器 %1 的写入平均耗时 %2。</translation>
     </message>
     <message>
-        <source>No request was timed on these servers: %1.</source>
-        <translation>没有在这些服务器上测量请求耗时：%1。</translation>
-    </message>
-    <message>
         <source>Latency, disk, watch and expiry metrics are missing for %1, and digests were not checked, because mntr is not allowed.</source>
         <translation>%1 不允许 mntr，因此缺少延迟、磁盘、监听和会话过期指标，也未检查摘要。</translation>
     </message>
@@ -12547,10 +12503,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 sets %2 to &quot;%3&quot;, but servers append /version-2 themselves, so they would not find the files there. Remove it from the setting.</source>
         <translation>%1 把 %2 设为“%3”，但服务器会自行追加 /version-2，因此找不到那里的文件。请从该设置中去掉它。</translation>
-    </message>
-    <message>
-        <source>The selected changes would put line %1 of the new value into another block. Select the related changes too, or the whole znode.</source>
-        <translation>所选更改会使新值的第 %1 行落入另一个块。请同时勾选相关的更改，或勾选整个节点。</translation>
     </message>
     <message>
         <source>The selected changes would repeat a key in line %1 of the new value. Also select the change that removes it, or the whole znode.</source>
@@ -12669,10 +12621,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>文件在检查之后已发生变化，副本可能缺少数据。请停止服务器，然后重新开始修复。</translation>
     </message>
     <message>
-        <source>This is normal if the server has not logged a write since a repair or resynchronisation. Otherwise check dataLogDir in the zoo.cfg, or specify the log directory (--log-dir).</source>
-        <translation>如果服务器在修复或重新同步之后尚未记录任何写入，这是正常现象。否则请检查 zoo.cfg 中的 dataLogDir，或指定日志目录（--log-dir）。</translation>
-    </message>
-    <message>
         <source>Between two recent polls, %1 {fsync|fsyncs} completed there, taking %2 in total.</source>
         <translation>最近两次轮询之间，该服务器完成了 %1 次 fsync，总耗时 %2。</translation>
     </message>
@@ -12771,6 +12719,94 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>It made at least %1 attempts in the last %2.</source>
         <translation>它在最近 %2 内至少尝试了 %1 次。</translation>
+    </message>
+    <message>
+        <source>%1 rejected the Kerberos ticket for the service principal %2; check that the server&apos;s keytab has the current key of that principal, that the server uses Kerberos and not DIGEST-MD5, and that its clock is correct</source>
+        <translation>%1 拒绝了服务主体 %2 的 Kerberos 票据；请检查服务器的 keytab 是否包含该主体的当前密钥、服务器使用的是否是 Kerberos 而非 DIGEST-MD5，以及其时钟是否正确</translation>
+    </message>
+    <message>
+        <source>this connection is read-only, so writes are not allowed</source>
+        <translation>此连接是只读的，不允许写入</translation>
+    </message>
+    <message>
+        <source>The %1 is %2 on the address %3</source>
+        <translation>%1：%2，监听地址 %3</translation>
+    </message>
+    <message>
+        <source>the server is stopping, and the audit log %1 may lack its last %2 {line|lines}; lines copied below: %3</source>
+        <translation>服务器正在停止，审计日志 %1 可能缺少最后 %2 行；下面复制了其中 %3 行</translation>
+    </message>
+    <message>
+        <source>unwritten audit line: %1</source>
+        <translation>未写入的审计记录：%1</translation>
+    </message>
+    <message>
+        <source>the containers of ensemble %1 are stopped. Start them first</source>
+        <translation>集群 %1 的容器已停止。请先启动它们</translation>
+    </message>
+    <message>
+        <source>The SSH host cannot reach this server. Check that the server is running, and that the SSH host can reach it at this address.</source>
+        <translation>SSH 主机无法访问此服务器。请检查服务器是否正在运行，以及 SSH 主机能否通过此地址访问它。</translation>
+    </message>
+    <message>
+        <source>The file myid contains %1, but zoo.cfg has no server.%1 line.</source>
+        <translation>myid 文件的内容是 %1，但 zoo.cfg 中没有 server.%1 这一行。</translation>
+    </message>
+    <message>
+        <source>The file myid is missing, or does not contain a server ID.</source>
+        <translation>myid 文件不存在，或其中没有服务器 ID。</translation>
+    </message>
+    <message>
+        <source>Write the number of this server&apos;s server.N line in zoo.cfg into the file.</source>
+        <translation>请把 zoo.cfg 中此服务器对应的 server.N 行的编号写入该文件。</translation>
+    </message>
+    <message>
+        <source>First compare the members, in case data has already been lost. Then, if Apache ZooKeeper uses this directory, move the logs that are older than %1 out of it, and keep them.</source>
+        <translation>请先比较各成员，确认是否已有数据丢失。然后，如果 Apache ZooKeeper 使用此目录，请把早于 %1 的日志移出目录并妥善保留。</translation>
+    </message>
+    <message>
+        <source>First compare the members, in case data has already been lost. Then, if Apache ZooKeeper uses this directory, run it with the JVM option -Dzookeeper.snapshotSizeFactor=-1 until %1 has been purged.</source>
+        <translation>请先比较各成员，确认是否已有数据丢失。然后，如果 Apache ZooKeeper 使用此目录，在 %1 被清理之前，请使用 JVM 选项 -Dzookeeper.snapshotSizeFactor=-1 运行它。</translation>
+    </message>
+    <message>
+        <source>The logs do not show whether the ensemble kept the transactions that %1 had up to zxid %2.</source>
+        <translation>日志无法表明集群是否保留了 %1 截至 zxid %2 的事务。</translation>
+    </message>
+    <message>
+        <source>Add a member or a backup whose logs include the election after that zxid.</source>
+        <translation>请添加日志涵盖该 zxid 之后那次选举的成员或备份。</translation>
+    </message>
+    <message>
+        <source>If a member lost its data or was restored from a backup, acknowledged writes are missing from the ensemble. Otherwise the transactions that were left out were never committed, which is normal only for the last seconds before an election. Copy the directory of %1 now, because that server deletes them when it rejoins or purges its logs.</source>
+        <translation>如果有成员丢失过数据或是从备份恢复的，那么集群缺少已确认的写入。否则未被包含的这些事务从未提交，而这种情况只有在选举前的最后几秒才是正常的。请立即复制 %1 的目录，因为该服务器在重新加入或清理日志时会删除这些事务。</translation>
+    </message>
+    <message>
+        <source>The transactions from zxid %1 on were logged from %2 to %3.</source>
+        <translation>从 zxid %1 开始的事务记录于 %2 至 %3。</translation>
+    </message>
+    <message>
+        <source>%1 is not the directory of one server. Choose one of its subdirectories, such as: %2.</source>
+        <translation>%1 不是单台服务器的目录。请选择它的一个子目录，例如：%2。</translation>
+    </message>
+    <message>
+        <source>This is normal for a repaired copy, and for a server that has not logged a write since a resynchronisation. Otherwise open the server&apos;s zoo.cfg, or specify its dataLogDir as the log directory (--log-dir on the command line).</source>
+        <translation>对于修复后的副本，以及重新同步后尚未记录写入的服务器，这是正常的。否则请打开服务器的 zoo.cfg，或把它的 dataLogDir 指定为日志目录（命令行中为 --log-dir）。</translation>
+    </message>
+    <message>
+        <source>The logs do not cover the whole period from zxid %1 to zxid %2, so later changes are not marked.</source>
+        <translation>日志没有完整涵盖从 zxid %1 到 zxid %2 的时段，因此不标记之后的更改。</translation>
+    </message>
+    <message>
+        <source>No request was timed on %1.</source>
+        <translation>未能在 %1 上测量请求耗时。</translation>
+    </message>
+    <message>
+        <source>Deleted %1 {znode|znodes} before the error.</source>
+        <translation>出错前已删除 %1 个节点。</translation>
+    </message>
+    <message>
+        <source>The selected changes would put line %1 of the new value into another block. To change only that setting, edit the znode instead.</source>
+        <translation>所选更改会使新值的第 %1 行落入另一个块。如果只想修改这一项设置，请直接编辑该节点。</translation>
     </message>
 </context>
 <context>
@@ -18993,6 +19029,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <source>Added as a separate entry. “%1” is not replaced.</source>
         <translation>将添加为单独的条目，不会替换“%1”。</translation>
     </message>
+    <message>
+        <source>Warning: %1</source>
+        <translation>警告：%1</translation>
+    </message>
 </context>
 <context>
     <name>viv::ConnectionImportDialog</name>
@@ -19272,24 +19312,8 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <translation>用户名或密码错误。</translation>
     </message>
     <message>
-        <source>There is no valid Kerberos ticket.</source>
-        <translation>没有有效的 Kerberos 票据。</translation>
-    </message>
-    <message>
-        <source>The server&apos;s Kerberos principal is wrong.</source>
-        <translation>服务器的 Kerberos 主体不正确。</translation>
-    </message>
-    <message>
-        <source>The clocks differ too much for Kerberos.</source>
-        <translation>时钟相差过大，无法使用 Kerberos。</translation>
-    </message>
-    <message>
         <source>The server does not offer SASL.</source>
         <translation>服务器不提供 SASL。</translation>
-    </message>
-    <message>
-        <source>Authentication failed.</source>
-        <translation>认证失败。</translation>
     </message>
     <message>
         <source>&amp;Log in…</source>
@@ -19829,18 +19853,6 @@ What to do: %2</source>
         <source>Testing the connection step by step…</source>
         <translation>正在逐步测试连接…</translation>
     </message>
-    <message>
-        <source>All steps passed.</source>
-        <translation>所有步骤均已通过。</translation>
-    </message>
-    <message>
-        <source>The connection fails at the step “%1”.</source>
-        <translation>连接在“%1”这一步失败。</translation>
-    </message>
-    <message>
-        <source>The connection works, but the step “%1” has a warning.</source>
-        <translation>连接可用，但“%1”这一步有警告。</translation>
-    </message>
 </context>
 <context>
     <name>viv::DiagnosisModel</name>
@@ -19919,6 +19931,26 @@ What to do: %2</source>
     <message>
         <source>Tunnel</source>
         <translation>隧道</translation>
+    </message>
+    <message>
+        <source>The login was tested only on %1.</source>
+        <translation>仅在 %1 上测试了登录。</translation>
+    </message>
+    <message>
+        <source>All steps passed.</source>
+        <translation>所有步骤均已通过。</translation>
+    </message>
+    <message>
+        <source>The connection works, but the step “%1” has a warning.</source>
+        <translation>连接可用，但“%1”步骤有警告。</translation>
+    </message>
+    <message>
+        <source>The connection fails at the step “%1”.</source>
+        <translation>连接在“%1”步骤失败。</translation>
+    </message>
+    <message>
+        <source>The connection works, but the server %1 fails at the step “%2”.</source>
+        <translation>连接可用，但服务器 %1 在“%2”步骤失败。</translation>
     </message>
 </context>
 <context>
@@ -22890,10 +22922,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>会话可能已过期，重新连接后才能确定。</translation>
     </message>
     <message>
-        <source>Waiting for the SASL login.</source>
-        <translation>正在等待 SASL 登录。</translation>
-    </message>
-    <message>
         <source>Open a new session</source>
         <translation>建立新会话</translation>
     </message>
@@ -22916,6 +22944,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Enter pass&amp;word…</source>
         <translation>输入密码(&amp;W)…</translation>
+    </message>
+    <message>
+        <source>Waiting for the SASL login: %1</source>
+        <translation>正在等待 SASL 登录：%1</translation>
     </message>
 </context>
 <context>
@@ -27175,6 +27207,10 @@ You see a preview before anything is written.</source>
             <numerusform>所选更改将删除 %Ln 行。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The format is unknown, so check that the selected lines are in the right block.</source>
+        <translation>无法识别该格式，请确认所选的行位于正确的块中。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewList</name>
@@ -27706,6 +27742,14 @@ Double-click for details</source>
         <source>port %1  epoch %2  zxid %3</source>
         <translation>端口 %1  纪元 %2  zxid %3</translation>
     </message>
+    <message>
+        <source>port %1</source>
+        <translation>端口 %1</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
 </context>
 <context>
     <name>viv::ServerFaultDialog</name>
@@ -27958,6 +28002,10 @@ Double-click for details</source>
         <source>Server %1, %2, zxid %3</source>
         <translation>服务器 %1，%2，zxid %3</translation>
     </message>
+    <message>
+        <source>Server %1, %2</source>
+        <translation>服务器 %1，%2</translation>
+    </message>
 </context>
 <context>
     <name>viv::Session</name>
@@ -27972,14 +28020,6 @@ Double-click for details</source>
     <message>
         <source>No sample znodes were added, because /shop already exists.</source>
         <translation>/shop 已存在，因此未添加示例节点。</translation>
-    </message>
-    <message>
-        <source>Authentication failed.</source>
-        <translation>认证失败。</translation>
-    </message>
-    <message>
-        <source>Edit the connection, and try again.</source>
-        <translation>请编辑连接后重试。</translation>
     </message>
     <message>
         <source>There is no connection to the servers.</source>
@@ -28004,6 +28044,10 @@ Double-click for details</source>
     <message>
         <source>To unlock it, click “read-only”.</source>
         <translation>如需解锁，请单击“只读”。</translation>
+    </message>
+    <message>
+        <source>Authentication failed: %1.</source>
+        <translation>认证失败：%1。</translation>
     </message>
 </context>
 <context>
@@ -28621,6 +28665,10 @@ Double-click for details</source>
     <message>
         <source>Nothing was written.</source>
         <translation>未写入任何内容。</translation>
+    </message>
+    <message>
+        <source>The session that held this shell&apos;s watches expired. Set them again.</source>
+        <translation>保存此 Shell 监听的会话已过期。请重新设置监听。</translation>
     </message>
 </context>
 <context>
@@ -29314,6 +29362,10 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Pending requests: %1</source>
         <translation>等待响应的请求：%1</translation>
+    </message>
+    <message>
+        <source>context: %1</source>
+        <translation>上下文：%1</translation>
     </message>
 </context>
 <context>
