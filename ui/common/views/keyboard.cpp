@@ -12,15 +12,52 @@
 namespace viv {
 namespace {
 
+// An input method passes on the keys that it does not use. A shortcut would then act on text that lacks the
+// composition on the screen. Committing the composition is no remedy, because Pinyin adds spaces to it.
+class CompositionGuard {
+  public:
+    // Tracks the composition, and returns true if the event is a shortcut that must not run.
+    bool blocks(QObject& receiver, const QEvent& event) {
+        switch (event.type()) {
+        case QEvent::InputMethod: {
+            const bool hasPreedit = !static_cast<const QInputMethodEvent&>(event).preeditString().isEmpty();
+            if (hasPreedit)
+                composing_ = qobject_cast<QWidget*>(&receiver);
+            else if (&receiver == composing_)
+                composing_ = nullptr;
+            return false;
+        }
+        case QEvent::FocusOut:
+            if (&receiver == composing_) composing_ = nullptr;
+            return false;
+        case QEvent::Shortcut: return isComposing();
+        case QEvent::KeyPress: // Widgets handle some shortcuts themselves, such as Ctrl+Enter.
+            return isComposing() &&
+                   static_cast<const QKeyEvent&>(event).modifiers().testFlag(Qt::ControlModifier);
+        default: return false;
+        }
+    }
+
+  private:
+    bool isComposing() const { return composing_ && composing_->hasFocus(); }
+
+    QPointer<QWidget> composing_;
+};
+
 class KeyboardRules : public QObject {
   public:
     using QObject::QObject;
 
     bool eventFilter(QObject* watched, QEvent* event) override {
+        if (composition_.blocks(*watched, *event)) return true;
         if (!watched->isWidgetType()) return false;
+
         auto& widget = static_cast<QWidget&>(*watched);
         const QEvent::Type type = event->type();
-        if (type == QEvent::KeyPress) return handleEnter(widget, static_cast<QKeyEvent&>(*event));
+        if (type == QEvent::KeyPress) {
+            const auto& key = static_cast<QKeyEvent&>(*event);
+            return handleEnter(widget, key) || handleShiftF10(widget, key);
+        }
 
         // In Qt 6.4, Tab can return to a button box, which then passes the focus to its first button for
         // ever.
@@ -67,6 +104,15 @@ class KeyboardRules : public QObject {
         return true;
     }
 
+    // Qt treats Shift+F10 as the Menu key only on Windows.
+    static bool handleShiftF10(QWidget& widget, const QKeyEvent& key) {
+        if (key.keyCombination() != (Qt::SHIFT | Qt::Key_F10) || !widget.hasFocus()) return false;
+
+        const QPoint position = widget.inputMethodQuery(Qt::ImCursorRectangle).toRect().center();
+        QContextMenuEvent request(QContextMenuEvent::Keyboard, position, widget.mapToGlobal(position));
+        return QCoreApplication::sendEvent(&widget, &request) && request.isAccepted();
+    }
+
     static bool needsRing(const QWidget& widget, Qt::FocusReason reason) {
         // The style sheet shows the focus of these.
         for (const char* type :
@@ -79,6 +125,7 @@ class KeyboardRules : public QObject {
                window.testAttribute(Qt::WA_KeyboardFocusChange);
     }
 
+    CompositionGuard composition_;
     QPointer<QFrame> ring_;
 };
 

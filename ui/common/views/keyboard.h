@@ -12,6 +12,8 @@ namespace viv {
 // - Enter presses the button that has the focus, even if another one is the dialog's default.
 // - Holding Enter down does not press the next button or confirm the next dialog.
 // - A table, list or chart that is reached with the keyboard gets a focus ring.
+// - No shortcut runs while the focused widget shows an input method's unfinished composition.
+// - Shift+F10 opens the context menu.
 // - In Qt's own file dialog, a typed path replaces the selection.
 void installKeyboardRules(QApplication& application);
 

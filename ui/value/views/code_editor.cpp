@@ -48,8 +48,10 @@ class TextView : public QsciScintilla {
     void cancelComposition() {
         if (!beforeComposition_) return;
 
+        // The event must pass the application's filter, which blocks shortcuts until the composition ends.
+        const QScopedValueRollback<std::function<void()>> quiet(afterEvent_, nullptr);
         QInputMethodEvent empty;
-        inputMethodEvent(&empty);
+        QCoreApplication::sendEvent(this, &empty);
         if (hasFocus()) QGuiApplication::inputMethod()->reset();
     }
     void leaveAlone() { afterEvent_ = nullptr; }
