@@ -5,6 +5,7 @@
 #include "tree/acl.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
+#include "ui/common/models/check_text.h"
 #include "ui/common/models/name_display.h"
 #include "ui/common/models/theme.h"
 
@@ -336,6 +337,7 @@ QVariant ReviewModel::data(const QModelIndex& cell, int role) const {
     // A sentence is readable without its end, but "old → new" is not.
     if (role == kElideRole && cell.column() == ValueColumn)
         return int(cell.data().toString().contains(u" → ") ? Qt::ElideMiddle : Qt::ElideRight);
+    if (role == Qt::AccessibleTextRole) return checkCellText(cell);
     if (entry < plan_->rows.size()) return rowData(entry, cell.column(), role);
 
     const Annotation& annotation = annotations_[entry - plan_->rows.size()];

@@ -1,5 +1,6 @@
 #include "ui/common/views/check_table.h"
 
+#include "ui/common/models/check_text.h"
 #include "ui/common/models/zoom.h"
 #include "ui/common/views/announcement.h"
 
@@ -11,15 +12,11 @@
 namespace viv {
 namespace {
 
-void toggleCheckBox(QAbstractItemModel& model, const QModelIndex& box) {
-    const bool checked = box.data(Qt::CheckStateRole).toInt() == Qt::Checked;
-    model.setData(box, int(checked ? Qt::Unchecked : Qt::Checked), Qt::CheckStateRole);
-}
-
 // Paints a cell as a check box in the application's style. A click anywhere in the cell toggles it.
 class CheckCellDelegate : public QStyledItemDelegate {
   public:
-    explicit CheckCellDelegate(QWidget* table) : QStyledItemDelegate(table), example_(*new QCheckBox(table)) {
+    explicit CheckCellDelegate(Table* table)
+        : QStyledItemDelegate(table), table_(*table), example_(*new QCheckBox(table)) {
         example_.hide();
     }
 
@@ -41,12 +38,12 @@ class CheckCellDelegate : public QStyledItemDelegate {
         example_.style()->drawPrimitive(QStyle::PE_IndicatorCheckBox, &box, painter, &example_);
     }
 
-    bool editorEvent(QEvent* event, QAbstractItemModel* model, const QStyleOptionViewItem&,
+    bool editorEvent(QEvent* event, QAbstractItemModel*, const QStyleOptionViewItem&,
                      const QModelIndex& index) override {
         if (event->type() != QEvent::MouseButtonRelease ||
             static_cast<QMouseEvent*>(event)->button() != Qt::LeftButton)
             return false;
-        toggleCheckBox(*model, index);
+        toggleCheckBox(table_, index);
         return true;
     }
 
@@ -55,10 +52,21 @@ class CheckCellDelegate : public QStyledItemDelegate {
   private:
     static constexpr int kBox = 16;
 
+    Table& table_;
     QCheckBox& example_; // The style sheet has rules only for real check boxes.
 };
 
 } // namespace
+
+void toggleCheckBox(Table& table, const QModelIndex& cell) {
+    const QPersistentModelIndex box = cell;
+    const QVariant before = box.data(Qt::CheckStateRole);
+    if (!before.isValid()) return;
+
+    const Qt::CheckState wanted = before.toInt() == Qt::Checked ? Qt::Unchecked : Qt::Checked;
+    table.model()->setData(box, int(wanted), Qt::CheckStateRole);
+    if (box.data(Qt::CheckStateRole) != before) announce(table, checkStateText(box));
+}
 
 CheckTable::CheckTable(const QString& accessibleName, std::vector<int> monospaced, QAbstractItemModel& rows,
                        QWidget* parent)
@@ -80,15 +88,7 @@ void CheckTable::addCheckColumn(int column) {
 void CheckTable::keyPressEvent(QKeyEvent* event) {
     if (event->key() != Qt::Key_Space) return Table::keyPressEvent(event);
 
-    const QPersistentModelIndex box = currentIndex().siblingAtColumn(0);
-    const QVariant before = box.data(Qt::CheckStateRole);
-    if (!before.isValid()) return;
-    toggleCheckBox(*model(), box);
-
-    // Screen readers follow only the current cell, which need not be the one with the check box.
-    const QVariant after = box.data(Qt::CheckStateRole);
-    if (after.isValid() && after != before)
-        announce(*this, after.toInt() == Qt::Unchecked ? tr("Not checked") : tr("Checked"));
+    toggleCheckBox(*this, currentIndex().siblingAtColumn(0));
 }
 
 } // namespace viv

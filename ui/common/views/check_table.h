@@ -6,6 +6,10 @@
 
 namespace viv {
 
+// Toggles the cell's check box, if it has one, and announces the new state to screen readers. Every table
+// uses this function when the user toggles a check box.
+void toggleCheckBox(Table& table, const QModelIndex& cell);
+
 class CheckTable : public Table {
     Q_OBJECT
 

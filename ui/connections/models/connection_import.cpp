@@ -3,6 +3,7 @@
 #include "base/address.h"
 #include "client/target.h"
 #include "ui/bridge/text.h"
+#include "ui/common/models/check_text.h"
 #include "ui/common/models/theme.h"
 #include "ui/connections/models/connection_text.h"
 #include "ui/connections/models/secrets.h"
@@ -228,6 +229,7 @@ QVariant ConnectionImport::data(const QModelIndex& index, int role) const {
         const bool isChecked = index.column() == kChosen ? row.isChosen : row.isProduction;
         return int(isChecked ? Qt::Checked : Qt::Unchecked);
     }
+    if (role == Qt::AccessibleTextRole) return checkCellText(index);
     if (index.column() == kDetails && role == kElideRole) return int(Qt::ElideRight);
     if (role == Qt::ForegroundRole && row.hasUnprotectedCopy)
         return themeOf(QGuiApplication::palette()).crashed;

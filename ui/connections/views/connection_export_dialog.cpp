@@ -1,5 +1,6 @@
 #include "ui/connections/views/connection_export_dialog.h"
 
+#include "ui/common/models/check_text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/check_table.h"
 #include "ui/common/views/keyboard.h"
@@ -15,6 +16,16 @@
 #include <QVBoxLayout>
 
 namespace viv {
+namespace {
+
+class CheckItem : public QStandardItem {
+  public:
+    QVariant data(int role) const override {
+        return role == Qt::AccessibleTextRole ? checkCellText(index()) : QStandardItem::data(role);
+    }
+};
+
+} // namespace
 
 ConnectionExportDialog::ConnectionExportDialog(const Connections& saved, const QStringList& ids,
                                                QWidget* parent)
@@ -26,7 +37,7 @@ ConnectionExportDialog::ConnectionExportDialog(const Connections& saved, const Q
     rows_->setHorizontalHeaderLabels({QString(), tr("Name"), tr("Hosts")});
     for (int row = 0; row < saved.rowCount(); ++row) {
         const Connection& connection = connections_.emplace_back(saved.at(row));
-        auto* box = new QStandardItem;
+        auto* box = new CheckItem;
         box->setCheckState(ids.isEmpty() || ids.contains(connection.id) ? Qt::Checked : Qt::Unchecked);
         rows_->appendRow(
             {box, new QStandardItem(qualifiedName(connection)), new QStandardItem(connection.hosts)});

@@ -5,6 +5,7 @@
 #include "tree/acl.h"
 #include "ui/bridge/login_name.h"
 #include "ui/bridge/text.h"
+#include "ui/common/models/check_text.h"
 
 #include <QStringList>
 
@@ -269,7 +270,8 @@ QVariant AclModel::data(const QModelIndex& index, int role) const {
     const Permission& permission = kPermissions[index.column() - Create];
     const bool granted = (entry.perms & permission.bit) != 0;
     if (role == Qt::CheckStateRole) return int(granted ? Qt::Checked : Qt::Unchecked);
-    if (role == Qt::AccessibleTextRole || (role == Qt::DisplayRole && granted)) return tr(permission.word);
+    if (role == Qt::AccessibleTextRole) return checkCellText(index);
+    if (role == Qt::DisplayRole && granted) return tr(permission.word);
     return {};
 }
 

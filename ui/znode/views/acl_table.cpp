@@ -1,5 +1,6 @@
 #include "ui/znode/views/acl_table.h"
 
+#include "ui/common/views/check_table.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/acl_model.h"
 
@@ -18,7 +19,8 @@ constexpr const char* kTextBeforeEdit = "textBeforeEdit"; // A property of a cel
 
 class AclDelegate : public QStyledItemDelegate {
   public:
-    explicit AclDelegate(QWidget* table) : QStyledItemDelegate(table), box_(new QCheckBox(table)) {
+    explicit AclDelegate(Table* table)
+        : QStyledItemDelegate(table), table_(*table), box_(new QCheckBox(table)) {
         box_->hide();
     }
 
@@ -73,15 +75,16 @@ class AclDelegate : public QStyledItemDelegate {
     }
 
     // The space bar, or a click anywhere in the cell, toggles a permission.
-    bool editorEvent(QEvent* event, QAbstractItemModel* model, const QStyleOptionViewItem&,
+    bool editorEvent(QEvent* event, QAbstractItemModel*, const QStyleOptionViewItem&,
                      const QModelIndex& index) override {
         const bool toggles =
             (event->type() == QEvent::MouseButtonRelease &&
              static_cast<QMouseEvent*>(event)->button() == Qt::LeftButton) ||
             (event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Space);
-        return toggles && index.flags().testFlag(Qt::ItemIsUserCheckable) &&
-               model->setData(index, index.data(Qt::CheckStateRole).toBool() ? Qt::Unchecked : Qt::Checked,
-                              Qt::CheckStateRole);
+        if (!toggles || !index.flags().testFlag(Qt::ItemIsUserCheckable)) return false;
+
+        toggleCheckBox(table_, index);
+        return true;
     }
 
   private:
@@ -106,6 +109,7 @@ class AclDelegate : public QStyledItemDelegate {
         return line;
     }
 
+    Table& table_;
     QCheckBox* box_; // The style sheet draws a check box only for a widget of this class.
 };
 
