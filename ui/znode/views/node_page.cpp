@@ -10,6 +10,7 @@
 #include "ui/common/views/command.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/plain_text.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/models/login_text.h"
 #include "ui/connections/views/lock_button.h"
@@ -480,10 +481,10 @@ void NodePage::refreshHead() {
     const zk::jute::Stat& stat = edit_->base().stat;
     recreate_->setEnabled(mayWrite);
     deletedBar_->setVisible(edit_->isDeleted());
-    deleted_->setText(zk::acts::isEphemeral(stat)
-                          ? tr("This ephemeral znode has been deleted. If you recreate it, it will belong to "
-                               "the console's session.")
-                          : tr("This znode has been deleted. Its value is still in the editor."));
+    const QString deletion = zk::acts::isEphemeral(stat)
+        ? tr("The ephemeral znode %1 has been deleted. If you recreate it, it will belong to the console's session.")
+        : tr("%1 has been deleted. Its value is still in the editor.");
+    deleted_->setText(deletion.arg(breakableText(fromUtf8(edit_->path()))));
     showSummary();
     Q_EMIT unsavedChanged();
 }
