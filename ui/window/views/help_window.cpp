@@ -33,11 +33,22 @@ QRegularExpression anyOf(QStringList words) {
     return QRegularExpression(words.join(QLatin1Char('|')), QRegularExpression::CaseInsensitiveOption);
 }
 
+// A table cell escapes "|" even in a code span, where Qt keeps the backslash.
+void unescapePipes(const QTextTable& table) {
+    QTextCursor found = table.firstCursorPosition();
+    for (;;) {
+        found = table.document()->find(QStringLiteral("\\|"), found);
+        if (found.isNull() || found.position() > table.lastPosition()) return;
+        found.insertText(QStringLiteral("|"));
+    }
+}
+
 void styleTable(QTextTable& table, const Theme& theme) {
     bool headed = false;
     for (int column = 0; column < table.columns(); ++column)
         headed = headed || !table.cellAt(0, column).firstCursorPosition().block().text().isEmpty();
     if (!headed) table.removeRows(0, 1); // Markdown requires a header row, even an empty one.
+    unescapePipes(table);
 
     QTextTableFormat format = table.format();
     format.setBorder(1);

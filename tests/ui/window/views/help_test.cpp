@@ -77,6 +77,13 @@ TEST_F(Help, ALinkLeadsToItsHeading) {
     EXPECT_EQ(help.view().textCursor().block().text(), QStringLiteral("Space scans"));
 }
 
+TEST_F(Help, ATableShowsPipesWithoutTheirEscapes) {
+    HelpWindow& help = open();
+    help.showPage(QStringLiteral("shell.md"));
+    EXPECT_TRUE(help.view().toPlainText().contains(u"set path data|-file file"));
+    EXPECT_FALSE(help.view().toPlainText().contains(u"\\|"));
+}
+
 TEST_F(Help, SearchFindsThePageAndThePosition) {
     HelpWindow& help = open();
     QTest::keyClick(&help, Qt::Key_F, Qt::ControlModifier);
