@@ -81,10 +81,13 @@ void keepTextVisible(QDialog& dialog) {
     });
     // Qt's minimum size of a window does not account for wrapped text.
     new EventHook(dialog, QEvent::LayoutRequest, [&dialog] {
-        if (zoomFactor() > 1) // A minimum width that the dialog has set is meant for the default zoom.
+        // A minimum width that the dialog has set is meant for the default zoom. A dialog that is limited to
+        // its screen has no size constraint.
+        if (zoomFactor() > 1 && dialog.layout()->sizeConstraint() != QLayout::SetNoConstraint)
             dialog.setMinimumWidth(std::max(dialog.minimumWidth(), dialog.layout()->minimumSize().width()));
         const int needed = dialog.layout()->minimumHeightForWidth(dialog.width());
-        if (dialog.isVisible() && needed > dialog.height()) dialog.resize(dialog.width(), needed);
+        if (dialog.isVisible() && !dialog.isMaximized() && needed > dialog.height())
+            dialog.resize(dialog.width(), needed);
     });
 }
 

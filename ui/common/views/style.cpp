@@ -4,6 +4,7 @@
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/number_fields.h"
 #include "ui/common/views/plain_text.h"
+#include "ui/common/views/screen_limit.h"
 #include "ui/common/views/sizing.h"
 
 #include <QAbstractItemView>
@@ -189,6 +190,7 @@ void applyTheme(QApplication& application, const Theme& theme, bool motion) {
     alignFormLabels(application);
     guardNumberFields(application);
     installKeyboardRules(application);
+    limitWindowsToScreen(application);
     application.setStyleSheet({}); // Replacing a style sheet would restyle each widget once per ancestor.
     application.setStyle(new Fusion(motion));
     application.setPalette(paletteOf(theme));

@@ -12,9 +12,13 @@
 #include "ui/window/views/settings_dialog.h"
 #include "ui/znode/views/node_page.h"
 
+#include <QLineEdit>
 #include <QScreen>
+#include <QShortcut>
+#include <QVBoxLayout>
 
 #include <algorithm>
+#include <random>
 
 namespace viv::test {
 namespace {
@@ -130,8 +134,7 @@ TEST_F(KeyboardFocus, AnUnfinishedCompositionIsNotPartOfTheValue) {
     compose("", "你");
     compose("h", "");
     compose("hao", "");
-    send("Ctrl+S");
-    ASSERT_TRUE(serverHas("/app", "value你"));
+    EXPECT_EQ(editor().edit().text(), "value你");
 
     compose("", "好");
     send("Ctrl+S");
@@ -142,6 +145,59 @@ TEST_F(KeyboardFocus, AnUnfinishedCompositionIsNotPartOfTheValue) {
     compose("", "");
     EXPECT_EQ(editor().edit().text(), "other");
     EXPECT_EQ(editor().edit().textSize(), 5U);
+}
+
+TEST_F(KeyboardFocus, NoShortcutRunsDuringAComposition) {
+    int runs = 0;
+    QShortcut shortcut(QKeySequence(QStringLiteral("Ctrl+Alt+F7")), &top(), [&] { ++runs; });
+    QLineEdit field(&top());
+    field.show();
+    focus(editor().edit());
+
+    std::mt19937 random(1);
+    bool isComposing = false;
+    for (int step = 0; step < 100; ++step) {
+        const auto choice = random() % 4;
+        if (choice < 2) {
+            isComposing = choice == 0;
+            QInputMethodEvent event(isComposing ? QStringLiteral("t ru e") : QString(), {});
+            QCoreApplication::sendEvent(QApplication::focusWidget(), &event);
+        } else if (choice == 2) {
+            field.hasFocus() ? editor().edit().setFocus() : field.setFocus();
+            isComposing = false;
+        } else {
+            editor().edit().replaceText("other"); // This cancels the editor's composition.
+            isComposing = isComposing && field.hasFocus();
+        }
+
+        send("Ctrl+Alt+F7");
+        ASSERT_EQ(std::exchange(runs, 0), isComposing ? 0 : 1) << "step " << step;
+    }
+}
+
+TEST_F(KeyboardFocus, ShiftF10OpensTheContextMenu) {
+    focus(tree().view());
+    send("Shift+F10");
+    QWidget* const menu = QApplication::activePopupWidget();
+    ASSERT_NE(menu, nullptr);
+    EXPECT_TRUE(tree().isAncestorOf(menu->parentWidget()));
+    menu->close();
+}
+
+TEST_F(KeyboardFocus, TheMinimumSizeOfAWindowNeverExceedsItsScreen) {
+    QWidget window;
+    auto* content = new QWidget(&window);
+    (new QVBoxLayout(&window))->addWidget(content);
+    const QSize screen = window.screen()->availableSize();
+    window.show();
+
+    for (const QSize needed : {screen / 2, screen * 2, screen / 4, screen * 3}) {
+        content->setMinimumSize(needed);
+        QCoreApplication::processEvents();
+        EXPECT_LT(window.minimumWidth(), screen.width());
+        EXPECT_LT(window.minimumHeight(), screen.height());
+        EXPECT_EQ(window.minimumSize() == window.minimumSizeHint(), needed.width() < screen.width());
+    }
 }
 
 TEST_F(KeyboardFocus, TheQuitQuestionTakesTheFocusAndEscapeCancelsIt) {
