@@ -2,6 +2,7 @@
 
 #include "ui/common/views/form_labels.h"
 #include "ui/common/views/keyboard.h"
+#include "ui/common/views/label_announcer.h"
 #include "ui/common/views/number_fields.h"
 #include "ui/common/views/plain_text.h"
 #include "ui/common/views/screen_limit.h"
@@ -255,10 +256,12 @@ void makePrimary(QWidget& button, bool isPrimary) {
 void makeProblemText(QLabel& label) {
     label.setProperty("problem", true);
     label.setWordWrap(true);
+    setAnnounced(label, true);
 }
 void markAsProblem(QLabel& label, bool problem) {
     label.setProperty("problem", problem);
     label.style()->polish(&label);
+    setAnnounced(label, problem);
 }
 void makeLink(QWidget& button) {
     setFlag(button, "link");

@@ -52,7 +52,7 @@ CheckRepairDialog::CheckRepairDialog(const OpenDirectory& directory, zk::inspect
     preview_->setReadOnly(true);
     preview_->setTabChangesFocus(true);
     problem_->setObjectName(QStringLiteral("repairProblem"));
-    problem_->setWordWrap(true);
+    makeProblemText(*problem_);
     problem_->hide();
     auto* form = new QFormLayout;
     form->addRow(tr("Directory for the copy"), destination_);
@@ -162,7 +162,6 @@ void CheckRepairDialog::write() {
 void CheckRepairDialog::showProblem(const QString& text) {
     problem_->setText(text);
     problem_->setVisible(!text.isEmpty());
-    setTextColour(*problem_, healthColour(HealthLevel::Critical, themeOf(*this)));
 }
 
 void CheckRepairDialog::updateButtons() {

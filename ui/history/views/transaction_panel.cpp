@@ -34,7 +34,7 @@ TransactionPanel::TransactionPanel(OpenDirectory& directory, QWidget* parent)
     column->addLayout(makeBar());
     problem_ = new QLabel(this);
     problem_->setObjectName(QStringLiteral("transactionProblem"));
-    problem_->setProperty("problem", true);
+    markAsProblem(*problem_, true);
     auto* range = new QLabel(this);
     range->setObjectName(QStringLiteral("transactionRange"));
     makeQuiet(*range);

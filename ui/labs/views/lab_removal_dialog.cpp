@@ -59,7 +59,7 @@ LabRemovalDialog::LabRemovalDialog(Act act, const SavedLab& lab, bool openHere, 
     heading->setFont(scaled(heading->font(), 1.2));
     goes_->setObjectName(QStringLiteral("detail"));
     problem_->setObjectName(QStringLiteral("labProblem"));
-    problem_->setProperty("problem", true);
+    markAsProblem(*problem_, true);
     problem_->hide();
     for (QLabel* words : {goes_, rest_, problem_})
         words->setWordWrap(true);

@@ -48,7 +48,7 @@ void ResponsePane::setReply(zk::health::Reply reply) {
     reply_ = std::make_shared<const zk::health::Reply>(std::move(reply));
     if (!reply_->problem) return refresh();
     status_->setText(tr("%1: %2").arg(request_, tr("The command failed")));
-    status_->setProperty("problem", true);
+    markAsProblem(*status_, true);
     makeQuiet(*status_); // Applies the style sheet again.
     text_->setFont(font());
     text_->setLineWrapMode(QPlainTextEdit::WidgetWidth);

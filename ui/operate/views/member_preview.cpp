@@ -1,6 +1,7 @@
 #include "ui/operate/views/member_preview.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/label_announcer.h"
 #include "ui/common/views/style.h"
 #include "ui/monitoring/models/health_summary.h"
 
@@ -48,6 +49,7 @@ MemberPreview::MemberPreview(QWidget* parent) : QWidget(parent), warnings_(new Q
 
     warnings_->setObjectName(QStringLiteral("memberWarnings"));
     warnings_->setWordWrap(true);
+    setAnnounced(*warnings_, true);
     auto* column = makeInnerColumn(this, 12);
     column->addLayout(grid);
     column->addWidget(warnings_);

@@ -49,7 +49,7 @@ SpacePage::SpacePage(Session& session, QWidget* parent) : QWidget(parent), sessi
     statusRow->addWidget(progress_);
     column->addLayout(statusRow);
     problem_ = label("spaceProblem");
-    problem_->setProperty("problem", true);
+    markAsProblem(*problem_, true);
     problem_->hide();
     column->addWidget(problem_);
 

@@ -84,11 +84,11 @@ AclPage::AclPage(QWidget* parent)
     makeQuiet(*mine_);
     mine_->setObjectName(QStringLiteral("mayDo"));
     problem_->setObjectName(QStringLiteral("aclProblem"));
-    problem_->setProperty("problem", true);
+    markAsProblem(*problem_, true);
     lockOut_->setObjectName(QStringLiteral("aclLockOut"));
     lockOut_->setText(tr("This ACL does not grant this connection the admin permission. After you apply it, "
                          "you cannot change or undo it from here."));
-    lockOut_->setProperty("problem", true);
+    markAsProblem(*lockOut_, true);
     readBack_->setObjectName(QStringLiteral("aclReadBack"));
     readBack_->hide();
     auto* column = makeScrollingColumn(*this);

@@ -17,7 +17,6 @@
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
-#include <QStyle>
 #include <QToolButton>
 
 namespace viv {
@@ -279,10 +278,8 @@ void ValueEditor::refresh() {
 
     if (const bool problem = !said_.isEmpty() && saidIsProblem_;
         problem != note_->property("problem").toBool()) {
-        note_->setProperty("problem", problem);
         note_->setProperty("quiet", !problem);
-        note_->style()->unpolish(note_);
-        note_->style()->polish(note_);
+        markAsProblem(*note_, problem);
     }
 
     note_->setText(note);

@@ -4,6 +4,9 @@
 #include "ui/common/views/banner.h"
 #include "ui/common/views/check_table.h"
 #include "ui/common/views/notice_bar.h"
+#include "ui/common/views/style.h"
+#include "ui/value/models/acl_model.h"
+#include "ui/znode/views/acl_table.h"
 
 #include <gtest/gtest.h>
 
@@ -80,6 +83,39 @@ TEST_F(ScreenReader, SpaceAnnouncesTheNewStateOfTheCheckBox) {
         QTest::keyClick(&table, Qt::Key_Space);
     }
     EXPECT_EQ(takeAnnouncements(table), (Texts{"Not checked", "Checked"}));
+}
+
+TEST_F(ScreenReader, APermissionIsReadAndAnnouncedWithItsState) {
+    AclModel acl;
+    acl.setAcl({{zk::jute::kPermRead, {"world", "anyone"}}});
+    acl.setEditable(true);
+    AclTable table(acl, &window);
+    table.show();
+    const QModelIndex cell = acl.index(0, AclModel::Write);
+    table.setCurrentIndex(cell);
+    EXPECT_EQ(cell.data(Qt::AccessibleTextRole).toString(), u"Write: Not checked");
+
+    QTest::keyClick(&table, Qt::Key_Space);
+    EXPECT_EQ(cell.data(Qt::AccessibleTextRole).toString(), u"Write: Checked");
+    EXPECT_EQ(takeAnnouncements(table), Texts{"Checked"});
+}
+
+TEST_F(ScreenReader, ALabelIsAnnouncedWhileItReportsAProblem) {
+    auto* label = new QLabel(&window);
+    (new QVBoxLayout(&window))->addWidget(label);
+    makeProblemText(*label);
+    for (const char* text : {"Invalid port", "Invalid host"}) {
+        changeText(*label, text);
+        EXPECT_EQ(nextAnnouncements(*label), Texts{text});
+    }
+
+    markAsProblem(*label, false);
+    changeText(*label, "Connecting");
+    EXPECT_EQ(takeAnnouncements(*label), Texts{});
+
+    markAsProblem(*label, true);
+    changeText(*label, "Invalid host");
+    EXPECT_EQ(nextAnnouncements(*label), Texts{"Invalid host"});
 }
 
 TEST_F(ScreenReader, ARepeatedFailureIsAnnouncedAgain) {
