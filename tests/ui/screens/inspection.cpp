@@ -2,6 +2,7 @@
 
 #include "admin/commands.h"
 #include "admin/status.h"
+#include "ui/common/models/check_text.h"
 #include "ui/common/models/state_look.h"
 #include "ui/slides/views/diagram_view.h"
 #include "ui/value/models/text_encoding.h"
@@ -285,6 +286,18 @@ bool lacksName(QWidget& widget) {
                                 [](QChar each) { return each.isLetterOrNumber(); });
 }
 
+// Returns true if a check box in the view's first row has an accessible text without its state.
+bool hidesCheckState(const QWidget& widget) {
+    const auto* view = qobject_cast<const QAbstractItemView*>(&widget);
+    if (view == nullptr || view->model() == nullptr || !view->inherits("viv::Table")) return false;
+
+    for (int column = 0; column < view->model()->columnCount(); ++column) {
+        const QModelIndex cell = view->model()->index(0, column);
+        if (!cell.data(Qt::AccessibleTextRole).toString().contains(checkStateText(cell))) return true;
+    }
+    return false;
+}
+
 bool keepsTab(const QWidget& widget) {
     if (widget.inherits("QAbstractItemView")) return widget.property("tabKeyNavigation").toBool();
     return (widget.inherits("QPlainTextEdit") || widget.inherits("QTextEdit")) &&
@@ -390,6 +403,7 @@ void inspect(QWidget& widget, const QSet<QString>& latin, QStringList& findings)
     };
     const bool control = isControl(widget) && !isPart(widget) && widget.isEnabled();
     if (lacksName(widget)) find(QStringLiteral("has no accessible name"));
+    if (hidesCheckState(widget)) find(QStringLiteral("has a check box whose state is not spoken"));
     if (const auto* label = qobject_cast<const QLabel*>(&widget);
         label != nullptr && label->text().contains(u'&') && label->buddy() != nullptr &&
         label->buddy()->focusPolicy() == Qt::NoFocus)
