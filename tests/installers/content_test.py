@@ -72,6 +72,11 @@ class Content(unittest.TestCase):
         self.assertEqual(scripts, [f"usr/share/vivarium/zookeeper/bin/zk{name}.sh" for name in ("Cli", "Env", "Server")])
         self.assertEqual(list(self.root.rglob("zookeeper")), [self.root / "usr/share/vivarium/zookeeper"])
 
+    def test_the_service_cannot_store_data_where_systemd_deletes_it(self):
+        unit = (self.root / "usr/lib/systemd/system/viv@.service").read_text()
+        read_only = " ".join(re.findall(r"^ReadOnlyPaths=(.*)", unit, re.MULTILINE)).split()
+        self.assertLessEqual({"/tmp", "/var/tmp"}, set(read_only))
+
     def test_every_subcommand_has_its_manual_page(self):
         viv = self.root / "usr/bin/viv"
         listed = run(viv, "--help").stdout.split("Options:\n")[0]
