@@ -3,7 +3,9 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/review_text.h"
 #include "ui/changes/views/review_differences.h"
+#include "ui/common/models/check_text.h"
 #include "ui/common/models/name_display.h"
+#include "ui/common/views/announcement.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/check_table.h"
 #include "ui/common/views/elided_label.h"
@@ -132,6 +134,10 @@ void ReviewList::makeTable() {
     connect(all_, &QCheckBox::clicked, this, [this] {
         model_.selectShown(model_.totals().shownSelected == 0);
         showTotals();
+
+        // Screen readers receive no events from a widget inside a table's header.
+        announce(*all_,
+                 QStringLiteral("%1: %2").arg(all_->accessibleName(), checkStateText(all_->checkState())));
     });
 }
 

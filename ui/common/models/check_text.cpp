@@ -4,15 +4,17 @@
 
 namespace viv {
 
-QString checkStateText(const QModelIndex& cell) {
-    const QVariant state = cell.data(Qt::CheckStateRole);
-    if (!state.isValid()) return {};
-
-    switch (state.toInt()) {
+QString checkStateText(Qt::CheckState state) {
+    switch (state) {
     case Qt::Checked: return QCoreApplication::translate("viv::CheckTable", "Checked");
     case Qt::PartiallyChecked: return QCoreApplication::translate("viv::CheckTable", "Partly checked");
     default: return QCoreApplication::translate("viv::CheckTable", "Not checked");
     }
+}
+
+QString checkStateText(const QModelIndex& cell) {
+    const QVariant state = cell.data(Qt::CheckStateRole);
+    return state.isValid() ? checkStateText(Qt::CheckState(state.toInt())) : QString();
 }
 
 QVariant checkCellText(const QModelIndex& cell) {

@@ -8,6 +8,8 @@
 
 namespace viv {
 
+// Returns the state in words, such as "Not checked".
+QString checkStateText(Qt::CheckState state);
 // Returns the state of the cell's check box in words, or an empty string if the cell has none.
 QString checkStateText(const QModelIndex& cell);
 // Returns the column's title and the state of the check box, or an invalid value if the cell has none.
