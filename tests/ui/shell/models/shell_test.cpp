@@ -27,6 +27,7 @@ class ShellTest : public testing::Test {
     }
     void use(bool readOnly, bool careful) {
         zk::client::Options options;
+        options.connect.servers = {{"fake", 2181}};
         options.readOnly = readOnly;
         session = std::make_unique<Session>(dialer, options);
         shell.setSession(session.get(), QStringLiteral("lab"), careful);
