@@ -13,7 +13,7 @@ SessionId ActivityEntry::owner() const {
 }
 
 Activity::Activity(std::string root, std::function<WallTime()> clock)
-    : root_(std::move(root)), clock_(std::move(clock)) {
+    : root_(std::move(root)), clock_(std::move(clock)), counts_(root_) {
     period_.start = clock_();
 }
 
@@ -261,7 +261,7 @@ Activity::Update Activity::collectUpdate(client::Client& client) {
 }
 
 void Activity::resetCounts() {
-    counts_ = ActivityCounts();
+    counts_ = ActivityCounts(root_);
     status_.changes = 0;
 }
 

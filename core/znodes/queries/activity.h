@@ -16,6 +16,7 @@
 #include "subtrees/walk.h"
 
 #include <deque>
+#include <unordered_map>
 
 namespace zk::queries {
 

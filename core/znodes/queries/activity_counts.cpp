@@ -1,103 +1,100 @@
 #include "queries/activity_counts.h"
 
+#include "tree/path.h"
+
 #include <algorithm>
 #include <numeric>
+#include <set>
 #include <tuple>
-#include <utility>
 
 namespace zk::queries {
-namespace {
 
-bool endsInSequenceNumber(std::string_view path) {
-    constexpr std::size_t kDigits = 10;
-    return path.size() > kDigits && std::ranges::all_of(path.substr(path.size() - kDigits),
-                                                        [](char each) { return each >= '0' && each <= '9'; });
+void ActivityCounts::Counts::count(jute::EventType type) {
+    if (type == jute::EventType::Created)
+        ++created;
+    else if (type == jute::EventType::Deleted)
+        ++deleted;
+    else
+        ++changed;
+    ++inPeriod;
 }
 
-// Returns the key of the group that contains a znode or a group. The group of the root, "//", contains
-// itself.
-std::string activityGroupOf(std::string_view key) {
-    if (key.size() > 1 && key.ends_with('/')) key.remove_suffix(1);
-    const std::size_t slash = key.rfind('/');
-    return slash == 0 || slash == std::string_view::npos ? std::string("//")
-                                                         : std::string(key.substr(0, slash + 1));
+void ActivityCounts::Counts::merge(const Counts& other) {
+    created += other.created;
+    changed += other.changed;
+    deleted += other.deleted;
+    inPeriod += other.inPeriod;
+    std::ranges::transform(recent, other.recent, recent.begin(), std::plus());
+    perSecond += other.perSecond;
 }
-
-} // namespace
 
 void ActivityCounts::add(jute::EventType type, const std::string& path) {
-    // A merge frees no room if the paths have different parents, so it may have to be repeated.
-    if (entries_.size() >= kEntriesKept)
-        while (entries_.size() > kEntriesKept * 3 / 4)
-            mergeQuietHalf();
+    makeRoom();
 
-    Counts& counts = endsInSequenceNumber(path) ? entries_[activityGroupOf(path)] : entries_[path];
-    if (type == jute::EventType::Created)
-        ++counts.created;
-    else if (type == jute::EventType::Deleted)
-        ++counts.deleted;
-    else
-        ++counts.changed;
-    ++counts.inPeriod;
+    const bool isRoot = path == root_;
+    if (isRoot || type == jute::EventType::DataChanged) znodes_[{path, BusyPath::Scope::Znode}].count(type);
+    if (!isRoot) groups_[{std::string(tree::parentOf(path)), BusyPath::Scope::Children}].count(type);
 }
 
 void ActivityCounts::endPeriod(double seconds) {
     const std::size_t slot = periods_++ % kPeriodsAveraged;
     seconds_[slot] = seconds;
     const double duration = std::accumulate(seconds_.begin(), seconds_.end(), 0.0);
-    for (auto& [key, counts] : entries_) {
-        counts.recent[slot] = static_cast<double>(std::exchange(counts.inPeriod, 0));
-        counts.perSecond = std::accumulate(counts.recent.begin(), counts.recent.end(), 0.0) / duration;
-    }
+
+    for (Entries* entries : {&znodes_, &groups_})
+        for (auto& [key, counts] : *entries) {
+            counts.recent[slot] = static_cast<double>(std::exchange(counts.inPeriod, 0));
+            counts.perSecond = std::accumulate(counts.recent.begin(), counts.recent.end(), 0.0) / duration;
+        }
 }
 
 std::vector<BusyPath> ActivityCounts::busiest(std::size_t limit) const {
-    using Entry = const std::pair<const std::string, Counts>*;
-    std::vector<Entry> all;
-    for (const auto& entry : entries_)
-        all.push_back(&entry);
-
-    const auto rank = [](Entry entry) {
-        const Counts& counts = entry->second;
-        return std::tuple(-counts.perSecond, -(counts.created + counts.changed + counts.deleted),
-                          std::string_view(entry->first));
-    };
-    limit = std::min(limit, all.size());
-    std::partial_sort(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(limit), all.end(),
-                      [&](Entry left, Entry right) { return rank(left) < rank(right); });
+    std::set<Key> redundant;
+    for (const auto& [key, counts] : znodes_) {
+        if (key.first == root_) continue;
+        const auto parent = groups_.find({std::string(tree::parentOf(key.first)), BusyPath::Scope::Children});
+        if (parent != groups_.end() && parent->second.total() == counts.total())
+            redundant.insert(parent->first);
+    }
 
     std::vector<BusyPath> found;
-    for (std::size_t index = 0; index < limit; ++index) {
-        const auto& [key, counts] = *all[index];
-        const bool isGroup = key.size() > 1 && key.ends_with('/');
-        found.push_back({key.substr(0, key.size() - (isGroup ? 1 : 0)), isGroup, counts.created,
-                         counts.changed, counts.deleted, counts.perSecond});
-    }
+    for (const Entries* entries : {&znodes_, &groups_})
+        for (const auto& [key, counts] : *entries)
+            if (!redundant.contains(key))
+                found.push_back({key.first, key.second, counts.created, counts.changed, counts.deleted,
+                                 counts.perSecond});
+
+    std::ranges::sort(found, {}, [](const BusyPath& busy) {
+        return std::tuple(-busy.perSecond, -busy.total(), std::string_view(busy.path), busy.scope);
+    });
+    found.resize(std::min(limit, found.size()));
     return found;
 }
 
-void ActivityCounts::mergeQuietHalf() {
-    std::vector<std::pair<std::int64_t, std::string>> totals;
-    for (const auto& [key, counts] : entries_)
-        totals.emplace_back(counts.created + counts.changed + counts.deleted, key);
-    const auto middle = totals.begin() + static_cast<std::ptrdiff_t>(totals.size() / 2);
-    std::nth_element(totals.begin(), middle, totals.end(),
-                     [](const auto& left, const auto& right) { return left.first < right.first; });
+ActivityCounts::Entries ActivityCounts::extractQuietHalf(Entries& entries) {
+    std::vector<Entries::iterator> all;
+    for (auto each = entries.begin(); each != entries.end(); ++each)
+        all.push_back(each);
+    const auto middle = all.begin() + std::ssize(all) / 2;
+    std::ranges::nth_element(all, middle, {}, [](Entries::iterator each) { return each->second.total(); });
 
-    // All are removed before any is added, so that nothing moves up by more than one level.
-    std::vector<std::pair<std::string, Counts>> quiet;
-    for (auto each = totals.begin(); each != middle; ++each)
-        quiet.emplace_back(activityGroupOf(each->second), entries_.extract(each->second).mapped());
+    Entries quiet;
+    for (auto each = all.begin(); each != middle; ++each)
+        quiet.insert(entries.extract(*each));
+    return quiet;
+}
 
-    for (const auto& [key, counts] : quiet) {
-        Counts& group = entries_[key];
-        group.created += counts.created;
-        group.changed += counts.changed;
-        group.deleted += counts.deleted;
-        group.inPeriod += counts.inPeriod;
-        std::ranges::transform(group.recent, counts.recent, group.recent.begin(), std::plus());
-        group.perSecond += counts.perSecond;
-    }
+void ActivityCounts::makeRoom() {
+    constexpr std::size_t kLimit = kEntriesKept / 2;
+    if (znodes_.size() >= kLimit) extractQuietHalf(znodes_); // Their parents have counted their changes.
+    if (groups_.size() < kLimit) return;
+
+    // A merge frees no room if the groups have different parents, so it may have to be repeated.
+    while (groups_.size() > kLimit * 3 / 4)
+        for (const auto& [key, counts] : extractQuietHalf(groups_)) {
+            const std::string parent = key.first == root_ ? root_ : std::string(tree::parentOf(key.first));
+            groups_[{parent, BusyPath::Scope::Remainder}].merge(counts);
+        }
 }
 
 } // namespace zk::queries

@@ -195,7 +195,7 @@ void BusiestTable::setPaths(std::vector<zk::queries::BusyPath> paths) {
     for (const QModelIndex& each : before) {
         const zk::queries::BusyPath& old = paths[std::size_t(each.row())];
         const auto found = std::ranges::find_if(
-            paths_, [&](const auto& busy) { return busy.path == old.path && busy.isGroup == old.isGroup; });
+            paths_, [&](const auto& busy) { return busy.path == old.path && busy.scope == old.scope; });
         after += index(int(found - paths_.begin()), each.column()); // Invalid if the path is not listed.
     }
     changePersistentIndexList(before, after);
@@ -220,9 +220,10 @@ QVariant BusiestTable::data(const QModelIndex& index, int role) const {
     if (index.column() == Rate) return QLocale().toString(busy->perSecond, 'f', 1);
     if (index.column() == Total) return countText(std::size_t(busy->total()));
 
-    std::string path = busy->path;
-    if (busy->isGroup) path = path == "/" ? "/*" : path + "/*";
-    return displayedName(path, role != kCopyRole);
+    using Scope = zk::queries::BusyPath::Scope;
+    const QString path = displayedName(
+        busy->scope == Scope::Children ? zk::tree::join(busy->path, "*") : busy->path, role != kCopyRole);
+    return busy->scope == Scope::Remainder ? tr("Other changes under %1").arg(path) : path;
 }
 
 QVariant BusiestTable::headerData(int section, Qt::Orientation orientation, int role) const {

@@ -4,6 +4,9 @@
 
 #include <gtest/gtest.h>
 
+#include <map>
+#include <random>
+
 namespace zk::queries {
 namespace {
 
@@ -149,7 +152,7 @@ TEST_F(ActivityTest, AFloodIsCountedButBoundedAndDoesNotHideAQuietPath) {
     EXPECT_EQ(update.status.perSecond, 50'001);
     ASSERT_EQ(update.busiest->size(), 2u);
     EXPECT_EQ(update.busiest->front().path, "/app/queue");
-    EXPECT_TRUE(update.busiest->front().isGroup);
+    EXPECT_EQ(update.busiest->front().scope, BusyPath::Scope::Children);
     EXPECT_EQ(update.busiest->front().created, 50'000);
 }
 
@@ -243,8 +246,36 @@ TEST(ActivityLimits, ManyDifferentPathsAreMergedWithoutLosingAChange) {
         total += busy.total();
     EXPECT_EQ(total, 33'000);
     EXPECT_EQ(all[0].path, "/jobs");
+    EXPECT_EQ(all[0].scope, BusyPath::Scope::Remainder);
     EXPECT_EQ(all[1].path, "/hot");
     EXPECT_EQ(all[1].changed, 3'000);
+}
+
+TEST(ActivityLimits, AParentCountsEveryChangeOfItsChildrenWhateverTheirNames) {
+    using enum jute::EventType;
+    for (const unsigned seed : {1U, 2U, 3U}) {
+        std::mt19937_64 random(seed);
+        ActivityCounts counts("/load");
+        std::map<std::string, std::array<std::int64_t, 3>> expected;
+        for (int number = 0; number < 20'000; ++number) {
+            const std::string parent = "/load/h" + std::to_string(random() % 20);
+            const std::string name = random() % 50 == 0 ? tree::sequential("job-", number)
+                                                        : hex(static_cast<std::int64_t>(random()));
+            const std::size_t type = random() % 3;
+            counts.add(std::array{Created, DataChanged, Deleted}[type], tree::join(parent, name));
+            ++expected[parent][type];
+        }
+        counts.add(Created, "/load"); // The unwatched parent of the root must not get an entry.
+        counts.endPeriod(1);
+
+        std::map<std::string, std::array<std::int64_t, 3>> listed;
+        for (const BusyPath& busy : counts.busiest(ActivityCounts::kEntriesKept)) {
+            if (busy.scope == BusyPath::Scope::Znode) continue;
+            listed[busy.path] = {busy.created, busy.changed, busy.deleted};
+            EXPECT_EQ(busy.perSecond, static_cast<double>(busy.total()));
+        }
+        EXPECT_EQ(listed, expected) << "seed " << seed;
+    }
 }
 
 TEST(ActivityLimits, TheOldestValuesAreDropped) {
