@@ -148,7 +148,9 @@ config::Server suggestedMember(const config::Members& members) {
 std::string suggestedClientHost(const config::Members& members, const std::string& host) {
     const auto client = members.servers.empty() ? std::nullopt : members.servers.rbegin()->second.client;
     if (!client || isWildcard(client->host)) return {};
-    return isLoopback(client->host) ? client->host : host;
+
+    const bool wouldExposeClientPort = isLoopback(client->host) && !isLoopback(host);
+    return wouldExposeClientPort ? client->host : host;
 }
 
 } // namespace zk::ensemble

@@ -53,8 +53,8 @@ Result<QuorumPreview> previewQuorum(const config::Members& before, const config:
 config::Server suggestedMember(const config::Members& members);
 
 // Returns the address on which a new member at `host` should accept clients, so that it is not more exposed
-// than the member with the highest id. The result is empty if that member listens on every address, the same
-// loopback address if it listens on one, and otherwise `host`.
+// than the member with the highest id. The result is empty if that member listens on every address. If that
+// member listens on a loopback address and `host` is not one, it is that address. Otherwise it is `host`.
 std::string suggestedClientHost(const config::Members& members, const std::string& host);
 
 } // namespace zk::ensemble

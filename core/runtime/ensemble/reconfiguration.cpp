@@ -1,5 +1,6 @@
 #include "ensemble/reconfiguration.h"
 
+#include "base/address.h"
 #include "base/characters.h"
 #include "base/parse.h"
 #include "config/server_line.h"
@@ -49,6 +50,30 @@ Result<void> checkEdit(const config::Members& current, const MemberEdit& edit) {
         return invalidEdit(Core::tr("Server %1 is already a member. Choose another ID.", sid));
     if (!isValidMemberHost(edit.server.quorum.host))
         return invalidEdit(Core::tr("Enter the host name or IP address of the new server, without a port."));
+    return {};
+}
+
+// Returns true if both servers would listen on the same client address of the same machine.
+bool shareClientAddress(const config::Server& left, const config::Server& right) {
+    if (!left.client || !right.client || left.client->port != right.client->port) return false;
+
+    const std::string &address = left.client->host, &other = right.client->host;
+    const bool haveSameHost = lowered(left.quorum.host) == lowered(right.quorum.host);
+    if (isWildcard(address) || isWildcard(other)) return haveSameHost;
+    if (lowered(address) != lowered(other)) return false;
+
+    // Each machine has its own loopback addresses.
+    const bool areOnOneMachine =
+        haveSameHost || isLoopback(left.quorum.host) || isLoopback(right.quorum.host);
+    return areOnOneMachine || !isLoopback(address);
+}
+
+// The leader accepts some duplicate addresses, and the new server then closes its client port.
+Result<void> checkClientAddressIsFree(const config::Members& current, const config::Server& joiner) {
+    for (const auto& [sid, member] : current.servers)
+        if (shareClientAddress(joiner, member))
+            return invalidEdit(Core::tr(
+                "Server %1 already uses this client address. Choose another host or client port.", sid));
     return {};
 }
 
@@ -121,6 +146,10 @@ Result<config::MemberChange> requestFor(const Configuration& current, const Memb
     config::MemberChange change = uncheckedRequest(current, edit);
     if (const auto valid = config::changedMembers(current.members, change, false); !valid)
         return invalidEdit(Core::tr("The change is invalid: %1", valid.error()));
+
+    if (edit.kind == MemberEdit::Kind::Add)
+        if (const auto free = checkClientAddressIsFree(current.members, edit.server); !free)
+            return free.error();
     return change;
 }
 

@@ -117,6 +117,26 @@ TEST(QuorumPreviews, ANewMemberIsNotMoreExposedThanTheOthers) {
     EXPECT_EQ(hostLike(";zk1:2181"), "zk2");
 }
 
+TEST(QuorumPreviews, ANewMemberNeverGetsTheClientAddressOfAnother) {
+    const auto canAdd = [](const std::string& lastMember, const std::string& host) {
+        const Configuration current =
+            *parseConfiguration("server.2=zk2:2888:3888;2181\nserver.3=" + lastMember);
+        const config::Endpoint client{suggestedClientHost(current.members, host), 2181};
+        return requestFor(current, {EditKind::Add, {4, {host, 2889}, {host, 3889}, {}, client}}).has_value();
+    };
+    const std::string local = "127.0.0.13:2888:3888;127.0.0.13:2181";
+    EXPECT_EQ(suggestedClientHost(parseConfiguration("server.3=" + local)->members, "127.0.0.14"),
+              "127.0.0.14");
+
+    EXPECT_TRUE(canAdd(local, "127.0.0.14"));
+    EXPECT_FALSE(canAdd(local, "127.0.0.13"));
+    EXPECT_FALSE(canAdd(local, "zk4"));
+    EXPECT_TRUE(canAdd("zk3:2888:3888;127.0.0.1:2181", "zk4"));
+    EXPECT_FALSE(canAdd("zk3:2888:3888;127.0.0.1:2181", "ZK3"));
+    EXPECT_TRUE(canAdd("zk3:2888:3888;2181", "zk4"));
+    EXPECT_FALSE(canAdd("zk3:2888:3888;2181", "zk3"));
+}
+
 TEST(ReconfigRequests, AreIncrementalUnlessALineHasNoClientPort) {
     const MemberEdit demote = editOf(EditKind::ChangeRole, 2, config::Role::Observer);
     EXPECT_EQ(requestFor(votersOnHosts(3), editOf(EditKind::Add, 4))->joining,
