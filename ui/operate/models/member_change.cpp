@@ -54,6 +54,13 @@ const zk::config::Members& MemberChange::members() const {
     return current_ ? current_->members : none;
 }
 
+std::optional<zk::Sid> MemberChange::firstServerDown() const {
+    const zk::ensemble::MemberStates known = states();
+    for (const auto& [sid, state] : known.servers)
+        if (state == zk::ensemble::MemberStates::State::Down && servers_.contains(sid)) return sid;
+    return std::nullopt;
+}
+
 void MemberChange::load() {
     if (isLab_) return loadLab();
     read(kConfigurationReadAttempts, [this](zk::Result<zk::ensemble::Configuration> configuration) {

@@ -26,6 +26,8 @@ class MemberChange : public QObject {
     const zk::config::Members& members() const;
     // Returns the servers that can be removed: the members, and any other servers of a lab.
     const std::map<zk::Sid, zk::config::Server>& servers() const { return servers_; }
+    // Returns the lowest ID of these servers that is known to be down, if there is one.
+    std::optional<zk::Sid> firstServerDown() const;
 
     const Edit& edit() const { return edit_; }
     void setEdit(const Edit& edit);

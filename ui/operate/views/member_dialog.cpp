@@ -132,6 +132,7 @@ void MemberDialog::listChoices() {
         }
 
         // If the selected server is not a member, no other one takes its place.
+        if (!selected_ && kind_ == Kind::Remove) selected_ = change_->firstServerDown();
         if (!selected_) selected_ = servers.rbegin()->first;
         choice_->setCurrentIndex(choice_->findData(qint64(selected_.value_or(0))));
     }
@@ -189,7 +190,7 @@ QString MemberDialog::noteText() const {
     return change_->isLab() ? tr("Server %1 and its directory will be deleted. The other servers keep their "
                                  "copies of the data.")
                                   .arg(sid)
-                            : tr("Server %1 keeps running and keeps its data until you stop it.").arg(sid);
+                            : tr("Removing server %1 does not stop it or delete its data.").arg(sid);
 }
 
 QString MemberDialog::resultText() const {

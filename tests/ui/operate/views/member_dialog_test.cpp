@@ -126,6 +126,25 @@ TEST_F(MemberWindow, ALabGrowsAndShrinksWithoutLosingTheConsolesConnection) {
     EXPECT_FALSE(interrupted);
 }
 
+TEST_F(MemberWindow, RemovalPreselectsAServerThatIsDown) {
+    startForeign();
+    console->connectTo(foreignOptions(), {});
+    ASSERT_TRUE(connected());
+    const MembersTable& table = selectMember(1);
+
+    foreign->act(zk::ensemble::Verb::Stop, 1, [](const zk::Sentence&) {});
+    ASSERT_TRUE(wait([&] {
+        return std::ranges::any_of(table.members().report().members, [](const zk::health::Member& member) {
+            return member.id == 1 && !member.reachable;
+        });
+    }));
+    ASSERT_TRUE(connected());
+
+    MemberDialog dialog(health(), MemberDialog::Kind::Remove, std::nullopt);
+    const auto* note = child<QLabel>("memberNote", &dialog);
+    EXPECT_TRUE(wait([&] { return note->text().startsWith(QLatin1String("Removing server 1 ")); }));
+}
+
 TEST_F(MemberWindow, AProductionConnectionWithAChrootRemovesAndAddsAMember) {
     startForeign();
     make("/app");
