@@ -118,8 +118,9 @@ void ActivityPage::setUpTables() {
     header.setStretchLastSection(false);
     header.resizeSection(ActivityTable::Time, 12 * digit + 24);
     header.resizeSection(ActivityTable::Kind, 9 * digit + 24);
+    header.resizeSection(ActivityTable::Path, 26 * digit + 24); // Table adds what the values do not need.
     header.resizeSection(ActivityTable::Owner, 18 * digit + 24);
-    for (const int column : {ActivityTable::Path, ActivityTable::OldValue, ActivityTable::NewValue})
+    for (const int column : {ActivityTable::OldValue, ActivityTable::NewValue})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
     changesView_->setVerticalScrollMode(QAbstractItemView::ScrollPerItem);
     busiestView_->setObjectName(QStringLiteral("busiestTable"));

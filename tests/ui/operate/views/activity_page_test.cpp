@@ -94,6 +94,16 @@ TEST_F(ActivityLive, CountsAFloodUnderItsParentAndListsOnlyAPartOfIt) {
     EXPECT_TRUE(wait([&] { return row(0).find("changes not listed") != std::string::npos; })) << row(0);
 }
 
+TEST_F(ActivityLive, ALongPathGetsTheWidthThatTheValuesDoNotNeed) {
+    follow("/");
+    make('/' + std::string(200, 'p'));
+    EXPECT_TRUE(wait([&] {
+        return changes->columnWidth(ActivityTable::Path) >
+                   2 * changes->columnWidth(ActivityTable::NewValue) &&
+               changes->model()->rowCount() == 1;
+    }));
+}
+
 TEST_F(ActivityLive, MarksTheGapAndContinuesInANewSession) {
     make("/a", "one");
     follow("/a");
