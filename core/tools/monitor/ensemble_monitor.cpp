@@ -514,7 +514,8 @@ void EnsembleMonitor::addGaps(health::Report& report) const {
         add("admin-server",
             Core::tr("The AdminServer of %1 cannot be used: %2.", failed->first,
                      failed->second.poller->adminProblem()),
-            adminServerAdvice(options_.adminTransport, options_.connection));
+            adminServerAdvice(options_.adminTransport, options_.connection),
+            std::ranges::any_of(report.gaps, &health::Gap::affectsSessions));
 
     if (!session_ || !session_->problem() || !report.quorum.exists || isLoginRejected()) return;
 

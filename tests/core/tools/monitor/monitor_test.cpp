@@ -326,6 +326,18 @@ TEST_F(MonitorTest, UsesTlsForEveryConnection) {
 }
 
 // The proxy itself responds in place of the server, whose name only the proxy could resolve.
+TEST_F(MonitorTest, AFailedAdminServerIsReportedAsACauseOfMissingSessions) {
+    const FakeServer server(onlySrvr);
+    const FakeServer admin([](const std::string&) { return "HTTP/1.1 404 Not Found\r\n\r\n"; });
+    options.adminPort = admin.address.port;
+    start({server.address});
+
+    const auto explainsSessions = [](const health::Gap& gap) {
+        return gap.affectsSessions && mentions(gap.missing, "AdminServer of");
+    };
+    EXPECT_TRUE(reports([&] { return std::ranges::any_of(report.gaps, explainsSessions); }));
+}
+
 TEST_F(MonitorTest, PollsThroughTheSocksProxy) {
     const std::string greeting("\5\1\0", 3), connect("\5\1\0\3\7zk.test\x08\x85", 14);
     const FakeServer proxy(
