@@ -58,6 +58,8 @@ class Monitor {
     virtual void configure(MonitorOptions options) = 0;
     // Adds these znodes, which are relative to the chroot, to the survey.
     virtual void includeInSurvey(std::vector<std::string> paths) = 0;
+    // Marks a session as the caller's own, so that its reads are not reported as an application's.
+    virtual void addOwnSession(SessionId id) = 0;
     // Sends a command to one member, or to all members if `member` is empty. `each` is called as each reply
     // arrives, so a silent member does not delay the others. `done` is called after the last one.
     // Both may call send() again. A command for all members first waits for the discovery of the members, for

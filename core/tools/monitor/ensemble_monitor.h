@@ -20,6 +20,7 @@ class EnsembleMonitor {
     // See health::Monitor.
     void configure(health::MonitorOptions options);
     void includeInSurvey(const std::vector<std::string>& paths);
+    void addOwnSession(SessionId id) { tracker_->setMonitorSession(id); }
     void send(health::Command command, const std::optional<client::Address>& member,
               const std::function<void(health::Reply)>& each, const std::function<void()>& done);
 

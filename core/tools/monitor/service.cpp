@@ -50,6 +50,9 @@ class MonitorHandle : public health::Monitor {
     void includeInSurvey(std::vector<std::string> paths) override {
         post([paths = std::move(paths)](EnsembleMonitor& monitor) { monitor.includeInSurvey(paths); });
     }
+    void addOwnSession(SessionId id) override {
+        post([id](EnsembleMonitor& monitor) { monitor.addOwnSession(id); });
+    }
     void send(health::Command command, std::optional<client::Address> member,
               std::function<void(health::Reply)> each, std::function<void()> done) override {
         post([command = std::move(command), member = std::move(member),

@@ -26,6 +26,7 @@ class FakeMonitorService : public zk::health::MonitorService {
         zk::health::MonitorOptions options; // configure() replaces these options.
         int reconfigured = 0;
         std::vector<std::string> surveyed;
+        std::vector<zk::SessionId> ownSessions;
         std::vector<Sent> sent;
         OnReport onReport; // Null once the monitor has been destroyed.
 
@@ -75,6 +76,7 @@ class FakeMonitorService : public zk::health::MonitorService {
         void includeInSurvey(std::vector<std::string> paths) override {
             record_.surveyed.insert(record_.surveyed.end(), paths.begin(), paths.end());
         }
+        void addOwnSession(zk::SessionId id) override { record_.ownSessions.push_back(id); }
         void send(zk::health::Command command, std::optional<zk::client::Address> member,
                   std::function<void(zk::health::Reply)> each, std::function<void()> done) override {
             record_.sent.push_back({std::move(command), std::move(member), std::move(each), std::move(done)});

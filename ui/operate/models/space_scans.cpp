@@ -69,6 +69,8 @@ void SpaceScans::start(const std::string& root) {
     if (running_ != nullptr) return;
     if (const zk::Sentence fault = zk::tree::pathFault(root))
         return setProblem(tr("“%1” is not a valid path: %2").arg(fromUtf8(root), fromCore(fault)));
+
+    if (health_ != nullptr) health_->monitor().addOwnSession(session_.status().session);
     running_ = new SpaceScanner(session_, root, rate(), this);
     connect(running_, &SpaceScanner::progressed, this, &SpaceScans::progressed);
     connect(running_, &SpaceScanner::ended, this, &SpaceScans::receiveSummary);

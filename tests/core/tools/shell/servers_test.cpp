@@ -14,6 +14,7 @@ class ShellServers : public testing::Test, public health::Monitor {
   protected:
     void configure(health::MonitorOptions) override {}
     void includeInSurvey(std::vector<std::string>) override {}
+    void addOwnSession(SessionId) override {}
     void send(health::Command command, std::optional<client::Address> member,
               std::function<void(health::Reply)> each, std::function<void()> ended) override {
         last = command;

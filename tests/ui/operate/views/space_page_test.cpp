@@ -151,6 +151,11 @@ TEST_F(SpacePages, ScansOnlyOnRequestAndListsSubtreesValuesAndChildLists) {
         [](FakeZooKeeper& keeper) { EXPECT_EQ(keeper.valuesRead + int(keeper.watches()), 0); });
 }
 
+TEST_F(SpacePages, TheMonitorKnowsThatAScanIsTheConsolesOwn) {
+    scan();
+    EXPECT_EQ(monitors.last().ownSessions, std::vector{session.status().session});
+}
+
 TEST_F(SpacePages, FollowsThePacketLimit) {
     reopen(false);
     scan();
