@@ -38,6 +38,7 @@ ShellPanel::ShellPanel(QSettings& settings, QWidget* parent)
     auto* column = makeInnerColumn(this, 0);
     column->addWidget(transcript_, 1);
     column->addWidget(makeEntry());
+    setProperty("panelInput", QVariant::fromValue<QWidget*>(line_)); // A click on the panel's tab focuses it.
     transcript_->installEventFilter(this);
     line_->installEventFilter(this);
     connect(line_, &QLineEdit::returnPressed, this, &ShellPanel::enter);

@@ -30,6 +30,13 @@ static constexpr QSize kSmallestPanel(120, 56);
 // The version number of a saved layout records whether the user collapsed the panels.
 static constexpr int kExpandedLayout = 0, kCollapsedLayout = 1;
 
+// A panel that exists for typing names its input field in the property "panelInput". The focus moves after
+// the current click has brought the panel to the front.
+static void focusPanelInput(const QWidget& panel) {
+    if (auto* input = panel.property("panelInput").value<QWidget*>())
+        QMetaObject::invokeMethod(input, [input] { input->setFocus(); }, Qt::QueuedConnection);
+}
+
 Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* parent)
     : QDockWidget(title, parent), panel_(panel) {
     setObjectName(name);
@@ -49,6 +56,9 @@ Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* p
     tabs_->setMinimumWidth(kSmallestPanel.width() / 2); // Other panels' tabs must not widen a detached one.
     setGroup({this});
     connect(tabs_, &QTabBar::currentChanged, this, &Dock::switchTo);
+    connect(tabs_, &QTabBar::tabBarClicked, this, [this](int tab) {
+        if (const Dock* clicked = group_.value(tab)) focusPanelInput(*clicked->panel());
+    });
     row->addWidget(tabs_, 0, Qt::AlignBottom);
     row->addStrut(tabs_->fontMetrics().height() + 20);
     row->addStretch(1);
@@ -198,7 +208,10 @@ void DockArea::add(QWidget* panel, const QString& name, const QString& title) {
     button->setText(title);
     button->setToolTip(tr("Show the “%1” panel").arg(title));
     button->hide();
-    connect(button, &QToolButton::clicked, this, [this, panel] { bringToFront(panel); });
+    connect(button, &QToolButton::clicked, this, [this, panel] {
+        bringToFront(panel);
+        focusPanelInput(*panel);
+    });
     barRow_->insertWidget(barRow_->count() - 1, button);
     buttons_.append({dock, button});
 }

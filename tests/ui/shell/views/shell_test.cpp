@@ -16,6 +16,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTabBar>
 #include <QTextBlock>
 #include <QTextLayout>
 
@@ -317,6 +318,24 @@ TEST_F(ShellWindow, WhatIsLeftWhileThereIsNoServerIsNotDoneLater) {
     ASSERT_TRUE(wait([this] { return console->session()->connected(); }));
     EXPECT_EQ(say("ls /"), "lab › ls /\n[zookeeper]");
     EXPECT_FALSE(exists("/late"));
+}
+
+TEST_F(ShellWindow, AClickOnThePanelsTabFocusesTheInput) {
+    const QList<Dock*> docks = console->window().findChildren<Dock*>();
+    const Dock& shell = **std::ranges::find(docks, &panel(), &Dock::panel);
+    const QTabBar& ownTabs = *shell.titleBarWidget()->findChild<QTabBar*>();
+    ASSERT_TRUE(wait([&] { return ownTabs.count() > 1; }));
+    const int shellTab = ownTabs.currentIndex();
+    const auto clickTab = [&](int index) {
+        for (const Dock* dock : docks)
+            if (auto* tabs = dock->titleBarWidget()->findChild<QTabBar*>(); tabs->isVisible())
+                return QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(index).center());
+    };
+
+    clickTab(shellTab == 0 ? 1 : 0);
+    ASSERT_TRUE(wait([&] { return shell.isCovered() && !line().hasFocus(); }));
+    clickTab(shellTab);
+    EXPECT_TRUE(wait([&] { return line().isVisible() && line().hasFocus(); }));
 }
 
 TEST_F(ShellWindow, AnUnfinishedCommandDoesNotOutliveItsTab) {
