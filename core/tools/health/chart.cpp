@@ -227,8 +227,24 @@ Chart chartOf(const MetricHistory& history, Metric metric) {
 }
 
 std::vector<ChartKey> chartKeys(const MetricHistory& history, const std::vector<Member>& rows) {
+    // A row without an ID gets the colour of its position, unless that is the ID of another row.
+    const auto isId = [&](Sid style) {
+        return std::ranges::any_of(rows, [style](const Member& each) { return each.id == style; });
+    };
+    auto lastSpare = static_cast<Sid>(rows.size());
+    const auto nextSpare = [&] {
+        ++lastSpare;
+        while (isId(lastSpare))
+            ++lastSpare;
+        return lastSpare;
+    };
+    std::vector<Sid> styles;
+    for (const Member& row : rows) {
+        const Sid position = std::ssize(styles) + 1;
+        styles.push_back(!row.id && isId(position) ? nextSpare() : position);
+    }
+
     std::vector<ChartKey> keys;
-    auto lastRow = static_cast<Sid>(rows.size());
     for (const MemberHistory& member : history.members) {
         const auto row =
             std::ranges::find_if(rows, [&](const Member& each) { return each.address == member.address; });
@@ -237,7 +253,8 @@ std::vector<ChartKey> chartKeys(const MetricHistory& history, const std::vector<
         if (id)
             keys.push_back({*id, std::to_string(*id), std::to_string(*id) + "  " + address});
         else
-            keys.push_back({row == rows.end() ? ++lastRow : Sid(row - rows.begin() + 1), address, address});
+            keys.push_back({row == rows.end() ? nextSpare() : styles[std::size_t(row - rows.begin())],
+                            address, address});
     }
     return keys;
 }

@@ -19,6 +19,12 @@
 namespace viv {
 namespace {
 
+// Returns true if the key names its member by an ID. Otherwise its style only selects a colour, even if the
+// history has an ID that was known earlier.
+bool isNamedById(const zk::health::ChartKey& key) {
+    return key.shortName == std::to_string(key.style);
+}
+
 constexpr int kSmallestPlotText = 8; // In pixels.
 // In a larger ensemble, members with the same states share a lane if the text would otherwise shrink.
 constexpr std::size_t kMaxSeparateLanes = 5;
@@ -187,14 +193,14 @@ QString HistoryPlotLayout::numberText(const std::string& label) const {
 
 QString HistoryPlotLayout::laneName(std::size_t member) const {
     const QString name = fromUtf8(data_.keys[member].shortName);
-    return data_.history->members[member].id && !data_.compact ? tr("Server %1").arg(name) : name;
+    return isNamedById(data_.keys[member]) && !data_.compact ? tr("Server %1").arg(name) : name;
 }
 
 // A member without an ID is identified by its colour, because addresses are too long.
 QString HistoryPlotLayout::endText(const zk::health::ChartEnd& end) const {
     std::vector<zk::Sid> ids;
     for (const std::size_t member : end.members)
-        if (data_.history->members[member].id) ids.push_back(data_.keys[member].style);
+        if (isNamedById(data_.keys[member])) ids.push_back(data_.keys[member].style);
     QString value = numberText(zk::health::zxidLabel(end.zxid));
     if (end.status) value = end.isBehind ? fromCore(end.status) : listed({value, fromCore(end.status)});
     const int count = int(end.members.size());
@@ -224,7 +230,7 @@ QString HistoryPlotLayout::rowName(const std::vector<std::size_t>& members) cons
     std::vector<zk::Sid> ids;
     ids.reserve(members.size());
     for (const std::size_t member : members) {
-        if (!data_.history->members[member].id) return tr("%Ln servers", nullptr, int(members.size()));
+        if (!isNamedById(data_.keys[member])) return tr("%Ln servers", nullptr, int(members.size()));
         ids.push_back(data_.keys[member].style);
     }
     std::ranges::sort(ids);
@@ -236,7 +242,7 @@ void HistoryPlotLayout::assignRows(bool combines) {
     rows_.clear();
     for (std::size_t member = 0; member < data_.lanes.size(); ++member) {
         const auto shared = std::ranges::find_if(rows_, [&](const std::vector<std::size_t>& row) {
-            return combines && data_.history->members[member].id && data_.history->members[row.front()].id &&
+            return combines && isNamedById(data_.keys[member]) && isNamedById(data_.keys[row.front()]) &&
                    lanesLookEqual(data_.lanes[row.front()], data_.lanes[member], data_.lines);
         });
         (shared != rows_.end() ? *shared : rows_.emplace_back()).push_back(member);

@@ -175,7 +175,12 @@ QString memberToolTip(const zk::health::Member& member) {
 }
 
 zk::Sid memberLineNumber(const zk::health::Report& report, std::size_t row) {
-    return report.members[row].id.value_or(zk::Sid(row) + 1);
+    const zk::health::Member& member = report.members[row];
+    if (member.id) return *member.id;
+
+    zk::health::MetricHistory history;
+    history.members.emplace_back().address = member.address;
+    return zk::health::chartKeys(history, report.members).front().style;
 }
 
 } // namespace viv

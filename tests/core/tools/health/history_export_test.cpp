@@ -137,6 +137,18 @@ TEST(HistoryChart, AMemberWithoutAnIdIsColouredByItsRow) {
     EXPECT_EQ(keys[2].shortName, "zk3:2181");
 }
 
+TEST(HistoryChart, AMemberWithoutAnIdDoesNotGetTheColourOfAnId) {
+    for (const Sid id : {2, 3, 4}) {
+        Report report = reportAt(0);
+        report.members[0].id = id;
+        report.members[1].id = report.members[2].id = std::nullopt;
+        const auto keys = chartKeys(historyFromReports({report}), report.members);
+        ASSERT_EQ(keys.size(), 3U);
+        for (const ChartKey& key : keys)
+            EXPECT_EQ(std::ranges::count(keys, key.style, &ChartKey::style), 1) << id;
+    }
+}
+
 TEST(HistoryCsv, HasOneRowPerPeriodAndMember) {
     std::vector<Report> reports{reportAt(0, 2), withEvent(reportAt(5, 2), Event::Kind::Election, {})};
     setValue(reports[0].members[0], Metric::Latency, 1234.0625);

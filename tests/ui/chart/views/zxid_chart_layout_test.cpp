@@ -375,6 +375,21 @@ TEST_F(InventedChart, IsPresentedAloneWithLargeTextUntilEscape) {
     }
 }
 
+TEST_F(InventedChart, AMemberWhoseIdIsNoLongerKnownIsNotNamedByItsRow) {
+    invent(3, 0);
+    open({984, 270});
+    auto history = std::make_shared<zk::health::MetricHistory>(recorder.history(now, 60s, {}));
+    std::vector<zk::health::Member> rows;
+    for (zk::health::MemberHistory& member : history->members) {
+        member.address = {"zk", std::uint16_t(2181 + rows.size())};
+        rows.emplace_back().address = member.address;
+    }
+
+    plot().display(history, zk::health::chartKeys(*history, rows), zk::health::Metric::Zxid);
+    EXPECT_NE(labelWith("zk:2181"), nullptr);
+    EXPECT_EQ(labelWith("Server"), nullptr);
+}
+
 TEST_F(InventedChart, TheListOfRangesShowsEveryEntry) {
     invent(1, 0);
     open({984, 270});
