@@ -51,8 +51,10 @@ LessonBar::LessonBar(QWidget& page, QWidget& view)
         tr("Crash servers, cut links and write. You can return to this step afterwards."));
     gallery_ = appendButton(*row, tr("&Lessons…"), "otherLessons");
     more_ = appendButton(*row, tr("More"), "lessonMore");
-    for (QPushButton* each : {back_, forward_, play_, experiment_, gallery_, more_})
+    for (QPushButton* each : {back_, forward_, play_, experiment_, gallery_, more_}) {
         each->setFocusPolicy(Qt::TabFocus); // A click must not take the keyboard away from the slide.
+        each->installEventFilter(this);
+    }
 
     connect(back_, &QPushButton::clicked, this, [this] { lesson_->goBack(); });
     connect(forward_, &QPushButton::clicked, this, &LessonBar::pressMainButton);
@@ -280,12 +282,24 @@ bool LessonBar::typeCount(int key) {
     return true;
 }
 
-// This sees the keys of the view, and those that the page's other children do not handle.
-bool LessonBar::eventFilter(QObject* /*watched*/, QEvent* event) {
-    if (event->type() != QEvent::KeyPress || !lesson_ || !lesson_->isCounting()) return false;
-    const auto& key = *static_cast<QKeyEvent*>(event);
-    return !key.modifiers().testAnyFlags(Qt::AltModifier | Qt::ControlModifier | Qt::MetaModifier) &&
-           typeCount(key.key());
+// This sees the keys of the view and the bar's buttons, and those that the page's other children do not
+// handle.
+bool LessonBar::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() != QEvent::KeyPress || !lesson_) return false;
+    const auto& press = *static_cast<QKeyEvent*>(event);
+    if (press.modifiers().testAnyFlags(Qt::AltModifier | Qt::ControlModifier | Qt::MetaModifier))
+        return false;
+
+    const int key = press.key();
+    if (qobject_cast<QPushButton*>(watched) == nullptr) return lesson_->isCounting() && typeCount(key);
+
+    // A button would use these keys to move the focus, which Tab also does.
+    if (lesson_->isSuspended() || (key != Qt::Key_Right && key != Qt::Key_Left)) return false;
+    if (key == Qt::Key_Right)
+        goForward();
+    else
+        lesson_->goBack();
+    return true;
 }
 
 } // namespace viv

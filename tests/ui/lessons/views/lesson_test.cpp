@@ -64,6 +64,21 @@ TEST_F(LessonWindow, TheStepIsTheCaptionAndTheQuestionIsInThePanel) {
     EXPECT_FALSE(lesson().answered().revealed);
 }
 
+TEST_F(LessonWindow, TheArrowKeysOnTheButtonsChangeTheStep) {
+    teach("title: T\nsteps: [{title: First, do: start 1, until: 100 ms have passed},\n"
+          "  {title: Second, do: start 2, until: 100 ms have passed}]");
+    mainButton().setFocus();
+    ASSERT_TRUE(wait([this] { return mainButton().hasFocus(); }));
+
+    for (int left = 3; left > 0 && lesson().step() == 0; --left)
+        press("Right");
+    EXPECT_EQ(lesson().step(), 1U);
+    EXPECT_TRUE(mainButton().hasFocus());
+
+    press("Left");
+    EXPECT_EQ(lesson().step(), 0U);
+}
+
 TEST_F(LessonWindow, EachPartOfAStepIsAnnouncedOnceWhenItAppears) {
     const auto announced = [this] {
         std::string all;
