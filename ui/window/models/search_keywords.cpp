@@ -26,6 +26,7 @@ constexpr KeywordRow kKeywordRows[] = {
     {"lab.generateLoad", QT_TRANSLATE_NOOP("SearchKeywords", "generate stop the load traffic writes")},
     {"fault.partition", QT_TRANSLATE_NOOP("SearchKeywords", "network partition split brain")},
     {"fault.clear", QT_TRANSLATE_NOOP("SearchKeywords", "heal end partition restore links")},
+    {"connection.open", QT_TRANSLATE_NOOP("SearchKeywords", "add new connection")},
     {"tree.path", QT_TRANSLATE_NOOP("SearchKeywords", "find search znode name address quick open")},
     {"directory.open", QT_TRANSLATE_NOOP("SearchKeywords", "who changed deleted audit history")},
     {"lesson.first", QT_TRANSLATE_NOOP("SearchKeywords", "tutorial course learn")},

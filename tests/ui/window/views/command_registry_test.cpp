@@ -382,6 +382,7 @@ TEST_F(Registry, TheSearchFindsTheCommandsOfContextMenus) {
 TEST_F(Registry, TheSearchKnowsSynonyms) {
     for (const auto& [words, id] : {std::pair("kill leader", "lab.crashLeader"),
                                     {"stop lab", "lab.close"},
+                                    {"new conn", "connection.open"},
                                     {"delete lab", "lab.saved"},
                                     {"chinese", "window.settings"},
                                     {"中文", "window.settings"},
