@@ -4,6 +4,7 @@
 
 #include "base/error_message.h"
 #include "base/result.h"
+#include "ensemble/restrictable_dialer.h"
 #include "local/ask_and_wait.h"
 
 #include <CLI/CLI.hpp>
@@ -39,11 +40,12 @@ std::string askAndWait(const Request& request) {
 }
 
 void addServerCommand(CLI::App& program, Action& chosen);
-void addShellCommand(CLI::App& program, Action& chosen);
-void addHealthCommand(CLI::App& program, Action& chosen);
 void addExplainCommand(CLI::App& program, Action& chosen);
 void addInspectCommand(CLI::App& program, Action& chosen);
-void addBenchCommand(CLI::App& program, Action& chosen);
+// These three read `mayDial` when they run. It must then hold the result of useSelectedLab().
+void addShellCommand(CLI::App& program, Action& chosen, const ensemble::AddressFilter& mayDial);
+void addHealthCommand(CLI::App& program, Action& chosen, const ensemble::AddressFilter& mayDial);
+void addBenchCommand(CLI::App& program, Action& chosen, const ensemble::AddressFilter& mayDial);
 // `words` are the program's arguments. The subcommand `run` takes its command from them unchanged.
 void addEnsembleCommand(CLI::App& program, Action& chosen, const std::vector<std::string>& words);
 void addSimulateCommand(CLI::App& program, Action& chosen);
@@ -52,8 +54,9 @@ void addLessonCommand(CLI::App& program, Action& chosen);
 // Adds --lab to a command that already has --server.
 void addLabNameOption(CLI::App& command);
 // Makes a parsed shell, health or bench command without --server use the lab that --lab names, or else the
-// one in VIV_LAB, with its credentials. Fails if the lab is not running.
-Result<void> useSelectedLab(CLI::App& program);
+// one in VIV_LAB, with its credentials. Fails if the lab is not running. Returns the filter that accepts only
+// the running servers of that lab, or a null filter if no lab is selected.
+Result<ensemble::AddressFilter> useSelectedLab(CLI::App& program);
 
 // Adds the second dash to -server and -client-configuration if the words are a viv health command.
 std::vector<std::string> withLongHealthOptions(std::vector<std::string> words);

@@ -93,13 +93,14 @@ int runCommandLine(int count, char** arguments) {
     program.allow_windows_style_options(false); // what begins with "/" is a znode or a file
     program.require_subcommand(1);
     zk::viv::Action chosen;
+    zk::ensemble::AddressFilter mayDial;
     zk::viv::addServerCommand(program, chosen);
-    zk::viv::addShellCommand(program, chosen);
-    zk::viv::addHealthCommand(program, chosen);
+    zk::viv::addShellCommand(program, chosen, mayDial);
+    zk::viv::addHealthCommand(program, chosen, mayDial);
     zk::viv::addExplainCommand(program, chosen);
     zk::viv::addInspectCommand(program, chosen);
     zk::viv::addEnsembleCommand(program, chosen, {arguments + 1, arguments + count});
-    zk::viv::addBenchCommand(program, chosen);
+    zk::viv::addBenchCommand(program, chosen, mayDial);
     zk::viv::addSimulateCommand(program, chosen);
     zk::viv::addLessonCommand(program, chosen);
     zk::viv::addCompletionCommands(program, chosen);
@@ -108,10 +109,12 @@ int runCommandLine(int count, char** arguments) {
     if (const auto status = parseWords(program, {arguments + 1, arguments + count})) return *status;
 
     try {
-        if (const auto found = zk::viv::useSelectedLab(program); !found) {
+        const auto found = zk::viv::useSelectedLab(program);
+        if (!found) {
             std::cerr << found.error().message() << "\n";
             return 3;
         }
+        mayDial = *found;
         return chosen();
     } catch (const std::exception& error) {
         std::cerr << "viv: " << error.what() << "\n";

@@ -20,6 +20,9 @@ namespace zk::viv {
 namespace {
 
 struct BenchArguments {
+    explicit BenchArguments(const ensemble::AddressFilter& filter) : mayDial(filter) {}
+
+    const ensemble::AddressFilter& mayDial;
     std::string servers = "127.0.0.1:2181", workload = "read", root = "/viv-bench";
     int sessions = 8, inFlight = 64, keys = 1000, rounds = 5;
     std::size_t valueSize = 100;
@@ -46,8 +49,19 @@ int runWithoutTls(const BenchArguments& arguments, const std::string& name,
                 "zookeeper.client.secure.");
 }
 
-int runBench(const BenchArguments& arguments) {
+// Returns the servers for a benchmark whose sessions never reconnect. It omits a lab's stopped servers.
+Result<client::ConnectString> serversToLoad(const BenchArguments& arguments) {
     auto connect = client::parseConnectString(arguments.servers);
+    if (!connect || !arguments.mayDial) return connect;
+
+    std::erase_if(connect->servers, std::not_fn(arguments.mayDial));
+    if (connect->servers.empty())
+        return makeError(Sentence::data("All servers of the lab are stopped. Start them with viv ensemble start."));
+    return connect;
+}
+
+int runBench(const BenchArguments& arguments) {
+    auto connect = serversToLoad(arguments);
     if (!connect) return fail(connect.error().message());
     load::Options options;
     options.servers = connect->servers;
@@ -101,7 +115,7 @@ int runOutage(const BenchArguments& arguments, const std::optional<SaslOptions>&
     if (!connect) return fail(connect.error().message());
     const auto measure = [&]() -> Result<DissectedOutage> {
         if (arguments.steps) return dissectOutage(arguments.root, seconds(arguments.seconds));
-        auto outage = measureOutage(*connect, sasl, arguments.root, seconds(arguments.seconds));
+        auto outage = measureOutage(*connect, sasl, arguments.root, seconds(arguments.seconds), arguments.mayDial);
         if (!outage) return outage.error();
         return DissectedOutage{*outage, {}};
     };
@@ -156,7 +170,7 @@ void addNodes(CLI::App& bench, const std::shared_ptr<BenchArguments>& common, Ac
                   "pass --keep.");
     nodes->callback([arguments, common, &chosen] {
         chosen = [arguments, common] {
-            auto connect = client::parseConnectString(common->servers);
+            auto connect = serversToLoad(*common);
             if (!connect) return fail(connect.error().message());
             arguments->load.servers = connect->servers;
             arguments->load.root = connect->chroot + arguments->load.root;
@@ -220,8 +234,8 @@ void addOutage(CLI::App& bench, const std::shared_ptr<BenchArguments>& arguments
 
 } // namespace
 
-void addBenchCommand(CLI::App& program, Action& chosen) {
-    const auto arguments = std::make_shared<BenchArguments>();
+void addBenchCommand(CLI::App& program, Action& chosen, const ensemble::AddressFilter& mayDial) {
+    const auto arguments = std::make_shared<BenchArguments>(mayDial);
     CLI::App* const bench = program.add_subcommand("bench", "Benchmark a ZooKeeper server");
     bench->require_subcommand(0, 1);
     addServerOptions(*bench, *arguments);

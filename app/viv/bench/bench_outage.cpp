@@ -25,8 +25,8 @@ constexpr std::chrono::milliseconds kSettling{500};
 // A session that writes to a znode of its own.
 class Writer {
   public:
-    Writer(const client::ConnectString& connect, const std::optional<SaslOptions>& sasl, std::string path)
-        : path_(std::move(path)), session_(options(connect, sasl)) {}
+    Writer(const client::ConnectString& connect, const std::optional<SaslOptions>& sasl, std::string path, ensemble::AddressFilter mayDial = nullptr)
+        : path_(std::move(path)), session_(options(connect, sasl), {}, std::move(mayDial)) {}
     ~Writer() {
         if (!opened_) return;
         (void)session_.ask<void>(
@@ -98,8 +98,8 @@ class Writer {
 } // namespace
 
 Result<Outage> measureOutage(const client::ConnectString& connect, const std::optional<SaslOptions>& sasl,
-                             const std::string& path, Duration time) {
-    Writer writer(connect, sasl, path);
+                             const std::string& path, Duration time, const ensemble::AddressFilter& mayDial) {
+    Writer writer(connect, sasl, path, mayDial);
     if (const auto opened = writer.open(); !opened) return opened.error();
     return writer.writeFor(time);
 }

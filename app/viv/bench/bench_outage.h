@@ -3,6 +3,7 @@
 #pragma once
 
 #include "client/client.h"
+#include "ensemble/restrictable_dialer.h"
 
 #include <optional>
 #include <string>
@@ -19,7 +20,7 @@ struct Outage {
 // Keeps a znode of its own at `path` while it runs. Errors: no server takes the first write within ten
 // seconds.
 Result<Outage> measureOutage(const client::ConnectString& connect, const std::optional<SaslOptions>& sasl,
-                             const std::string& path, Duration time);
+                             const std::string& path, Duration time, const ensemble::AddressFilter& mayDial);
 
 // What had happened so long after the leader's death.
 struct OutageStep {

@@ -3,6 +3,7 @@
 #include "base/error_message.h"
 #include "viv/ensemble/ensemble_up.h"
 #include "viv/ensemble/fixtures.h"
+#include "viv/ensemble/lab_addresses.h"
 #include "viv/ensemble/start_failure.h"
 
 #include "ensemble/lab_settings.h"
@@ -146,7 +147,7 @@ std::vector<std::string> CommandLab::stop() {
 
 launch::UserCommand CommandLab::command() const {
     return {arguments_.command,
-            {{ensemble::kConnectVariable, ensemble().view().connectString}, {kLabVariable, directory_}}};
+            {{ensemble::kConnectVariable, ownConnectString(ensemble().view())}, {kLabVariable, directory_}}};
 }
 
 std::string evidenceText(const std::vector<std::string>& warnings, const std::string& keptDirectory) {

@@ -1,6 +1,7 @@
 #include "viv/ensemble/lab_selection.h"
 
 #include "viv/commands.h"
+#include "viv/ensemble/lab_addresses.h"
 #include "viv/help/formatter.h"
 
 #include "config/environment.h"
@@ -75,14 +76,15 @@ void addLabNameOption(CLI::App& command) {
         ->excludes("--server");
 }
 
-Result<void> useSelectedLab(CLI::App& program) {
+Result<ensemble::AddressFilter> useSelectedLab(CLI::App& program) {
+    const ensemble::AddressFilter unrestricted;
     CLI::App& command = *program.get_subcommands().front();
     if (command.get_name() != "shell" && command.get_name() != "health" && command.get_name() != "bench")
-        return {};
+        return unrestricted;
 
     // The subcommands of viv bench repeat some of its options.
     const CLI::App& inner = command.get_subcommands().empty() ? command : *command.get_subcommands().front();
-    if (inner.get_option_no_throw("--server") == nullptr) return {};
+    if (inner.get_option_no_throw("--server") == nullptr) return unrestricted;
     const auto isGiven = [&](const char* name) {
         return command.count(name) > 0 ||
                (inner.get_option_no_throw(name) != nullptr && inner.count(name) > 0);
@@ -90,12 +92,12 @@ Result<void> useSelectedLab(CLI::App& program) {
 
     const bool startsOwnServers =
         inner.get_option_no_throw("--steps") != nullptr && inner.count("--steps") > 0;
-    if (isGiven("--server") || startsOwnServers) return {};
+    if (isGiven("--server") || startsOwnServers) return unrestricted;
 
     const CLI::Option* const option = (inner.count("--lab") > 0 ? inner : command).get_option("--lab");
     const bool isNamed = option->count() > 0;
     const LabChoice choice = isNamed ? labChoiceOf(option->as<std::string>()) : labChoiceOfEnvironment();
-    if (choice.name.empty() && choice.directory.empty()) return {};
+    if (choice.name.empty() && choice.directory.empty()) return unrestricted;
 
     const auto directory = lab::SavedLabs(net::portIsFree).placeOf(choice.directory, choice.name);
     const auto lab = directory ? local::attachLab(*directory) : directory.error();
@@ -114,7 +116,7 @@ Result<void> useSelectedLab(CLI::App& program) {
         setting->add_result(value);
         setting->run_callback();
     }
-    return {};
+    return runningServersFilter(*lab, *directory);
 }
 
 } // namespace zk::viv

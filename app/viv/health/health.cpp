@@ -144,12 +144,13 @@ bool saveHtmlReport(const std::string& file, const health::HtmlReportInput& inpu
     return saved.has_value();
 }
 
-int runHealth(const HealthArguments& arguments) {
+int runHealth(const HealthArguments& arguments, const ensemble::AddressFilter& mayDial) {
     auto options = monitorOptionsOf(arguments);
     if (!options) {
         std::cerr << options.error().message() << "\n";
         return kHealthUsage;
     }
+    options->mayDial = mayDial;
 
     if (const auto usable = checkTlsFiles(arguments.tls, options->connection.tls); !usable) {
         std::cerr << usable.error().message() << "\n";
@@ -216,7 +217,7 @@ std::vector<std::string> withLongHealthOptions(std::vector<std::string> words) {
     return words;
 }
 
-void addHealthCommand(CLI::App& program, Action& chosen) {
+void addHealthCommand(CLI::App& program, Action& chosen, const ensemble::AddressFilter& mayDial) {
     const auto arguments = std::make_shared<HealthArguments>();
     CLI::App& command = *program.add_subcommand(
         "health", "Check an ensemble, and report its problems with causes and remedies");
@@ -273,7 +274,9 @@ void addHealthCommand(CLI::App& program, Action& chosen) {
         "cannot "
         "be written\n  2    invalid options\n  3    no server is reachable\n  4    there is a warning "
         "or a critical finding");
-    command.callback([arguments, &chosen] { chosen = [arguments] { return runHealth(*arguments); }; });
+    command.callback([arguments, &chosen, &mayDial] {
+        chosen = [arguments, &mayDial] { return runHealth(*arguments, mayDial); };
+    });
 }
 
 } // namespace zk::viv

@@ -58,10 +58,33 @@ Result<client::Options> toOptions(const ShellArguments& arguments) {
     return options;
 }
 
+// Applies a filter to the servers with which the shell has started, but not to others that `connect` names.
+class ShellDialer : public ensemble::Dialer {
+  public:
+    ShellDialer(std::vector<client::Address> servers, ensemble::AddressFilter mayDial)
+        : servers_(std::move(servers)), mayDial_(std::move(mayDial)) {}
+
+    ensemble::AddressFilter filterFor(const client::ConnectString& connect) const {
+        return connect.servers == servers_ ? mayDial_ : nullptr;
+    }
+
+    std::shared_ptr<Connection> dial(client::Options options,
+                                     std::function<void(const client::Status&)> onStatus) override {
+        auto mayDial = filterFor(options.connect);
+        return dynamic_cast<ensemble::RestrictableDialer&>(*next_).dialOnly(std::move(mayDial), std::move(options), std::move(onStatus));
+    }
+
+  private:
+    const std::vector<client::Address> servers_;
+    const ensemble::AddressFilter mayDial_;
+    const std::unique_ptr<ensemble::Dialer> next_ = net::makeDialer(launch::makeContainerTunnels());
+};
+
 // What the first server that tells anything answers to another question.
-Sentence whyNoServer(const client::ConnectString& connect, const std::optional<TlsOptions>& tls) {
+Sentence whyNoServer(const client::ConnectString& connect, const std::optional<TlsOptions>& tls, const ensemble::AddressFilter& mayDial) {
     if (client::targetOf(connect.servers)) return {};
     for (const client::Address& server : connect.servers) {
+        if (mayDial && !mayDial(server)) continue;
         const Sentence why =
             examine::whyNoSession(examine::queryServer(server, tls ? &*tls : nullptr, kAskPatience));
         if (why) return connect.servers.size() == 1 ? why : Core::tr("%1: %2", toString(server), why);
@@ -83,7 +106,7 @@ Result<void> permitRootDeletion(const client::ConnectString& connect, bool asksU
     return Error{refused, Sentence::data("Nothing was deleted.")};
 }
 
-int runShell(const ShellArguments& arguments, const std::vector<std::string>& words) {
+int runShell(const ShellArguments& arguments, const std::vector<std::string>& words, const ensemble::AddressFilter& mayDial) {
     auto options = toOptions(arguments);
     if (!options) {
         std::cerr << options.error().message() << "\n";
@@ -110,13 +133,14 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
         return outcome.status;
     }
     const auto lookupTime = std::chrono::steady_clock::now() - lookupStart;
-    const auto dialer = net::makeDialer(launch::makeContainerTunnels());
+    ShellDialer dialer(options->connect.servers, mayDial);
     // The session runs kubectl twice, and each run may start a login plug-in that is as slow as before.
     const auto patience = shell::kConnectPatience + 3 * std::chrono::floor<std::chrono::seconds>(lookupTime);
     ShellLoop loop(
-        *dialer, *options, arguments.json, printer, patience,
-        [tls = options->tls](const client::ConnectString& connect) { return whyNoServer(connect, tls); });
+        dialer, *options, arguments.json, printer, patience,
+        [&dialer, tls = options->tls](const client::ConnectString& connect) { return whyNoServer(connect, tls, dialer.filterFor(connect)); });
     loop.setMonitors([] { return monitor::makeService(launch::makeContainerTunnels()); });
+    loop.setMonitorFilter([&dialer](const auto& connect) { return dialer.filterFor(connect); });
     loop.setPinTarget([](const auto& target) { return launch::makeFinder()->pinned(target, {}); });
     loop.setCodecs(launch::consoleDecoder(), launch::consoleEncoder());
     if (terminals().out) loop.setHelpWidth(helpWidth());
@@ -132,7 +156,7 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
 
 } // namespace
 
-void addShellCommand(CLI::App& program, Action& chosen) {
+void addShellCommand(CLI::App& program, Action& chosen, const ensemble::AddressFilter& mayDial) {
     const auto arguments = std::make_shared<ShellArguments>();
     CLI::App* const shell =
         program.add_subcommand("shell", "Open an interactive ZooKeeper shell, or run a single shell command");
@@ -165,12 +189,12 @@ void addShellCommand(CLI::App& program, Action& chosen) {
         "3    cannot connect to a server\n  127  unknown command\n  130  the command was interrupted\n"
         "diff exits with 0 if the subtrees are equal, 1 if they differ, and 2 if it fails.");
     shell->prefix_command();
-    shell->callback([arguments, shell, &chosen] {
+    shell->callback([arguments, shell, &chosen, &mayDial] {
         // The shell reports a mistyped option as an unknown command.
         if (const auto words = shell->remaining();
             !words.empty() && words[0].size() > 2 && words[0].starts_with("--"))
             std::cerr << unknownWordText(*shell, words[0]) << "\n";
-        chosen = [arguments, words = shell->remaining()] { return runShell(*arguments, words); };
+        chosen = [arguments, &mayDial, words = shell->remaining()] { return runShell(*arguments, words, mayDial); };
     });
 }
 

@@ -197,6 +197,7 @@ shell::Outcome ShellLoop::askServers(const shell::Command& command) {
     if (!monitor_) {
         health::MonitorOptions options;
         options.connection = options_;
+        if (monitorFilter_) options.mayDial = monitorFilter_(options_.connect);
         options.interval = {};
         options.survey = false;
         monitor_ = monitors_->start(std::move(options), [](const std::shared_ptr<const health::Report>&) {});

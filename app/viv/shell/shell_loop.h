@@ -53,6 +53,9 @@ class ShellLoop {
     // when the first of them is run.
     using MakeMonitors = std::function<std::unique_ptr<health::MonitorService>()>;
     void setMonitors(MakeMonitors make) { makeMonitors_ = std::move(make); }
+    // Sets the function that returns the filter for the four-letter words that are sent to these servers.
+    using FilterFor = std::function<ensemble::AddressFilter(const client::ConnectString&)>;
+    void setMonitorFilter(FilterFor filterFor) { monitorFilter_ = std::move(filterFor); }
     // Sets the decoder of `get --decode`. See shell::Environment::decode.
     void setCodecs(shell::Decode decode, shell::Encode encode) {
         decode_ = std::move(decode);
@@ -93,6 +96,7 @@ class ShellLoop {
     shell::Interpreter interpreter_;
     std::unique_ptr<ShellSession> session_; // null: closed
     MakeMonitors makeMonitors_;
+    FilterFor monitorFilter_;
     shell::Decode decode_;
     shell::Encode encode_;
     PinTarget pinTarget_;

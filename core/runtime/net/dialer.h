@@ -17,8 +17,9 @@ std::unique_ptr<ensemble::Dialer> makeDialer(Tunnels tunnels = nullptr);
 // One session on the caller's own thread, which works only while it is in one of these calls.
 class BlockingSession {
   public:
+    // The session does not contact an address that `mayDial` rejects. A null filter accepts every address.
     explicit BlockingSession(client::Options options,
-                             std::function<void(const client::Status&)> onStatus = {});
+                             std::function<void(const client::Status&)> onStatus = {}, ensemble::AddressFilter mayDial = nullptr);
     // Closes the session, and waits a second at most for that.
     ~BlockingSession();
 

@@ -1,6 +1,9 @@
 // Tests the commands of viv ensemble that control one server of a running lab.
 #include "program.h"
 
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/json/parse.hpp>
 #include <gtest/gtest.h>
 
 #include <filesystem>
@@ -85,6 +88,45 @@ TEST_P(LabCommands, TheAdviceBringsBackALabWithADamagedServer) {
     ASSERT_EQ(run({"up", "--detach"}).status, 0);
     EXPECT_EQ(inactive(), "");
     EXPECT_EQ(runViv({"shell", "--lab", directory(), "get", "/kept"}).out, "value\n");
+}
+
+TEST_P(LabCommands, NoCommandContactsAnotherServerOnThePortOfAStoppedOne) {
+    using boost::asio::ip::tcp;
+    const std::string all(boost::json::parse(run({"status", "--json"}).out).at("connectString").as_string());
+    const auto port = static_cast<std::uint16_t>(std::stoi(all.substr(all.find(':') + 1)));
+    const auto printConnectString = [&] {
+        return runViv({"ensemble", "run", "--lab", directory(), "--", "printenv", "ZOOKEEPER_CONNECT"}).out;
+    };
+    ASSERT_EQ(run({"kill", "1"}).status, 0);
+    EXPECT_EQ(printConnectString(), all + "\n") << "the command may start the server again";
+
+    boost::asio::io_context context;
+    tcp::acceptor foreign(context, {boost::asio::ip::address_v4::loopback(), port});
+    const auto expectNoContact = [&](std::vector<std::string> words, int status) {
+        words.insert(words.begin() + (words[1] == "outage" || words[1] == "nodes" ? 2 : 1),
+                     {"--lab", directory()});
+        const Ran ran = runViv(words);
+        EXPECT_EQ(ran.status, status) << words[0] << ": " << ran.out << ran.err;
+
+        boost::system::error_code error;
+        foreign.accept(error);
+        EXPECT_EQ(error, boost::asio::error::would_block) << words[0] << " contacted the other server";
+        return ran.out;
+    };
+    foreign.non_blocking(true);
+
+    EXPECT_EQ(printConnectString(), all.substr(all.find(',') + 1) + "\n");
+    for (int attempt = 0; attempt < 8; ++attempt) // Each session picks a random server.
+        expectNoContact({"shell", "create", "-s", "/t", "x"}, 0);
+    expectNoContact({"bench", "--rounds", "1", "--seconds", "0.01", "--warm-up", "0", "--keys", "1"}, 0);
+    expectNoContact({"bench", "nodes", "--count", "1"}, 0);
+    expectNoContact({"bench", "outage", "--seconds", "0.01"}, 0);
+    const std::string report = expectNoContact({"health", "--json", "--interval", "0.05"}, 4);
+    EXPECT_NE(report.find(R"("state":"DOWN")"), std::string::npos) << report;
+
+    ASSERT_EQ(run({"stop", "all"}).status, 0);
+    expectNoContact({"bench", "--rounds", "1"}, 1);
+    expectNoContact({"health", "--interval", "0.05"}, 3);
 }
 
 INSTANTIATE_TEST_SUITE_P(Processes, LabCommands, testing::Bool());
