@@ -238,7 +238,8 @@ class DifferentPasswords(unittest.TestCase):
 
             for _ in range(4):  # The main session chooses its server at random.
                 with unittest.mock.patch.dict(os.environ, variables):
-                    ran = health(f"{ensemble[1].address},{ensemble[2].address}", "--json", "--jaas", kdc.folder / "client", "--timeout", "30")
+                    ran = health(f"{ensemble[1].address},{ensemble[2].address}", "--json", "--jaas", kdc.folder / "client",
+                                 "--timeout", "30")
                 evidence = {each["id"]: each["evidence"] for each in json.loads(ran.stdout)["findings"]}
                 self.assertIn(f"{ensemble[2].address} rejected the Kerberos ticket for the service principal {service}",
                               evidence.get("login-rejected", ""), ran.stdout)

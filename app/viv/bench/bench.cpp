@@ -56,7 +56,8 @@ Result<client::ConnectString> serversToLoad(const BenchArguments& arguments) {
 
     std::erase_if(connect->servers, std::not_fn(arguments.mayDial));
     if (connect->servers.empty())
-        return makeError(Sentence::data("All servers of the lab are stopped. Start them with viv ensemble start."));
+        return makeError(
+            Sentence::data("All servers of the lab are stopped. Start them with viv ensemble start."));
     return connect;
 }
 
@@ -115,7 +116,8 @@ int runOutage(const BenchArguments& arguments, const std::optional<SaslOptions>&
     if (!connect) return fail(connect.error().message());
     const auto measure = [&]() -> Result<DissectedOutage> {
         if (arguments.steps) return dissectOutage(arguments.root, seconds(arguments.seconds));
-        auto outage = measureOutage(*connect, sasl, arguments.root, seconds(arguments.seconds), arguments.mayDial);
+        auto outage =
+            measureOutage(*connect, sasl, arguments.root, seconds(arguments.seconds), arguments.mayDial);
         if (!outage) return outage.error();
         return DissectedOutage{*outage, {}};
     };

@@ -25,7 +25,8 @@ constexpr std::chrono::milliseconds kSettling{500};
 // A session that writes to a znode of its own.
 class Writer {
   public:
-    Writer(const client::ConnectString& connect, const std::optional<SaslOptions>& sasl, std::string path, ensemble::AddressFilter mayDial = nullptr)
+    Writer(const client::ConnectString& connect, const std::optional<SaslOptions>& sasl, std::string path,
+           ensemble::AddressFilter mayDial = nullptr)
         : path_(std::move(path)), session_(options(connect, sasl), {}, std::move(mayDial)) {}
     ~Writer() {
         if (!opened_) return;

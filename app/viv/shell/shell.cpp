@@ -71,7 +71,8 @@ class ShellDialer : public ensemble::Dialer {
     std::shared_ptr<Connection> dial(client::Options options,
                                      std::function<void(const client::Status&)> onStatus) override {
         auto mayDial = filterFor(options.connect);
-        return dynamic_cast<ensemble::RestrictableDialer&>(*next_).dialOnly(std::move(mayDial), std::move(options), std::move(onStatus));
+        return dynamic_cast<ensemble::RestrictableDialer&>(*next_).dialOnly(
+            std::move(mayDial), std::move(options), std::move(onStatus));
     }
 
   private:
@@ -81,7 +82,8 @@ class ShellDialer : public ensemble::Dialer {
 };
 
 // What the first server that tells anything answers to another question.
-Sentence whyNoServer(const client::ConnectString& connect, const std::optional<TlsOptions>& tls, const ensemble::AddressFilter& mayDial) {
+Sentence whyNoServer(const client::ConnectString& connect, const std::optional<TlsOptions>& tls,
+                     const ensemble::AddressFilter& mayDial) {
     if (client::targetOf(connect.servers)) return {};
     for (const client::Address& server : connect.servers) {
         if (mayDial && !mayDial(server)) continue;
@@ -106,7 +108,8 @@ Result<void> permitRootDeletion(const client::ConnectString& connect, bool asksU
     return Error{refused, Sentence::data("Nothing was deleted.")};
 }
 
-int runShell(const ShellArguments& arguments, const std::vector<std::string>& words, const ensemble::AddressFilter& mayDial) {
+int runShell(const ShellArguments& arguments, const std::vector<std::string>& words,
+             const ensemble::AddressFilter& mayDial) {
     auto options = toOptions(arguments);
     if (!options) {
         std::cerr << options.error().message() << "\n";
@@ -136,9 +139,10 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
     ShellDialer dialer(options->connect.servers, mayDial);
     // The session runs kubectl twice, and each run may start a login plug-in that is as slow as before.
     const auto patience = shell::kConnectPatience + 3 * std::chrono::floor<std::chrono::seconds>(lookupTime);
-    ShellLoop loop(
-        dialer, *options, arguments.json, printer, patience,
-        [&dialer, tls = options->tls](const client::ConnectString& connect) { return whyNoServer(connect, tls, dialer.filterFor(connect)); });
+    ShellLoop loop(dialer, *options, arguments.json, printer, patience,
+                   [&dialer, tls = options->tls](const client::ConnectString& connect) {
+                       return whyNoServer(connect, tls, dialer.filterFor(connect));
+                   });
     loop.setMonitors([] { return monitor::makeService(launch::makeContainerTunnels()); });
     loop.setMonitorFilter([&dialer](const auto& connect) { return dialer.filterFor(connect); });
     loop.setPinTarget([](const auto& target) { return launch::makeFinder()->pinned(target, {}); });
@@ -194,7 +198,9 @@ void addShellCommand(CLI::App& program, Action& chosen, const ensemble::AddressF
         if (const auto words = shell->remaining();
             !words.empty() && words[0].size() > 2 && words[0].starts_with("--"))
             std::cerr << unknownWordText(*shell, words[0]) << "\n";
-        chosen = [arguments, &mayDial, words = shell->remaining()] { return runShell(*arguments, words, mayDial); };
+        chosen = [arguments, &mayDial, words = shell->remaining()] {
+            return runShell(*arguments, words, mayDial);
+        };
     });
 }
 

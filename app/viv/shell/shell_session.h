@@ -45,9 +45,9 @@ class ShellSession {
 
     // Waits for the outcome; without a server for longer than the patience, the outcome is
     // shell::kStatusNoConnection, and what was asked for is given up. Ctrl-C stops a subtree command, whose
-    // files are read and written on the calling thread. If `interactive` is true, it stops any command. If the
-    // response to a single write is lost, the write is checked after reconnecting, and the outcome reports
-    // what the check has found.
+    // files are read and written on the calling thread. If `interactive` is true, it stops any command. If
+    // the response to a single write is lost, the write is checked after reconnecting, and the outcome
+    // reports what the check has found.
     shell::Outcome run(const shell::Command& command, bool interactive = false);
     // Sets the decoder of `get --decode`, which runs on the thread that calls run().
     void setCodecs(shell::Decode decode, shell::Encode encode) {

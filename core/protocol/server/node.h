@@ -235,8 +235,8 @@ class Node {
     // Reports that the client has read output, or has sent input that the node cannot take yet. This renews
     // its session, because the client's pings may be waiting in that input.
     void clientActive(ClientLink& link);
-    // Reports that the link's output no longer waits for the audit log; see ClientLink::awaitsAudit. This ends
-    // the latency of its responses.
+    // Reports that the link's output no longer waits for the audit log; see ClientLink::awaitsAudit. This
+    // ends the latency of its responses.
     void outputReleased(ClientLink& link);
     // Completes a step from Ready::saslSteps. It does nothing if the connection has been closed.
     void saslStepped(std::uint64_t connection, const Result<std::optional<std::string>>& result);

@@ -87,7 +87,8 @@ AdminServer::open(net::Loop& loop, const config::Endpoint& at, Duration idleTime
                Core::tr("%1 The server will run without this port.", listener.error()));
         return nullptr;
     }
-    turn_.log(trace::Severity::Info, Core::tr("The %1 is %2 on the address %3", purpose, (*listener)->port(), at.host.empty() ? std::string("0.0.0.0") : at.host));
+    turn_.log(trace::Severity::Info, Core::tr("The %1 is %2 on the address %3", purpose, (*listener)->port(),
+                                              at.host.empty() ? std::string("0.0.0.0") : at.host));
     return std::make_unique<net::HttpServer>(
         loop, std::move(*listener), idleTimeout,
         [this, handle](const net::HttpRequest& request, const net::HttpServer::Answer& answer) {

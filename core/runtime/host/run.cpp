@@ -373,9 +373,10 @@ void Run::reportUnwrittenAudit() {
         bytes += lines[copied].size();
 
     log(trace::Severity::Error,
-        Core::tr("the server is stopping, and the audit log %1 may lack its last %2 {line|lines}; lines copied "
-                 "below: %3",
-                 config_.auditFile(), lines.size(), copied));
+        Core::tr(
+            "the server is stopping, and the audit log %1 may lack its last %2 {line|lines}; lines copied "
+            "below: %3",
+            config_.auditFile(), lines.size(), copied));
     for (std::size_t index = 0; index < copied; ++index)
         log(trace::Severity::Error, Core::tr("unwritten audit line: %1", Sentence::data(lines[index])));
 }

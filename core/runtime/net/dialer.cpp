@@ -90,8 +90,10 @@ std::unique_ptr<ensemble::Dialer> makeDialer(Tunnels tunnels) {
     return std::make_unique<LocalDialer>(std::move(tunnels));
 }
 
-BlockingSession::BlockingSession(client::Options options, std::function<void(const client::Status&)> onStatus, ensemble::AddressFilter mayDial)
-    : transport_(std::make_unique<Transport>(loop_, std::move(options), std::move(onStatus), nullptr, std::move(mayDial))) {}
+BlockingSession::BlockingSession(client::Options options, std::function<void(const client::Status&)> onStatus,
+                                 ensemble::AddressFilter mayDial)
+    : transport_(std::make_unique<Transport>(loop_, std::move(options), std::move(onStatus), nullptr,
+                                             std::move(mayDial))) {}
 
 BlockingSession::~BlockingSession() {
     bool closed = false;

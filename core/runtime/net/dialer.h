@@ -19,7 +19,8 @@ class BlockingSession {
   public:
     // The session does not contact an address that `mayDial` rejects. A null filter accepts every address.
     explicit BlockingSession(client::Options options,
-                             std::function<void(const client::Status&)> onStatus = {}, ensemble::AddressFilter mayDial = nullptr);
+                             std::function<void(const client::Status&)> onStatus = {},
+                             ensemble::AddressFilter mayDial = nullptr);
     // Closes the session, and waits a second at most for that.
     ~BlockingSession();
 

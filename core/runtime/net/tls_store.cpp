@@ -28,7 +28,8 @@ Error asPasswordError(Error error) {
     return error;
 }
 
-Result<std::string> content(const std::string& file, const std::string& purpose, const char* suffix, TlsContext::Side side = TlsContext::Side::Server) {
+Result<std::string> content(const std::string& file, const std::string& purpose, const char* suffix,
+                            TlsContext::Side side = TlsContext::Side::Server) {
     auto bytes = readBytes(file, kKeyStoreLimit);
     if (bytes) return bytes;
     if (purpose.empty()) return Error{Errc::Malformed, bytes.error().sentence()};

@@ -133,9 +133,10 @@ Finding ofWord(const Probe::Outcome& seen, const Probe::Outcome* securely, const
                        Core::tr("Check the other servers. More than half of the voting servers must be "
                                 "running and able to reach each other's quorum and election ports."));
     if (!trouble.empty())
-        return finding(Step::Word, Outcome::Failed, trouble,
-                       Core::tr("The SSH host cannot reach this server. Check that the server is running, and "
-                                "that the SSH host can reach it at this address."));
+        return finding(
+            Step::Word, Outcome::Failed, trouble,
+            Core::tr("The SSH host cannot reach this server. Check that the server is running, and "
+                     "that the SSH host can reach it at this address."));
     if (securely != nullptr && securely->speaksTls())
         return finding(Step::Word, Outcome::Failed,
                        Core::tr("this port requires TLS, but the connection is plaintext"),

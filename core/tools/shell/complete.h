@@ -22,8 +22,8 @@ std::vector<std::string> matchingPaths(const CompletionQuery& query,
                                        const std::vector<std::string>& children);
 
 // Returns the line with its last word extended as far as all candidates agree, and quoted if necessary. A
-// single candidate is followed by a space, unless it is a path. There must be at least one candidate, and each
-// must start with the stem.
+// single candidate is followed by a space, unless it is a path. There must be at least one candidate, and
+// each must start with the stem.
 std::string completedLine(std::string_view line, const std::vector<std::string>& candidates);
 
 } // namespace zk::shell

@@ -212,7 +212,8 @@ void Task::removeAll() const {
                 outcome.err =
                     Core::tr("Deleted %1 {znode|znodes} below the root (/).", count).english() + "\n";
             task.finish(std::move(outcome));
-        }, [progress] { ++*progress; });
+        },
+        [progress] { ++*progress; });
 }
 
 void Task::getAcl() const {

@@ -51,8 +51,9 @@ class NoticeBar : public QFrame {
     Notice* say(const QString& sentence, const Session* about = nullptr);
     Notice* offer(const QString& sentence, const QString& button, std::function<void()> action,
                   const Session* about = nullptr);
-    // Moves the focus to the close button, so that a stray key cannot accept the offer. The focus returns when
-    // the bar disappears. Call it only for a notice that asks about a command that the user has just given.
+    // Moves the focus to the close button, so that a stray key cannot accept the offer. The focus returns
+    // when the bar disappears. Call it only for a notice that asks about a command that the user has just
+    // given.
     void takeFocus();
     // Removes the notice about this connection, if there is one.
     void dismiss(const Session* about);

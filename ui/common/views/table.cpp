@@ -172,7 +172,8 @@ void Table::setModel(QAbstractItemModel* model) {
 void Table::currentChanged(const QModelIndex& current, const QModelIndex& previous) {
     if (hasFocus()) return QTreeView::currentChanged(current, previous);
 
-    // In Qt 6.4, QTreeView would report to screen readers that the cell has the focus, even in a hidden table.
+    // In Qt 6.4, QTreeView would report to screen readers that the cell has the focus, even in a hidden
+    // table.
     QAbstractItemView::currentChanged(current, previous); // NOLINT(bugprone-parent-virtual-call)
 }
 
@@ -238,7 +239,8 @@ QString Table::shownEmptyText() const {
 }
 
 void Table::updateDescription() {
-    if (const QString text = shownEmptyText(); text != accessibleDescription()) setAccessibleDescription(text);
+    if (const QString text = shownEmptyText(); text != accessibleDescription())
+        setAccessibleDescription(text);
 }
 
 void Table::paintEvent(QPaintEvent* event) {

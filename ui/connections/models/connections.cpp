@@ -264,8 +264,8 @@ QString storedFingerprintsKeyOf(const Connection& connection, const QSettings& s
     return isCurrent ? key : fingerprintsKeyOf(connection.hosts, connection.tunnel.host);
 }
 
-// Returns true if fingerprints will show whether `open` reaches the ensemble of `saved`. A connection that has
-// not been checked yet is read-only until its fingerprints have been read.
+// Returns true if fingerprints will show whether `open` reaches the ensemble of `saved`. A connection that
+// has not been checked yet is read-only until its fingerprints have been read.
 bool canCompareFingerprints(const Connection& saved, const Connection& open, const QSettings& settings) {
     const bool hasFoundNone = !open.learned.addresses.isEmpty() && open.learned.fingerprints.isEmpty();
     return !hasFoundNone && settings.contains(storedFingerprintsKeyOf(saved, settings));

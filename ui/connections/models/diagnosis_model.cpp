@@ -87,7 +87,8 @@ QString DiagnosisModel::verdict() const {
 
     const QString step = stepWord(at(row).step), server = fromUtf8(at(row).server);
     if (at(row).outcome != Finding::Outcome::Failed)
-        return oneAfterTheOther({tr("The connection works, but the step “%1” has a warning.").arg(step), limit});
+        return oneAfterTheOther(
+            {tr("The connection works, but the step “%1” has a warning.").arg(step), limit});
     if (passed(zk::ensemble::Step::Read) == nullptr)
         return tr("The connection fails at the step “%1”.").arg(step);
     return oneAfterTheOther(

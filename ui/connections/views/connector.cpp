@@ -261,7 +261,8 @@ void Connector::finishDialog(const ConnectDialog& dialog, const Connection& show
             const bool isOtherLogin = loginSettingsOf(*now) != loginSettingsOf(entered);
             entered = *now;
             Q_EMIT said(concurrentEditNote(entered, isOtherLogin && !typed.byName.isEmpty()));
-            if (isOtherLogin) return finishWithoutPasswords(before.value_or(shown), entered, dialog.savesOnly());
+            if (isOtherLogin)
+                return finishWithoutPasswords(before.value_or(shown), entered, dialog.savesOnly());
         }
         if (!stored.owner.id.isEmpty() && stored.owner.id != entered.id)
             Q_EMIT duplicated(stored.owner.id, entered.id);

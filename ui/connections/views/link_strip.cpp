@@ -121,8 +121,7 @@ void LinkStrip::refresh() {
         return remedy_->setVisible(!known.remedy.isEmpty());
     }
     if (status.loginStalled)
-        return say(tr("Waiting for the SASL login: %1").arg(fromCore(status.lastError)), true,
-                   false);
+        return say(tr("Waiting for the SASL login: %1").arg(fromCore(status.lastError)), true, false);
     if (!wasConnected_ && status.failedAttempts == 0 && status.lastError.empty()) return hide();
     const QString since = wasConnected_
                               ? tr("Disconnected for %1.").arg(spanText(status.disconnectedFor))

@@ -47,7 +47,8 @@ QVariant ServersModel::data(const QModelIndex& index, int role) const {
     switch (role) {
     case Qt::DisplayRole:
     case Qt::AccessibleTextRole:
-        if (!hasReportedPosition(server)) return tr("Server %1, %2").arg(server.sid).arg(stateWord(server.state));
+        if (!hasReportedPosition(server))
+            return tr("Server %1, %2").arg(server.sid).arg(stateWord(server.state));
         return tr("Server %1, %2, zxid %3")
             .arg(server.sid)
             .arg(stateWord(server.state), zxidText(server.zxid));

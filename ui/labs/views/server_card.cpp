@@ -93,9 +93,10 @@ ServerCard::ServerCard(OpenLab& lab, zk::Sid sid, QWidget* parent)
 void ServerCard::setServer(const ServerView& server) {
     const bool hasPosition = hasReportedPosition(server);
     brief_->setText(hasPosition ? tr("port %1  epoch %2  zxid %3")
-                        .arg(server.clientPort)
-                        .arg(server.epoch)
-                        .arg(fromUtf8(zk::health::zxidLabel(server.zxid))) : tr("port %1").arg(server.clientPort));
+                                      .arg(server.clientPort)
+                                      .arg(server.epoch)
+                                      .arg(fromUtf8(zk::health::zxidLabel(server.zxid)))
+                                : tr("port %1").arg(server.clientPort));
 
     ServerView lasting = server; // zxids move on ten times a second
     lasting.zxid = {};

@@ -168,8 +168,9 @@ void Shell::onRenewed() {
     if (qobject_cast<WatchSession*>(sender()) != nullptr)
         Q_EMIT printed(Kind::Note, tr("The session that held this shell's watches expired. Set them again."));
     else
-        Q_EMIT printed(Kind::Note, tr("The session expired and a new one was opened. The watches and ephemeral "
-                                      "znodes that you created in this shell no longer exist."));
+        Q_EMIT printed(Kind::Note,
+                       tr("The session expired and a new one was opened. The watches and ephemeral "
+                          "znodes that you created in this shell no longer exist."));
 
     if (spoken_ && spoken_ == sender() && !serverCommandEnded_ && spoken_->unknownWrites().empty())
         loseCommand();
@@ -290,7 +291,7 @@ zk::shell::Environment Shell::makeEnvironment() {
             BackgroundTask::run(this, perform, resume);
         });
     environment.decode = [decode = decoderFor(ZnodeEdits::of(tab).choices())](const std::string& path,
-                                                                                   const std::string& bytes) {
+                                                                              const std::string& bytes) {
         return shellText(decode(bytes, path));
     };
     environment.encode = [decode = decoderFor(ZnodeEdits::of(tab).choices())](
@@ -319,8 +320,8 @@ void Shell::run(const zk::shell::Command& command, const std::function<void()>& 
     if (zk::shell::writesZnodes(command.spec->verb)) write_.emplace();
     asked_ = spoken_->ask(
         [command, watched, ended, environment = makeEnvironment(), writer = spoken_->writer(), write = write_,
-         recorder = RecordingClient::recorderOf(WatchSession::tabOf(*spoken_))](zk::client::Client& client,
-                                                           const Session::GivenUp& givenUp) {
+         recorder = RecordingClient::recorderOf(WatchSession::tabOf(*spoken_))](
+            zk::client::Client& client, const Session::GivenUp& givenUp) {
             // The watch session may use another server, which must first catch up with the shell's writes.
             if (WatchSession::isNeededFor(command) && command.spec->verb != Verb::RemoveWatches)
                 client.sync("/", [](const zk::Result<void>&) {});

@@ -148,7 +148,8 @@ CodeEditor::CodeEditor(const QString& accessibleName, QWidget* parent)
     sci_->indicatorDefine(QsciScintilla::TextColorIndicator, kLinkIndicator);
     sci_->setIndicatorHoverStyle(QsciScintilla::PlainIndicator, kLinkIndicator);
     // The text must not change while QScintilla is still handling the click.
-    connect(sci_, &QsciScintilla::indicatorReleased, this, &CodeEditor::expandOmittedLines, Qt::QueuedConnection);
+    connect(sci_, &QsciScintilla::indicatorReleased, this, &CodeEditor::expandOmittedLines,
+            Qt::QueuedConnection);
     for (int mark = 0; mark < 3; ++mark)
         sci_->markerDefine(QsciScintilla::Background, mark);
     setUpMargins();

@@ -82,7 +82,8 @@ class CodeEditor : public QWidget {
     // For a view that omits lines: shows these numbers in the margin from the next showMasked() on. A line
     // with the number 0 has none.
     void setLineNumbers(std::vector<int> numbers) { lineNumbers_ = std::move(numbers); }
-    // A check box in the margin. It belongs to the lines from `first` to before `end`, counted from 0 in the text that was passed to showMasked().
+    // A check box in the margin. It belongs to the lines from `first` to before `end`, counted from 0 in the
+    // text that was passed to showMasked().
     struct CheckBox {
         int first, end;
         bool isChecked;

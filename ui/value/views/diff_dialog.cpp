@@ -32,7 +32,8 @@ std::optional<std::string_view> lineBefore(const std::vector<std::string_view>& 
 }
 
 // Lists the lines from `first` to before `end`, and fills only the revealed text.
-DisplayText listedAsIdentical(const std::vector<std::string_view>& lines, std::size_t first, std::size_t end) {
+DisplayText listedAsIdentical(const std::vector<std::string_view>& lines, std::size_t first,
+                              std::size_t end) {
     DisplayText text;
     for (std::size_t index = first; index < end; ++index)
         appendListedLine(text.revealed, "  ", lines[index]);
@@ -69,7 +70,8 @@ Differences listedChanges(const std::vector<Change>& changes, const std::vector<
             put("  ", a[at], at - last.aTo + last.bTo + 1);
         if (beforeChange ? tail > head : to > head) {
             if (line < kLinesAtMost)
-                found.omitted.push_back({line, int(head - last.aTo + last.bTo + 1), listedAsIdentical(a, head, tail)});
+                found.omitted.push_back(
+                    {line, int(head - last.aTo + last.bTo + 1), listedAsIdentical(a, head, tail)});
             put("", viv::DiffDialog::tr("… %Ln identical lines", nullptr, int(tail - head)).toStdString(), 0);
             at = beforeChange ? tail : to;
         }

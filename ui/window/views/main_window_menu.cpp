@@ -134,7 +134,9 @@ void MainWindow::showPalette() {
     // A detached panel shows the palette itself, because Wayland may refuse to activate another window.
     QWidget* host = qobject_cast<QDockWidget*>(QApplication::activeWindow());
     if (host == nullptr) host = this;
-    (new CommandPalette(std::move(all), [this](const QString& path) { Q_EMIT pathEntered(path); }, host))->show();
+    (new CommandPalette(
+         std::move(all), [this](const QString& path) { Q_EMIT pathEntered(path); }, host))
+        ->show();
 }
 
 // Returns the help window. It is recreated if the shortcuts that it lists have changed.

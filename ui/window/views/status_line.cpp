@@ -1,8 +1,8 @@
 #include "ui/window/views/status_line.h"
 
 #include "base/time_format.h"
-#include "health/chart.h"
 #include "client/target.h"
+#include "health/chart.h"
 #include "ui/bridge/login_name.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/drafts.h"

@@ -482,8 +482,9 @@ void NodePage::refreshHead() {
     recreate_->setEnabled(mayWrite);
     deletedBar_->setVisible(edit_->isDeleted());
     const QString deletion = zk::acts::isEphemeral(stat)
-        ? tr("The ephemeral znode %1 has been deleted. If you recreate it, it will belong to the console's session.")
-        : tr("%1 has been deleted. Its value is still in the editor.");
+                                 ? tr("The ephemeral znode %1 has been deleted. If you recreate it, it will "
+                                      "belong to the console's session.")
+                                 : tr("%1 has been deleted. Its value is still in the editor.");
     deleted_->setText(deletion.arg(breakableText(fromUtf8(edit_->path()))));
     showSummary();
     Q_EMIT unsavedChanged();

@@ -446,7 +446,8 @@ TEST(Admin, CountersNeverDecreaseAndCountOnlyTheEventsOfTheirRole) {
                 EXPECT_EQ(last[sid][received] - before[sid][received], sid == leader ? 0 : transactions);
             }
 
-            // The survivor changes its role without a restart. It is the leader in about a third of the rounds.
+            // The survivor changes its role without a restart. It is the leader in about a third of the
+            // rounds.
             const auto survivor = static_cast<Sid>(1 + random() % 3);
             const std::array<Sid, 2> others{survivor % 3 + 1, (survivor + 1) % 3 + 1};
             for (const Sid sid : others) {

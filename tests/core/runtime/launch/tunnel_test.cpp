@@ -298,7 +298,8 @@ TEST_F(TunnelTest, AForwardThatEndsNowhereIsSaid) {
     dial(options({1}));
     expectTrouble("to the ZooKeeper server was refused");
     const std::string error = last().lastError.english();
-    EXPECT_FALSE(error.find("refused") != std::string::npos && error.find("TLS") != std::string::npos) << error;
+    EXPECT_FALSE(error.find("refused") != std::string::npos && error.find("TLS") != std::string::npos)
+        << error;
 }
 
 TEST_F(TunnelTest, AForwardThatIsNotAllowedIsSaid) {

@@ -8,8 +8,8 @@
 
 #include "examine/examination.h"
 #include "launch/tunnel.h"
-#include "tree/acl.h"
 #include "net/tls.h"
+#include "tree/acl.h"
 #include "ui/bridge/text.h"
 #include "ui/connections/views/certificate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
