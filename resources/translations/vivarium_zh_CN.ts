@@ -12808,6 +12808,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>The selected changes would put line %1 of the new value into another block. To change only that setting, edit the znode instead.</source>
         <translation>所选更改会使新值的第 %1 行落入另一个块。如果只想修改这一项设置，请直接编辑该节点。</translation>
     </message>
+    <message>
+        <source>Server %1 already uses this client address. Choose another host or client port.</source>
+        <translation>服务器 %1 已在使用此客户端地址。请选择其他主机或客户端端口。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -15539,6 +15543,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <source>who changed deleted audit history</source>
         <translation>谁修改 谁删除 审计 历史</translation>
     </message>
+    <message>
+        <source>add new connection</source>
+        <translation>添加连接 新建连接</translation>
+    </message>
 </context>
 <context>
     <name>ServerCommands</name>
@@ -17144,6 +17152,10 @@ The rest of the value cannot be shown. %1</source>
         <source>Total</source>
         <translation>总计</translation>
     </message>
+    <message>
+        <source>Other changes under %1</source>
+        <translation>%1 下的其他更改</translation>
+    </message>
 </context>
 <context>
     <name>viv::CertificateDialog</name>
@@ -17693,6 +17705,10 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Checked</source>
         <translation>已勾选</translation>
+    </message>
+    <message>
+        <source>Partly checked</source>
+        <translation>部分勾选</translation>
     </message>
 </context>
 <context>
@@ -23610,10 +23626,6 @@ Uses Qt %1.</source>
         <translation>服务器 %1 及其目录将被删除。其他服务器会保留各自的数据副本。</translation>
     </message>
     <message>
-        <source>Server %1 keeps running and keeps its data until you stop it.</source>
-        <translation>在您停止服务器 %1 之前，它会继续运行并保留数据。</translation>
-    </message>
-    <message>
         <source>Added server %1.</source>
         <translation>已添加服务器 %1。</translation>
     </message>
@@ -23644,6 +23656,10 @@ Uses Qt %1.</source>
     <message>
         <source>Server %1 is running and has synchronised.</source>
         <translation>服务器 %1 正在运行，并已完成同步。</translation>
+    </message>
+    <message>
+        <source>Removing server %1 does not stop it or delete its data.</source>
+        <translation>移除服务器 %1 不会停止该服务器，也不会删除其数据。</translation>
     </message>
 </context>
 <context>
@@ -24313,14 +24329,6 @@ Uses Qt %1.</source>
         <translation>%1 不存在。</translation>
     </message>
     <message>
-        <source>This ephemeral znode has been deleted. If you recreate it, it will belong to the console&apos;s session.</source>
-        <translation>此临时节点已被删除。如果重新创建，它将属于控制台的会话。</translation>
-    </message>
-    <message>
-        <source>This znode has been deleted. Its value is still in the editor.</source>
-        <translation>此节点已被删除。它的值仍保留在编辑器中。</translation>
-    </message>
-    <message>
         <source>saving…</source>
         <translation>正在保存…</translation>
     </message>
@@ -24377,6 +24385,14 @@ Uses Qt %1.</source>
     <message>
         <source>Recreate this znode with its parent&apos;s ACL, %1? Its previous ACL grants access that the parent&apos;s does not.</source>
         <translation>要以父节点的 ACL（%1）重新创建此节点吗？它原来的 ACL 授予了父节点未授予的访问权限。</translation>
+    </message>
+    <message>
+        <source>The ephemeral znode %1 has been deleted. If you recreate it, it will belong to the console&apos;s session.</source>
+        <translation>临时节点 %1 已被删除。如果重新创建，它将属于控制台的会话。</translation>
+    </message>
+    <message>
+        <source>%1 has been deleted. Its value is still in the editor.</source>
+        <translation>%1 已被删除。它的值仍保留在编辑器中。</translation>
     </message>
 </context>
 <context>
