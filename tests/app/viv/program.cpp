@@ -1,9 +1,9 @@
 #include "program.h"
 
 #include "launch/boost_process.h"
+#include "local/held_ports.h"
 
 #include <boost/asio/io_context.hpp>
-#include <boost/asio/ip/tcp.hpp>
 #include <boost/json/parse.hpp>
 #include <boost/json/value.hpp>
 #include <gtest/gtest.h>
@@ -55,19 +55,13 @@ Ran runViv(const std::vector<std::string>& arguments, const std::string& input) 
 }
 
 int freePort() {
-    using boost::asio::ip::tcp;
     // Below what systems give to outgoing connections, and from another place in each test program.
     constexpr int kFirst = 14000, kCount = 6000;
     static int next = static_cast<int>(boost::this_process::get_id() * 37 % kCount);
-    boost::asio::io_context context;
     for (int tries = 0; tries < kCount; ++tries) {
         next = (next + 1) % kCount;
-        const tcp::endpoint endpoint(boost::asio::ip::make_address("127.0.0.1"),
-                                     static_cast<std::uint16_t>(kFirst + next));
-        tcp::acceptor acceptor(context, endpoint.protocol());
-        boost::system::error_code error;
-        acceptor.bind(endpoint, error);
-        if (!error) return kFirst + next;
+        if (local::HeldPorts().claim("127.0.0.1", static_cast<std::uint16_t>(kFirst + next)))
+            return kFirst + next;
     }
     return 0;
 }

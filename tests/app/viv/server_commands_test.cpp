@@ -278,7 +278,8 @@ TEST_F(ServerCommands, StatusSaysWhoIsMissingAndFindsThePortInTheServerLine) {
                              ". Last error: the server is running, but its ensemble has no leader. Start "
                              "more servers to reach a quorum\n");
 
-    ASSERT_EQ(start(member(2)).status, 0);
+    const Ran second = start(member(2));
+    ASSERT_EQ(second.status, 0) << second.err;
     Ran serving;
     for (int tries = 0; tries < 10000 && serving.status != 0; ++tries)
         serving = runViv({"server", "status", data("2.cfg")});

@@ -3,6 +3,8 @@
 
 #include "program.h"
 
+#include "local/held_ports.h"
+
 #include <gtest/gtest.h>
 
 #include <cstdlib>
@@ -57,9 +59,10 @@ class ServerCommands : public testing::Test {
     }
     // Configures server `sid` of three, with the client port in its server line.
     std::string member(int sid, const std::string& host = "127.0.0.1", const std::string& more = {}) {
-        if (ports.empty())
-            for (int count = 0; count < 9; ++count)
-                ports.push_back(freePort());
+        while (ports.size() < 9)
+            if (const int free = freePort(); claims.claim("127.0.0.1", static_cast<std::uint16_t>(free)))
+                ports.push_back(free);
+
         std::string text =
             "tickTime=500\ninitLimit=10\nsyncLimit=5\npreAllocSize=64\ndataDir=" + data(std::to_string(sid)) +
             "\n" + more;
@@ -81,6 +84,7 @@ class ServerCommands : public testing::Test {
     const Variable home{"XDG_DATA_HOME", (folder / "home").string()};
     std::vector<std::string> started;
     std::vector<int> ports;
+    local::HeldPorts claims; // Keeps other tests away from the ports of members that start later.
     int port = 0;
 };
 
