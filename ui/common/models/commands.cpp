@@ -28,7 +28,9 @@ WordMatch matchWords(const QStringList& words, const Command& entry) {
         return hasWordStart(entry.keywords, word) || hasWordStart(entry.text, word);
     };
     const auto isInText = [&](const QString& word) { return entry.text.contains(word, Qt::CaseInsensitive); };
-    if (!entry.isSecondary && std::ranges::all_of(words, isInText)) return WordMatch::Text;
+    // A phrase among the keywords, such as "new connection", is another name for the command.
+    const bool isOtherName = words.size() > 1 && hasWordStart(entry.keywords, words.join(u' '));
+    if (!entry.isSecondary && (isOtherName || std::ranges::all_of(words, isInText))) return WordMatch::Text;
     if ((entry.keywords.isEmpty() && !entry.isSecondary) || !std::ranges::all_of(words, startsAWord))
         return WordMatch::None;
     return entry.isSecondary ? WordMatch::Secondary : WordMatch::Keywords;
