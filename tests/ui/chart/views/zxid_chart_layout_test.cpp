@@ -12,6 +12,7 @@
 #include <QComboBox>
 #include <QPainterPath>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTest>
@@ -387,7 +388,11 @@ TEST_F(InventedChart, AMemberWhoseIdIsNoLongerKnownIsNotNamedByItsRow) {
 
     plot().display(history, zk::health::chartKeys(*history, rows), zk::health::Metric::Zxid);
     EXPECT_NE(labelWith("zk:2181"), nullptr);
-    EXPECT_EQ(labelWith("Server"), nullptr);
+
+    // Events keep the IDs that were recorded with them. The names of the lanes and of the lines' ends do not.
+    const QRegularExpression namedById(QStringLiteral("^Servers? (zk:|[^a-z]+:)"));
+    for (const HistoryPlotLayout::Label& label : plot().marks().labels)
+        EXPECT_FALSE(label.text.contains(namedById)) << label.text.toStdString();
 }
 
 TEST_F(InventedChart, TheListOfRangesShowsEveryEntry) {
