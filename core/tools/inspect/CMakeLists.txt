@@ -5,7 +5,7 @@ zk_module(inspect
     current_files.cpp single_file.cpp time_text.cpp timeline.cpp txn_decoder.cpp txn_index.cpp
 
     past_tree.cpp past_accuracy.cpp past_dialer.cpp past_export.cpp past_replay.cpp past_snapshot.cpp
-    deletion_search.cpp versions.cpp versions_deleted.cpp versions_later.cpp
+    deletion_search.cpp fuller_tree.cpp versions.cpp versions_deleted.cpp versions_later.cpp
 
     check.cpp check_defects.cpp check_discarded.cpp check_epochs.cpp check_logs.cpp check_snapshots.cpp
     repair.cpp diverge.cpp diverge_epochs.cpp diverge_states.cpp diverge_trees.cpp

@@ -7,78 +7,28 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 namespace zk::inspect {
 
 namespace {
-
-constexpr std::int64_t kLongestDeletePauseMs = 10'000;
-
-// The session and the time of each request that may have stopped a recursive delete.
-using FailedDeletes = std::set<std::pair<SessionId, std::int64_t>>;
-
-// The logs have the error of a failed request, but not its path. A recursive delete fails with NotEmpty if a
-// client adds a child. Apache's shell deletes in large batches, which also fail if a client deletes a child.
-bool stopsRecursiveDelete(const jute::Txn& txn) {
-    constexpr std::size_t kSmallestBatch = 10;
-    const auto failsWith = [](const jute::TxnBody& body, jute::ErrorCode code) {
-        const auto* const error = std::get_if<jute::ErrorTxn>(&body);
-        return error != nullptr && error->err == static_cast<std::int32_t>(code);
-    };
-    const auto* const multi = std::get_if<jute::MultiTxn>(&txn.body);
-    if (multi == nullptr) return failsWith(txn.body, jute::ErrorCode::NotEmpty);
-
-    const bool isBatch = multi->txns.size() >= kSmallestBatch;
-    for (const jute::SubTxn& part : multi->txns) {
-        const auto type = static_cast<jute::OpCode>(part.type);
-        if (type == jute::OpCode::Delete) continue;
-        if (type != jute::OpCode::Error || !part.body) return false;
-
-        jute::Reader in(*part.body);
-        const auto body = jute::decodeTxnBody(type, in);
-        if (!body) return false;
-        if (failsWith(*body, jute::ErrorCode::NotEmpty)) return true;
-        if (isBatch && failsWith(*body, jute::ErrorCode::NoNode)) return true;
-    }
-    return false;
-}
-
-Result<FailedDeletes> findFailedDeletes(const DataDirectory& directory, const OnProgress& progress) {
-    std::vector<Position> failures;
-    for (Position position = 0; position < directory.size(); ++position)
-        if (directory.typeAt(position) == jute::OpCode::Error || directory.index()[position].rolledBack)
-            failures.push_back(position);
-
-    FailedDeletes found;
-    const auto take = [&found](Position, const jute::Txn& txn) {
-        if (stopsRecursiveDelete(txn))
-            found.emplace(txn.header.clientId, TxnIndex::plausibleTime(txn.header.timeMs));
-        return true;
-    };
-    if (const auto scanned = directory.scan(failures, take, progress); !scanned) return scanned.error();
-    return found;
-}
 
 // Receives the changes newest first, and therefore finds the root of a recursive delete before its
 // descendants. It holds only znodes that existed at the current position, so its memory is limited by the
 // size of the tree.
 class DeletionSearch {
   public:
-    DeletionSearch(const DataDirectory& directory, const DeletionQuery& query, FailedDeletes failures)
-        : directory_(directory), query_(query), failures_(std::move(failures)) {}
+    DeletionSearch(const DataDirectory& directory, const DeletionQuery& query)
+        : directory_(directory), query_(query) {}
 
     // Returns false if the query needs no more deletions.
     bool examine(const LoggedChange& change) {
-        if (std::abs(sweptAtMs_ - change.timeMs) > kLongestRetryPauseMs) closeGroupsAfter(change.timeMs);
+        if (std::abs(sweptAtMs_ - change.timeMs) > kLongestDeletePauseMs) closeGroupsAfter(change.timeMs);
         if (const auto same = open_.find(change.path); same != open_.end() && endsGroup(same->second, change))
             close(same);
 
         const bool absorbed = applyToAncestors(change);
         if (change.kind == Kind::Delete && !absorbed)
-            open_.emplace(
-                change.path,
-                Group{deletionOf(change), query_.matches(change.path), {change.session}, change.timeMs});
+            open_.emplace(change.path, Group{deletionOf(change), query_.matches(change.path), change.timeMs});
 
         if (change.kind == Kind::Create) created_.insert(std::hash<std::string>()(change.path));
         if (change.kind == Kind::Delete) created_.erase(std::hash<std::string>()(change.path));
@@ -101,7 +51,6 @@ class DeletionSearch {
     struct Group {
         Deletion root;
         bool matches = false;
-        std::set<SessionId> sessions;
         std::int64_t earliestMs = 0;
         std::map<std::string, Part, std::less<>> parts = {};
     };
@@ -117,19 +66,7 @@ class DeletionSearch {
     // Takes a change to the group's root.
     static bool endsGroup(const Group& group, const LoggedChange& change) {
         return change.kind == Kind::Create || change.kind == Kind::Delete ||
-               group.sessions.contains(change.session);
-    }
-
-    // Takes the deletion of a descendant of the group's root.
-    bool belongsTo(const Group& group, const LoggedChange& change) const {
-        const std::int64_t pauseMs = group.earliestMs - change.timeMs;
-        if (pauseMs <= kLongestDeletePauseMs && group.sessions.contains(change.session)) return true;
-        if (pauseMs > kLongestRetryPauseMs || change.expired) return false;
-
-        // Requests are pipelined, so a few deletions can follow the failure.
-        const auto failure = failures_.lower_bound({change.session, change.timeMs - kLongestDeletePauseMs});
-        return failure != failures_.end() &&
-               *failure <= std::pair(change.session, change.timeMs + kLongestDeletePauseMs);
+               change.session == group.root.session;
     }
 
     // Adds a deletion to that of an ancestor and returns true, if it belongs to it. Any other write shows
@@ -141,14 +78,16 @@ class DeletionSearch {
             if (open == open_.end()) continue;
 
             Group& group = open->second;
-            if (change.kind == Kind::Delete && belongsTo(group, change)) {
+            const bool isSameSession = change.session == group.root.session;
+            const bool isRecent = group.earliestMs - change.timeMs <= kLongestDeletePauseMs;
+            if (change.kind == Kind::Delete && isSameSession && isRecent) {
                 absorb(group, change);
                 return true;
             }
             if (const auto part = group.parts.find(change.path);
                 part != group.parts.end() && change.kind == Kind::Create)
                 part->second.created = change.zxid;
-            if (change.kind != Kind::Delete && group.sessions.contains(change.session)) close(open);
+            if (change.kind != Kind::Delete && isSameSession) close(open);
         }
         return false;
     }
@@ -156,7 +95,6 @@ class DeletionSearch {
     void absorb(Group& group, const LoggedChange& change) {
         ++group.root.znodes;
         group.root.lastIntact = zxidBefore(directory_, change.zxid);
-        group.sessions.insert(change.session);
         group.earliestMs = change.timeMs;
         if (group.matches || !query_.matches(change.path)) return;
 
@@ -175,7 +113,7 @@ class DeletionSearch {
     void closeGroupsAfter(std::int64_t timeMs) {
         sweptAtMs_ = timeMs;
         for (auto open = open_.begin(); open != open_.end();)
-            open = open->second.earliestMs - timeMs > kLongestRetryPauseMs ? close(open) : std::next(open);
+            open = open->second.earliestMs - timeMs > kLongestDeletePauseMs ? close(open) : std::next(open);
     }
 
     // Reports the group's matching znodes, and returns the next group.
@@ -198,7 +136,6 @@ class DeletionSearch {
 
     const DataDirectory& directory_;
     const DeletionQuery& query_;
-    const FailedDeletes failures_;
     Groups open_;
     boost::unordered_flat_set<std::size_t> created_; // The hashes of the paths that were created later.
     std::int64_t sweptAtMs_ = 0;
@@ -206,6 +143,11 @@ class DeletionSearch {
 };
 
 } // namespace
+
+bool looksSequential(std::string_view path) {
+    constexpr std::size_t kDigits = 10;
+    return path.size() - path.find_last_not_of("0123456789") > kDigits;
+}
 
 Result<void> scanBackwards(const DataDirectory& directory, Position end,
                            const std::function<bool(const LoggedChange&)>& take, const OnProgress& progress) {
@@ -238,10 +180,7 @@ Result<void> scanBackwards(const DataDirectory& directory, Position end,
 
 Result<void> searchDeletions(const DataDirectory& directory, Position end, const DeletionQuery& query,
                              const OnProgress& progress) {
-    auto failures = findFailedDeletes(directory, progress);
-    if (!failures) return failures.error();
-
-    DeletionSearch search(directory, query, std::move(*failures));
+    DeletionSearch search(directory, query);
     const auto examine = [&search](const LoggedChange& change) { return search.examine(change); };
     if (auto scanned = scanBackwards(directory, end, examine, progress); !scanned) return scanned;
     search.closeAll();

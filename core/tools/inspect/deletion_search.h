@@ -2,8 +2,8 @@
 // to tools/inspect. The functions block, and may be called on any thread.
 //
 // A descendant counts as deleted along with a znode if the same session deleted it, with pauses of at most
-// ten seconds and no other write to the subtree. An earlier attempt by any session counts too, if the logs
-// show that it failed, at most ten minutes before.
+// ten seconds and no other write to the subtree. An earlier attempt is not included, because the logs cannot
+// distinguish it from an application's own work. findFullerTree() warns of it instead.
 #pragma once
 
 #include "inspect/past_changes.h"
@@ -11,8 +11,12 @@
 
 namespace zk::inspect {
 
-// The longest time between two attempts to delete a subtree.
-inline constexpr std::int64_t kLongestRetryPauseMs = 600'000;
+// The longest time between two requests of one recursive delete.
+inline constexpr std::int64_t kLongestDeletePauseMs = 10'000;
+
+// Returns true if the path ends in a sequence number. The logs do not record the create mode, so the name is
+// the only evidence.
+bool looksSequential(std::string_view path);
 
 // A change to one znode. Unlike a ZnodeChange, it outlives its transaction.
 struct LoggedChange {

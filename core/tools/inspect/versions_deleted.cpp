@@ -10,18 +10,11 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <tuple>
 
 namespace zk::inspect {
 
 namespace {
-
-// The logs do not record the create mode, so the name is the only evidence.
-bool looksSequential(std::string_view path) {
-    constexpr std::size_t kDigits = 10;
-    return path.size() - path.find_last_not_of("0123456789") > kDigits;
-}
 
 // Keeps the deletions that the limits select. It receives them in any order.
 class DeletionList {
@@ -92,56 +85,6 @@ Position endOfDeletions(const DataDirectory& directory, std::string_view path) {
             if (index.countApplied(index[position], OpKind::Delete) > 0) end = std::max(end, position + 1);
     return end;
 }
-
-// Receives the changes to a subtree before a past tree, newest first, and finds the state in which it had the
-// most znodes that the past tree lacks.
-class FullerTreeSearch {
-  public:
-    explicit FullerTreeSearch(const PastTree& past) : past_(past) {}
-    const std::optional<FullerTree>& result() const { return fullest_; }
-
-    void examine(const LoggedChange& change) {
-        const bool isSequential = looksSequential(change.path);
-        if (change.kind == ZnodeChange::Kind::Create) {
-            consumed_.erase(change.path);
-            lost_.erase(change.path);
-            if (isSequential) --shrinkage_;
-        }
-        if (change.kind != ZnodeChange::Kind::Delete || change.expired ||
-            past_.tree().find(change.path) != nullptr)
-            return;
-
-        if (!isSequential) deleters_.insert(change.session);
-        if (deleters_.contains(change.session)) {
-            lost_.insert(change.path);
-        } else {
-            consumed_.insert(change.path);
-            ++shrinkage_;
-        }
-
-        // Another session's deletions must exceed the usual variation in the length of a queue.
-        const std::int64_t margin = change.session == firstDeleter_ ? 0 : kOrdinaryShrinkage;
-        if (lost_.size() <= mostLost_ && shrinkage_ <= mostShrinkage_ + margin) return;
-
-        firstDeleter_ = change.session;
-        mostLost_ = std::max(mostLost_, lost_.size());
-        mostShrinkage_ = std::max(mostShrinkage_, shrinkage_);
-        fullest_ = FullerTree{zxidBefore(*past_.directory(), change.zxid), lost_.size() + consumed_.size()};
-    }
-
-  private:
-    static constexpr std::int64_t kOrdinaryShrinkage = 9;
-
-    const PastTree& past_;
-    std::set<SessionId> deleters_; // The sessions that have deleted other than sequential znodes.
-    // The missing znodes that those sessions have deleted, and those that queues and locks may have consumed.
-    std::set<std::string> lost_, consumed_;
-    std::size_t mostLost_ = 0;
-    // The number of consumed znodes minus the number of produced ones.
-    std::int64_t shrinkage_ = 0, mostShrinkage_ = 0;
-    std::optional<FullerTree> fullest_;
-    std::optional<SessionId> firstDeleter_; // The session whose deletion directly follows `fullest_`.
-};
 
 } // namespace
 
@@ -229,31 +172,6 @@ Result<std::optional<Deletion>> deletionBefore(const DataDirectory& directory, c
     if (const auto searched = searchDeletions(directory, end, query, progress); !searched)
         return searched.error();
     return std::optional(deletion);
-}
-
-Result<std::optional<FullerTree>> findFullerTree(const PastTree& past, const std::string& path,
-                                                 const OnProgress& progress) {
-    const DataDirectory& directory = *past.directory();
-    const Position end = directory.countUpTo(past.zxid());
-    if (end == 0) return std::optional<FullerTree>();
-
-    const std::int64_t sinceMs = TxnIndex::plausibleTime(directory.timeAt(end - 1).ms) - kLongestRetryPauseMs;
-    FullerTreeSearch search(past);
-    const auto examine = [&](const LoggedChange& change) {
-        if (change.timeMs < sinceMs) return false;
-        if (tree::isAtOrBelow(change.path, path) && !tree::isReserved(change.path)) search.examine(change);
-        return true;
-    };
-
-    if (const auto scanned = scanBackwards(directory, end, examine, progress); !scanned)
-        return scanned.error();
-    return search.result();
-}
-
-Sentence missingZnodesWarning(const FullerTree& fuller, const std::string& path) {
-    return Core::tr(
-        "%1 may be incomplete: %2 {znode was|znodes were} deleted from it shortly before this moment.", path,
-        fuller.missing);
 }
 
 } // namespace zk::inspect

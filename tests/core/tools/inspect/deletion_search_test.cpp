@@ -47,6 +47,15 @@ struct OrdersHistory {
         return deleted;
     }
 
+    // Logs a single delete or a multi that fails with NotEmpty. The logs do not record its path.
+    void failToDelete(SessionId session) {
+        files.as(session);
+        if (random() % 2 == 0)
+            files.error(jute::ErrorCode::NotEmpty);
+        else
+            files.multi({files.part(jute::OpCode::Error, jute::ErrorTxn{int(jute::ErrorCode::NotEmpty)})});
+    }
+
     std::optional<FullerTree> fullerThan(Zxid zxid) const {
         return findFullerTree(*PastTree::at(files.open(), zxid).value(), "/orders").value();
     }
@@ -56,7 +65,7 @@ struct OrdersHistory {
     int produced = 0, consumed = 0;
 };
 
-TEST(WholeDeletions, EveryDeletedZnodeLeadsToTheTreeBeforeTheFirstAttempt) {
+TEST(WholeDeletions, EveryDeletedZnodeLeadsToTheTreeBeforeAQuicklyRepeatedDeletion) {
     for (const unsigned seed : zk::test::SeedRange(18)) {
         OrdersHistory history(seed);
         DirectoryBuilder& files = history.files;
@@ -64,18 +73,13 @@ TEST(WholeDeletions, EveryDeletedZnodeLeadsToTheTreeBeforeTheFirstAttempt) {
         const auto before = PastTree::at(files.open(), intact).value();
 
         std::vector<std::string> deleted;
-        SessionId session = OrdersHistory::kCulprit;
+        const SessionId session = OrdersHistory::kCulprit;
         for (unsigned failures = seed % 3; failures > 0; --failures) {
             std::ranges::copy(history.deleteZnodes(session, 1 + history.random() % 6),
                               std::back_inserter(deleted));
-            if (seed % 2 == 0)
-                files.error(jute::ErrorCode::NotEmpty);
-            else
-                files.multi(
-                    {files.part(jute::OpCode::Error, jute::ErrorTxn{int(jute::ErrorCode::NotEmpty)})});
-            files.advance(static_cast<std::int64_t>(history.random() % 300'000));
+            history.failToDelete(session);
+            files.advance(static_cast<std::int64_t>(history.random() % 9'000));
             history.produce();
-            session += static_cast<SessionId>(history.random() % 2);
         }
         std::ranges::copy(history.deleteZnodes(session, SIZE_MAX), std::back_inserter(deleted));
 
@@ -108,6 +112,42 @@ TEST(WholeDeletions, AnInterruptedAttemptIsOfferedBeforeARestore) {
         const FullerTree fuller = history.fullerThan(second.lastIntact).value();
         EXPECT_EQ(fuller.zxid, intact);
         EXPECT_EQ(fuller.missing, missing);
+    }
+}
+
+TEST(WholeDeletions, AFailedAttemptIsOfferedEvenIfItDeletedOnlyAFewJobs) {
+    for (const unsigned seed : zk::test::SeedRange(8)) {
+        OrdersHistory history(seed);
+        const Zxid intact = history.files.last();
+        const std::size_t missing = 1 + history.random() % 9;
+        for (std::size_t count = 0; count < missing; ++count)
+            history.files.as(OrdersHistory::kCulprit).remove(OrdersHistory::job(history.consumed++));
+        history.failToDelete(OrdersHistory::kCulprit);
+        history.files.advance(11'000 + static_cast<std::int64_t>(history.random() % 300'000));
+        history.produce();
+        history.deleteZnodes(OrdersHistory::kCulprit + seed % 2, SIZE_MAX);
+
+        const Deletion second = findDeleted(*history.files.open(), "/orders", {1}).value().at(0);
+        const FullerTree fuller = history.fullerThan(second.lastIntact).value();
+        EXPECT_EQ(fuller.zxid, intact);
+        EXPECT_EQ(fuller.missing, missing);
+    }
+}
+
+TEST(WholeDeletions, AFailedRequestOfTheApplicationDoesNotMakeItsWorkPartOfADeletion) {
+    for (const unsigned seed : zk::test::SeedRange(18)) {
+        OrdersHistory history(seed);
+        for (unsigned failures = 1 + seed % 3; failures > 0; --failures) {
+            history.failToDelete(OrdersHistory::kConsumer);
+            history.files.advance(static_cast<std::int64_t>(history.random() % 60'000));
+            history.work(static_cast<int>(history.random() % 20));
+        }
+        const Zxid intact = history.files.last();
+        const std::size_t deleted = history.deleteZnodes(OrdersHistory::kCulprit, SIZE_MAX).size();
+
+        const Deletion found = findDeleted(*history.files.open(), "/orders", {1}).value().at(0);
+        EXPECT_EQ(found.lastIntact, intact);
+        EXPECT_EQ(found.znodes, deleted);
     }
 }
 
