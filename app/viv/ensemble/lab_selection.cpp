@@ -77,7 +77,7 @@ void addLabNameOption(CLI::App& command) {
 }
 
 Result<ensemble::AddressFilter> useSelectedLab(CLI::App& program) {
-    const ensemble::AddressFilter unrestricted;
+    ensemble::AddressFilter unrestricted;
     CLI::App& command = *program.get_subcommands().front();
     if (command.get_name() != "shell" && command.get_name() != "health" && command.get_name() != "bench")
         return unrestricted;
