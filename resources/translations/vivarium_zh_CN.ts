@@ -24163,8 +24163,8 @@ Uses Qt %1.</source>
         <translation>其他保存方式</translation>
     </message>
     <message>
-        <source>Read-only connection.</source>
-        <translation>只读连接。</translation>
+        <source>This connection is read-only. To unlock it, click “read-only”.</source>
+        <translation>此连接是只读的。如需解锁，请单击“只读”。</translation>
     </message>
     <message>
         <source>Path</source>

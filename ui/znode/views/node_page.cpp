@@ -153,7 +153,8 @@ void NodePage::follow(Settings& settings) {
 }
 
 QString NodePage::lock() const {
-    return session_ && !session_->readOnly() ? QString() : tr("Read-only connection.");
+    if (session_ && !session_->readOnly()) return {};
+    return tr("This connection is read-only. To unlock it, click “read-only”.");
 }
 
 QWidget* NodePage::makeHead() {

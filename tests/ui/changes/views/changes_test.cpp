@@ -186,7 +186,8 @@ TEST_F(Changes, ALockedConnectionTakesNone) {
     connectAgain(true);
     ASSERT_TRUE(go("/config"));
     EXPECT_TRUE(editor().edit().isReadOnly());
-    EXPECT_EQ(editor().lockedBecause(), QStringLiteral("Read-only connection."));
+    EXPECT_EQ(editor().lockedBecause(),
+              QStringLiteral("This connection is read-only. To unlock it, click “read-only”."));
     EXPECT_FALSE(child<QPushButton>("save", &page())->isEnabled());
     EXPECT_FALSE(pending().add(zk::client::SetDataOp{"/config", "two", 0}, {}).isEmpty());
     page().save();
