@@ -103,6 +103,7 @@ void Browser::createPage() {
     connect(page_, &NodePage::statRead, &tree_->model(), &TreeModel::takeStat);
     connect(tree_, &NodeTree::editorRequested, page_, &NodePage::focusEditor);
     connect(tree_, &NodeTree::admitted, page_, [this] { page_->reload(); });
+    connect(tree_, &NodeTree::refreshed, page_, &NodePage::reload);
     auto* summary = new SummaryTab(*page_);
     const auto isLive = [model] { return model->live() == TreeModel::Live::Visible; };
     summary->loader().setLiveCondition(isLive);

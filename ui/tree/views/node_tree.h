@@ -125,6 +125,7 @@ class NodeTree : public QWidget {
     void movedWithoutWriting(viv::Session* source);
     void lookChanged();
     void editorRequested();                 // Emitted when the user presses Enter on the open znode.
+    void refreshed();                       // Emitted by refresh(), so that the open znode is read again.
     void admitted(const std::string& path); // another identity was shown because of this znode
 
   protected:

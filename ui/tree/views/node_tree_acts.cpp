@@ -197,6 +197,7 @@ void NodeTree::removeMarked() {
 
 void NodeTree::refresh() {
     model_->refresh(view_->currentIndex());
+    Q_EMIT refreshed();
 }
 
 void NodeTree::expandSubtree() {

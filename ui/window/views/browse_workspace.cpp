@@ -235,7 +235,7 @@ bool BrowseWorkspace::perform(Request request) {
     case Request::Search: showSearch(); break;
     case Request::Close: askToClose(session()); break;
     case Request::ShowConnection: window_.showWorkspace(this); break;
-    case Request::Refresh: tree().refresh(); page().reload();
+    case Request::Refresh: tree().refresh();
     }
     return true;
 }

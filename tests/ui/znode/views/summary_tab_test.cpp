@@ -9,6 +9,7 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QTabWidget>
+#include <QToolButton>
 
 namespace viv::test {
 namespace {
@@ -111,6 +112,16 @@ TEST_F(Summaries, KeepTheSelectionAndTheOrderWhenTheLockChanges) {
     // The tree does not watch the children of a collapsed znode, so only the interval finds this change.
     setByOther("/job/a__lock__0000000002", "e");
     EXPECT_TRUE(showsContenders(QStringLiteral("e d c")));
+}
+
+TEST_F(Summaries, AreReadAgainByTheRefreshButtonOfTheTree) {
+    tab().loader().setLiveCondition([] { return false; });
+    openLock();
+    setByOther("/job/a__lock__0000000002", "e");
+
+    for (QToolButton* button : console->window().findChildren<QToolButton*>())
+        if (button->toolTip().contains(u"Refresh this subtree")) button->click();
+    EXPECT_TRUE(showsContenders(QStringLiteral("b c e")));
 }
 
 TEST_F(Summaries, DropTheResultForThePreviousZnode) {
