@@ -155,7 +155,7 @@ Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& sour
 
 Result<void> checkExportFile(const std::string& file, bool replaces) {
     std::error_code ignored;
-    if (std::filesystem::is_directory(pathOf(file), ignored))
+    if (!pathOf(file).has_filename() || std::filesystem::is_directory(pathOf(file), ignored))
         return Error{
             Errc::Malformed,
             Core::tr("%1 is not a regular file. To export into a folder, use -format folder.", file)};

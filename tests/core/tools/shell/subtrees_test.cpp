@@ -324,6 +324,7 @@ TEST_F(ShellSubtrees, ExportProtectsExistingFiles) {
     EXPECT_EQ(std::distance(fs::directory_iterator(folder), fs::directory_iterator()), 2);
     EXPECT_NE(type("export -f /app " + file("")).err.find("not a regular file"), std::string::npos);
     EXPECT_EQ(type("export /app " + file("missing/a")).status, kStatusFailed);
+    EXPECT_NE(type("export /app " + file("new/")).err.find("use -format folder"), std::string::npos);
     client.refusals["/app/config"] = jute::ErrorCode::NoAuth;
     EXPECT_EQ(type("export /app").status, kStatusFailed) << "an incomplete backup is a failure";
 }
