@@ -17273,8 +17273,8 @@ The rest of the value cannot be shown. %1</source>
         <translation>显示差异</translation>
     </message>
     <message>
-        <source>Show what another client has changed since you opened this znode</source>
-        <translation>显示打开此节点以来其他客户端所做的更改</translation>
+        <source>Show what has changed since you opened this znode</source>
+        <translation>显示打开此节点以来的更改</translation>
     </message>
     <message>
         <source>Changes to %1 since version %2</source>
@@ -21791,10 +21791,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>You</source>
         <translation>您</translation>
-    </message>
-    <message>
-        <source>Another client</source>
-        <translation>其他客户端</translation>
     </message>
     <message>
         <source>same value</source>

@@ -47,13 +47,10 @@ class VersionCollector {
             addBulkWrite(change);
     }
 
-    // The console has recorded its own writes only since the oldest version that it knows.
     std::vector<KnownVersion> newestFirst() const {
         std::vector<KnownVersion> list;
         for (auto [number, version] : versions_) {
             version.number = number;
-            if (version.author == KnownVersion::Author::Unknown && !list.empty() && knowsOwnWrites_)
-                version.author = KnownVersion::Author::OtherClient;
             list.push_back(std::move(version));
         }
         std::ranges::reverse(list);
@@ -63,7 +60,7 @@ class VersionCollector {
   private:
     void addOwn(std::int32_t number, std::optional<std::int64_t> timeMs) {
         KnownVersion& version = versions_[number];
-        version.author = KnownVersion::Author::User;
+        version.isOwn = true;
         if (!version.time && timeMs) version.time = zk::WallTime{*timeMs};
     }
 
@@ -84,10 +81,7 @@ class VersionCollector {
     }
 
     void addBulkWrite(const zk::undo::Change& change) {
-        if (!change.before) {
-            knowsOwnWrites_ = false;
-            return;
-        }
+        if (!change.before) return;
 
         const auto image = std::ranges::find(*change.before, path_, &Image::path);
         if (image == change.before->end() || image->deleted) return;
@@ -112,7 +106,6 @@ class VersionCollector {
     const std::string& path_;
     const zk::jute::Stat& znode_;
     std::map<std::int32_t, KnownVersion> versions_;
-    bool knowsOwnWrites_ = true;
 };
 
 } // namespace

@@ -11,12 +11,12 @@ namespace viv {
 
 // One version of a znode's value.
 struct KnownVersion {
-    enum class Author { Unknown, User, OtherClient };
-
     std::int32_t number = 0;
     std::shared_ptr<const zk::Buffer> value = {}; // It is null if the console does not have the value.
     std::optional<zk::WallTime> time = {};
-    Author author = Author::Unknown;
+    // True if the undo history has the write. Otherwise the author is unknown, because that history loses
+    // writes when it is trimmed or partly undone.
+    bool isOwn = false;
 };
 
 class ValueHistory : public QObject {

@@ -16,15 +16,6 @@ QString missingVersionsText(std::int32_t first, std::int32_t last) {
     return KnownVersionsModel::tr("The console has no record of versions %1 to %2.").arg(first).arg(last);
 }
 
-QString versionAuthorText(KnownVersion::Author author) {
-    switch (author) {
-    case KnownVersion::Author::User: return KnownVersionsModel::tr("You");
-    case KnownVersion::Author::OtherClient: return KnownVersionsModel::tr("Another client");
-    case KnownVersion::Author::Unknown: break;
-    }
-    return {};
-}
-
 } // namespace
 
 void KnownVersionsModel::setVersions(const std::string& path, const std::vector<KnownVersion>& versions,
@@ -102,7 +93,7 @@ QVariant KnownVersionsModel::data(const QModelIndex& cell, int role) const {
     switch (cell.column()) {
     case Number: return QString::number(version->number);
     case Time: return version->time ? momentText(*version->time) : QString();
-    case Author: return versionAuthorText(version->author);
+    case Author: return version->isOwn ? tr("You") : QString();
     default: return changeText(cell.row());
     }
 }

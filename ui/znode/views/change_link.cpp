@@ -10,7 +10,7 @@ namespace viv {
 ChangeLink::ChangeLink(ValueEditor& editor, QWidget* parent)
     : QPushButton(tr("Show difference"), parent), editor_(editor) {
     setObjectName(QStringLiteral("showChange"));
-    setToolTip(tr("Show what another client has changed since you opened this znode"));
+    setToolTip(tr("Show what has changed since you opened this znode"));
     makeLink(*this);
     hide();
     connect(this, &QPushButton::clicked, this, &ChangeLink::showDifference);
@@ -31,7 +31,7 @@ void ChangeLink::compareVersions() {
     const auto versions =
         session_ ? ValueHistory::of(*session_).versionsOf(path_) : std::vector<KnownVersion>();
     if (!versions.empty() && versions.front().value) current_ = versions.front();
-    if (!seen_.value || current_.author == KnownVersion::Author::User) seen_ = current_;
+    if (!seen_.value || current_.isOwn) seen_ = current_;
 
     const bool differs = seen_.value != current_.value && *seen_.value != *current_.value;
     if (!differs && hasFocus()) editor_.focusValue();

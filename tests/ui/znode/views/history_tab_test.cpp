@@ -66,7 +66,7 @@ TEST_F(ValueHistoryWindow, ListsReadAndWrittenVersionsAndNamesTheOthers) {
     ASSERT_TRUE(go("/config"));
     changeByOther("size: 25\nlevel: INFO\n");
 
-    EXPECT_TRUE(lists(QStringLiteral("5 Another client 2 lines differ\n4 Another client\n"
+    EXPECT_TRUE(lists(QStringLiteral("5 2 lines differ\n4\n"
                                      "The console has no record of versions 2 to 3.\n"
                                      "1 You size: 8 → 10\n0 created\n")));
     EXPECT_EQ(child<CodeEditor>("historyLines")->text(),
@@ -87,7 +87,21 @@ TEST_F(ValueHistoryWindow, TakesVersionsFromTheUndoHistoryWithTheirOriginalNumbe
 
     ASSERT_TRUE(go("/config"));
     EXPECT_TRUE(lists(QStringLiteral("4 You three → two\n3 You two → three\n2 You one → two\n"
-                                     "1 Another client zero → one\n0 created\n")));
+                                     "1 zero → one\n0 created\n")));
+}
+
+TEST_F(ValueHistoryWindow, AWriteThatTheUndoHistoryHasLostIsNotAttributedToAnotherClient) {
+    openValue("zero");
+    for (const char* name : {"second", "new", "newer"})
+        make(std::string("/") + name, name);
+    reviewTransfer(tree(), tree(), {{"/new", "/config"}, {"/newer", "/second"}}, false);
+    ASSERT_TRUE(applyReview("write"));
+    ASSERT_TRUE(go("/config") && wait([this] { return editor().base() == "new"; }));
+
+    setByOther("/second", "theirs"); // The undo skips this znode, so it is partial.
+    Journal::of(*console->session()).undo(0);
+    ASSERT_TRUE(applyReview("undo"));
+    EXPECT_TRUE(lists(QStringLiteral("2 You new → zero\n1 zero → new\n0 created\n")));
 }
 
 TEST_F(ValueHistoryWindow, AVersionHasItsOwnTimeOrNone) {
@@ -102,7 +116,7 @@ TEST_F(ValueHistoryWindow, AVersionHasItsOwnTimeOrNone) {
         history.record("/config", "theirs", aclOf("/config").stat);
         const KnownVersion version = history.versionsOf("/config").at(1);
         EXPECT_EQ(version.number, number);
-        EXPECT_EQ(version.author, KnownVersion::Author::User);
+        EXPECT_TRUE(version.isOwn);
         return version.time;
     };
 
