@@ -152,6 +152,7 @@ void NodePage::confirmAndWrite(ZnodeEdit& target, bool recreates) {
         if (session_->whyNot(Need::Write) || edit->isDeleted() != recreates || lacksAcl) return write();
         if (recreates) return confirmRecreation(*this, *session_, *edit, ready->bytes, write);
         if (!session_->isProduction()) return write();
+        if (edit->outdated()) return edit->compare(); // The conflict dialog confirms the write instead.
 
         decodeChange(*session_, edit->path(), edit->base().bytes, ready->bytes, this,
                      [=, this, path = edit->path()](const TextChange& change) {

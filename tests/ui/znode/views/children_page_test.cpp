@@ -119,13 +119,20 @@ TEST_F(ChildrenTab, AnEditObeysTheLockProductionAndTheVersion) {
     setByOther("/c/a", "theirs");
     rows().poll();
     ASSERT_TRUE(shows("theirs|"));
+    ASSERT_TRUE(wait([this] { return page().childrenPage().edit()->outdated(); }));
     hit(Qt::Key_Return);
-    EXPECT_EQ(child<QLabel>("writeTarget", shown<QDialog>())->text(), u"Shop (production): /c/a");
-    press("confirmAction");
     ASSERT_NE(shown<ConflictDialog>(), nullptr);
+    EXPECT_EQ(child<QLabel>("writeTarget", shown<ConflictDialog>())->text(), u"Shop (production): /c/a");
     EXPECT_EQ(bytesOf("/c/a"), "theirs");
     press("overwrite");
-    EXPECT_TRUE(shows("mine|"));
+    ASSERT_TRUE(shows("mine|"));
+
+    type(0, "again");
+    hit(Qt::Key_Return);
+    EXPECT_EQ(child<QLabel>("writeTarget", shown<QDialog>())->text(), u"Shop (production): /c/a");
+    EXPECT_EQ(bytesOf("/c/a"), "mine");
+    press("confirmAction");
+    EXPECT_TRUE(shows("again|"));
 }
 
 TEST_F(ChildrenTab, SecretsStayMaskedAndSeveralLinesOpenInTheEditor) {

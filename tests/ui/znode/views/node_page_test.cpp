@@ -94,6 +94,22 @@ TEST_F(ZnodePages, ARefusedSaveIsShownAsAnError) {
     EXPECT_EQ(colour(), themeOf(page()).quiet);
 }
 
+TEST_F(ZnodePages, ProductionShowsAKnownConflictInsteadOfAConfirmation) {
+    connectToProduction();
+    openValue("old");
+    editor().takeText("mine");
+    setByOther("/config", "theirs");
+    ASSERT_TRUE(wait([this] { return page().edit()->outdated(); }));
+
+    page().save();
+    ASSERT_TRUE(wait([this] { return page().findChild<QDialog*>() != nullptr; }));
+    ASSERT_EQ(page().findChild<QDialog*>()->objectName().toStdString(), "conflict");
+    EXPECT_EQ(bytesOf("/config"), "theirs");
+
+    press("overwrite");
+    EXPECT_TRUE(wait([this] { return bytesOf("/config") == "mine"; }));
+}
+
 TEST_F(ZnodePages, FindDoesNotCoverItsMatch) {
     openValue("wwwwwwwwwwwwwwww");
     editor().find();
