@@ -45,6 +45,7 @@
 #include <boost/dll/runtime_symbol_info.hpp>
 
 #include <cstdio>
+#include <string_view>
 
 namespace {
 
@@ -66,6 +67,12 @@ bool displayMissing() {
 #else
     return false;
 #endif
+}
+
+// Qt aborts if it cannot open the display, so these options must not try.
+bool requestsHelpOrVersion(int argc, char** argv) {
+    const std::string_view option = argc == 2 ? argv[1] : "";
+    return option == "-h" || option == "--help" || option == "-v" || option == "--version";
 }
 
 void addOptions(QCommandLineParser& parser) {
@@ -309,7 +316,7 @@ int main(int argc, char** argv) {
     if (zk::launch::isDecoderProcess(argc, argv)) return decodeForShell(argc, argv);
     zk::net::raiseOpenFileLimit();
     viv::avoidDisplayForExport(argc, argv);
-    if (displayMissing()) return runWithoutDisplay(argc, argv);
+    if (displayMissing() || requestsHelpOrVersion(argc, argv)) return runWithoutDisplay(argc, argv);
     preferX11InArchive();
     QApplication application(argc, argv);
     nameApplication();
