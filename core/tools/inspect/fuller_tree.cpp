@@ -42,11 +42,14 @@ bool stopsRecursiveDelete(const jute::Txn& txn) {
     return false;
 }
 
-Result<FailedDeletes> findFailedDeletes(const DataDirectory& directory, const OnProgress& progress) {
+Result<FailedDeletes> findFailedDeletes(const DataDirectory& directory, std::int64_t sinceMs,
+                                        const OnProgress& progress) {
     std::vector<Position> failures;
-    for (Position position = 0; position < directory.size(); ++position)
-        if (directory.typeAt(position) == jute::OpCode::Error || directory.index()[position].rolledBack)
-            failures.push_back(position);
+    for (Position position = 0; position < directory.size(); ++position) {
+        const bool hasFailed =
+            directory.typeAt(position) == jute::OpCode::Error || directory.index()[position].rolledBack;
+        if (hasFailed && directory.timeAt(position).ms >= sinceMs) failures.push_back(position);
+    }
 
     FailedDeletes found;
     const auto take = [&found](Position, const jute::Txn& txn) {
@@ -125,10 +128,10 @@ Result<std::optional<FullerTree>> findFullerTree(const PastTree& past, const std
     const Position end = directory.countUpTo(past.zxid());
     if (end == 0) return std::optional<FullerTree>();
 
-    auto failures = findFailedDeletes(directory, progress);
+    const std::int64_t sinceMs = TxnIndex::plausibleTime(directory.timeAt(end - 1).ms) - kLongestRetryPauseMs;
+    auto failures = findFailedDeletes(directory, sinceMs - kLongestDeletePauseMs, progress);
     if (!failures) return failures.error();
 
-    const std::int64_t sinceMs = TxnIndex::plausibleTime(directory.timeAt(end - 1).ms) - kLongestRetryPauseMs;
     FullerTreeSearch search(past, std::move(*failures));
     const auto examine = [&](const LoggedChange& change) {
         if (change.timeMs < sinceMs) return false;
