@@ -26438,6 +26438,10 @@ You see a preview before anything is written.</source>
         </translation>
     </message>
     <message>
+        <source>%1 was deleted by another client during this review, so it is no longer selected.</source>
+        <translation>%1 在核对期间被其他客户端删除，因此已取消勾选。</translation>
+    </message>
+    <message>
         <source>%1 was changed by another client during this review, so it is no longer selected.</source>
         <translation>%1 在核对期间被其他客户端修改，因此已取消勾选。</translation>
     </message>

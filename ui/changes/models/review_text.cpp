@@ -24,7 +24,11 @@ QString withheldRowsText(const ReviewModel& model) {
 
     const plan::Row& row = model.plan().rows[totals.firstWithheld];
     const QString name = shortenedName(model, row);
-    if (model.dropped().contains(totals.firstWithheld) && model.plan().transaction.empty())
+    const bool isDropped = model.dropped().contains(totals.firstWithheld) && model.plan().transaction.empty();
+    if (isDropped && row.seen.presence == plan::Presence::Missing)
+        return Review::tr("%1 was deleted by another client during this review, so it is no longer selected.")
+            .arg(name);
+    if (isDropped)
         return Review::tr("%1 was changed by another client during this review, so it is no longer selected.")
             .arg(name);
     if (row.hasInvalidValue)
@@ -269,9 +273,6 @@ QStringList reviewWarnings(const Review& review) {
                                "sequential znodes there.");
 
     warnings << withheldRowsText(review.model()) << blockedRowsText(review.model());
-    if (const auto omitted = std::ranges::count(shown.omissions, false, &Omission::expected); omitted > 0)
-        warnings += Review::tr("%Ln items of the source are skipped, for the reasons in the list.", nullptr,
-                               int(omitted));
     for (const zk::Sentence& warning : summary.warnings)
         warnings += fromCore(warning);
 
@@ -296,7 +297,14 @@ QString reviewBannerText(const Review& review) {
         sentences += Review::tr(
             "The source and the destination have different ACLs. Choose the ACL for %Ln new znodes above.",
             nullptr, conflicts);
-    return oneAfterTheOther(sentences << reviewWarnings(review).value(0));
+    sentences += reviewWarnings(review).value(0);
+
+    // No other warning may hide that the result will be incomplete.
+    if (const auto omitted = std::ranges::count(review.plan().omissions, false, &Omission::expected);
+        omitted > 0)
+        sentences += Review::tr("%Ln items of the source are skipped, for the reasons in the list.", nullptr,
+                                int(omitted));
+    return oneAfterTheOther(sentences);
 }
 
 QString reviewNotesText(const Review& review) {

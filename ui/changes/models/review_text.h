@@ -11,8 +11,8 @@ QString applyButtonText(const Review& review);
 QString operationButtonText(const Review& review);
 // Returns the warnings about the plan, with the most important one first.
 QStringList reviewWarnings(const Review& review);
-// Returns what prevents the plan from being made or applied, and the most important warning. In Stage::Ended,
-// it returns the result. It may be empty.
+// Returns what prevents the plan from being made or applied, the most important warning, and how much of the
+// source is skipped. In Stage::Ended, it returns the result. It may be empty.
 QString reviewBannerText(const Review& review);
 // Returns a comparison's verdict and the review's own notes, on several lines. They are always visible.
 QString reviewNotesText(const Review& review);

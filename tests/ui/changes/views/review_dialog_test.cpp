@@ -7,6 +7,7 @@
 #include "tree/path.h"
 #include "ui/changes/models/known_folders.h"
 #include "ui/changes/models/replace_review.h"
+#include "ui/changes/models/review_text.h"
 #include "ui/changes/views/review_list.h"
 #include "ui/common/views/command.h"
 #include "ui/shell/views/shell_panel.h"
@@ -195,6 +196,28 @@ TEST_F(ReviewJobs, AChangedRowIsDeselectedAndMentionedInTheResult) {
     clickInReview("write");
     EXPECT_EQ(reviewRows(), "Skipped /prod/orders/timeout");
     EXPECT_EQ(bytesOf("/prod/orders/timeout"), "hotfix");
+}
+
+TEST_F(ReviewJobs, ADeletedRowIsNotDescribedAsChanged) {
+    makeEnvironments();
+    promote();
+    ASSERT_EQ(preview("/prod/orders/timeout"), "old → new");
+    ASSERT_TRUE(ask<void>([](auto& client, auto done) { client.remove("/prod/orders/timeout", -1, done); }));
+    EXPECT_TRUE(reviewShows("timeout was deleted by another client during this review"));
+}
+
+TEST_F(ReviewJobs, AnotherWarningDoesNotHideThatTheCopyIsIncomplete) {
+    make("/app");
+    make("/app/secret", "", zk::jute::CreateMode::Persistent, {{zk::jute::kPermAll, {"ip", "10.0.0.1"}}});
+    make("/app/jobs");
+    make("/app/jobs/done");
+    ASSERT_TRUE(ask<void>([](auto& client, auto done) { client.remove("/app/jobs/done", -1, done); }));
+    make("/app/jobs/job-", "", zk::jute::CreateMode::PersistentSequential);
+
+    reviewTransfer(tree(), tree(), {{"/app", "/copy"}}, false);
+    const QString banner = reviewBannerText(settledReview().review());
+    EXPECT_TRUE(banner.contains(u"stop any application")) << banner.toStdString();
+    EXPECT_TRUE(banner.contains(u"of the source")) << banner.toStdString();
 }
 
 TEST_F(ReviewJobs, AnUndoIsPromisedOnlyIfTheNewAclAllowsIt) {
