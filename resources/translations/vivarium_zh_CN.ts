@@ -22745,6 +22745,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
 <context>
     <name>viv::LessonMenu</name>
     <message>
+        <source>Lesson %1</source>
+        <translation>第 %1 课</translation>
+    </message>
+    <message>
         <source>Lesson %1 of %2</source>
         <translation>第 %1 课，共 %2 课</translation>
     </message>

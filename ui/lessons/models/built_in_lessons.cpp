@@ -39,9 +39,8 @@ QString builtInLessonLabel(std::size_t index) {
     const std::vector<zk::lesson::Lesson>& all = builtInLessons();
     const auto course = std::ranges::count(all, all.front().group, &zk::lesson::Lesson::group);
     const auto number = std::ptrdiff_t(index) + 1;
-    return QCoreApplication::translate("viv::LessonMenu", "Lesson %1 of %2")
-        .arg(number)
-        .arg(number <= course ? course : std::ssize(all));
+    if (number > course) return QCoreApplication::translate("viv::LessonMenu", "Lesson %1").arg(number);
+    return QCoreApplication::translate("viv::LessonMenu", "Lesson %1 of %2").arg(number).arg(course);
 }
 
 } // namespace viv

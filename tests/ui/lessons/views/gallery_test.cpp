@@ -166,7 +166,7 @@ TEST(FirstLesson, IsTheFirstUnfinishedOne) {
 
 TEST(FirstLesson, IsCountedWithinTheCourse) {
     EXPECT_EQ(builtInLessonLabel(0).toStdString(), "Lesson 1 of 5");
-    EXPECT_EQ(builtInLessonLabel(5).toStdString(), "Lesson 6 of 37");
+    EXPECT_EQ(builtInLessonLabel(5).toStdString(), "Lesson 6");
 }
 
 TEST(FirstLesson, IsFollowedByTheSecond) {
