@@ -24163,10 +24163,6 @@ Uses Qt %1.</source>
         <translation>其他保存方式</translation>
     </message>
     <message>
-        <source>This connection is read-only. To unlock it, click “read-only”.</source>
-        <translation>此连接是只读的。如需解锁，请单击“只读”。</translation>
-    </message>
-    <message>
         <source>Path</source>
         <translation>路径</translation>
     </message>

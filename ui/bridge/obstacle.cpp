@@ -8,6 +8,11 @@
 
 namespace viv {
 
+Obstacle Obstacle::locked() {
+    return {Kind::Locked, Session::tr("This connection is read-only."),
+            Session::tr("To unlock it, click “read-only”.")};
+}
+
 QString Obstacle::text() const {
     return oneAfterTheOther({reason, advice});
 }
@@ -31,8 +36,7 @@ std::optional<Obstacle> Session::whyNot(Need need) const {
     if (status_.readOnlyServer)
         return Obstacle{Unavailable, tr("The server has no quorum, so it accepts no writes."),
                         tr("Wait until the quorum is restored.")};
-    if (readOnly())
-        return Obstacle{Locked, tr("This connection is read-only."), tr("To unlock it, click “read-only”.")};
+    if (readOnly()) return Obstacle::locked();
     return {};
 }
 

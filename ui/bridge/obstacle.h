@@ -23,6 +23,8 @@ struct Obstacle {
     QString advice = {}; // A sentence that says what to do. It may be empty if there is a remedy.
     QString remedy = {}; // If set, the label of a button that emits Session::remedyAsked().
 
+    // Returns the obstacle of a read-only connection.
+    static Obstacle locked();
     // Returns the reason, followed by the advice.
     QString text() const;
     bool operator==(const Obstacle&) const = default;

@@ -154,7 +154,7 @@ void NodePage::follow(Settings& settings) {
 
 QString NodePage::lock() const {
     if (session_ && !session_->readOnly()) return {};
-    return tr("This connection is read-only. To unlock it, click “read-only”.");
+    return Obstacle::locked().text();
 }
 
 QWidget* NodePage::makeHead() {
