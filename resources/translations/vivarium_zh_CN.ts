@@ -4953,8 +4953,12 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>%1 的值接近数据包上限</translation>
     </message>
     <message>
-        <source>It has %1, and the limit is %2 (jute.maxbuffer).</source>
-        <translation>其大小为 %1，上限为 %2（jute.maxbuffer）。</translation>
+        <source>Servers do not report that limit. If yours differs, enter it in the monitoring settings, or use --packet-limit.</source>
+        <translation>服务器不会报告该上限。如果实际上限不同，请在监控设置中填写，或使用 --packet-limit。</translation>
+    </message>
+    <message>
+        <source>It has %1, and the assumed limit is %2 (jute.maxbuffer).</source>
+        <translation>其大小为 %1，假定的上限为 %2（jute.maxbuffer）。</translation>
     </message>
     <message>
         <source>The number of children grows by %1.</source>
@@ -9121,8 +9125,8 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>每个地址最多可有 %3 个连接（maxClientCnxns），客户端 %1 已占用 %2 个。</translation>
     </message>
     <message>
-        <source>Listing its %1 {child|children} takes about %2, and the limit is %3 (jute.maxbuffer).</source>
-        <translation>列出它的 %1 个子节点约需 %2，上限为 %3（jute.maxbuffer）。</translation>
+        <source>Listing its %1 {child|children} takes about %2, and the assumed limit is %3 (jute.maxbuffer).</source>
+        <translation>列出它的 %1 个子节点约需 %2，假定的上限为 %3（jute.maxbuffer）。</translation>
     </message>
     <message>
         <source>The ensemble commits %1 {write|writes} per second; the usual rate is %2.</source>

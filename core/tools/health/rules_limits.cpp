@@ -177,6 +177,12 @@ void checkDirectory(const Situation& situation, Alarm& alarm) {
     }
 }
 
+Sentence withPacketLimitNote(const Sentence& evidence) {
+    return followedBy(evidence,
+                      Core::tr("Servers do not report that limit. If yours differs, enter it in the "
+                               "monitoring settings, or use --packet-limit."));
+}
+
 void checkValues(const Situation& situation, Alarm& alarm) {
     const auto limit = static_cast<double>(situation.packetLimit);
     const auto measure = [&](const ZnodeTrend& znode) {
@@ -194,9 +200,10 @@ void checkValues(const Situation& situation, Alarm& alarm) {
             title = Core::tr("The value of %1 will exceed the packet limit in about %2", path,
                              durationText(size.secondsLeft() * 1s));
 
-        return alarm.raise(path, title,
-                           Core::tr("It has %1, and the limit is %2 (jute.maxbuffer).",
-                                    sizeText(static_cast<double>(znode.size.valueBytes)), sizeText(limit)));
+        const Sentence evidence =
+            Core::tr("It has %1, and the assumed limit is %2 (jute.maxbuffer).",
+                     sizeText(static_cast<double>(znode.size.valueBytes)), sizeText(limit));
+        return alarm.raise(path, title, withPacketLimitNote(evidence));
     };
 
     forZnodesNearLimit(situation, alarm, kPacketMargin, measure, describe);
@@ -214,9 +221,9 @@ void checkChildLists(const Situation& situation, Alarm& alarm) {
 
     const auto describe = [&](const ZnodeTrend& znode, const LimitUsage& size) -> Finding& {
         const std::string& path = znode.size.path;
-        Sentence evidence = Core::tr(
-            "Listing its %1 {child|children} takes about %2, and the limit is %3 (jute.maxbuffer).",
-            grouped(static_cast<double>(znode.size.children)), sizeText(size.value), sizeText(limit));
+        Sentence evidence = withPacketLimitNote(Core::tr(
+            "Listing its %1 {child|children} takes about %2, and the assumed limit is %3 (jute.maxbuffer).",
+            grouped(static_cast<double>(znode.size.children)), sizeText(size.value), sizeText(limit)));
         if (const auto rate = znode.children.rate())
             evidence = followedBy(evidence, Core::tr("The number of children grows by %1.", rateText(*rate)));
 

@@ -182,7 +182,7 @@ const ModelledIncident kModelledIncidents[] = {
     {"data-directory-growing", Severity::Warning, 1, [](Model& m) { m.servers[0].metrics["logdir_size"] = 4e10; },
      restoreServers, "Its snapshots and logs take 37.3 GB, but the tree holds only 977 kB."},
     {"large-value", Severity::Warning, 6, [](Model& m) { m.surveyed = {{"/big", 900'000, 0, 88, 0}}; }, restoreServers,
-     "The value of /big is near the packet limit. It has 879 kB, and the limit is 1.00 MB (jute.maxbuffer)."},
+     "The value of /big is near the packet limit. It has 879 kB, and the assumed limit is 1.00 MB (jute.maxbuffer). Servers do not report that limit. If yours differs, enter it in the monitoring settings, or use --packet-limit."},
     {"large-child-list", Severity::Critical, 6, [](Model& m) { m.surveyed = {{"/q", 0, 60'000, 1'200'000, 0}}; },
      restoreServers, "The child list of /q exceeds the packet limit. Listing its 60,000 children takes about 1.14 MB"},
     {"large-child-list", Severity::Warning, 60,
