@@ -18535,6 +18535,10 @@ The rest of the value cannot be shown. %1</source>
         <translation>文件中的路径（可选）</translation>
     </message>
     <message>
+        <source>%1 (chroot %2)</source>
+        <translation>%1（chroot %2）</translation>
+    </message>
+    <message>
         <source>%1 (not open)</source>
         <translation>%1（未打开）</translation>
     </message>

@@ -168,9 +168,15 @@ void CompareEnds::listSessions(const Session* from, const Session* to) {
     sessions_.clear();
 
     for (const Browser* browser : tabs_.browsers()) {
-        sessions_.emplace_back(browser->session());
+        Session* const session = browser->session();
+        sessions_.emplace_back(session);
+
+        // The paths are relative to the chroot, which the title has only if the connection has no name.
+        QString title = tabs_.titleOf(session);
+        const QString chroot = fromUtf8(session->options().connect.chroot);
+        if (!title.contains(chroot)) title = tr("%1 (chroot %2)").arg(title, chroot);
         for (QComboBox* box : {from_, to_})
-            box->addItem(tabs_.titleOf(browser->session()), kSessionSource);
+            box->addItem(title, kSessionSource);
     }
     if (past_) {
         sessions_.push_back(past_);

@@ -645,6 +645,18 @@ TEST_F(CompareWindow, ALongConnectionNameIsNotCutOff) {
     EXPECT_TRUE(wait([&] { return sources.width() > needed; })) << sources.width();
 }
 
+TEST_F(CompareWindow, ANamedConnectionShowsItsChroot) {
+    Connection connection;
+    connection.name = QStringLiteral("search");
+    zk::client::Options below = options();
+    below.connect.chroot = "/a";
+    console->connectTo(below, connection);
+    ASSERT_TRUE(connected());
+
+    CompareDialog::showFor(tabs(), {.session = console->session(), .path = "/"});
+    EXPECT_EQ(reviewPart<QComboBox>("compareFrom").currentText().toStdString(), "search (chroot /a)");
+}
+
 TEST_F(CompareWindow, NamesTheConnectionThatItWaitsFor) {
     console->ensemble()->act(zk::ensemble::Verb::Crash, 1);
     ASSERT_TRUE(wait([this] { return !console->session()->connected(); }));
