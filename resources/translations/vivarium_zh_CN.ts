@@ -8365,6 +8365,10 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>其 ACL 不允许此操作</translation>
     </message>
     <message>
+        <source>This connection has the chroot %1, so the new znode %1 has the full path %2. If you did not intend that, remove %1 from the destination path, or connect without the chroot.</source>
+        <translation>此连接的 chroot 为 %1，因此新节点 %1 的完整路径是 %2。如果这不是你的本意，请从目标路径中去掉 %1，或不带 chroot 重新连接。</translation>
+    </message>
+    <message>
         <source>Znodes that still have a temporary ACL entry and may lack their value: %1. Repeat the operation to finish them.</source>
         <translation>仍带有临时 ACL 条目且可能还没有值的节点：%1。请再次执行该操作以完成这些节点。</translation>
     </message>
@@ -10031,6 +10035,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Only values are copied, so %1 new {znode gives|znodes give} everyone full access.</source>
         <translation>由于只复制值，%1 个新节点允许所有人完全访问。</translation>
+    </message>
+    <message>
+        <source>This connection has no chroot. Delete %1 top-level {subtree|subtrees}, starting with %2? This cannot be undone.</source>
+        <translation>此连接没有 chroot。要删除 %1 棵顶层子树（第一棵是 %2）吗？此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>Nothing was written or deleted.</source>
+        <translation>没有写入或删除任何内容。</translation>
     </message>
     <message>
         <source>To overwrite the znodes that differ, use -f.</source>

@@ -150,6 +150,7 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
     if (terminals().out) loop.setHelpWidth(helpWidth());
     const bool asksUser = canAskUser() && (words.empty() || wasStartedByHand());
     loop.setRootGuard([asksUser](const auto& connect) { return permitRootDeletion(connect, asksUser); });
+    if (asksUser) loop.setConfirm(askYesOrNo);
     if (!words.empty()) return loop.runWords(words);
     const auto reader =
         makeTerminalReader([&loop](const std::string& line) { return loop.complete(line); }, historyFile());

@@ -170,6 +170,7 @@ int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
     }
 
     session_->setCodecs(decode_, encode_);
+    session_->setConfirm(confirm_);
     shell::Outcome outcome = session_->run(command, readsLines_ && scriptLine_ == 0);
     const client::Status status = session_->status();
     // After a lost connection the session reconnects by itself, so the advice waits until that has timed out.

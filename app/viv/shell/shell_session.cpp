@@ -153,6 +153,7 @@ std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command&
     environment.decode = decode_;
     environment.encode = encode_;
     environment.identities = identities_;
+    environment.confirm = confirm_;
     environment.now = [] {
         return WallTime{std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1)};
     };

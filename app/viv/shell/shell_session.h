@@ -54,6 +54,8 @@ class ShellSession {
         decode_ = std::move(decode);
         encode_ = std::move(encode);
     }
+    // Sets shell::Environment::confirm, which runs on the thread that calls run().
+    void setConfirm(shell::Confirm confirm) { confirm_ = std::move(confirm); }
     // Waits for the first server, at most so long.
     void awaitServer(std::chrono::milliseconds most);
     // The children's names, for completion; none where they are not known within a second.
@@ -79,6 +81,7 @@ class ShellSession {
     const Explain explain_;
     shell::Decode decode_;
     shell::Encode encode_;
+    shell::Confirm confirm_;
     std::vector<client::Identity> identities_; // It includes those that addauth has added.
 };
 

@@ -42,6 +42,8 @@ using Decode = std::function<Result<std::string>(const std::string& path, const 
 // Returns the bytes that store an edited result of Decode in the same form as `bytes`. It may block.
 using Encode = std::function<Result<std::string>(const std::string& path, const std::string& bytes,
                                                  const std::string& text)>;
+// Asks the user a question, and returns true for yes. It may block.
+using Confirm = std::function<bool(const std::string& question)>;
 
 // What the subtree commands and `get --decode` need from the program that runs them.
 struct Environment {
@@ -60,6 +62,8 @@ struct Environment {
     Encode encode = {};   // Serves `replace`, together with `decode`. It may be null.
     // The session's credentials, with which cp and import predict what the ACLs will allow.
     std::vector<client::Identity> identities = {};
+    // It is called through `background`. If it is null, as for a script, commands proceed without asking.
+    Confirm confirm = {};
 };
 
 struct Runner {

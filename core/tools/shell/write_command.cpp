@@ -1,8 +1,10 @@
 #include "shell/write_command.h"
 
+#include "base/bytes.h"
 #include "plan/executor.h"
 #include "shell/decoding.h"
 #include "shell/subtrees.h"
+#include "tree/path.h"
 #include "values/validity.h"
 
 #include <algorithm>
@@ -20,6 +22,22 @@ Sentence aclConflictMessage(const plan::Plan& plan) {
         plan.summary.aclConflicts, first->path);
 }
 
+// Returns a question if the plan deletes children of the server's root, or an empty message. If the user has
+// forgotten the chroot of an export, they are the data of every application.
+Sentence topLevelDeletionQuestion(const plan::Plan& plan) {
+    if (!plan.chroot.empty()) return {};
+
+    const auto isDeleted = [](const plan::Row& row) {
+        return row.isApplied() && row.action == plan::Action::Delete && tree::parentOf(row.path) == "/";
+    };
+    const auto first = std::ranges::find_if(plan.rows, isDeleted);
+    if (first == plan.rows.end()) return {};
+    return Core::tr(
+        "This connection has no chroot. Delete %1 top-level {subtree|subtrees}, starting with %2? "
+        "This cannot be undone.",
+        std::ranges::count_if(plan.rows, isDeleted), first->path);
+}
+
 void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>& write,
                     const std::shared_ptr<const plan::Plan>& plan) {
     if (task.command.has("delete") && plan->extrasProblem) return task.fail("Refused", plan->extrasProblem);
@@ -31,7 +49,15 @@ void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>&
             task.finish);
     };
     if (task.command.has("n")) return report(nullptr);
-    applyPlan(task, plan, nullptr, report);
+
+    const Sentence question = task.environment.confirm ? topLevelDeletionQuestion(*plan) : Sentence();
+    if (!question) return applyPlan(task, plan, nullptr, report);
+    offload(
+        task, [task, question] { return task.environment.confirm(withoutControls(question.english())); },
+        [task, plan, report](bool isConfirmed) {
+            if (!isConfirmed) return task.fail("Refused", Core::tr("Nothing was written or deleted."));
+            applyPlan(task, plan, nullptr, report);
+        });
 }
 
 } // namespace

@@ -87,4 +87,15 @@ Sentence unfinishedWarning(std::size_t count) {
                     count);
 }
 
+Sentence repeatedChrootWarning(const Plan& plan) {
+    if (plan.chroot.empty() || plan.isUndo || plan.isForFolder || !plan.transaction.empty()) return {};
+
+    const Row* const row = findRow(plan, plan.chroot);
+    if (row == nullptr || !row->isApplied() || row->action != Action::Create) return {};
+    return Core::tr(
+        "This connection has the chroot %1, so the new znode %1 has the full path %2. If you did not "
+        "intend that, remove %1 from the destination path, or connect without the chroot.",
+        plan.chroot, plan.chroot + plan.chroot);
+}
+
 } // namespace zk::plan

@@ -2,7 +2,7 @@
 // case, because they follow its path. They are empty for the enumerator None. Call them on any thread.
 #pragma once
 
-#include "plan/row.h"
+#include "plan/plan.h"
 
 namespace zk::plan {
 
@@ -19,5 +19,10 @@ Error expectedError(Risk risk);
 
 // Returns the warning for a stopped operation that has left this many znodes with a temporary ACL.
 Sentence unfinishedWarning(std::size_t count);
+
+// Returns a warning if the plan creates the chroot's own path below the chroot, or an empty message. That
+// happens if the paths of an export include the chroot. The paths are not corrected, because an export does
+// not record its chroot, and some applications do use a path such as /dubbo/dubbo.
+Sentence repeatedChrootWarning(const Plan& plan);
 
 } // namespace zk::plan

@@ -1,5 +1,8 @@
 // ACLs, sequence counters, quotas and chroots in cp, export, import and setAcl -R.
 #include "simulated_shell.h"
+#include "tests/seeds.h"
+
+#include <random>
 
 namespace zk::shell {
 namespace {
@@ -150,6 +153,71 @@ TEST_F(ShellWrites, ANewChrootTakesItsParentsAclLikeAnyOtherZnode) {
     run("import -f --keep-acls @/pay/. /");
     EXPECT_EQ(run("getAcl /"), expected);
     EXPECT_EQ(run("getAcl /password"), expected);
+}
+
+// The paths use only two names, so that many of them start with the chroot.
+std::string randomShortPath(std::mt19937& random) {
+    std::string path;
+    for (auto depth = 1 + random() % 2; depth > 0; --depth)
+        path += random() % 2 == 0 ? "/a" : "/b";
+    return path;
+}
+
+TEST(ShellChroots, AWriteWarnsExactlyIfItRepeatsTheChroot) {
+    for (const unsigned seed : test::SeedRange(100)) {
+        std::mt19937 random(seed);
+        SimulatedShell shell;
+        const std::string chroot = randomShortPath(random), exported = randomShortPath(random);
+        for (const std::string& path :
+             {chroot + "/kept", exported + "/x", chroot + randomShortPath(random) + "/y"})
+            shell.run("create -p " + path);
+        shell.run("export " + exported + " @/file.json");
+
+        shell.session = shell.connect(chroot);
+        const std::string destination = random() % 2 == 0 ? "" : " " + randomShortPath(random);
+        const std::string command = random() % 4 == 0 ? "cp -r /kept " + randomShortPath(random) + "/copy"
+                                                      : "import @/file.json" + destination;
+        const bool existed = shell.find(chroot + chroot) != nullptr;
+        const std::string preview = shell.run(command + " -n"), result = shell.run(command);
+
+        const bool isRepeated = !existed && shell.find(chroot + chroot) != nullptr;
+        const std::string warning = "the full path " + chroot + chroot + ".";
+        EXPECT_EQ(bool(mentions(preview, warning)), isRepeated) << command << "\n" << preview;
+        EXPECT_EQ(bool(mentions(result, warning)), isRepeated) << command << "\n" << result;
+    }
+}
+
+TEST_F(ShellWrites, DeletingTopLevelSubtreesNeedsConsent) {
+    run("create -p /solr/configs/products");
+    run("create -p /kafka/brokers");
+    std::vector<std::string> questions;
+    bool consents = false;
+    environment.confirm = [&](const std::string& question) {
+        questions.push_back(question);
+        return consents;
+    };
+
+    session = connect("/solr");
+    run("export / @/backup");
+    run("create /extra");
+    run("import -f --delete @/backup");
+    session = connect();
+    run("create /solr/extra");
+    run("import -f --delete @/backup /solr");
+    run("import -n -f --delete @/backup");
+    EXPECT_TRUE(questions.empty());
+
+    const Values before = values("/solr");
+    EXPECT_TRUE(mentions(run("import -f --delete @/backup", kStatusFailed), "Nothing was written"));
+    ASSERT_EQ(questions.size(), 1U);
+    EXPECT_TRUE(mentions(questions[0], "Delete 2 top-level subtrees, starting with /kafka?"));
+    EXPECT_EQ(values("/solr"), before);
+    EXPECT_EQ(find("/configs"), nullptr);
+
+    consents = true;
+    run("import -f --delete @/backup");
+    EXPECT_EQ(find("/solr"), nullptr);
+    EXPECT_NE(find("/configs/products"), nullptr);
 }
 
 TEST_F(ShellWrites, ZookeeperIsAnOrdinaryNameBelowAChroot) {

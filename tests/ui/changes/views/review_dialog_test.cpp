@@ -15,6 +15,7 @@
 #include "ui/value/models/compare_text.h"
 #include "ui/value/views/diff_dialog.h"
 
+#include <QFile>
 #include <QProcess>
 
 #include <random>
@@ -401,6 +402,22 @@ TEST_F(ReviewJobs, ZookeeperBelowAChrootIsAnOrdinaryZnode) {
     tree().remove();
     ASSERT_TRUE(applyReview("delete"));
     EXPECT_FALSE(exists("/config/zookeeper"));
+}
+
+TEST_F(ReviewJobs, AnImportWarnsIfItsPathsRepeatTheChroot) {
+    make("/solr");
+    QFile file(folder.filePath(QStringLiteral("recovered.txt")));
+    ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+    file.write("vivarium-branch 1\n/solr/configs\n");
+    file.close();
+
+    zk::client::Options below = options();
+    below.connect.chroot = "/solr";
+    console->connectTo(below, {});
+    ASSERT_TRUE(connected() && go("/"));
+    tree().importFrom(file.fileName());
+    const QString banner = reviewBannerText(settledReview().review());
+    EXPECT_TRUE(banner.contains(u"the full path /solr/solr.")) << banner.toStdString();
 }
 
 TEST_F(ReviewJobs, AnExportMentionsTheQuotasThatItOmits) {
