@@ -8,6 +8,7 @@
 #include "ui/changes/models/history_keys.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/notice_bar.h"
+#include "undo/history_copy.h"
 #include "vivarium/console.h"
 
 #include <QDir>
@@ -15,7 +16,6 @@
 #include <QRegularExpression>
 #include <QTimer>
 #include <algorithm>
-#include <filesystem>
 #include <utility>
 #include <vector>
 
@@ -133,15 +133,8 @@ static void copySharedHistory(Console& console, Session& session, const std::str
     });
 
     HistoryFolder& folder = console.histories().folder();
-    const auto pathOf = [&folder](const std::string& of) {
-        return QDir(fromUtf8(zk::undo::ChangeHistory(folder.path(), of).folder())).filesystemPath();
-    };
-    folder.post([from = pathOf(sharedKey), to = pathOf(key), copied] {
-        using std::filesystem::copy_options;
-        std::error_code error;
-        std::filesystem::copy(from, to, copy_options::recursive | copy_options::skip_existing, error);
-        copied(error);
-    });
+    const zk::undo::ChangeHistory from(folder.path(), sharedKey), to(folder.path(), key);
+    folder.post([from, to, copied] { copied(zk::undo::copyHistory(from, to)); });
 }
 
 // Offers a history that an earlier release stored for several routes. Only the user knows whose it is.

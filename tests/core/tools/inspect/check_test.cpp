@@ -561,10 +561,12 @@ TEST(DiscardedLogs, ARepairImprovesNoVerdictUntilTheHistoryHasTheTransactionsAga
         successor.advance(1);
         for (int index = 0; index < 30; ++index)
             successor.create("/other" + std::to_string(index));
-        fs::copy(successor.logPath({epoch, 1}), log, fs::copy_options::overwrite_existing);
+        fs::remove(log); // With MinGW, copy() cannot overwrite a file.
+        fs::copy(successor.logPath({epoch, 1}), log);
         EXPECT_FALSE(check(*server.open()).value().hasOnlyNotes());
 
-        fs::copy(intact, log, fs::copy_options::overwrite_existing);
+        fs::remove(log);
+        fs::copy(intact, log);
         EXPECT_TRUE(check(*server.open()).value().verdict.isClean());
     }
 }

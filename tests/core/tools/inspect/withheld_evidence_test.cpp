@@ -271,11 +271,13 @@ TEST(WithheldEvidence, AFolderHasTheVerdictOfItsConfiguration) {
         member.close();
 
         const auto fault = static_cast<Fault>(seed % 5);
-        if (fault == Fault::LogsCopied || fault == Fault::LogsMoved)
-            std::filesystem::copy(pathOf(member.logs()), pathOf(member.snapshots()));
         const Files files = findFiles(member.location()).value();
-        for (const DataFile& log : files.logs)
-            if (fault == Fault::LogsMoved) std::filesystem::remove(pathOf(log.path));
+        for (const DataFile& log : files.logs) {
+            const std::filesystem::path from = pathOf(log.path),
+                                        to = pathOf(member.snapshots()) / from.filename();
+            if (fault == Fault::LogsCopied) std::filesystem::copy(from, to);
+            if (fault == Fault::LogsMoved) std::filesystem::rename(from, to);
+        }
         if (fault != Fault::NoServerId)
             member.writeFile(member.path() + "/myid", fault == Fault::UnlistedServerId ? "7" : "2");
 

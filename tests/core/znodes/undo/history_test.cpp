@@ -3,6 +3,7 @@
 
 #include "tests/core/znodes/undo/scratch_folder.h"
 #include "undo/draft_store.h"
+#include "undo/history_copy.h"
 #include "undo/shared_log.h"
 
 #include <gtest/gtest.h>
@@ -33,6 +34,21 @@ class HistoryOnDisk : public testing::Test {
     ScratchFolder home;
     ChangeHistory history{home.path, "servers"};
 };
+
+TEST_F(HistoryOnDisk, ACopyAddsOnlyWhatTheOtherHistoryLacks) {
+    Change shared = saved(1000);
+    const ChangeHistory other(home.path, "other servers");
+    ASSERT_EQ(copyHistory(history, other), std::error_code());
+    ASSERT_EQ(other.load().size(), 1U);
+
+    shared.count = 7;
+    ASSERT_TRUE(other.save(shared));
+    saved(2000);
+    ASSERT_EQ(copyHistory(history, other), std::error_code());
+    ASSERT_EQ(other.load().size(), 2U);
+    EXPECT_EQ(other.load().front().count, 7U);
+    EXPECT_EQ(history.load().size(), 2U);
+}
 
 TEST_F(HistoryOnDisk, ImagesThatAreWrittenInPiecesFormAnOrdinaryRecord) {
     const acts::Images images(5, {"/a", std::string(600'000, 'x'), jute::openAcl(), {}});
