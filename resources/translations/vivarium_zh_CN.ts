@@ -10157,6 +10157,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>有 %1 个顺序计数器仍小于源中的值：%2。如果应用在那里创建顺序节点，序号可能重复。</translation>
     </message>
     <message>
+        <source>An undo cannot restore %1 sequence {counter|counters}, because of the limit of %2 steps: %3. The numbers of sequential znodes there would repeat.</source>
+        <translation>由于 %2 步的上限，撤销无法恢复 %1 个顺序计数器：%3。那里的顺序节点序号将会重复。</translation>
+    </message>
+    <message>
         <source>%1 sequence {counter|counters} cannot be advanced far enough, because of an ACL or the limit of %2 steps: %3. The numbers of sequential znodes there may repeat. To keep all counters, copy the servers&apos; data directory instead.</source>
         <translation>由于 ACL 或 %2 步的上限，有 %1 个顺序计数器无法推进到位：%3。那里的顺序节点序号可能重复。要保留所有计数器，请改为复制服务器的数据目录。</translation>
     </message>

@@ -169,4 +169,20 @@ void planCounters(Plan& plan) {
                      unreachable.size(), subtrees::kMaxCounterSteps, examplePaths(plan, unreachable)));
 }
 
+Sentence lostCountersWarning(const Plan& plan) {
+    std::vector<std::size_t> lost;
+    for (std::size_t index = 0; index < plan.rows.size(); ++index) {
+        const Row& row = plan.rows[index];
+        // Restoring a child advances the counter without a step.
+        const bool isOutOfReach = row.seen.counter - row.seen.children > subtrees::kMaxCounterSteps;
+        if (isOutOfReach && row.isApplied() && row.action == Action::Delete) lost.push_back(index);
+    }
+
+    if (lost.empty()) return {};
+    return Core::tr(
+        "An undo cannot restore %1 sequence {counter|counters}, because of the limit of %2 steps: %3. "
+        "The numbers of sequential znodes there would repeat.",
+        lost.size(), subtrees::kMaxCounterSteps, examplePaths(plan, lost));
+}
+
 } // namespace zk::plan

@@ -5,7 +5,7 @@
 // - Every counter is advanced beyond the sequential children that the plan writes.
 // - A znode that the plan creates also gets its source's counter, as far as kAffordableCounterSteps allows.
 //
-// The plan warns about each counter that stays behind. The function may be called on any thread.
+// The plan warns about each counter that stays behind. The functions may be called on any thread.
 #pragma once
 
 #include "plan/plan.h"
@@ -17,5 +17,8 @@ inline constexpr std::int64_t kAffordableCounterSteps = 1000;
 
 // Adds the advances and their warnings to the summary. It is a step of evaluate().
 void planCounters(Plan& plan);
+
+// Returns a warning if the plan deletes znodes whose counters an undo cannot restore, or an empty message.
+Sentence lostCountersWarning(const Plan& plan);
 
 } // namespace zk::plan

@@ -1,5 +1,6 @@
 #include "ui/changes/models/move_review.h"
 
+#include "plan/counters.h"
 #include "plan/messages.h"
 #include "tree/path.h"
 #include "ui/bridge/subtree_reader.h"
@@ -104,7 +105,11 @@ Review::Undoability MoveReview::undoability() const {
 
     const std::size_t bytes =
         deletion_->summary.undoBytes + (origin() == session() ? plan().summary.undoBytes : 0);
-    return bytes > Journal::of(*origin()).budget() ? Undoability::TooLarge : CopyReview::undoability();
+    if (bytes > Journal::of(*origin()).budget()) return Undoability::TooLarge;
+
+    const Undoability ofCopy = CopyReview::undoability();
+    const bool losesCounters = !lostCountersWarning(*deletion_).empty();
+    return ofCopy == Undoability::Complete && losesCounters ? Undoability::Partial : ofCopy;
 }
 
 void MoveReview::confirm() {

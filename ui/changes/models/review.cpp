@@ -1,6 +1,7 @@
 #include "ui/changes/models/review.h"
 
 #include "plan/comparison.h"
+#include "plan/counters.h"
 #include "plan/move.h"
 #include "ui/bridge/progress.h"
 #include "ui/bridge/shell_script.h"
@@ -271,8 +272,10 @@ bool Review::keepsAccess() const {
 Review::Undoability Review::undoability() const {
     if (session_ && plan().summary.undoBytes > Journal::of(*session_).budget()) return Undoability::TooLarge;
     if (!keepsCopy_) return Undoability::NoCopy;
-    return plan().summary.mayLockOut || model_->totals().irreversible > 0 ? Undoability::Partial
-                                                                          : Undoability::Complete;
+
+    const bool isPartial = plan().summary.mayLockOut || model_->totals().irreversible > 0 ||
+                           !lostCountersWarning(plan()).empty();
+    return isPartial ? Undoability::Partial : Undoability::Complete;
 }
 
 QString Review::script() const {

@@ -1,4 +1,5 @@
 // Reviews without their dialog, on a fake ZooKeeper: what they write, report and record for undo.
+#include "subtrees/sequence_counter.h"
 #include "tests/seeds.h"
 #include "tests/ui/bridge/app_znodes.h"
 #include "ui/changes/models/move_review.h"
@@ -147,6 +148,32 @@ TEST_F(Reviews, AnUnreadableZnodeIsAnnouncedAndRemains) {
     EXPECT_TRUE(reviewWarnings(*review).join(u' ').contains(u"1 znode cannot be read"));
     EXPECT_EQ(apply(), "Failed /app/a, Skipped /app");
     EXPECT_TRUE(tree().contains("/a/x"));
+}
+
+TEST_F(Reviews, AnUndoIsPromisedExactlyIfItCanRestoreTheCounters) {
+    for (const unsigned seed : zk::test::SeedRange(30)) {
+        std::mt19937 random(seed);
+        const std::string root = "/seed" + std::to_string(seed), queue = root + "/queue";
+        make(root);
+        make(queue);
+        for (auto child = random() % 4; child > 0; --child)
+            make(queue + "/n" + std::to_string(child));
+        const auto consumed = std::int32_t(zk::subtrees::kMaxCounterSteps - 2 + int(random() % 5));
+        inZooKeeper([&](FakeZooKeeper& keeper) { keeper.find(queue)->stat.cversion += 2 * consumed; });
+
+        begin<MoveReview>(root, root + "-moved");
+        ASSERT_TRUE(wait([this] { return review->canApply(); }));
+        const Review::Undoability ofMove = review->undoability();
+
+        begin(deletionRequest({root}));
+        const bool isPromised = review->undoability() == Review::Undoability::Complete;
+        EXPECT_EQ(review->undoability(), ofMove);
+        EXPECT_NE(reviewBannerText(*review).contains(u"An undo cannot restore"), isPromised);
+        ASSERT_EQ(apply(), "done");
+
+        beginUndo(journal().lastId());
+        EXPECT_NE(reviewWarnings(*review).join(u' ').contains(u"cannot be advanced far enough"), isPromised);
+    }
 }
 
 TEST_F(Reviews, AZnodeWithAHiddenAclIsDeletedOnlyWithoutACopy) {
