@@ -64,7 +64,8 @@ std::optional<std::string> afterSecretWord(std::string_view name) {
 }
 
 bool isSecretName(std::string_view name) {
-    if (name == "cToken") return false; // BookKeeper's ID of the client that created a ledger.
+    if (name == "cToken") return false;          // BookKeeper's ID of the client that created a ledger.
+    if (lastWordOf(name) == "pass") return true; // It must be a whole word, unlike in "bypass".
     const std::optional<std::string> rest = afterSecretWord(name);
     return rest && !isOneOf(*rest, kHarmlessEndings) && !isOneOf(*rest, kHarmlessNouns) &&
            !isOneOf(lastWordOf(name), kHarmlessEndings);
@@ -143,7 +144,9 @@ class SecretScanner {
         if (namesElement_ && isSecretName(word)) inSecretTag_ = true;
         namesElement_ = inTag_ && (word == "name" || word == "key" || (namesElement_ && has(end, ":")));
         if (word.ends_with("LoginModule")) sawLoginModule_ = true;
-        if (has(end, "://")) return maskUrlPassword(end + 3);
+        if (has(end, "://")) return maskUrlPassword(end + 3, ':');
+        // Oracle's URLs have the form jdbc:oracle:DRIVER:user/password@host.
+        if (has(start, "jdbc:oracle:")) return maskUrlPassword(end, '/');
         if (word.ends_with("-----BEGIN")) return maskPrivateKey(end);
         // ClickHouse stores its users as SQL: IDENTIFIED WITH type BY 'secret'.
         if (word == "BY" && has(end, " '")) return maskValue(end + 1, "");
@@ -161,14 +164,14 @@ class SecretScanner {
     }
 
     // The last @ before the query ends the credentials, because a password may contain @ and / unescaped.
-    void maskUrlPassword(std::size_t start) {
+    void maskUrlPassword(std::size_t start, char separator) {
         std::size_t end = start;
         while (end < text_.size() && std::string_view("? \"<\n").find(text_[end]) == std::string_view::npos &&
-               !has(end, "://"))
+               !has(end, "://") && !has(end, "jdbc:"))
             ++end;
         const std::string_view url = text_.substr(start, end - start);
-        const std::size_t colon = url.find(':'), at = url.rfind('@');
-        if (at != std::string_view::npos && colon < at) mask(start + colon + 1, start + at);
+        const std::size_t userEnd = url.find(separator), at = url.rfind('@');
+        if (at != std::string_view::npos && userEnd < at) mask(start + userEnd + 1, start + at);
     }
 
     // Masks the value that follows the name from `start` to `end`, if that is the name of a secret.

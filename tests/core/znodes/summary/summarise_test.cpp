@@ -114,7 +114,8 @@ TEST(Secrets, AreMaskedInElementsWithAttributesAndInJaas) {
           "<str name=\"secret\" a=\"b\">***</str>", "<password type=\"plain\" value=\"***\"/>text",
           "token:***", "token.prod:***", "user_bob=\"***\"",
           "a.DigestLoginModule required\n user_name = \"***\" user_b=\"***\";", "password.account=***",
-          "password.sms=***", "token.mail-service=***", "tokenizer.password=***"}) {
+          "password.sms=***", "token.mail-service=***", "tokenizer.password=***", "pass: ***", "DB_PASS=***",
+          "url=jdbc:oracle:thin:scott/***@//db:1521/a"}) {
         std::string text = masked;
         while (text.find(kMask) != std::string::npos)
             text.replace(text.find(kMask), kMask.size(), "9abc");
@@ -128,7 +129,8 @@ TEST(Secrets, SettingsThatOnlyDescribeOneAreNotMasked) {
          {"<f class=\"solr.LimitTokenCountFilterFactory\" maxTokenCount=\"10000\"/>", "TOKEN_TTL_SECONDS=60",
           "<f maxTokenLength=\"255\" tokenSeparator=\" \" tokenizerFactory=\"a\">b</f>",
           "password.min.length=8", "token_type: Bearer", "user_id=\"7\"", "<a user_level=\"7\"/>",
-          "http://auth-token:8080/", "token-1:2181,token-2:2181", "<secrets a=\"b\">\n<c>d</c></secrets>"})
+          "http://auth-token:8080/", "token-1:2181,token-2:2181", "bypass=3", "jdbc:oracle:thin:@//db:1521/a",
+          "<secrets a=\"b\">\n<c>d</c></secrets>"})
         EXPECT_EQ(withoutSecrets(text), text);
     for (const char* path : {"/config/password", "/db.password", "/API_KEY", "/api%2Dkey"})
         EXPECT_TRUE(isSecretZnode(path)) << path;
