@@ -1,6 +1,7 @@
 #include "vivarium/shutdown.h"
 
 #include "ui/bridge/error_text.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/changes/models/drafts.h"
 #include "ui/changes/views/write_confirmation.h"
 #include "ui/common/views/notice_bar.h"
@@ -41,6 +42,7 @@ void Shutdown::closeTab(Session* session) {
         if (lab != nullptr) console_.labs().offerToClose(*lab);
     };
     const auto list = [open = QPointer(session)] { return open ? lossesOf(*open) : Losses(); };
+    if (!list().empty()) window_->connections().bringToFront(session);
     confirmLosses(window_->notices(), {tr("Close the connection “%1”?").arg(session->name()),
                                        acceptanceOf(list(), tr("Close anyway")), list, closeNow, session});
 }

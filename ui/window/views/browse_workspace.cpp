@@ -324,9 +324,7 @@ void BrowseWorkspace::nameConnection() {
 }
 
 void BrowseWorkspace::askToClose(Session* session) {
-    if (session == nullptr) return;
-    connections_->bringToFront(session);
-    Q_EMIT closeSessionRequested(session);
+    if (session != nullptr) Q_EMIT closeSessionRequested(session);
 }
 
 void BrowseWorkspace::addPanel(QWidget* panel, const QString& name, const QString& title, PanelOf of) {

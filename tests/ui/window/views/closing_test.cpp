@@ -47,6 +47,26 @@ TEST_F(Closing, EveryWayNamesTheSameUnsavedChanges) {
     }
 }
 
+TEST_F(Closing, ABackgroundTabComesToTheFrontOnlyForAQuestion) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    type("edited");
+    Session* const edited = console->session();
+    connectAgain(false);
+    Session* const unedited = console->session();
+    connectToProduction();
+    ConnectionTabs& tabs = window().connections();
+    tabs.bringToFront(edited);
+
+    Q_EMIT tabs.closeAsked(unedited);
+    EXPECT_EQ(tabs.browsers().size(), 2U);
+    EXPECT_EQ(console->session(), edited);
+
+    tabs.step(1);
+    Q_EMIT tabs.closeAsked(edited);
+    EXPECT_EQ(console->session(), edited);
+    EXPECT_TRUE(notifies("1 unsaved change"));
+}
+
 TEST_F(Closing, WipingNamesTheUnsavedChanges) {
     isHostedElsewhere = true;
     ASSERT_NO_FATAL_FAILURE(start());
