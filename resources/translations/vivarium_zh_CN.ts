@@ -16015,7 +16015,7 @@ The rest of the value cannot be shown. %1</source>
         <translation>（null）</translation>
     </message>
     <message>
-        <source>Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.</source>
+        <source>Not saved: your edit breaks the %1 syntax. %2 Save again to write it anyway.</source>
         <translation>未保存：编辑后的内容不是有效的 %1。%2 再次保存将强制写入。</translation>
     </message>
     <message>
@@ -23891,8 +23891,8 @@ Uses Qt %1.</source>
         <translation>运行时间</translation>
     </message>
     <message>
-        <source>The uptime that the server reports</source>
-        <translation>服务器报告的运行时间</translation>
+        <source>The uptime that the server reports. Apache ZooKeeper resets it at each election.</source>
+        <translation>服务器报告的运行时间。Apache ZooKeeper 在每次选举后将其重置。</translation>
     </message>
     <message>
         <source>yes</source>

@@ -50,7 +50,7 @@ std::optional<ValueProblem> problemOfEdit(const std::string& path, const ValueDo
 QString notSavedText(const ValueProblem& problem, Syntax syntax) {
     if (problem.fault)
         return QCoreApplication::translate(
-                   "Value", "Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.")
+                   "Value", "Not saved: your edit breaks the %1 syntax. %2 Save again to write it anyway.")
             .arg(nameOf(syntax), sentenceOf(*problem.fault));
     return QCoreApplication::translate("Value", "Not saved. %1 Save again to write it anyway.")
         .arg(fromCore(problem.message));

@@ -109,7 +109,8 @@ QVariant MembersModel::headerData(int section, Qt::Orientation orientation, int 
         {tr("Watches"), tr("The number of watches that this server's clients have set")},
         {tr("Req/s"), tr("The requests that the server receives per second, including reads and heartbeats")},
         {tr("Version"), tr("The version of the server's software")},
-        {tr("Uptime"), tr("The uptime that the server reports")}};
+        {tr("Uptime"),
+         tr("The uptime that the server reports. Apache ZooKeeper resets it at each election.")}};
     return role == Qt::DisplayRole ? titles[section].first : titles[section].second;
 }
 

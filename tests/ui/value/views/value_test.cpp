@@ -57,7 +57,7 @@ TEST_F(Value, BrokenJsonIsSavedAtTheSecondWordOnly) {
     EXPECT_TRUE(wait([this] { return editor().note().startsWith(QStringLiteral("Line 1, column 13:")); }))
         << "one sees it while one types: " << editor().note().toStdString();
     page().save();
-    EXPECT_TRUE(editor().note().startsWith(QStringLiteral("Not saved: your edit makes this JSON invalid")))
+    EXPECT_TRUE(editor().note().startsWith(QStringLiteral("Not saved: your edit breaks the JSON syntax")))
         << editor().note().toStdString();
     EXPECT_EQ(bytesOf("/config"), whole);
     save();
