@@ -409,7 +409,7 @@ TEST_F(Registry, TheSearchOpensLessons) {
     EXPECT_EQ(search("herd"), "Lesson 30: A lock without a herd");
     EXPECT_TRUE(window().classroom().isVisible());
     ASSERT_EQ(chosen.size(), 1);
-    EXPECT_TRUE(chosen.front().back().toString().startsWith(u"Lesson 30 "));
+    EXPECT_EQ(chosen.front().back().toString().toStdString(), "Lesson 30");
 }
 
 TEST_F(Registry, MenusShowOnlyShortcutsThatWorkOnThePage) {
