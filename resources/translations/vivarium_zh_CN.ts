@@ -5249,8 +5249,20 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>%1 不允许 cons，因此缺少会话信息。</translation>
     </message>
     <message>
-        <source>Limits or directory sizes are missing for %1, because conf or dirs is not allowed.</source>
-        <translation>%1 不允许 conf 或 dirs，因此缺少上限或目录大小。</translation>
+        <source>Limits are missing for %1, because conf is not allowed.</source>
+        <translation>%1 不允许 conf，因此缺少上限。</translation>
+    </message>
+    <message>
+        <source>Directory sizes are missing for %1, because dirs is not allowed.</source>
+        <translation>%1 不允许 dirs，因此缺少目录大小。</translation>
+    </message>
+    <message>
+        <source>directory sizes</source>
+        <translation>目录大小</translation>
+    </message>
+    <message>
+        <source>Line %1 adds the first non-ASCII character, which is stored as UTF-8. Java often reads properties as ISO-8859-1. An escape such as \u00e4 works with both.</source>
+        <translation>第 %1 行添加了第一个非 ASCII 字符，它按 UTF-8 保存。Java 经常按 ISO-8859-1 读取 properties。\u00e4 这样的转义在两种编码下都有效。</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid AdminServer command. Use a name such as monitor, optionally followed by ?key=value.</source>
@@ -9653,8 +9665,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>截至 %1 的已知缺陷：%2。其中一些只影响特定配置。发行版常常会向后移植修复，而不改变版本号。</translation>
     </message>
     <message>
-        <source>Add these commands to four_letter_word_white_list in the keeper_server section. Keep the commands that are allowed now, because probes may need them. Restart one server at a time, and wait for it to rejoin.</source>
-        <translation>请把这些命令加入 keeper_server 部分的 four_letter_word_white_list。请保留目前已允许的命令，因为探针可能需要它们。请逐台重启服务器，并等待每台重新加入集群。</translation>
+        <source>Add %1 to four_letter_word_white_list in the keeper_server section. Keep the commands that are allowed now, because probes may need them. Restart one server at a time, and wait for it to rejoin.</source>
+        <translation>请把 %1 加入 keeper_server 部分的 four_letter_word_white_list。请保留目前已允许的命令，因为探针可能需要它们。请逐台重启服务器，并等待每台重新加入集群。</translation>
     </message>
     <message>
         <source>Digests were not checked for %1, because mntr does not count mismatches there. Different data on the servers can go unnoticed.</source>
@@ -9861,8 +9873,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>对于 %1，此列表并不完整，因为 3.8 之前的版本已停止支持，Apache 不再检查它们的缺陷。</translation>
     </message>
     <message>
-        <source>Add these commands to 4lw.commands.whitelist in zoo.cfg. Keep the commands that are allowed now, because probes may need them. Restart one server at a time, and wait for it to rejoin. Anyone who can reach the client port can then send these commands.</source>
-        <translation>请把这些命令加入 zoo.cfg 的 4lw.commands.whitelist。请保留目前已允许的命令，因为探针可能需要它们。请逐台重启服务器，并等待每台重新加入集群。此后，任何能访问客户端端口的人都可以发送这些命令。</translation>
+        <source>Add %1 to 4lw.commands.whitelist in zoo.cfg. Keep the commands that are allowed now, because probes may need them. Restart one server at a time, and wait for it to rejoin. Anyone who can reach the client port can then send these commands.</source>
+        <translation>请把 %1 加入 zoo.cfg 的 4lw.commands.whitelist。请保留目前已允许的命令，因为探针可能需要它们。请逐台重启服务器，并等待每台重新加入集群。此后，任何能访问客户端端口的人都可以发送这些命令。</translation>
     </message>
     <message>
         <source>Directory sizes are missing for %1.</source>

@@ -34,11 +34,24 @@ bool isRelease34(const MemberTrend& trend) {
     return predates(trend, {3, 5, 0});
 }
 
-Sentence whitelistRemedy(const Situation& situation) {
+bool isKeeper(const Situation& situation) {
+    return std::ranges::any_of(situation.members,
+                               [](const auto& each) { return each.member.product == Product::Keeper; });
+}
+
+Sentence whitelistRemedy(const Situation& situation, const std::string& commands) {
+    if (isKeeper(situation))
+        return Core::tr(
+            "Add %1 to four_letter_word_white_list in the keeper_server section. Keep the commands "
+            "that are allowed now, because probes may need them. Restart one server at a time, "
+            "and wait for it to rejoin.",
+            commands);
+
     Sentence remedy =
-        Core::tr("Add these commands to 4lw.commands.whitelist in zoo.cfg. Keep the commands that are "
+        Core::tr("Add %1 to 4lw.commands.whitelist in zoo.cfg. Keep the commands that are "
                  "allowed now, because probes may need them. Restart one server at a time, and wait for it "
-                 "to rejoin. Anyone who can reach the client port can then send these commands.");
+                 "to rejoin. Anyone who can reach the client port can then send these commands.",
+                 commands);
     if (std::ranges::any_of(situation.members, isRelease34)) return remedy;
     return followedBy(Core::tr("Specify the AdminServer port, which is 8080 by default and needs no restart. "
                                "If the AdminServer is disabled, allow the commands instead."),
@@ -111,11 +124,6 @@ void addMovedServers(const Situation& situation, std::vector<Gap>& gaps) {
             Core::tr("Before you restart a server, compare the server.N lines in all zoo.cfg files.")));
 }
 
-bool isKeeper(const Situation& situation) {
-    return std::ranges::any_of(situation.members,
-                               [](const auto& each) { return each.member.product == Product::Keeper; });
-}
-
 // Apache ZooKeeper refuses most commands by default, so the verdict states all of them in one short sentence.
 Verdict::Omission refusedCommandsOmission(const Situation& situation, const Sentence& topics,
                                           const std::string& commands) {
@@ -141,11 +149,7 @@ void addRefusedCommands(const Situation& situation, std::vector<Gap>& gaps) {
         // Liveness probes send ruok, so a line without it would make Kubernetes restart the servers.
         const std::string words = "srvr,mntr,cons,conf,dirs,ruok";
         gaps.push_back({std::move(missing),
-                        keeper ? Core::tr("Add these commands to four_letter_word_white_list in the "
-                                          "keeper_server section. Keep the commands that are allowed now, "
-                                          "because probes may need them. Restart one server at a time, and "
-                                          "wait for it to rejoin.")
-                               : whitelistRemedy(situation),
+                        {},
                         keeper ? "<four_letter_word_white_list>" + words + "</four_letter_word_white_list>"
                                : "4lw.commands.whitelist=" + words,
                         command == "cons"});
@@ -179,16 +183,21 @@ void addRefusedCommands(const Situation& situation, std::vector<Gap>& gaps) {
         add(Core::tr("Sessions are missing for %1, because cons is not allowed.", who), Core::tr("sessions"),
             "cons");
 
-    if (const auto who = servingThat([](const auto& each) {
-            return each.readings.size() > 2 &&
-                   (each.settings.empty() || (!each.directoryBytes && !lacksDirs(each)));
-        }))
-        add(Core::tr("Limits or directory sizes are missing for %1, because conf or dirs is not allowed.",
-                     who),
-            Core::tr("limits"), "conf,dirs");
+    if (const auto who =
+            servingThat([](const auto& each) { return each.readings.size() > 2 && each.settings.empty(); }))
+        add(Core::tr("Limits are missing for %1, because conf is not allowed.", who), Core::tr("limits"),
+            "conf");
 
-    for (Gap& gap : gaps)
+    if (const auto who = servingThat([](const auto& each) {
+            return each.readings.size() > 2 && !each.directoryBytes && !lacksDirs(each);
+        }))
+        add(Core::tr("Directory sizes are missing for %1, because dirs is not allowed.", who),
+            Core::tr("directory sizes"), "dirs");
+
+    for (Gap& gap : gaps) {
+        gap.remedy = whitelistRemedy(situation, commands);
         gap.omission = refusedCommandsOmission(situation, topics, commands);
+    }
 }
 
 } // namespace

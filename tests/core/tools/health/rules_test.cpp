@@ -374,7 +374,7 @@ TEST(WithheldEvidence, TheDefaultWhitelistIsOneShortOmission) {
 
     EXPECT_EQ(verdict.outcome(), Verdict::Outcome::NoneFound);
     EXPECT_EQ(verdict.summary(), "Quorum: 3 of 3 voters are serving. Missing information: disks, digests, "
-                                 "watches, sessions, limits.");
+                                 "watches, sessions, limits, directory sizes.");
     EXPECT_EQ(verdict.remedy(),
               "Specify the AdminServer port, or add mntr,cons,conf,dirs to 4lw.commands.whitelist.");
 }

@@ -208,6 +208,16 @@ TEST(Tracker, GapsNameTheServersAndTheSetting) {
     EXPECT_TRUE(model.poll().gaps[0].setting.starts_with("<four_letter_word_white_list>"));
 }
 
+TEST(Tracker, ARemedyNamesOnlyTheRefusedCommand) {
+    for (const std::string command : {"cons", "conf"}) {
+        ModelledEnsemble model;
+        model.refused[0] = command;
+        EXPECT_NE(model.poll(4).gaps.at(0).remedy.english().find("Add " + command + " to 4lw"),
+                  std::string::npos)
+            << model.report.gaps[0].remedy.english();
+    }
+}
+
 TEST(Tracker, AReportStatesThatDigestsWereNotChecked) {
     ModelledEnsemble model;
     model.servers[1].metrics.erase("digest_mismatches_count");
