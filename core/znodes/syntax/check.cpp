@@ -1,6 +1,7 @@
 #include "syntax/check.h"
 
 #include "syntax/json_text.h"
+#include "syntax/properties_check.h"
 #include "syntax/xml_check.h"
 #include "syntax/yaml_check.h"
 
@@ -20,26 +21,6 @@ std::vector<Fault> faultsOfJson(std::string_view text) {
         faults.back().stopsParser = false;
     }
     return faults;
-}
-
-// java.util.Properties rejects only "\u" without four hexadecimal digits.
-std::vector<Fault> faultsOfProperties(std::string_view text) {
-    bool startsLine = true, isComment = false;
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        const char character = text[at];
-        if (startsLine && character != ' ' && character != '\t') {
-            isComment = character == '#' || character == '!';
-            startsLine = false;
-        }
-        if (character == '\n' || character == '\r') startsLine = true;
-        if (character != '\\' || isComment) continue;
-
-        if (!text.substr(++at).starts_with('u')) continue;
-        const std::string_view digits = text.substr(at + 1, 4);
-        if (digits.size() < 4 || digits.find_first_not_of("0123456789abcdefABCDEF") != std::string_view::npos)
-            return {faultAt(text, at - 1, Core::tr("“\\u” needs four hexadecimal digits."))};
-    }
-    return {};
 }
 
 } // namespace

@@ -33,7 +33,7 @@ std::optional<Fault> newFaultOf(std::string_view before, std::string_view after,
 
 // Returns a fault that stops the parser at this byte offset.
 Fault faultAt(std::string_view text, std::size_t offset, Sentence what);
-// Returns the message for a key that a JSON object or a YAML mapping contains twice.
+// Returns the message for a key that a JSON object, a YAML mapping or properties contain twice.
 Sentence duplicateKey(std::string_view key);
 // Returns a message such as "Line 3, column 7: A value is missing here."
 Sentence describe(const Fault& fault);

@@ -3,6 +3,7 @@
 #include "base/characters.h"
 #include "formats/znode_text.h"
 #include "summary/secrets.h"
+#include "syntax/properties_check.h"
 #include "syntax/xml_check.h"
 #include "values/encoding_change.h"
 
@@ -67,6 +68,20 @@ std::optional<syntax::Fault> declarationFaultOf(const Buffer* bytes) {
                            Core::tr("This character is stored as UTF-8, but the value declares %1. Declare "
                                     "UTF-8, or use a character reference such as &#246;.",
                                     declared));
+}
+
+// Properties that are all ASCII do not reveal which encoding their application expects.
+Sentence firstUtf8InProperties(const std::string& path, const std::string& before, const std::string& after) {
+    if (!path.ends_with(".properties")) return {};
+
+    const Content old = unpack(before).content, now = unpack(after).content;
+    if (!old.isText || !now.isText || syntax::firstNonAsciiInProperties(old.bytes)) return {};
+    const auto offset = syntax::firstNonAsciiInProperties(now.bytes);
+    if (!offset) return {};
+
+    return Core::tr("Line %1 adds the first non-ASCII character, which is stored as UTF-8. Java often reads "
+                    "properties as ISO-8859-1. An escape such as \\u00e4 works with both.",
+                    syntax::faultAt(now.bytes, *offset, {}).line);
 }
 
 // Returns the first line that has the mask in place of a secret.
@@ -144,10 +159,12 @@ std::vector<ValueProblem> problemsOfValue(const std::string& path, const Buffer*
             edited ? problemOfText(*edited, before, after) : problemOfStoredText(path, before, after, decode))
         problems.push_back(std::move(*problem));
 
-    const bool mayChangeEncoding =
-        before != nullptr && *before && after && !(edited && edited->keepsEncoding);
-    if (Sentence change = mayChangeEncoding ? encodingChange(path, **before, *after, decode) : Sentence())
-        problems.push_back({Kind::Encoding, std::move(change)});
+    if (before == nullptr || !*before || !after) return problems;
+
+    Sentence change =
+        edited && edited->keepsEncoding ? Sentence() : encodingChange(path, **before, *after, decode);
+    if (!change) change = firstUtf8InProperties(path, **before, *after);
+    if (change) problems.push_back({Kind::Encoding, std::move(change)});
     return problems;
 }
 

@@ -15,7 +15,7 @@ struct ValueProblem {
         Conflict, // It has Git's conflict markers.
         Syntax,   // It is not valid in the syntax of the znode's name or old value.
         Empty,    // It is empty, but the old value had settings.
-        Encoding, // It is stored in another encoding or compression.
+        Encoding, // It is stored in another encoding or compression than its application may expect.
     };
 
     Kind kind;

@@ -2,6 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include <random>
+#include <set>
+
 namespace zk::syntax {
 namespace {
 
@@ -49,6 +52,35 @@ TEST(SyntaxCheck, BlamesAChangeOnlyForItsOwnFaults) {
     EXPECT_TRUE(newFaultOf("", "{\"a\": ${A}}", Syntax::Json));
     EXPECT_FALSE(newFaultOf("{\"a\": ${A}}", "{\"b\": ${B}", Syntax::Json));
     EXPECT_FALSE(newFaultOf("", "", Syntax::Json));
+}
+
+TEST(SyntaxCheck, ReportsExactlyTheRepeatedKeysOfProperties) {
+    for (unsigned seed = 0; seed < 500; ++seed) {
+        std::mt19937 random(seed);
+        const auto pick = [&](const std::vector<std::string>& all) { return all[random() % all.size()]; };
+        const std::string newline = pick({"\n", "\r\n"});
+
+        std::string text;
+        std::set<std::string> keys;
+        std::vector<int> expected;
+        for (int entry = 0; entry < 8; ++entry) {
+            const std::string other = pick({"", "", "# a=1 \\", "! b=\\u", "  ", "word", "#---"});
+            if (other == "#---") keys.clear();
+            if (!other.empty()) text += other + newline;
+
+            const std::string key = pick({"a", "b", "a.b", "a\\=b", "a\\ b", "名"});
+            if (!keys.insert(key).second) expected.push_back(1 + int(std::ranges::count(text, '\n')));
+            text += pick({"", " \t"}) + key + pick({"=", " = ", ":", " "});
+            text += pick({"1", "a=1", "c:\\\\users\\\\", "x,\\" + newline + "  a=1", "\\u00e4"}) + newline;
+        }
+
+        std::vector<int> lines;
+        for (const Fault& fault : faultsOf(text, Syntax::Properties))
+            lines.push_back(fault.line);
+        EXPECT_EQ(lines, expected) << text;
+        EXPECT_TRUE(canParse(text, Syntax::Properties)) << text;
+        EXPECT_FALSE(canParse(text + "z=\\" + newline + "#\\u12", Syntax::Properties)) << text;
+    }
 }
 
 TEST(SyntaxCheck, IsBoundedForHostileText) {

@@ -63,6 +63,21 @@ TEST(ValueValidity, ReportsUtf8InXmlThatDeclaresAnotherEncoding) {
     EXPECT_FALSE(warns("/a", "<a/>", "<?xml version='1.0'?><a encoding='GBK'>Köln</a>"));
 }
 
+TEST(ValueValidity, ReportsTheFirstUtf8SettingOfProperties) {
+    for (const formats::Packing packing : formats::packings()) {
+        const auto warnsFor = [packing](const char* path, const char* before, const char* after) {
+            return warns(path, packed(before, packing), packed(after, packing));
+        };
+        EXPECT_TRUE(warnsFor("/a.properties", "a=1", "a=1\nb=Köln"));
+        EXPECT_TRUE(warnsFor("/a.properties", "# 注释\na=1", "# 注释\na=订单"));
+
+        EXPECT_FALSE(warnsFor("/a.properties", "a=1", "# 注释\na=2"));
+        EXPECT_FALSE(warnsFor("/a.properties", "a=1", "a=K\\u00f6ln"));
+        EXPECT_FALSE(warnsFor("/a.properties", "a=ö", "a=Köln"));
+        EXPECT_FALSE(warnsFor("/a", "a=1", "a=Köln")) << "Only the name shows that Java reads it.";
+    }
+}
+
 TEST(ValueValidity, ReportsAChangeOfTheEncoding) {
     const Decode readsGbk = [](const std::string&, const std::string&) {
         return Content{"a=中", true, {}, Sentence::data("GBK")};

@@ -255,11 +255,11 @@ TEST_F(CompareWindow, ChosenLinesAreCheckedAndNeverReplaceALaterVersion) {
 }
 
 TEST_F(CompareWindow, AChosenLineThatRepeatsAKeyIsReported) {
-    setByOther("/a/config", "a=1\nb=1\nsize=2\n");
-    setByOther("/b/config", "size=1\na=1\nb=1\n");
+    setByOther("/a/config", "[pool]\na=1\nb=1\nsize=2\n"); // No syntax check knows this format.
+    setByOther("/b/config", "[pool]\nsize=1\na=1\nb=1\n");
     open();
     toggleLine(QStringLiteral("+ size"));
-    EXPECT_TRUE(reviewShows("would repeat a key in line 4"));
+    EXPECT_TRUE(reviewShows("would repeat a key in line 5"));
 
     toggleLine(QStringLiteral("- size"));
     EXPECT_EQ(settledReview().review().plan().summary.invalidValues, 0U);
