@@ -13138,8 +13138,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>无响应</translation>
     </message>
     <message>
-        <source>%1 since %2</source>
-        <translation>%1，自 %2 起</translation>
+        <source>%1, seen since %2</source>
+        <translation>%1，发现于 %2</translation>
     </message>
     <message>
         <source>Added in the monitoring settings</source>
@@ -20944,8 +20944,8 @@ This lab runs in another process.</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>since %1</source>
-        <translation>自 %1 起</translation>
+        <source>seen since %1</source>
+        <translation>发现于 %1</translation>
     </message>
     <message>
         <source>Explain logs</source>
@@ -23531,8 +23531,8 @@ Uses Qt %1.</source>
         <translation>zxid %1</translation>
     </message>
     <message>
-        <source>since %1</source>
-        <translation>自 %1 起</translation>
+        <source>seen since %1</source>
+        <translation>发现于 %1</translation>
     </message>
     <message>
         <source>Server %1: %2</source>

@@ -168,7 +168,8 @@ QString memberAddressText(const zk::health::Member& member) {
 QString memberToolTip(const zk::health::Member& member) {
     QStringList lines{fromUtf8(zk::client::toString(member.address))};
     if (member.since.ms != 0)
-        lines += HealthSummaryText::tr("%1 since %2").arg(memberStateText(member), momentText(member.since));
+        lines +=
+            HealthSummaryText::tr("%1, seen since %2").arg(memberStateText(member), momentText(member.since));
     if (member.problem) lines += fromCore(member.problem);
     if (member.addedByUser) lines += HealthSummaryText::tr("Added in the monitoring settings");
     return lines.join(QLatin1Char('\n'));

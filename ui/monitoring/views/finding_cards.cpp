@@ -112,7 +112,7 @@ void FindingCard::setFinding(const zk::health::Finding& finding) {
     setTexts(healthLevelOf(finding.severity), fromCore(finding.title), fromCore(finding.evidence));
     setAccessibleName(tr("%1: %2").arg(severityText(finding.severity), title_->text()));
     remedy_->setText(fromCore(finding.remedy));
-    since_->setText(tr("since %1").arg(momentText(finding.since).chopped(3))); // Without the seconds.
+    since_->setText(tr("seen since %1").arg(momentText(finding.since).chopped(3))); // Without the seconds.
     since_->setVisible(finding.since.ms != 0);
     showRemedy_->setVisible(!finding.remedy.empty());
     showRemedy_->setAccessibleDescription(oneAfterTheOther({accessibleName(), remedy_->text()}));

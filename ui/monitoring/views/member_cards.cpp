@@ -53,7 +53,7 @@ void MemberCard::setMember(const zk::health::Member& member) {
     if (member.zxid)
         zxid_->setText(tr("zxid %1").arg(zxidText(*member.zxid)));
     else if (member.polled.ms != 0)
-        zxid_->setText(tr("since %1").arg(momentText(member.since)));
+        zxid_->setText(tr("seen since %1").arg(momentText(member.since)));
     else
         zxid_->setText(QString());
 
