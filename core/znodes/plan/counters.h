@@ -19,6 +19,7 @@ inline constexpr std::int64_t kAffordableCounterSteps = 1000;
 void planCounters(Plan& plan);
 
 // Returns a warning if the plan deletes znodes whose counters an undo cannot restore, or an empty message.
+// It is a step of evaluate(), which stores it in the summary.
 Sentence lostCountersWarning(const Plan& plan);
 
 } // namespace zk::plan

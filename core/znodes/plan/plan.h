@@ -63,6 +63,7 @@ struct Summary {
     std::int64_t counterSteps = 0;        // The steps of all `advances`.
     std::size_t offeredCounters = 0;      // The counters that CounterRule::All would advance further.
     std::int64_t offeredCounterSteps = 0; // The additional steps that this would take.
+    Sentence lostCounters = {}; // A warning if an undo cannot restore the counters of deleted znodes.
 
     std::vector<Sentence> warnings = {}; // Problems that applying the plan may cause or leave behind.
     std::vector<Sentence> details = {};  // Further facts for a review or a dry run.

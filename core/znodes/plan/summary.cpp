@@ -1,6 +1,7 @@
 // Counts the rows of a plan, and collects the warnings that concern several of them.
 #include "plan/evaluation.h"
 
+#include "plan/counters.h"
 #include "tree/path.h"
 #include "writes/request_limit.h"
 
@@ -164,6 +165,7 @@ void summarise(Plan& plan) {
     noteKeptValues(plan);
     noteAcls(plan);
     noteOversizedValues(plan);
+    plan.summary.lostCounters = lostCountersWarning(plan);
 }
 
 } // namespace zk::plan

@@ -1,6 +1,5 @@
 #include "ui/changes/models/move_review.h"
 
-#include "plan/counters.h"
 #include "plan/messages.h"
 #include "tree/path.h"
 #include "ui/bridge/subtree_reader.h"
@@ -108,7 +107,7 @@ Review::Undoability MoveReview::undoability() const {
     if (bytes > Journal::of(*origin()).budget()) return Undoability::TooLarge;
 
     const Undoability ofCopy = CopyReview::undoability();
-    const bool losesCounters = !lostCountersWarning(*deletion_).empty();
+    const bool losesCounters = !deletion_->summary.lostCounters.empty();
     return ofCopy == Undoability::Complete && losesCounters ? Undoability::Partial : ofCopy;
 }
 

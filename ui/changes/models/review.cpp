@@ -1,7 +1,6 @@
 #include "ui/changes/models/review.h"
 
 #include "plan/comparison.h"
-#include "plan/counters.h"
 #include "plan/move.h"
 #include "ui/bridge/progress.h"
 #include "ui/bridge/shell_script.h"
@@ -274,7 +273,7 @@ Review::Undoability Review::undoability() const {
     if (!keepsCopy_) return Undoability::NoCopy;
 
     const bool isPartial = plan().summary.mayLockOut || model_->totals().irreversible > 0 ||
-                           !lostCountersWarning(plan()).empty();
+                           !plan().summary.lostCounters.empty();
     return isPartial ? Undoability::Partial : Undoability::Complete;
 }
 

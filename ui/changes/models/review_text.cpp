@@ -1,7 +1,6 @@
 #include "ui/changes/models/review_text.h"
 
 #include "plan/comparison.h"
-#include "plan/counters.h"
 #include "plan/messages.h"
 #include "subtrees/sequence_counter.h"
 #include "tree/acl.h"
@@ -266,8 +265,7 @@ QStringList reviewWarnings(const Review& review) {
             Review::tr("This operation is too large to undo, because the undo history is limited to %1. "
                        "Before you continue, back up any data that you need.")
                 .arg(sizeText(qint64(Journal::of(*review.session()).budget())));
-    if (review.undoability() == Review::Undoability::Partial)
-        warnings += fromCore(lostCountersWarning(shown));
+    if (review.undoability() == Review::Undoability::Partial) warnings += fromCore(summary.lostCounters);
     if (summary.invalidValues > 0)
         warnings += Review::tr("%Ln selected values are invalid.", nullptr, int(summary.invalidValues));
     if (summary.atRisk > 0)
