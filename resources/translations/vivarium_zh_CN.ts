@@ -12105,8 +12105,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 自己的 server.N 行中的地址与其他服务器使用的不同。除非该地址经过转发，否则下一次选举可能失败。</translation>
     </message>
     <message>
-        <source>%1 skipped {item was|items were} not compared.</source>
-        <translation>有 %1 项被跳过，未参与比较。</translation>
+        <source>%1 {item is|items are} excluded from the comparison.</source>
+        <translation>有 %1 项不在比较范围内。</translation>
     </message>
     <message>
         <source>%1 {value was|values were} not compared, because the source has none.</source>

@@ -60,7 +60,7 @@ Verdict verdictOf(const Plan& comparison) {
         if (count > 0) verdict.omit({id, std::move(reason), {}, Verdict::Omission::Effect::NarrowsScope});
     };
     narrow("excluded", counts.excluded,
-           Core::tr("%1 skipped {item was|items were} not compared.", counts.excluded));
+           Core::tr("%1 {item is|items are} excluded from the comparison.", counts.excluded));
     narrow("no-values", counts.withoutValue,
            Core::tr("%1 {value was|values were} not compared, because the source has none.",
                     counts.withoutValue));

@@ -106,6 +106,7 @@ void CompareDialog::compare() {
     // The user can change either end in the window while the comparison is open.
     for (Session* end : {source->session, destination}) {
         if (end == nullptr || !tabs_.hasTab(end)) continue;
+        tabs_.recordUse(end);
         connect(&Journal::of(*end), &Journal::entered, &review(), [this] { scheduleUpdate(); });
         connect(&Journal::of(*end), &Journal::undone, &review(), [this] {
             resultRow_->hide();

@@ -125,9 +125,8 @@ void CompareEnds::startFrom(const ComparisonSource& source) {
         pastWarning_ = source.warning;
     }
 
-    const Session* to = tabs_.current().session();
-    for (const Browser* browser : tabs_.browsers())
-        if (to == source.session) to = browser->session();
+    const Session* to = isPast ? tabs_.current().session() : tabs_.lastUsedExcept(source.session);
+    if (to == nullptr && !isPast) to = source.session;
 
     listSessions(source.session, to);
     QString path = fromUtf8(source.path);
@@ -174,7 +173,8 @@ void CompareEnds::listSessions(const Session* from, const Session* to) {
         // The paths are relative to the chroot, which the title has only if the connection has no name.
         QString title = tabs_.titleOf(session);
         const QString chroot = fromUtf8(session->options().connect.chroot);
-        if (!title.contains(chroot)) title = tr("%1 (chroot %2)").arg(title, chroot);
+        if (!chroot.isEmpty() && browser->name() != browser->connection().hosts)
+            title = tr("%1 (chroot %2)").arg(title, chroot);
         for (QComboBox* box : {from_, to_})
             box->addItem(title, kSessionSource);
     }

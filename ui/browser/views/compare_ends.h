@@ -22,7 +22,7 @@ class CompareEnds : public QWidget {
   public:
     CompareEnds(ConnectionTabs& tabs, QWidget* parent);
 
-    // Chooses a source, which must have a session, and the same path on another connection if there is one.
+    // Chooses a source, which must have a session, and the same path on the last used other connection.
     // A session without a tab is a past tree. If its path is outside the chroot of the destination, the
     // comparison starts from that chroot instead.
     void startFrom(const ComparisonSource& source);

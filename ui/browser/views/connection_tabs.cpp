@@ -131,6 +131,20 @@ QString ConnectionTabs::titleOf(const Session* session) const {
     return tab < 0 ? QString() : title(tab);
 }
 
+void ConnectionTabs::recordUse(const Session* session) {
+    const int tab = tabOf(session);
+    if (tab < 0) return;
+
+    std::erase(byUse_, browserOf(tab));
+    byUse_.insert(byUse_.begin(), browserOf(tab));
+}
+
+Session* ConnectionTabs::lastUsedExcept(const Session* session) const {
+    for (const Browser* browser : byUse_)
+        if (browser->session() != session) return browser->session();
+    return nullptr;
+}
+
 QStringList ConnectionTabs::titles() const {
     QStringList all;
     for (int tab = 0; tab < bar_->count(); ++tab)
@@ -328,6 +342,7 @@ void ConnectionTabs::remove(Session* session) {
     Browser* browser = browserOf(tab);
     browser->setSession(nullptr);
     cares_.erase(browser);
+    std::erase(byUse_, browser);
     QWidget* page = placeOf(browser);
     place_->removeWidget(page);
     {
@@ -396,6 +411,7 @@ void ConnectionTabs::showMenu(const QPoint& where) {
 void ConnectionTabs::showCurrent() {
     bar_->setVisible(bar_->count() > 1 || current().isProduction());
     place_->setCurrentWidget(placeOf(&current()));
+    recordUse(current().session());
     Q_EMIT currentChanged();
 }
 

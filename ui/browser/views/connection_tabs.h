@@ -45,6 +45,10 @@ class ConnectionTabs : public QWidget {
     int count() const;
     std::vector<Browser*> browsers() const; // in the order of the tabs
     bool hasTab(const Session* session) const { return tabOf(session) >= 0; }
+    // Records that the user has worked with a session. Bringing its tab to the front also does so.
+    void recordUse(const Session* session);
+    // Returns the most recently used session other than this one, or null if there is no other tab.
+    Session* lastUsedExcept(const Session* session) const;
     QString titleOf(const Session* session) const;
     QStringList titles() const; // in the order of the tabs
     std::vector<Session*> sessionsOf(const Connection& saved) const;
@@ -105,6 +109,7 @@ class ConnectionTabs : public QWidget {
     std::map<const Browser*, Care> cares_; // what was known of the servers of each
     std::map<QString, Care> savedCares_;   // The last known settings of each saved connection, by ID.
     Settings* settings_ = nullptr;
+    std::vector<Browser*> byUse_; // All tabs, with the most recently used one first.
 };
 
 } // namespace viv

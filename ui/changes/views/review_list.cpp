@@ -66,8 +66,10 @@ ReviewList::ReviewList(Review& review, QWidget* parent)
     column->addWidget(filters_);
     column->addWidget(table_, 1);
 
+    connect(splitter_, &QSplitter::splitterMoved, this, [this] { wasSplitterMoved_ = true; });
     connect(&model_, &ReviewModel::totalsChanged, this, &ReviewList::showTotals);
     connect(&model_, &ReviewModel::modelReset, this, [this] {
+        widenTable();
         fitValueColumn();
         table_->setCurrentIndex(model_.index(0, ReviewModel::PathColumn));
         if (model_.rowCount() == 0) showValues();
@@ -294,22 +296,47 @@ void ReviewList::showTotals() {
     showCurrentRow();
 }
 
-// Long paths take width from the values, because the whole value also appears next to the table.
-void ReviewList::fitValueColumn() {
-    constexpr int kMeasuredRows = 200, kSlack = 4;
+// Returns the width in pixels that the paths and the values share.
+int ReviewList::sharedWidth() const {
     int shared = table_->viewport()->width();
     for (const int fixed : {ReviewModel::CheckColumn, ReviewModel::ActionColumn, ReviewModel::WarningColumn})
         shared -= table_->columnWidth(fixed);
-    shared = std::max(0, shared);
+    return std::max(0, shared);
+}
 
+// Returns the width in pixels that the paths of the first rows need.
+int ReviewList::neededPathWidth() const {
+    constexpr int kMeasuredRows = 200, kSlack = 4;
     int longestPath = 0;
     for (int row = 0; row < std::min(model_.rowCount(), kMeasuredRows); ++row)
         longestPath = std::max(longestPath,
                                table_->sizeHintForIndex(model_.index(row, ReviewModel::PathColumn)).width());
+    return longestPath + kSlack;
+}
 
-    const int widest = shared * (request_.isComparison ? 50 : 40) / 100, narrowest = shared * 30 / 100;
+// A comparison's table starts narrow. It grows for long paths, unless the user has moved the splitter.
+void ReviewList::widenTable() {
+    constexpr int kValueWidth = 220, kNarrowestDifferences = 520;
+    if (!request_.isComparison || wasSplitterMoved_ || model_.rowCount() == 0 || !isVisible()) return;
+
+    const int total = splitter_->width() - splitter_->handleWidth();
+    const int missing = neededPathWidth() + zoomed(kValueWidth) - sharedWidth();
+    const int width = std::min(rows_->width() + missing, total - zoomed(kNarrowestDifferences));
+    if (width > rows_->width()) splitter_->setSizes({width, total - width});
+}
+
+// Long paths take width from the values, because the whole value also appears next to the table.
+void ReviewList::fitValueColumn() {
+    const int shared = sharedWidth();
+    const int widest = shared * (request_.isComparison ? 70 : 40) / 100, narrowest = shared * 30 / 100;
     table_->header()->resizeSection(ReviewModel::ValueColumn,
-                                    std::clamp(shared - longestPath - kSlack, narrowest, widest));
+                                    std::clamp(shared - neededPathWidth(), narrowest, widest));
+}
+
+void ReviewList::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    QMetaObject::invokeMethod(this, &ReviewList::widenTable,
+                              Qt::QueuedConnection); // This follows the layout.
 }
 
 bool ReviewList::eventFilter(QObject* watched, QEvent* event) {

@@ -44,12 +44,16 @@ class ReviewList : public QWidget {
 
   protected:
     void changeEvent(QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
     void makeFilters();
     void makeTable();
     void fitActionColumn();
+    int sharedWidth() const;
+    int neededPathWidth() const;
+    void widenTable();
     void fitValueColumn();
     void makeDetails(Review& review);
     void findInDifferences();
@@ -75,7 +79,8 @@ class ReviewList : public QWidget {
     QPushButton* open_ = nullptr;
     ReviewDifferences* lines_ = nullptr;
     FindBar* find_ = nullptr; // Created when it is first needed.
-    int actionWidth_ = 0;     // The width that fitActionColumn() has set last.
+    bool wasSplitterMoved_ = false;
+    int actionWidth_ = 0; // The width that fitActionColumn() has set last.
 };
 
 } // namespace viv

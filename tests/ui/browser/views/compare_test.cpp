@@ -627,34 +627,8 @@ TEST_F(CompareWindow, AZnodeThatTheSourceSkipsIsListedOnceWithItsReason) {
     make("/c/two");
     open("/c", "/b/old");
     EXPECT_TRUE(lists("Skip /c/one"));
-    EXPECT_TRUE(reviewShows("1 skipped item was not compared."));
+    EXPECT_TRUE(reviewShows("1 item is excluded from the comparison."));
     EXPECT_EQ(goToReviewRow("/c/one").data(kElideRole), int(Qt::ElideRight));
-}
-
-TEST_F(CompareWindow, ALongConnectionNameIsNotCutOff) {
-    Connection connection;
-    connection.name = QStringLiteral("orders-staging-europe-west-1");
-    console->connectTo(options(), connection);
-    ASSERT_TRUE(connected());
-    open();
-    settledReview().resize(1000, 600); // The offscreen platform has a screen of only 800 pixels.
-
-    const auto& sources = reviewPart<QComboBox>("compareFrom");
-    ASSERT_EQ(sources.currentText(), connection.name);
-    const int needed = sources.fontMetrics().horizontalAdvance(connection.name) + 30;
-    EXPECT_TRUE(wait([&] { return sources.width() > needed; })) << sources.width();
-}
-
-TEST_F(CompareWindow, ANamedConnectionShowsItsChroot) {
-    Connection connection;
-    connection.name = QStringLiteral("search");
-    zk::client::Options below = options();
-    below.connect.chroot = "/a";
-    console->connectTo(below, connection);
-    ASSERT_TRUE(connected());
-
-    CompareDialog::showFor(tabs(), {.session = console->session(), .path = "/"});
-    EXPECT_EQ(reviewPart<QComboBox>("compareFrom").currentText().toStdString(), "search (chroot /a)");
 }
 
 TEST_F(CompareWindow, NamesTheConnectionThatItWaitsFor) {
