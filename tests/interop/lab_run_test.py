@@ -37,6 +37,11 @@ class Wrapper(RunCase):
         self.assertIn("jute.maxbuffer is 4096", (kept / "viv-ensemble.log").read_text())
         self.script("viv shell stat /kept", "--dir", kept)
 
+    def test_a_shell_command_that_fails_at_once_closes_its_session(self):
+        script = "for i in $(seq 12); do viv shell import missing.txt; done; viv shell mntr | grep global_sessions"
+        sessions = int(self.script(script, "--servers", "1").stdout.split()[1])
+        self.assertLessEqual(sessions, 2)  # The last command has two sessions of its own.
+
     def test_the_log_of_a_detached_lab_includes_the_start(self):
         taken = self.enterContext(socket.create_server(("127.0.0.1", 0))).getsockname()[1]
         self.up("--dir", "lab", "--servers", "1", "--set", "admin.enableServer=true", "--set", f"admin.serverPort={taken}")

@@ -94,20 +94,6 @@ Sentence whyNoServer(const client::ConnectString& connect, const std::optional<T
     return {};
 }
 
-// Decides whether `deleteall /` may run. Apache's zkCli.sh fails because it cannot delete /zookeeper, which
-// does not exist below a chroot.
-Result<void> permitRootDeletion(const client::ConnectString& connect, bool asksUser) {
-    const auto refused = make_error_code(boost::system::errc::operation_not_permitted);
-    if (std::getenv("VIV_AS_ZKCLI") != nullptr && connect.chroot.empty())
-        return Error{refused, Sentence::data("zkCli.sh cannot delete the root (/), so nothing was deleted. "
-                                             "Check the path. To delete every znode, use viv shell.")};
-    if (!asksUser) return {};
-
-    const std::string target = toString(connect.servers) + connect.chroot;
-    if (askYesOrNo("Delete all znodes of " + target + "? This cannot be undone.")) return {};
-    return Error{refused, Sentence::data("Nothing was deleted.")};
-}
-
 int runShell(const ShellArguments& arguments, const std::vector<std::string>& words,
              const ensemble::AddressFilter& mayDial) {
     auto options = toOptions(arguments);
@@ -148,9 +134,7 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
     loop.setPinTarget([](const auto& target) { return launch::makeFinder()->pinned(target, {}); });
     loop.setCodecs(launch::consoleDecoder(), launch::consoleEncoder());
     if (terminals().out) loop.setHelpWidth(helpWidth());
-    const bool asksUser = canAskUser() && (words.empty() || wasStartedByHand());
-    loop.setRootGuard([asksUser](const auto& connect) { return permitRootDeletion(connect, asksUser); });
-    if (asksUser) loop.setConfirm(askYesOrNo);
+    if (canAskUser() && (words.empty() || wasStartedByHand())) loop.setConfirm(askYesOrNo);
     if (!words.empty()) return loop.runWords(words);
     const auto reader =
         makeTerminalReader([&loop](const std::string& line) { return loop.complete(line); }, historyFile());

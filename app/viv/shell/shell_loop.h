@@ -61,9 +61,6 @@ class ShellLoop {
         decode_ = std::move(decode);
         encode_ = std::move(encode);
     }
-    // Sets the function that is called before `deleteall /`. If it returns an error, nothing is deleted.
-    using RootGuard = std::function<Result<void>(const client::ConnectString& connect)>;
-    void setRootGuard(RootGuard guard) { rootGuard_ = std::move(guard); }
     // Sets the function that asks the user a command's question. By default, commands do not ask.
     void setConfirm(shell::Confirm confirm) { confirm_ = std::move(confirm); }
     // Sets the function that ties the target of a `connect` command to the engine that is current then.
@@ -102,7 +99,6 @@ class ShellLoop {
     shell::Decode decode_;
     shell::Encode encode_;
     PinTarget pinTarget_;
-    RootGuard rootGuard_;
     shell::Confirm confirm_;
     std::unique_ptr<health::MonitorService> monitors_;
     std::unique_ptr<health::Monitor> monitor_; // It is kept between commands, to remember the members.

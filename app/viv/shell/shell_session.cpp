@@ -122,7 +122,11 @@ ShellSession::ShellSession(ensemble::Dialer& dialer, client::Options options, bo
     });
 }
 
-ShellSession::~ShellSession() = default;
+// A command can fail before the handshake has ended. The session would then remain until it expires.
+ShellSession::~ShellSession() {
+    constexpr std::chrono::milliseconds kHandshakeTimeout{500};
+    if (status().lastError.empty()) awaitServer(kHandshakeTimeout);
+}
 
 client::Status ShellSession::status() const {
     const std::lock_guard lock(shared_->mutex);
