@@ -169,6 +169,8 @@ class Search(RunCase):
         lines = self.script(f"exec 2>&-; {script}", "--faults", "lose-reply", status=1).stdout.splitlines()
         self.assertEqual(lines[:2], ["1 run   wrong count     lost response to create /c",
                                      "2 runs  ConnectionLoss  2 requests (--verbose lists them)"])
+        self.assertEqual([line.split(":")[0] for line in lines if line.startswith("Failed in")],
+                         ["Failed in 1 run", "Failed in 2 runs, for example"])
         self.assertNotIn("--expect", "".join(lines))
         saved = pathlib.Path(next(line for line in lines if "Whole output" in line).split(": ")[1]).read_text()
         self.assertIn("first line\n1\n", saved)

@@ -93,7 +93,8 @@ class SearchProgressPrinter {
     void print(const faultsearch::Report& report, const faultsearch::Progress& progress) {
         if (progress.toRepeat > 0) {
             clearLine();
-            std::cerr << Core::tr("Repeating %1 failed {run|runs} twice.\n", progress.toRepeat);
+            std::cerr << Core::tr("Repeating %1 of %2 failed {run|runs} twice.\n", progress.toRepeat,
+                                  progress.failed);
         }
         if (progress.done == 0)
             std::cerr << Core::tr("Selected %1 {request|requests}. Trying %2 {fault|faults}, with a timeout "

@@ -129,6 +129,13 @@ std::string runCount(std::size_t runs) {
     return fmt::format("{} {}", runs, runs == 1 ? "run" : "runs");
 }
 
+std::size_t runsOf(const EndingGroup& ending) {
+    std::size_t runs = 0;
+    for (const FailureGroup& group : ending)
+        runs += group.size();
+    return runs;
+}
+
 // If an error is too long for the table, its package is omitted first.
 std::string headlineCell(const std::string& headline) {
     std::string cell = health::singleLineUtf8(headline);
@@ -166,9 +173,7 @@ std::string endingsTable(const std::vector<EndingGroup>& endings, bool isVerbose
     std::vector<std::size_t> runs;
     std::vector<std::string> headlines;
     for (const EndingGroup& ending : endings) {
-        runs.emplace_back();
-        for (const FailureGroup& group : ending)
-            runs.back() += group.size();
+        runs.push_back(runsOf(ending));
         headlines.push_back(headlineCell(ending.front().front()->ending.headline));
     }
     if (endings.empty()) return {};
@@ -200,7 +205,10 @@ std::string failuresText(const search::Report& report, const RepeatCommand& repe
                                  group.front()->ending.kind == search::Ending::Kind::ConnectionError;
             const std::string details =
                 isBrief ? prefixedLines(evidenceText({}, run.keptDirectory), "  ") : runDetails(run, report);
-            text += fmt::format("Failed in {}: {}\n{}\n", runCount(group.size()), faultSentence(group),
+            const bool isExample = !isVerbose && ending.size() > 1;
+            const std::string runs =
+                isExample ? runCount(runsOf(ending)) + ", for example" : runCount(group.size());
+            text += fmt::format("Failed in {}: {}\n{}\n", runs, faultSentence(group),
                                 failureText(*group.front(), details, report, repeat));
         }
     return text;
