@@ -482,7 +482,14 @@ void HistoryPlot::mousePressEvent(QMouseEvent* event) {
     press_ = {event->position().x(), note != nullptr ? note->voted : zk::kNever};
 }
 
+bool HistoryPlot::isBeingAimedAt() const {
+    const auto isLink = [this](const zk::health::HistoryNote& note) { return data_.canActivate(note); };
+    return pointer_ && !aiming_.hasExpired() && std::ranges::any_of(data_.notes, isLink);
+}
+
 void HistoryPlot::mouseMoveEvent(QMouseEvent* event) {
+    constexpr std::chrono::seconds kAimingTime(2);
+    aiming_.setRemainingTime(kAimingTime);
     pointer_ = event->position();
     if (navigable_ && press_ && event->buttons().testFlag(Qt::LeftButton)) {
         const double moved = pointer_->x() - press_->x;

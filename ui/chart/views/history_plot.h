@@ -5,6 +5,7 @@
 // scale with the widget's font.
 #pragma once
 
+#include <QDeadlineTimer>
 #include <QtCharts/QChartView>
 
 #include "ui/chart/views/history_plot_layout.h"
@@ -59,6 +60,9 @@ class HistoryPlot : public QChartView {
     // These two return what the plot draws, apart from the selection.
     const HistoryPlotLayout::Marks& marks() const { return layout_.marks(); }
     const std::vector<Line>& lines() const { return drawn_; }
+    // Returns true if the plot has an election to click, and the pointer has moved over the plot in the last
+    // two seconds. A new history would then move the election away from the pointer.
+    bool isBeingAimedAt() const;
 
     QSize sizeHint() const override { return {320, 150}; }
     QSize minimumSizeHint() const override { return {160, 110}; }
@@ -129,6 +133,7 @@ class HistoryPlot : public QChartView {
     std::optional<Press> press_;
     int wheel_ = 0;                  // The rotation since the last zoom step, in eighths of a degree.
     std::optional<QPointF> pointer_; // Set while the pointer determines the selection.
+    QDeadlineTimer aiming_;
     bool navigable_ = false;
 };
 

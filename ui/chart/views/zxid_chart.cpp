@@ -68,7 +68,10 @@ ZxidChart::ZxidChart(QWidget* parent)
         reload();
     });
     pace_.setSingleShot(true);
-    connect(&pace_, &QTimer::timeout, this, &ZxidChart::reload);
+    connect(&pace_, &QTimer::timeout, this, [this] {
+        if (plot_->isBeingAimedAt()) return pace_.start(kChartDelay);
+        reload();
+    });
 }
 
 void ZxidChart::follow(OpenLab* lab, EnsembleHealth* health) {

@@ -318,6 +318,35 @@ TEST_F(InventedChart, AnElectionIsActivatedByItsBandItsLabelAndEnter) {
     EXPECT_FALSE(labelWith("Replay"));
 }
 
+TEST_F(InventedChart, DoesNotScrollWhileTheUserAimsAtAnElection) {
+    invent(3, 0);
+    open({1280, 180});
+    const auto shown = plot().history();
+    write(5, 50);
+    chart->invalidate();
+
+    // The pointer keeps moving until another chart, which was invalidated later, has reloaded.
+    ZxidChart other;
+    int reloads = 0;
+    other.setSource([&](std::chrono::seconds) {
+        ++reloads;
+        return zk::health::MetricHistory();
+    });
+    other.show();
+    const QPoint band = plot().marks().bands.front().box.center().toPoint();
+    const auto aim = [&] {
+        QMouseEvent move(QEvent::MouseMove, band, band, Qt::NoButton, Qt::NoButton, Qt::NoModifier);
+        QApplication::sendEvent(plot().viewport(), &move);
+        other.invalidate();
+        return reloads >= 2;
+    };
+    aim();
+    ASSERT_TRUE(QTest::qWaitFor(aim));
+    EXPECT_EQ(plot().history(), shown);
+
+    EXPECT_TRUE(QTest::qWaitFor([&] { return plot().history() != shown; }, 20'000)) << "The pointer rests.";
+}
+
 TEST_F(InventedChart, APausedChartZoomsAboutThePointerAndScrolls) {
     invent(3, 0);
     open({1280, 400});
