@@ -218,7 +218,10 @@ void SummaryView::showTexts() {
     QStringList facts;
     for (const auto& [label, value] : summary_.facts) {
         QString text = SummaryTableModel::textOf(value);
-        if (text.size() > kLongestSummaryFact) text = text.left(kLongestSummaryFact) + QChar(0x2026);
+        // Generated names often differ only at their end.
+        if (text.size() > kLongestSummaryFact)
+            text =
+                text.left(kLongestSummaryFact / 3) + QChar(0x2026) + text.right(2 * kLongestSummaryFact / 3);
         // No-break spaces keep each fact on one line.
         if (!text.isEmpty())
             facts += tr("%1: %2").arg(fromCore(label.title), text).replace(QLatin1Char(' '), QChar::Nbsp);

@@ -55,6 +55,16 @@ TEST_F(Summaries, SecretsAreMaskedUntilTheyAreRevealed) {
     EXPECT_TRUE(showsContenders(QStringLiteral("token=***")));
 }
 
+TEST_F(Summaries, ALongNameKeepsBothEnds) {
+    make("/job");
+    make("/job/a__lock__", "first" + std::string(60, 'x') + "core_node7",
+         zk::jute::CreateMode::EphemeralSequential);
+    ASSERT_TRUE(go("/job"));
+    const QLabel* const facts = child<QLabel>("summaryFacts");
+    ASSERT_TRUE(wait([&] { return facts->text().contains(u"first"); }));
+    EXPECT_TRUE(facts->text().contains(u"core_node7")) << facts->text().toStdString();
+}
+
 TEST_F(Summaries, ReplaceOnlyTheEmptyValueOfAParent) {
     openLock();
     EXPECT_TRUE(inFront());
