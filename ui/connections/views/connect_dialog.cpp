@@ -534,8 +534,10 @@ void ConnectDialog::judge() {
     identities_->setInClear(!entered.tls.on && !entered.tunnel.on && !isHere(entered.hosts));
     showTarget(entered);
     const QString problem = problemOf(entered);
-    for (QWidget* each : {group_->parentWidget(), static_cast<QWidget*>(notes_)})
-        form_->setRowVisible(each, !entered.name.isEmpty());
+    for (QWidget* each : {group_->parentWidget(), static_cast<QWidget*>(notes_)}) {
+        each->setEnabled(!entered.name.isEmpty());
+        form_->labelForField(each)->setEnabled(!entered.name.isEmpty());
+    }
     keep_->setVisible(!entered.name.isEmpty() && !secretNames(entered).isEmpty());
     pages_->setTabText(IdentitiesTab, entered.users.isEmpty()
                                           ? tr("&Identities")

@@ -127,6 +127,11 @@ void ConnectionListView::select(const QString& id) {
     setCurrentIndex(rows_->index(rows_->rowOf(ListRowKind::Saved, id)));
 }
 
+void ConnectionListView::markAsFront(const QString& id) {
+    delegate_->setFrontId(id);
+    viewport()->update();
+}
+
 void ConnectionListView::selectBestMatch() {
     setCurrentIndex(rows_->index(rows_->bestMatch()));
 }

@@ -23,6 +23,9 @@ class ConnectionListView : public QListView {
     ConnectionList& rows() const { return *rows_; }
     // Selects a saved connection. If it is not listed, clears the selection.
     void select(const QString& id);
+    // Highlights the saved connection that the window shows, regardless of the selection. The ID may be
+    // empty.
+    void markAsFront(const QString& id);
     // Selects the entry that matches the filter best, or the first entry if there is no filter.
     void selectBestMatch();
     // Opens the current row, or folds or unfolds it if it is a heading.

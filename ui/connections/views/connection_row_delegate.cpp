@@ -83,12 +83,15 @@ void ConnectionRowDelegate::paint(QPainter* painter, const QStyleOptionViewItem&
     painter->setRenderHint(QPainter::Antialiasing);
     painter->setFont(option.font);
     const bool isSelected = option.state.testFlag(QStyle::State_Selected);
-    const bool isHighlighted = isSelected || option.state.testFlag(QStyle::State_MouseOver);
-    if (isHighlighted) {
-        painter->setPen(Qt::NoPen);
-        painter->setBrush(isSelected ? theme.selection : theme.hover);
-        painter->drawRoundedRect(rect.adjusted(0, 1, 0, -1), 6, 6);
-    }
+    const bool isHovered = option.state.testFlag(QStyle::State_MouseOver);
+    const bool isHighlighted = isSelected || isHovered;
+
+    // In the sidebar, a filled row is the connection that the window shows. Selecting a row only outlines it.
+    const bool isFilled = isWide ? isSelected : row.kind == ListRow::Kind::Saved && row.key == frontId_;
+    const bool isOutlined = isSelected && !isFilled && option.state.testFlag(QStyle::State_HasFocus);
+    painter->setPen(isOutlined ? QPen(theme.accent) : QPen(Qt::NoPen));
+    painter->setBrush(isFilled ? QBrush(theme.selection) : isHovered ? QBrush(theme.hover) : QBrush());
+    painter->drawRoundedRect(rect.adjusted(0, 1, 0, -1), 6, 6);
 
     if (row.kind == ListRow::Kind::Heading) {
         paintHeading(*painter, rect, row, theme);

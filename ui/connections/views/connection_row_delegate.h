@@ -18,6 +18,8 @@ class ConnectionRowDelegate : public QStyledItemDelegate {
     ConnectionRowDelegate(const ConnectionList& list, Layout layout, QObject* parent);
 
     Layout layout() const { return layout_; }
+    // Sets the ID of the saved connection that the window shows. The compact layout highlights its row.
+    void setFrontId(const QString& id) { frontId_ = id; }
     // Returns the height of a row in pixels.
     int heightOf(int row) const;
     // Returns the link at `point` in the row of a saved connection that occupies `rect`.
@@ -36,6 +38,7 @@ class ConnectionRowDelegate : public QStyledItemDelegate {
 
     const ConnectionList& list_;
     const Layout layout_;
+    QString frontId_;
 };
 
 } // namespace viv

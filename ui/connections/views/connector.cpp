@@ -41,6 +41,14 @@ auto loginSettingsOf(const Connection& connection) {
     return std::tie(connection.hosts, connection.tunnel, connection.tls, connection.users, connection.sasl);
 }
 
+// Returns true if the connections differ, but only in their name, group, notes or colour.
+bool differOnlyInLabels(const Connection& before, Connection after) {
+    if (before == after) return false;
+    std::tie(after.name, after.group, after.notes, after.colour) =
+        std::tie(before.name, before.group, before.notes, before.colour);
+    return before == after;
+}
+
 QString concurrentEditNote(const Connection& saved, bool discardsPasswords) {
     return oneAfterTheOther(
         {Connector::tr("“%1” was changed elsewhere while you were editing it. Your changes were merged with "
@@ -282,6 +290,10 @@ void Connector::finishDialog(const ConnectDialog& dialog, const Connection& show
         }
     }
     if (dialog.savesOnly()) return;
+
+    const bool needsNoNewLogin =
+        !shown.id.isEmpty() && differOnlyInLabels(shown, entered) && secrets.byName == stored.secrets.byName;
+    if (needsNoNewLogin) return Q_EMIT relabelled(entered.id);
 
     Login& login = makeLogin(entered, this);
     login.storeWhenConnected(typed, entered.keepSecrets);

@@ -85,6 +85,9 @@ class Connector : public QObject {
   Q_SIGNALS:
     // The receiver attaches `login` to the session that it opens.
     void ready(const zk::client::Options& options, const viv::Connection& connection, viv::Login* login);
+    // Emitted instead of ready() if the user has changed only the labels of a saved connection. The receiver
+    // shows that connection, and opens it if it has no tab.
+    void relabelled(const QString& id);
     void duplicated(const QString& originalId, const QString& copyId);
     // Emitted when a connection has been removed or restored.
     void removedChanged();

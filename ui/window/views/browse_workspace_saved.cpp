@@ -49,6 +49,7 @@ void BrowseWorkspace::connectSavedLists() {
     connect(welcome_, &Welcome::connectAsked, this, &BrowseWorkspace::askToConnect);
     connect(savedPanel_, &ConnectionsPanel::addRequested, this, &BrowseWorkspace::askToConnect);
     connect(connections_, &ConnectionTabs::savedRequested, this, &BrowseWorkspace::openSaved);
+    connect(connector_, &Connector::relabelled, this, &BrowseWorkspace::openSaved);
 
     // The signal is also emitted when the saved connections change, which must not move the selection.
     connect(connections_, &ConnectionTabs::currentChanged, this,
@@ -131,6 +132,7 @@ void BrowseWorkspace::markOpenConnections() {
         open[saved->id] = std::max(open.value(saved->id, Activity::None), activity);
     }
     savedPanel_->list().rows().setOpen(open);
+    savedPanel_->list().markAsFront(connections_->current().connection().id);
 }
 
 } // namespace viv

@@ -7,6 +7,7 @@
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/notice_bar.h"
+#include "ui/common/views/style.h"
 #include "ui/connections/models/stored_secrets.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/connection_exchange.h"
@@ -22,6 +23,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScopeGuard>
+#include <QSignalSpy>
 
 namespace viv::test {
 namespace {
@@ -106,6 +108,50 @@ TEST_F(SavedList, TypingFiltersAndEnterOpensTheFirstEntry) {
     console->closeSession(console->session());
     EXPECT_EQ(namesIn(start()), "Production,kafka,orders,Staging,kafka");
     EXPECT_GT(start().rows().at(4).usedMs, 0);
+}
+
+TEST_F(SavedList, TheSidebarFillsOnlyTheRowOfTheCurrentConnection) {
+    saveThree();
+    console->window().findChild<Connector*>()->openSaved(ids[0]);
+    ASSERT_TRUE(connected());
+
+    const auto isFilled = [this](const QString& id) {
+        const ConnectionList& rows = sidebar().rows();
+        const QRect row = sidebar().visualRect(rows.index(rows.rowOf(ConnectionList::Row::Kind::Saved, id)));
+        const QImage image = sidebar().viewport()->grab().toImage();
+        return image.pixelColor(row.right() - 20, row.center().y()) == themeOf(sidebar()).selection;
+    };
+    sidebar().select(ids[1]);
+    EXPECT_TRUE(wait([&] { return isFilled(ids[0]); }));
+    EXPECT_FALSE(isFilled(ids[1]));
+}
+
+TEST_F(SavedList, RenamingAnOpenConnectionKeepsItsTab) {
+    saveThree();
+    Connector& connector = *console->window().findChild<Connector*>();
+    connector.openSaved(ids[0]);
+    ASSERT_TRUE(connected());
+
+    const QSignalSpy logins(&connector, &Connector::ready);
+    connector.edit(ids[0]);
+    auto* const dialog = shown<ConnectDialog>();
+    ASSERT_NE(dialog, nullptr);
+    child<QLineEdit>(dialog, "saveAs")->setText(QStringLiteral("events"));
+    child<QPushButton>(dialog, "connect")->click();
+    EXPECT_TRUE(wait([&] { return tabs().titles() == QStringList{QStringLiteral("events")}; }));
+    EXPECT_EQ(logins.size(), 0);
+}
+
+TEST_F(SavedList, TypingANameDoesNotMoveTheButtonsOfTheDialog) {
+    saveThree();
+    ConnectDialog dialog({QStringLiteral("10.0.0.1:2181")}, &console->saved()); // These hosts add a note.
+    dialog.show();
+    QCoreApplication::processEvents();
+    const int unnamed = dialog.sizeHint().height();
+
+    child<QLineEdit>(&dialog, "saveAs")->setText(QStringLiteral("orders"));
+    QCoreApplication::processEvents();
+    EXPECT_EQ(dialog.sizeHint().height(), unnamed);
 }
 
 TEST_F(SavedList, AnOpenDialogDoesNotRemoveProtectionThatWasSetMeanwhile) {
