@@ -29587,6 +29587,10 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>回到开头 (Home)</translation>
     </message>
     <message>
+        <source>Restart this replay</source>
+        <translation>从头开始本次回放</translation>
+    </message>
+    <message>
         <source>Step back (Page up)</source>
         <translation>后退一步 (Page up)</translation>
     </message>

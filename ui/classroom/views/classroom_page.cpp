@@ -114,8 +114,8 @@ ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
     makeInnerColumn(bannerArea_, 0);
     column->addWidget(bannerArea_);
     column->addWidget(head_);
-    column->addWidget(&actions_->question());
     column->addWidget(place_, 1);
+    column->addWidget(&actions_->question());
 
     faultArea_ = makeFaultArea();
     column->addWidget(faultArea_);

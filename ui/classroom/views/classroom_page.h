@@ -48,6 +48,7 @@ class ClassroomPage : public QWidget, public Workspace {
     ~ClassroomPage() override;
 
     QWidget& content() override { return *this; }
+    bool usesCurrentConnection() const override { return false; }
     // While a remote ensemble is shown, displays the banner with the problems of its connection.
     void showProblemsOf(ConnectionTabs& tabs);
     ClassroomModel& model() { return model_; }

@@ -254,8 +254,7 @@ TimeBar::TimeBar(QWidget* parent)
         return made;
     };
 
-    toStart_ = add(QStringLiteral("to-start"), tr("Go to the start (Home)"),
-                   [this] { ensemble_->playback().seek(ensemble_->recording().start()); });
+    toStart_ = add(QStringLiteral("to-start"), {}, [this] { rewind(); });
     back_ = add(QStringLiteral("step-back"), tr("Step back (Page up)"), [this] { step(false); });
     back_->setText(tr("Previous"));
     play_ = add(QStringLiteral("play"), tr("Play or pause (Space)"), [this] { playOrPause(); });
@@ -484,6 +483,7 @@ void TimeBar::refresh() {
     scrubber_->setVisible(!showsStages);
     time_->setVisible(!showsStages);
     stages_->setVisible(showsStages);
+    describeButton(*toStart_, showsStages ? tr("Restart this replay") : tr("Go to the start (Home)"));
     stages_->display(ensemble_ ? &ensemble_->playback() : nullptr);
     play_->setEnabled(!showsStages || ensemble_->playback().pace() != Playback::Pace::Manual);
 
@@ -508,6 +508,15 @@ void TimeBar::refreshTime() {
     const Duration since =
         ensemble_ ? ensemble_->playback().moment() - ensemble_->recording().start() : Duration(0);
     time_->setTime(ProtocolText::time(since));
+}
+
+// Goes to the start of what the bar shows, which is either one replay or the whole recording.
+void TimeBar::rewind() {
+    Playback& playback = ensemble_->playback();
+    if (playback.replayStep() != nullptr)
+        playback.playFrom(playback.replay()->steps.front());
+    else
+        playback.seek(ensemble_->recording().start());
 }
 
 void TimeBar::playOrPause() {

@@ -89,6 +89,7 @@ class TimeBar : public QWidget {
     void addMore(QHBoxLayout& row);
     void listSteps(QMenu& menu);
     void listSpeeds(QMenu& menu);
+    void rewind();
     void refresh();
     void refreshTime();
 

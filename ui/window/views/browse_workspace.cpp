@@ -99,6 +99,10 @@ BrowseWorkspace::BrowseWorkspace(MainWindow& window, Settings& settings, Connect
     connectLabs();
     connectConnections();
     connectSavedLists();
+    connect(&window, &MainWindow::workspaceChanged, this, [this] {
+        showTitle();
+        status_->setOnlyForMessages(!window_.usesCurrentConnection());
+    });
     followSettings();
     reportMaskedCopies(*this, [this](const QString& sentence) { done().showMessage(sentence); });
     showWelcomeOrWork();
@@ -305,12 +309,17 @@ void BrowseWorkspace::showConnection() {
     done().hide(); // Its Undo button belongs to the previous connection.
     window_.notices().setFront(session());
     const QString& name = connections_->current().name();
-    window_.setWindowTitle(name.isEmpty() ? tr("Vivarium") : tr("%1 \u2013 Vivarium").arg(name));
+    showTitle();
     const QString& id = connections_->current().connection().labelId();
     addressBar_->setTree(&tree(), id.isEmpty() ? name : id);
     status_->setSession(session());
     nameConnection();
     showWelcomeOrWork();
+}
+
+void BrowseWorkspace::showTitle() {
+    const QString name = window_.usesCurrentConnection() ? connections_->current().name() : QString();
+    window_.setWindowTitle(name.isEmpty() ? tr("Vivarium") : tr("%1 \u2013 Vivarium").arg(name));
 }
 
 void BrowseWorkspace::nameConnection() {

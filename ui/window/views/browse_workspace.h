@@ -100,6 +100,7 @@ class BrowseWorkspace : public QStackedWidget, public Workspace {
     Connection connectionTo(const QString& hosts) const;
     void offerRestore();
     void markOpenConnections();
+    void showTitle();
     void nameConnection();
     void followSettings();
     void addConnectionCommands();

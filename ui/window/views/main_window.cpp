@@ -142,6 +142,7 @@ void MainWindow::showWorkspace(QWidget* page) {
         if (Workspace* const each = workspaces_[index].page; each != nullptr && &each->content() == page)
             current_ = index;
     showPlace();
+    Q_EMIT workspaceChanged();
 }
 
 void MainWindow::showPlace() {

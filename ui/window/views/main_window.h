@@ -42,6 +42,10 @@ class MainWindow : public QMainWindow {
     // In these two functions, null means the default workspace.
     void showWorkspace(QWidget* page);
     QWidget* workspace() const { return current_ == 0 ? nullptr : &workspaces_[current_].page->content(); }
+    // Returns Workspace::usesCurrentConnection() of the workspace that is shown.
+    bool usesCurrentConnection() const {
+        return current_ == 0 || workspaces_[current_].page->usesCurrentConnection();
+    }
     // Passes a request to the current workspace, or else to the default one.
     void perform(Workspace::Request request);
     // Adds a bar below the workspaces, where all of them show it.
@@ -70,6 +74,8 @@ class MainWindow : public QMainWindow {
     void searchOpening(std::vector<viv::Command>& entries);
     // Emitted when the user enters a path in the search.
     void pathEntered(const QString& path);
+    // Emitted when showWorkspace() has been called.
+    void workspaceChanged();
     void themeAsked(const QString& name);
     void closeAsked();
 

@@ -31,6 +31,10 @@ StatusLine::StatusLine(QWidget* parent) : QWidget(parent) {
     setAccessibleName(tr("Connection"));
     setObjectName(QStringLiteral("statusline"));
     setAttribute(Qt::WA_StyledBackground); // the style sheet draws production's band
+    QSizePolicy policy = sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    setSizePolicy(policy);
+
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(12, 0, 12, 0);
     row->setSpacing(16);
@@ -202,9 +206,16 @@ QString StatusLine::detailsText() const {
 }
 
 // The message takes the place of the metrics while it is shown.
+void StatusLine::setOnlyForMessages(bool only) {
+    isOnlyForMessages_ = only;
+    setVisible(!only || !message_->isHidden());
+}
+
 bool StatusLine::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)
+    if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent) {
         metrics_->setVisible(message_->isHidden());
+        if (isOnlyForMessages_) setVisible(!message_->isHidden());
+    }
     return QWidget::eventFilter(watched, event);
 }
 

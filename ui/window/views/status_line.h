@@ -25,6 +25,8 @@ class StatusLine : public QWidget {
     void setConnection(const QString& name, bool production);
     // Sets the health of the session's ensemble, or null. Its problems colour the dot and add a link.
     void setHealth(EnsembleHealth* health);
+    // If `only` is true, the line is hidden unless it has a message. It keeps its space.
+    void setOnlyForMessages(bool only);
     // Returns the message that reports completed actions. In the status line it covers no controls.
     SuccessMessage& message() { return *message_; }
 
@@ -50,6 +52,7 @@ class StatusLine : public QWidget {
     SuccessMessage* message_;
     QWidget* metrics_;
     LockButton* lock_;
+    bool isOnlyForMessages_ = false;
 };
 
 } // namespace viv

@@ -16,6 +16,9 @@ class Workspace {
     virtual QWidget& content() = 0;
     // Returns the widget that the toolbar shows while this workspace is current, or null.
     virtual QWidget* toolBar() { return nullptr; }
+    // Returns false if the workspace is unrelated to the current connection. The window's title and status
+    // line then omit that connection.
+    virtual bool usesCurrentConnection() const { return true; }
     // Creates the parts that are otherwise created on first use, if their commands must always be listed.
     virtual void createPages() {}
     // Performs a request. If the function returns false, the window passes the request to its first

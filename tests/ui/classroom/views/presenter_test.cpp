@@ -149,6 +149,9 @@ TEST_F(Presentation, ReturnsToASuspendedLesson) {
 
     press("PgDown Alt+C");
     EXPECT_TRUE(lesson().isSuspended()) << "The experiment is discarded only after a confirmation.";
+    const auto topOf = [](const QWidget& widget) { return widget.mapToGlobal(QPoint()).y(); };
+    EXPECT_TRUE(wait([&] { return topOf(child<QWidget>("questionYes")) > topOf(view); }))
+        << "The question is below the slide, like the button that has caused it.";
     press("Alt+D");
     EXPECT_TRUE(wait([&] { return isReady() && !lesson().isSuspended(); }));
     EXPECT_EQ(lesson().step(), 1U);

@@ -8,6 +8,7 @@
 #include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/recording_menu.h"
 #include "ui/common/views/question.h"
+#include "ui/common/views/success_message.h"
 #include "ui/faults/views/partition_dialog.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/replay/models/protocol_text.h"
@@ -24,6 +25,7 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTemporaryDir>
+#include <QToolButton>
 
 #include <algorithm>
 #include <set>
@@ -223,6 +225,40 @@ TEST_F(Classroom, KeepsTheElectionsThatHappenWhileSomethingElseIsShown) {
     Q_EMIT console->window().browse().content().findChild<ZxidChart*>()->electionActivated(first);
     EXPECT_TRUE(classroom->isVisible());
     EXPECT_EQ(playback().replay(), &elections().front());
+}
+
+TEST_F(Classroom, RewindingRestartsTheReplayThatIsShown) {
+    const std::size_t before = elections().size();
+    ASSERT_TRUE(run("lab.crashLeader"));
+    ASSERT_TRUE(wait([&] { return hasElections(before + 1); }));
+    playback().pauseAt(elections().back().steps.back());
+
+    const auto buttons = classroom->findChildren<QToolButton*>();
+    const auto rewind =
+        std::ranges::find(buttons, QStringLiteral("Restart this replay"), &QToolButton::accessibleName);
+    ASSERT_NE(rewind, buttons.end());
+    (*rewind)->click();
+    EXPECT_EQ(playback().replayStep(), &elections().back().steps.front());
+}
+
+TEST_F(Classroom, TheTitleAndTheStatusLineOmitTheConnectionOfBrowse) {
+    ConsoleWindow& window = console->window();
+    const QLabel* const state = child<QLabel>("sessionState", &window);
+    EXPECT_EQ(window.windowTitle(), u"Vivarium");
+    EXPECT_FALSE(state->isVisible());
+
+    // Commands such as Undo still act on that connection, and must be able to report it.
+    const QRect page = classroom->geometry();
+    window.done().showMessage(QStringLiteral("Undone."));
+    QCoreApplication::processEvents();
+    EXPECT_TRUE(window.done().isVisible() && state->isVisible());
+    EXPECT_EQ(classroom->geometry(), page);
+    window.done().hide();
+    EXPECT_FALSE(state->isVisible());
+
+    window.showWorkspace(nullptr);
+    EXPECT_EQ(window.windowTitle(), u"lab \u2013 Vivarium");
+    EXPECT_TRUE(state->isVisible());
 }
 
 TEST_F(Classroom, CommandsActOnTheEnsembleOnScreen) {
