@@ -42,9 +42,10 @@ void Shutdown::closeTab(Session* session) {
         if (lab != nullptr) console_.labs().offerToClose(*lab);
     };
     const auto list = [open = QPointer(session)] { return open ? lossesOf(*open) : Losses(); };
-    if (!list().empty()) window_->connections().bringToFront(session);
+    const Losses losses = list();
+    if (!losses.empty()) window_->connections().bringToFront(session);
     confirmLosses(window_->notices(), {tr("Close the connection “%1”?").arg(session->name()),
-                                       acceptanceOf(list(), tr("Close anyway")), list, closeNow, session});
+                                       acceptanceOf(losses, tr("Close anyway")), list, closeNow, session});
 }
 
 Losses Shutdown::lossesOfQuitting() const {
