@@ -205,12 +205,12 @@ QString StatusLine::detailsText() const {
         .join(u'\n');
 }
 
-// The message takes the place of the metrics while it is shown.
 void StatusLine::setOnlyForMessages(bool only) {
     isOnlyForMessages_ = only;
     setVisible(!only || !message_->isHidden());
 }
 
+// The message takes the place of the metrics while it is shown.
 bool StatusLine::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent) {
         metrics_->setVisible(message_->isHidden());
