@@ -94,7 +94,6 @@ TEST_F(CompareWindow, PromotesThreeSettingsToLockedProductionInSixActions) {
         console->connectTo(below, connection);
         ASSERT_TRUE(connected());
     }
-    tabs().moveToEnd(tabs().browsers().front()->session()); // The lab only provides the server.
 
     ASSERT_TRUE(go("/app")); // Action 1 is the right click, which also opens the context menu.
     CommandAction* const command = findCommand(tree().view(), "znode.compare");
@@ -135,7 +134,6 @@ TEST_F(CompareWindow, PromotesOneLineToLockedProductionInFourActionsAndUndoesIt)
         console->connectTo(below, connection);
         ASSERT_TRUE(connected());
     }
-    tabs().moveToEnd(tabs().browsers().front()->session());
 
     ASSERT_TRUE(go("/app.yml"));              // Action 1 is the right click.
     CompareDialog::showFor(tabs());           // Action 2.
