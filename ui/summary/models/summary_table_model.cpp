@@ -1,7 +1,9 @@
 #include "ui/summary/models/summary_table_model.h"
 
 #include "acts/natural_order.h"
+#include "subtrees/sequence_counter.h"
 #include "ui/bridge/text.h"
+#include "ui/common/models/table_model.h"
 #include "ui/common/models/theme.h"
 
 #include <QDateTime>
@@ -130,6 +132,11 @@ QVariant SummaryTableModel::data(const QModelIndex& index, int role) const {
     if (role == Qt::DisplayRole) return textOf(cell);
     if (role == Qt::ToolTipRole && cell.type == SummaryCell::Type::Age) return dateTimeText({cell.number});
     if (role == Qt::ForegroundRole && colourOf(cell).isValid()) return colourOf(cell);
+
+    // A contender's name starts with a session ID or a UUID, and only its end identifies the client.
+    if (role == kElideRole && table_.columns[std::size_t(index.column())].id == "name" &&
+        zk::subtrees::sequenceOf(rowAt(index.row()).path) >= 0)
+        return int(Qt::ElideLeft);
     return {};
 }
 

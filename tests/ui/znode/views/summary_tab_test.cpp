@@ -1,6 +1,7 @@
 // The Summary page on a real server.
 #include "tests/ui/support/lab_window.h"
 
+#include "ui/common/models/table_model.h"
 #include "ui/common/views/table.h"
 #include "ui/znode/views/summary_tab.h"
 
@@ -63,6 +64,16 @@ TEST_F(Summaries, ALongNameKeepsBothEnds) {
     const QLabel* const facts = child<QLabel>("summaryFacts");
     ASSERT_TRUE(wait([&] { return facts->text().contains(u"first"); }));
     EXPECT_TRUE(facts->text().contains(u"core_node7")) << facts->text().toStdString();
+}
+
+TEST_F(Summaries, TheNameOfAContenderIsShortenedAtItsStart) {
+    openLock();
+    const QAbstractItemModel& model = *table().model();
+    const QModelIndex name = model.index(0, model.columnCount() - 1);
+    ASSERT_TRUE(name.data().toString().contains(u"__lock__"));
+    ASSERT_TRUE(name.data(kElideRole).isValid());
+    EXPECT_EQ(name.data(kElideRole).toInt(), Qt::ElideLeft);
+    EXPECT_FALSE(model.index(0, 2).data(kElideRole).isValid());
 }
 
 TEST_F(Summaries, ReplaceOnlyTheEmptyValueOfAParent) {
