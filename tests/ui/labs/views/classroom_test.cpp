@@ -389,19 +389,21 @@ TEST_F(Classroom, ARecordingOfALabShowsWhatTheLabShowed) {
     lab.act(ClassroomEnsemble::Verb::Crash, first);
     ASSERT_TRUE(wait([&] { return leader() != 0 && leader() != first; }));
     lab.actOnAll(ClassroomEnsemble::Verb::Stop);
-    ASSERT_TRUE(wait([&] { // No more events follow.
+    ASSERT_TRUE(wait([&] {
         const auto& servers = lab.recording().sceneAt(lab.recording().end()).servers;
         return std::ranges::none_of(servers, [](const auto& each) { return each.second.isUp(); });
     }));
-    bool written = false;
-    QObject::connect(&classroom->recordingMenu(), &RecordingMenu::written, classroom,
-                     [&] { written = true; });
-    classroom->recordingMenu().save(file);
-    ASSERT_TRUE(wait([&] { return written; }));
+
+    // A server reports the disconnection of its clients after it has stopped, so the recording can still
+    // grow. The test must not process events between reading the recording and saving it.
     const zk::recording::Recorded before = lab.toRecorded();
     std::vector<ElectionScene> shown;
     for (const zk::trace::Event& event : before.events)
         shown.push_back(lab.recording().sceneAt(event.at));
+    const QSignalSpy written(&classroom->recordingMenu(), &RecordingMenu::written);
+    classroom->recordingMenu().save(file);
+    ASSERT_TRUE(wait([&] { return !written.isEmpty(); }));
+
     classroom->recordingMenu().open(file);
     ASSERT_TRUE(wait([this] { return !classroom->ensemble()->isLive(); }));
     EXPECT_FALSE(classroom->ensemble()->supportsActions());
