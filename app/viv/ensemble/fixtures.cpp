@@ -107,10 +107,9 @@ Result<void> importFixture(const ensemble::EnsembleView& lab, const std::string&
 
     namespace errc = boost::system::errc;
     const std::string causes = parsed.is_object() ? importErrors(result, lab) : out.str();
-    return Error{
-        make_error_code(status == shell::kStatusInterrupted ? errc::operation_canceled : errc::io_error),
-        Sentence::data(causes + warnings.str() + "--import " + argument +
-                       " failed, so the command was not run.")};
+    return Error{make_error_code(status == kStatusInterrupted ? errc::operation_canceled : errc::io_error),
+                 Sentence::data(causes + warnings.str() + "--import " + argument +
+                                " failed, so the command was not run.")};
 }
 
 } // namespace zk::viv

@@ -99,11 +99,11 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
     auto options = toOptions(arguments);
     if (!options) {
         std::cerr << options.error().message() << "\n";
-        return shell::kStatusUsage;
+        return kStatusUsage;
     }
     if (const auto usable = checkTlsFiles(arguments.tls, options->tls); !usable) {
         std::cerr << usable.error().message() << "\n";
-        return shell::kStatusNoConnection;
+        return kStatusNoConnection;
     }
     // Not even tried with a command that cannot be understood.
     if (!words.empty()) {

@@ -32,7 +32,7 @@ std::string_view stateWord(client::SessionState state) {
 // Adds the line number to the error for an invalid command. The errors of a server name the znode instead,
 // and keep the wording of zkCli.sh, on which scripts depend.
 void addLineNumber(shell::Outcome& outcome, std::size_t line) {
-    if (outcome.status != shell::kStatusUsage && outcome.status != shell::kStatusUnknownCommand) return;
+    if (outcome.status != kStatusUsage && outcome.status != kStatusUnknownCommand) return;
     if (!outcome.err.empty()) outcome.err.insert(0, "Line " + std::to_string(line) + ": ");
     boost::system::error_code notJson;
     boost::json::value error = boost::json::parse(outcome.out, notJson);
@@ -142,7 +142,7 @@ int ShellLoop::runWords(const std::vector<std::string>& words) {
 }
 
 int ShellLoop::runLines(LineReader& reader) {
-    int status = shell::kStatusOk;
+    int status = kStatusOk;
     readsLines_ = true;
     if (reader.isTerminal()) printer_.reads(&reader);
     if (session_ && reader.isTerminal()) session_->awaitServer(std::min(patience_, kPromptPatience));
@@ -150,15 +150,15 @@ int ShellLoop::runLines(LineReader& reader) {
         const auto line = reader.read(reader.isTerminal() ? prompt() : std::string());
         if (!line) break;
         if (!reader.isTerminal()) ++scriptLine_;
-        if (const int result = carryOut(interpreter_.read(*line)); result != shell::kStatusOk)
+        if (const int result = carryOut(interpreter_.read(*line)); result != kStatusOk)
             status = result;
-        if (status == shell::kStatusInterrupted && !reader.isTerminal()) break; // Ctrl-C ends a script.
+        if (status == kStatusInterrupted && !reader.isTerminal()) break; // Ctrl-C ends a script.
     }
     scriptLine_ = 0;
     printer_.reads(nullptr);
     if (const Sentence problem = reader.problem())
         return tell(shell::misunderstood({Errc::Malformed, problem}, json_));
-    return reader.isTerminal() ? shell::kStatusOk : status;
+    return reader.isTerminal() ? kStatusOk : status;
 }
 
 int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
@@ -167,7 +167,7 @@ int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
     switch (command.spec->verb) {
     case shell::Verb::Connect: return connect(command);
     case shell::Verb::Close: return close();
-    case shell::Verb::Quit: quit_ = true; return shell::kStatusOk;
+    case shell::Verb::Quit: quit_ = true; return kStatusOk;
     case shell::Verb::Word:
     case shell::Verb::Admin: return tell(askServers(command));
     default: break;
@@ -188,9 +188,9 @@ int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
     shell::Outcome outcome = session_->run(command, readsLines_ && scriptLine_ == 0);
     const client::Status status = session_->status();
     // After a lost connection the session reconnects by itself, so the advice waits until that has timed out.
-    const bool hasTimedOut = outcome.status == shell::kStatusNoConnection && status.session != 0;
+    const bool hasTimedOut = outcome.status == kStatusNoConnection && status.session != 0;
     const bool isLost = status.state == client::SessionState::Expired || hasTimedOut;
-    if (outcome.status != shell::kStatusOk && isLost && readsLines_ && !json_ && !command.has("json"))
+    if (outcome.status != kStatusOk && isLost && readsLines_ && !json_ && !command.has("json"))
         outcome.err += "Use \"connect\" to open a new session.\n";
 
     // The program fails with 1 if its output is lost, but for diff that would mean that the subtrees differ.

@@ -216,7 +216,7 @@ shell::Outcome ShellSession::abandon(const std::shared_ptr<Running>& running, bo
                        "whether it requires TLS.");
     if (Sentence cause = explain_ ? explain_(connect_) : Sentence(); cause) why = std::move(cause);
     if (!report) return shell::notConnected(connect_, why, json);
-    return {shell::kStatusNoConnection, report->out,
+    return {kStatusNoConnection, report->out,
             report->err + shell::notConnected(connect_, why, false).err};
 }
 
@@ -251,12 +251,12 @@ shell::Outcome ShellSession::run(const shell::Command& command, bool interactive
     }
     shell::Outcome done = std::move(*running->outcome);
     lock.unlock();
-    if (verb == shell::Verb::AddAuth && done.status == shell::kStatusOk)
+    if (verb == shell::Verb::AddAuth && done.status == kStatusOk)
         identities_.push_back({command.arguments[0], command.arguments[1]});
 
     // Even if the command has finished, a script must not continue.
-    if (InterruptScope::requested()) done.status = shell::kStatusInterrupted;
-    if (done.status != shell::kStatusFailed || done.reportsWrites || connect_.chroot.empty() ||
+    if (InterruptScope::requested()) done.status = kStatusInterrupted;
+    if (done.status != kStatusFailed || done.reportsWrites || connect_.chroot.empty() ||
         !lacksItsChroot())
         return done;
     return shell::noChroot(connect_, json);

@@ -44,7 +44,7 @@ class ShellSession {
     ~ShellSession();
 
     // Waits for the outcome; without a server for longer than the patience, the outcome is
-    // shell::kStatusNoConnection, and what was asked for is given up. Ctrl-C stops a subtree command, whose
+    // kStatusNoConnection, and what was asked for is given up. Ctrl-C stops a subtree command, whose
     // files are read and written on the calling thread. If `interactive` is true, it stops any command. If
     // the response to a single write is lost, the write is checked after reconnecting, and the outcome
     // reports what the check has found.

@@ -32,7 +32,7 @@ std::optional<SceneWatch> watchSetBy(const Action::ByClient& action, const shell
     if (verb != Verb::AddWatch && (!command.has("w") || command.has("R"))) return std::nullopt;
 
     const std::string path = verb == Verb::Config ? "/zookeeper/config" : command.arguments.at(0);
-    if (outcome.status != shell::kStatusOk) {
+    if (outcome.status != kStatusOk) {
         const Error noNode{client::toErrorCode(jute::ErrorCode::NoNode), {}};
         if (verb != Verb::Stat || outcome.err != shell::errorText(noNode, path)) return std::nullopt;
         return SceneWatch{action.client, path, Kind::Exists};
@@ -90,7 +90,7 @@ void ClientTracker::respond(Connection id, std::size_t number, const shell::Outc
         text.pop_back();
     if (number == commands_[open->client])
         changes_.push_back(
-            {now, open->client, ClientChange::Response{std::move(text), outcome.status != shell::kStatusOk}});
+            {now, open->client, ClientChange::Response{std::move(text), outcome.status != kStatusOk}});
     if (!added || std::ranges::find(open->watches, *added, &ActiveWatch::watch) != open->watches.end())
         return;
     open->watches.push_back({*added, now});

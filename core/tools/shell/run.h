@@ -4,6 +4,7 @@
 
 #include "shell/grammar.h"
 
+#include "base/exit_status.h"
 #include "subtrees/subtree_contents.h"
 #include "subtrees/walk.h"
 
@@ -13,12 +14,6 @@
 
 namespace zk::shell {
 
-inline constexpr int kStatusOk = 0;
-inline constexpr int kStatusFailed = 1; // the server refused, or the connection was lost
-inline constexpr int kStatusUsage = 2;  // the command was not understood
-inline constexpr int kStatusNoConnection = 3;
-inline constexpr int kStatusUnknownCommand = 127;
-inline constexpr int kStatusInterrupted = 130;
 // diff uses the statuses of diff(1).
 inline constexpr int kStatusDifferent = 1, kStatusNotCompared = 2;
 

@@ -80,7 +80,7 @@ TEST(LostWrites, AMatchingStateIsNotEnoughIfClientsCompete) {
         LossyServer server;
         server.znodes["/a"].data = "41";
         const shell::Outcome outcome = server.run(words);
-        EXPECT_EQ(outcome.status, shell::kStatusFailed) << words[0];
+        EXPECT_EQ(outcome.status, kStatusFailed) << words[0];
         EXPECT_TRUE(outcome.err.starts_with("KeeperErrorCode = ConnectionLoss for /")) << outcome.err;
         EXPECT_NE(outcome.err.find("another client may have"), std::string::npos) << outcome.err;
     }
@@ -89,17 +89,17 @@ TEST(LostWrites, AMatchingStateIsNotEnoughIfClientsCompete) {
 TEST(LostWrites, AMatchingStateIsEnoughForAnUnconditionalSet) {
     LossyServer server;
     server.znodes["/a"].data = "41";
-    EXPECT_EQ(server.run({"set", "/a", "42"}).status, shell::kStatusOk);
+    EXPECT_EQ(server.run({"set", "/a", "42"}).status, kStatusOk);
 }
 
 TEST(LostWrites, TheOwnerOfAnEphemeralZnodeIsProof) {
     LossyServer rival;
     rival.owner = LossyServer::kSession + 1;
-    EXPECT_EQ(rival.run({"create", "-e", "/a", "x"}).status, shell::kStatusFailed);
+    EXPECT_EQ(rival.run({"create", "-e", "/a", "x"}).status, kStatusFailed);
 
     LossyServer server;
     const shell::Outcome outcome = server.run({"create", "-e", "/a", "x"});
-    EXPECT_EQ(outcome.status, shell::kStatusOk);
+    EXPECT_EQ(outcome.status, kStatusOk);
     EXPECT_EQ(outcome.out, "Created /a\n");
     EXPECT_EQ(server.log.size(), 1U) << "the write is not repeated";
 }
@@ -110,7 +110,7 @@ TEST(LostWrites, AnOlderZnodeIsNotMistakenForTheFirstWriteOfASession) {
     server.znodes["/a"].stat.czxid = Zxid(1);
     server.applies = false;
     const shell::Outcome outcome = server.run({"create", "/a", "x"});
-    EXPECT_EQ(outcome.status, shell::kStatusFailed);
+    EXPECT_EQ(outcome.status, kStatusFailed);
     EXPECT_TRUE(outcome.err.starts_with("KeeperErrorCode = ConnectionLoss for /a: ")) << outcome.err;
     EXPECT_NE(outcome.err.find("did not apply"), std::string::npos) << outcome.err;
 }
@@ -120,7 +120,7 @@ TEST(LostWrites, TheResultIsUnknownIfTheSessionDoesNotReturn) {
         LossyServer server;
         server.afterLoss = state;
         const shell::Outcome outcome = server.run({"create", "/a", "x"});
-        EXPECT_EQ(outcome.status, shell::kStatusFailed);
+        EXPECT_EQ(outcome.status, kStatusFailed);
         EXPECT_TRUE(outcome.err.starts_with("KeeperErrorCode = ConnectionLoss for /a: ")) << outcome.err;
         EXPECT_NE(outcome.err.find("the result is unknown"), std::string::npos) << outcome.err;
     }

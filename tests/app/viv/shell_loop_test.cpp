@@ -52,15 +52,15 @@ struct Room {
 
 TEST(ShellLoop, RunsLinesUntilTheEnd) {
     Room room;
-    EXPECT_EQ(room.type({"create /a 'two words'", "", "get /a"}), shell::kStatusOk);
+    EXPECT_EQ(room.type({"create /a 'two words'", "", "get /a"}), kStatusOk);
     EXPECT_EQ(room.out.str(), "Created /a\ntwo words\n");
 }
 
 TEST(ShellLoop, TheStatusOfAScriptIsThatOfTheLastFailure) {
     Room room;
-    EXPECT_EQ(room.type({"get /zz", "ls /"}), shell::kStatusFailed);
-    EXPECT_EQ(room.type({"get /zz", "nonsense", "ls /"}), shell::kStatusUnknownCommand);
-    EXPECT_EQ(room.type({"set '/a"}), shell::kStatusUsage);
+    EXPECT_EQ(room.type({"get /zz", "ls /"}), kStatusFailed);
+    EXPECT_EQ(room.type({"get /zz", "nonsense", "ls /"}), kStatusUnknownCommand);
+    EXPECT_EQ(room.type({"set '/a"}), kStatusUsage);
 }
 
 TEST(ShellLoop, AnInvalidLineIsReportedWithItsNumberAndCause) {
@@ -76,7 +76,7 @@ TEST(ShellLoop, AnInvalidLineIsReportedWithItsNumberAndCause) {
         {"create /a\u3000value", "full-width space"}};
     for (const auto& [line, cause] : cases) {
         Room room;
-        EXPECT_EQ(room.type({"# caf\xE9", "", line}), shell::kStatusUsage);
+        EXPECT_EQ(room.type({"# caf\xE9", "", line}), kStatusUsage);
         EXPECT_TRUE(room.err.str().starts_with("Line 3: ")) << room.err.str();
         EXPECT_NE(room.err.str().find(cause), std::string::npos) << room.err.str();
         EXPECT_TRUE(room.dialer.client.log.empty());
@@ -88,13 +88,13 @@ TEST(ShellLoop, AnInvalidLineIsReportedWithItsNumberAndCause) {
 
 TEST(ShellLoop, AnExportIsStreamedToTheOutput) {
     Room room;
-    EXPECT_EQ(room.type({"create /a", "export /a"}), shell::kStatusOk);
+    EXPECT_EQ(room.type({"create /a", "export /a"}), kStatusOk);
     EXPECT_TRUE(room.out.str().ends_with("/a\n# end of export\n"));
 }
 
 TEST(ShellLoop, QuitEndsIt) {
     Room room;
-    EXPECT_EQ(room.type({"quit", "get /zz"}), shell::kStatusOk);
+    EXPECT_EQ(room.type({"quit", "get /zz"}), kStatusOk);
     EXPECT_EQ(room.err.str(), "");
 }
 
@@ -119,13 +119,13 @@ TEST(ShellLoop, HistoryShowsTheLastElevenLines) {
 
 TEST(ShellLoop, CloseAndConnect) {
     Room room;
-    EXPECT_EQ(room.type({"close", "ls /"}), shell::kStatusNoConnection);
+    EXPECT_EQ(room.type({"close", "ls /"}), kStatusNoConnection);
     EXPECT_EQ(room.dialer.open, 0);
-    EXPECT_EQ(room.type({"connect other:9999", "ls /"}), shell::kStatusOk);
+    EXPECT_EQ(room.type({"connect other:9999", "ls /"}), kStatusOk);
     ASSERT_EQ(room.dialer.dialled.size(), 2u);
     EXPECT_EQ(room.dialer.dialled[1].connect.servers[0], (client::Address{"other", 9999}));
     EXPECT_EQ(room.dialer.open, 1);
-    EXPECT_EQ(room.type({"connect nonsense:x"}), shell::kStatusUsage);
+    EXPECT_EQ(room.type({"connect nonsense:x"}), kStatusUsage);
     EXPECT_EQ(room.dialer.open, 1);
 }
 
@@ -148,12 +148,12 @@ TEST(ShellLoop, ASessionThatNoServerResumesShowsTheCauseAndTheWayOut) {
     options.connect = *client::parseConnectString("one:2181");
     ShellLoop loop(dialer, options, false, printer, 20ms);
     Typed refused({"ls /"}, false);
-    EXPECT_EQ(loop.runLines(refused), shell::kStatusNoConnection);
+    EXPECT_EQ(loop.runLines(refused), kStatusNoConnection);
     EXPECT_TRUE(err.str().ends_with("did not resume the session\nUse \"connect\" to open a new session.\n"))
         << err.str();
     dialer.reachable = true;
     Typed reader({"connect", "ls /"}, false);
-    EXPECT_EQ(loop.runLines(reader), shell::kStatusOk);
+    EXPECT_EQ(loop.runLines(reader), kStatusOk);
 }
 
 TEST(ShellLoop, IdentitiesStayWithTheirServers) {
@@ -166,7 +166,7 @@ TEST(ShellLoop, IdentitiesStayWithTheirServers) {
     ShellLoop loop(dialer, options, false, printer, 20ms);
     Typed reader({"connect two:2182/app", "connect", "connect two:2182,other:2181", "connect one:2181"},
                  false);
-    EXPECT_EQ(loop.runLines(reader), shell::kStatusOk);
+    EXPECT_EQ(loop.runLines(reader), kStatusOk);
     ASSERT_EQ(dialer.dialled.size(), 5u);
     EXPECT_EQ(dialer.dialled[1].identities.size(), 1u) << "one of those that it was given for";
     EXPECT_EQ(dialer.dialled[2].identities.size(), 1u);
@@ -194,7 +194,7 @@ TEST(ShellLoop, ATerminalIsNotCommandedByAValue) {
 TEST(ShellLoop, ThePromptTellsServerStateAndNumber) {
     Room room;
     Typed reader({"ls /", "close"}, true);
-    EXPECT_EQ(room.loop->runLines(reader), shell::kStatusOk);
+    EXPECT_EQ(room.loop->runLines(reader), kStatusOk);
     EXPECT_EQ(reader.prompts,
               (std::vector<std::string>{"[zk: one:2181(CONNECTED) 0] ", "[zk: one:2181(CONNECTED) 1] ",
                                         "[zk: one:2181(CLOSED) 2] "}));
@@ -202,10 +202,10 @@ TEST(ShellLoop, ThePromptTellsServerStateAndNumber) {
 
 TEST(ShellLoop, WithoutAServerACommandGivesUpAndSaysWhy) {
     Room room(false);
-    EXPECT_EQ(room.loop->runWords({"ls", "/"}), shell::kStatusNoConnection);
+    EXPECT_EQ(room.loop->runWords({"ls", "/"}), kStatusNoConnection);
     EXPECT_EQ(room.err.str(), "Not connected to one:2181,two:2182. Last error: connection refused\n");
     Room json(false, true);
-    EXPECT_EQ(json.loop->runWords({"ls", "/"}), shell::kStatusNoConnection);
+    EXPECT_EQ(json.loop->runWords({"ls", "/"}), kStatusNoConnection);
     EXPECT_TRUE(json.out.str().starts_with("{\"error\":\"NotConnected\""));
 }
 
@@ -229,7 +229,7 @@ TEST(ShellLoop, WatchEventsAreNotPrintedWhileTheyAreOff) {
     room.out.str("");
     room.dialer.client.watchers.at("/a")({jute::EventType::Deleted, "/a"});
     EXPECT_EQ(room.out.str(), "");
-    EXPECT_EQ(room.type({"printwatches on", "printwatches maybe"}), shell::kStatusUsage);
+    EXPECT_EQ(room.type({"printwatches on", "printwatches maybe"}), kStatusUsage);
     room.dialer.client.watchers.at("/a")({jute::EventType::Deleted, "/a"});
     EXPECT_NE(room.out.str(), "");
 }
@@ -246,7 +246,7 @@ TEST(ShellLoop, ItsOwnCommandsAnswerInJsonToo) {
               "{\"closed\":true}\n"
               "{\"connecting\":\"one:2181\"}\n");
     room.out.str("");
-    EXPECT_EQ(room.type({"redo 99", "help nonsense"}), shell::kStatusUsage);
+    EXPECT_EQ(room.type({"redo 99", "help nonsense"}), kStatusUsage);
     EXPECT_TRUE(room.out.str().starts_with("{\"error\":\"Usage\""));
     room.out.str("");
     room.type({"help"});
@@ -272,7 +272,7 @@ TEST(ShellLoop, DroppedIdentitiesAreReportedAsJson) {
     options.identities = {{"digest", "ops:secret"}};
     ShellLoop loop(dialer, options, true, printer, 20ms);
     Typed reader({"connect one:2181", "connect two:2181"}, false);
-    EXPECT_EQ(loop.runLines(reader), shell::kStatusOk);
+    EXPECT_EQ(loop.runLines(reader), kStatusOk);
     EXPECT_EQ(out.str(),
               "{\"connecting\":\"one:2181\"}\n{\"connecting\":\"two:2181\",\"identitiesDropped\":true}\n");
     EXPECT_NE(err.str().find("are not sent to other servers"), std::string::npos);
@@ -290,7 +290,7 @@ TEST(ShellLoop, AScriptIsNotReadBeyondTheCurrentLine) {
 TEST(ShellLoop, AnOverlongLineEndsAScript) {
     Room room;
     std::istringstream in("create /a\n" + std::string(kLineLimit + 1, 'x') + "\ncreate /b\n");
-    EXPECT_EQ(room.loop->runLines(*makePlainReader(in)), shell::kStatusUsage);
+    EXPECT_EQ(room.loop->runLines(*makePlainReader(in)), kStatusUsage);
     EXPECT_EQ(room.out.str(), "Created /a\n");
     EXPECT_NE(room.err.str().find("longer than the limit of 16 MiB"), std::string::npos);
 }
@@ -327,7 +327,7 @@ TEST(ShellLoop, CtrlCStopsASubtreeCommandAndEndsOnlyAScript) {
         options.connect = *client::parseConnectString("one:2181");
         ShellLoop loop(dialer, options, false, printer, 20ms);
         Typed reader({"find /", "create /after", "find /after"}, terminal);
-        EXPECT_EQ(loop.runLines(reader), terminal ? shell::kStatusOk : shell::kStatusInterrupted);
+        EXPECT_EQ(loop.runLines(reader), terminal ? kStatusOk : kStatusInterrupted);
         EXPECT_TRUE(err.str().starts_with("Interrupted.")) << err.str();
         EXPECT_EQ(out.str(), terminal ? "Created /after\n/after\n" : "");
     }
@@ -347,7 +347,7 @@ TEST(ShellLoop, CtrlCReturnsToThePromptFromEveryCommand) {
             ShellLoop loop(dialer, options, false, printer, 20ms);
 
             Typed reader({line, "printwatches"}, true);
-            EXPECT_EQ(loop.runLines(reader), shell::kStatusOk) << line;
+            EXPECT_EQ(loop.runLines(reader), kStatusOk) << line;
             EXPECT_NE(err.str(), "") << line;
             EXPECT_EQ(out.str(), "printwatches is on\n") << line;
         }

@@ -350,7 +350,7 @@ void Shell::runOnSubtree(const zk::shell::Command& command) {
             setBusy(false);
         }));
     const zk::shell::Finish finish = [ended](const Outcome& outcome) {
-        const bool failed = outcome.status != zk::shell::kStatusOk && outcome.out.empty();
+        const bool failed = outcome.status != zk::kStatusOk && outcome.out.empty();
         ended(shownText(outcome.out), shownText(outcome.err), failed ? Kind::Error : Kind::Note,
               outcome.plan);
     };
@@ -462,7 +462,7 @@ void Shell::deleteWhatCanReturn(const zk::shell::Command& command) {
 }
 
 void Shell::refuse(const std::string& why) {
-    show({zk::shell::kStatusFailed, {}, why});
+    show({zk::kStatusFailed, {}, why});
     setBusy(false);
 }
 
