@@ -3,10 +3,10 @@
 // opener can be told who has it; the system drops the lock with the process.
 #if !defined(_WIN32)
 
+#include "storage/data_disk.h"
 #include "storage/direct_io.h"
 #include "storage/disk.h"
 #include "storage/disk_error.h"
-#include "storage/file_readers.h"
 #include "storage/full_sync_posix.h"
 
 #include <algorithm>
@@ -193,8 +193,7 @@ class PosixLock : public DirectoryLock {
 
 class PosixDisk : public Disk {
   public:
-    explicit PosixDisk(bool isPrivate)
-        : fileMode_(isPrivate ? 0600 : 0644), directoryMode_(isPrivate ? 0700 : 0755) {}
+    PosixDisk(mode_t fileMode, mode_t directoryMode) : fileMode_(fileMode), directoryMode_(directoryMode) {}
 
     Result<std::unique_ptr<File>> open(const std::string& path) override {
         auto descriptor = openDescriptor(DiskOperation::Open, path, O_RDWR);
@@ -349,17 +348,21 @@ class PosixDisk : public Disk {
 } // namespace
 
 std::unique_ptr<Disk> systemDisk() {
-    return std::make_unique<PosixDisk>(false);
+    return std::make_unique<PosixDisk>(0644, 0755);
 }
 
 std::unique_ptr<Disk> privateDisk() {
-    return std::make_unique<PosixDisk>(true);
+    return std::make_unique<PosixDisk>(0600, 0700);
 }
 
-bool isReadableByOthers(const std::string& path) {
-    struct stat status{};
-    if (::stat(path.c_str(), &status) != 0) return false;
-    return status.st_uid != ::geteuid() || (status.st_mode & (S_IRGRP | S_IROTH)) != 0;
+std::unique_ptr<Disk> dataDisk() {
+    return std::make_unique<PosixDisk>(0640, 0750);
+}
+
+void restrictExistingData(const std::string& directory) {
+    namespace fs = std::filesystem;
+    std::error_code ignored; // New files are protected by their own mode.
+    fs::permissions(directory + "/version-2", fs::perms::others_all, fs::perm_options::remove, ignored);
 }
 
 std::optional<long> lockOwner(const std::string& directory) {

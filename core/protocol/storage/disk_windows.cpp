@@ -3,9 +3,9 @@
 // that others may only read: it holds the owner's process id, and the system gives it free with the process.
 #if defined(_WIN32)
 
+#include "storage/data_disk.h"
 #include "storage/disk.h"
 #include "storage/disk_error.h"
-#include "storage/file_readers.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -355,9 +355,11 @@ std::unique_ptr<Disk> privateDisk() {
     return systemDisk();
 }
 
-bool isReadableByOthers(const std::string& /*path*/) {
-    return false;
+std::unique_ptr<Disk> dataDisk() {
+    return systemDisk();
 }
+
+void restrictExistingData(const std::string& /*directory*/) {}
 
 std::optional<long> lockOwner(const std::string& directory) {
     // Who may open it for writing finds it free.

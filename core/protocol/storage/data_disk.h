@@ -1,0 +1,18 @@
+// Keeps a server's data from the other users of this system, because it contains every value regardless of
+// its ACL. The group keeps its access, so that a backup user can join it. On Windows, the files inherit the
+// permissions of their folder instead. The functions may be called on any thread.
+#pragma once
+
+#include "storage/disk.h"
+
+namespace zk::storage {
+
+// Returns the system's disk. It creates directories with mode 0750 and files with 0640, less the umask.
+std::unique_ptr<Disk> dataDisk();
+
+// Removes the permissions of other users from the version-2 directory inside `directory`, which protects the
+// files that Apache ZooKeeper or an earlier release wrote. It does nothing if that directory is missing or
+// belongs to another user. This function blocks.
+void restrictExistingData(const std::string& directory);
+
+} // namespace zk::storage
