@@ -1,5 +1,6 @@
 #include "formats/download.h"
 
+#include "base/parse.h"
 #include "base/path.h"
 #include "base/text_file.h"
 #include "tree/path.h"
@@ -13,15 +14,15 @@ const std::string& downloadedRoot(const Download& download) {
     return download.source->znodes.front().path;
 }
 
-// A subfolder is deleted only once it is empty, so neither it nor its list of omissions contains a value.
+// A subfolder is deleted only once it is empty, so neither it nor its lists contain a value.
 bool holdsValue(const std::string& file) {
-    return !file.ends_with('/') && tree::nameOf('/' + file) != kOmissionsFile;
+    return !file.ends_with('/') && !isFolderList(tree::nameOf('/' + file));
 }
 
 // Returns an empty string if the file cannot be read.
-std::string hashOfFile(const Download& download, const std::string& file) {
+std::string hashOfFile(const Download& download, const std::string& file, const std::string& znode) {
     const auto bytes = readBytes(download.folder + '/' + file, kValueFileLimit);
-    return bytes ? valueHashOf(znodeOfFile(downloadedRoot(download), file), *bytes) : std::string();
+    return bytes ? valueHashOf(znode, *bytes) : std::string();
 }
 
 class DownloadPlanner {
@@ -29,44 +30,48 @@ class DownloadPlanner {
     DownloadPlanner(Download& download, const FolderRecord& record) : download_(download), record_(record) {}
 
     Result<plan::Plan> run(const scheduling::Stopped& stopped) {
-        const FolderOptions options{
-            .dryRun = true,
-            .mayReplace = [](const std::string&) { return true; },
-            .stopped = stopped,
-            .mayDelete = [this](const std::string& file) { return isLeftover(file); }};
+        const FolderOptions options{.dryRun = true,
+                                    .mayReplace = [](const std::string&, const std::string&) { return true; },
+                                    .stopped = stopped,
+                                    .mayDelete = std::bind_front(&DownloadPlanner::isLeftover, this)};
         Result<FolderReport> report = writeFolder(download_.folder, *download_.source, options);
         if (!report) return report.error();
+        report_ = std::move(*report);
 
-        for (const auto* files : {&report->createdFolders, &report->created})
+        for (const auto* files : {&report_.createdFolders, &report_.created})
             for (const std::string& file : *files)
                 rowOf(file).action = plan::Action::Create;
-        for (const std::string& file : report->replaced)
+        for (const std::string& file : report_.replaced)
             addReplacement(file);
-        for (const std::string& file : report->deleted)
+        for (const std::string& file : report_.deleted)
             addDeletion(file);
 
-        download_.shared = report->shared;
-        download_.unchanged = report->unchanged;
-        return assemble(*report);
+        download_.replacedZnodes = report_.replacedZnodes(downloadedRoot(download_));
+        download_.unchanged = report_.unchanged;
+        return assemble();
     }
 
   private:
-    const AgreedState* agreedStateOf(const std::string& file) const {
-        const auto found = record_.find(znodeOfFile(downloadedRoot(download_), file));
+    std::string znodeOf(const std::string& file) const {
+        return report_.znodeOf(downloadedRoot(download_), file);
+    }
+
+    const AgreedState* agreedStateOf(const std::string& znode) const {
+        const auto found = record_.find(znode);
         return found == record_.end() ? nullptr : &found->second;
     }
 
-    bool isLeftover(const std::string& file) {
-        const AgreedState* const agreed = agreedStateOf(file);
+    bool isLeftover(const std::string& file, const std::string& znode) {
+        const AgreedState* const agreed = agreedStateOf(znode);
         if (agreed == nullptr || !holdsValue(file)) return agreed != nullptr;
         if (!agreed->isDownloaded) return false;
 
-        download_.hashes[file] = hashOfFile(download_, file);
+        download_.hashes[file] = hashOfFile(download_, file, znode);
         return download_.hashes[file] == agreed->hash;
     }
 
     plan::Row& rowOf(const std::string& file) {
-        const std::string path = znodeOfFile(downloadedRoot(download_), file);
+        const std::string path = znodeOf(file);
         const plan::Row fresh{
             .path = path, .seen = {.presence = plan::Presence::Missing}, .goal = plan::Goal::Write};
         return rows_.try_emplace(path, fresh).first->second;
@@ -88,8 +93,8 @@ class DownloadPlanner {
         row.action = plan::Action::Change;
         row.seen.valueDiffers = true;
 
-        const std::string& hash = download_.hashes[file] = hashOfFile(download_, file);
-        const AgreedState* const agreed = agreedStateOf(file);
+        const std::string& hash = download_.hashes[file] = hashOfFile(download_, file, row.path);
+        const AgreedState* const agreed = agreedStateOf(row.path);
         row.selected = agreed != nullptr && agreed->isDownloaded && agreed->hash == hash;
         if (!row.selected) row.caution = plan::Caution::EditedFile;
     }
@@ -103,7 +108,7 @@ class DownloadPlanner {
         row.selected = false;
     }
 
-    plan::Plan assemble(const FolderReport& report) {
+    plan::Plan assemble() {
         const subtrees::SubtreeContents& source = *download_.source;
         const auto wanted = std::make_shared<plan::WantedZnodes>();
         for (const acts::Image& znode : source.znodes)
@@ -121,8 +126,8 @@ class DownloadPlanner {
 
         // The deletion of a subfolder depends on that of its contents, and a new file on its new subfolder.
         subtrees::PathSet newFolders;
-        for (const std::string& folder : report.createdFolders)
-            newFolders.insert(znodeOfFile(downloadedRoot(download_), folder));
+        for (const std::string& folder : report_.createdFolders)
+            newFolders.insert(znodeOf(folder));
         for (plan::Row& row : made.rows) {
             if (row.path == downloadedRoot(download_)) continue;
             const std::string above(tree::parentOf(row.path));
@@ -132,11 +137,10 @@ class DownloadPlanner {
         }
 
         made.omissions = source.omissions;
-        made.omissions.insert(made.omissions.end(), report.omissions.begin(), report.omissions.end());
-        for (const std::string& file : report.stale)
-            made.omissions.push_back({znodeOfFile(downloadedRoot(download_), file), keptFileReason(), true});
-        for (const Sentence& warning : {emptyFoldersWarning(report), omittedQuotasWarning(source)})
-            if (warning) made.sourceWarnings.push_back(warning);
+        made.omissions.insert(made.omissions.end(), report_.omissions.begin(), report_.omissions.end());
+        for (const std::string& file : report_.stale)
+            made.omissions.push_back({znodeOf(file), keptFileReason(), true});
+        if (const Sentence warning = omittedQuotasWarning(source)) made.sourceWarnings.push_back(warning);
 
         evaluate(made);
         return made;
@@ -150,6 +154,7 @@ class DownloadPlanner {
 
     Download& download_;
     const FolderRecord& record_;
+    FolderReport report_;
     std::map<std::string, plan::Row> rows_;
 };
 
@@ -163,27 +168,28 @@ Result<plan::Plan> planDownload(Download& download, const FolderRecord& record,
 Result<DownloadResult> applyDownload(const Download& download, const plan::Plan& plan,
                                      const scheduling::Stopped& stopped) {
     const std::string& root = downloadedRoot(download);
-    const auto isSelected = [&](const std::string& file) {
-        const plan::Row* const row = findRow(plan, znodeOfFile(root, file));
+    const auto isSelected = [&](const std::string& /*file*/, const std::string& znode) {
+        const plan::Row* const row = findRow(plan, znode);
         return row != nullptr && row->selected;
     };
-    const auto isSelectedAndUnchanged = [&](const std::string& file) {
-        if (!isSelected(file) || !holdsValue(file)) return isSelected(file);
+    const auto isSelectedAndUnchanged = [&](const std::string& file, const std::string& znode) {
+        if (!isSelected(file, znode) || !holdsValue(file)) return isSelected(file, znode);
         const auto seen = download.hashes.find(file);
-        return seen != download.hashes.end() && seen->second == hashOfFile(download, file);
+        return seen != download.hashes.end() && seen->second == hashOfFile(download, file, znode);
     };
 
     Result<FolderReport> report = writeFolder(download.folder, *download.source,
                                               {.mayReplace = isSelectedAndUnchanged,
                                                .stopped = stopped,
                                                .mayDelete = isSelectedAndUnchanged,
-                                               .mayCreate = isSelected});
+                                               .mayCreate = isSelected,
+                                               .publicZnodes = download.publicZnodes});
     if (!report) return report.error();
 
     subtrees::PathSet done, announced;
     for (const auto* files : {&report->createdFolders, &report->created, &report->replaced, &report->deleted})
         for (const std::string& file : *files)
-            done.insert(znodeOfFile(root, file));
+            done.insert(report->znodeOf(root, file));
     for (const subtrees::Omission& omission : plan.omissions)
         announced.insert(omission.path);
 
@@ -202,9 +208,14 @@ Result<DownloadResult> applyDownload(const Download& download, const plan::Plan&
 }
 
 Result<Buffer> readDownloadedValue(const Download& download, const std::string& path) {
-    std::string file = download.folder + subtrees::movedFrom(downloadedRoot(download), {path}, "/").front();
-
     std::error_code ignored; // Reading the file reports the problem.
+    const std::string relative = subtrees::movedFrom(downloadedRoot(download), {path}, "/").front();
+    std::string file = download.folder;
+    for (std::string_view rest = std::string_view(relative).substr(1); !rest.empty();) {
+        const std::string name(takeUntil(rest, '/')), substitute = file + '/' + substituteFileName(name);
+        file = std::filesystem::exists(pathOf(substitute), ignored) ? substitute : file + '/' + name;
+    }
+
     if (std::filesystem::is_directory(pathOf(file), ignored)) {
         file += '/' + std::string(kFolderValueFile);
         if (!std::filesystem::exists(pathOf(file), ignored)) return Buffer();

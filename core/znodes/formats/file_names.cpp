@@ -1,7 +1,8 @@
 #include "formats/file_names.h"
 
+#include "base/bytes.h"
 #include "base/characters.h"
-#include "base/error_message.h"
+#include "base/digest.h"
 #include "base/parse.h"
 #include "storage/disk.h"
 #include "tree/path.h"
@@ -49,18 +50,24 @@ bool isLeftover(std::string_view name) {
 
 } // namespace
 
-Result<void> checkFileName(std::string_view name, bool windows) {
+std::string substituteFileName(std::string_view name) {
+    return std::string(kReservedFilePrefix) + toHex(messageDigest("SHA-256", name).substr(0, 12));
+}
+
+bool isZnodeName(std::string_view name) {
+    return !name.empty() && name.find('/') == std::string_view::npos &&
+           tree::isValidPath(tree::join("/", name));
+}
+
+bool isUsableFileName(std::string_view name, bool windows) {
     // Git runs commands that the files in .git name, so a server must not be able to write there.
-    if (lowered(name) == kFolderValueFile || lowered(name) == kOmissionsFile || lowered(name) == ".git")
-        return makeError(Core::tr("the name %1 is reserved.", name));
-    if (name.size() > kMaxFileNameBytes)
-        return makeError(Core::tr("its name is longer than %1 bytes.", kMaxFileNameBytes));
-    if (name.empty() || !tree::isValidPath(tree::join("/", name)))
-        return makeError(Core::tr("its name has a character that ZooKeeper does not allow."));
-    if (windows && (name.find_first_of("<>:\"\\|?*") != std::string_view::npos || name.ends_with('.') ||
-                    name.ends_with(' ') || isWindowsDevice(name)))
-        return makeError(Core::tr("Windows does not allow this file name."));
-    return {};
+    const std::string lower = lowered(name);
+    const bool isReserved =
+        lower == kFolderValueFile || lower.starts_with(kReservedFilePrefix) || lower == ".git";
+    if (isReserved || name.size() > kMaxFileNameBytes || !isZnodeName(name)) return false;
+
+    return !windows || (name.find_first_of("<>:\"\\|?*") == std::string_view::npos && !name.ends_with('.') &&
+                        !name.ends_with(' ') && !isWindowsDevice(name));
 }
 
 Sentence reasonToIgnore(std::string_view name) {

@@ -1,14 +1,15 @@
 // A folder as a format of export and import, with the layout of Solr's `zk cp -r` (see its class
 // ZkMaintenanceUtils). A file is a znode with the same name and bytes, and a subfolder is a znode with
-// children. Names are never changed, and no symbolic link leads a function out of the folder. Whatever cannot
-// be represented is skipped and listed. The manual page formats.md has the rules.
+// children. A name that a file cannot have is replaced and listed (folder_lists.h). No symbolic link leads a
+// function out of the folder. Whatever cannot be written is skipped and listed. The manual page formats.md
+// has the rules.
 //
 // The functions block, keep no state and may be called on any thread.
 #pragma once
 
 #include "formats/file_names.h"
+#include "formats/folder_lists.h"
 #include "formats/subtree_file.h"
-#include "subtrees/protection.h"
 
 namespace zk::formats {
 
@@ -21,18 +22,23 @@ inline constexpr std::uint64_t kFolderLimit = std::uint64_t{256} << 20;
 // omissions are relative to the folder. If `path` is not a folder, the function calls openSubtreeFile().
 SubtreeFile openFileOrFolder(const std::string& path, const scheduling::Stopped& stopped = {});
 
-// The options of writeFolder(). The functions receive names as they appear in a FolderReport.
+// Decides about a file or subfolder, whose name is given as in a FolderReport. `znode` is the path of its
+// znode.
+using FileDecision = std::function<bool(const std::string& file, const std::string& znode)>;
+// The options of writeFolder().
 struct FolderOptions {
     bool dryRun = false; // If true, nothing is written, and the report is a prediction.
     // Returns true if this existing file may be replaced. If it is null, none may.
-    std::function<bool(const std::string& file)> mayReplace = {};
+    FileDecision mayReplace = {};
     scheduling::Stopped stopped = {};
     // Returns true if this file or subfolder, which has no znode, may be deleted. If it is null, none may.
     // Links, nested Git repositories, names that an upload skips, and the files of znodes that the source
     // omits are never deleted. Nothing is deleted if checkFolderDeletion() fails.
-    std::function<bool(const std::string& file)> mayDelete = {};
+    FileDecision mayDelete = {};
     // Returns true if this missing file or subfolder may be created. If it is null, all may.
-    std::function<bool(const std::string& file)> mayCreate = {};
+    FileDecision mayCreate = {};
+    // The znodes that everyone may read. Their replaced files keep their owner and mode.
+    subtrees::PathSet publicZnodes = {};
 };
 // The result of writeFolder(). Names are relative to the folder, and those of subfolders end with a slash.
 struct FolderReport {
@@ -40,25 +46,25 @@ struct FolderReport {
     std::vector<std::string> deleted; // A subfolder follows its contents.
     // The files and subfolders that remain although they have no znode, without their contents.
     std::vector<std::string> stale;
-    std::vector<std::string> createdFolders, emptyFolders;
+    std::vector<std::string> createdFolders;
     std::size_t unchanged = 0;                 // The number of files that already had the right contents.
     std::size_t znodes = 0;                    // The number of znodes that the folder now represents.
     std::uint64_t bytes = 0;                   // The total size of their values.
     std::vector<subtrees::Omission> omissions; // The znodes and files that could not be written or deleted.
-    std::vector<subtrees::SharedFile> shared;  // The replaced files that other users can read.
+    ListedNames substitutes;                   // The substitute names in all subfolders.
+
+    // Returns the path of the znode to which one of these names belongs, if the folder represents `root`.
+    std::string znodeOf(const std::string& root, std::string_view file) const;
+    // Returns the znodes of the replaced files.
+    std::vector<std::string> replacedZnodes(const std::string& root) const;
 };
 // Writes a subtree into a folder, which represents the first znode and is created if it is missing. Only this
-// user can read new files, and replaced files keep their owner and mode. Fails if the folder cannot be used,
+// user can read the files that are written, except as in `publicZnodes`. Fails if the folder cannot be used,
 // or if the operation is stopped. `source` must have one root, and be in tree order.
 Result<FolderReport> writeFolder(const std::string& folder, const subtrees::SubtreeContents& source,
                                  const FolderOptions& options);
 
-// Returns the path of the znode to which a name in a FolderReport belongs, if the folder represents `root`.
-std::string znodeOfFile(const std::string& root, std::string_view file);
-
 // Fails if a download of this subtree must not delete files.
 Result<void> checkFolderDeletion(const subtrees::SubtreeContents& source);
-// Returns a warning that names the report's empty folders, or an empty message if it has none.
-Sentence emptyFoldersWarning(const FolderReport& report);
 
 } // namespace zk::formats

@@ -7,6 +7,7 @@
 #include "base/text_file.h"
 #include "formats/folder.h"
 #include "formats/subtree_entry.h"
+#include "storage/disk.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -34,6 +35,11 @@ class FolderReader {
         branch_.valuesOnly = branch_.isFolder = true;
         branch_.excludesName = excludedNames();
         acts::sortParentsFirst(branch_.znodes);
+        const auto repeated = std::ranges::adjacent_find(branch_.znodes, {}, &acts::Image::path);
+        if (repeated != branch_.znodes.end())
+            return {{},
+                    Core::tr("%1 has two files for the znode %2. Delete one of them; %3 lists the other.",
+                             pathText(folder), relativeName(repeated->path), kNamesFile)};
         std::ranges::sort(branch_.omissions, tree::inTreeOrder, &subtrees::Omission::path);
 
         const Sentence warning = joinWarnings(ignoredFilesWarning(), decomposedNamesWarning());
@@ -47,27 +53,34 @@ class FolderReader {
         const std::size_t index = branch_.znodes.size();
         branch_.znodes.push_back(subtrees::placeholderAt(path));
 
+        const Result<ListedNames> listed = readListedNames(folder);
+        if (!listed) return listed.error();
+        if (auto loaded = loadOmissions(folder / kOmissionsFile, path); !loaded) return loaded;
+
         std::error_code error;
         openFolders_.push_back(folder);
         for (fs::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error))
-            if (auto added = addEntry(entry->path(), index); !added) return added;
+            if (auto added = addEntry(entry->path(), index, *listed); !added) return added;
         openFolders_.pop_back();
         if (error) return unreadable(folder, error);
         return {};
     }
 
     // `parent` is the index of the znode that represents the entry's folder.
-    Result<void> addEntry(const fs::path& entry, std::size_t parent) {
+    Result<void> addEntry(const fs::path& entry, std::size_t parent, const ListedNames& listed) {
         if (scheduling::isStopped(stopped_)) return makeError(Core::tr("The operation was cancelled."));
-        const std::string name = pathText(entry.filename()),
-                          path = tree::join(branch_.znodes[parent].path, name);
+        const std::string file = pathText(entry.filename());
+        if (isFolderList(file)) return {};
+
+        const bool isListed = listed.contains(file);
+        const std::string name = isListed ? listed.at(file) : file;
+        const std::string path = tree::join(branch_.znodes[parent].path, name);
         if (!checkImportLimits(branch_.znodes.size() + branch_.omissions.size() + 1, path))
             return makeError(
                 Core::tr("The folder has more than %1 files or %2 levels. Choose a smaller folder.",
                          kMaxImportZnodes, kMaxImportDepth));
-        if (name == kOmissionsFile) return loadOmissions(entry, branch_.znodes[parent].path);
-        if (const Sentence reason = reasonToIgnore(name)) {
-            branch_.omissions.push_back({relativeName(path), reason, true});
+        if (!isListed && reasonToIgnore(file)) {
+            if (!listed.contains(substituteFileName(file))) ignore(file, path);
             return {};
         }
 
@@ -85,31 +98,29 @@ class FolderReader {
             return {};
         }
 
-        noteSpelling(entry, name, path);
+        noteSpelling(entry, file, path);
         if (fs::is_directory(status)) return addFolder(target, path);
-        if (name == kFolderValueFile) return loadValue(target, branch_.znodes[parent]);
+        if (file == kFolderValueFile) return loadValue(target, branch_.znodes[parent]);
         return loadValue(target, branch_.znodes.emplace_back(subtrees::placeholderAt(path)));
+    }
+
+    // A file with a substitute name holds a znode, so the upload is incomplete without it.
+    void ignore(const std::string& file, const std::string& path) {
+        if (!file.starts_with(kReservedFilePrefix) || storage::isTemporaryName(file))
+            return branch_.omissions.push_back({relativeName(path), reasonToIgnore(file), true});
+
+        branch_.omissions.push_back(
+            {relativeName(path),
+             Core::tr("%1 lacks the name of its znode. Download the folder again.", kNamesFile)});
+        ++branch_.leftOut;
     }
 
     // Ignoring a damaged list would allow an upload to delete its znodes.
     Result<void> loadOmissions(const fs::path& file, const std::string& parent) {
-        Error damaged = makeError(
-            Core::tr("%1 is damaged or is from a newer version of Vivarium. It lists the znodes that a "
-                     "download skipped. Download the folder again, or repair or delete this file.",
-                     pathText(file)));
+        const auto lines = readFolderList(file, kOmissionsHeader);
+        if (!lines) return lines.error();
 
-        // In a Kubernetes mount, each file is a symbolic link to a file with the same name.
-        std::error_code error;
-        const fs::path target = fs::canonical(file, error);
-        if (target.filename() != file.filename() || !fs::is_regular_file(target, error)) return damaged;
-        const auto contents = readTextFile(pathText(file), kValueFileLimit);
-        if (!contents) return contents.error();
-
-        std::string_view text = *contents;
-        if (trimmed(takeLine(text)) != kOmissionsHeader) return damaged;
-        while (!text.empty()) {
-            const std::string_view line = takeLine(text);
-            if (line.empty()) continue;
+        for (const std::string_view line : *lines) {
             if (trimmed(line) == ".") {
                 const bool isRoot = parent == branch_.znodes.front().path;
                 branch_.omissions.push_back(
@@ -124,7 +135,7 @@ class FolderReader {
                 if (name.empty()) continue;
                 const std::string path = tree::join(parent, name);
                 if (!tree::isValidPath(path) || !checkImportLimits(branch_.omissions.size() + 1, path))
-                    return damaged;
+                    return damagedListError(file);
                 if (undownloaded_.insert(relativeName(path)).second)
                     branch_.omissions.push_back({relativeName(path),
                                                  Core::tr("it was skipped when the folder was downloaded."),
@@ -202,7 +213,7 @@ class FolderReader {
                 (*spellings)[lowered(tree::nameOf(znode.path))].emplace(tree::nameOf(znode.path));
 
         return [spellings, hasDecomposedNames = !decomposed_.empty()](std::string_view name) {
-            if (reasonToIgnore(name) || !checkFileName(name)) return true;
+            if (reasonToIgnore(name) || !isUsableFileName(name)) return true;
             const bool isAscii = std::ranges::all_of(name, [](unsigned char byte) { return byte < 0x80; });
             if (hasDecomposedNames && !isAscii) return true;
 

@@ -79,10 +79,10 @@ FolderRecord recordAfterDownload(const FolderRecord& before, const subtrees::Sub
         for (const subtrees::Omission& omission : *omissions)
             untouched.insert(omission.path);
     for (const std::string& file : report.stale)
-        untouched.insert(znodeOfFile(root, file));
+        untouched.insert(report.znodeOf(root, file));
     for (const auto* files : {&report.created, &report.replaced})
         for (const std::string& file : *files)
-            written.insert(znodeOfFile(root, file));
+            written.insert(report.znodeOf(root, file));
 
     FolderRecord record;
     for (const auto& entry : before)

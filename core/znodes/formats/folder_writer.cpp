@@ -1,12 +1,11 @@
 // Writes a subtree into a folder.
 #include "base/characters.h"
 #include "base/error_message.h"
-#include "base/join.h"
+#include "base/parse.h"
 #include "base/path.h"
 #include "base/text_file.h"
 #include "formats/folder.h"
 #include "storage/disk.h"
-#include "storage/file_readers.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -27,6 +26,7 @@ class FolderWriter {
 
     Result<FolderReport> write(const subtrees::SubtreeContents& source) {
         const acts::Images& znodes = source.znodes;
+        root_ = znodes.empty() ? "/" : znodes.front().path;
         std::error_code error;
         if (fs::exists(folder_, error) && !fs::is_directory(folder_, error))
             return Error{storage::Errc::Exists,
@@ -49,8 +49,10 @@ class FolderWriter {
 
         while (!parents_.empty())
             leaveFolder();
+        if (const auto recorded = recordNames(); !recorded) return recorded.error();
         if (const auto recorded = recordOmissions(source); !recorded) return recorded.error();
         handleStaleFiles(source);
+        if (const auto recorded = recordNames(); !recorded) return recorded.error();
         if (scheduling::isStopped(options_.stopped)) return interruption();
         return std::move(report_);
     }
@@ -60,11 +62,18 @@ class FolderWriter {
         std::string path;                 // The path of the znode.
         std::string prefix;               // The start of the names of its files.
         std::set<std::string> names = {}; // The folder's earlier entries that no znode has claimed yet.
-        bool isEmpty = false;
         bool isMarkedIncomplete = false;
     };
+    using OmissionLists = std::map<std::string, std::optional<std::string>>; // The key is a prefix.
+    // The kNamesFile of a folder.
+    struct NameList {
+        ListedNames names;
+        std::optional<std::string> saved = {}; // The lines in the file, if it exists.
+        bool isForEmptyFolder = false;         // Git does not store empty folders, so they get an empty list.
+    };
 
-    Error interruption() const {
+    Error interruption() {
+        (void)recordNames(); // The folder is marked as incomplete anyway.
         const std::size_t files = report_.created.size() + report_.replaced.size() + report_.deleted.size();
         return subtrees::stoppedError(
             Core::tr("%1 {file was|files were} changed", options_.dryRun ? 0 : files));
@@ -81,29 +90,58 @@ class FolderWriter {
         return fs::symlink_status(pathOf(fullName(file)), ignored);
     }
 
+    bool allows(const FileDecision& decision, const std::string& file) const {
+        return decision && decision(file, report_.znodeOf(root_, file));
+    }
+    bool hasContents(const std::string& file, std::string_view bytes) const {
+        if (!fs::is_regular_file(statusOf(file))) return false;
+        const auto old = readBytes(fullName(file), bytes.size());
+        return old && *old == bytes;
+    }
+
+    // Returns true if the znode's own name is available for its file.
+    bool mayUseName(const Parent& parent, const std::string& name, const acts::Image& znode) const {
+        const ListedNames& listed = lists_.at(parent.prefix).names;
+        if (!isUsableFileName(name) || (!listed.empty() && listed.contains(substituteFileName(name))))
+            return false;
+
+        // The file system may treat another name as equal: by case, Unicode normalisation or as a short name.
+        const std::string file = parent.prefix + name;
+        if (!parent.names.contains(name)) return !fs::exists(statusOf(file));
+
+        // A hidden or backup file that no download has listed belongs to the user.
+        return !reasonToIgnore(name) || listed.contains(name) || hasContents(file, valueOf(znode));
+    }
+
+    // Returns the name of the znode's file in its parent's folder, and lists it if an upload needs that.
+    std::string claimFileName(Parent& parent, const acts::Image& znode) {
+        const std::string name(tree::nameOf(znode.path));
+        std::string file = mayUseName(parent, name, znode) ? name : substituteFileName(name);
+        parent.names.erase(file);
+
+        NameList& list = lists_.at(parent.prefix);
+        list.isForEmptyFolder = false;
+        if (reasonToIgnore(file)) list.names[file] = name;
+        if (file != name) report_.substitutes[file] = name;
+        return file;
+    }
+
     Result<void> addDescendant(const acts::Image& znode, bool hasChildren) {
         while (parents_.size() > 1 && !tree::isAtOrBelow(tree::parentOf(znode.path), parents_.back().path))
             leaveFolder();
         Parent& parent = parents_.back();
         if (parent.path != tree::parentOf(znode.path)) return makeError(Core::tr("its parent is skipped."));
+        if (!isZnodeName(tree::nameOf(znode.path)))
+            return makeError(Core::tr("its name has a character that ZooKeeper does not allow."));
 
-        const std::string name(tree::nameOf(znode.path)), file = parent.prefix + name;
-        const bool wasListed = parent.names.erase(name) > 0;
-        if (auto valid = checkFileName(name); !valid) return valid;
-        parent.isEmpty = false;
+        const std::string file = parent.prefix + claimFileName(parent, znode);
+        auto added = addEntry(znode, file, hasChildren);
+        if (!added && fs::exists(statusOf(file))) outdated_.insert(znode.path);
+        return added;
+    }
 
-        // This detects every kind of equivalence: case, Unicode normalisation and short names.
+    Result<void> addEntry(const acts::Image& znode, const std::string& file, bool hasChildren) {
         const fs::file_status status = statusOf(file);
-        if (fs::exists(status) && !wasListed) {
-            std::erase_if(parent.names, [&](const std::string& other) {
-                std::error_code ignored;
-                return fs::equivalent(pathOf(fullName(file)), pathOf(fullName(parent.prefix + other)),
-                                      ignored);
-            });
-            return makeError(
-                Core::tr("the file system treats its name as equal to another name in the same folder."));
-        }
-
         if (fs::is_directory(status)) return addFolder(znode, file);
         if (!hasChildren && (znode.bytes || fs::is_regular_file(status))) return addFile(file, znode);
         if (fs::is_symlink(status)) return makeError(Core::tr("%1 is a symbolic link.", file));
@@ -113,7 +151,7 @@ class FolderWriter {
     }
 
     Result<void> replaceWithFolder(const acts::Image& znode, const std::string& file) {
-        if (!options_.mayReplace || !options_.mayReplace(file))
+        if (!allows(options_.mayReplace, file))
             return makeError(
                 Core::tr("it has children, so the file %1 must be replaced with a folder.", file));
         if (!options_.dryRun)
@@ -128,29 +166,62 @@ class FolderWriter {
         if (folder.empty() || fs::is_directory(statusOf(folder))) names = disk_->list(fullName(folder));
         if (!names) return names.error();
 
+        const std::string prefix = folder.empty() ? "" : folder + "/";
+        if (auto loaded = loadNames(prefix); !loaded) return loaded;
+
         const bool isNew = !fs::exists(statusOf(folder));
         const bool isNewSubfolder = isNew && !folder.empty();
-        if (isNewSubfolder && options_.mayCreate && !options_.mayCreate(folder + "/"))
+        if (isNewSubfolder && options_.mayCreate && !allows(options_.mayCreate, folder + "/"))
             return makeError(Core::tr("it has changed in the meantime"));
 
         if (!options_.dryRun)
             if (const auto made = disk_->makeDirectories(fullName(folder)); !made) return made.error();
         if (isNewSubfolder) report_.createdFolders.push_back(folder + "/");
-        parents_.push_back({znode.path, folder.empty() ? "" : folder + "/", {names->begin(), names->end()}});
-        prefixes_[znode.path] = parents_.back().prefix;
+        parents_.push_back({znode.path, prefix, {names->begin(), names->end()}});
+        prefixes_[znode.path] = prefix;
         if (isNew) markIncomplete();
 
         // An existing file must not keep a value that the znode no longer has.
-        Parent& parent = parents_.back();
         const std::string name(kFolderValueFile);
-        parent.isEmpty = parent.names.erase(name) == 0 && valueOf(znode).empty();
-        return parent.isEmpty ? Result<void>() : addFile(parent.prefix + name, znode);
+        const bool hasValueFile = parents_.back().names.erase(name) > 0 || !valueOf(znode).empty();
+        lists_.at(prefix).isForEmptyFolder = !hasValueFile && !folder.empty();
+        return hasValueFile ? addFile(prefix + name, znode) : Result<void>();
     }
 
     void leaveFolder() {
-        if (parents_.back().isEmpty || !parents_.back().names.empty())
-            unsettled_.push_back(std::move(parents_.back()));
+        if (!parents_.back().names.empty()) unsettled_.push_back(std::move(parents_.back()));
         parents_.pop_back();
+    }
+
+    Result<void> loadNames(const std::string& prefix) {
+        Result<ListedNames> names = readListedNames(pathOf(fullName(prefix)));
+        if (!names) return names.error();
+
+        for (const auto& [file, name] : *names)
+            if (file != name) report_.substitutes[file] = name;
+        NameList& list = lists_[prefix] = {std::move(*names)};
+        if (fs::exists(statusOf(prefix + std::string(kNamesFile)))) list.saved = listedNamesText(list.names);
+        list.isForEmptyFolder = list.saved && list.names.empty();
+        return {};
+    }
+
+    // Updates the lists of names. An entry lasts as long as its file.
+    Result<void> recordNames() {
+        if (options_.dryRun) return {};
+
+        for (auto& [prefix, list] : lists_) {
+            const auto isMissing = [this, &folder = prefix](const auto& entry) {
+                return !fs::exists(statusOf(folder + entry.first));
+            };
+            std::erase_if(list.names, isMissing);
+
+            std::optional<std::string> lines;
+            if (!list.names.empty() || list.isForEmptyFolder) lines = listedNamesText(list.names);
+            if (std::exchange(list.saved, lines) == lines) continue;
+            if (auto saved = saveList(prefix + std::string(kNamesFile), kNamesHeader, lines); !saved)
+                return saved;
+        }
+        return {};
     }
 
     // Lists each open folder as its own omission until recordOmissions() replaces the list. An upload then
@@ -161,69 +232,71 @@ class FolderWriter {
         // If a folder is not writable, the failure of its files is reported.
         for (Parent& parent : parents_)
             if (!std::exchange(parent.isMarkedIncomplete, true))
-                (void)saveOmissions(parent.prefix + std::string(kOmissionsFile), ".\n");
+                (void)saveList(parent.prefix + std::string(kOmissionsFile), kOmissionsHeader, ".\n");
     }
 
     // Each omission is listed in the nearest folder, so that an upload of a subfolder spares it too.
     Result<void> recordOmissions(const subtrees::SubtreeContents& source) {
         if (options_.dryRun) return {};
 
-        std::map<std::string, std::string> lists;
+        OmissionLists lists;
         for (const subtrees::Omission& omission : source.omissions)
             if (!omission.expected) listOmission(omission.path, lists);
 
         // A file that was merely not replaced still represents its znode.
-        for (const subtrees::Omission& omission : report_.omissions) {
-            const std::string file =
-                subtrees::movedFrom(source.znodes.front().path, {omission.path}, "/").front().substr(1);
-            if (!fs::exists(statusOf(file))) listOmission(omission.path, lists);
-        }
+        for (const subtrees::Omission& omission : report_.omissions)
+            if (!outdated_.contains(omission.path)) listOmission(omission.path, lists);
 
         for (const auto& [path, prefix] : prefixes_)
-            if (auto saved = saveOmissions(prefix + std::string(kOmissionsFile), lists[prefix]); !saved)
+            if (auto saved = saveList(prefix + std::string(kOmissionsFile), kOmissionsHeader, lists[prefix]);
+                !saved)
                 return saved;
         return {};
     }
 
-    void listOmission(const std::string& path, std::map<std::string, std::string>& lists) const {
+    void listOmission(const std::string& path, OmissionLists& lists) const {
         for (std::string_view ancestor = path; ancestor.size() > 1;) {
             ancestor = tree::parentOf(ancestor);
             const auto folder = prefixes_.find(ancestor);
             if (folder == prefixes_.end()) continue;
 
-            lists[folder->second] += path.substr(ancestor == "/" ? 1 : ancestor.size() + 1) + '\n';
+            std::optional<std::string>& lines = lists[folder->second];
+            if (!lines) lines.emplace();
+            *lines += path.substr(ancestor == "/" ? 1 : ancestor.size() + 1) + '\n';
             return;
         }
     }
 
-    Result<void> saveOmissions(const std::string& file, const std::string& list) {
+    // Deletes the file if `lines` is not set.
+    Result<void> saveList(const std::string& file, std::string_view header,
+                          const std::optional<std::string>& lines) {
         const fs::file_status status = statusOf(file);
-        if (list.empty()) return fs::is_regular_file(status) ? disk_->remove(fullName(file)) : Result<void>();
+        if (!lines) return fs::is_regular_file(status) ? disk_->remove(fullName(file)) : Result<void>();
         if (fs::exists(status) && !fs::is_regular_file(status))
             return makeError(Core::tr("%1 exists, but is not a regular file.", file));
-        return storage::replaceFile(*disk_, fullName(file), std::string(kOmissionsHeader) + '\n' + list,
+        return storage::replaceFile(*disk_, fullName(file), std::string(header) + '\n' + *lines,
                                     {.permissions = storage::kPrivateFile.permissions, .syncs = false});
     }
 
-    // Deletes or lists the entries that have no znode, and lists the folders that are empty afterwards.
+    // Deletes or lists the entries that have no znode.
     void handleStaleFiles(const subtrees::SubtreeContents& source) {
         const bool deletes = options_.mayDelete && checkFolderDeletion(source);
         subtrees::PathSet omitted{"/zookeeper"};
         for (const subtrees::Omission& omission : source.omissions)
             omitted.insert(omission.path);
 
-        for (const Parent& parent : unsettled_) {
-            std::size_t remaining = parent.names.size();
+        for (const Parent& parent : unsettled_)
             for (const std::string& name : parent.names) {
-                if (reasonToIgnore(name) || omitted.contains(tree::join(parent.path, name))) continue;
-                if (deletes && deleteEntry(parent.prefix, name))
-                    --remaining;
-                else
-                    report_.stale.push_back(reportedName(parent.prefix + name));
+                const std::string file = parent.prefix + name;
+                const bool isIgnored = reasonToIgnore(name) && !isListed(parent.prefix, name);
+                if (isIgnored || omitted.contains(report_.znodeOf(root_, file))) continue;
+                if (!deletes || !deleteEntry(parent.prefix, name))
+                    report_.stale.push_back(reportedName(file));
             }
-            if (parent.isEmpty && remaining == 0 && !parent.prefix.empty())
-                report_.emptyFolders.push_back(parent.prefix);
-        }
+    }
+
+    bool isListed(const std::string& prefix, const std::string& name) const {
+        return lists_.at(prefix).names.contains(name);
     }
 
     std::string reportedName(const std::string& file) const {
@@ -233,14 +306,15 @@ class FolderWriter {
 
     // Deletes only what a download could have written. Returns true if nothing remains of the entry.
     bool deleteEntry(const std::string& prefix, const std::string& name) {
-        const bool isForeign = reasonToIgnore(name) || (name != kFolderValueFile && !checkFileName(name));
-        if ((isForeign && name != kOmissionsFile) || scheduling::isStopped(options_.stopped)) return false;
+        const bool isOrdinary = name == kFolderValueFile || (isUsableFileName(name) && !reasonToIgnore(name));
+        const bool isOwn = isOrdinary || isFolderList(name) || isListed(prefix, name);
+        if (!isOwn || scheduling::isStopped(options_.stopped)) return false;
 
         const std::string file = prefix + name, reported = reportedName(file);
         const fs::file_status status = statusOf(file);
         const bool isDeletable =
             fs::is_directory(status) ? deleteContents(file) : fs::is_regular_file(status);
-        if (!isDeletable || !options_.mayDelete(reported)) return false;
+        if (!isDeletable || !allows(options_.mayDelete, reported)) return false;
 
         std::error_code error;
         if (!options_.dryRun) fs::remove(pathOf(fullName(file)), error);
@@ -254,12 +328,14 @@ class FolderWriter {
     // Returns true if the folder is empty afterwards.
     bool deleteContents(const std::string& folder) {
         const auto names = disk_->list(fullName(folder));
-        if (!names || std::ranges::count(*names, ".git") > 0) return false;
+        const std::string prefix = folder + "/";
+        if (!names || std::ranges::count(*names, ".git") > 0 || !loadNames(prefix)) return false;
 
-        std::size_t deleted = 0;
+        // The files that remain still need their list of names.
+        bool isEmpty = true;
         for (const std::string& name : *names)
-            deleted += deleteEntry(folder + "/", name);
-        return deleted == names->size();
+            if (name != kNamesFile && !deleteEntry(prefix, name)) isEmpty = false;
+        return isEmpty && (!lists_.at(prefix).saved || deleteEntry(prefix, std::string(kNamesFile)));
     }
 
     Result<void> addFile(const std::string& file, const acts::Image& znode) {
@@ -270,25 +346,25 @@ class FolderWriter {
         if (!fs::is_regular_file(status))
             return makeError(Core::tr("%1 exists, but is not a regular file.", file));
 
-        if (const auto old = readBytes(fullName(file), bytes.size()); old && *old == bytes) {
+        if (hasContents(file, bytes)) {
             ++report_.unchanged;
             return {};
         }
 
-        if (!options_.mayReplace || !options_.mayReplace(file))
+        if (!allows(options_.mayReplace, file))
             return makeError(Core::tr("%1 exists with different contents.", file));
         if (!options_.dryRun)
-            if (const auto done = storage::replaceFile(*disk_, fullName(file), bytes); !done)
+            if (const auto done =
+                    saveZnodeValue(fullName(file), bytes, options_.publicZnodes.contains(znode.path));
+                !done)
                 return done.error();
 
         report_.replaced.push_back(file);
-        if (storage::isReadableByOthers(fullName(file)))
-            report_.shared.push_back({fullName(file), znode.path});
         return {};
     }
 
     Result<void> createFile(const std::string& file, std::string_view bytes) {
-        if (options_.mayCreate && !options_.mayCreate(file))
+        if (options_.mayCreate && !allows(options_.mayCreate, file))
             return makeError(Core::tr("it has changed in the meantime"));
 
         if (!options_.dryRun) {
@@ -309,9 +385,12 @@ class FolderWriter {
     const FolderOptions& options_;
     const std::unique_ptr<storage::Disk> disk_ = storage::privateDisk();
     std::vector<Parent> parents_;   // The folders from the root to the current znode.
-    std::vector<Parent> unsettled_; // The written folders that are empty or have unclaimed entries.
+    std::vector<Parent> unsettled_; // The written folders that have unclaimed entries.
     std::map<std::string, std::string, std::less<>>
-        prefixes_; // Parent::prefix of each written folder, by its znode.
+        prefixes_;                          // Parent::prefix of each written folder, by its znode.
+    std::map<std::string, NameList> lists_; // The key is the folder's prefix.
+    subtrees::PathSet outdated_;            // The skipped znodes that already had a file.
+    std::string root_;
     FolderReport report_;
 };
 
@@ -322,25 +401,28 @@ Result<FolderReport> writeFolder(const std::string& folder, const subtrees::Subt
     return FolderWriter(folder, options).write(source);
 }
 
-std::string znodeOfFile(const std::string& root, std::string_view file) {
-    if (file.ends_with('/')) file.remove_suffix(1);
-    const std::string path = tree::join(root, file);
+std::string FolderReport::znodeOf(const std::string& root, std::string_view file) const {
+    std::string path = root;
+    while (!file.empty()) {
+        const std::string_view name = takeUntil(file, '/');
+        if (name == kFolderValueFile || isFolderList(name)) continue;
 
-    const bool describesFolder =
-        tree::nameOf(path) == kFolderValueFile || tree::nameOf(path) == kOmissionsFile;
-    return describesFolder ? std::string(tree::parentOf(path)) : path;
+        const auto substitute = substitutes.find(name);
+        path = tree::join(path, substitute == substitutes.end() ? name : substitute->second);
+    }
+    return path;
+}
+
+std::vector<std::string> FolderReport::replacedZnodes(const std::string& root) const {
+    std::vector<std::string> paths;
+    for (const std::string& file : replaced)
+        paths.push_back(znodeOf(root, file));
+    return paths;
 }
 
 Result<void> checkFolderDeletion(const subtrees::SubtreeContents& source) {
     if (source.znodes.size() > 1) return {};
     return makeError(Core::tr("The source is empty, so no files are deleted. Check the path of the znode."));
-}
-
-Sentence emptyFoldersWarning(const FolderReport& report) {
-    if (report.emptyFolders.empty()) return {};
-    return Core::tr(
-        "Git does not store empty folders. To keep their znodes, add a file named .gitkeep to: %1",
-        shortened(joinWith(report.emptyFolders, ", "), 300));
 }
 
 } // namespace zk::formats

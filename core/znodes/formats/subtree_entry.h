@@ -16,17 +16,19 @@ namespace zk::formats {
 
 inline constexpr std::string_view kLinesBegin = "vivarium-branch ", kJsonVersion = "vivariumBranch";
 // The text form announces its last line, so that a truncated file is detected. Both lines are comments, which
-// older releases ignore and handwritten files do not need.
+// handwritten files do not need.
 inline constexpr std::string_view kLinesEndNotice =
                                       "# This file is complete only if it has the line \"# end of export\".",
                                   kLinesEnd = "# end of export";
-inline constexpr std::string_view kLinesValuesOnly = "values-only", kLinesOmitted = "# Omitted: ";
+inline constexpr std::string_view kLinesValuesOnly = "values-only", kLinesChroot = "chroot ",
+                                  kLinesOmitted = "# Omitted: ";
 inline constexpr std::string_view kLinesEphemeral = "# Ephemeral, not exported: ",
                                   kLinesQuota = "# Quota, not exported: ";
-// This comment distinguishes an export that needs no counter from one that an older release has written.
+// This comment distinguishes an export that needs no counter from one that has omitted its counters.
 inline constexpr std::string_view kLinesCountersNotice =
     "# Sequence counters are included if they are needed.";
-inline constexpr int kVersionWithCounters = 3;
+// A file of version 3 always has its counters. Other versions state whether they do.
+inline constexpr int kVersionWithCounters = 3, kFirstVersionWithEscapes = 4;
 
 struct EntriesRead {
     // Unknown applies to a file that may be handwritten.
@@ -40,10 +42,15 @@ struct EntriesRead {
     std::vector<std::string> quotas = {};
     Counters counters = Counters::Unknown;
     bool valuesOnly = false;
+    std::int64_t version = 0; // It is 0 for the files of other programs.
+    std::optional<std::string> chroot = {};
 };
 // Completes the entries of one of Vivarium's own files. Unless the file has only values, an entry without an
-// ACL gets the open one. `omitted` is the number of znodes that the export could not read.
+// ACL gets the open one. The escape sequences in ACLs are resolved. `omitted` is the number of znodes that
+// the export could not read.
 void completeEntries(EntriesRead& read, std::size_t omitted);
+// Records the chroot of the export, which is "/" if it had none. Fails if it is invalid or repeated.
+Result<void> setChroot(EntriesRead& read, std::string_view path);
 // Records that the export has skipped a znode. It ignores an invalid path.
 void addOmission(EntriesRead& read, std::string_view path, bool isEphemeral);
 

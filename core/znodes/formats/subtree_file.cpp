@@ -6,6 +6,7 @@
 #include "base/characters.h"
 #include "base/error_message.h"
 #include "base/text_file.h"
+#include "formats/export_escapes.h"
 #include "formats/packing.h"
 #include "formats/subtree_entry.h"
 #include "formats/znode_text.h"
@@ -110,6 +111,7 @@ SubtreeFile validatedExport(EntriesRead read) {
     file.branch.omissions = std::move(read.omissions);
     file.branch.quotas = std::move(read.quotas);
     file.branch.valuesOnly = read.valuesOnly;
+    file.branch.chroot = read.chroot;
     file.branch.znodes = std::move(read.entries);
     acts::sortParentsFirst(file.branch.znodes);
     return file;
@@ -152,13 +154,27 @@ Result<SubtreeFile> parseExportFile(const std::string& file) {
 } // namespace
 
 void completeEntries(EntriesRead& read, std::size_t omitted) {
-    for (acts::Image& entry : read.entries)
+    for (acts::Image& entry : read.entries) {
+        if (read.version >= kFirstVersionWithEscapes)
+            for (jute::Acl& each : entry.acl)
+                each.id = {unescapeField(each.id.scheme), unescapeField(each.id.id)};
         if (entry.acl.empty() && !read.valuesOnly) entry.acl = jute::openAcl();
+    }
+
+    if (read.version == kVersionWithCounters) read.counters = EntriesRead::Counters::Recorded;
     if (omitted > 0)
         read.warning =
             joinWarnings(read.warning, Core::tr("The export omits %1 {znode|znodes} that could not be read. "
                                                 "See the list at the start of the file.",
                                                 omitted));
+}
+
+Result<void> setChroot(EntriesRead& read, std::string_view path) {
+    if (read.chroot || !tree::isValidPath(path))
+        return makeError(Core::tr("\"chroot\" must be one valid path. Use / if there is no chroot."));
+
+    read.chroot = path == "/" ? std::string_view() : path;
+    return {};
 }
 
 void addOmission(EntriesRead& read, std::string_view path, bool isEphemeral) {

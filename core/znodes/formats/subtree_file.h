@@ -12,9 +12,9 @@
 
 namespace zk::formats {
 
-// The newest version. Version 2 adds exports without ACLs, and a list of omissions in JSON. Version 3 adds
-// sequence counters. An export has the lowest version that can hold it, so that older releases can read it.
-inline constexpr int kSubtreeFileVersion = 3;
+// The version that is written. Version 2 added exports without ACLs, version 3 sequence counters, and version
+// 4 the chroot and escape sequences.
+inline constexpr int kSubtreeFileVersion = 4;
 // The largest export file that is read, in bytes.
 inline constexpr std::uint64_t kSubtreeFileLimit = std::uint64_t{1} << 30;
 // The limits of a folder, or of a file from zkui or ZooNavigator: its number of znodes, and the number of
@@ -33,10 +33,17 @@ ExportForm exportFormOf(std::string_view file);
 // Passes an export to `sink` in pieces of whole znodes, so that its text is never in memory as a whole.
 // Returns the number of bytes. If `sink` is null, the bytes are only counted.
 std::uint64_t writeSubtree(const subtrees::SubtreeContents& branch, ExportForm form, const TextSink& sink);
-// Writes an export file, and returns its size. Only this user can read a new file, and a replaced one keeps
-// its owner and mode. If writing fails or is stopped, an existing file is unchanged. This function blocks.
+// Fails if the export is incomplete and the file has contents, which may be a good backup. This function
+// blocks.
+Result<void> checkExportTarget(const std::string& file, const subtrees::SubtreeContents& branch);
+// Writes an export file, and returns its size. Only this user can read it, except that a replaced file keeps
+// its owner and mode if the export is known to have no protected data. If checkExportTarget() or writing
+// fails, or if writing is stopped, an existing file is unchanged. This function blocks.
 Result<std::uint64_t> saveSubtreeFile(const std::string& file, const subtrees::SubtreeContents& branch,
                                       ExportForm form, const scheduling::Stopped& stopped = {});
+// Writes one value to a file. Only this user can read it, except that a replaced file keeps its owner and
+// mode if `isPublic`, which means that everyone may read the znode. This function blocks.
+Result<void> saveZnodeValue(const std::string& file, std::string_view bytes, bool isPublic);
 
 struct SubtreeFile {
     // The znodes of a zkui file, a folder or a values-only export have an empty ACL, which means "not

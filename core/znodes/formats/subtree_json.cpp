@@ -100,18 +100,15 @@ class JsonExportParser : public ExportParser {
     EntriesRead finish() override {
         json::value whole;
         auto valid = stream_.finish(whole);
-        if (valid) valid = checkTopLevel(whole.get_object());
+        if (valid) valid = readTopLevel(whole.get_object());
         if (!valid) read_.problem = valid.error().sentence();
 
-        if (valid && wholeNumberOf(whole.at(kJsonVersion)) >= kVersionWithCounters)
-            read_.counters = EntriesRead::Counters::Recorded;
-        read_.valuesOnly = hasTrue(whole, "valuesOnly");
         completeEntries(read_, omitted_);
         return std::move(read_);
     }
 
   private:
-    static Result<void> checkTopLevel(const json::object& object) {
+    Result<void> readTopLevel(const json::object& object) {
         const json::value* version = object.if_contains(kJsonVersion);
         const json::value* znodes = object.if_contains("znodes");
         if (version == nullptr || !wholeNumberOf(*version) || znodes == nullptr || !znodes->is_array())
@@ -119,13 +116,23 @@ class JsonExportParser : public ExportParser {
                 Core::tr("This file is not a subtree exported by Vivarium. It must contain the keys "
                          "\"%1\" (an integer) and \"znodes\" (a list).",
                          kJsonVersion));
-        if (auto supported = checkSubtreeFileVersion(wholeNumberOf(*version).value()); !supported)
-            return supported;
-        if (const json::value* flag = object.if_contains("valuesOnly"); flag != nullptr && !flag->is_bool())
-            return makeError(Core::tr("\"valuesOnly\" must be true or false."));
-        const auto known = checkKeys(object, {kJsonVersion, "znodes", "valuesOnly", "omitted"});
+
+        read_.version = wholeNumberOf(*version).value();
+        if (auto supported = checkSubtreeFileVersion(read_.version); !supported) return supported;
+        const auto known =
+            checkKeys(object, {kJsonVersion, "znodes", "chroot", "valuesOnly", "counters", "omitted"});
         if (!known) return makeError(Core::tr("In the top-level object: %1", known.error()));
-        return {};
+        for (const char* key : {"valuesOnly", "counters"})
+            if (object.contains(key) && !object.at(key).is_bool())
+                return makeError(Core::tr("\"%1\" must be true or false.", key));
+
+        using enum EntriesRead::Counters;
+        read_.valuesOnly = object.contains("valuesOnly") && object.at("valuesOnly").get_bool();
+        if (object.contains("counters")) read_.counters = object.at("counters").get_bool() ? Recorded : Lost;
+
+        const json::value* const chroot = object.if_contains("chroot");
+        if (chroot == nullptr) return {};
+        return setChroot(read_, chroot->is_string() ? std::string_view(chroot->get_string()) : "");
     }
 
     // Converts the elements of "znodes". No element of a top-level list is kept as JSON.

@@ -4,6 +4,7 @@
 #include "base/encoding.h"
 #include "base/error_message.h"
 #include "base/parse.h"
+#include "formats/export_escapes.h"
 #include "formats/subtree_entry.h"
 
 #include <utility>
@@ -28,6 +29,9 @@ struct LineReader {
         if (read.warning.empty()) read.warning = Core::tr("Line %1: %2", line, why);
     }
     static std::int64_t number(std::string_view text) { return parseInteger(text).value_or(-1); }
+    std::string pathFrom(std::string_view text) const {
+        return read.version >= kFirstVersionWithEscapes ? unescapeField(text) : std::string(text);
+    }
 
     void take(std::string_view text) {
         ++line;
@@ -49,6 +53,9 @@ struct LineReader {
             read.valuesOnly = true;
             return;
         }
+        if (read.entries.empty() && text.substr(first).starts_with(kLinesChroot))
+            return fail(
+                errorMessage(setChroot(read, pathFrom(trimmed(text.substr(first + kLinesChroot.size()))))));
         if (text.starts_with('/')) return add(text);
 
         if (const auto character = text[first] == '|' ? std::nullopt : lookAlike(text.substr(0, first + 3)))
@@ -76,8 +83,8 @@ struct LineReader {
         }
 
         if (plain.starts_with(kLinesOmitted)) ++omitted;
-        noteOmission(plain);
-        if (plain != text) noteOmission(text);
+        noteOmission(pathFrom(plain));
+        if (plain != text) noteOmission(pathFrom(text));
     }
     void noteOmission(std::string_view text) {
         if (text.starts_with(kLinesQuota) && tree::isValidPath(text.substr(kLinesQuota.size())))
@@ -117,13 +124,12 @@ struct LineReader {
                                  "Vivarium's files start with \"%1%2\", or with { if they are JSON.",
                                  kLinesBegin, 1));
 
-        const std::int64_t version = number(trimmed(text.substr(kLinesBegin.size())));
-        read.problem = errorMessage(checkSubtreeFileVersion(version));
-        if (version >= kVersionWithCounters) read.counters = EntriesRead::Counters::Recorded;
+        read.version = number(trimmed(text.substr(kLinesBegin.size())));
+        read.problem = errorMessage(checkSubtreeFileVersion(read.version));
     }
     void add(std::string_view path) {
         finish();
-        read.entries.push_back({std::string(path), {}, {}, {}});
+        read.entries.push_back({pathFrom(path), {}, {}, {}});
         read.lines.push_back(line);
         afterEmptyLine = false;
         commentedPathLine = 0;

@@ -1,9 +1,13 @@
 // Writes the text and JSON forms of an exported subtree.
 #include "base/base64.h"
 #include "base/characters.h"
+#include "base/error_message.h"
+#include "base/path.h"
+#include "formats/export_escapes.h"
 #include "formats/subtree_entry.h"
 #include "formats/znode_text.h"
 #include "storage/disk.h"
+#include "subtrees/protection.h"
 #include "subtrees/sequence_counter.h"
 
 #include <boost/json/array.hpp>
@@ -20,12 +24,12 @@ constexpr std::size_t kExportPieceBytes = 64 * 1024;
 constexpr std::size_t kBase64LineLength = 76;
 
 std::string aclWord(const jute::Acl& entry) {
-    return entry.id.scheme + ":" + entry.id.id + ":" + permsText(entry.perms);
+    return escapeField(entry.id.scheme, ": ") + ":" + escapeField(entry.id.id) + ":" + permsText(entry.perms);
 }
 
 // Returns true if the value can be stored as text lines, even if version control changes the line endings.
 bool isLines(const std::string& value) {
-    return isPlainText(value) && value.find('\r') == std::string::npos;
+    return !hasUnsafeCharacter(value, "\n\t");
 }
 
 void addValue(std::string& text, const std::string& value) {
@@ -71,15 +75,20 @@ ExportedCounters countersToExport(const acts::Images& znodes) {
     return counters;
 }
 
-int versionToExport(const subtrees::SubtreeContents& branch, const ExportedCounters& counters,
-                    ExportForm form) {
-    if (!counters.empty()) return kVersionWithCounters;
-    const bool isIncomplete = !std::ranges::all_of(branch.omissions, &subtrees::Omission::expected);
-    return branch.valuesOnly || (form == ExportForm::Json && isIncomplete) ? 2 : 1;
+bool recordsCounters(const subtrees::SubtreeContents& branch) {
+    return !branch.znodes.empty() && subtrees::recordedCounter(branch.znodes.back());
+}
+
+std::string chrootField(const std::string& chroot) {
+    return chroot.empty() ? "/" : chroot;
+}
+
+std::string exportedJson(const boost::json::value& value) {
+    return escapeJsonText(boost::json::serialize(value));
 }
 
 std::string znodeAsLines(const acts::Image& one, const ExportedCounters& counters) {
-    std::string text = one.path + "\n";
+    std::string text = escapeField(one.path) + "\n";
     if (acts::isContainer(one.stat)) text += "  container\n";
     if (acts::isTtl(one.stat))
         text += "  ttl " + std::to_string(tree::ttlMsOf(one.stat.ephemeralOwner)) + "\n";
@@ -103,23 +112,23 @@ std::string znodeAsJson(const acts::Image& one, const ExportedCounters& counters
         out["acl"] = std::move(acl);
     }
     addDataJson(out, one.bytes);
-    return boost::json::serialize(out);
+    return exportedJson(std::move(out));
 }
 
 void writeLinesForm(const subtrees::SubtreeContents& branch, const TextSink& add) {
     const auto addLine = [&add](std::string_view line) { return add(std::string(line) + "\n"); };
     const ExportedCounters counters = countersToExport(branch.znodes);
-    addLine(std::string(kLinesBegin) + std::to_string(versionToExport(branch, counters, ExportForm::Text)));
+    addLine(std::string(kLinesBegin) + std::to_string(kSubtreeFileVersion));
+    if (branch.chroot) addLine(std::string(kLinesChroot) + escapeField(chrootField(*branch.chroot), " "));
     if (branch.valuesOnly) addLine(kLinesValuesOnly);
     addLine(kLinesEndNotice);
-    if (!branch.znodes.empty() && subtrees::recordedCounter(branch.znodes.back()))
-        addLine(kLinesCountersNotice);
+    if (recordsCounters(branch)) addLine(kLinesCountersNotice);
 
     for (const auto& [path, reason, isEphemeral] : branch.omissions)
-        addLine(withoutControls(isEphemeral ? std::string(kLinesEphemeral) + path
-                                            : std::string(kLinesOmitted) + path + ": " + reason.english()));
+        addLine(escapeField(isEphemeral ? std::string(kLinesEphemeral) + path
+                                        : std::string(kLinesOmitted) + path + ": " + reason.english()));
     for (const std::string& path : branch.quotas)
-        addLine(withoutControls(std::string(kLinesQuota) + path));
+        addLine(escapeField(std::string(kLinesQuota) + path));
 
     addLine("");
     for (const acts::Image& znode : branch.znodes)
@@ -129,15 +138,23 @@ void writeLinesForm(const subtrees::SubtreeContents& branch, const TextSink& add
 
 void writeJsonForm(const subtrees::SubtreeContents& branch, const TextSink& add) {
     const ExportedCounters counters = countersToExport(branch.znodes);
-    const int version = versionToExport(branch, counters, ExportForm::Json);
-    add("{\"" + std::string(kJsonVersion) + "\": " + std::to_string(version) + ", ");
+    add("{\"" + std::string(kJsonVersion) + "\": " + std::to_string(kSubtreeFileVersion) + ", ");
+    if (branch.chroot)
+        add("\"chroot\": " + exportedJson(boost::json::string(chrootField(*branch.chroot))) + ", ");
     if (branch.valuesOnly) add("\"valuesOnly\": true, ");
-    if (version > 1) add("\"omitted\": " + boost::json::serialize(omissionsJson(branch.omissions)) + ", ");
+    add("\"counters\": " + exportedJson(recordsCounters(branch)) + ", ");
+    add("\"omitted\": " + exportedJson(omissionsJson(branch.omissions)) + ", ");
+
     add("\"znodes\": [");
     const char* separator = "\n";
     for (const acts::Image& znode : branch.znodes)
         if (!add(std::exchange(separator, ",\n") + znodeAsJson(znode, counters))) return;
     add("\n]}\n");
+}
+
+// A replaced file keeps its readers only if they could also read its new contents on the server.
+storage::ReplaceOptions replaceOptionsFor(bool isPublic) {
+    return isPublic ? storage::ReplaceOptions() : storage::kPrivateFile;
 }
 
 } // namespace
@@ -174,8 +191,18 @@ std::uint64_t writeSubtree(const subtrees::SubtreeContents& branch, ExportForm f
     return bytes;
 }
 
+Result<void> checkExportTarget(const std::string& file, const subtrees::SubtreeContents& branch) {
+    const bool isComplete =
+        branch.leftOut == 0 && std::ranges::all_of(branch.omissions, &subtrees::Omission::expected);
+    std::error_code missing;
+    if (isComplete || std::filesystem::file_size(pathOf(file), missing) == 0 || missing) return {};
+    return makeError(Core::tr("the export is incomplete, so it can be written only to a new file"));
+}
+
 Result<std::uint64_t> saveSubtreeFile(const std::string& file, const subtrees::SubtreeContents& branch,
                                       ExportForm form, const scheduling::Stopped& stopped) {
+    if (const auto allowed = checkExportTarget(file, branch); !allowed) return allowed.error();
+
     std::uint64_t size = 0;
     const auto fill = [&](storage::File& target) {
         Result<void> written;
@@ -189,9 +216,15 @@ Result<std::uint64_t> saveSubtreeFile(const std::string& file, const subtrees::S
         return written;
     };
 
-    const auto saved = storage::replaceFile(*storage::privateDisk(), file, fill);
+    const subtrees::Protection protection = subtrees::protectionOf(branch.znodes);
+    const bool isPublic = !branch.valuesOnly && protection.unreadable + protection.withDigests == 0;
+    const auto saved = storage::replaceFile(*storage::privateDisk(), file, fill, replaceOptionsFor(isPublic));
     if (!saved) return saved.error();
     return size;
+}
+
+Result<void> saveZnodeValue(const std::string& file, std::string_view bytes, bool isPublic) {
+    return storage::replaceFile(*storage::privateDisk(), file, bytes, replaceOptionsFor(isPublic));
 }
 
 } // namespace zk::formats

@@ -33,6 +33,8 @@ struct SubtreeContents {
     // If set, this returns true for a name that the source cannot contain, such as a hidden file in a folder.
     std::function<bool(std::string_view name)> excludesName = {};
     bool isFolder = false; // True if it was read from a folder, where null and empty values look the same.
+    // The chroot to which the paths are relative. It is "" for full paths, and not set if it is unknown.
+    std::optional<std::string> chroot = {};
 };
 
 // Returns a warning that names the quotas which a copy or an export omits, or an empty message.

@@ -54,6 +54,7 @@ class ContentsReader : public std::enable_shared_from_this<ContentsReader> {
     void start(std::vector<std::string> roots) {
         contents_.roots = withoutDescendants(roots);
         contents_.valuesOnly = options_.valuesOnly;
+        contents_.chroot = chroot_;
         if (options_.recursive) roots = contents_.roots;
 
         const auto self = shared_from_this();
@@ -252,6 +253,22 @@ void listZnodes(client::Client& client, const std::vector<std::string>& roots, Z
 void readSubtrees(client::Client& client, std::vector<std::string> roots, SubtreeReading reading,
                   acts::OnFinished<SubtreeContents> done) {
     std::make_shared<ContentsReader>(client, std::move(reading), std::move(done))->start(std::move(roots));
+}
+
+void findPublicZnodes(client::Client& client, std::vector<std::string> paths,
+                      std::function<void(PathSet)> done) {
+    if (paths.empty()) return done({});
+
+    const auto found = std::make_shared<PathSet>();
+    const auto readAcl = [found](client::Client& bulk, const std::string& path,
+                                 const client::Callback<void>& next) {
+        bulk.getAcl(path, [found, path, next](const Result<client::AclAndStat>& read) {
+            if (read && acts::letsEveryoneRead(read->acl)) found->insert(path);
+            next({});
+        });
+    };
+    forEach(client, std::move(paths), {}, readAcl,
+            [found, done = std::move(done)](const Result<bool>&) { done(std::move(*found)); });
 }
 
 void readImageOfUnknownSize(scheduling::BulkClient& client, const std::string& path,

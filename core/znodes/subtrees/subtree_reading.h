@@ -41,6 +41,11 @@ struct SubtreeReading {
 void readSubtrees(client::Client& client, std::vector<std::string> roots, SubtreeReading reading,
                   acts::OnFinished<SubtreeContents> done);
 
+// Reads the ACLs of the znodes, and calls back with those that everyone may read. A znode whose ACL cannot be
+// read counts as protected.
+void findPublicZnodes(client::Client& client, std::vector<std::string> paths,
+                      std::function<void(PathSet)> done);
+
 // Like acts::readImage(), but it reads the ACL first, so that the scheduler knows the size of the value.
 void readImageOfUnknownSize(scheduling::BulkClient& client, const std::string& path,
                             client::Callback<acts::Image> done);

@@ -24,7 +24,7 @@ class Folders : public testing::Test {
 
     FolderReport download(const Images& znodes, bool replaces = false, bool dryRun = false) const {
         return writeFolder(pathText(folder), {{}, znodes, 0, {}, 0},
-                           {dryRun, [replaces](const std::string&) { return replaces; }})
+                           {dryRun, [replaces](const auto&, const auto&) { return replaces; }})
             .value();
     }
     SubtreeFile upload() const { return openFileOrFolder(pathText(folder) + "/"); }
@@ -39,20 +39,19 @@ class Folders : public testing::Test {
 };
 
 Images randomFolderTree(unsigned seed) {
-    const std::string names[] = {"a",       "A",
-                                 "a.xml",   "a b",
-                                 "配置",    "é",
-                                 "e\u0301", "h:2181",
-                                 "a%2Fb",   "a\\..\\..\\b",
-                                 "nul",     "-",
-                                 "a.tmp",   "zknode.data",
-                                 ".git",    std::string(256, 'n')};
+    std::vector<std::string> names{"a",  "A",       "a.xml",  "a b",   " a ",          "配置",
+                                   "é",  "e\u0301", "h:2181", "a%2Fb", "a\\..\\..\\b", "nul",
+                                   "-",  "a.tmp",   ".git",   ".GIT",  ".settings",    "rules.bak",
+                                   "a~", "#a#",     "...",    ".a ",   "Thumbs.db",    "a.viv-1.tmp"};
+    for (const std::string_view reserved : {kFolderValueFile, kOmissionsFile, kNamesFile})
+        names.emplace_back(reserved);
+    names.insert(names.end(), {std::string(256, 'n'), std::string(900, 'n'), substituteFileName(".git")});
 
     std::mt19937 random(seed);
     Images znodes{{"/conf", "top", {}, {}}};
     for (int step = 0; step < 25; ++step) {
         Image& parent = znodes[random() % znodes.size()];
-        const std::string path = tree::join(parent.path, names[random() % std::size(names)]);
+        const std::string path = tree::join(parent.path, names[random() % names.size()]);
         if (std::ranges::count(znodes, path, &Image::path) > 0) continue;
         if (parent.bytes == "") parent.bytes.reset(); // A folder does not distinguish these for a parent.
 
@@ -67,8 +66,8 @@ Images randomFolderTree(unsigned seed) {
     return znodes;
 }
 
-TEST_F(Folders, EveryZnodeSurvivesARoundTripOrIsListed) {
-    for (const unsigned seed : zk::test::SeedRange(20, 0)) {
+TEST_F(Folders, EveryZnodeSurvivesARoundTrip) {
+    for (const unsigned seed : zk::test::SeedRange(60, 0)) {
         fs::remove_all(folder);
         const Images all = randomFolderTree(seed);
 
@@ -76,23 +75,35 @@ TEST_F(Folders, EveryZnodeSurvivesARoundTripOrIsListed) {
         ASSERT_FALSE(fs::exists(folder));
         const FolderReport report = download(all);
 
-        Images expected = all;
-        std::erase_if(expected, [&](const Image& one) {
-            return std::ranges::count(report.omissions, one.path, &subtrees::Omission::path) > 0;
-        });
-        ASSERT_EQ(shown(upload().branch.znodes), shown(expected));
-        ASSERT_EQ(report.znodes, expected.size());
+        const SubtreeFile read = upload();
+        ASSERT_EQ(shown(read.branch.znodes), shown(all)) << read.problem;
+        ASSERT_TRUE(report.omissions.empty() && read.branch.omissions.empty());
         ASSERT_EQ(std::distance(fs::directory_iterator(outside), fs::directory_iterator()), 1);
         ASSERT_EQ(download(all).unchanged, report.created.size());
 #ifdef __linux__
         ASSERT_EQ(preview.created, report.created);
-        for (const subtrees::Omission& omission : report.omissions)
-            ASSERT_TRUE(omission.path.find("/zknode.data") != std::string::npos ||
-                        omission.path.find("/.git") != std::string::npos ||
-                        omission.path.find("/nnn") != std::string::npos)
-                << omission.path << ": " << omission.reason;
 #endif
+
+        // Git does not store empty folders.
+        for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder))
+            ASSERT_FALSE(entry.is_directory() && fs::is_empty(entry)) << entry;
     }
+}
+
+TEST_F(Folders, AListOfNamesCannotPublishGitOrLeaveTheSubtree) {
+    const std::string header = std::string(kNamesHeader) + "\n";
+    for (const std::string& text :
+         {header + ".git", header + ".env/a", header + substituteFileName("..") + "/..",
+          header + substituteFileName("a/b") + "/a/b", std::string("vivarium-names 2\n")}) {
+        std::ofstream(folder / kNamesFile) << text;
+        EXPECT_NE(upload().problem.english().find("damaged"), std::string::npos) << text;
+    }
+}
+
+TEST_F(Folders, AnUploadIsIncompleteIfTheListOfNamesIsLost) {
+    download({znode("", {}), znode("/.git", "x")});
+    fs::remove(folder / kNamesFile);
+    EXPECT_EQ(upload().branch.leftOut, 1U);
 }
 
 TEST_F(Folders, AFileIsReplacedOnlyWithConsentAndNoneIsDeleted) {
@@ -112,16 +123,18 @@ TEST_F(Folders, AFileIsReplacedOnlyWithConsentAndNoneIsDeleted) {
 // A repeated name behaves on every file system as "a" and "A" do on one that ignores case.
 TEST_F(Folders, AnEquivalentNameNeverReplacesItsSibling) {
     const FolderReport report = download({znode("", {}), znode("/a", "first"), znode("/a", "second")}, true);
-    EXPECT_NE(report.omissions.at(0).reason.english().find("equal to another name"), std::string::npos);
+    EXPECT_TRUE(report.omissions.empty());
     EXPECT_EQ(contents("a"), "first");
+    EXPECT_EQ(contents(substituteFileName("a").c_str()), "second");
+    EXPECT_NE(upload().problem.english().find("two files for the znode a"), std::string::npos);
 }
 
 TEST_F(Folders, NamesThatCouldLeaveTheFolderAreRejected) {
     for (const char* name : {"..\\a", "C:a", "a.", "a ", "NUL", "com1.txt", "aux .c", "a?"}) {
-        EXPECT_FALSE(checkFileName(name, true)) << name;
-        EXPECT_TRUE(checkFileName(name, false)) << name;
+        EXPECT_FALSE(isUsableFileName(name, true)) << name;
+        EXPECT_TRUE(isUsableFileName(name, false)) << name;
     }
-    EXPECT_TRUE(checkFileName("common.txt", true));
+    EXPECT_TRUE(isUsableFileName("common.txt", true));
     EXPECT_EQ(download({znode("", {}), znode("/..", "x"), znode("/../a", "x"), znode("//a", "x")}, true)
                   .omissions.size(),
               3U);

@@ -48,7 +48,7 @@ TEST(ExportParser, TheResultDoesNotDependOnWhereThePiecesEnd) {
         {makeJsonParser,
          R"({"znodes":[{"path":"/节😀\u70b9\ud83d\ude00\"","ttl":12345}],"vivariumBranch":1})",
          R"("/节😀点😀\"","ttl":12345)"},
-        {makeJsonParser, R"({"znodes":[{"new":1}],"vivariumBranch":4})", "version 4"},
+        {makeJsonParser, R"({"znodes":[{"new":1}],"vivariumBranch":5})", "version 5"},
         {makeJsonParser, R"({"znodes":[{"path":"/a"}],"vivariumBranch":1.0})", R"({"path":"/a")"},
         {makeJsonParser, "{\"znodes\":[{},\n ]}", "Line 2: invalid JSON (remove the comma before ])"},
         {makeJsonParser, "{\"a\":1, }", "remove the comma before }"},

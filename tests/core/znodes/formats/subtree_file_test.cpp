@@ -1,6 +1,8 @@
 #include "formats/subtree_file.h"
 
+#include "base/characters.h"
 #include "tests/core/znodes/formats/sample_znodes.h"
+#include "tests/seeds.h"
 
 #include <gtest/gtest.h>
 
@@ -21,6 +23,74 @@ TEST(SubtreeFile, BothFormsHoldAnyBytesAclAndKind) {
     }
 }
 
+// Returns a text that is not empty. A name has only characters that ZooKeeper allows in a path.
+std::string awkwardText(std::mt19937& random, bool isName) {
+    const std::vector<std::string> inNames{"a", " ",  ":",  "\\",     "\\x",         "41",
+                                           "#", "\"", "节", "\u00A0", "\xE2\x80\xAE"};
+    const std::vector<std::string> elsewhere{"\n", "\r", "\t", "\x1b]0;", "\x7f", "\xC2\x9B", "/"};
+
+    std::string text;
+    for (auto parts = 1 + random() % 5; parts > 0; --parts) {
+        const auto kind = isName ? 0 : random() % 3;
+        if (kind == 0) text += inNames[random() % inNames.size()];
+        if (kind == 1) text += elsewhere[random() % elsewhere.size()];
+        if (kind == 2) text += static_cast<char>(random());
+    }
+    return text;
+}
+
+subtrees::SubtreeContents awkwardSubtree(unsigned seed) {
+    std::mt19937 random(seed);
+    const auto path = [&random] { return "/" + awkwardText(random, true); };
+    const auto bytes = [&random] { return awkwardText(random, false); };
+
+    subtrees::SubtreeContents branch;
+    branch.roots = {path()};
+    branch.chroot = seed % 3 == 0 ? "" : path();
+    std::string deepest = branch.roots.front();
+    for (int level = 0; level < 4; ++level, deepest += path())
+        branch.znodes.push_back({deepest, bytes(), {{int(random() % 32), {bytes(), bytes()}}}, {}});
+    branch.omissions = {{deepest, Sentence::data(awkwardText(random, true)), seed % 2 == 0}};
+    return branch;
+}
+
+bool isSafeForTerminal(std::string_view text) {
+    for (Character character; !text.empty(); text.remove_prefix(character.bytes)) {
+        character = firstCharacter(text);
+        if ((character.isControl() && text[0] != '\n' && text[0] != '\t') || character.code == 0x202E)
+            return false;
+    }
+    return true;
+}
+
+TEST(SubtreeFile, EveryFieldHoldsAnyBytesAndNoneReachesATerminal) {
+    for (const unsigned seed : test::SeedRange(500))
+        for (const ExportForm form : {ExportForm::Text, ExportForm::Json}) {
+            const subtrees::SubtreeContents branch = awkwardSubtree(seed);
+            const std::string text = exported(branch, form);
+            ASSERT_TRUE(isSafeForTerminal(text)) << withoutControls(text, "\n");
+
+            const SubtreeFile read = readSubtreeFile(text);
+            ASSERT_EQ(shown(read.branch.znodes), shown(branch.znodes)) << read.problem << text;
+            ASSERT_EQ(read.branch.chroot, branch.chroot) << text;
+            ASSERT_TRUE(omittedPaths(read.branch).contains(branch.omissions.front().path)) << text;
+        }
+}
+
+TEST(SubtreeFile, EarlierVersionsHaveNeitherEscapesNorAChroot) {
+    const Images expected{{"/a\\x41", "v", {{1, {"x509", "CN=\\x41\\,b"}}}, {}}};
+    for (const std::string version : {"1", "2", "3"})
+        for (const std::string& text :
+             {"vivarium-branch " + version + "\n/a\\x41\n  acl x509:CN=\\x41\\,b:r\n  | v\n",
+              R"({"znodes": [{"path": "/a\\x41", "acl": ["x509:CN=\\x41\\,b:r"], "data": "v"}],)"
+              R"("vivariumBranch": )" +
+                  version + "}"}) {
+            const SubtreeFile read = readSubtreeFile(text);
+            EXPECT_EQ(shown(read.branch.znodes), shown(expected)) << read.problem;
+            EXPECT_EQ(read.branch.chroot, std::nullopt);
+        }
+}
+
 // Version control systems and editors make such changes to a file.
 TEST(SubtreeFile, LinesSurviveOtherEndings) {
     const Images all = everyKind();
@@ -35,7 +105,7 @@ TEST(SubtreeFile, LinesSurviveOtherEndings) {
 TEST(SubtreeFile, OneChangedLineIsOneChangedLine) {
     EXPECT_EQ(subtreeAsLines(
                   {{"/app", "a\nb\n", {{1, {"world", "anyone"}}}, {}}, {"/app/x", std::nullopt, kOpen, {}}}),
-              "vivarium-branch 1\n# This file is complete only if it has the line \"# end of "
+              "vivarium-branch 4\n# This file is complete only if it has the line \"# end of "
               "export\".\n\n/app\n  acl world:anyone:r\n  | a\n  | b\n  |\n/app/x\n# end of export\n");
 }
 
@@ -49,7 +119,8 @@ TEST(SubtreeFile, WhatIsBrokenSaysWhere) {
     const std::string begin = "vivarium-branch 1\n\n";
     says("hello\n", "Line 1");
     says("", "no znode");
-    says("vivarium-branch 4\n\n/app\n", "version 4");
+    says("vivarium-branch 5\n\n/app\n", "version 5");
+    says(begin + "chroot solr\n/app\n", "Line 3");
     says(begin + "/app\n  acl anyone\n", "Line 4");
     says(begin + "/app\n  colour red\n", "Line 4");
     says(begin + "/app\nhost = 1\n", "Line 4");

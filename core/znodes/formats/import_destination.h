@@ -1,0 +1,14 @@
+// Chooses where an import writes if the user names no destination. The function may be called on any thread.
+#pragma once
+
+#include "subtrees/subtree_contents.h"
+
+namespace zk::formats {
+
+// Returns the path that the source has stored, which is the common ancestor of its roots. `chroot` is that of
+// the importing connection. Fails if this path means another znode there than it did at the source, or if the
+// source has no recorded chroot and the path starts with the connection's. The error names the destinations
+// that the user may mean.
+Result<std::string> defaultDestination(const subtrees::SubtreeContents& source, const std::string& chroot);
+
+} // namespace zk::formats
