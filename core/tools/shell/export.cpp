@@ -3,9 +3,9 @@
 #include "formats/folder.h"
 #include "shell/subtrees.h"
 #include "shell/value_file.h"
-#include "storage/file_readers.h"
 #include "subtrees/protection.h"
 #include "subtrees/sequence_counter.h"
+#include "subtrees/subtree_reading.h"
 
 #include <boost/json/array.hpp>
 #include <fmt/format.h>
@@ -14,7 +14,7 @@ namespace zk::shell {
 
 namespace {
 
-// In these functions, `file` is empty for standard output. They block, except for readAndExport().
+// In these functions, `file` is empty for standard output. They block, except for those that end the task.
 
 formats::ExportForm requestedForm(const Task& task, const std::string& file) {
     if (!task.command.has("format") && !file.empty()) return formats::exportFormOf(file);
@@ -75,7 +75,11 @@ Outcome exportToOutput(const Task& task, const std::shared_ptr<const subtrees::S
 
 Result<std::uint64_t> writeExportFile(const Task& task, const subtrees::SubtreeContents& source,
                                       const std::string& file) {
-    if (task.command.has("n")) return formats::writeSubtree(source, requestedForm(task, file), {});
+    if (task.command.has("n")) {
+        if (const auto allowed = formats::checkExportTarget(file, source); !allowed) return allowed.error();
+        return formats::writeSubtree(source, requestedForm(task, file), {});
+    }
+
     // The file may have appeared while the subtree was being read.
     if (const auto writable = checkOutputFile(file, task.command.has("f")); !writable)
         return writable.error();
@@ -88,14 +92,11 @@ Result<Outcome> exportToFile(const Task& task, const subtrees::SubtreeContents& 
     if (!bytes) return bytes.error();
     Outcome outcome = omissionsOutcome(source);
     const subtrees::Protection protection = subtrees::protectionOf(source.znodes);
-    if (protection.unreadable + protection.withDigests > 0) {
+    if (protection.unreadable + protection.withDigests > 0)
         outcome.err += Core::tr("The export contains protected data: %1 {value|values} with restricted read "
                                 "access and %2 {ACL|ACLs} with password digests.\n",
                                 protection.unreadable, protection.withDigests)
                            .english();
-        if (storage::isReadableByOthers(file))
-            outcome.err += subtrees::exposedFileWarning(file).english() + "\n";
-    }
     outcome.out = exportSummary(task, source, file, source.znodes.size(), *bytes);
     return outcome;
 }
@@ -108,27 +109,39 @@ std::string folderWarnings(const Task& task, const formats::FolderReport& report
         text += task.command.has("delete")
                     ? "--delete keeps links, hidden and backup files, and the folders that contain them.\n"
                     : "An import would create these znodes. To delete their files, use --delete.\n";
-
-    if (const Sentence warning = emptyFoldersWarning(report)) text += warning.english() + "\n";
     return text;
 }
 
-// Adds the znodes that the folder cannot hold to the omissions of `source`. Sets `shared` to the replaced
-// files that other users can read.
+bool allowEveryFile(const std::string& /*file*/, const std::string& /*znode*/) {
+    return true;
+}
+
+// Returns the znodes whose files the command will replace. The download itself reports any error.
+std::vector<std::string> znodesToReplace(const Task& task, const subtrees::SubtreeContents& source,
+                                         const std::string& folder) {
+    std::error_code ignored;
+    if (!task.command.has("f") || task.command.has("n") || !std::filesystem::exists(pathOf(folder), ignored))
+        return {};
+
+    const auto preview = formats::writeFolder(folder, source, {true, allowEveryFile, task.stopped});
+    return preview ? preview->replacedZnodes(source.znodes.front().path) : std::vector<std::string>();
+}
+
+// Adds the znodes that the folder cannot hold to the omissions of `source`.
 Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& source, const std::string& folder,
-                               std::vector<subtrees::SharedFile>& shared) {
+                               const subtrees::PathSet& publicZnodes) {
     const bool dryRun = task.command.has("n"), replaces = task.command.has("f");
     bool differs = false;
-    const auto mayReplace = [&](const std::string&) {
+    const auto mayReplace = [&](const std::string&, const std::string&) {
         differs = true;
         return replaces;
     };
     formats::FolderOptions options{dryRun, mayReplace, task.stopped};
-    if (task.command.has("delete")) options.mayDelete = [](const std::string&) { return true; };
+    options.publicZnodes = publicZnodes;
+    if (task.command.has("delete")) options.mayDelete = allowEveryFile;
     const auto report = formats::writeFolder(folder, source, options);
     if (!report) return report.error();
 
-    shared = report->shared;
     source.omissions.insert(source.omissions.end(), report->omissions.begin(), report->omissions.end());
     Outcome outcome = omissionsOutcome(source);
     if (!report->omissions.empty()) outcome.status = kStatusFailed;
@@ -162,6 +175,41 @@ Result<void> checkExportFile(const std::string& file, bool replaces) {
     return checkOutputFile(file, replaces);
 }
 
+using SharedSource = std::shared_ptr<subtrees::SubtreeContents>;
+
+void writeAndFinish(const Task& task, const SharedSource& source, const std::string& file,
+                    const subtrees::PathSet& publicZnodes = {}) {
+    offload(
+        task,
+        [task, source, file, publicZnodes]() -> Result<Outcome> {
+            if (task.command.text("format") == "folder")
+                return exportToFolder(task, *source, file, publicZnodes);
+            if (file.empty() && !task.command.has("n")) return exportToOutput(task, source);
+            return exportToFile(task, *source, file);
+        },
+        [task, source, file](Result<Outcome> outcome) {
+            if (outcome) return task.finish(std::move(*outcome));
+
+            Task failed = task;
+            failed.finish = [task, source](Outcome failure) {
+                failure.err.insert(0, skippedText(*source));
+                task.finish(std::move(failure));
+            };
+            failed.fail("File", Core::tr("The export to %1 failed: %2", file, outcome.error()));
+        });
+}
+
+// A download reads no ACLs, except those that decide who may read the files that it replaces.
+void downloadAndFinish(const Task& task, const SharedSource& source, const std::string& folder) {
+    offload(
+        task, [=] { return znodesToReplace(task, *source, folder); },
+        [=](std::vector<std::string> paths) {
+            subtrees::findPublicZnodes(task.client, std::move(paths), [=](const subtrees::PathSet& found) {
+                writeAndFinish(task, source, folder, found);
+            });
+        });
+}
+
 void readAndExport(const Task& task, const std::string& file) {
     readSubtree(task, task.path, true, [task, file](subtrees::SubtreeContents read) {
         if (const auto allowed = formats::checkFolderDeletion(read); !allowed && task.command.has("delete"))
@@ -169,19 +217,8 @@ void readAndExport(const Task& task, const std::string& file) {
         if (task.command.has("no-counters")) subtrees::forgetCounters(read.znodes);
 
         const auto source = std::make_shared<subtrees::SubtreeContents>(std::move(read));
-        const auto shared = std::make_shared<std::vector<subtrees::SharedFile>>();
-        offload(
-            task,
-            [task, source, file, shared]() -> Result<Outcome> {
-                if (task.command.text("format") == "folder")
-                    return exportToFolder(task, *source, file, *shared);
-                if (file.empty() && !task.command.has("n")) return exportToOutput(task, source);
-                return exportToFile(task, *source, file);
-            },
-            [task, file, shared](Result<Outcome> outcome) {
-                if (outcome) return finishWithExposures(task, std::move(*outcome), *shared);
-                task.fail("File", Core::tr("The export to %1 failed: %2", file, outcome.error()));
-            });
+        if (task.command.text("format") == "folder") return downloadAndFinish(task, source, file);
+        writeAndFinish(task, source, file);
     });
 }
 

@@ -5,8 +5,7 @@
 #include "formats/folder.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
-#include "storage/disk.h"
-#include "storage/file_readers.h"
+#include "subtrees/subtree_reading.h"
 
 namespace zk::shell {
 
@@ -45,22 +44,13 @@ void runWithValueFile(const Task& task, void (Task::*write)() const) {
         });
 }
 
-void finishWithExposures(const Task& task, Outcome outcome, std::vector<subtrees::SharedFile> files) {
-    auto warn = [task,
-                 outcome = std::move(outcome)](const std::vector<subtrees::SharedFile>& exposed) mutable {
-        for (const subtrees::SharedFile& each : exposed)
-            outcome.err += subtrees::exposedFileWarning(each.file).english() + "\n";
-        task.finish(std::move(outcome));
-    };
-    subtrees::findExposedFiles(task.client, std::move(files), std::move(warn));
-}
-
-// Writes the file, and returns true if other users can read it. This function blocks.
-static Result<bool> writeValueFile(const std::string& file, const std::string& bytes, bool replaces) {
-    if (const auto writable = checkOutputFile(file, replaces); !writable) return writable.error();
-    if (const auto saved = storage::replaceFile(*storage::privateDisk(), file, bytes); !saved)
+// This function blocks.
+static Result<void> writeValueFile(const Task& task, const std::string& file, const std::string& bytes,
+                                   bool isPublic) {
+    if (auto writable = checkOutputFile(file, task.command.has("f")); !writable) return writable;
+    if (const auto saved = formats::saveZnodeValue(file, bytes, isPublic); !saved)
         return Error{saved.error().code, Core::tr("The value was not saved to %1: %2", file, saved.error())};
-    return storage::isReadableByOthers(file);
+    return {};
 }
 
 void saveValueFile(const Task& task, const client::Data& value) {
@@ -77,18 +67,21 @@ void saveValueFile(const Task& task, const client::Data& value) {
     }
     if (!mayUseFiles(task)) return;
     const std::string file = pathText(fileArgument(command.text("file")));
-    offload(
-        task, [file, bytes, replaces = command.has("f")] { return writeValueFile(file, bytes, replaces); },
-        [task, file, size = bytes.size(), stat = value.stat](const Result<bool>& isShared) {
-            if (!isShared) return task.fail("File", isShared.error().sentence());
+    const auto report = [task, file, size = bytes.size(), stat = value.stat](const Result<void>& written) {
+        if (!written) return task.fail("File", written.error().sentence());
+        task.finish(done(Core::tr("Saved %1 {byte|bytes} to %2", size, file).english() + "\n" +
+                             (task.command.has("s") ? statText(stat) : ""),
+                         {{"path", task.path}, {"file", file}, {"bytes", size}, {"stat", statJson(stat)}},
+                         task.json));
+    };
+    const auto write = [task, file, bytes, report](const subtrees::PathSet& publicZnodes) {
+        const bool isPublic = !publicZnodes.empty();
+        offload(task, [=] { return writeValueFile(task, file, bytes, isPublic); }, report);
+    };
 
-            const Outcome outcome = done(
-                Core::tr("Saved %1 {byte|bytes} to %2", size, file).english() + "\n" +
-                    (task.command.has("s") ? statText(stat) : ""),
-                {{"path", task.path}, {"file", file}, {"bytes", size}, {"stat", statJson(stat)}}, task.json);
-            if (!*isShared) return task.finish(outcome);
-            finishWithExposures(task, outcome, {{file, task.path}});
-        });
+    // The ACL matters only if a file is replaced.
+    if (!command.has("f")) return write({});
+    subtrees::findPublicZnodes(task.client, {task.path}, write);
 }
 
 } // namespace zk::shell

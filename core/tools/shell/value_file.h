@@ -4,7 +4,6 @@
 
 #include "base/result.h"
 #include "shell/task.h"
-#include "subtrees/protection.h"
 
 namespace zk::shell {
 
@@ -12,9 +11,6 @@ namespace zk::shell {
 void runWithValueFile(const Task& task, void (Task::*write)() const);
 // Writes the value to the file, or prints it if the file is "-", and ends the task.
 void saveValueFile(const Task& task, const client::Data& value);
-
-// Ends the task with this outcome, and with a warning for each of the files that exposes a protected value.
-void finishWithExposures(const Task& task, Outcome outcome, std::vector<subtrees::SharedFile> files);
 
 // Fails if a command must not write this file. `replaces` is true if -f was given.
 // This function blocks.
