@@ -1,5 +1,6 @@
 #include "ui/changes/models/download_review.h"
 
+#include "subtrees/subtree_reading.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/subtree_reader.h"
@@ -43,7 +44,7 @@ void DownloadReview::produce() {
 void DownloadReview::compareWithFolder(const SharedDownload& download) {
     const auto compared = [this, download](zk::Result<plan::Plan> made) {
         if (!made) return setStage(Stage::Ended, fromCore(made.error().sentence()));
-        markExposedValues(download, std::move(*made));
+        findPublicValues(download, std::move(*made));
     };
     const auto loaded = [this, download, compared](const KnownFolders::Record& record) {
         BackgroundTask::run(
@@ -58,22 +59,17 @@ void DownloadReview::compareWithFolder(const SharedDownload& download) {
     KnownFolders::of(*session()).load(folder_, request().roots.front(), attempt(), loaded);
 }
 
-// A download reads no ACLs, except those of the values whose files other users can read.
-void DownloadReview::markExposedValues(const SharedDownload& download, plan::Plan made) {
+// A download reads no ACLs, except those that decide who may read the files that it replaces.
+void DownloadReview::findPublicValues(const SharedDownload& download, plan::Plan made) {
     const auto held = std::make_shared<plan::Plan>(std::move(made));
-    const auto found = guarded(attempt(), [this, download, held](const std::vector<SharedFile>& exposed) {
-        PathSet paths;
-        for (const SharedFile& each : exposed)
-            paths.insert(each.znode);
-        for (plan::Row& row : held->rows)
-            if (paths.contains(row.path)) row.widening = plan::Widening::SharedFile;
-
-        plan::evaluate(*held);
+    const auto found = guarded(attempt(), [this, download, held](const PathSet& publicZnodes) {
+        download->publicZnodes = publicZnodes;
         download_ = download;
         showPlan(std::move(*held));
     });
-    session()->use(
-        [download, found](zk::client::Client& client) { findExposedFiles(client, download->shared, found); });
+    session()->use([download, found](zk::client::Client& client) {
+        zk::subtrees::findPublicZnodes(client, download->replacedZnodes, found);
+    });
 }
 
 void DownloadReview::confirm() {

@@ -1,6 +1,7 @@
 #include "ui/changes/models/import_review.h"
 
 #include "base/error_message.h"
+#include "formats/import_destination.h"
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
@@ -60,8 +61,12 @@ void ImportReview::setPlacement(std::string place, std::string destination) {
 
 void ImportReview::planFor(SubtreeContents contents, const QString& status) {
     const std::string place = place_.value_or(commonParent(contents.roots));
-    if (!destination_)
-        destination_ = parent_.empty() ? place : zk::tree::join(parent_, zk::tree::nameOf(place));
+    if (!destination_ && !parent_.empty()) destination_ = zk::tree::join(parent_, zk::tree::nameOf(place));
+    if (!destination_) {
+        const auto stored = zk::formats::defaultDestination(contents, session()->options().connect.chroot);
+        if (!stored) return setStage(Stage::Idle, fromCore(stored.error().sentence()));
+        destination_ = *stored;
+    }
     if (const zk::Sentence fault = zk::tree::pathFault(*destination_))
         return setStage(Stage::Idle, fromCore(fault));
 

@@ -9,7 +9,7 @@ namespace viv {
 class ImportReview : public SourceReview {
   public:
     // The proposed destination is the znode of a known folder, or else a child of `parent`. If that is empty,
-    // it is the path that is stored in the file.
+    // it is the path that is stored in the file, unless formats::defaultDestination() fails.
     ImportReview(Session& session, const QString& file, std::string parent);
 
     std::vector<Field> fields() override;

@@ -1,5 +1,4 @@
 // Exporting subtrees to a file or a folder, and importing them from one.
-#include "storage/file_readers.h"
 #include "subtrees/protection.h"
 #include "tree/path.h"
 #include "ui/bridge/error_text.h"
@@ -55,10 +54,9 @@ QString fileKinds() {
 
 // Returns a warning if the export contains values with restricted read access, or ACLs with password digests.
 // Otherwise returns an empty string.
-QString exportWarning(const Images& znodes, const std::string& file) {
+QString exportWarning(const Images& znodes) {
     const Protection protection = protectionOf(znodes);
     if (protection.unreadable + protection.withDigests == 0) return {};
-    if (zk::storage::isReadableByOthers(file)) return fromCore(exposedFileWarning(file));
     return NodeTree::tr("The file contains protected data, so it is readable only by you. Values with "
                         "restricted read access: %1. ACLs with password digests: %2.")
         .arg(countText(protection.unreadable), countText(protection.withDigests));
@@ -66,7 +64,7 @@ QString exportWarning(const Images& znodes, const std::string& file) {
 
 void exportSubtrees(NodeTree& tree, const SourceRequest& source, const QString& file) {
     readSource(tree, source, [&tree, file](const std::shared_ptr<const SubtreeContents>& branch) {
-        const QString warning = exportWarning(branch->znodes, file.toStdString());
+        const QString warning = exportWarning(branch->znodes);
         const QString report =
             NodeTree::tr("Exported %Ln znodes to %1. %2", nullptr, int(branch->znodes.size()))
                 .arg(file, oneAfterTheOther({skippedZnodesText(*branch), warning}));
