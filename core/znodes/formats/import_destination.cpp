@@ -6,7 +6,7 @@
 namespace zk::formats {
 
 Result<std::string> defaultDestination(const subtrees::SubtreeContents& source, const std::string& chroot) {
-    const std::string stored = subtrees::commonParent(source.roots);
+    std::string stored = subtrees::commonParent(source.roots);
     const auto orRoot = [](const std::string& path) { return path.empty() ? std::string("/") : path; };
     const std::string from = orRoot(source.chroot.value_or("")), to = orRoot(chroot);
     if (from == to) return stored;
