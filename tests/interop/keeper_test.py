@@ -40,7 +40,8 @@ class OnKeeper(unittest.TestCase):
                 "create /edit one", "whoami", "create -c /container", "addWatch /edit", "create -s /edit/b- two",
                 "set /edit three", "get /edit", "getAcl /edit", "cp -r /edit /copy", f"export /copy {file}", "deleteall /edit",
                 "ls -R /copy"]).stdout
-            self.assertEqual(file.read_text(), "vivarium-branch 3\n# This file is complete only if it has the line \"# end of export\".\n"
+            self.assertEqual(file.read_text(), "vivarium-branch 4\nchroot /\n"
+                                               "# This file is complete only if it has the line \"# end of export\".\n"
                                                "# Sequence counters are included if they are needed.\n"
                                                "\n/copy\n  counter 1\n  | three\n/copy/b-0000000000\n  | two\n# end of export\n")
         self.assertEqual((keeper.unknown, keeper.sessions), ([], 1), printed)

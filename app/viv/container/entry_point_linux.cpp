@@ -5,7 +5,7 @@
 #include "base/text_file.h"
 #include "config/environment.h"
 #include "config/keys.h"
-#include "storage/disk.h"
+#include "storage/data_disk.h"
 #include "viv/container/translation.h"
 
 #include <csignal>
@@ -37,6 +37,13 @@ bool ensureWritable(const std::string& directory) {
     std::error_code ignored;
     fs::create_directories(directory, ignored);
     return ::access(directory.c_str(), W_OK | X_OK) == 0;
+}
+
+// The parents stay open, because root may create them for the server's user. The caller detects any failure.
+void createDataDirectory(const std::string& directory) {
+    std::error_code ignored;
+    fs::create_directories((fs::path(directory) / "").parent_path().parent_path(), ignored);
+    std::ignore = storage::dataDisk()->makeDirectories(directory);
 }
 
 // Returns an empty text if the file cannot be read. The server reports that if it needs the file.
@@ -150,7 +157,7 @@ class EntryPoint {
              {context_.directories.data, context_.directories.dataLog, logDir_}) {
             std::error_code failed;
             if (directory.empty() || fs::equivalent(directory, "/", failed)) continue;
-            fs::create_directories(directory, failed);
+            createDataDirectory(directory);
             chownToServerUser(directory + "/.");
             for (fs::recursive_directory_iterator entry(directory, failed), end; !failed && entry != end;
                  entry.increment(failed))
@@ -169,6 +176,7 @@ class EntryPoint {
         if (::geteuid() == 0) dropPrivileges();
         for (const std::string& directory : {context_.directories.data, context_.directories.dataLog}) {
             const std::string files = directory + "/version-2";
+            if (!directory.empty()) createDataDirectory(directory);
             if (!directory.empty() &&
                 (!ensureWritable(directory) || (pathExists(files) && !ensureWritable(files))))
                 variables_.errors.insert(

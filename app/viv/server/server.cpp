@@ -20,6 +20,7 @@
 #include "host/quit.h"
 #include "host/running_servers.h"
 #include "sasl/jaas.h"
+#include "storage/data_disk.h"
 #include "storage/discarded_files.h"
 #include "storage/disk.h"
 
@@ -163,7 +164,7 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
         const host::HostView view = host.view();
         if (arguments.readinessLines) readiness.update(view);
         if (view.state == trace::ServerState::Crashed) quit.request();
-    });
+    }, storage::dataDisk);
     const auto otherSignals = log.logSignals([&] {
         logStateRequest(log);
         host.status([&log](const std::optional<admin::NodeStatus>& status) { logState(log, {}, status); });
@@ -173,6 +174,8 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
         return 0;
     }
     if (const Sentence warning = hostNameWarning(parsed.config)) warn(warning);
+    for (const std::string& directory : {parsed.config.dataDir, parsed.config.dataLogDir})
+        if (!directory.empty()) storage::restrictExistingData(directory);
     if (const std::string problem = askAndWait([&](const auto& done) { host.start(parsed.config, done); });
         !problem.empty()) {
         report({.problem = problem}); // The host has already logged it.
@@ -275,9 +278,8 @@ int startServer(const ServerArguments& arguments) {
     if (const auto none = checkNoDetachedServer(config); !none) return fail(none.error().message());
     if (const auto process = runningServer(arguments, config)) return fail(whoRuns(config, *process));
     std::ranges::for_each(parsed->warnings, printWarning);
-    std::error_code problem;
-    std::filesystem::create_directories(pathOf(config.dataDir), problem);
-    if (problem) return fail("Cannot create the data directory " + config.dataDir + ": " + problem.message());
+    if (const auto made = storage::dataDisk()->makeDirectories(config.dataDir); !made)
+        return fail("Cannot create the data directory " + config.dataDir + ": " + made.error().message());
     if (!arguments.pidFile.empty() && !canWritePidFile(arguments.pidFile))
         return fail("Cannot write the process ID to " + arguments.pidFile +
                     ". Check that its directory exists and is writable.");

@@ -222,6 +222,7 @@ Result<subtrees::SubtreeContents> PastTree::subtree(const std::string& path,
 
     subtrees::SubtreeContents copy;
     copy.roots = {path};
+    copy.chroot = "";
     copy.znodes.reserve(root->descendantCount() + 1);
     Progress state{Core::tr("Copying the subtree"), 0, root->descendantCount() + 1};
     std::string ephemeral; // The last one that was left out.

@@ -1,4 +1,5 @@
 // cp and import: read their source, and request a plan that writes it at the target.
+#include "formats/import_destination.h"
 #include "shell/subtrees.h"
 #include "shell/write_command.h"
 #include "tree/path.h"
@@ -70,9 +71,12 @@ void copyTo(const Task& task, subtrees::SubtreeContents source, const std::strin
         });
 }
 
-// Returns the path of the copy of `source`. An argument that ends with a slash names the copy's parent.
+// Returns the path of the copy of `source`. An argument that ends with a slash names the copy's parent, so
+// "/." names the root itself.
 std::optional<std::string> targetArgument(const Task& task, const std::string& argument,
                                           const std::string& source) {
+    if (argument == "/.") return "/";
+
     auto target = znodeArgument(task, argument);
     if (!target || !argument.ends_with('/') || source == "/") return target;
     return tree::join(*target, tree::nameOf(source));
@@ -102,9 +106,12 @@ void runCp(const Task& given) {
 
 void runImport(const Task& task) {
     const std::vector<std::string>& given = task.command.arguments;
-    if ((given.size() > 1 && !znodeArgument(task, given[1])) || !mayCopy(task)) return;
+    if ((given.size() > 1 && !targetArgument(task, given[1], "/")) || !mayCopy(task)) return;
     readExportFile(task, given[0], [task](formats::SubtreeFile file) {
         const std::vector<std::string>& arguments = task.command.arguments;
+        const auto stored = formats::defaultDestination(file.branch, task.client.status().chroot);
+        if (arguments.size() == 1 && !stored) return task.fail("Refused", stored.error().sentence());
+
         const std::string place = subtrees::commonParent(file.branch.roots);
         // As in cp(1), "folder/." means the folder's contents, so its name is not appended to the target.
         const std::string named = arguments[0].ends_with("/.") ? "/" : place;

@@ -196,7 +196,6 @@ class WriteReport {
         addCounterNotes(lines);
         if (write_.search && !write_.search->omissions().empty()) lines.push_back(write_.search->summary());
         if (needsForce_) lines.push_back(Core::tr("To overwrite the znodes that differ, use -f."));
-        if (const Sentence warning = plan::repeatedChrootWarning(plan_)) lines.push_back(warning);
         if (!isUnfinished) return lines;
 
         if (task_.command.spec->verb == Verb::Replace)

@@ -53,7 +53,6 @@ Sentence describe(Widening widening) {
         return Core::tr("the value is protected at the source, but everyone can read it here");
     case Widening::NewReaders:
         return Core::tr("clients that cannot read the value at the source can read it here");
-    case Widening::SharedFile: return Core::tr("the value is protected, but other users can read its file");
     }
     return {};
 }
@@ -85,17 +84,6 @@ Sentence unfinishedWarning(std::size_t count) {
     return Core::tr("Znodes that still have a temporary ACL entry and may lack their value: %1. Repeat the "
                     "operation to finish them.",
                     count);
-}
-
-Sentence repeatedChrootWarning(const Plan& plan) {
-    if (plan.chroot.empty() || plan.isUndo || plan.isForFolder || !plan.transaction.empty()) return {};
-
-    const Row* const row = findRow(plan, plan.chroot);
-    if (row == nullptr || !row->isApplied() || row->action != Action::Create) return {};
-    return Core::tr(
-        "This connection has the chroot %1, so the new znode %1 has the full path %2. If you did not "
-        "intend that, remove %1 from the destination path, or connect without the chroot.",
-        plan.chroot, plan.chroot + plan.chroot);
 }
 
 } // namespace zk::plan

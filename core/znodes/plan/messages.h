@@ -20,9 +20,4 @@ Error expectedError(Risk risk);
 // Returns the warning for a stopped operation that has left this many znodes with a temporary ACL.
 Sentence unfinishedWarning(std::size_t count);
 
-// Returns a warning if the plan creates the chroot's own path below the chroot, or an empty message. That
-// happens if the paths of an export include the chroot. The paths are not corrected, because an export does
-// not record its chroot, and some applications do use a path such as /dubbo/dubbo.
-Sentence repeatedChrootWarning(const Plan& plan);
-
 } // namespace zk::plan

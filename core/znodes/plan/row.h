@@ -44,7 +44,6 @@ enum class Widening : std::uint8_t {
     BeyondSource,  // The new znode grants something that its protected source does not.
     ExposesValue,  // A protected value is written to an existing znode that everyone can read.
     NewReaders, // A protected value is written to a protected znode that has readers whom the source lacks.
-    SharedFile, // A protected value is written to a file that other users can read.
 };
 
 // Why the server is expected to reject a row. A server may run with skipACL, so the row is still attempted.

@@ -17,6 +17,7 @@
 #include <vector>
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 namespace zk::viv {
@@ -116,6 +117,33 @@ TEST_F(ServerProcess, StopFindsAServerThatCouldNotWriteItsProcessId) {
 
     EXPECT_EQ(runViv({"server", "stop", file}).out, "STOPPED\n");
     EXPECT_FALSE(fs::exists(pidFile));
+}
+
+TEST_F(ServerProcess, OtherUsersCannotReadItsData) {
+    const auto othersMayAccess = [](const fs::path& path) {
+        return (fs::status(path).permissions() & fs::perms::others_all) != fs::perms::none;
+    };
+
+    // The log directory exists, as an operator and an earlier release have left it.
+    const fs::path logs = folder / "logs";
+    fs::create_directories(logs / "version-2");
+    for (const fs::path& directory : {logs, logs / "version-2"})
+        fs::permissions(directory, fs::perms(0755));
+
+    const mode_t former = ::umask(0);
+    const Ran ran = start(standalone("data", "dataLogDir=" + logs.string() + "\n"));
+    ::umask(former);
+    ASSERT_EQ(ran.status, 0) << ran.err;
+    ASSERT_EQ(runViv({"shell", "--server", "127.0.0.1:" + std::to_string(port), "set", "/", "x"}).status, 0);
+
+    EXPECT_EQ(fs::status(logs).permissions(), fs::perms(0755));
+    EXPECT_EQ(fs::status(folder / "data").permissions(), fs::perms(0750));
+    EXPECT_EQ(fs::status(logs / "version-2/log.1").permissions(), fs::perms(0640));
+    for (const fs::path& directory : {folder / "data/version-2", logs / "version-2"}) {
+        EXPECT_EQ(fs::status(directory).permissions(), fs::perms(0750));
+        for (const fs::directory_entry& file : fs::directory_iterator(directory))
+            EXPECT_FALSE(othersMayAccess(file)) << file;
+    }
 }
 
 } // namespace

@@ -251,8 +251,7 @@ QStringList reviewWarnings(const Review& review) {
     const plan::Summary& summary = shown.summary;
 
     // Warnings about what the selected rows will do precede those about the rows that are not applied.
-    QStringList warnings{review.warning(), fromCore(plan::repeatedChrootWarning(shown)),
-                         conflictsText(review)};
+    QStringList warnings{review.warning(), conflictsText(review)};
     if (summary.mayLockOut ||
         (review.request().kind == Review::Kind::SetAcl && review.model().totals().irreversible > 0))
         warnings += Review::tr("The ACLs may lock this connection out, so that it cannot undo the change. "

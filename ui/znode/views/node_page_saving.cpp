@@ -2,6 +2,7 @@
 // file.
 #include "ui/znode/views/node_page.h"
 
+#include "formats/subtree_file.h"
 #include "plan/creation_acl.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/error_text.h"
@@ -45,7 +46,12 @@ void NodePage::saveToFile() {
 
 void NodePage::writeFile(const QString& file, const std::string& bytes) {
     const QString name = QDir::toNativeSeparators(file);
-    if (const auto written = viv::writeFile(name, bytes); !written) return Q_EMIT said(errorText(written));
+    const bool isPublic =
+        acl_->path() == path() && !acl_->modified() && zk::acts::letsEveryoneRead(acl_->readAcl());
+    const auto written = writeFileWith(name, [&](const std::string& target) {
+        return zk::formats::saveZnodeValue(target, bytes, isPublic);
+    });
+    if (!written) return Q_EMIT said(errorText(written));
     Q_EMIT done(tr("Saved %1 to %2").arg(sizeText(qint64(bytes.size())), name));
 }
 

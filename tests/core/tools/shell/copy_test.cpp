@@ -66,7 +66,7 @@ TEST_F(ShellWrites, KeepAclsGivesAValueNewReadersOnlyOnRequest) {
 
 TEST_F(ShellWrites, ExportsKeepSequenceCounters) {
     run("create -p /app/ids");
-    EXPECT_TRUE(run("export /app").starts_with("vivarium-branch 1\n"));
+    EXPECT_FALSE(mentions(run("export /app"), "  counter "));
     run("export /app @/unused");
     EXPECT_EQ(runOn(*session, "import @/unused /existing").err, "");
     for (int number = 0; number < 3; ++number)
@@ -82,7 +82,7 @@ TEST_F(ShellWrites, ExportsKeepSequenceCounters) {
     run("import --all-counters @/a.txt /existing");
     EXPECT_TRUE(mentions(run("create -s /existing/ids/n-"), "n-0000000003"));
 
-    EXPECT_TRUE(run("export --no-counters /app").starts_with("vivarium-branch 1\n"));
+    EXPECT_FALSE(mentions(run("export --no-counters /app"), "  counter "));
     run("export --no-counters /app @/old");
     EXPECT_TRUE(mentions(run("import @/old /old"), "may repeat"));
 }
@@ -156,37 +156,6 @@ TEST_F(ShellWrites, ANewChrootTakesItsParentsAclLikeAnyOtherZnode) {
 }
 
 // The paths use only two names, so that many of them start with the chroot.
-std::string randomShortPath(std::mt19937& random) {
-    std::string path;
-    for (auto depth = 1 + random() % 2; depth > 0; --depth)
-        path += random() % 2 == 0 ? "/a" : "/b";
-    return path;
-}
-
-TEST(ShellChroots, AWriteWarnsExactlyIfItRepeatsTheChroot) {
-    for (const unsigned seed : test::SeedRange(100)) {
-        std::mt19937 random(seed);
-        SimulatedShell shell;
-        const std::string chroot = randomShortPath(random), exported = randomShortPath(random);
-        for (const std::string& path :
-             {chroot + "/kept", exported + "/x", chroot + randomShortPath(random) + "/y"})
-            shell.run("create -p " + path);
-        shell.run("export " + exported + " @/file.json");
-
-        shell.session = shell.connect(chroot);
-        const std::string destination = random() % 2 == 0 ? "" : " " + randomShortPath(random);
-        const std::string command = random() % 4 == 0 ? "cp -r /kept " + randomShortPath(random) + "/copy"
-                                                      : "import @/file.json" + destination;
-        const bool existed = shell.find(chroot + chroot) != nullptr;
-        const std::string preview = shell.run(command + " -n"), result = shell.run(command);
-
-        const bool isRepeated = !existed && shell.find(chroot + chroot) != nullptr;
-        const std::string warning = "the full path " + chroot + chroot + ".";
-        EXPECT_EQ(bool(mentions(preview, warning)), isRepeated) << command << "\n" << preview;
-        EXPECT_EQ(bool(mentions(result, warning)), isRepeated) << command << "\n" << result;
-    }
-}
-
 TEST_F(ShellWrites, DeletingTopLevelSubtreesNeedsConsent) {
     run("create -p /solr/configs/products");
     run("create -p /kafka/brokers");
@@ -204,18 +173,18 @@ TEST_F(ShellWrites, DeletingTopLevelSubtreesNeedsConsent) {
     session = connect();
     run("create /solr/extra");
     run("import -f --delete @/backup /solr");
-    run("import -n -f --delete @/backup");
+    run("import -n -f --delete @/backup /");
     EXPECT_TRUE(questions.empty());
 
     const Values before = values("/solr");
-    EXPECT_TRUE(mentions(run("import -f --delete @/backup", kStatusFailed), "Nothing was written"));
+    EXPECT_TRUE(mentions(run("import -f --delete @/backup /", kStatusFailed), "Nothing was written"));
     ASSERT_EQ(questions.size(), 1U);
     EXPECT_TRUE(mentions(questions[0], "Delete 2 top-level subtrees, starting with /kafka?"));
     EXPECT_EQ(values("/solr"), before);
     EXPECT_EQ(find("/configs"), nullptr);
 
     consents = true;
-    run("import -f --delete @/backup");
+    run("import -f --delete @/backup /");
     EXPECT_EQ(find("/solr"), nullptr);
     EXPECT_NE(find("/configs/products"), nullptr);
 }
@@ -233,7 +202,7 @@ TEST_F(ShellWrites, ZookeeperIsAnOrdinaryNameBelowAChroot) {
     EXPECT_EQ(values("/config"), before);
 
     session = connect();
-    EXPECT_TRUE(mentions(run("import @/all", kStatusFailed), "reserved"));
+    EXPECT_TRUE(mentions(run("import @/all /", kStatusFailed), "reserved"));
     run("import @/all /second");
     EXPECT_EQ(values("/second"), before);
 }

@@ -53,7 +53,7 @@ TEST(ShellMirror, DeletesExactlyWhatTheSourceIsKnownToLack) {
 
         // On Windows, some names cannot be file names, so their absence from a folder proves nothing.
         for (const auto& [path, value] : before)
-            if (format == "folder" && !path.empty() && !formats::checkFileName(tree::nameOf(path)))
+            if (format == "folder" && !path.empty() && !formats::isUsableFileName(tree::nameOf(path)))
                 spared.insert(path);
 
         const std::string preview = shell.runOn(*shell.session, line + " -n").out;
@@ -225,7 +225,6 @@ TEST_F(ShellWrites, ADownloadSparesWhatItSkipsOrDoesNotOwn) {
 
     const std::string listed = run("export -f -format folder /app @/app", kStatusFailed);
     EXPECT_TRUE(mentions(listed, "No znode exists for old/\n"));
-    EXPECT_TRUE(mentions(listed, ".gitkeep to: locks/\n"));
     EXPECT_TRUE(run("export --delete -format folder /app @/app", kStatusFailed)
                     .starts_with("Deleted old/a\nExported"));
     for (const char* file : spared)

@@ -330,7 +330,7 @@ TEST_F(ShellSubtrees, ExportProtectsExistingFiles) {
 }
 
 #ifndef _WIN32
-TEST_F(ShellSubtrees, AReplacedFileKeepsItsModeAndWarnsIfThatExposesAValue) {
+TEST_F(ShellSubtrees, AReplacedFileKeepsItsModeUnlessItReceivesAProtectedValue) {
     const fs::path target = folder / "value";
     put("/one", "");
     for (const std::string& command :
@@ -340,7 +340,7 @@ TEST_F(ShellSubtrees, AReplacedFileKeepsItsModeAndWarnsIfThatExposesAValue) {
             SCOPED_TRACE(command);
             put("/one/value", "fresh").acl = isProtected ? restricted : jute::openAcl();
             fs::remove(target);
-            EXPECT_EQ(type(command).err.find("Warning"), std::string::npos);
+            EXPECT_EQ(type(command).status, kStatusOk);
             EXPECT_EQ(fs::status(target).permissions(), fs::perms(0600));
 
             for (const int mode : {0600, 0640, 0755}) {
@@ -349,8 +349,7 @@ TEST_F(ShellSubtrees, AReplacedFileKeepsItsModeAndWarnsIfThatExposesAValue) {
                 const Outcome outcome = type(command);
                 EXPECT_EQ(outcome.status, kStatusOk);
                 EXPECT_NE(contents("value").find("fresh"), std::string::npos);
-                EXPECT_EQ(fs::status(target).permissions(), fs::perms(mode));
-                EXPECT_EQ(outcome.err.find("Warning") != std::string::npos, isProtected && mode != 0600);
+                EXPECT_EQ(fs::status(target).permissions(), fs::perms(isProtected ? 0600 : mode));
             }
         }
     }

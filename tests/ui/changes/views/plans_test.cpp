@@ -159,8 +159,7 @@ TEST_F(Plans, AnExportIsPrivateAndWarnsAboutProtectedData) {
 
     ASSERT_TRUE(QFile::setPermissions(file, QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther));
     tree().exportTo(file);
-    ASSERT_TRUE(notifies("let other users read the protected data"));
-    EXPECT_TRUE(QFile::permissions(file).testFlag(QFile::ReadOther));
+    EXPECT_TRUE(wait([&file] { return !QFile::permissions(file).testFlag(QFile::ReadOther); }));
 }
 
 } // namespace

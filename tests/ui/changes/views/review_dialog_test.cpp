@@ -404,11 +404,11 @@ TEST_F(ReviewJobs, ZookeeperBelowAChrootIsAnOrdinaryZnode) {
     EXPECT_FALSE(exists("/config/zookeeper"));
 }
 
-TEST_F(ReviewJobs, AnImportWarnsIfItsPathsRepeatTheChroot) {
+TEST_F(ReviewJobs, AnImportFromAnotherChrootNeedsADestination) {
     make("/solr");
     QFile file(folder.filePath(QStringLiteral("recovered.txt")));
     ASSERT_TRUE(file.open(QIODevice::WriteOnly));
-    file.write("vivarium-branch 1\n/solr/configs\n");
+    file.write("vivarium-branch 4\nchroot /\n/solr/configs\n");
     file.close();
 
     zk::client::Options below = options();
@@ -416,8 +416,12 @@ TEST_F(ReviewJobs, AnImportWarnsIfItsPathsRepeatTheChroot) {
     console->connectTo(below, {});
     ASSERT_TRUE(connected() && go("/"));
     tree().importFrom(file.fileName());
-    const QString banner = reviewBannerText(settledReview().review());
-    EXPECT_TRUE(banner.contains(u"the full path /solr/solr.")) << banner.toStdString();
+    ASSERT_TRUE(reviewShows("name the destination path \"/configs\"."));
+
+    reviewPart<QLineEdit>("place").setText(QStringLiteral("/configs"));
+    ASSERT_TRUE(applyReview("write"));
+    EXPECT_TRUE(exists("/solr/configs"));
+    EXPECT_FALSE(exists("/solr/solr"));
 }
 
 TEST_F(ReviewJobs, AnExportMentionsTheQuotasThatItOmits) {

@@ -386,7 +386,7 @@ TEST_F(Moves, ADownloadKeepsFilesThatAppearOrChangeDuringItsReview) {
     EXPECT_EQ(readFile("new"), "added");
 }
 
-TEST_F(Moves, ADownloadWarnsBeforeItExposesAProtectedValue) {
+TEST_F(Moves, ADownloadMakesTheFileOfAProtectedValuePrivate) {
     make("/app/config/key", "secret", zk::jute::CreateMode::Persistent,
          {{zk::jute::kPermAll, {"ip", "127.0.0.1"}}});
     for (const char* name : {"db", "key"}) {
@@ -396,15 +396,13 @@ TEST_F(Moves, ADownloadWarnsBeforeItExposesAProtectedValue) {
     }
 
     tree().downloadTo(folder.path(), "/app/config");
-    const auto isExposed = [](const char* path) {
-        return goToReviewRow(path)
-            .siblingAtColumn(ReviewModel::WarningColumn)
-            .data()
-            .toString()
-            .contains(u"other users");
-    };
-    EXPECT_TRUE(isExposed("/app/config/key"));
-    EXPECT_FALSE(isExposed("/app/config/db"));
+    toggleReviewRow("/app/config/key");
+    toggleReviewRow("/app/config/db");
+    ASSERT_TRUE(applyReview("download"));
+    EXPECT_EQ(readFile("key"), "secret");
+    EXPECT_NE(readFile("db"), "");
+    EXPECT_FALSE(QFile::permissions(folder.filePath(QStringLiteral("key"))).testFlag(QFile::ReadOther));
+    EXPECT_TRUE(QFile::permissions(folder.filePath(QStringLiteral("db"))).testFlag(QFile::ReadOther));
 }
 
 TEST_F(Moves, ASecondDownloadSparesTheUsersFilesAndRemembersItsFolder) {

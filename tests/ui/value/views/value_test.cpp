@@ -387,6 +387,22 @@ TEST_F(Value, GoesIntoAFileAndComesFromOne) {
     EXPECT_TRUE(notice().contains(QStringLiteral("could not be read"))) << notice().toStdString();
 }
 
+TEST_F(Value, AFileBecomesPrivateIfItReceivesAProtectedValue) {
+    make("/open", "text");
+    make("/closed", "secret", zk::jute::CreateMode::Persistent, {{zk::jute::kPermAll, {"ip", "127.0.0.1"}}});
+    QFile file(folder.filePath(QStringLiteral("shared")));
+    ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+    file.close();
+    ASSERT_TRUE(file.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther));
+
+    for (const std::string path : {"/open", "/closed"}) {
+        ASSERT_TRUE(go(path));
+        ASSERT_TRUE(wait([&] { return page().aclPage().path() == path; }));
+        page().writeFile(file.fileName(), "value");
+        EXPECT_EQ(QFile::permissions(file.fileName()).testFlag(QFile::ReadOther), path == "/open");
+    }
+}
+
 TEST_F(Value, PicturesAreShown) {
     QImage image(4, 3, QImage::Format_RGB32);
     image.fill(Qt::red);
