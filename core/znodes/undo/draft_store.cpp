@@ -1,6 +1,7 @@
 #include "undo/draft_store.h"
 
 #include "base/path.h"
+#include "undo/confidential.h"
 #include "undo/record_file.h"
 
 #include <algorithm>
@@ -8,7 +9,6 @@
 namespace zk::undo {
 namespace {
 
-constexpr const char* kDraftsSuffix = ".drafts";
 constexpr const char* kDraftsName = "/drafts";
 
 std::string encodeDrafts(const std::vector<Draft>& drafts) {
@@ -48,8 +48,8 @@ std::vector<Draft> decodeDrafts(std::string_view bytes) {
 }
 
 // Returns no drafts if the file cannot be read.
-std::vector<Draft> readDrafts(const std::string& folder) {
-    const auto records = readRecords(folder + kDraftsName, 1);
+std::vector<Draft> readDrafts(const std::string& folder, const KeyRing& keys) {
+    const auto records = readRecords(folder + kDraftsName, keys, 1);
     return records && !records->empty() ? decodeDrafts(records->front()) : std::vector<Draft>();
 }
 
@@ -62,43 +62,65 @@ bool excludeEachOther(const Draft& one, const Draft& other) {
            (one.kind == Draft::Kind::Acl) == (other.kind == Draft::Kind::Acl);
 }
 
+bool excludesAny(const Draft& draft, const std::vector<Draft>& others) {
+    return std::ranges::any_of(others,
+                               [&draft](const Draft& other) { return excludeEachOther(draft, other); });
+}
+
+bool isConfidentialDraft(const Draft& draft) {
+    const client::CreateOp& wanted = draft.wanted;
+    const std::vector<jute::Acl>& acl = wanted.acl.empty() ? draft.base.acl : wanted.acl;
+    return isConfidential(draft.base) || isConfidential(wanted.path, wanted.data, acl) ||
+           isConfidential(wanted.path, draft.typed, acl);
+}
+
+Secrecy secrecyOf(const std::vector<Draft>& drafts) {
+    return confidentialIf(std::ranges::any_of(drafts, isConfidentialDraft));
+}
+
 } // namespace
 
-DraftStore::DraftStore(const ChangeHistory& history, std::int64_t nowMs)
-    : history_(history.folder()), folder_(history_ + "/" + uniqueName(nowMs) + kDraftsSuffix) {}
+DraftStore::DraftStore(ChangeHistory history, std::int64_t nowMs)
+    : history_(std::move(history)),
+      folder_(history_.folder() + "/" + uniqueName(nowMs).append(kDraftsSuffix)) {}
 
-DraftStore::DraftStore(std::string folder, std::unique_ptr<storage::DirectoryLock> lock)
-    : folder_(std::move(folder)), lock_(std::move(lock)) {}
+DraftStore::DraftStore(ChangeHistory history, std::string folder,
+                       std::unique_ptr<storage::DirectoryLock> lock)
+    : history_(std::move(history)), folder_(std::move(folder)), lock_(std::move(lock)) {}
 
-std::vector<Draft> DraftStore::recover() {
-    std::vector<std::string> folders = entriesOf(history_, kDraftsSuffix);
+std::vector<Draft> DraftStore::recover(const std::vector<Draft>& current) {
+    std::vector<std::string> folders = entriesOf(history_.folder(), kDraftsSuffix);
+    std::erase(folders, folder_);
     std::ranges::reverse(folders);
 
-    std::vector<Draft> recovered;
+    std::vector<Draft> recovered = current;
     for (const std::string& folder : folders) {
         // The file is written after the lock has been taken, so this cannot take a lock from its new owner.
-        if (readDrafts(folder).empty()) continue;
+        if (readDrafts(folder, *history_.keys()).empty()) continue;
         auto lock = storage::privateDisk()->lock(folder);
         if (!lock) continue;
 
-        if (lock_) {
-            takeOver(DraftStore(folder, std::move(*lock)), recovered);
+        if (lock_ || !recovered.empty()) {
+            takeOver(DraftStore(history_, folder, std::move(*lock)), recovered);
         } else {
             folder_ = folder;
             lock_ = std::move(*lock);
-            recovered = readDrafts(folder);
+            recovered = inherited_ = readDrafts(folder, *history_.keys());
         }
     }
+
+    recovered.erase(recovered.begin(), recovered.begin() + std::ssize(current));
     return recovered;
 }
 
 // The drafts are stored here before they are removed from `older`, so a crash cannot lose any.
 void DraftStore::takeOver(DraftStore older, std::vector<Draft>& recovered) {
+    older.inherited_ = readDrafts(older.folder_, *history_.keys());
     std::vector<Draft> merged = recovered, remaining;
-    for (Draft& draft : readDrafts(older.folder_)) {
-        const auto excludes = [&draft](const Draft& newer) { return excludeEachOther(draft, newer); };
-        const bool mustWait = std::ranges::any_of(recovered, excludes);
-        (mustWait ? remaining : merged).push_back(std::move(draft));
+    for (const Draft& draft : older.inherited_) {
+        const bool mustWait = excludesAny(draft, recovered);
+        (mustWait ? remaining : merged).push_back(draft);
+        if (!mustWait) inherited_.push_back(draft);
     }
     if (merged.size() == recovered.size() || !save(merged)) return;
 
@@ -107,6 +129,9 @@ void DraftStore::takeOver(DraftStore older, std::vector<Draft>& recovered) {
 }
 
 Result<void> DraftStore::save(const std::vector<Draft>& drafts) {
+    // An inherited draft that has been saved or discarded must not return with a later edit of its znode.
+    std::erase_if(inherited_, [&drafts](const Draft& draft) { return !excludesAny(draft, drafts); });
+
     if (drafts.empty()) {
         std::error_code error;
         std::filesystem::remove(pathOf(folder_ + kDraftsName), error);
@@ -121,7 +146,41 @@ Result<void> DraftStore::save(const std::vector<Draft>& drafts) {
         if (!lock) return lock.error();
         lock_ = std::move(*lock);
     }
-    return replaceRecordFile(folder_ + kDraftsName, encodeDrafts(drafts));
+
+    Result<void> saved =
+        replaceRecordFile(folder_ + kDraftsName, encodeDrafts(drafts), secrecyOf(drafts), *history_.keys());
+    return saved || saved.error().code != KeyErrc::Missing ? saved : saveWithoutKey(drafts);
+}
+
+// Stores the public drafts. A confidential one is replaced by its inherited version, if it has one.
+Result<void> DraftStore::saveWithoutKey(const std::vector<Draft>& drafts) {
+    std::vector<Draft> confidential, stored, withheld;
+    std::ranges::copy_if(drafts, std::back_inserter(confidential), isConfidentialDraft);
+    const auto isWithheld = [&confidential](const Draft& draft) { return excludesAny(draft, confidential); };
+    std::ranges::partition_copy(drafts, std::back_inserter(withheld), std::back_inserter(stored), isWithheld);
+
+    std::erase_if(inherited_, std::not_fn(isWithheld));
+    stored.insert(stored.end(), inherited_.begin(), inherited_.end());
+    Result<void> saved = inherited_.empty()
+                             ? save(stored)
+                             : replaceEarlierRecordFile(folder_ + kDraftsName, encodeDrafts(stored));
+    const auto isUnchanged = [](const Draft& one, const Draft& other) {
+        return encodeDrafts({one}) == encodeDrafts({other});
+    };
+    if (!saved || std::ranges::is_permutation(withheld, inherited_, isUnchanged)) return saved;
+    return Error{KeyErrc::Missing, {}};
+}
+
+void DraftStore::encryptEarlierDrafts(const ChangeHistory& history) {
+    for (const std::string& folder : entriesOf(history.folder(), kDraftsSuffix)) {
+        if (!predatesEncryption(folder + kDraftsName)) continue;
+        const auto lock = storage::privateDisk()->lock(folder);
+        if (!lock) continue;
+
+        const std::vector<Draft> drafts = readDrafts(folder, *history.keys());
+        if (secrecyOf(drafts) == Secrecy::Confidential)
+            (void)encryptRecordFile(folder + kDraftsName, std::vector{encodeDrafts(drafts)}, *history.keys());
+    }
 }
 
 } // namespace zk::undo

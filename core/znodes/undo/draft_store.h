@@ -19,23 +19,34 @@ struct Draft {
     Buffer typed = {};            // For Text and Bytes: the editor's contents, which replace `wanted.data`.
 };
 
+inline constexpr std::string_view kDraftsSuffix = ".drafts";
+
 class DraftStore {
   public:
     // `nowMs` is in milliseconds since 1970. Nothing is written until there is a draft.
-    DraftStore(const ChangeHistory& history, std::int64_t nowMs);
+    DraftStore(ChangeHistory history, std::int64_t nowMs);
 
     // Takes over the drafts that no running console owns, and returns them. Call this before save(). If two
     // consoles have edited the same value or ACL, or both have pending changes, the older of those drafts
-    // remain for the next recovery. Files that cannot be read are left as they are.
-    std::vector<Draft> recover();
-    // Replaces the stored drafts atomically. If there are none, the folder is deleted.
+    // remain for the next recovery. Files that cannot be read or decrypted are left as they are. To repeat
+    // the call when a key has arrived, pass the drafts that the console has by then. They are not returned.
+    std::vector<Draft> recover(const std::vector<Draft>& current = {});
+    // Replaces the stored drafts atomically. If there are none, the folder is deleted. If some are
+    // confidential and there is no key, this stores the others, and fails with KeyErrc::Missing. Pending
+    // changes are stored either all together or not at all.
     Result<void> save(const std::vector<Draft>& drafts);
 
-  private:
-    DraftStore(std::string folder, std::unique_ptr<storage::DirectoryLock> lock);
-    void takeOver(DraftStore older, std::vector<Draft>& recovered);
+    // See encryptEarlierRecords() in undo/history_encryption.h.
+    static void encryptEarlierDrafts(const ChangeHistory& history);
 
-    const std::string history_;
+  private:
+    DraftStore(ChangeHistory history, std::string folder, std::unique_ptr<storage::DirectoryLock> lock);
+    void takeOver(DraftStore older, std::vector<Draft>& recovered);
+    Result<void> saveWithoutKey(const std::vector<Draft>& drafts);
+
+    const ChangeHistory history_;
+    // The drafts that were recovered. Without a key they were in clear text, and may therefore remain so.
+    std::vector<Draft> inherited_;
     std::string folder_;
     std::unique_ptr<storage::DirectoryLock> lock_;
 };

@@ -4,6 +4,7 @@
 #include "base/digest.h"
 #include "base/join.h"
 #include "base/path.h"
+#include "undo/confidential.h"
 #include "undo/record_file.h"
 
 #include <algorithm>
@@ -13,8 +14,6 @@
 namespace zk::undo {
 
 namespace {
-
-constexpr std::string_view kChangeSuffix = ".change";
 
 void writeMark(jute::Writer& out, const Change::Mark& mark) {
     out.i64(mark.czxid.value);
@@ -52,7 +51,7 @@ std::string encodeChange(const Change& change) {
     else
         out.i32(0);
 
-    writeOrigin(out, change.origin);
+    writeOrigin(out, change.before ? change.origin : withoutReplacedText(change.origin));
     out.i32(static_cast<std::int32_t>(change.originalRevisions.size()));
     for (const auto& [path, revision] : change.originalRevisions) {
         out.bytes(path);
@@ -96,6 +95,17 @@ std::optional<Change> decodeChange(std::string_view bytes) {
     return change;
 }
 
+std::optional<Change> readChange(const std::string& path, const KeyRing& keys) {
+    const auto records = readRecords(path, keys, 1);
+    return records && !records->empty() ? decodeChange(records->front()) : std::nullopt;
+}
+
+Secrecy secrecyOf(const Change& change) {
+    const bool namesSecret = std::ranges::any_of(change.roots, hasSecret) || hasSecret(change.movedTo) ||
+                             hasSecret(change.origin.source);
+    return confidentialIf(namesSecret || (change.before && isConfidential(*change.before)));
+}
+
 std::vector<std::string> namesIn(const std::string& folder) {
     auto names = storage::systemDisk()->list(folder);
     return names ? std::move(*names) : std::vector<std::string>();
@@ -136,16 +146,27 @@ std::string historyKey(const client::ConnectString& connect, const std::string& 
            (tunnelHost.empty() ? "" : " via " + lowered(tunnelHost));
 }
 
-ChangeHistory::ChangeHistory(const std::string& home, const std::string& key)
-    : folder_(home + "/" + toHex(messageDigest("SHA-256", key)).substr(0, 32)) {}
+ChangeHistory::ChangeHistory(const std::string& home, const std::string& key,
+                             std::shared_ptr<const KeyRing> keys)
+    : folder_(home + "/" + toHex(messageDigest("SHA-256", key)).substr(0, 32)), keys_(std::move(keys)) {}
+
+std::vector<ChangeHistory> ChangeHistory::allIn(const std::string& home,
+                                                const std::shared_ptr<const KeyRing>& keys) {
+    std::vector<ChangeHistory> histories;
+    for (const std::string& name : namesIn(home))
+        if (name.size() == 32 && fromHex(name))
+            histories.emplace_back(home, "", keys).folder_ = home + "/" + name;
+    return histories;
+}
 
 std::vector<Change> ChangeHistory::load() const {
     std::vector<Change> changes;
     for (const std::string& name : namesIn(folder_)) {
         if (!name.ends_with(kChangeSuffix)) continue;
-        const auto records = readRecords(folder_ + "/" + name, 1);
-        auto change = records && !records->empty() ? decodeChange(records->front()) : std::nullopt;
+        const std::string path = folder_ + "/" + name;
+        auto change = readChange(path, *keys_);
         if (!change) continue;
+        change->predatesEncryption = predatesEncryption(path);
         change->name = name.substr(0, name.size() - kChangeSuffix.size());
         changes.push_back(std::move(*change));
     }
@@ -154,7 +175,27 @@ std::vector<Change> ChangeHistory::load() const {
 
 Result<void> ChangeHistory::save(const Change& change) const {
     if (auto made = storage::privateDisk()->makeDirectories(folder_); !made) return made;
-    return replaceRecordFile(folder_ + "/" + change.name + std::string(kChangeSuffix), encodeChange(change));
+
+    const std::string path = folder_ + "/" + change.name + std::string(kChangeSuffix),
+                      record = encodeChange(change);
+    Result<void> saved = replaceRecordFile(path, record, secrecyOf(change), *keys_);
+    if (saved || saved.error().code != KeyErrc::Missing) return saved;
+    if (change.predatesEncryption) return replaceEarlierRecordFile(path, record);
+
+    // The next session then lists the change, and does not mistake an older one for the latest.
+    Change summary = change;
+    summary.before.reset();
+    summary.originalRevisions.clear();
+    (void)replaceRecordFile(path, encodeChange(summary), secrecyOf(summary), *keys_);
+    return saved;
+}
+
+void ChangeHistory::encryptEarlierChanges() const {
+    for (const std::string& path : entriesOf(folder_, kChangeSuffix)) {
+        const auto change = predatesEncryption(path) ? readChange(path, *keys_) : std::nullopt;
+        if (!change || secrecyOf(*change) == Secrecy::Public) continue;
+        if (!encryptRecordFile(path, std::vector{encodeChange(*change)}, *keys_) && !keys_->has()) return;
+    }
 }
 
 void ChangeHistory::remove(const Change& change) const {
@@ -167,9 +208,8 @@ void ChangeHistory::erase() const {
 }
 
 void pruneHistories(const std::string& home, std::int64_t nowMs) {
-    for (const std::string& name : namesIn(home))
-        if (name.size() == 32 && fromHex(name))
-            prune(home + "/" + name, nowMs - std::chrono::milliseconds(kLongestAge).count());
+    for (const ChangeHistory& history : ChangeHistory::allIn(home, nullptr))
+        prune(history.folder(), nowMs - std::chrono::milliseconds(kLongestAge).count());
 }
 
 } // namespace zk::undo

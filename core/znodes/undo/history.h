@@ -6,6 +6,7 @@
 
 #include "acts/image.h"
 #include "subtrees/quota.h"
+#include "undo/key_ring.h"
 #include "writes/overwrite.h"
 
 #include <chrono>
@@ -52,7 +53,11 @@ struct Change {
     // original ones, which are kept here.
     writes::Revisions originalRevisions{};
     std::size_t unknown = 0; // The number of writes that may not have been applied. `count` includes them.
+    // True if an earlier release has stored the images in clear text. Without a key, they may remain so.
+    bool predatesEncryption = false;
 };
+
+inline constexpr std::string_view kChangeSuffix = ".change";
 
 // The limits of each connection's history. The oldest changes are deleted first.
 inline constexpr std::size_t kMostChanges = 1000;
@@ -67,19 +72,31 @@ std::string historyKey(const client::ConnectString& connect, const std::string& 
 class ChangeHistory {
   public:
     // `home` holds the histories of all connections. `key` identifies the connection's servers.
-    ChangeHistory(const std::string& home, const std::string& key);
+    // `keys` encrypts and decrypts the confidential records.
+    ChangeHistory(const std::string& home, const std::string& key,
+                  std::shared_ptr<const KeyRing> keys = std::make_shared<KeyRing>());
+    // Returns the histories of all connections.
+    static std::vector<ChangeHistory> allIn(const std::string& home,
+                                            const std::shared_ptr<const KeyRing>& keys);
 
-    // Returns the changes, oldest first. Files that cannot be read are skipped and left as they are.
+    // Returns the changes, oldest first. Files that cannot be read or decrypted are skipped and left as they
+    // are.
     std::vector<Change> load() const;
-    // Writes a change, or replaces its earlier file. A crash leaves the old file or the new one.
+    // Writes a change, or replaces its earlier file. A crash leaves the old file or the new one. If the
+    // change is confidential and there is no key, this stores it without its images, and fails with
+    // KeyErrc::Missing.
     Result<void> save(const Change& change) const;
+    // See encryptEarlierRecords() in undo/history_encryption.h.
+    void encryptEarlierChanges() const;
     void remove(const Change& change) const;
     // Deletes all changes and operation logs.
     void erase() const;
     const std::string& folder() const { return folder_; }
+    const std::shared_ptr<const KeyRing>& keys() const { return keys_; }
 
   private:
     std::string folder_;
+    std::shared_ptr<const KeyRing> keys_;
 };
 
 // Applies the limits to every history below `home`, including those of connections that are no longer used.

@@ -1,6 +1,8 @@
 #include "undo/history_copy.h"
 
 #include "base/path.h"
+#include "undo/draft_store.h"
+#include "undo/record_file.h"
 
 #include <filesystem>
 
@@ -27,6 +29,21 @@ std::error_code copyMissingFiles(const std::filesystem::path& from, const std::f
 
 std::error_code copyHistory(const ChangeHistory& from, const ChangeHistory& to) {
     return copyMissingFiles(pathOf(from.folder()), pathOf(to.folder()));
+}
+
+Result<void> moveHistory(const ChangeHistory& from, const ChangeHistory& to) {
+    const auto disk = storage::privateDisk();
+    std::vector<std::string> entries = entriesOf(from.folder(), kChangeSuffix);
+    for (const std::string& drafts : entriesOf(from.folder(), kDraftsSuffix))
+        if (disk->lock(drafts)) entries.push_back(drafts);
+
+    for (const std::string& entry : entries) {
+        if (auto made = disk->makeDirectories(to.folder()); !made) return made;
+        if (auto moved = disk->rename(entry, to.folder() + entry.substr(from.folder().size())); !moved)
+            return moved;
+    }
+    from.erase();
+    return {};
 }
 
 } // namespace zk::undo

@@ -1,15 +1,44 @@
 #include "undo/operation.h"
 
 #include "base/path.h"
+#include "undo/confidential.h"
+
+#include <algorithm>
 
 namespace zk::undo {
 
 namespace {
 
-constexpr std::string_view kOperationSuffix = ".operation";
 constexpr const char* kLogName = "/log";
 // The first byte of each record after the first one.
 constexpr std::int8_t kPlanRecord = 1, kAnnouncementRecord = 2;
+constexpr std::int8_t kPlanPartRecord = 3; // It has images that precede those of the kPlanRecord.
+constexpr std::int8_t kOmittedPlanRecord = 4, kOmittedAnnouncementRecord = 5;
+// A plan is written in parts of about this size, so that its values are not held in memory a second time.
+constexpr std::size_t kPlanPartBytes = std::size_t{1} << 20;
+
+// The first record should be readable without a key, so that an interruption can be reported at startup.
+Operation withoutValues(Operation operation) {
+    operation.origin = withoutReplacedText(std::move(operation.origin));
+    return operation;
+}
+
+Secrecy secrecyOf(const Operation& operation) {
+    return confidentialIf(std::ranges::any_of(operation.roots, hasSecret) ||
+                          std::ranges::any_of(operation.others, hasSecret) ||
+                          hasSecret(operation.origin.source));
+}
+
+std::string encodePlanRecord(std::int8_t type, const acts::Images& images,
+                             const std::vector<writes::Revision>& seen = {}) {
+    std::string bytes;
+    jute::Writer out(bytes);
+    out.i8(type);
+    writeImages(out, images);
+    for (const writes::Revision& revision : seen)
+        writeRevision(out, revision);
+    return bytes;
+}
 
 std::string encodeOperation(const Operation& operation) {
     std::string bytes;
@@ -45,29 +74,33 @@ std::optional<Operation> decodeOperation(std::string_view bytes) {
     return operation;
 }
 
-// Returns the paths of a folder's entries whose names end with the suffix, oldest first.
 } // namespace
 
 Result<std::unique_ptr<OperationLog>> OperationLog::begin(const ChangeHistory& history, Operation operation) {
     const auto disk = storage::privateDisk();
     auto log = std::make_unique<OperationLog>();
     log->folder_ = history.folder() + "/" + uniqueName(operation.atMs) + std::string(kOperationSuffix);
-    log->operation_ = std::move(operation);
+    log->operation_ = withoutValues(std::move(operation));
+    log->keys_ = history.keys();
     if (auto made = disk->makeDirectories(log->folder_); !made) return made.error();
     auto lock = disk->lock(log->folder_);
     if (!lock) return lock.error();
     log->lock_ = std::move(*lock);
-    auto writer = RecordWriter::create(log->folder_ + kLogName);
+    auto writer = RecordWriter::create(log->folder_ + kLogName, log->keys_);
     if (!writer) return writer.error();
-    if (auto added = writer->add(encodeOperation(log->operation_)); !added) return added.error();
+    if (auto added = writer->add(encodeOperation(log->operation_), secrecyOf(log->operation_)); !added) {
+        log->finish();
+        return added.error();
+    }
     log->writer_ = std::move(*writer);
     return log;
 }
 
-std::unique_ptr<OperationLog> OperationLog::openInterrupted(const std::string& folder) {
+std::unique_ptr<OperationLog> OperationLog::openInterrupted(const std::string& folder,
+                                                            const std::shared_ptr<const KeyRing>& keys) {
     // The log is created after the lock has been taken, so this cannot take the lock from an operation that
     // is starting.
-    const auto records = readRecords(folder + kLogName, 1);
+    const auto records = readRecords(folder + kLogName, *keys, 1);
     const auto operation = records && !records->empty() ? decodeOperation(records->front()) : std::nullopt;
     if (!operation) return nullptr;
     auto lock = storage::privateDisk()->lock(folder);
@@ -75,34 +108,52 @@ std::unique_ptr<OperationLog> OperationLog::openInterrupted(const std::string& f
     auto log = std::make_unique<OperationLog>();
     log->operation_ = *operation;
     log->folder_ = folder;
+    log->keys_ = keys;
     log->lock_ = std::move(*lock);
     return log;
 }
 
 std::unique_ptr<OperationLog> OperationLog::takeInterrupted(const ChangeHistory& history) {
-    for (const std::string& folder : entriesOf(history.folder(), kOperationSuffix))
-        if (auto log = openInterrupted(folder)) return log;
+    for (const std::string& folder : entriesOf(history.folder(), kOperationSuffix)) {
+        auto log = openInterrupted(folder, history.keys());
+        if (log && !lacksKey(folder + kLogName, *history.keys())) return log;
+    }
     return nullptr;
 }
 
 std::vector<Operation> OperationLog::findInterrupted(const std::string& home) {
     std::vector<Operation> operations;
-    for (const std::string& history : entriesOf(home, ""))
-        for (const std::string& folder : entriesOf(history, kOperationSuffix))
-            if (const auto log = openInterrupted(folder)) operations.push_back(log->operation());
+    for (const ChangeHistory& history : ChangeHistory::allIn(home, std::make_shared<KeyRing>()))
+        for (const std::string& folder : entriesOf(history.folder(), kOperationSuffix))
+            if (const auto log = openInterrupted(folder, history.keys()))
+                operations.push_back(log->operation());
     return operations;
 }
 
-Result<void> OperationLog::plan(std::size_t count, const std::function<acts::Image()>& next,
-                                const std::vector<writes::Revision>& seen) {
-    std::string revisions;
-    jute::Writer out(revisions);
-    for (const writes::Revision& revision : seen)
-        writeRevision(out, revision);
+Result<void> OperationLog::add(std::string_view record, Secrecy secrecy, std::int8_t omissionRecord) {
+    if (!writer_) return {};
+    // Anyone can read a quota, although its images have no ACL.
+    if (operation_.kind == Operation::Kind::SetQuota) secrecy = secrecyOf(operation_);
 
-    std::string bytes;
-    jute::Writer(bytes).i8(kPlanRecord);
-    return writer_ ? writer_->addImages(bytes, count, next, revisions) : Result<void>();
+    Result<void> added = writer_->add(record, secrecy);
+    if (!added) (void)writer_->add(std::string(1, static_cast<char>(omissionRecord)), Secrecy::Public);
+    return added;
+}
+
+Result<void> OperationLog::plan(Secrecy secrecy, std::size_t count, const std::function<acts::Image()>& next,
+                                const std::vector<writes::Revision>& seen) {
+    acts::Images part;
+    std::size_t partBytes = 0;
+    for (std::size_t index = 0; index < count; ++index) {
+        partBytes += part.emplace_back(next()).size();
+        if (partBytes < kPlanPartBytes) continue;
+
+        if (auto added = add(encodePlanRecord(kPlanPartRecord, part), secrecy, kOmittedPlanRecord); !added)
+            return added;
+        part.clear();
+        partBytes = 0;
+    }
+    return add(encodePlanRecord(kPlanRecord, part, seen), secrecy, kOmittedPlanRecord);
 }
 
 Result<void> OperationLog::announce(const acts::Image& before) {
@@ -110,23 +161,57 @@ Result<void> OperationLog::announce(const acts::Image& before) {
     jute::Writer out(bytes);
     out.i8(kAnnouncementRecord);
     writeImage(out, before);
-    return writer_ ? writer_->add(bytes) : Result<void>();
+    return add(bytes, confidentialIf(isConfidential(before)), kOmittedAnnouncementRecord);
 }
 
 OperationLog::Contents OperationLog::read() const {
     Contents contents;
-    const auto records = readRecords(folder_ + kLogName);
+    contents.predatesEncryption = predatesEncryption(folder_ + kLogName);
+
+    acts::Images planned;
+    const auto records = readRecords(folder_ + kLogName, *keys_);
     for (std::size_t index = 1; records && index < records->size(); ++index) {
         jute::Reader in((*records)[index]);
-        if (in.i8() == kPlanRecord) {
-            if (acts::Images wanted = readStoredImages(in); in.ok()) contents.wanted = std::move(wanted);
+        const std::int8_t type = in.i8();
+        if (type == kPlanPartRecord || type == kPlanRecord)
+            std::ranges::move(readStoredImages(in), std::back_inserter(planned));
+
+        if (type == kPlanRecord && in.ok()) {
+            contents.wanted = std::exchange(planned, {});
+            contents.omitted.plan = false;
             while (in.ok() && in.left() > 0)
                 contents.seen.push_back(readRevision(in));
-        } else if (acts::Image image = readStoredImage(in); in.ok()) {
-            contents.announced.push_back(std::move(image));
+        } else if (type == kAnnouncementRecord) {
+            if (acts::Image image = readStoredImage(in); in.ok())
+                contents.announced.push_back(std::move(image));
+        } else if (type == kOmittedPlanRecord) {
+            contents.omitted.plan = true;
+        } else if (type == kOmittedAnnouncementRecord) {
+            contents.omitted.states = true;
         }
     }
     return contents;
+}
+
+void OperationLog::encryptIfEarlier() const {
+    const std::string path = folder_ + kLogName;
+    if (!predatesEncryption(path) || operation_.kind == Operation::Kind::SetQuota) return;
+    const auto records = readRecords(path, *keys_);
+    if (!records || records->empty()) return;
+
+    const Contents contents = read();
+    const Operation header = withoutValues(operation_);
+    if (secrecyOf(header) == Secrecy::Confidential)
+        (void)encryptRecordFile(path, *records, *keys_);
+    else if (isConfidential(contents.wanted) || isConfidential(contents.announced))
+        (void)encryptRecordFile(path, std::span(*records).subspan(1), *keys_, encodeOperation(header));
+}
+
+void OperationLog::encryptEarlierLogs(const ChangeHistory& history) {
+    for (const std::string& folder : entriesOf(history.folder(), kOperationSuffix)) {
+        if (!predatesEncryption(folder + kLogName)) continue;
+        if (const auto log = openInterrupted(folder, history.keys())) log->encryptIfEarlier();
+    }
 }
 
 void OperationLog::finish() {

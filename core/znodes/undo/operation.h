@@ -35,28 +35,40 @@ struct Operation {
     }
 };
 
+inline constexpr std::string_view kOperationSuffix = ".operation";
+
 class OperationLog {
   public:
     // Starts the log of a new operation.
     static Result<std::unique_ptr<OperationLog>> begin(const ChangeHistory& history, Operation operation);
     // Locks and returns the log of the oldest operation whose process has ended, or null if there is none.
+    // It skips the logs that cannot be decrypted.
     static std::unique_ptr<OperationLog> takeInterrupted(const ChangeHistory& history);
     // Returns the interrupted operations of all connections, without locking them.
     static std::vector<Operation> findInterrupted(const std::string& home);
 
     const Operation& operation() const { return operation_; }
 
-    // Records the `count` images that `next` returns, which are needed to finish the operation. Call it at
-    // most once, before announce(). planRemainder() in recovery.h interprets the images. `seen` has the
-    // revision in which the user saw each znode.
-    Result<void> plan(std::size_t count, const std::function<acts::Image()>& next,
+    // Records the `count` images that `next` returns, which are needed to finish the operation.
+    // planRemainder() in recovery.h interprets the images. `seen` has the revision in which the user saw each
+    // znode. The images need not have the ACLs that protect their values, so the caller determines `secrecy`.
+    // Call the function once, before announce(). After KeyErrc::Missing, it may be repeated at any time.
+    Result<void> plan(Secrecy secrecy, std::size_t count, const std::function<acts::Image()>& next,
                       const std::vector<writes::Revision>& seen = {});
-    // Records a znode's state before it is changed. See plan::UndoRecord::beforeChange.
+    // Records a znode's state before it is changed. See plan::UndoRecord::beforeChange. If the state is
+    // confidential and there is no key, this records only its omission, and fails with KeyErrc::Missing.
     Result<void> announce(const acts::Image& before);
 
+    // The confidential parts that are missing from a log, because there was no key.
+    struct Omissions {
+        bool plan = false, states = false;
+        bool any() const { return plan || states; }
+    };
     struct Contents {
         acts::Images wanted, announced;
         std::vector<writes::Revision> seen = {}; // It is empty in the logs of earlier releases.
+        Omissions omitted = {};
+        bool predatesEncryption = false; // See Change::predatesEncryption.
     };
     // Reads what plan() and announce() have recorded.
     Contents read() const;
@@ -64,9 +76,17 @@ class OperationLog {
     // Deletes the log. If the object is destroyed without this call, the operation counts as interrupted.
     void finish();
 
-  private:
-    static std::unique_ptr<OperationLog> openInterrupted(const std::string& folder);
+    // These convert one interrupted log, or all that are not in use. See encryptEarlierRecords() in
+    // undo/history_encryption.h.
+    void encryptIfEarlier() const;
+    static void encryptEarlierLogs(const ChangeHistory& history);
 
+  private:
+    static std::unique_ptr<OperationLog> openInterrupted(const std::string& folder,
+                                                         const std::shared_ptr<const KeyRing>& keys);
+    Result<void> add(std::string_view record, Secrecy secrecy, std::int8_t omissionRecord);
+
+    std::shared_ptr<const KeyRing> keys_;
     Operation operation_;
     std::string folder_;
     std::unique_ptr<storage::DirectoryLock> lock_;

@@ -12,91 +12,103 @@ namespace zk::undo {
 namespace {
 
 constexpr std::string_view kFileMagic = "VIVUNDO\n";
-constexpr std::size_t kFrameBytes = 8;
+constexpr std::int32_t kEarlierVersion = 1;
+constexpr std::size_t kFileHeaderBytes = kFileMagic.size() + sizeof kFileVersion, kFrameBytes = 8;
+// The first byte of a record's contents.
+constexpr std::string_view kClearMarker("\0", 1), kEncryptedMarker = "\1";
 
-std::string fileHeader() {
+std::string fileHeader(std::int32_t version = kFileVersion) {
     std::string header(kFileMagic);
-    jute::Writer(header).i32(kFileVersion);
+    jute::Writer(header).i32(version);
     return header;
 }
 
-std::string recordFrame(std::uint64_t length, std::uint32_t checksum) {
-    std::string frame;
-    jute::Writer out(frame);
-    out.i32(static_cast<std::int32_t>(length));
-    out.i32(static_cast<std::int32_t>(checksum));
-    return frame;
+std::string framedRecord(std::string_view marker, std::string_view contents) {
+    std::string framed;
+    jute::Writer out(framed);
+    out.i32(static_cast<std::int32_t>(marker.size() + contents.size()));
+    out.i32(static_cast<std::int32_t>(adler32(contents, adler32(marker))));
+    framed.append(marker).append(contents);
+    return framed;
 }
 
-std::string framedRecord(std::string_view record) {
-    return recordFrame(record.size(), adler32(record)).append(record);
+Result<std::string> storedRecord(std::string_view record, Secrecy secrecy, const KeyRing& keys) {
+    if (secrecy == Secrecy::Public) return framedRecord(kClearMarker, record);
+
+    const Result<std::string> encrypted = keys.encrypt(record);
+    if (!encrypted) return encrypted.error();
+    return framedRecord(kEncryptedMarker, *encrypted);
+}
+
+Result<std::string> restoredRecord(std::string contents, const KeyRing& keys) {
+    if (contents.starts_with(kEncryptedMarker)) return keys.decrypt(std::string_view(contents).substr(1));
+    if (!contents.starts_with(kClearMarker)) return Error{Errc::Malformed, {}};
+
+    contents.erase(0, 1);
+    return contents;
+}
+
+Result<void> replaceWithoutSync(const std::string& path, std::string_view bytes) {
+    return storage::replaceFile(*storage::privateDisk(), path, bytes,
+                                {.permissions = {.isPrivate = true}, .syncs = false});
 }
 
 } // namespace
 
-Result<RecordWriter> RecordWriter::create(const std::string& path) {
+Result<RecordWriter> RecordWriter::create(const std::string& path, std::shared_ptr<const KeyRing> keys) {
     auto file = storage::privateDisk()->createPrivate(path);
     if (!file) return file.error();
     const std::string header = fileHeader();
     if (auto written = (*file)->write(0, header); !written) return written.error();
-    RecordWriter writer(std::move(*file));
+    RecordWriter writer(std::move(*file), std::move(keys));
     writer.size_ = header.size();
     return writer;
 }
 
-Result<void> RecordWriter::add(std::string_view record) {
-    const std::string framed = framedRecord(record);
-    if (state_) state_ = file_->write(size_, framed);
-    size_ += framed.size();
+Result<void> RecordWriter::add(std::string_view record, Secrecy secrecy) {
+    const Result<std::string> stored = storedRecord(record, secrecy, *keys_);
+    if (!stored) return stored.error();
+
+    if (state_) state_ = file_->write(size_, *stored);
+    size_ += stored->size();
     return state_;
 }
 
-// The frame is written last. Until then it consists of zeros, which readers take for a damaged record.
-Result<void> RecordWriter::addImages(std::string_view prefix, std::size_t count,
-                                     const std::function<acts::Image()>& next, std::string_view suffix) {
-    constexpr std::size_t kPieceBytes = std::size_t{1} << 20;
-    const std::uint64_t start = size_;
-    size_ += kFrameBytes;
+Result<void> replaceRecordFile(const std::string& path, std::string_view record, Secrecy secrecy,
+                               const KeyRing& keys) {
+    const Result<std::string> stored = storedRecord(record, secrecy, keys);
+    if (!stored) return stored.error();
+    return replaceWithoutSync(path, fileHeader() + *stored);
+}
 
-    std::uint32_t checksum = 1;
-    std::string piece(prefix);
-    const auto flush = [&] {
-        checksum = adler32(piece, checksum);
-        if (state_) state_ = file_->write(size_, piece);
-        size_ += piece.size();
-        piece.clear();
-    };
+Result<void> replaceEarlierRecordFile(const std::string& path, std::string_view record) {
+    return replaceWithoutSync(path, fileHeader(kEarlierVersion) + framedRecord({}, record));
+}
 
-    jute::Writer(piece).i32(static_cast<std::int32_t>(count));
-    for (std::size_t index = 0; index < count; ++index) {
-        if (piece.size() >= kPieceBytes) flush();
-        jute::Writer out(piece);
-        writeImage(out, next());
+Result<void> encryptRecordFile(const std::string& path, std::span<const std::string> records,
+                               const KeyRing& keys, std::string_view publicRecord) {
+    std::string bytes = fileHeader();
+    if (!publicRecord.empty()) bytes += framedRecord(kClearMarker, publicRecord);
+    for (const std::string& record : records) {
+        const Result<std::string> stored = storedRecord(record, Secrecy::Confidential, keys);
+        if (!stored) return stored.error();
+        bytes += *stored;
     }
-    piece += suffix;
-    flush();
-
-    if (state_) state_ = file_->write(start, recordFrame(size_ - start - kFrameBytes, checksum));
-    return state_;
+    return storage::replaceFile(*storage::privateDisk(), path, bytes, storage::kPrivateFile);
 }
 
-Result<void> replaceRecordFile(const std::string& path, std::string_view record) {
-    return storage::replaceFile(*storage::privateDisk(), path, fileHeader() + framedRecord(record),
-                                {.permissions = {.isPrivate = true}, .syncs = false});
-}
-
-Result<std::vector<std::string>> readRecords(const std::string& path, std::size_t most) {
+Result<std::vector<std::string>> readRecords(const std::string& path, const KeyRing& keys, std::size_t most) {
     const auto file = storage::systemDisk()->openToRead(path);
     if (!file) return file.error();
     const auto size = (*file)->size();
     if (!size) return size.error();
     if (*size > kLargestFile) return tooLargeError(path, kLargestFile);
 
-    std::uint64_t offset = kFileMagic.size() + sizeof kFileVersion;
+    std::uint64_t offset = kFileHeaderBytes;
     const auto header = (*file)->read(0, offset);
     if (!header) return header.error();
-    if (header->size() < offset || !header->starts_with(kFileMagic) ||
-        loadBigEndian<std::int32_t>(header->data() + kFileMagic.size()) != kFileVersion)
+    const bool isEarlier = *header == fileHeader(kEarlierVersion);
+    if (!isEarlier && *header != fileHeader())
         return Error{Errc::Malformed, Core::tr("%1 is not an undo file of format version %2. It may have "
                                                "been written by a newer version of Vivarium.",
                                                path, kFileVersion)};
@@ -113,9 +125,25 @@ Result<std::vector<std::string>> readRecords(const std::string& path, std::size_
         if (!record) return record.error();
         if (adler32(*record) != loadBigEndian<std::uint32_t>(frame->data() + 4)) break;
         offset += kFrameBytes + length;
+
+        if (!isEarlier) record = restoredRecord(std::move(*record), keys);
+        if (!record && record.error().code == KeyErrc::Missing) return record.error();
+        if (!record) break;
         records.push_back(std::move(*record));
     }
     return records;
+}
+
+bool lacksKey(const std::string& path, const KeyRing& keys) {
+    const auto records = readRecords(path, keys);
+    return !records && records.error().code == KeyErrc::Missing;
+}
+
+bool predatesEncryption(const std::string& path) {
+    const auto file = storage::systemDisk()->openToRead(path);
+    if (!file) return false;
+    const auto header = (*file)->read(0, kFileHeaderBytes);
+    return header && *header == fileHeader(kEarlierVersion);
 }
 
 void writeImage(jute::Writer& out, const acts::Image& image) {
@@ -167,6 +195,11 @@ void writeOrigin(jute::Writer& out, const Origin& origin) {
 Origin readOrigin(jute::Reader& in) {
     if (in.left() == 0) return {};
     return {static_cast<Origin::Kind>(in.i32()), std::string(in.ustring())};
+}
+
+Origin withoutReplacedText(Origin origin) {
+    if (origin.kind == Origin::Kind::Replace) origin.source.clear();
+    return origin;
 }
 
 std::vector<std::string> entriesOf(const std::string& folder, std::string_view suffix) {

@@ -4,6 +4,9 @@
 // and the Adler-32 of its contents. Numbers are 32 bits and big-endian, and the contents are in ZooKeeper's
 // jute encoding. A record that is cut short or damaged ends the file. Only the owner can read a file.
 //
+// In version 2, the contents start with a byte that is 1 if the rest is encrypted (undo/key_ring.h), and 0 if
+// it is not. Version 1 has no such byte, and stores confidential records in clear text too.
+//
 // All calls block. Use each object on one thread at a time.
 #pragma once
 
@@ -12,39 +15,60 @@
 #include "storage/disk.h"
 #include "undo/history.h"
 
+#include <span>
+
 namespace zk::undo {
 
-inline constexpr std::int32_t kFileVersion = 1;
+inline constexpr std::int32_t kFileVersion = 2;
 inline constexpr std::uint64_t kLargestFile = std::uint64_t{1} << 30; // The limit is in bytes.
+
+// Determines how a record is stored. undo/confidential.h has the rule.
+enum class Secrecy {
+    Public,       // It is stored in clear text.
+    Confidential, // It is encrypted. Without a key, nothing is written, and the error is KeyErrc::Missing.
+};
+inline Secrecy confidentialIf(bool condition) {
+    return condition ? Secrecy::Confidential : Secrecy::Public;
+}
 
 // Writes a new file. The records survive the end of the process as soon as add() returns, but they are not
 // synced.
 class RecordWriter {
   public:
     // Replaces any file at the path.
-    static Result<RecordWriter> create(const std::string& path);
-    // After one call has failed, all later ones fail too.
-    Result<void> add(std::string_view record);
-    // Adds one record that consists of `prefix`, the encoding of writeImages(), and `suffix`. It is written
-    // in pieces, so that the values are not held in memory a second time. `next` is called once for each
-    // image.
-    Result<void> addImages(std::string_view prefix, std::size_t count,
-                           const std::function<acts::Image()>& next, std::string_view suffix = {});
+    static Result<RecordWriter> create(const std::string& path, std::shared_ptr<const KeyRing> keys);
+    // After a disk error, all later calls fail too.
+    Result<void> add(std::string_view record, Secrecy secrecy);
 
   private:
-    explicit RecordWriter(std::unique_ptr<storage::File> file) : file_(std::move(file)) {}
+    RecordWriter(std::unique_ptr<storage::File> file, std::shared_ptr<const KeyRing> keys)
+        : file_(std::move(file)), keys_(std::move(keys)) {}
 
     std::unique_ptr<storage::File> file_;
+    std::shared_ptr<const KeyRing> keys_;
     std::uint64_t size_ = 0;
     Result<void> state_;
 };
 
 // Atomically replaces a file with one that contains only this record. The file is not synced.
-Result<void> replaceRecordFile(const std::string& path, std::string_view record);
+Result<void> replaceRecordFile(const std::string& path, std::string_view record, Secrecy secrecy,
+                               const KeyRing& keys);
+// Like replaceRecordFile(), but writes version 1. It is only for confidential data that an earlier release
+// has already stored in clear text, and that would otherwise be lost for lack of a key.
+Result<void> replaceEarlierRecordFile(const std::string& path, std::string_view record);
+// Atomically and durably replaces a file. The records are encrypted, except for a non-empty `publicRecord`,
+// which precedes them. Without a key, the file is left as it is.
+Result<void> encryptRecordFile(const std::string& path, std::span<const std::string> records,
+                               const KeyRing& keys, std::string_view publicRecord = {});
 
 // Returns a file's intact records, up to `most`. Fails if the file cannot be read, is too large or has
-// another format or version.
-Result<std::vector<std::string>> readRecords(const std::string& path, std::size_t most = SIZE_MAX);
+// another format or version. Fails with KeyErrc::Missing if one of these records cannot be decrypted yet.
+Result<std::vector<std::string>> readRecords(const std::string& path, const KeyRing& keys,
+                                             std::size_t most = SIZE_MAX);
+// Returns true if reading the whole file fails with KeyErrc::Missing.
+bool lacksKey(const std::string& path, const KeyRing& keys);
+// Returns true if the file has version 1.
+bool predatesEncryption(const std::string& path);
 
 // These encode and decode the images of znodes. After malformed input, the reader's ok() is false.
 void writeImage(jute::Writer& out, const acts::Image& image);
@@ -58,6 +82,8 @@ writes::Revision readRevision(jute::Reader& in);
 // releases do.
 void writeOrigin(jute::Writer& out, const Origin& origin);
 Origin readOrigin(jute::Reader& in);
+// Returns the origin without the texts of a replacement, which are parts of values.
+Origin withoutReplacedText(Origin origin);
 
 // Returns the sorted paths of the entries in `folder` whose names have this suffix.
 std::vector<std::string> entriesOf(const std::string& folder, std::string_view suffix);

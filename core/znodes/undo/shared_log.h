@@ -14,11 +14,12 @@ namespace zk::undo {
 class SharedLog {
   public:
     // The log records the selected rows of `plan`. `failed` is called once if the log cannot be written. The
-    // operation continues in that case, but it cannot be fully recovered after a crash.
+    // operation continues in that case, but it cannot be fully recovered after a crash. A missing
+    // key is not reported as a failure, because the log records what it omits.
     SharedLog(ChangeHistory history, Operation operation, std::shared_ptr<const plan::Plan> plan,
               std::function<void(const Error&)> failed);
-    // Like the first constructor, for a write that gives one znode this state.
-    SharedLog(ChangeHistory history, Operation operation, acts::Image wanted,
+    // Like the first constructor, for a write that changes one znode from `before` to `wanted`.
+    SharedLog(ChangeHistory history, Operation operation, const acts::Image& before, acts::Image wanted,
               std::function<void(const Error&)> failed);
 
     // Creates the log, unless that has been done.
@@ -30,12 +31,13 @@ class SharedLog {
 
   private:
     void startLocked();
+    void writePlanLocked();
     void check(const Result<void>& result);
 
     std::mutex mutex_;
     const ChangeHistory history_;
     const Operation operation_;
-    std::function<Result<void>(OperationLog&)> writePlan_;
+    std::function<Result<void>(OperationLog&)> writePlan_; // It is kept while the plan lacks a key.
     std::function<void(const Error&)> failed_;
     std::unique_ptr<OperationLog> log_;
     bool started_ = false;

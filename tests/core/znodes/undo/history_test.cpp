@@ -8,6 +8,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <fstream>
 
 namespace zk::undo {
@@ -31,8 +32,15 @@ class HistoryOnDisk : public testing::Test {
         std::ofstream(path, std::ios::binary) << bytes;
     }
 
+    static std::shared_ptr<KeyRing> ringWithKey() {
+        const std::string key = generateKey().value();
+        auto ring = std::make_shared<KeyRing>();
+        ring->add(keyIdOf(key), key);
+        return ring;
+    }
+
     ScratchFolder home;
-    ChangeHistory history{home.path, "servers"};
+    ChangeHistory history{home.path, "servers", ringWithKey()};
 };
 
 TEST_F(HistoryOnDisk, ACopyAddsOnlyWhatTheOtherHistoryLacks) {
@@ -50,16 +58,16 @@ TEST_F(HistoryOnDisk, ACopyAddsOnlyWhatTheOtherHistoryLacks) {
     EXPECT_EQ(history.load().size(), 2U);
 }
 
-TEST_F(HistoryOnDisk, ImagesThatAreWrittenInPiecesFormAnOrdinaryRecord) {
-    const acts::Images images(5, {"/a", std::string(600'000, 'x'), jute::openAcl(), {}});
-    std::filesystem::create_directories(home.path);
-    auto writer = RecordWriter::create(home.path + "/records");
-    ASSERT_TRUE(writer && writer->addImages("p", images.size(), [&] { return images.front(); }) &&
-                writer->add("next"));
-    std::string expected = "p";
-    jute::Writer out(expected);
-    writeImages(out, images);
-    EXPECT_TRUE(readRecords(home.path + "/records").value() == (std::vector<std::string>{expected, "next"}));
+TEST_F(HistoryOnDisk, APlanThatIsWrittenInPartsIsReadAsAWhole) {
+    const acts::Image image{"/a", std::string(600'000, 'x'), jute::openAcl(), {}};
+    const std::vector<writes::Revision> seen(5, {Zxid(1), 2, 3});
+    ASSERT_TRUE(OperationLog::begin(history, {.roots = {"/a"}})
+                    .value()
+                    ->plan(Secrecy::Public, 5, [&] { return image; }, seen));
+
+    const OperationLog::Contents contents = OperationLog::takeInterrupted(history)->read();
+    EXPECT_EQ(std::ranges::count(contents.wanted, image.bytes, &acts::Image::bytes), 5);
+    EXPECT_EQ(contents.seen, seen);
 }
 
 TEST_F(HistoryOnDisk, DraftsAreRecoveredOnlyAfterTheirOwnerHasEnded) {
@@ -162,11 +170,11 @@ TEST_F(HistoryOnDisk, RestoresEveryField) {
 TEST_F(HistoryOnDisk, SkipsAndKeepsAFileOfAnotherVersion) {
     const std::string path = fileOf(saved(1));
     std::string bytes = read(path);
-    ASSERT_EQ(bytes.substr(0, 12), std::string("VIVUNDO\n\0\0\0\1", 12));
-    bytes[11] = 2;
+    ASSERT_EQ(bytes.substr(0, 12), std::string("VIVUNDO\n\0\0\0\2", 12));
+    bytes[11] = 3;
     write(path, bytes);
     EXPECT_TRUE(history.load().empty());
-    EXPECT_NE(readRecords(path).error().message().find("newer version"), std::string::npos);
+    EXPECT_NE(readRecords(path, KeyRing()).error().message().find("newer version"), std::string::npos);
     EXPECT_EQ(read(path), bytes);
 }
 
@@ -215,7 +223,8 @@ TEST_F(HistoryOnDisk, ALogCountsAsInterruptedOnlyWhenItsOwnerHasEnded) {
     auto log =
         OperationLog::begin(history, {Operation::Kind::Move, {"/b"}, {"/a"}, true, "Shop", "servers", 5});
     ASSERT_TRUE(log);
-    ASSERT_TRUE((*log)->plan(1, [] { return acts::Image{"/b", "value", jute::openAcl(), {}}; }));
+    ASSERT_TRUE(
+        (*log)->plan(Secrecy::Public, 1, [] { return acts::Image{"/b", "value", jute::openAcl(), {}}; }));
     ASSERT_TRUE((*log)->announce({"/b", {}, {}, {}}));
     EXPECT_EQ(OperationLog::takeInterrupted(history), nullptr);
     log->reset();
