@@ -121,6 +121,24 @@ void updateSecrets(Keychain& keychain, const Connection* before, const Connectio
     }
 }
 
+QString sshSecretDeletionText(const Connection& before, const Connection& after) {
+    const QStringList stored = retainedSecretNames(before);
+    const auto deletes = [&](const QString& name) {
+        return stored.contains(name) && isForOtherSshAccount(name, before.tunnel, after.tunnel);
+    };
+
+    if (deletes(kSshSecretsItem))
+        return QObject::tr(
+                   "The SSH host has changed. Saving deletes any SSH password or passphrase that this "
+                   "connection has stored for %1.")
+            .arg(before.tunnel.host);
+    if (deletes(kOldSshPasswordItem))
+        return QObject::tr(
+            "The SSH user or port has changed. If this connection has an imported SSH password, "
+            "saving deletes it.");
+    return {};
+}
+
 void eraseSecrets(Keychain& keychain, const Connection& saved) {
     for (const QString& name : retainedSecretNames(saved))
         eraseSecret(keychain, saved, name);

@@ -39,6 +39,10 @@ void updateSecrets(Keychain& keychain, const Connection* before, const Connectio
                    const StoredSecrets& shown, const Secrets& entered, QObject* receiver,
                    const OnKeychainFailure& failed);
 
+// Returns a sentence that names the SSH passwords that updateSecrets() will delete because the tunnel has
+// changed, or an empty string.
+QString sshSecretDeletionText(const Connection& before, const Connection& after);
+
 // Deletes all passwords of a connection.
 void eraseSecrets(Keychain& keychain, const Connection& saved);
 

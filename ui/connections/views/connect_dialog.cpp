@@ -1,3 +1,4 @@
+#include "ui/connections/models/stored_secrets.h"
 #include "ui/connections/views/connect_dialog.h"
 
 #include "base/address.h"
@@ -155,6 +156,10 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
     kept->addStretch(1);
     column->addLayout(kept);
     column->addWidget(note_);
+    deletedSecrets_ = new QLabel(this);
+    deletedSecrets_->setObjectName(QStringLiteral("deletedSecrets"));
+    deletedSecrets_->setWordWrap(true);
+    column->addWidget(deletedSecrets_);
     column->addWidget(problem_);
     question_ = new Question(this);
     column->addWidget(question_);
@@ -546,6 +551,10 @@ void ConnectDialog::judge() {
     pages_->setTabText(SaslTab, usesSasl ? tr("SASL/Ker&beros (on)") : tr("SASL/Ker&beros"));
     pages_->setTabText(TlsTab, entered.tls.on ? tr("&TLS (on)") : tr("&TLS"));
     pages_->setTabText(TunnelTab, entered.tunnel.on ? tr("SSH t&unnel (on)") : tr("SSH t&unnel"));
+    const Connection* const edited =
+        saved_ != nullptr && !entered.name.isEmpty() ? saved_->find(id_) : nullptr;
+    deletedSecrets_->setText(edited != nullptr ? sshSecretDeletionText(*edited, entered) : QString());
+    deletedSecrets_->setVisible(!deletedSecrets_->text().isEmpty());
     problem_->setText(problem);
     problem_->setVisible(!problem.isEmpty());
     // The Containers tab does not show the Hosts field, so it connects only to its own current row.

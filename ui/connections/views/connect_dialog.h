@@ -89,6 +89,7 @@ class ConnectDialog : public QDialog {
     QSpinBox* timeout_;
     QCheckBox *readOnly_, *keep_, *keepHistory_;
     QLabel *care_, *note_, *problem_;
+    QLabel* deletedSecrets_ = nullptr;
     QPushButton *connect_, *save_ = nullptr, *diagnose_;
     bool savesOnly_ = false;
     QTabWidget* pages_;

@@ -398,6 +398,22 @@ TEST_F(SshLogin, APasswordIsStoredOnlyAfterItHasWorked) {
     }
 }
 
+TEST_F(SshLogin, TheDialogSaysThatAnotherHostDeletesThePassword) {
+    open();
+    connector().edit(QStringLiteral("far"));
+    ASSERT_NE(find<ConnectDialog>(), nullptr);
+    auto* const host = find<ConnectDialog>()->findChild<QLineEdit*>(QStringLiteral("tunnelHost"));
+    EXPECT_EQ(find<QLabel>("deletedSecrets"), nullptr);
+
+    host->setText(QStringLiteral("other"));
+    ASSERT_NE(find<QLabel>("deletedSecrets"), nullptr);
+    EXPECT_TRUE(find<QLabel>("deletedSecrets")->text().contains(u"stored for jump"));
+
+    host->setText(QStringLiteral("jump"));
+    EXPECT_EQ(find<QLabel>("deletedSecrets"), nullptr);
+    find<ConnectDialog>()->reject();
+}
+
 TEST_F(SshLogin, ANewPasswordIsStoredForConnectionsWithTheSameTunnelOnly) {
     open();
     const auto saveLike = [this](const char* id, const std::function<void(Connection&)>& edit) {
