@@ -19,7 +19,7 @@ Console::Console(zk::ensemble::Stage& stage, zk::ensemble::Dialer& dialer, Choic
     : choices_(std::move(choices)), ports_(ports),
       settings_(choices_.settingsFile.isEmpty() ? usualSettingsFile() : choices_.settingsFile),
       saved_(settings_.file()), viewChoices_(settings_.file()), openLabs_(*this, stage),
-      sessions_(*this, dialer), histories_(*this, dialer, ports_.monitors),
+      sessions_(*this, dialer), histories_(*this, dialer, ports_.monitors, ports_.keychain),
       directories_(std::bind_front(&StoredHistories::findClients, &histories_)),
       classroom_(stage, ports_.monitors), labs_(*this, stage) {
     if (!choices_.theme.isEmpty()) settings_.set(Choice::Theme, choices_.theme);

@@ -157,14 +157,22 @@ static void offerSharedHistory(Console& console, Session& session) {
 }
 
 StoredHistories::StoredHistories(Console& console, zk::ensemble::Dialer& dialer,
-                                 zk::health::MonitorService* monitors)
+                                 zk::health::MonitorService* monitors, Keychain* keychain)
     : console_(console), dialer_(dialer), saved_(console.saved()),
-      history_(QFileInfo(console.settings().path()).absolutePath() + QStringLiteral("/history")) {
+      history_(QFileInfo(console.settings().path()).absolutePath() + QStringLiteral("/history"), keychain) {
     if (monitors != nullptr)
         monitored_ = std::make_unique<MonitoredEnsembles>(
             *monitors, QFileInfo(console.settings().path()).absolutePath() + QStringLiteral("/health"));
     keysOf(console_, *this).assignEarlierHistories(routesOf(saved_));
 
+    connect(&history_.keys(), &EncryptionKeys::missing, this,
+            [this](const Session* session, const QString& message) {
+                console_.window()
+                    .notices()
+                    .offer(
+                        message, tr("Try again"), [this] { history_.keys().retry(); }, session)
+                    ->until(&history_.keys(), &EncryptionKeys::added);
+            });
     connect(&saved_, &Connections::changed, this, &StoredHistories::applySettings);
     connect(&saved_, &Connections::changed, this, [this, before = snapshotOf(saved_)]() mutable {
         for (const Connection& former : std::exchange(before, snapshotOf(saved_)))
@@ -228,14 +236,8 @@ void StoredHistories::moveLab(const std::string& from, const std::string& to) {
 
     history_.post([home = history_.path(), from, to] {
         const zk::undo::ChangeHistory old(home, std::string(kLabKeyPrefix) + from);
-        if (!to.empty()) {
-            const zk::undo::ChangeHistory renamed(home, std::string(kLabKeyPrefix) + to);
-            for (const zk::undo::Change& change : old.load())
-                if (!renamed.save(change)) return;
-            const std::int64_t now = QDateTime::currentMSecsSinceEpoch();
-            if (!zk::undo::DraftStore(renamed, now).save(zk::undo::DraftStore(old, now).recover())) return;
-        }
-        old.erase();
+        if (to.empty()) return old.erase();
+        (void)zk::undo::moveHistory(old, {home, std::string(kLabKeyPrefix) + to});
     });
 }
 
@@ -265,6 +267,7 @@ void StoredHistories::open() {
         const std::vector<Operation> operations = zk::undo::OperationLog::findInterrupted(home);
         if (!operations.empty()) found(*std::ranges::max_element(operations, {}, &Operation::atMs));
     });
+    history_.encryptEarlierRecords();
 }
 
 // Reports an interrupted operation if its connection is not open. An open connection's tab reports it itself.

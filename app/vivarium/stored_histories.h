@@ -12,10 +12,13 @@ class StoredHistories : public QObject {
     Q_OBJECT
 
   public:
-    // The histories are stored next to the settings file. If `monitors` is null, nothing is monitored.
-    StoredHistories(Console& console, zk::ensemble::Dialer& dialer, zk::health::MonitorService* monitors);
+    // The histories are stored next to the settings file. If `monitors` is null, nothing is monitored. If
+    // `keychain` is null, confidential records stay in memory.
+    StoredHistories(Console& console, zk::ensemble::Dialer& dialer, zk::health::MonitorService* monitors,
+                    Keychain* keychain);
 
-    // Deletes expired histories, and reports the latest interrupted operation in the window.
+    // Deletes expired histories, converts those of earlier releases, and reports the latest interrupted
+    // operation in the window.
     void open();
     // These two start monitoring a session, and store its histories unless the user has turned that off.
     void store(Session& session, const Connection& connection);

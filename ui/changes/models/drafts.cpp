@@ -65,14 +65,38 @@ void Drafts::storeIn(HistoryFolder& folder, const std::string& key) {
     stopStoring();
     folder_ = &folder;
     key_ = key;
-    const auto files = std::make_shared<zk::undo::DraftStore>(zk::undo::ChangeHistory(folder.path(), key),
-                                                              QDateTime::currentMSecsSinceEpoch());
-    const auto found = guarded(this, [this, key, files](const std::vector<Draft>& drafts) {
+
+    connect(&folder.keys(), &EncryptionKeys::added, this, &Drafts::useNewKey, Qt::UniqueConnection);
+    connect(&folder.keys(), &EncryptionKeys::failed, this, &Drafts::reportDraftsInMemory,
+            Qt::UniqueConnection);
+    recover(std::make_shared<zk::undo::DraftStore>(folder.history(key), QDateTime::currentMSecsSinceEpoch()),
+            {});
+}
+
+// Nothing is stored until the recovery ends, because that would overwrite the recovered drafts.
+void Drafts::recover(const std::shared_ptr<zk::undo::DraftStore>& files, std::vector<Draft> known) {
+    const auto found = guarded(this, [this, key = key_, files](const std::vector<Draft>& drafts) {
         if (key != key_ || store_) return;
         store_ = files;
         restore(drafts);
     });
-    folder.post([files, found] { found(files->recover()); });
+    store_.reset();
+    folder_->post([files, known = std::move(known), found] { found(files->recover(known)); });
+}
+
+// A recovery that is in progress was posted after the key had been added, and need not be repeated.
+void Drafts::useNewKey() {
+    if (!folder_ || !store_) return;
+    store();
+    recover(std::shared_ptr(store_), current());
+}
+
+void Drafts::reportDraftsInMemory() {
+    if (!folder_ || storage_ != Storage::LacksKey || folder_->keys().problem().isEmpty()) return;
+    Q_EMIT folder_->keys().missing(&session_,
+                                   tr("Unsaved edits of secrets and protected values would not survive a "
+                                      "crash. They cannot be encrypted, because %1.")
+                                       .arg(folder_->keys().problem()));
 }
 
 void Drafts::restore(const std::vector<Draft>& drafts) {
@@ -98,7 +122,7 @@ void Drafts::stopStoring() {
 }
 
 bool Drafts::shouldOutliveTab() const {
-    return folder_ && store_ && !failed_ && !session_.connected();
+    return folder_ && store_ && storage_ == Storage::Complete && !session_.connected();
 }
 
 void Drafts::finishClosing() {
@@ -109,10 +133,7 @@ void Drafts::flush() {
     if (delay_.isActive()) store();
 }
 
-void Drafts::store() {
-    delay_.stop();
-    if (!folder_ || !store_) return;
-
+std::vector<Draft> Drafts::current() const {
     const ZnodeEdits& edits = ZnodeEdits::of(session_);
     std::vector<Draft> drafts = PendingChanges::of(session_).drafts();
     for (const ZnodeEdit* edit : edits.modified())
@@ -121,14 +142,25 @@ void Drafts::store() {
         drafts.push_back({Draft::Kind::Acl,
                           {path, {}, draft.read.acl, draft.read.stat},
                           {path, {}, withHashedPasswords(draft.acl)}});
+    return drafts;
+}
+
+void Drafts::store() {
+    delay_.stop();
+    if (!folder_ || !store_) return;
 
     const auto saved = guarded(this, [this](const zk::Result<void>& result) {
-        if (std::exchange(failed_, !result) || result) return;
+        const Storage before = std::exchange(storage_, Storage::Complete);
+        if (result) return;
+
+        storage_ = result.error().code == zk::undo::KeyErrc::Missing ? Storage::LacksKey : Storage::Failed;
+        if (storage_ == before) return;
+        if (storage_ == Storage::LacksKey) return reportDraftsInMemory();
         Q_EMIT storageFailed(tr("Your unsaved edits could not be stored on disk, so they would not survive a "
                                 "crash. Cause: %1")
                                  .arg(fromCore(result.error().sentence())));
     });
-    folder_->post([files = store_, drafts = std::move(drafts), saved] { saved(files->save(drafts)); });
+    folder_->post([files = store_, drafts = current(), saved] { saved(files->save(drafts)); });
 }
 
 } // namespace viv

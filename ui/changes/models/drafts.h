@@ -56,7 +56,11 @@ class Drafts : public TableModel {
     int countRows() const override { return int(rows_.size()); }
     QStringList titles() const override { return {tr("Path"), tr("Edit")}; }
     void refresh();
+    std::vector<zk::undo::Draft> current() const;
     void store();
+    void recover(const std::shared_ptr<zk::undo::DraftStore>& files, std::vector<zk::undo::Draft> known);
+    void useNewKey();
+    void reportDraftsInMemory();
     void restore(const std::vector<zk::undo::Draft>& drafts);
 
     Session& session_;
@@ -66,7 +70,8 @@ class Drafts : public TableModel {
     std::shared_ptr<zk::undo::DraftStore>
         store_; // Used on the folder's thread. It is null until recovery ends.
     QTimer delay_;
-    bool failed_ = false;
+    enum class Storage { Complete, LacksKey, Failed };
+    Storage storage_ = Storage::Complete; // The result of the last attempt to store the drafts.
     bool outlivesTab_ = false;
 };
 

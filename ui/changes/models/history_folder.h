@@ -3,6 +3,9 @@
 // loses nothing. Use the object on the GUI thread only.
 #pragma once
 
+#include "ui/changes/models/encryption_keys.h"
+#include "undo/history_encryption.h"
+
 #include <QObject>
 #include <QThreadPool>
 
@@ -13,10 +16,21 @@ namespace viv {
 
 class HistoryFolder : public QObject {
   public:
-    // The folder is created when something is first written to it.
-    explicit HistoryFolder(const QString& path) : path_(path.toStdString()) { thread_.setMaxThreadCount(1); }
+    // The folder is created when something is first written to it. `keychain` may be null.
+    HistoryFolder(const QString& path, Keychain* keychain)
+        : path_(path.toStdString()), keys_(*this, keychain) {
+        thread_.setMaxThreadCount(1);
+    }
 
     const std::string& path() const { return path_; }
+    // Returns the history with this key, for use in posted work.
+    zk::undo::ChangeHistory history(const std::string& key) const { return {path_, key, keys_.ring()}; }
+    EncryptionKeys& keys() { return keys_; }
+    // Starts converting the files of earlier releases; see undo/history_encryption.h.
+    void encryptEarlierRecords() {
+        post([home = path_, ring = keys_.ring()] { zk::undo::encryptEarlierRecords(home, ring); });
+    }
+
     // Runs `work` in the background, after everything that was posted before.
     void post(std::function<void()> work) { thread_.start(std::move(work)); }
     // Blocks until all posted work has run.
@@ -24,6 +38,7 @@ class HistoryFolder : public QObject {
 
   private:
     const std::string path_;
+    EncryptionKeys keys_;
     QThreadPool thread_;
 };
 

@@ -78,7 +78,7 @@ void Journal::removeEntry(int row) {
     const auto entry = entries_.begin() + row;
     keep(*entry, nullptr);
     if (folder_)
-        folder_->post([history = zk::undo::ChangeHistory(folder_->path(), key_), removed = *entry] {
+        folder_->post([history = folder_->history(key_), removed = *entry] {
             history.remove(removed);
         });
 

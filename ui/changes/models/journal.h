@@ -169,6 +169,7 @@ class Journal : public TableModel {
         // True if a single request has not been applied so far, but the session that sent it may still exist.
         // Until that changes, the journal keeps the log and repeats the check.
         bool mayStillArrive = false;
+        zk::undo::OperationLog::Omissions omitted = {};
 
         // Returns true if another check cannot have a different result.
         bool isFinal() const { return unknown == 0 && !mayStillArrive; }
@@ -211,6 +212,10 @@ class Journal : public TableModel {
     void store(Entry& entry);
     Operation stamped(Operation operation) const;
     void reportStorageError(const zk::Error& error);
+    void load(std::int64_t latestMs);
+    void useNewKey();
+    void reportMissingKeys();
+    void reportChangesInMemory();
     void addLoaded(std::vector<zk::undo::Change> changes);
     void lookForInterruption();
     void examineInterruption();
@@ -254,6 +259,8 @@ class Journal : public TableModel {
 
     QPointer<HistoryFolder> folder_; // Null if the history is in memory only.
     std::string key_;
+    std::int64_t storedSinceMs_ = 0; // The time of storeIn(), in milliseconds since 1970.
+    bool hasReportedChangesInMemory_ = false;
     std::set<std::shared_ptr<SentWrite>> sentWrites_;
     std::shared_ptr<zk::undo::OperationLog> interruptedLog_;
     std::shared_ptr<const zk::undo::OperationLog::Contents> interruptedContents_;

@@ -9,6 +9,7 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/known_folders.h"
+#include "undo/history_copy.h"
 #include "undo/recovery.h"
 #include "undo/shared_log.h"
 
@@ -24,16 +25,70 @@ void Journal::storeIn(HistoryFolder& folder, const std::string& key) {
     if (folder_ == &folder && key_ == key) return;
     const std::string former = std::exchange(key_, key);
     folder_ = &folder;
-    const auto loaded = guarded(this, [this, key](std::vector<zk::undo::Change> changes) {
-        if (key == key_) addLoaded(std::move(changes));
-    });
-    folder.post([history = zk::undo::ChangeHistory(folder.path(), key), loaded] { loaded(history.load()); });
+    storedSinceMs_ = QDateTime::currentMSecsSinceEpoch();
+
+    EncryptionKeys& keys = folder.keys();
+    keys.forgetFailures();
+    connect(&keys, &EncryptionKeys::added, this, &Journal::useNewKey, Qt::UniqueConnection);
+    connect(&keys, &EncryptionKeys::failed, this, &Journal::reportMissingKeys, Qt::UniqueConnection);
+
+    if (!former.empty())
+        folder.post([from = folder.history(former), to = folder.history(key)] {
+            (void)zk::undo::moveHistory(from, to); // The entries in memory are stored again in any case.
+        });
+    load(std::numeric_limits<std::int64_t>::max());
     for (Entry& entry : entries_)
         store(entry);
-    if (!former.empty())
-        folder.post([history = zk::undo::ChangeHistory(folder.path(), former)] { history.erase(); });
     KnownFolders::of(session_).reload();
     lookForInterruption();
+}
+
+// Adds the stored changes that were made until this time, unless they are listed already.
+void Journal::load(std::int64_t latestMs) {
+    const auto loaded = guarded(this, [this, key = key_, latestMs](std::vector<zk::undo::Change> changes) {
+        std::erase_if(changes, [latestMs](const zk::undo::Change& each) { return each.atMs > latestMs; });
+        if (key == key_) addLoaded(std::move(changes));
+    });
+    folder_->post([history = folder_->history(key_), loaded] { loaded(history.load()); });
+}
+
+void Journal::useNewKey() {
+    if (!folder_) return;
+    for (Entry& entry : entries_)
+        if (entry.unsaved) store(entry);
+
+    load(storedSinceMs_); // Later changes belong to other tabs.
+    if (interruptedLog_) folder_->post([log = interruptedLog_] { log->encryptIfEarlier(); });
+    lookForInterruption();
+}
+
+void Journal::reportMissingKeys() {
+    if (!folder_) return;
+    if (std::ranges::any_of(entries_, &Entry::unsaved)) reportChangesInMemory();
+    const QString problem = folder_->keys().decryptionProblem();
+    if (problem.isEmpty()) return;
+
+    const auto counted = guarded(this, [this, problem](std::size_t count) {
+        if (!folder_ || count == 0) return;
+        Q_EMIT folder_->keys().missing(
+            &session_,
+            tr("%Ln stored records of changes or unsaved edits cannot be decrypted, because %1. They "
+               "remain on disk. Unlock or restore the keychain, and try again.",
+               nullptr, int(count))
+                .arg(problem));
+    });
+    folder_->post(
+        [history = folder_->history(key_), counted] { counted(zk::undo::countFilesWithoutKey(history)); });
+}
+
+void Journal::reportChangesInMemory() {
+    if (!folder_ || folder_->keys().problem().isEmpty()) return;
+
+    hasReportedChangesInMemory_ = true;
+    Q_EMIT folder_->keys().missing(&session_,
+                                   tr("Changes to secrets and protected values can be undone only until "
+                                      "this connection is closed. They cannot be encrypted, because %1.")
+                                       .arg(folder_->keys().problem()));
 }
 
 void Journal::stopStoring() {
@@ -53,11 +108,12 @@ void Journal::store(Entry& entry) {
     if (!folder_) return;
     const auto saved = guarded(this, [this, id = entry.id](const zk::Result<void>& result) {
         if (Entry* const stored = find(id)) stored->unsaved = !result;
-        if (!result) reportStorageError(result.error());
+        if (result) return;
+
+        if (result.error().code != zk::undo::KeyErrc::Missing) return reportStorageError(result.error());
+        if (!hasReportedChangesInMemory_) reportChangesInMemory();
     });
-    folder_->post([history = zk::undo::ChangeHistory(folder_->path(), key_), entry, saved] {
-        saved(history.save(entry));
-    });
+    folder_->post([history = folder_->history(key_), entry, saved] { saved(history.save(entry)); });
 }
 
 void Journal::reportStorageError(const zk::Error& error) {
@@ -92,7 +148,7 @@ Journal::Log Journal::beginOperation(Operation operation, std::shared_ptr<const 
     if (!folder_) return nullptr;
 
     auto log = std::make_shared<zk::undo::SharedLog>(
-        zk::undo::ChangeHistory(folder_->path(), key_), stamped(std::move(operation)), std::move(plan),
+        folder_->history(key_), stamped(std::move(operation)), std::move(plan),
         guarded(this, [this](const zk::Error& error) { reportStorageError(error); }));
     folder_->post([log] { log->start(); });
     if (record != nullptr) record->beforeChange = [log](const Image& before) { log->announce(before); };
@@ -111,14 +167,15 @@ Journal::WriteLogger Journal::writeLogger() {
     if (!folder_) return [](Operation::Kind, const Image&, const Image&) { return Log(); };
 
     const auto failed = guarded(this, [this](const zk::Error& error) { reportStorageError(error); });
-    return [history = zk::undo::ChangeHistory(folder_->path(), key_), common = stamped({}),
+    return [history = folder_->history(key_), common = stamped({}),
             failed](Operation::Kind kind, const Image& before, Image wanted) {
         Operation operation = common;
         operation.kind = kind;
         operation.roots = {before.path};
         operation.origin.kind = zk::undo::Origin::Kind::Edit;
 
-        auto log = std::make_shared<zk::undo::SharedLog>(history, operation, std::move(wanted), failed);
+        auto log =
+            std::make_shared<zk::undo::SharedLog>(history, operation, before, std::move(wanted), failed);
         log->announce(before);
         return log;
     };
@@ -144,7 +201,7 @@ void Journal::lookForInterruption() {
         interruptedContents_ = contents;
         examineInterruption();
     });
-    folder_->post([history = zk::undo::ChangeHistory(folder_->path(), key_), found] {
+    folder_->post([history = folder_->history(key_), found] {
         const std::shared_ptr<OperationLog> log = OperationLog::takeInterrupted(history);
         if (log) found(log, std::make_shared<const OperationLog::Contents>(log->read()));
     });
@@ -157,7 +214,9 @@ void Journal::examineInterruption() {
     if (!interruptedLog_ || (interruption_ && interruption_->isFinal())) return;
 
     const Operation operation = interruptedLog_->operation();
-    if (operation.isOneRequest() && interruptedContents_->announced.empty()) return finishInterruptedLog();
+    const bool wasAnnounced =
+        !interruptedContents_->announced.empty() || interruptedContents_->omitted.states;
+    if (operation.isOneRequest() && !wasAnnounced) return finishInterruptedLog();
 
     // Only a check that starts after the end of the sending session can show that a request was not applied.
     const bool senderHasEnded = senderExpiry_ && senderExpiry_->hasExpired();
@@ -187,6 +246,7 @@ void Journal::addInterruption(zk::undo::AppliedChange applied, bool senderHasEnd
     Interruption found{operation, {interruptedContents_, &interruptedContents_->wanted}, done.count};
     found.unknown = applied.unknown;
     found.seen = interruptedContents_->seen;
+    found.omitted = interruptedContents_->omitted;
 
     // The operating system keeps retransmitting a request after its socket has been closed. The server cannot
     // be asked whether a session exists, so this waits for twice the timeout: servers round the expiry up to
@@ -194,8 +254,9 @@ void Journal::addInterruption(zk::undo::AppliedChange applied, bool senderHasEnd
     const auto timeout =
         std::max(std::chrono::milliseconds(operation.sessionTimeoutMs), session_.status().timeout);
     if (!senderExpiry_) senderExpiry_.emplace(2 * timeout);
-    const bool isCheckableRequest =
-        operation.isOneRequest() && operation.kind != Operation::Kind::CreateSequential;
+    const bool isCheckableRequest = operation.isOneRequest() &&
+                                    operation.kind != Operation::Kind::CreateSequential &&
+                                    !found.omitted.any();
     found.mayStillArrive = isCheckableRequest && found.changed == 0 && !senderHasEnded;
     if (found.mayStillArrive) recheck_.start();
 
@@ -217,20 +278,22 @@ void Journal::addInterruption(zk::undo::AppliedChange applied, bool senderHasEnd
         const auto isSequential = [](const Image& image) {
             return sequenceOf(image.path) >= 0 || image.stat.cversion > image.stat.numChildren;
         };
-        found.complete = done.before && done.count == found.plan->size() &&
+        found.complete = done.before && !found.omitted.plan && done.count == found.plan->size() &&
                          protectionOf(*found.plan).restricted == 0 &&
                          std::ranges::none_of(*found.plan, isSequential);
     }
 
     // The name depends only on the operation, so the change is added once, however often it is examined.
     done.atMs = operation.atMs;
+    done.predatesEncryption = interruptedContents_->predatesEncryption;
     done.name =
         QStringLiteral("%1-recovered").arg(qlonglong(done.atMs), 15, 10, QLatin1Char('0')).toStdString();
     const std::string undone = done.count > 0 ? done.name : done.copy;
     if (done.count > 0) addRecovered(std::move(done));
 
     if (const Entry* entry = findNamed(undone)) found.change = entry->id;
-    if (endsMove && found.changed + found.unknown == 0 && found.change != 0) // All of the source remains.
+    const bool isSourceIntact = found.changed + found.unknown == 0 && !found.omitted.states;
+    if (endsMove && isSourceIntact && found.change != 0)
         setOrigin(found.change, {zk::undo::Origin::Kind::Copy, change(found.change)->origin.source});
 
     interruption_ = std::move(found);

@@ -61,6 +61,11 @@ void InterruptionBar::refresh() {
         progress = tr("Znodes known to have changed: %1. Znodes that may have changed, but cannot be read: "
                       "%2. To check them, authenticate as a user who can read them.")
                        .arg(countText(found.changed), countText(found.unknown));
+    else if (found.omitted.any())
+        progress =
+            tr("Znodes known to have changed: %1. Others may have changed too, and cannot be rolled back, "
+               "because secrets and protected values could not be logged without a keychain.")
+                .arg(countText(found.changed));
     else if (kind == Operation::Kind::CreateSequential)
         progress =
             tr("The result is unknown, because the server chooses the name of a sequential znode. Look "
@@ -80,10 +85,11 @@ void InterruptionBar::refresh() {
          locked && leavesChoice ? tr("Unlock the connection to finish or roll back.") : QString()}));
     setAccessibleDescription(text_->text());
 
-    finish_->setVisible(!isOneRequest);
+    finish_->setVisible(!isOneRequest && !found.omitted.plan);
     finish_->setEnabled(!locked);
     rollBack_->setVisible(leavesChoice);
-    rollBack_->setEnabled(!locked && !hasNoCopy && (isChecked || found.change != 0));
+    const bool isFullyKnown = isChecked && !found.omitted.any();
+    rollBack_->setEnabled(!locked && !hasNoCopy && (isFullyKnown || found.change != 0));
     dismiss_->setVisible(!found.mayStillArrive);
     dismiss_->setText(isChecked ? tr("Leave as is") : tr("Discard recovery data"));
     dismiss_->setToolTip(isChecked

@@ -30,7 +30,7 @@ class StoredHistory : public ShopWindow {
     // Sets /app/b and records the change, as the editor does.
     void save(const char* text) {
         console->session()->set("/app/b", text, -1, console.get(), [this](const auto& stat) {
-            journal().wrote("/app/b", "value of /app/b", *stat);
+            journal().wrote("/app/b", "value of /app/b", *stat, zk::jute::openAcl());
         });
         ASSERT_TRUE(wait([this] { return journal().rowCount() == 1; }));
     }
