@@ -19,7 +19,7 @@ THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "futu
 THREAD_PLACES = ("core/runtime/net/", "core/runtime/host/", "core/runtime/control/", "core/runtime/local/", "core/runtime/launch/",
                  "core/runtime/ensemble/mailbox.h", "core/runtime/ensemble/observers", "core/runtime/ensemble/group",
                  "core/simulation/sim/job_runner", "core/simulation/sim/worker.h", "core/simulation/sim/sim_ensemble",
-                 "core/simulation/lesson/player", "core/znodes/undo/shared_log",
+                 "core/simulation/lesson/player", "core/znodes/undo/shared_log", "core/znodes/undo/key_ring",
                  "core/tools/inspect/past_dialer", "core/tools/examine/", "core/tools/faultsearch/", "core/tools/monitor/",
                  "core/common/sasl/tickets_linux", "core/common/sasl/kerberos_macos",
                  "core/vivarium/", "ui/bridge/", "app/", "tests/")

@@ -57,7 +57,7 @@ void Desktop::restart() {
     choices.theme = QStringLiteral("light");
     choices.settingsFile = folder_.filePath(QStringLiteral("vivarium.ini"));
     Dialer& dialer = *this;
-    console_ = std::make_unique<Console>(labs_->stage, dialer, choices);
+    console_ = std::make_unique<Console>(labs_->stage, dialer, choices, Connector::Ports{&keychain_});
     window().resize(1280, 720);
     console_->open();
 

@@ -4,6 +4,7 @@
 
 #include "tests/ui/seeded/remote_server.h"
 #include "tests/ui/seeded/virtual_clock.h"
+#include "tests/ui/support/fake_keychain.h"
 #include "vivarium/console.h"
 
 #include <QTemporaryDir>
@@ -69,6 +70,7 @@ class Desktop : private zk::ensemble::Dialer {
     QTemporaryDir folder_;
     std::unique_ptr<RemoteServer> servers_[2];
     std::unique_ptr<UnusedLabs> labs_;
+    FakeKeychain keychain_;
     std::unique_ptr<Console> console_;
     std::string steps_;
 };

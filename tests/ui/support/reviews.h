@@ -65,6 +65,13 @@ inline testing::AssertionResult reviewShows(const std::string& text) {
     return testing::AssertionResult(found) << reviewText();
 }
 
+// Waits until the review promises an undo without any reservation or warning.
+inline testing::AssertionResult reviewPromisesUndo() {
+    const QLabel& label = reviewPart<QLabel>("assurance");
+    const bool found = QTest::qWaitFor([&] { return label.text() == u"You can undo this."; }, kPatienceMs);
+    return testing::AssertionResult(found) << label.text().toStdString();
+}
+
 // Returns the rows as "Create /a, (Change /b)". The parentheses mark a row that is not selected.
 inline std::string reviewRows() {
     const ReviewModel& rows = settledReview().review().model();
@@ -160,7 +167,8 @@ inline void commitPendingChanges(Session& session) {
 
 // Writes these images as the plan of an operation's log.
 inline zk::Result<void> logImages(zk::undo::OperationLog& log, const Images& images) {
-    return log.plan(images.size(), [next = images.begin()]() mutable { return *next++; });
+    return log.plan(zk::undo::Secrecy::Public, images.size(),
+                    [next = images.begin()]() mutable { return *next++; });
 }
 
 } // namespace viv::test

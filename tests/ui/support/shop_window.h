@@ -17,7 +17,7 @@ namespace viv::test {
 
 class ShopWindow : public FakeWindow {
   protected:
-    ShopWindow() {
+    explicit ShopWindow(Connector::Ports given = {}) : FakeWindow(given) {
         shop.name = QStringLiteral("Shop");
         shop.hosts = QStringLiteral("127.0.0.1:2181");
         for (const std::string path : {"/app", "/app/a", "/app/a/x", "/app/b"})

@@ -60,6 +60,7 @@ void MoveReview::prepare(plan::WriteRequest& write) {
             return report(readingFailureText(made.error()), {});
         }
         deletion_ = std::make_shared<plan::Plan>(std::move(*made));
+        if (origin() != nullptr) examineUndoOf(*origin(), *deletion_);
         Q_EMIT changed();
     });
     origin()->use([znodes = originals(), isCancelled = stopped(), planned](zk::client::Client& client) {

@@ -58,9 +58,11 @@ Review::Review(Session& session, ReviewRequest request)
         if (request_.kind == Kind::Replace && std::ranges::any_of(plan().rows, isOutdated))
             model_->selectIf(isOutdated, false);
         if (stage_ == Stage::Ready && plan().summary.applied() > 0) hasClearedSelection_ = false;
+        if (stage_ == Stage::Ready && session_) undoLifetime_.examine(*session_, plan());
         Q_EMIT changed();
     });
 
+    connect(&undoLifetime_, &UndoLifetime::changed, this, &Review::changed);
     connect(&session, &Session::lockChanged, this, &Review::changed);
     connect(&session, &Session::availabilityChanged, this, &Review::changed);
     connect(&session, &Session::renewed, this, [this] {
@@ -108,6 +110,7 @@ void Review::discardPlan() {
 
     *std::exchange(stopped_, std::make_shared<std::atomic<bool>>(false)) = true;
     attempt_ = std::make_unique<QObject>();
+    undoLifetime_.clear();
     setStage(Stage::Reading, tr("Reading…"));
     model_->setAnnotations({});
 }
@@ -157,6 +160,7 @@ void Review::showPlan(plan::Plan produced, const QString& status) {
     plannedAt_ = {QDateTime::currentMSecsSinceEpoch()};
     std::set<std::size_t> dropped = decisions_.applyTo(produced);
     model_->setPlan(std::move(produced), commonParent(request_.roots), std::move(dropped));
+    if (session_) undoLifetime_.examine(*session_, plan());
     setStage(Stage::Ready, status);
 }
 

@@ -10,6 +10,7 @@
 #include "ui/bridge/unlock_hold.h"
 #include "ui/changes/models/plan_run.h"
 #include "ui/changes/models/review_model.h"
+#include "ui/changes/models/undo_lifetime.h"
 
 #include <list>
 
@@ -152,6 +153,7 @@ class Review : public QObject {
 
     enum class Undoability { Complete, Partial, NoCopy, TooLarge };
     virtual Undoability undoability() const;
+    const UndoLifetime& undoLifetime() const { return undoLifetime_; }
 
     // Returns the selected rows as commands of the shell.
     QString script() const;
@@ -177,6 +179,8 @@ class Review : public QObject {
     // Called with the final result of the plan's run.
     virtual void conclude(const RunResult& result);
 
+    // Includes a further plan, which the review applies to this session, in undoLifetime().
+    void examineUndoOf(Session& session, const plan::Plan& other) { undoLifetime_.examine(session, other); }
     // Discards the plan, and cancels the callbacks of attempt().
     void discardPlan();
     // Discards the plan at once, and produces a new one when the user pauses.
@@ -221,6 +225,7 @@ class Review : public QObject {
     std::shared_ptr<std::atomic<bool>> stopped_ = std::make_shared<std::atomic<bool>>(false);
     QPointer<PlanRun> run_;
     std::list<UnlockHold> holds_;
+    UndoLifetime undoLifetime_;
     std::size_t performed_ = 0;
     bool keepsCopy_ = true, hasFailed_ = false;
     bool isComplete_ = false; // True if the result is displayed although nothing remains to be done.

@@ -349,7 +349,7 @@ QString reviewAssuranceText(const Review& review) {
         return summary.changes + summary.deletes > 0 ? Review::tr("This cannot be undone.") : QString();
 
     switch (review.undoability()) {
-    case Review::Undoability::Complete: return Review::tr("You can undo this.");
+    case Review::Undoability::Complete: return review.undoLifetime().promise();
     case Review::Undoability::Partial: return Review::tr("An undo may be incomplete.");
     default: return Review::tr("This cannot be undone.");
     }

@@ -445,7 +445,7 @@ TEST_F(Moves, APasteOffersValuesOnlyAndReportsErrorsInItsOwnTab) {
     key(QKeySequence::Paste);
     EXPECT_TRUE(reviewRowShows("/app/public", "hides part of its ACL"));
     clickInReview("valuesOnly");
-    EXPECT_EQ(reviewPart<QLabel>("assurance").text(), u"You can undo this.");
+    EXPECT_TRUE(reviewPromisesUndo());
     ASSERT_TRUE(applyReview("write"));
     EXPECT_EQ(bytesOf("/other/app/public"), "three");
     giveToJoe("/app");
