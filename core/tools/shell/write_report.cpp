@@ -1,5 +1,7 @@
 // The output of cp, import and replace, as text and as JSON.
+#include "base/exit_status.h"
 #include "base/verdict_json.h"
+#include "client/temporary_identity.h"
 #include "plan/counters.h"
 #include "plan/executor.h"
 #include "plan/messages.h"
@@ -7,6 +9,7 @@
 #include "shell/print.h"
 #include "shell/subtrees.h"
 #include "shell/write_command.h"
+#include "tree/path.h"
 
 #include <boost/json/array.hpp>
 #include <fmt/format.h>
@@ -38,13 +41,12 @@ class WriteReport {
     Outcome outcome() {
         for (std::size_t index = 0; index < plan_.rows.size(); ++index)
             addRow(index);
+        addLowCounters();
 
         const bool wasStopped = !dryRun_ && executor_->progress().stage == plan::Progress::Stage::Stopped;
         const bool isUnfinished = wasStopped || (!dryRun_ && remaining_ + unknown_.count > 0);
-        const bool hasFailed =
-            skipped_.count > vanished_ || failed_.count + unknown_.count + source_.leftOut > 0;
 
-        Outcome result{hasFailed || isUnfinished ? kStatusFailed : kStatusOk, {}, {}, nullptr, !dryRun_};
+        Outcome result{exitStatus(verdict(isUnfinished), kStatusFailed), {}, {}, nullptr, !dryRun_};
         if (isUnfinished && scheduling::isStopped(task_.stopped)) result.status = kStatusInterrupted;
         result.out = task_.json ? json() : std::move(text_) + totals();
         result.err = skippedText(source_) + accessWarnings_ + valueWarnings_;
@@ -61,6 +63,49 @@ class WriteReport {
         boost::json::array list = {};
     };
 
+    // The verdict is Found if the destination is not, or would not be, what the command asks for. Its
+    // sentences are not printed, because the report has a line for each cause.
+    Verdict verdict(bool isUnfinished) const {
+        Verdict made;
+        const Sentence examined = Sentence::data("examined");
+        made.setExamined(examined, examined);
+        const auto cannotTell = [&made](const char* id) { made.omit({id, Sentence::data(id)}); };
+
+        // A value that has been deleted needs no replacement, but a copy lacks it.
+        const std::size_t harmless = task_.command.spec->verb == Verb::Replace ? vanished_ : 0;
+        const bool lacksZnodes = skipped_.count > harmless || source_.leftOut > write_.unsearched;
+        if (isUnfinished || failed_.count > 0 || lacksZnodes || keepsUnreadable_)
+            made.setFound(Sentence::data("incomplete"));
+
+        if (dryRun_ && (unknown_.count > 0 || plan_.summary.mayExceedLimit)) cannotTell("unpredictable");
+        if (hasUnknownCounters()) cannotTell("counters");
+        if (lacksQuota()) cannotTell("quotas");
+        if (write_.search)
+            for (const Verdict::Omission& omission : write_.search->omissions())
+                made.omit(omission);
+        return made;
+    }
+
+    bool hasUnknownCounters() const {
+        return source_.lacksCounters && plan_.choices.counters != plan::CounterRule::None;
+    }
+
+    // Returns true if a new znode lacks the quota that its source has, whose limits are never read. An
+    // existing znode keeps its own limits.
+    bool lacksQuota() const {
+        for (const std::string& path : source_.quotas)
+            for (std::size_t index = 0; index < source_.roots.size(); ++index) {
+                if (!tree::isAtOrBelow(path, source_.roots[index])) continue;
+
+                const std::string target =
+                    subtrees::movedFrom(source_.roots[index], {path}, write_.targets[index]).front();
+                const plan::Row* const row = findRow(plan_, target);
+                const bool isNew = row != nullptr && row->isApplied() && row->action == plan::Action::Create;
+                if (isNew && !plan_.quotas.contains(target)) return true;
+            }
+        return false;
+    }
+
     void add(Group& group, const std::string& path, const std::string& reason = {},
              boost::json::object details = {}) {
         ++group.count;
@@ -74,6 +119,8 @@ class WriteReport {
     }
 
     void addSkipped(const plan::Row& row, std::string_view kind, const std::string& reason) {
+        if (row.goal == plan::Goal::DeleteExtra && row.skip == plan::Skip::Unreadable)
+            keepsUnreadable_ = true;
         add(row.goal == plan::Goal::DeleteExtra ? kept_ : skipped_, row.path, reason,
             {{"path", row.path}, {"kind", kind}});
     }
@@ -90,13 +137,35 @@ class WriteReport {
             errorJson(error, row.path));
     }
 
+    const Error* errorOf(std::size_t index) const {
+        return !dryRun_ && executor_->errors().contains(index) ? &executor_->errors().at(index) : nullptr;
+    }
+
+    void addLowCounters() {
+        for (const std::size_t index : plan_.summary.waivedCounters)
+            lowCounters_.emplace_back(plan_.rows[index].path);
+
+        if (dryRun_) {
+            for (const auto& [index, obstacle] : plan_.summary.lowCounters) {
+                lowCounters_.emplace_back(plan_.rows[index].path);
+                addFailure(plan_.rows[index], plan::lowCounterError(obstacle));
+            }
+            return;
+        }
+
+        for (const std::size_t index : executor_->lowCounters()) {
+            lowCounters_.emplace_back(plan_.rows[index].path);
+
+            // If the row itself has failed, the error is its own, and has been reported.
+            const plan::Outcome outcome = executor_->outcome(index);
+            const bool isWritten = !plan_.rows[index].isApplied() || outcome == plan::Outcome::Applied;
+            if (isWritten && errorOf(index) != nullptr) addFailure(plan_.rows[index], *errorOf(index));
+        }
+    }
+
     void addRow(std::size_t index) {
         const plan::Row& row = plan_.rows[index];
-        const Error* const error =
-            !dryRun_ && executor_->errors().contains(index) ? &executor_->errors().at(index) : nullptr;
-
-        if (row.isApplied() && !dryRun_) return addAttempt(row, executor_->outcome(index), error);
-        if (error != nullptr) return addFailure(row, *error); // Its counter could not be advanced.
+        if (row.isApplied() && !dryRun_) return addAttempt(row, executor_->outcome(index), errorOf(index));
         if (row.isApplied() && row.isExpectedToFail()) return addFailure(row, expectedError(row.risk));
         if (row.isApplied() && row.risk == plan::Risk::Unknown) return addUnpredictable(row);
         if (row.isApplied()) return addApplied(row);
@@ -114,8 +183,8 @@ class WriteReport {
     void addAttempt(const plan::Row& row, plan::Outcome outcome, const Error* error) {
         using enum plan::Outcome;
         const bool hasExpired = error != nullptr && client::is(*error, jute::ErrorCode::SessionExpired);
-        if (outcome == Applied && error == nullptr) return addApplied(row);
-        if (outcome == Applied || outcome == Unfinished || outcome == Unknown) noteAccess(row);
+        if (outcome == Applied) return addApplied(row);
+        if (outcome == Unfinished || outcome == Unknown) noteAccess(row);
 
         if (outcome == Unknown)
             add(unknown_, row.path, "it may or may not have been written");
@@ -205,34 +274,29 @@ class WriteReport {
         else
             lines.push_back(
                 Core::tr("The command did not finish. Run it again to write the remaining znodes."));
-        if (const std::size_t count = executor_->progress().count(plan::Outcome::Unfinished); count > 0)
-            lines.push_back(plan::unfinishedWarning(count));
+
+        const std::size_t unfinished = executor_->progress().count(plan::Outcome::Unfinished);
+        if (unfinished > 0) lines.push_back(plan::unfinishedWarning(unfinished));
+        // The password is lost when this process exits, and the final ACLs may admit nobody who could finish.
+        if (unfinished + unknown_.count > 0 && usesTemporaryIdentity(plan_))
+            lines.push_back(
+                Core::tr("In a new session, first run: addauth digest %1", client::temporaryIdentity().auth));
         return lines;
     }
 
     void addCounterNotes(std::vector<Sentence>& lines) const {
         const plan::Summary& summary = plan_.summary;
-        if (summary.offeredCounters > 0 && plan_.choices.counters != plan::CounterRule::None)
+        if (summary.sparesPossibleContainers())
+            lines.push_back(Core::tr("If the empty znodes are not containers, use --all-counters."));
+        if (!summary.lowCounters.empty() || hasUnknownCounters())
             lines.push_back(
-                Core::tr("To advance %1 more sequence {counter|counters}, repeat the shell command %3 with "
-                         "--all-counters. This creates and deletes %2 temporary {child|children}, "
-                         "and triggers watches.",
-                         summary.offeredCounters, summary.offeredCounterSteps, task_.command.spec->name));
-        if (summary.advances.empty()) return;
+                Core::tr("If no application depends on the sequence numbers, use --no-counters."));
 
-        if (dryRun_)
+        if (dryRun_ && !summary.advances.empty())
             lines.push_back(
                 Core::tr("To advance %1 sequence {counter|counters}, %2 temporary {child|children} "
                          "will be created and deleted. To skip this, use --no-counters.",
                          summary.advances.size(), summary.counterSteps));
-        else if (plan_.choices.counters == plan::CounterRule::All)
-            lines.push_back(Core::tr("Sequence counters advanced: %1 of %2.",
-                                     executor_->progress().advancedCounters, summary.advances.size()));
-        else if (summary.counterSteps > plan::kAffordableCounterSteps && executor_->hasSucceeded())
-            lines.push_back(Core::tr("To advance %1 sequence {counter|counters}, %2 temporary children were "
-                                     "created and deleted. If the names are not sequence numbers, use "
-                                     "--no-counters next time.",
-                                     summary.advances.size(), summary.counterSteps));
     }
 
     std::string totals() const {
@@ -272,7 +336,8 @@ class WriteReport {
                                    {"omitted", formats::omissionsJson(plan_.omissions)},
                                    {"deleted", deleted_.list},
                                    {"kept", kept_.list},
-                                   {"opened", opened_}};
+                                   {"opened", opened_},
+                                   {"lowCounters", lowCounters_}};
         if (write_.search) addAssessment(result, *write_.search);
         return jsonLine(result);
     }
@@ -288,9 +353,10 @@ class WriteReport {
     Group deleted_{"Deleted", "Would delete"}, kept_{"Kept", "Would keep"}, skipped_{"Skipped", "Would skip"};
     Group failed_{"Failed to", "Would fail to"}, unknown_{"No response for", "Cannot predict the result for"};
     std::size_t unchanged_ = 0, remaining_ = 0, vanished_ = 0, createdOpen_ = 0;
-    boost::json::array opened_;
+    boost::json::array opened_, lowCounters_;
     std::string text_, accessWarnings_, valueWarnings_;
-    bool needsForce_ = false; // True if a znode was skipped that -f would overwrite.
+    bool keepsUnreadable_ = false; // True if --delete has spared a znode that it cannot read.
+    bool needsForce_ = false;      // True if a znode was skipped that -f would overwrite.
 };
 
 } // namespace

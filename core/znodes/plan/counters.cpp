@@ -1,5 +1,6 @@
 #include "plan/counters.h"
 
+#include "acts/failure.h"
 #include "plan/evaluation.h"
 #include "subtrees/sequence_counter.h"
 
@@ -7,15 +8,6 @@
 
 namespace zk::plan {
 namespace {
-
-// The values that the counter of one znode could have after the operation, in ascending order.
-struct CounterLevels {
-    std::int64_t unadvanced = 0;
-    std::int64_t beyondChildren = 0; // It exceeds the numbers of the children that are within reach.
-    std::int64_t complete = 0;       // No number can repeat.
-    bool isUnusedContainer = false;  // If true, the server would delete the znode after one step.
-};
-using LaggingCounters = std::map<std::size_t, CounterLevels>; // The key is the index of the row.
 
 // Returns true if the znode will replace its source. Only then must its numbers not repeat the source's.
 bool willExistAsCopy(const Row& row) {
@@ -33,7 +25,8 @@ std::int64_t generatedNumber(const Plan& plan, const Row& row) {
     // sequential, such as user-0000090000, must not cause thousands of writes.
     const Row& parent = plan.rows[row.parent];
     std::optional<std::int32_t> sourceCounter = row.wanted->parentCounter;
-    if (plan.isUndo) sourceCounter = parent.seen.counter;
+    const bool hasNewParent = row.wanted->origin && row.wanted->origin->czxid < parent.seen.revision.czxid;
+    if (plan.isUndo && !hasNewParent) sourceCounter = parent.seen.counter;
     if (parent.goal == Goal::Write && parent.wanted->counter) sourceCounter = parent.wanted->counter;
     if (sourceCounter) return number < *sourceCounter ? number : -1;
 
@@ -48,7 +41,8 @@ bool isContainer(const Row& row) {
     return row.wanted != nullptr && row.wanted->lifetime.mode == jute::CreateMode::Container;
 }
 
-LaggingCounters findLaggingCounters(const Plan& plan) {
+// Returns the advances that are needed so that no number repeats. The key is the index of the row.
+std::map<std::size_t, CounterAdvance> findNeededAdvances(const Plan& plan) {
     const std::vector<Row>& rows = plan.rows;
     std::vector<std::int32_t> created(rows.size()), namedChildren(rows.size());
     for (const Row& row : rows) {
@@ -60,16 +54,10 @@ LaggingCounters findLaggingCounters(const Plan& plan) {
         if (row.goal == Goal::Write && generatedNumber(plan, row) < 0) ++namedChildren[row.parent];
     }
 
-    LaggingCounters lagging;
-    const auto require = [&](std::size_t index, std::int64_t counter, bool isForChild) {
-        const std::int64_t now = std::int64_t{rows[index].seen.counter} + created[index];
-        if (counter <= now) return;
-
-        CounterLevels& levels = lagging.try_emplace(index, CounterLevels{now, now, now}).first->second;
-        levels.complete = std::max(levels.complete, counter);
-        levels.isUnusedContainer = now == 0 && isContainer(rows[index]);
-        if (isForChild && counter - now <= subtrees::kMaxCounterSteps)
-            levels.beyondChildren = std::max(levels.beyondChildren, counter);
+    std::map<std::size_t, CounterAdvance> needed;
+    const auto require = [&](std::size_t index, std::int64_t counter) {
+        const std::int64_t steps = counter - rows[index].seen.counter - created[index];
+        if (steps > 0 && steps > needed[index].steps) needed[index] = {index, counter, steps};
     };
 
     for (std::size_t index = 0; index < rows.size(); ++index) {
@@ -77,31 +65,38 @@ LaggingCounters findLaggingCounters(const Plan& plan) {
         // A comparison writes only what the user has selected, so its other rows must not advance a counter.
         const bool isUnchosen = plan.isComparison && !row.isApplied();
         if (!willExistAsCopy(row) || isUnchosen) continue;
-        if (row.parent != Row::kNoParent) require(row.parent, generatedNumber(plan, row) + 1, true);
+        if (row.parent != Row::kNoParent) require(row.parent, generatedNumber(plan, row) + 1);
 
         // If the children with ordinary names explain the counter, the source has never generated a number.
         const std::int64_t counter = row.wanted->counter.value_or(0);
-        if (counter > namedChildren[index]) require(index, counter, false);
+        if (counter > namedChildren[index]) require(index, counter);
     }
-    return lagging;
+    return needed;
 }
 
-// Returns the highest level that the ACL and the limit for one counter allow.
-std::int64_t reachableLevel(const Plan& plan, const Row& row, const CounterLevels& levels) {
-    // A new znode gets a temporary ACL if its own would deny the steps.
-    const bool allowsSteps =
-        row.action == Action::Create || (riskBelow(plan, row, jute::kPermCreate) == Risk::None &&
-                                         riskBelow(plan, row, jute::kPermDelete) == Risk::None);
-    if (!allowsSteps) return levels.unadvanced;
+// Returns true if the znode will never have had a child. Only then can a step cause a container's deletion.
+bool isUnused(const CounterAdvance& advance) {
+    return advance.steps == advance.target;
+}
 
-    const bool exceedsLimit = levels.complete - levels.unadvanced > subtrees::kMaxCounterSteps;
-    return exceedsLimit ? levels.beyondChildren : levels.complete;
+std::optional<CounterObstacle> obstacleTo(const Plan& plan, const CounterAdvance& advance) {
+    const Row& row = plan.rows[advance.row];
+    if (advance.steps > subtrees::kMaxCounterSteps) return CounterObstacle::TooFar;
+
+    // A new znode gets a temporary ACL if its own would deny the steps.
+    const bool isNew = row.action == Action::Create;
+    const bool allowsSteps = isNew || (riskBelow(plan, row, jute::kPermCreate) == Risk::None &&
+                                       riskBelow(plan, row, jute::kPermDelete) == Risk::None);
+    if (!allowsSteps) return CounterObstacle::Denied;
+
+    const bool sparesContainers = !isNew && plan.choices.counters != CounterRule::All;
+    if (sparesContainers && isUnused(advance)) return CounterObstacle::MayBeContainer;
+    return {};
 }
 
 // Returns the paths of the first rows.
-std::string examplePaths(const Plan& plan, std::vector<std::size_t> indices) {
+std::string examplePaths(const Plan& plan, const std::vector<std::size_t>& indices) {
     constexpr std::size_t kExamples = 3;
-    std::ranges::sort(indices);
 
     std::string text;
     for (std::size_t at = 0; at < std::min(indices.size(), kExamples); ++at)
@@ -112,61 +107,66 @@ std::string examplePaths(const Plan& plan, std::vector<std::size_t> indices) {
 } // namespace
 
 void planCounters(Plan& plan) {
-    const LaggingCounters lagging = findLaggingCounters(plan);
-    std::vector<std::pair<std::size_t, CounterLevels>> cheapestFirst(lagging.begin(), lagging.end());
-    std::ranges::stable_sort(cheapestFirst, {}, [](const auto& each) {
-        return each.second.complete - each.second.beyondChildren;
-    });
-
     Summary& summary = plan.summary;
-    std::int64_t budget = kAffordableCounterSteps;
-    std::vector<std::size_t> offered, unreachable, containers;
-    for (const auto& [index, levels] : cheapestFirst) {
-        if (levels.isUnusedContainer) {
+    std::vector<std::size_t> lower, containers;
+    for (const auto& [index, advance] : findNeededAdvances(plan)) {
+        if (isUnused(advance) && isContainer(plan.rows[index])) {
+            // The source would restart at 0 too, because a server deletes a container that has become empty.
+            summary.waivedCounters.push_back(index);
             containers.push_back(index);
-            continue;
+        } else if (plan.choices.counters == CounterRule::None) {
+            summary.waivedCounters.push_back(index);
+            lower.push_back(index);
+        } else if (const auto obstacle = obstacleTo(plan, advance)) {
+            summary.lowCounters.emplace(index, *obstacle);
+            lower.push_back(index);
+        } else {
+            summary.advances.push_back(advance);
+            summary.counterSteps += advance.steps;
         }
-
-        const Row& row = plan.rows[index];
-        const std::int64_t reachable = reachableLevel(plan, row, levels);
-
-        std::int64_t target = std::min(levels.beyondChildren, reachable);
-
-        // The steps trigger child watches, so by default only a new znode takes more than its children need.
-        const bool isAffordable = row.action == Action::Create && reachable - target <= budget;
-        if (plan.choices.counters == CounterRule::None) {
-            target = levels.unadvanced;
-        } else if (plan.choices.counters == CounterRule::All || isAffordable) {
-            budget -= reachable - target;
-            target = reachable;
-        }
-
-        if (target > levels.unadvanced)
-            summary.advances.push_back({index, target, target - levels.unadvanced});
-        summary.counterSteps += target - levels.unadvanced;
-        summary.offeredCounterSteps += reachable - target;
-        if (target < reachable) offered.push_back(index);
-        if (reachable < levels.complete) unreachable.push_back(index);
     }
 
-    summary.offeredCounters = offered.size();
-    if (!offered.empty())
-        summary.warnings.push_back(Core::tr(
-            "%1 sequence {counter stays|counters stay} lower than at the source: %2. If an application "
-            "creates sequential znodes there, their numbers may repeat.",
-            offered.size(), examplePaths(plan, offered)));
     if (!containers.empty())
         summary.warnings.push_back(
             Core::tr("%1 empty {container keeps its|containers keep their} sequence counter at 0, because "
                      "the server deletes a container once its last child is deleted: %2. The numbers of "
                      "sequential znodes there may repeat.",
                      containers.size(), examplePaths(plan, containers)));
-    if (!unreachable.empty())
-        summary.warnings.push_back(
-            Core::tr("%1 sequence {counter|counters} cannot be advanced far enough, because of an ACL or the "
-                     "limit of %2 steps: %3. The numbers of sequential znodes there may repeat. To keep all "
-                     "counters, copy the servers' data directory instead.",
-                     unreachable.size(), subtrees::kMaxCounterSteps, examplePaths(plan, unreachable)));
+    if (!lower.empty())
+        summary.warnings.push_back(Core::tr(
+            "%1 sequence {counter stays|counters stay} lower than at the source: %2. If an application "
+            "creates sequential znodes there, their numbers may repeat.",
+            lower.size(), examplePaths(plan, lower)));
+
+    if (summary.lowCounters.empty()) return;
+    const auto& [first, obstacle] = *summary.lowCounters.begin();
+    summary.details.push_back(
+        Core::tr("%1: %2", plan.rows[first].path, lowCounterError(obstacle).sentence()));
+}
+
+bool Summary::sparesPossibleContainers() const {
+    return std::ranges::any_of(lowCounters,
+                               [](const auto& low) { return low.second == CounterObstacle::MayBeContainer; });
+}
+
+Error lowCounterError(CounterObstacle obstacle) {
+    using enum jute::ErrorCode;
+    const auto because = [](jute::ErrorCode code, const Sentence& cause) {
+        return subtrees::counterError(acts::refusal(code, cause));
+    };
+
+    switch (obstacle) {
+    case CounterObstacle::MayBeContainer:
+        return because(BadArguments, Core::tr("the znode has never had a child. If it is a container, "
+                                              "advancing its counter would make the server delete it."));
+    case CounterObstacle::Denied:
+        return because(NoAuth, Core::tr("this connection may not create and delete children there."));
+    case CounterObstacle::TooFar: break;
+    }
+    return because(BadArguments,
+                   Core::tr("it would take more than %1 steps. To keep all counters, copy the servers' data "
+                            "directory instead.",
+                            subtrees::kMaxCounterSteps));
 }
 
 Sentence lostCountersWarning(const Plan& plan) {

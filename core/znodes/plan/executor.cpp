@@ -1,6 +1,8 @@
 #include "plan/executor.h"
 
 #include "base/assert.h"
+#include "client/temporary_identity.h"
+#include "plan/counters.h"
 #include "plan/transaction.h"
 #include "scheduling/job_queue.h"
 #include "subtrees/sequence_counter.h"
@@ -23,6 +25,11 @@ Executor::Executor(std::shared_ptr<const Plan> plan, std::shared_ptr<UndoRecord>
     revisions_.reserve(plan_->rows.size());
     for (const Row& row : plan_->rows)
         revisions_.push_back(row.seen.revision);
+
+    for (const CounterAdvance& counter : plan_->summary.advances)
+        lowCounters_.insert(counter.row);
+    for (const auto& [index, obstacle] : plan_->summary.lowCounters)
+        lowCounters_.insert(index);
 }
 
 void Executor::start(Client& client, std::function<void()> ended) {
@@ -62,6 +69,9 @@ void Executor::commit(Client& client) {
 
 // Works through this client whenever it is connected.
 void Executor::follow(Client& client) {
+    // If the server rejects the identity, the session ends, and so does the operation.
+    if (usesTemporaryIdentity(*plan_)) client.addAuth(client::temporaryIdentity(), [](const auto&) {});
+
     // A client without a connection would queue the requests, and send them even after stop().
     progress_.stage = client.status().state == SessionState::Connecting ? Stage::Waiting : Stage::Working;
     connection_ = client.subscribe([weak = weak_from_this(), &client](const client::Status& status) {
@@ -162,16 +172,20 @@ void Executor::write(scheduling::BulkClient& client, std::size_t index) {
 }
 
 void Executor::advance(scheduling::BulkClient& client, const CounterAdvance& counter) {
+    const auto progressed = [this, left = std::make_shared<std::int64_t>(counter.steps)](std::int64_t steps) {
+        progress_.counterSteps += std::exchange(*left, steps) - steps;
+    };
     const auto advanced = [this, index = counter.row](const Result<void>& result) {
         --inFlight_;
         if (result || client::is(result.error(), jute::ErrorCode::NoNode)) {
             ++progress_.advancedCounters;
+            lowCounters_.erase(index);
         } else if (!acts::isWithheld(result.error())) {
             ++progress_.failedCounters;
             errors_.try_emplace(index, result.error());
         }
     };
-    subtrees::advanceCounter(client, plan_->rows[counter.row].path, counter.target, advanced);
+    subtrees::advanceCounter(client, plan_->rows[counter.row].path, counter.target, progressed, advanced);
 }
 
 void Executor::noteResult(std::size_t index, const Result<Outcome>& result) {
@@ -218,8 +232,15 @@ void Executor::settle() {
 }
 
 void Executor::end(Stage stage) {
+    for (const auto& [index, obstacle] : plan_->summary.lowCounters)
+        errors_.try_emplace(index, lowCounterError(obstacle));
+
     progress_.stage = stage;
     if (ended_) std::exchange(ended_, nullptr)();
+}
+
+bool usesTemporaryIdentity(const Plan& plan) {
+    return plan.summary.temporaryAcls > 0 && plan.access.isAnonymous();
 }
 
 acts::OperationType operationOf(const Row& row) {

@@ -25,9 +25,10 @@ struct Progress {
 
     Stage stage = Stage::Working;
     std::array<std::size_t, static_cast<std::size_t>(Outcome::Unknown) + 1> rows = {};
-    std::size_t advancedCounters = 0, failedCounters = 0;
-    std::size_t unverified = 0; // In Stage::Stopped, the writes that verify() has yet to check.
-    bool sessionEnded = false;  // True if the session has ended, which stops the operation.
+    std::size_t advancedCounters = 0, failedCounters = 0; // These count Summary::advances.
+    std::int64_t counterSteps = 0; // The steps of Summary::counterSteps that have been taken.
+    std::size_t unverified = 0;    // In Stage::Stopped, the writes that verify() has yet to check.
+    bool sessionEnded = false;     // True if the session has ended, which stops the operation.
 
     // Returns the number of selected rows with this outcome.
     std::size_t count(Outcome outcome) const { return rows[static_cast<std::size_t>(outcome)]; }
@@ -67,6 +68,9 @@ class Executor : public std::enable_shared_from_this<Executor> {
     // Returns the first errors of the rows that are Changed, Failed or Unknown, and of sequence counters. The
     // key is the index of the row.
     const std::map<std::size_t, Error>& errors() const { return errors_; }
+    // Returns the indices of the rows whose sequence counters are still lower than at the source, except for
+    // Summary::waivedCounters. Once the executor has finished, each of them has an error.
+    const std::set<std::size_t>& lowCounters() const { return lowCounters_; }
     // Returns true if the executor has finished without an error.
     bool hasSucceeded() const { return progress_.stage == Progress::Stage::Finished && errors_.empty(); }
 
@@ -105,6 +109,7 @@ class Executor : public std::enable_shared_from_this<Executor> {
     std::vector<writes::Revision> revisions_;
     std::vector<bool> hasFailedChild_;
     std::set<std::size_t> changedRows_; // The rows whose znodes were not in the state that the plan has.
+    std::set<std::size_t> lowCounters_;
     std::map<std::size_t, Error> errors_;
 
     Pass pass_ = Pass::EarlyAcls;
@@ -114,6 +119,9 @@ class Executor : public std::enable_shared_from_this<Executor> {
     std::shared_ptr<scheduling::JobQueue> suspended_; // The requests that are waiting for a connection.
     client::Subscription connection_;
 };
+
+// Returns true if applying the plan adds client::temporaryIdentity() to the session, for temporary ACLs.
+bool usesTemporaryIdentity(const Plan& plan);
 
 // Returns the operation that applies a row, for the message of its failure.
 acts::OperationType operationOf(const Row& row);

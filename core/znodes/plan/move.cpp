@@ -1,5 +1,6 @@
 #include "plan/move.h"
 
+#include "subtrees/sequence_counter.h"
 #include "subtrees/walk.h"
 #include "tree/path.h"
 
@@ -31,6 +32,12 @@ bool isAlsoDestination(const Plan& copy, const Plan& deletion, const Row& source
     return destination != nullptr && destination->seen.identity() == source.seen.identity();
 }
 
+// A child that remains is reported itself, so a higher counter counts only if there is none.
+bool isModified(const SourceState& copied, const jute::Stat& now) {
+    const bool hasUsedNumbers = now.numChildren == 0 && subtrees::counterOf(now) > copied.counter;
+    return hasUsedNumbers || writes::revisionOf(now) != copied.revision;
+}
+
 } // namespace
 
 WantedZnodes deletionsOf(const SourceStates& source) {
@@ -40,6 +47,7 @@ WantedZnodes deletionsOf(const SourceStates& source) {
         deletions.push_back({.path = znode.path,
                              .goal = Goal::Delete,
                              .sourceIndex = static_cast<std::uint32_t>(deletions.size()),
+                             .copiedCounter = znode.counter,
                              .expected = unchangedSince(znode.revision, Goal::Delete)});
     return deletions;
 }
@@ -69,6 +77,7 @@ void keepUncopiedSources(const Executor& copy, Plan& deletion) {
 
     // Deleting a source that has no copy, or that is itself a copy, would lose its value.
     const auto mustRemain = [&](const Row& row) {
+        if (!copy.lowCounters().empty()) return true; // Only the source knows which numbers have been used.
         if (row.wanted == nullptr || !isCopied[row.wanted->sourceIndex]) return true;
         return isAlsoDestination(copy.plan(), deletion, row);
     };
@@ -78,7 +87,7 @@ void keepUncopiedSources(const Executor& copy, Plan& deletion) {
 void findRemainder(client::Client& client, const std::vector<std::string>& roots, const SourceStates& source,
                    const Executor& copy, client::Callback<Remainder> done) {
     struct Tally {
-        writes::Revisions copied;
+        std::map<std::string, SourceState> copied;
         Remainder remainder;
         std::optional<Error> error;
     };
@@ -86,7 +95,7 @@ void findRemainder(client::Client& client, const std::vector<std::string>& roots
     const auto tally = std::make_shared<Tally>();
     const std::vector<bool> isCopied = copiedSources(copy);
     for (std::size_t index = 0; index < source.size(); ++index)
-        if (isCopied[index]) tally->copied[source[index].path] = source[index].revision;
+        if (isCopied[index]) tally->copied[source[index].path] = source[index];
 
     const auto listed = [tally](const std::string& path, const Result<client::Children>& children) {
         // A deleted znode does not remain. An unreadable one does, and only other errors leave that unknown.
@@ -98,7 +107,7 @@ void findRemainder(client::Client& client, const std::vector<std::string>& roots
         const auto read = tally->copied.find(path);
         if (read == tally->copied.end())
             tally->remainder.onlyAtSource.push_back(path);
-        else if (children && writes::revisionOf(children->stat) != read->second)
+        else if (children && isModified(read->second, children->stat))
             tally->remainder.modified.push_back(path);
     };
 

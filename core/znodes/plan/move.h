@@ -1,5 +1,6 @@
 // The rules of a move, which consists of two plans: a write, and then the deletion of its source. A source is
 // deleted only if it has not changed since it was read, and if the destination has a lasting copy of it.
+// If a sequence counter of the copy stays lower, the whole source remains.
 //
 // Call the functions that take a client on that client's thread, and the others on any thread.
 #pragma once

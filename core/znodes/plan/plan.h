@@ -31,12 +31,23 @@ enum class AclRule : std::uint8_t {
 };
 
 // Decides which sequence counters are advanced; see counters.h.
-enum class CounterRule : std::uint8_t { None, Affordable, All };
+enum class CounterRule : std::uint8_t {
+    None, // The user accepts that numbers may repeat, so a lower counter is not a failure.
+    Safe, // All counters, except those with CounterObstacle::MayBeContainer.
+    All,
+};
+
+// Why a sequence counter cannot be advanced.
+enum class CounterObstacle : std::uint8_t {
+    MayBeContainer, // The znode exists and has never had a child. After one step, a container is deleted.
+    Denied,
+    TooFar, // It would take more than subtrees::kMaxCounterSteps steps.
+};
 
 // What the user can choose for a whole plan. Call evaluate() after changing a choice.
 struct Choices {
     AclRule acls = AclRule::Protect;
-    CounterRule counters = CounterRule::Affordable;
+    CounterRule counters = CounterRule::Safe;
     bool evenIfChanged = false; // If true, a row is also written if its znode has changed since it was seen.
 };
 
@@ -51,24 +62,30 @@ struct Summary {
     // These count the rows that will be applied.
     std::size_t creates = 0, changes = 0, deletes = 0;
     std::size_t widening = 0, atRisk = 0, unpredictable = 0, aclConflicts = 0, invalidValues = 0;
-    std::size_t undoBytes = 0; // The memory that an UndoRecord will need, approximately.
-    bool mayLockOut = false;   // True if the ACLs will probably prevent this connection from undoing a row.
-    bool isAtomic = false;     // True if the rows are written in one multi request.
+    std::size_t temporaryAcls = 0;
+    std::size_t undoBytes = 0;   // The memory that an UndoRecord will need, approximately.
+    bool mayLockOut = false;     // True if the ACLs will probably prevent this connection from undoing a row.
+    bool mayExceedLimit = false; // True if a hard quota or the limit for a request may reject a row.
+    bool isAtomic = false;       // True if the rows are written in one multi request.
     bool splitsTransaction = false; // True if Plan::prefersTransaction is set, but clients can see a mixture.
 
     // These count rows regardless of the selection. `extras` counts the extra znodes that can be deleted.
     std::size_t identical = 0, skipped = 0, blocked = 0, extras = 0;
 
     std::vector<CounterAdvance> advances = {};
-    std::int64_t counterSteps = 0;        // The steps of all `advances`.
-    std::size_t offeredCounters = 0;      // The counters that CounterRule::All would advance further.
-    std::int64_t offeredCounterSteps = 0; // The additional steps that this would take.
+    std::int64_t counterSteps = 0; // The steps of all `advances`.
+    // The rows whose counters stay lower than at the source, although the user has not accepted that.
+    std::map<std::size_t, CounterObstacle> lowCounters = {};
+    // The rows whose counters stay lower because of CounterRule::None, or because they are empty containers.
+    std::vector<std::size_t> waivedCounters = {};
     Sentence lostCounters = {}; // A warning if an undo cannot restore the counters of deleted znodes.
 
     std::vector<Sentence> warnings = {}; // Problems that applying the plan may cause or leave behind.
     std::vector<Sentence> details = {};  // Further facts for a review or a dry run.
 
     std::size_t applied() const { return creates + changes + deletes; }
+    // Returns true if CounterRule::All would advance more counters.
+    bool sparesPossibleContainers() const;
 };
 
 struct Plan {

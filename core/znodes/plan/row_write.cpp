@@ -1,7 +1,9 @@
 #include "plan/row_write.h"
 
 #include "client/create.h"
+#include "client/temporary_identity.h"
 #include "plan/evaluation.h"
+#include "subtrees/sequence_counter.h"
 #include "tree/acl.h"
 
 #include <utility>
@@ -13,6 +15,17 @@ using client::is;
 using jute::ErrorCode;
 using jute::Stat;
 using writes::isInDoubt;
+
+// The server replaces this entry with the session's identities, so its digest algorithm does not matter.
+static jute::Acl temporaryEntry() {
+    return {kTemporaryPermissions, {"auth", client::kTemporaryUser}};
+}
+
+// Returns true if the source of a move has handed out sequence numbers that its copy would repeat.
+static bool hasOutrunItsCopy(const Row& row, const Stat& now) {
+    const bool isMoved = row.goal == Goal::Delete && row.wanted != nullptr && row.wanted->copiedCounter;
+    return isMoved && subtrees::counterOf(now) > *row.wanted->copiedCounter;
+}
 
 client::CreateOp creationOf(const Row& row) {
     return {row.path, row.value(), *row.acl, row.wanted->lifetime.mode, row.wanted->lifetime.ttl};
@@ -38,10 +51,7 @@ void RowWrite::create() {
     if (!prepareUndo()) return;
 
     client::CreateOp op = creationOf(row_);
-    if (row_.method == Method::TemporaryAcl) {
-        op.acl.push_back({kTemporaryPermissions, plan_.access.grantee()});
-        if (withholdsValue()) op.data.reset();
-    }
+    if (row_.method == Method::TemporaryAcl) op.acl.push_back(temporaryEntry());
 
     client::create(*client_, std::move(op), [this](const Result<client::Created>& result) {
         if (result) return created(result->stat);
@@ -73,18 +83,9 @@ void RowWrite::finishCreation() {
         if (now->stat.czxid != before_.stat.czxid || now->stat.aversion != before_.stat.aversion)
             return end(Outcome::Changed);
 
-        if (withholdsValue() || row_.method == Method::Resume) return setValue();
+        if (row_.method == Method::Resume) return setValue();
         setFinalAcl();
     });
-}
-
-// Without a login, the temporary entry also admits other clients, which could use it to gain read access. A
-// protected value is then written only after the children, just before the final ACL.
-bool RowWrite::withholdsValue() const {
-    const Buffer& value = row_.value();
-    const bool admitsOthers = plan_.access.grantee().scheme != "auth";
-    const bool isProtected = value && !value->empty() && !acts::letsEveryoneRead(*row_.acl);
-    return admitsOthers && isProtected;
 }
 
 // All deletions of a plan send the same kinds of request, so no parent overtakes its children.
@@ -125,6 +126,7 @@ void RowWrite::check(Result<Image> now, Step step) {
                                grantsMore(now->acl, *row_.seen.acl, jute::kPermRead);
     const bool acceptsChange = plan_.choices.evenIfChanged && !hasNewReaders;
     if (hasChanged && !acceptsChange) return end(Outcome::Changed);
+    if (hasOutrunItsCopy(row_, now->stat)) return end(Outcome::Changed);
     foundChange_ = hasChanged;
 
     // An ACL with hidden digests cannot be written back, so the promised undo would lock its users out.
@@ -162,7 +164,7 @@ void RowWrite::setTemporaryAcl() {
     Acl acl = *row_.acl;
     for (jute::Acl& entry : acl)
         if (!tree::permits(before_.acl, jute::kPermRead, {entry.id})) entry.perms &= ~jute::kPermRead;
-    acl.push_back({kTemporaryPermissions, plan_.access.grantee()});
+    acl.push_back(temporaryEntry());
 
     setAcl(acl, [this] {
         hasTemporaryAcl_ = true;

@@ -41,7 +41,6 @@ class RowWrite {
     void resumeCreation();
     void created(const jute::Stat& stat);
     void finishCreation();
-    bool withholdsValue() const;
 
     void readThen(Step step);
     void check(Result<acts::Image> now, Step step);

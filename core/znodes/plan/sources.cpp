@@ -1,5 +1,6 @@
 #include "plan/sources.h"
 
+#include "subtrees/sequence_counter.h"
 #include "tree/path.h"
 
 namespace zk::plan {
@@ -14,7 +15,8 @@ SourceStates statesOf(const acts::Images& source) {
     SourceStates states;
     states.reserve(source.size());
     for (const acts::Image& znode : source)
-        states.push_back({znode.path, writes::revisionOf(znode.stat)});
+        states.push_back({znode.path, writes::revisionOf(znode.stat),
+                          static_cast<std::int32_t>(subtrees::counterOf(znode.stat))});
     return states;
 }
 

@@ -10,6 +10,7 @@ namespace zk::plan {
 struct SourceState {
     std::string path;
     writes::Revision revision;
+    std::int32_t counter = 0; // The number of the next sequential child.
 };
 using SourceStates = std::vector<SourceState>; // They are in tree order.
 

@@ -37,6 +37,7 @@ void countRow(Summary& summary, const Row& row) {
     summary.unpredictable += row.risk == Risk::Unknown;
     summary.invalidValues += row.hasInvalidValue;
     summary.aclConflicts += row.hasAclConflict;
+    summary.temporaryAcls += row.method == Method::TemporaryAcl;
 
     const std::size_t entries = row.seen.acl != nullptr ? row.seen.acl->size() : 1;
     summary.undoBytes += sizeof(acts::Image) + row.path.size() + entries * sizeof(jute::Acl);
@@ -59,12 +60,16 @@ void checkQuota(Plan& plan, const std::string& path, const subtrees::Quota& quot
     const auto exceeds = [](std::int64_t used, std::int64_t added, std::int64_t limit) {
         return limit >= 0 && added > 0 && used + added > limit;
     };
-    if (exceeds(quota.count, znodes, quota.limits.hardCount))
+    const bool exceedsCount = exceeds(quota.count, znodes, quota.limits.hardCount);
+    const bool exceedsBytes = exceeds(quota.bytes, bytes, quota.limits.hardBytes);
+    if (exceedsCount || exceedsBytes) plan.summary.mayExceedLimit = true;
+
+    if (exceedsCount)
         plan.summary.warnings.push_back(
             Core::tr("%1 would have %2 znodes, but its hard quota is %3. If the servers enforce quotas, some "
                      "writes will fail, and others may exceed the quota. Raise the quota first.",
                      path, quota.count + znodes, quota.limits.hardCount));
-    else if (exceeds(quota.bytes, bytes, quota.limits.hardBytes))
+    else if (exceedsBytes)
         plan.summary.warnings.push_back(
             Core::tr("%1 would have %2 bytes, but its hard quota is %3. If the servers enforce quotas, some "
                      "writes will fail, and others may exceed the quota. Raise the quota first.",
@@ -83,16 +88,16 @@ void noteOversizedValues(Plan& plan) {
                 Core::tr("Writing %1 will probably fail: %2", row.path, writes::oversizedValueText(bytes)));
     }
 
+    if (count > 0) plan.summary.mayExceedLimit = true;
     if (count > kListed)
         plan.summary.details.push_back(Core::tr("Values that exceed this limit: %1.", count));
 }
 
 void noteAcls(Plan& plan) {
-    std::size_t temporary = 0, undeletable = 0, unreadable = 0;
+    std::size_t undeletable = 0, unreadable = 0;
     for (const Row& row : plan.rows) {
         if (!row.isApplied() || row.isExpectedToFail()) continue;
         const bool isNew = row.action == Action::Create;
-        temporary += row.method == Method::TemporaryAcl;
         if (isNew || row.setsAcl()) unreadable += !plan.access.mayHave(row.acl, jute::kPermRead);
         if (isNew && row.parent != Row::kNoParent)
             undeletable += !plan.access.mayHave(plan.rows[row.parent].acl, jute::kPermDelete);
@@ -106,10 +111,10 @@ void noteAcls(Plan& plan) {
         details.push_back(Core::tr(
             "%1 {znode has|znodes have} the same value as the source, and {keeps|keep} a different ACL.",
             kept));
-    if (const jute::Id grantee = plan.access.grantee(); temporary > 0)
-        details.push_back(Core::tr("%2 {znode gets|znodes get} a temporary ACL entry (%1, without read "
-                                   "permission) until the writes are complete.",
-                                   grantee.scheme + (grantee.id.empty() ? "" : ":") + grantee.id, temporary));
+    if (plan.summary.temporaryAcls > 0)
+        details.push_back(Core::tr("%1 {znode gets|znodes get} a temporary ACL entry for this connection "
+                                   "until the writes are complete.",
+                                   plan.summary.temporaryAcls));
     if (undeletable > 0)
         details.push_back(Core::tr("This connection will not be able to delete %1 new {znode|znodes}, "
                                    "because of {its|their} parent's ACL.",

@@ -65,6 +65,8 @@ struct Wanted {
     Lifetime lifetime = {};
     // The sequence counters of the source and of its parent. They are empty if the source lacks them.
     std::optional<std::int32_t> counter = {}, parentCounter = {};
+    // For the source of a move, this is the counter that was copied. If it has risen, the znode remains.
+    std::optional<std::int32_t> copiedCounter = {};
     std::optional<Identity> origin = {}; // The znode from which the value was read, if any.
     Expected expected = {};
 };

@@ -26,25 +26,28 @@ std::vector<client::Op> counterSteps(std::string_view parent, std::int64_t steps
 // `previous` is the counter before the last multi. `cause` is reported if that multi has not advanced it.
 // `losses` counts the multi requests that have lost their responses.
 void advanceFrom(client::Client& client, const std::string& parent, std::int64_t target,
-                 std::int64_t previous, const Error& cause, int losses, const client::Callback<void>& done) {
+                 std::int64_t previous, const Error& cause, int losses, const OnCounterProgress& progressed,
+                 const client::Callback<void>& done) {
     // Unlike exists, getAcl returns the stat to a client that has only the admin permission.
     client.getAcl(parent, [=, &client](const Result<client::AclAndStat>& read) {
         if (!read) return done(read.error());
         const std::int64_t counter = counterOf(read->stat), steps = target - counter;
-        if (steps <= 0 || steps > kMaxCounterSteps) return done({});
+        progressed(std::max<std::int64_t>(steps, 0));
+        if (steps <= 0) return done({});
         if (counter == previous) return done(cause);
 
         client.multi(counterSteps(parent, steps), [=, &client](const auto& outcomes) {
             if (!outcomes && writes::isInDoubt(outcomes.error()) && losses < scheduling::kLossRetries) {
                 client.sync(parent, [](const auto&) {}); // The new server may lag behind the leader.
-                return advanceFrom(client, parent, target, -1, {}, losses + 1, done);
+                return advanceFrom(client, parent, target, -1, {}, losses + 1, progressed, done);
             }
             if (!outcomes) return done(outcomes.error());
 
             const auto failed = std::ranges::find_if(
                 *outcomes, [](const client::OpOutcome& each) { return each.err != jute::ErrorCode::Ok; });
             const auto code = failed == outcomes->end() ? jute::ErrorCode::Unimplemented : failed->err;
-            advanceFrom(client, parent, target, counter, {client::toErrorCode(code), {}}, 0, done);
+            advanceFrom(client, parent, target, counter, {client::toErrorCode(code), {}}, 0, progressed,
+                        done);
         });
     });
 }
@@ -80,14 +83,18 @@ void recordCounter(acts::Image& image, std::int32_t counter) {
     image.stat.cversion = image.stat.numChildren = counter;
 }
 
+Error counterError(const Error& cause) {
+    return {cause.code,
+            Core::tr("its sequence counter could not be advanced, so the numbers of its sequential "
+                     "children may repeat. Cause: %1",
+                     cause)};
+}
+
 void advanceCounter(client::Client& client, const std::string& parent, std::int64_t target,
-                    const client::Callback<void>& done) {
-    advanceFrom(client, parent, target, -1, {}, 0, [done](const Result<void>& advanced) {
+                    const OnCounterProgress& progressed, const client::Callback<void>& done) {
+    advanceFrom(client, parent, target, -1, {}, 0, progressed, [done](const Result<void>& advanced) {
         if (advanced) return done({});
-        done(Error{advanced.error().code,
-                   Core::tr("its sequence counter could not be advanced, so the numbers of its sequential "
-                            "children may repeat. Cause: %1",
-                            advanced.error())});
+        done(counterError(advanced.error()));
     });
 }
 

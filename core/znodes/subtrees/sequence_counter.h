@@ -10,7 +10,7 @@
 namespace zk::subtrees {
 
 // The maximum number by which one parent's counter is advanced. Each step adds two operations to the log.
-inline constexpr std::int64_t kMaxCounterSteps = 100'000;
+inline constexpr std::int64_t kMaxCounterSteps = 10'000'000;
 
 // Returns the number in the last ten characters of a path, or -1 if no server could have generated them.
 std::int64_t sequenceOf(std::string_view path);
@@ -23,10 +23,15 @@ void recordCounter(acts::Image& image, std::int32_t counter);
 // Clears the stats except for the znodes' types, so that an export of these znodes has no counters.
 void forgetCounters(acts::Images& znodes);
 
+// Returns the error for a counter that could not be advanced because of `cause`.
+Error counterError(const Error& cause);
+
+// Receives the number of steps that remain.
+using OnCounterProgress = std::function<void(std::int64_t steps)>;
 // Advances the counter of `parent` to `target`, and reads it back. Does nothing if the counter is high
-// enough, or would need more than kMaxCounterSteps steps. The temporary child is created and deleted within
-// one multi, so no client can list it. Call the function on the client's thread.
+// enough. The temporary child is created and deleted within one multi, so no client can list it. Call the
+// function on the client's thread.
 void advanceCounter(client::Client& client, const std::string& parent, std::int64_t target,
-                    const client::Callback<void>& done);
+                    const OnCounterProgress& progressed, const client::Callback<void>& done);
 
 } // namespace zk::subtrees

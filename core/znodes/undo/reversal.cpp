@@ -1,6 +1,7 @@
 #include "undo/reversal.h"
 
 #include "plan/undo_record.h"
+#include "subtrees/sequence_counter.h"
 #include "subtrees/walk.h"
 #include "tree/path.h"
 
@@ -34,7 +35,6 @@ void planReversal(client::Client& client, const Change& change, plan::PlanningOp
                    std::move(options), [wasAtomic, done = std::move(done)](acts::OrFailure<plan::Plan> made) {
                        if (made && wasAtomic) {
                            made->prefersTransaction = true;
-                           made->choices.counters = plan::CounterRule::None; // They need separate requests.
                            evaluate(*made);
                        }
                        done(std::move(made));
@@ -74,6 +74,28 @@ void findOnlyCopies(client::Client& source, const Change& removal, const Change&
                           if (!finished) return done(finished.error());
                           if (*finished) done(std::move(*found));
                       });
+}
+
+std::optional<Change> withCountersOfCopy(const Change& removal, const Change& copy,
+                                         const plan::Plan& reversal) {
+    if (!removal.before) return {};
+
+    std::map<std::string, std::int32_t> counters; // The key is the source.
+    for (const plan::Row& row : reversal.rows)
+        if (row.action == plan::Action::Delete && row.seen.counter > 0)
+            counters.emplace(sourcePathOf(removal, copy, row.path), row.seen.counter);
+
+    const auto isLower = [&counters](const acts::Image& image) {
+        const auto used = counters.find(image.path);
+        return used != counters.end() && subtrees::counterOf(image.stat) < used->second;
+    };
+    if (std::ranges::none_of(*removal.before, isLower)) return {};
+
+    Change raised = removal;
+    raised.before = std::make_shared<acts::Images>(*removal.before);
+    for (acts::Image& image : *raised.before)
+        if (isLower(image)) subtrees::recordCounter(image, counters.at(image.path));
+    return raised;
 }
 
 // The history does not pair the roots of a move, but a move of several roots keeps their names.

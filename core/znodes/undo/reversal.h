@@ -25,6 +25,11 @@ void findOnlyCopies(client::Client& source, const Change& removal, const Change&
 
 // The remaining functions may be called on any thread.
 
+// The destination of a move may have handed out further sequence numbers, which the restored source must not
+// repeat. Returns `removal` with those higher counters, or nothing if there are none. `reversal` is the plan
+// that undoes `copy`.
+std::optional<Change> withCountersOfCopy(const Change& removal, const Change& copy,
+                                         const plan::Plan& reversal);
 // Returns the path from which a move has copied the znode at `path`, or an empty string if it has not.
 std::string sourcePathOf(const Change& removal, const Change& copy, const std::string& path);
 // Returns true if the change has removed the source of a move.

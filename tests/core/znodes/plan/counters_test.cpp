@@ -1,6 +1,7 @@
 #include "subtrees/sequence_counter.h"
 
 #include "slow_link.h"
+#include "tests/seeds.h"
 #include "tree/owner.h"
 
 namespace zk::plan {
@@ -52,30 +53,50 @@ TEST_F(SequenceCounters, AnUndoAdvancesOnlyTheCounterOfARestoredParent) {
     }
 }
 
-TEST_F(SequenceCounters, ByDefaultOnlyCheapAdvancesOfNewZnodesAreMade) {
-    const std::map<std::string, std::int32_t> counters{{"/app", 20}, {"/a", 900}, {"/b", 300}, {"/c", 400}};
-    Plan planned = planGenerators(counters);
-    EXPECT_EQ(planned.summary.counterSteps, 700);
-    EXPECT_EQ(planned.summary.offeredCounterSteps, 913);
-    EXPECT_NE(planned.summary.warnings.at(0).english().find("/a, /app."), std::string::npos);
+TEST_F(SequenceCounters, AnUndoAdvancesTheCounterOfARecreatedParent) {
+    perform(plan(deleting("/app/job-0000000005")));
+    const SharedImages deleted = shared(record->images);
+    perform(plan(deleting("/app")));
+    create("/app");
 
-    planned.choices.counters = CounterRule::All;
-    evaluate(planned);
+    perform(plan(undoing(deleted)));
+    EXPECT_EQ(counter("/app"), 6);
+}
+
+TEST_F(SequenceCounters, ByDefaultEveryCounterIsAdvancedCompletely) {
+    const std::map<std::string, std::int32_t> counters{{"/app", 20}, {"/a", 5000}, {"/b", 300}};
+    const Plan planned = planGenerators(counters);
     EXPECT_TRUE(planned.summary.warnings.empty());
+
     perform(planned);
+    EXPECT_TRUE(executor->hasSucceeded());
+    EXPECT_EQ(progress().counterSteps, 5313);
     for (const auto& [path, value] : counters)
         EXPECT_EQ(counter(path), value) << path;
 }
 
-TEST_F(SequenceCounters, ACounterThatIsTooFarBehindIsReported) {
-    Images images;
-    for (const char* path : {"/in", "/in/job-0000002000", "/in/job-0050000000"})
-        images.push_back({path, "", jute::openAcl(), {}});
+TEST_F(SequenceCounters, AnExistingZnodeThatMayBeAContainerIsAdvancedOnlyOnRequest) {
+    create("/empty");
+    Plan planned = planGenerators({{"/empty", 3}});
+    perform(planned);
+    EXPECT_FALSE(executor->hasSucceeded());
+    EXPECT_EQ(counter("/empty"), 0);
 
-    for (const Plan& planned : {planGenerators({{"/in", INT32_MAX}}), plan(shared(images))})
-        EXPECT_NE(planned.summary.warnings.at(0).english().find("data directory"), std::string::npos);
-    perform(plan(shared(images)));
-    EXPECT_EQ(counter("/in"), 2001);
+    planned.choices.counters = CounterRule::All;
+    evaluate(planned);
+    perform(planned);
+    EXPECT_TRUE(executor->hasSucceeded());
+    EXPECT_EQ(counter("/empty"), 3);
+}
+
+TEST_F(SequenceCounters, ACounterThatIsTooFarBehindFails) {
+    const Images images{{"/queue", "", jute::openAcl(), {}},
+                        {"/queue/job-0050000000", "", jute::openAcl(), {}}};
+    for (const Plan& planned : {planGenerators({{"/in", INT32_MAX}}), plan(shared(images))}) {
+        perform(planned);
+        ASSERT_EQ(executor->errors().size(), 1U);
+        EXPECT_NE(executor->errors().begin()->second.message().find("data directory"), std::string::npos);
+    }
 }
 
 TEST_F(SequenceCounters, AReusedNumberIsNotOverwrittenByDefault) {
@@ -92,10 +113,11 @@ TEST_F(SequenceCounters, TheCounterOfAnEmptyContainerIsNotAdvanced) {
     recordCounter(container, 5);
 
     // The container is new in the first round, and exists in the second.
-    for (const CounterRule rule : {CounterRule::Affordable, CounterRule::All}) {
+    for (const CounterRule rule : {CounterRule::Safe, CounterRule::All}) {
         const Plan planned = plan(writing({wanted({container}), {.counters = rule}}));
         EXPECT_NE(planned.summary.warnings.at(0).english().find("container"), std::string::npos);
         perform(planned);
+        EXPECT_TRUE(executor->hasSucceeded());
         EXPECT_EQ(counter("/locks"), 0);
     }
 
@@ -121,6 +143,111 @@ TEST_F(SequenceCounters, AnAdvanceCanBeStopped) {
     finish();
     EXPECT_EQ(progress().stage, Progress::Stage::Stopped);
     EXPECT_LT(counter("/in"), 3000);
+    EXPECT_EQ(executor->lowCounters().size(), 1U);
+}
+
+// An application takes numbers from the sequential children of some znodes below /from.
+class NumberedQueues : public RemoteUser {
+  public:
+    explicit NumberedQueues(unsigned seed) : RemoteUser(seed) {
+        link.roundTrip = 2ms;
+        create("/from");
+        for (const std::string& name : names_) {
+            create("/from" + name);
+            for (auto numbers = pick(3) == 0 ? 1100 + pick(900) : pick(4); numbers > 0; --numbers)
+                takeNumber(name, numbers < 3 && pick(2) == 0);
+        }
+    }
+    std::uint64_t pick(std::uint64_t count) { return rng.next() % count; }
+
+    // Creates destinations that are unused, used or closed to new children.
+    void occupy() {
+        create("/to");
+        for (const std::string& name : names_) {
+            const auto state = pick(8);
+            if (state < 4) create("/to" + name);
+            if (state < 2) create("/to" + name + "/other");
+            if (state == 1 || state == 2)
+                asOther([&](client::Client& client) {
+                    client.setAcl("/to" + name, {{jute::kPermRead, {"world", "anyone"}}}, -1, {});
+                });
+        }
+    }
+
+    void move() {
+        const SubtreeContents source = read("/from");
+        const Plan copy = plan(shared(placedAt(source, {"/to"})));
+        Plan deletion = plan(deletingExactly(source.znodes));
+        if (pick(2) == 0) takeNumber(names_[pick(names_.size())], false);
+
+        perform(copy);
+        keepUncopiedSources(*executor, deletion);
+        perform(deletion);
+    }
+
+    // Checks the server's next name, wherever the application would continue.
+    void expectNoRepetition(const std::vector<std::string>& roots) {
+        for (const auto& [name, highest] : highest_) {
+            const auto root = std::ranges::find_if(roots, [this, &queue = name](const std::string& each) {
+                return find(each + queue) != nullptr;
+            });
+            ASSERT_NE(root, roots.end()) << name;
+            EXPECT_GT(nextNumber(*root + name, true), highest) << *root + name;
+        }
+    }
+
+  private:
+    std::int64_t nextNumber(const std::string& parent, bool keepsChild) {
+        std::string path;
+        asOther([&](client::Client& client) {
+            client.create(parent + "/job-", "", jute::openAcl(), jute::CreateMode::PersistentSequential,
+                          [&](const auto& created) { path = created ? created->path : ""; });
+        });
+        if (path.empty()) return counterOf(find(parent)->stat()); // Its ACL denies new children.
+
+        if (!keepsChild) asOther([&](client::Client& client) { client.remove(path, -1, {}); });
+        return sequenceOf(path);
+    }
+    void takeNumber(const std::string& name, bool keepsChild) {
+        highest_[name] = nextNumber("/from" + name, keepsChild);
+    }
+
+    const std::vector<std::string> names_{"/a", "/a/b", "/c"};
+    std::map<std::string, std::int64_t> highest_;
+};
+
+TEST(SequenceNumbers, NeverRepeatAfterACopyThatSucceeds) {
+    int succeeded = 0, failed = 0;
+    for (const unsigned seed : zk::test::SeedRange(20)) {
+        NumberedQueues user(seed);
+        const bool isOccupied = user.pick(2) == 0;
+        if (isOccupied) user.occupy();
+
+        user.perform(user.plan(user.readFor("/from", "/to")));
+        EXPECT_TRUE(isOccupied || user.executor->hasSucceeded());
+        ++(user.executor->hasSucceeded() ? succeeded : failed);
+        if (user.executor->hasSucceeded()) user.expectNoRepetition({"/to"});
+    }
+    EXPECT_TRUE(!zk::test::usesDefaultSeeds() || (succeeded > 0 && failed > 0));
+}
+
+TEST(SequenceNumbers, NeverRepeatAfterAMove) {
+    for (const unsigned seed : zk::test::SeedRange(20)) {
+        NumberedQueues user(seed);
+        if (user.pick(2) == 0) user.occupy();
+        user.move();
+        user.expectNoRepetition({"/from", "/to"});
+    }
+}
+
+TEST(SequenceNumbers, NeverRepeatAfterAnUndo) {
+    for (const unsigned seed : zk::test::SeedRange(10)) {
+        NumberedQueues user(seed);
+        user.perform(user.plan(deleting("/from")));
+        user.undo();
+        EXPECT_TRUE(user.executor->hasSucceeded());
+        user.expectNoRepetition({"/from"});
+    }
 }
 
 } // namespace

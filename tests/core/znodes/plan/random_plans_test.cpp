@@ -43,7 +43,7 @@ void addWrites(const jute::TxnBody& body, LoggedWrites& writes) {
 std::set<std::string> announcedWrites(const Row& row) {
     if (row.action == Action::Delete) return {"d"};
     if (row.method == Method::Resume) return {"va"};
-    if (row.action == Action::Create && row.method == Method::TemporaryAcl) return {"ca", "cva"};
+    if (row.action == Action::Create && row.method == Method::TemporaryAcl) return {"ca"};
     if (row.action == Action::Create) return {"c"};
     if (row.method == Method::TemporaryAcl) return {"ava"};
     return {std::string(row.seen.valueDiffers ? "v" : "") + (row.setsAcl() ? "a" : "")};
@@ -289,15 +289,20 @@ class Trial {
         return done;
     }
 
-    // Checks after each transaction that no protected value is readable by everybody.
+    // Checks after each transaction that no protected value is readable by everybody, and that no
+    // temporary entry admits other clients.
     void awaitEnd(const Executor& executor) {
         Zxid checked;
         EXPECT_TRUE(room_.until([&] {
             if (const Zxid now = user_->status().lastZxid; std::exchange(checked, now) != now) {
-                for (const auto& [path, znode] : snapshot())
+                for (const auto& [path, znode] : snapshot()) {
                     EXPECT_FALSE(znode.bytes.value_or("").starts_with("secret") &&
                                  tree::permits(znode.acl, jute::kPermRead, {}))
                         << path;
+                    for (const jute::Acl& entry : znode.acl)
+                        EXPECT_TRUE(entry.perms != kTemporaryPermissions || entry.id.scheme == "digest")
+                            << path;
+                }
             }
             return executor.progress().hasEnded();
         }));
