@@ -72,6 +72,8 @@ void MoveReview::prepare(plan::WriteRequest& write) {
 
 QStringList MoveReview::notes() const {
     if (!deletion_) return {Review::tr("Checking whether the source can be deleted…")};
+    if (!plan().summary.lowCounters.empty())
+        return {Review::tr("The source will not be deleted, because a sequence counter cannot be copied.")};
 
     const bool isWhole = plan().summary.applied() == model().totals().listed[ReviewModel::All];
     QStringList lines{isWhole ? Review::tr("The source is deleted after it has been copied.")
@@ -120,7 +122,7 @@ void MoveReview::confirm() {
 void MoveReview::conclude(const RunResult& result) {
     // A source whose sequence counter could not be reproduced is not completely copied.
     const bool wasStopped = result.progress.stage == plan::Progress::Stage::Stopped || isStopped(stopped());
-    if (wasStopped || result.progress.failedCounters > 0 || origin() == nullptr) {
+    if (wasStopped || !result.executor->lowCounters().empty() || origin() == nullptr) {
         Q_EMIT worked();
         return report(oneAfterTheOther({runResultText(result), Review::tr("The source was not deleted.")}),
                       problemsOf(result));

@@ -114,7 +114,8 @@ PlanRun::Recorder undoRecorderOf(int id) {
         PathSet remaining, keptAcls;
         for (std::size_t index = 0; index < result.outcomes.size(); ++index) {
             const plan::Row& row = result.plan->rows[index];
-            if (remainsToUndo(row, result.outcomes[index])) remaining.insert(row.path);
+            const bool hasLowCounter = result.executor->lowCounters().contains(index);
+            if (hasLowCounter || remainsToUndo(row, result.outcomes[index])) remaining.insert(row.path);
             if (row.action == plan::Action::Change && !row.setsAcl()) keptAcls.insert(row.path);
         }
 

@@ -22,6 +22,13 @@ struct RunResult {
 
     // Returns the number of znodes that are known to have been changed.
     std::size_t applied() const { return progress.count(plan::Outcome::Applied); }
+    // Returns true if the rows have been written, and sequence counters remain to be advanced.
+    bool isAdvancingCounters() const {
+        return progress.count(plan::Outcome::NotAttempted) == 0 &&
+               progress.counterSteps < plan->summary.counterSteps;
+    }
+    // Returns the percentage of the counters' steps that have been taken. The plan must have some.
+    int counterPercent() const { return int(100 * progress.counterSteps / plan->summary.counterSteps); }
     // Returns true if every selected row has been applied, or has vanished.
     bool hasSucceeded() const { return progress.stage == plan::Progress::Stage::Finished && errors.empty(); }
 };

@@ -204,8 +204,8 @@ std::vector<Review::Option> Review::options() {
     }));
     const QString extras = request_.kind == Kind::Download ? tr("Delete &leftover files (%1)")
                                                            : tr("Delete znodes that the source &lacks (%1)");
-    const QString allWrites =
-        countText(std::size_t(2 * (summary.counterSteps + summary.offeredCounterSteps)));
+    const bool needsCounters =
+        summary.counterSteps > 0 || !summary.lowCounters.empty() || !summary.waivedCounters.empty();
     constexpr std::size_t kNotableBytes = 1024 * 1024;
     const QString keep =
         summary.undoBytes < kNotableBytes
@@ -215,12 +215,11 @@ std::vector<Review::Option> Review::options() {
              setExtras, true, totals.selectedExtras < plainExtras},
             {"evenIfChanged", tr("Include each znode &even if it changes"), hasPlan && mayForce,
              choices.evenIfChanged, setForced},
-            {"counters", tr("Advance se&quence counters"),
-             summary.counterSteps > 0 || (choices.counters == None && summary.offeredCounters > 0),
-             choices.counters != None, setCounters(Affordable, None)},
-            {"allCounters", tr("Advance all counters completel&y (%1 writes)").arg(allWrites),
-             choices.counters == All || (choices.counters == Affordable && summary.offeredCounters > 0),
-             choices.counters == All, setCounters(All, Affordable)},
+            {"counters", tr("Advance se&quence counters"), needsCounters, choices.counters != None,
+             setCounters(Safe, None)},
+            {"allCounters", tr("Also advance those of existing empt&y znodes"),
+             choices.counters == All || summary.sparesPossibleContainers(), choices.counters == All,
+             setCounters(All, Safe)},
             {"keep", keep, hasPlan && mayOmitCopy && undoability() != Undoability::TooLarge, keepsCopy_,
              setKept}};
 }
@@ -248,7 +247,8 @@ bool Review::canApply() const {
     if (count() > 0 || plan().summary.counterSteps > 0) return true;
 
     const auto remains = [](const plan::Row& row) { return remainsToUndo(row, plan::Outcome::NotAttempted); };
-    return !request_.completionLabel.isEmpty() && std::ranges::none_of(plan().rows, remains);
+    return !request_.completionLabel.isEmpty() && plan().summary.lowCounters.empty() &&
+           std::ranges::none_of(plan().rows, remains);
 }
 
 bool Review::needsTypedCount() const {
@@ -377,7 +377,8 @@ std::pair<int, int> Review::progress() const {
     const RunResult& result = run_->result();
     const std::size_t total = result.plan->summary.applied();
     const std::size_t left = result.progress.count(plan::Outcome::NotAttempted);
-    return left == 0 ? std::pair(0, 0) : std::pair(int(total - left), int(total));
+    if (left > 0) return {int(total - left), int(total)};
+    return result.isAdvancingCounters() ? std::pair(result.counterPercent(), 100) : std::pair(0, 0);
 }
 
 void Review::conclude(const RunResult& result) {

@@ -392,8 +392,8 @@ QString runProgressText(const RunResult& result) {
              Review::tr("The connection was lost. The operation resumes after reconnecting.")});
 
     QStringList sentences{appliedRowsText(result)};
-    if (result.progress.count(plan::Outcome::NotAttempted) == 0 && result.plan->summary.counterSteps > 0)
-        sentences += Review::tr("Advancing the sequence counters…");
+    if (result.isAdvancingCounters())
+        sentences += Review::tr("Advancing the sequence counters: %1%.").arg(result.counterPercent());
     return oneAfterTheOther(sentences);
 }
 
@@ -433,7 +433,9 @@ QString runResultText(const RunResult& result) {
         sentences += Review::tr("Znodes that were included although another client had changed them: %1.")
                          .arg(countText(forced));
     if (vanished > 0) sentences += Review::tr("Another client has deleted %Ln znodes.", nullptr, vanished);
-    if (const int left = int(result.plan->summary.advances.size() - progress.advancedCounters); left > 0)
+
+    const std::size_t needed = result.plan->summary.advances.size() + result.plan->summary.lowCounters.size();
+    if (const int left = int(needed - progress.advancedCounters); left > 0)
         sentences +=
             Review::tr("%Ln sequence counters were not advanced, so numbers may repeat.", nullptr, left);
 

@@ -63,6 +63,8 @@ void UndoMoveReview::planReversal(const PathSet& onlyCopies) {
             discardPlan();
             return report(readingFailureText(made.error()), {});
         }
+        if (adoptCountersOf(*made)) return start();
+
         reversal_ = std::make_shared<plan::Plan>(std::move(*made));
         keepOnlyCopies(onlyCopies);
         Q_EMIT changed();
@@ -73,11 +75,23 @@ void UndoMoveReview::planReversal(const PathSet& onlyCopies) {
         });
 }
 
+// Returns true if the source must be planned again, because the copy has handed out further sequence numbers.
+// The plan that follows is accepted, so that a busy application cannot restart the review forever.
+bool UndoMoveReview::adoptCountersOf(const plan::Plan& reversal) {
+    if (std::exchange(hasAdoptedCounters_, false) || removal_.find() == nullptr || copy_.find() == nullptr)
+        return false;
+
+    const auto raised = zk::undo::withCountersOfCopy(*removal_.find(), *copy_.find(), reversal);
+    if (raised) editRequest().produce = undoRequest(removal_.id, *raised).produce;
+    hasAdoptedCounters_ = raised.has_value();
+    return hasAdoptedCounters_;
+}
+
 bool UndoMoveReview::restoresEverything() const {
     const auto remains = [](const plan::Row& row) {
         return remainsToUndo(row, row.isApplied() ? plan::Outcome::Applied : plan::Outcome::NotAttempted);
     };
-    return std::ranges::none_of(plan().rows, remains);
+    return plan().summary.lowCounters.empty() && std::ranges::none_of(plan().rows, remains);
 }
 
 bool UndoMoveReview::revertsCopy() const {

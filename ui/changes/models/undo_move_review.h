@@ -30,6 +30,7 @@ class UndoMoveReview : public Review {
 
   private:
     void planReversal(const PathSet& onlyCopies);
+    bool adoptCountersOf(const plan::Plan& reversal);
     void keepOnlyCopies(const PathSet& paths);
     void checkSource(const std::function<void(const PathSet& onlyCopies)>& then);
     bool restoresEverything() const;
@@ -43,6 +44,7 @@ class UndoMoveReview : public Review {
     std::shared_ptr<plan::Plan> reversal_; // The plan that reverts the copy.
     PathSet onlyCopies_;                   // These copies stay, because their sources no longer exist.
     int lastIdBeforeRun_ = 0;
+    bool hasAdoptedCounters_ = false; // True if the current attempt was started for that reason.
     // After the copy has been reverted, each of these roots has moved to the same element of
     // `restoredRoots_`.
     std::vector<std::string> revertedRoots_, restoredRoots_;

@@ -4,6 +4,7 @@
 #include "tests/ui/bridge/app_znodes.h"
 #include "ui/changes/models/move_review.h"
 #include "ui/changes/models/review_text.h"
+#include "ui/changes/models/undo_review.h"
 
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>
@@ -172,7 +173,7 @@ TEST_F(Reviews, AnUndoIsPromisedExactlyIfItCanRestoreTheCounters) {
         ASSERT_EQ(apply(), "done");
 
         beginUndo(journal().lastId());
-        EXPECT_NE(reviewWarnings(*review).join(u' ').contains(u"cannot be advanced far enough"), isPromised);
+        EXPECT_NE(reviewWarnings(*review).join(u' ').contains(u"stays lower than at the source"), isPromised);
     }
 }
 
@@ -503,6 +504,32 @@ TEST_F(Reviews, AMoveDeletesOnlyAppliedAndIdenticalRows) {
     EXPECT_EQ(apply(), "Skipped /new/b, Remains /app/a/x, Remains /app/b");
     EXPECT_EQ(tree().size(), 4U);
     EXPECT_FALSE(tree().contains("/c"));
+}
+
+TEST_F(Reviews, AMoveKeepsItsSourceIfACounterStaysLower) {
+    const Tree before = tree();
+    inZooKeeper([](FakeZooKeeper& keeper) {
+        keeper.find("/app/b")->stat.cversion = std::int32_t(4 * zk::subtrees::kMaxCounterSteps);
+    });
+
+    begin<MoveReview>("/app", "/new");
+    EXPECT_EQ(apply(), "Failed /new/b");
+    EXPECT_TRUE(review->status().contains(u"The source was not deleted."));
+    EXPECT_EQ(tree(), before);
+}
+
+TEST_F(Reviews, UndoingAMoveContinuesTheNumbersOfItsDestination) {
+    begin<MoveReview>("/app", "/new");
+    ASSERT_EQ(apply(), "done");
+    inZooKeeper([](FakeZooKeeper& keeper) { keeper.find("/new/b")->stat.cversion = 2 * 70; });
+
+    begin(std::move(undoReviewOf(session, journal().lastId(), {}).value()));
+    ASSERT_TRUE(wait([this] { return review->canApply(); }));
+    EXPECT_EQ(review->plan().summary.counterSteps, 70);
+
+    // This server has no multi, so the advance fails.
+    EXPECT_EQ(apply(), "Failed /app/b");
+    EXPECT_TRUE(review->status().contains(u"was kept"));
 }
 
 TEST_F(Reviews, AMoveChecksThatIdenticalCopiesStillExist) {
