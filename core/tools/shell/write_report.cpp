@@ -9,6 +9,7 @@
 #include "shell/print.h"
 #include "shell/subtrees.h"
 #include "shell/write_command.h"
+#include "subtrees/sequence_counter.h"
 #include "tree/path.h"
 
 #include <boost/json/array.hpp>
@@ -87,7 +88,12 @@ class WriteReport {
     }
 
     bool hasUnknownCounters() const {
-        return source_.lacksCounters && plan_.choices.counters != plan::CounterRule::None;
+        if (!source_.lacksCounters || plan_.choices.counters == plan::CounterRule::None) return false;
+
+        // The only sequential name may have been the folder's own, which the target has replaced.
+        return !source_.isFolder || std::ranges::any_of(plan_.rows, [](const plan::Row& row) {
+            return row.goal == plan::Goal::Write && subtrees::sequenceOf(row.path) >= 0;
+        });
     }
 
     // Returns true if a new znode lacks the quota that its source has, whose limits are never read. An
