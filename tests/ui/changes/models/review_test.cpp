@@ -523,7 +523,7 @@ TEST_F(Reviews, UndoingAMoveContinuesTheNumbersOfItsDestination) {
     ASSERT_EQ(apply(), "done");
     inZooKeeper([](FakeZooKeeper& keeper) { keeper.find("/new/b")->stat.cversion = 2 * 70; });
 
-    begin(std::move(undoReviewOf(session, journal().lastId(), {}).value()));
+    begin(undoReviewOf(session, journal().lastId(), {}).value());
     ASSERT_TRUE(wait([this] { return review->canApply(); }));
     EXPECT_EQ(review->plan().summary.counterSteps, 70);
 
