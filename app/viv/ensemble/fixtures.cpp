@@ -98,6 +98,9 @@ Result<void> importFixture(const ensemble::EnsembleView& lab, const std::string&
         status = ShellLoop(*dialer, options, true, printer).runWords(importWords(argument));
     }
 
+    // A test needs the znodes, even if the file does not record their sequence counters and quotas.
+    if (status == kStatusCannotTell) status = 0;
+
     boost::system::error_code ignored;
     const boost::json::value parsed = boost::json::parse(out.str(), ignored);
     const boost::json::object result = parsed.is_object() ? parsed.get_object() : boost::json::object();

@@ -6,6 +6,7 @@
 #include <atomic>
 #include <condition_variable>
 #include <csignal>
+#include <cstdio>
 #include <mutex>
 
 namespace zk::viv {
@@ -158,6 +159,10 @@ std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command&
     environment.encode = encode_;
     environment.identities = identities_;
     environment.confirm = confirm_;
+    if (confirm_) // Only a terminal can be asked.
+        environment.showProgress = [](const std::string& line) {
+            std::fprintf(stderr, "\r%-79s\r", line.c_str());
+        };
     environment.now = [] {
         return WallTime{std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1)};
     };

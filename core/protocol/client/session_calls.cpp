@@ -1,5 +1,6 @@
 #include "base/error_message.h"
 #include "client/session_call.h"
+#include "client/temporary_identity.h"
 #include "tree/quota_data.h"
 
 #include <algorithm>
@@ -10,6 +11,19 @@ namespace zk::client {
 using jute::CreateMode;
 using jute::ErrorCode;
 using jute::OpCode;
+
+// Returns the ACL, or an empty one, which servers reject, if it would lock the user out; see
+// temporary_identity.h.
+static auto aclToSend(std::vector<jute::Acl> acl, const Options& options, const auto& known) {
+    const auto isTemporary = [](const auto& each) { return each.identity == temporaryIdentity(); };
+    const auto meansUser = [](const jute::Acl& entry) {
+        return entry.id.scheme == "auth" && entry.id.id != kTemporaryUser;
+    };
+    const bool mayHaveLogin = options.sasl || (options.tls && !options.tls->keyStore.location.empty());
+    const bool isOnlyTemporary = !mayHaveLogin && !known.empty() && std::ranges::all_of(known, isTemporary);
+    if (isOnlyTemporary && std::ranges::any_of(acl, meansUser)) acl.clear();
+    return acl;
+}
 
 bool isRead(OpCode op) {
     switch (op) {
@@ -172,7 +186,8 @@ void SessionMachine::create(std::string path, Buffer data, std::vector<jute::Acl
         return refuse(
             refusal(ErrorCode::BadArguments, Core::tr("use createTtl to create a znode with a TTL")),
             errorTo(std::move(done)));
-    const jute::CreateRequest request{toServer(path), std::move(data), std::move(acl),
+    const jute::CreateRequest request{toServer(path), std::move(data),
+                                      aclToSend(std::move(acl), options_, identities_),
                                       static_cast<std::int32_t>(mode)};
     const OpCode op = createCode(mode, OpCode::Create2);
     call<jute::Create2Response, Created>(op, path, request, std::move(done),
@@ -191,7 +206,8 @@ void SessionMachine::createTtl(std::string path, Buffer data, std::vector<jute::
         return refuse(refusal(ErrorCode::BadArguments,
                               Core::tr("createTtl accepts only the modes Ttl and TtlSequential")),
                       errorTo(std::move(done)));
-    const jute::CreateTtlRequest request{toServer(path), std::move(data), std::move(acl),
+    const jute::CreateTtlRequest request{toServer(path), std::move(data),
+                                         aclToSend(std::move(acl), options_, identities_),
                                          static_cast<std::int32_t>(mode), ttl.count()};
     call<jute::Create2Response, Created>(
         OpCode::CreateTtl, path, request, std::move(done),
@@ -272,7 +288,8 @@ void SessionMachine::getAcl(std::string path, Callback<AclAndStat> done) {
 
 void SessionMachine::setAcl(std::string path, std::vector<jute::Acl> acl, std::int32_t version,
                             Callback<jute::Stat> done) {
-    const jute::SetAclRequest request{toServer(path), std::move(acl), version};
+    const jute::SetAclRequest request{toServer(path), aclToSend(std::move(acl), options_, identities_),
+                                      version};
     call<jute::StatResponse, jute::Stat>(OpCode::SetAcl, path, request, std::move(done),
                                          [](jute::StatResponse response) { return response.stat; });
 }
@@ -286,12 +303,13 @@ void SessionMachine::sync(std::string path, Callback<void> done) {
 jute::MultiOp SessionMachine::toWire(const Op& op) const {
     if (const auto* create = std::get_if<CreateOp>(&op)) {
         const auto flags = static_cast<std::int32_t>(create->mode);
+        const auto acl = aclToSend(create->acl, options_, identities_);
         if (hasLifetime(create->mode))
             return {OpCode::CreateTtl,
-                    jute::encode(jute::CreateTtlRequest{toServer(create->path), create->data, create->acl,
+                    jute::encode(jute::CreateTtlRequest{toServer(create->path), create->data, acl,
                                                         flags, create->ttl.count()})};
         return {createCode(create->mode, OpCode::Create),
-                jute::encode(jute::CreateRequest{toServer(create->path), create->data, create->acl, flags})};
+                jute::encode(jute::CreateRequest{toServer(create->path), create->data, acl, flags})};
     }
     if (const auto* remove = std::get_if<DeleteOp>(&op))
         return jute::MultiOp{OpCode::Delete,

@@ -1,5 +1,6 @@
 // cp and import: read their source, and request a plan that writes it at the target.
 #include "formats/import_destination.h"
+#include "formats/subtree_entry.h"
 #include "shell/subtrees.h"
 #include "shell/write_command.h"
 #include "tree/path.h"
@@ -116,6 +117,7 @@ void runImport(const Task& task) {
         // As in cp(1), "folder/." means the folder's contents, so its name is not appended to the target.
         const std::string named = arguments[0].ends_with("/.") ? "/" : place;
         const std::string target = arguments.size() > 1 ? *targetArgument(task, arguments[1], named) : place;
+        file.branch.lacksCounters = file.importWarning == formats::missingCountersWarning();
         copyTo(task, std::move(file.branch), place, target,
                formats::joinWarnings(file.warning, file.importWarning));
     });

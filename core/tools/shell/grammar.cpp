@@ -109,7 +109,8 @@ constexpr Spec kSpecs[] = {
      "Copy a znode with its ACL. -r copies the whole subtree, -f overwrites znodes that differ, -n (or "
      "--dry-run) only prints what would change, --values-only copies no ACLs. --delete deletes the znodes "
      "that the source lacks. --keep-acls keeps the target's protection, and --prefer-acl chooses between two "
-     "protected ACLs. --no-counters advances no sequence counters, and --all-counters advances all.",
+     "protected ACLs. --no-counters advances no sequence counters, and --all-counters also advances "
+     "those of existing empty znodes.",
      "r f n delete keep-acls prefer-acl=text no-counters all-counters values-only", 2, 2, true},
     {Verb::Diff, "diff", "path|file|folder path|file|folder",
      "Compare the values and ACLs of two subtrees. Either can be an export file or a folder; write an "
@@ -141,8 +142,8 @@ constexpr Spec kSpecs[] = {
      "Create the znodes of an export file or a folder, at their original path or at the given one. -f "
      "overwrites znodes that differ, -n (or --dry-run) only prints what would change. --delete deletes the "
      "znodes that the source lacks. --keep-acls keeps the target's protection, and --prefer-acl chooses "
-     "between two protected ACLs. --no-counters advances no sequence counters, and --all-counters advances "
-     "all.",
+     "between two protected ACLs. --no-counters advances no sequence counters, and --all-counters also "
+     "advances those of existing empty znodes.",
      "f n delete keep-acls prefer-acl=text no-counters all-counters", 1, 2, false},
     {Verb::Replace, "replace", "[-n] [-i] [-regex] path old new",
      "Replace text in all values of a subtree. -n (or --dry-run) only prints the lines that would change, -i "

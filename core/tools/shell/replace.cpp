@@ -34,6 +34,7 @@ Result<WriteCommand> replacementCommand(const Task& task, subtrees::SubtreeConte
     const bool printsOmissions = !task.environment.console || task.command.has("n");
     for (const auto& [path, reason, expected] : write.source.omissions) {
         if (!expected) ++write.source.leftOut;
+        if (!expected && unread.contains(path)) ++write.unsearched;
         if (expected && printsOmissions && !unread.contains(path))
             write.request.warnings.push_back(Core::tr("%1 was not searched: %2", path, reason));
     }

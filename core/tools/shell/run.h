@@ -59,6 +59,8 @@ struct Environment {
     std::vector<client::Identity> identities = {};
     // It is called through `background`. If it is null, as for a script, commands proceed without asking.
     Confirm confirm = {};
+    // Shows a line that replaces the previous one, on the client's thread. It may be null.
+    std::function<void(const std::string& line)> showProgress = {};
 };
 
 struct Runner {

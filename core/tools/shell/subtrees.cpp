@@ -40,21 +40,40 @@ void deliverSubtree(const Task& task, subtrees::SubtreeContents source,
     task.fail("Refused", Core::tr("%1 is an ephemeral znode, which cannot be copied or exported.", root));
 }
 
+// Returns a function that shows the progress of a long advance of sequence counters, if it has changed. It
+// clears the line once the executor has ended.
+std::function<void()> counterProgress(const Task& task, const std::shared_ptr<plan::Executor>& executor) {
+    constexpr std::int64_t kNotableSteps = 20'000;
+    const std::int64_t total = executor->plan().summary.counterSteps;
+    if (!task.environment.showProgress || total < kNotableSteps) return [] {};
+
+    return [show = task.environment.showProgress, executor, total, shown = std::make_shared<std::string>()] {
+        const plan::Progress& progress = executor->progress();
+        std::string line;
+        if (!progress.hasEnded() && progress.counterSteps > 0)
+            line = fmt::format("Advancing sequence counters: {}% of {} steps. Press Ctrl-C to stop.",
+                               100 * progress.counterSteps / total, total);
+        if (std::exchange(*shown, line) != line) show(line);
+    };
+}
+
 // Keeps a request outstanding until the executor has ended, so that cancelling the client's requests wakes an
 // executor that is waiting to reconnect.
 void awaitExecutor(client::Client& client, const std::shared_ptr<plan::Executor>& executor,
-                   const std::shared_ptr<bool>& sessionEnded, const OnApplied& then) {
+                   const std::shared_ptr<bool>& sessionEnded, const std::function<void()>& showProgress,
+                   const OnApplied& then) {
     executor->stop(client); // This has no effect unless the task has been stopped or the session has ended.
+    showProgress();
     if (executor->progress().hasEnded()) {
         executor->giveUp(); // The command ends now, so it cannot verify lost writes later.
         return then(executor);
     }
 
-    client.exists("/", nullptr, [&client, executor, sessionEnded, then](const auto& stat) {
+    client.exists("/", nullptr, [&client, executor, sessionEnded, showProgress, then](const auto& stat) {
         if (!stat && (client::is(stat.error(), jute::ErrorCode::SessionExpired) ||
                       client::is(stat.error(), jute::ErrorCode::AuthFailed)))
             *sessionEnded = true;
-        awaitExecutor(client, executor, sessionEnded, then);
+        awaitExecutor(client, executor, sessionEnded, showProgress, then);
     });
 }
 
@@ -115,7 +134,7 @@ void applyPlan(const Task& task, std::shared_ptr<const plan::Plan> plan,
         [stopped = task.stopped, sessionEnded] { return *sessionEnded || scheduling::isStopped(stopped); });
 
     executor->start(task.client);
-    awaitExecutor(task.client, executor, sessionEnded, then);
+    awaitExecutor(task.client, executor, sessionEnded, counterProgress(task, executor), then);
 }
 
 void readSubtree(const Task& task, const std::string& root, bool recursive,

@@ -24,6 +24,7 @@ struct WriteCommand {
 
     std::optional<Verdict> search = {};                   // For replace, it states what was searched.
     std::map<std::string, std::string> changedLines = {}; // For replace -n, it has the text for each path.
+    std::size_t unsearched = 0; // For replace, these znodes of `source.leftOut` could not be read.
 };
 
 // Gives the result of plan::planWrite() for a WriteCommand the selection that the command's options imply,

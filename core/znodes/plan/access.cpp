@@ -79,13 +79,8 @@ bool Access::has(const Acl& acl, std::int32_t permissions) const {
     return identities.empty() ? mayHave(&acl, permissions) : tree::permits(acl, permissions, identities);
 }
 
-jute::Id Access::grantee() const {
-    if (isAuthenticated(identities)) return {"auth", ""};
-
-    // Apache ZooKeeper rejects entries with an IPv6 address.
-    const auto address = std::ranges::find(identities, "ip", &jute::Id::scheme);
-    const bool usable = address != identities.end() && address->id.find(':') == std::string::npos;
-    return usable ? *address : jute::openAcl().front().id;
+bool Access::isAnonymous() const {
+    return !isAuthenticated(identities);
 }
 
 bool isUnfinished(const Buffer& value, const Acl& acl, const SeenState& seen) {
@@ -93,7 +88,7 @@ bool isUnfinished(const Buffer& value, const Acl& acl, const SeenState& seen) {
     const bool hasOriginalAcl = seen.acl != nullptr && seen.revision.aversion == 0;
     if (!hasOriginalAcl || !isTemporaryAcl(*seen.acl, acl)) return false;
 
-    // It is created either empty or with its value, and the value is set at most once.
+    // Earlier releases may have created it without its value, and the value is set at most once.
     const bool isWithheld = seen.revision.version == 0 && seen.bytes == 0;
     const bool hasValue =
         !seen.valueDiffers && static_cast<std::size_t>(seen.bytes) == (value ? value->size() : 0);

@@ -2,9 +2,9 @@
 //
 // If a znode's ACL would prevent the rest of an operation, or would not protect its value in time, the znode
 // first gets a temporary ACL. That consists of the wanted entries and one entry for the connection's own
-// identity, which never grants reading. If other clients may share the identity, a protected value is
-// withheld until just before the wanted ACL is set. A stopped operation leaves the entry in place, so that
-// repeating the operation can finish it.
+// identity, which never grants reading. An anonymous connection gets an identity for this purpose
+// (client/temporary_identity.h). A stopped operation leaves the entry in place, so that repeating the
+// operation can finish it.
 #pragma once
 
 #include "plan/row.h"
@@ -26,8 +26,8 @@ struct Access {
     bool mayHave(const Acl* acl, std::int32_t permissions) const;
     // Like mayHave(), but it does not rely on the user name of a digest, whose password may differ.
     bool has(const Acl& acl, std::int32_t permissions) const;
-    // Returns the identity for a temporary ACL entry.
-    jute::Id grantee() const;
+    // Returns true unless the connection is known to have an identity other than its address.
+    bool isAnonymous() const;
 };
 
 // The permissions of a temporary ACL entry.

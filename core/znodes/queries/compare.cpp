@@ -2,9 +2,11 @@
 
 #include "acts/hidden_digests.h"
 #include "acts/znode_kind.h"
+#include "subtrees/sequence_counter.h"
 #include "tree/path.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 namespace zk::queries {
@@ -43,6 +45,12 @@ struct ComparedPath {
 
     bool foundOnBoth() const {
         return znode.left.status == ReplyStatus::Present && znode.right.status == ReplyStatus::Present;
+    }
+    // Returns the side whose sequence counter is known to be higher.
+    std::optional<WhichSide> higherCounter() const {
+        const auto &left = znode.left.counter, &right = znode.right.counter;
+        if (!foundOnBoth() || !left || !right || left == right) return {};
+        return left > right ? WhichSide::Left : WhichSide::Right;
     }
     bool needsValues() const {
         return foundOnBoth() && znode.left.stat.dataLength == znode.right.stat.dataLength;
@@ -84,9 +92,10 @@ std::optional<Difference> differenceAt(const ComparedPath& each) {
 // A znode whose children remain to be compared.
 struct ComparedParent {
     std::string path;
-    bool differs = false;               // True if it has been counted as a difference.
-    bool isIncomplete = false;          // True if it has been counted as unreadable.
-    PerSide<std::size_t> expected = {}; // The numbers of children according to the stats.
+    bool differs = false;                        // True if it has been counted as a difference.
+    bool isIncomplete = false;                   // True if it has been counted as unreadable.
+    PerSide<std::size_t> expected = {};          // The numbers of children according to the stats.
+    std::optional<WhichSide> higherCounter = {}; // It matters only if that side has sequential children.
     bool listed = false;
     PerSide<std::string> children = {}; // See ZnodeReply::children.
     PerSide<std::size_t> offset = {};   // The position of the next name in `children`.
@@ -94,6 +103,11 @@ struct ComparedParent {
     std::string_view nextName(WhichSide side) const {
         const std::string_view rest = std::string_view(children[side]).substr(offset[side]);
         return rest.substr(0, rest.find('/'));
+    }
+    bool hasSequentialChild(WhichSide side) const {
+        return std::ranges::any_of(std::views::split(children[side], '/'), [](const auto& name) {
+            return subtrees::sequenceOf(std::string_view(name.begin(), name.end())) >= 0;
+        });
     }
     // Merges the two sorted lists, one name per call. Returns null after the last name.
     std::optional<ComparedPath> takeChild() {
@@ -158,6 +172,14 @@ class SubtreeComparison : public std::enable_shared_from_this<SubtreeComparison>
         if (difference && difference->problem) ++counts_.unreadable;
         if (each.foundOnBoth() && (left.acl.empty() || right.acl.empty())) ++counts_.withoutAcl;
         if (!difference && !each.foundOnBoth()) ++counts_.implied;
+    }
+
+    void countDifferentCounter(const std::string& path, WhichSide higher) {
+        const WhichSide copy = scope_.files.right && !scope_.files.left ? WhichSide::Left : WhichSide::Right;
+        if (higher == copy)
+            ++counts_.higherCounters;
+        else if (++counts_.lowerCounters == 1)
+            counts_.firstLowerCounter = scope_.pathOn(copy, path);
     }
 
     // Starts a batch for one side. `index` identifies the path or parent that a query belongs to.
@@ -267,8 +289,10 @@ class SubtreeComparison : public std::enable_shared_from_this<SubtreeComparison>
             if (left.status == ReplyStatus::Denied || right.status == ReplyStatus::Denied) continue;
             const PerSide<std::size_t> children{static_cast<std::size_t>(left.stat.numChildren),
                                                 static_cast<std::size_t>(right.stat.numChildren)};
+            const std::optional<WhichSide> higher = each.higherCounter();
+            if (higher && children[*higher] == 0) countDifferentCounter(each.path, *higher);
             if (children.left > 0 || children.right > 0)
-                parents_.push_back({each.path, differs, isIncomplete, children});
+                parents_.push_back({each.path, differs, isIncomplete, children, higher});
         }
 
         if (options_.progressed) options_.progressed(counts_);
@@ -321,8 +345,11 @@ class SubtreeComparison : public std::enable_shared_from_this<SubtreeComparison>
                 parent.listed = true;
             });
 
-        for (std::size_t index = firstListed_; index < parents_.size(); ++index)
-            parents_[index].listed = true;
+        for (ComparedParent& parent : parents_ | std::views::drop(firstListed_)) {
+            parent.listed = true;
+            if (parent.higherCounter && parent.hasSequentialChild(*parent.higherCounter))
+                countDifferentCounter(parent.path, *parent.higherCounter);
+        }
         next_ = &SubtreeComparison::startBatch;
     }
 
@@ -401,6 +428,19 @@ Verdict CompareResult::verdict() const {
         made.omit({"partial-file",
                    Core::tr("The file or folder lacks znodes that were skipped when it was written or read."),
                    Core::tr("Compare with a complete export.")});
+    // Whether a lower counter matters depends on the applications, which a comparison cannot see.
+    if (lowerCounters > 0)
+        made.omit({"lower-counters",
+                   Core::tr("%1 sequence {counter is|counters are} lower than on the other side, starting "
+                            "with that of %2. The numbers of sequential znodes there may repeat.",
+                            lowerCounters, firstLowerCounter)});
+    if (higherCounters > 0)
+        made.omit(
+            {"other-counters",
+             Core::tr("%1 sequence {counter is|counters are} lower in the first subtree, or in the file.",
+                      higherCounters),
+             {},
+             NarrowsScope});
     if (withoutAcl > 0)
         made.omit(
             {"no-acls",

@@ -66,6 +66,10 @@ struct CompareResult {
     std::size_t withoutAcl = 0; // The znodes whose ACL a file does not contain.
     std::size_t implied = 0;    // The ancestors that a file does not contain, although it has descendants.
     bool fileIsPartial = false; // True if znodes were skipped when a compared file was written or read.
+    // The znodes that may number their children, and whose sequence counter is lower or higher in the copy.
+    // The copy is the right side, unless only that side is a file.
+    std::size_t lowerCounters = 0, higherCounters = 0;
+    std::string firstLowerCounter = {}; // The path in the copy.
 
     // Returns the verdict of a finished comparison.
     Verdict verdict() const;

@@ -1,5 +1,6 @@
 #include "queries/compare_reader.h"
 
+#include "subtrees/sequence_counter.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -42,6 +43,7 @@ class ServerQueryBatch {
             if (!result) return failed(reply, result.error());
             reply.status = ZnodeReply::Status::Present;
             reply.stat = result->stat;
+            reply.counter = subtrees::counterOf(result->stat);
             fillReply(reply, std::move(*result));
         };
 
@@ -94,6 +96,7 @@ ZnodeReply replyFromFile(const subtrees::SubtreeContents& file, const ZnodeQuery
         reply.status = ZnodeReply::Status::Present;
         reply.stat.ephemeralOwner = image.stat.ephemeralOwner;
         reply.stat.dataLength = static_cast<std::int32_t>(image.bytes ? image.bytes->size() : 0);
+        reply.counter = subtrees::recordedCounter(image);
         if (query.property == ZnodeQuery::Property::Acl) reply.acl = image.acl;
         if (query.property == ZnodeQuery::Property::Value) reply.value = image.bytes;
         znodes.advance(1);

@@ -30,6 +30,7 @@ struct ZnodeReply {
     Buffer value;
     // Holds the sorted names, each followed by a slash. This takes far less memory than one string per name.
     std::string children;
+    std::optional<std::int64_t> counter = {}; // The sequence counter. A file may not record it.
 };
 
 using ZnodeQueries = std::vector<ZnodeQuery>;

@@ -35,6 +35,7 @@ struct SubtreeContents {
     bool isFolder = false; // True if it was read from a folder, where null and empty values look the same.
     // The chroot to which the paths are relative. It is "" for full paths, and not set if it is unknown.
     std::optional<std::string> chroot = {};
+    bool lacksCounters = false; // True if it does not record sequence counters that it may need.
 };
 
 // Returns a warning that names the quotas which a copy or an export omits, or an empty message.

@@ -120,7 +120,8 @@ void Journal::undoAlone(const Entry& entry, bool asks) {
 
         // The last row is the znode, and the others are its ancestors.
         const plan::Row& row = made->rows.back();
-        const bool isPlain = row.isApplied() && !row.isExpectedToFail();
+        const bool affectsCounters = !made->summary.advances.empty() || !made->summary.lowCounters.empty();
+        const bool isPlain = row.isApplied() && !row.isExpectedToFail() && !affectsCounters;
         if (isPlain && !asks) return applyAlone(id, std::move(*made));
 
         setStage(id, Stage::Done);

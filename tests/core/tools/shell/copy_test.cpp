@@ -78,13 +78,40 @@ TEST_F(ShellWrites, ExportsKeepSequenceCounters) {
         EXPECT_TRUE(mentions(run("create -s /" + name + "/ids/n-"), "n-0000000003"));
     }
 
-    EXPECT_TRUE(mentions(run("import @/a.txt /existing"), "--all-counters. This creates and deletes 3 "));
+    EXPECT_TRUE(mentions(run("import -n @/a.txt /existing", kStatusFailed), "--all-counters"));
+    EXPECT_TRUE(mentions(run("import --json @/a.txt /existing", kStatusFailed),
+                         R"("lowCounters":["/existing/ids"])"));
     run("import --all-counters @/a.txt /existing");
     EXPECT_TRUE(mentions(run("create -s /existing/ids/n-"), "n-0000000003"));
 
     EXPECT_FALSE(mentions(run("export --no-counters /app"), "  counter "));
     run("export --no-counters /app @/old");
-    EXPECT_TRUE(mentions(run("import @/old /old"), "may repeat"));
+    EXPECT_TRUE(mentions(run("import @/old /old", kStatusCannotTell), "may repeat"));
+    run("import --no-counters @/old /accepted");
+}
+
+TEST_F(ShellWrites, DiffReportsALowerCounterIfTheZnodeMayNumberItsChildren) {
+    writeFile("source", "vivarium-branch 3\n/a\n  counter 9\n/a/ids\n  counter 5\n"
+                        "/a/queue\n  counter 8\n/a/queue/job-0000000007\n");
+    run("import @/source");
+    run("import --no-counters @/source /b");
+    run("cp -r /a /c");
+
+    EXPECT_TRUE(mentions(runOn(*session, "diff /a /b").err, "2 sequence counters are lower than"));
+    EXPECT_TRUE(mentions(runOn(*session, "diff /b file:@/source").err, "2 sequence counters are lower than"));
+    EXPECT_TRUE(mentions(runOn(*session, "diff /b /a").err, "lower in the first subtree"));
+    EXPECT_EQ(runOn(*session, "diff /a /c").err, "");
+}
+
+TEST_F(ShellWrites, AnAnonymousCopyDoesNotMakeAuthEntriesValid) {
+    writeFile("fixed", "vivarium-branch 1\n/a\n  acl world:anyone:r\n/a/b\n");
+    run("import @/fixed");
+    EXPECT_EQ(aclOf("/a").size(), 1U);
+
+    run("create /mine x auth::cdrwa", kStatusFailed);
+    run("create /open x");
+    run("setAcl /open auth::cdrwa", kStatusFailed);
+    EXPECT_EQ(aclOf("/open"), jute::openAcl());
 }
 
 TEST_F(ShellWrites, AReusedSequenceNumberGetsAWarningWithAndWithoutForce) {
@@ -104,7 +131,7 @@ TEST_F(ShellWrites, AHandwrittenFileWarnsOnlyIfItHasSequentialNames) {
     writeFile("plain", "vivarium-branch 1\n/a\n/a/b\n");
     writeFile("queue", "vivarium-branch 1\n/q\n/q/n-0000000000\n");
     EXPECT_FALSE(mentions(run("import @/plain"), "may repeat"));
-    EXPECT_TRUE(mentions(run("import @/queue"), "may repeat"));
+    EXPECT_TRUE(mentions(run("import @/queue", kStatusCannotTell), "may repeat"));
 
     for (const std::string invalid : {"-1", "x", "2147483648", "1\n  counter 2"}) {
         writeFile("invalid", "vivarium-branch 3\n/c\n  counter " + invalid + "\n");
@@ -115,8 +142,11 @@ TEST_F(ShellWrites, AHandwrittenFileWarnsOnlyIfItHasSequentialNames) {
 TEST_F(ShellWrites, OmittedQuotasAreReported) {
     run("create /shop");
     run("setquota -n 5 /shop");
-    for (const char* line : {"export / @/all", "import @/all /backup", "cp -r /shop /copy"})
-        EXPECT_TRUE(mentions(run(line), "Znodes with a quota: /shop."));
+    EXPECT_TRUE(mentions(run("export / @/all"), "Znodes with a quota: /shop."));
+    for (const char* line : {"import @/all /backup", "cp -rn /shop /copy", "cp -r /shop /copy"})
+        EXPECT_TRUE(mentions(run(line, kStatusCannotTell), "Znodes with a quota: /shop."));
+
+    run("cp -rf /shop /copy"); // An existing znode keeps its own limits.
 }
 
 TEST_F(ShellWrites, AQuotaIsRefusedBelowAChroot) {

@@ -123,7 +123,7 @@ TEST_F(ShellWrites, ACopyDoesNotWriteToAnEphemeralZnode) {
 TEST_F(ShellWrites, ADryRunPredictsNoFailureBelowAnUnreadableParent) {
     run("create /drop x world:anyone:cd");
     writeFile("conf/a", "1");
-    const std::string prediction = run("import -n @/conf /drop/conf", kStatusFailed);
+    const std::string prediction = run("import -n @/conf /drop/conf", kStatusCannotTell);
     EXPECT_TRUE(mentions(prediction, "unknown: 2"));
     EXPECT_TRUE(mentions(prediction, "Would widen access to /drop/conf"));
     EXPECT_FALSE(mentions(prediction, "fail"));
@@ -132,7 +132,7 @@ TEST_F(ShellWrites, ADryRunPredictsNoFailureBelowAnUnreadableParent) {
 
 TEST_F(ShellWrites, OnlyAnImportMentionsTheCountersOfAFolder) {
     writeFile("conf/user-0000002000", "1");
-    EXPECT_TRUE(mentions(run("import @/conf /conf"), "2000 temporary children were created"));
+    EXPECT_TRUE(mentions(run("import @/conf /conf", kStatusCannotTell), "may repeat"));
     EXPECT_FALSE(mentions(run("diff /conf file:@/conf"), "repeat"));
 }
 

@@ -47,7 +47,7 @@ TEST_F(ShellWrites, ReplaceKeepsCompressionAndListsWhatItCannotRewrite) {
                              "Omitted /app/binary:", "Omitted /app/escaped:", "/app/opaque was not searched"})
         EXPECT_TRUE(mentions(output, part));
     EXPECT_FALSE(mentions(output, "counter"));
-    EXPECT_TRUE(mentions(run("replace /app missing x"), "Overwritten: 0,"));
+    EXPECT_TRUE(mentions(run("replace /app missing x", kStatusCannotTell), "Overwritten: 0,"));
 }
 
 TEST_F(ShellWrites, ReplaceNeverRevertsAnotherClientsChange) {

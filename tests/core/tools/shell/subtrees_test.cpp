@@ -205,7 +205,8 @@ TEST_F(ShellSubtrees, ExportAndImportRoundTrip) {
     for (const char* name : {"app.txt", "app.JSON"}) {
         EXPECT_TRUE(type("export /app " + file(name)).out.starts_with("Exported 4 znodes"));
         const std::string target = std::string("/") + name;
-        EXPECT_EQ(type("import " + file(name) + " " + target).status, kStatusOk);
+        // The fake server has no stats, so the file has no counters.
+        EXPECT_EQ(type("import --no-counters " + file(name) + " " + target).status, kStatusOk);
         EXPECT_EQ(type("diff /app " + target).status, kStatusOk);
     }
     EXPECT_EQ(type("export /app").out, contents("app.txt"));
