@@ -21,6 +21,8 @@ class LineReader {
     virtual bool isTerminal() const = 0;
     // Returns why read() stopped before the end of the input, or an empty message.
     virtual Sentence problem() const { return {}; }
+    // Discards the lines that were pasted into a terminal or typed ahead. Returns true if there were any.
+    virtual bool discardWaitingLines() { return false; }
     // Any thread, after something else was printed: the prompt and what has been typed stand there again.
     virtual void redraw() {}
 };

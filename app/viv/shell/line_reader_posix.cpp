@@ -9,6 +9,7 @@
 #include <fcntl.h>
 #include <histedit.h>
 #include <langinfo.h>
+#include <poll.h>
 #include <pthread.h>
 #include <sys/ioctl.h>
 #include <termios.h>
@@ -144,6 +145,18 @@ class TerminalReader : public LineReader {
         return line;
     }
     bool isTerminal() const override { return true; }
+    // A long paste arrives in pieces, so this reads until the terminal has been quiet for a moment.
+    bool discardWaitingLines() override {
+        constexpr int kQuietMs = 200;
+        if (!hasPendingInput()) return false;
+
+        pollfd input{STDIN_FILENO, POLLIN, 0};
+        char piece[kTypeAheadBytes + 1];
+        while (::poll(&input, 1, kQuietMs) > 0 && ::read(STDIN_FILENO, piece, sizeof piece) > 0) {
+        }
+        ::tcflush(STDIN_FILENO, TCIFLUSH);
+        return true;
+    }
     // As after a pause (Ctrl+Z, fg): libedit draws its line anew when the process is told to go on.
     void redraw() override {
         if (reading_) ::pthread_kill(thread_, SIGCONT);

@@ -4,6 +4,8 @@
 
 #include "viv/common/system_windows.h"
 
+#include <conio.h>
+
 #include <iostream>
 
 namespace zk::viv {
@@ -28,6 +30,9 @@ class ConsoleReader : public LineReader {
         return utf8(line.erase(line.find_last_not_of(L"\r\n") + 1));
     }
     bool isTerminal() const override { return true; }
+    bool discardWaitingLines() override {
+        return _kbhit() != 0 && FlushConsoleInputBuffer(GetStdHandle(STD_INPUT_HANDLE));
+    }
 };
 
 } // namespace

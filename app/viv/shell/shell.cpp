@@ -30,7 +30,7 @@ constexpr std::chrono::seconds kAskPatience{1};
 struct ShellArguments {
     std::string servers = "127.0.0.1:2181";
     int timeoutMs = 30000;
-    bool readOnly = false, json = false;
+    bool readOnly = false, json = false, keepGoing = false;
     AuthArguments auth;
     TlsArguments tls;
 };
@@ -94,6 +94,11 @@ Sentence whyNoServer(const client::ConnectString& connect, const std::optional<T
     return {};
 }
 
+OnFailure onFailureOf(const ShellArguments& arguments) {
+    if (arguments.keepGoing) return OnFailure::KeepGoing;
+    return std::getenv("VIV_AS_ZKCLI") != nullptr ? OnFailure::AsZkCli : OnFailure::Stop;
+}
+
 int runShell(const ShellArguments& arguments, const std::vector<std::string>& words,
              const ensemble::AddressFilter& mayDial) {
     auto options = toOptions(arguments);
@@ -140,7 +145,7 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
         makeTerminalReader([&loop](const std::string& line) { return loop.complete(line); }, historyFile());
     if (reader->isTerminal())
         printer.print("Connecting to " + arguments.servers + ". Type \"help\" to list the commands.\n");
-    return loop.runLines(*reader);
+    return loop.runLines(*reader, onFailureOf(arguments));
 }
 
 } // namespace
@@ -164,6 +169,10 @@ void addShellCommand(CLI::App& program, Action& chosen, const ensemble::AddressF
     addAuthOptions(*shell, arguments->auth);
     shell->add_flag("-r,--read-only", arguments->readOnly,
                     "Reject write commands, and allow connections to a server that is in read-only mode");
+    shell->add_flag(
+        "--keep-going", arguments->keepGoing,
+        "Run the rest of a script after a command has failed, and exit with the status of the last "
+        "failure");
     const std::string waits =
         "Accepted for compatibility with zkCli.sh; commands always wait for the connection";
     shell->add_flag("--waitforconnection", waits);
@@ -172,10 +181,12 @@ void addShellCommand(CLI::App& program, Action& chosen, const ensemble::AddressF
     shell->footer(
         "To run a single command, add it after the options. Without a command, the "
         "shell reads commands from the terminal or standard input. To list the commands, run: viv shell "
-        "help\n\nExit status (for a script, that of the last command that failed):\n  0    success\n  1    "
+        "help\n\nA script stops at the first command whose status is not 0, and exits with that status.\n\n"
+        "Exit status:\n  0    success\n  1    "
         "the server rejected the command, the login failed, or the connection was lost\n  2    invalid "
         "options or arguments\n  "
-        "3    cannot connect to a server\n  127  unknown command\n  130  the command was interrupted\n"
+        "3    cannot connect to a server\n  5    the result is incomplete, because some data could not be "
+        "examined\n  127  unknown command\n  130  the command was interrupted\n"
         "diff exits with 0 if the subtrees are equal, 1 if they differ, and 2 if it fails.");
     shell->prefix_command();
     shell->callback([arguments, shell, &chosen, &mayDial] {

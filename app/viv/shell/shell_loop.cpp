@@ -1,5 +1,6 @@
 #include "viv/shell/shell_loop.h"
 
+#include "base/parse.h"
 #include "client/target.h"
 #include "shell/complete.h"
 #include "shell/print.h"
@@ -27,6 +28,32 @@ std::string_view stateWord(client::SessionState state) {
     case client::SessionState::Closed: return "CLOSED";
     }
     return "UNKNOWN";
+}
+
+// Returns the kind of command that a line names, even if the line is invalid, or null.
+const shell::Spec* specOf(std::string_view line, const shell::Interpreter::Step& step) {
+    if (const auto* const command = std::get_if<shell::Command>(&step)) return command->spec;
+
+    line = trimmed(line);
+    return shell::findSpec(line.substr(0, line.find_first_of(" \t")));
+}
+
+// Returns true if Apache's shell has this command with these options, and it works on znodes.
+bool isApacheZnodeCommand(const shell::Spec* spec, const shell::Interpreter::Step& step) {
+    if (spec == nullptr || shell::isExtension(spec->verb)) return false;
+    if (spec->verb == shell::Verb::Config || spec->verb == shell::Verb::Reconfig) return true;
+
+    const auto* const command = std::get_if<shell::Command>(&step);
+    const bool hasOwnOption =
+        command != nullptr && (command->has("file") || command->has("-decode") || command->has("p"));
+    return spec->path && !hasOwnOption;
+}
+
+// Returns true if the lines after a failed one may run.
+bool continuesAfter(int status, bool isApacheCommand, OnFailure onFailure) {
+    if (status == kStatusInterrupted) return false;
+    if (onFailure == OnFailure::AsZkCli) return isApacheCommand && status != kStatusNoConnection;
+    return onFailure == OnFailure::KeepGoing;
 }
 
 // Adds the line number to the error for an invalid command. The errors of a server name the znode instead,
@@ -141,7 +168,7 @@ int ShellLoop::runWords(const std::vector<std::string>& words) {
     return carryOut(step);
 }
 
-int ShellLoop::runLines(LineReader& reader) {
+int ShellLoop::runLines(LineReader& reader, OnFailure onFailure) {
     int status = kStatusOk;
     readsLines_ = true;
     if (reader.isTerminal()) printer_.reads(&reader);
@@ -150,9 +177,23 @@ int ShellLoop::runLines(LineReader& reader) {
         const auto line = reader.read(reader.isTerminal() ? prompt() : std::string());
         if (!line) break;
         if (!reader.isTerminal()) ++scriptLine_;
-        if (const int result = carryOut(interpreter_.read(*line)); result != kStatusOk)
-            status = result;
-        if (status == kStatusInterrupted && !reader.isTerminal()) break; // Ctrl-C ends a script.
+        const shell::Interpreter::Step step = interpreter_.read(*line);
+        const int result = carryOut(step);
+        if (result == kStatusOk) continue;
+
+        status = result;
+        const shell::Spec* const spec = specOf(*line, step);
+        if (continuesAfter(status, isApacheZnodeCommand(spec, step), onFailure)) {
+            // The next lines are meant for other servers than those of the current session.
+            if (spec != nullptr && spec->verb == shell::Verb::Connect) session_.reset();
+        } else if (!reader.isTerminal()) {
+            const char* const advice =
+                status == kStatusInterrupted ? "\n" : " To continue after failures, add --keep-going.\n";
+            printer_.print({}, "The script stopped at line " + std::to_string(scriptLine_) + "." + advice);
+            break;
+        } else if (reader.discardWaitingLines()) {
+            printer_.print({}, "The remaining lines were not run, because this command failed.\n");
+        }
     }
     scriptLine_ = 0;
     printer_.reads(nullptr);

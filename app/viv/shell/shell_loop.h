@@ -42,6 +42,14 @@ class Printer {
     LineReader* terminal_ = nullptr;
 };
 
+// What happens to the remaining lines of a script, or of a paste, after a command ends with another status
+// than 0.
+enum class OnFailure {
+    Stop,
+    KeepGoing,
+    AsZkCli, // They run only if the command is one of the znode commands of Apache's shell.
+};
+
 class ShellLoop {
   public:
     // The printer outlives the dialer, and the dialer this.
@@ -72,8 +80,9 @@ class ShellLoop {
 
     // One command; its exit status.
     int runWords(const std::vector<std::string>& words);
-    // Lines until quit or the end of the input; the status of the last one that failed.
-    int runLines(LineReader& reader);
+    // Runs lines until quit, the end of the input, or a failure that stops a script. Returns the status of
+    // the last line that failed. A terminal's session outlasts failures, and its status is 0.
+    int runLines(LineReader& reader, OnFailure onFailure = OnFailure::Stop);
     // For the reader's completer.
     std::vector<std::string> complete(const std::string& line);
 

@@ -1,10 +1,12 @@
 #include "viv/shell/shell_loop.h"
 
 #include "fake_dialer.h"
+#include "tests/seeds.h"
 
 #include <gtest/gtest.h>
 
 #include <csignal>
+#include <random>
 #include <sstream>
 
 namespace zk::viv {
@@ -42,9 +44,9 @@ struct Room {
         options.connect = *client::parseConnectString("one:2181,two:2182/app");
         loop = std::make_unique<ShellLoop>(dialer, options, json, printer, 20ms);
     }
-    int type(std::vector<std::string> lines) {
+    int type(std::vector<std::string> lines, OnFailure onFailure = OnFailure::Stop) {
         Typed reader(std::move(lines), false);
-        return loop->runLines(reader);
+        return loop->runLines(reader, onFailure);
     }
 };
 
@@ -56,11 +58,57 @@ TEST(ShellLoop, RunsLinesUntilTheEnd) {
     EXPECT_EQ(room.out.str(), "Created /a\ntwo words\n");
 }
 
-TEST(ShellLoop, TheStatusOfAScriptIsThatOfTheLastFailure) {
-    Room room;
-    EXPECT_EQ(room.type({"get /zz", "ls /"}), kStatusFailed);
-    EXPECT_EQ(room.type({"get /zz", "nonsense", "ls /"}), kStatusUnknownCommand);
-    EXPECT_EQ(room.type({"set '/a"}), kStatusUsage);
+TEST(ShellLoop, NoLineRunsAfterAFailureUnlessTheScriptAllowsIt) {
+    struct Line {
+        const char* text;
+        int status;
+        bool zkCliContinues;
+    };
+    const Line kinds[] = {{"ls /", kStatusOk, true},
+                          {"# comment", kStatusOk, true},
+                          {"get /missing", kStatusFailed, true},
+                          {"delete /missing", kStatusFailed, true},
+                          {"  set '/a", kStatusUsage, true},
+                          {"get -file saved /missing", kStatusFailed, false},
+                          {"export /missing", kStatusFailed, false},
+                          {"cp /missing /copy", kStatusFailed, false},
+                          {"addauth digest", kStatusUsage, false},
+                          {"conect other:2181", kStatusUnknownCommand, false}};
+    for (const unsigned seed : test::SeedRange(150)) {
+        std::mt19937 random(seed);
+        const auto onFailure = static_cast<OnFailure>(seed % 3);
+        std::vector<std::string> script;
+        int status = kStatusOk;
+        std::size_t created = 0, stoppedAt = 0;
+        for (int number = 0; number < 4; ++number) {
+            const Line& line = kinds[random() % 2 == 0 ? 0 : random() % std::size(kinds)];
+            script.insert(script.end(), {line.text, "create /n" + std::to_string(number)});
+            if (stoppedAt > 0) continue;
+
+            if (line.status != kStatusOk) status = line.status;
+            const bool isTolerated =
+                onFailure == OnFailure::KeepGoing || (onFailure == OnFailure::AsZkCli && line.zkCliContinues);
+            if (line.status == kStatusOk || isTolerated)
+                ++created;
+            else
+                stoppedAt = script.size() - 1;
+        }
+
+        Room room;
+        EXPECT_EQ(room.type(script, onFailure), status);
+        EXPECT_EQ(room.loop->complete("get /n").size(), created);
+        const std::string notice =
+            "stopped at line " + (stoppedAt > 0 ? std::to_string(stoppedAt) + "." : "");
+        EXPECT_EQ(room.err.str().find(notice) != std::string::npos, stoppedAt > 0) << room.err.str();
+    }
+}
+
+TEST(ShellLoop, NoWriteReachesThePreviousServersAfterARejectedConnect) {
+    for (const OnFailure onFailure : {OnFailure::Stop, OnFailure::KeepGoing, OnFailure::AsZkCli}) {
+        Room room;
+        EXPECT_NE(room.type({"connect nonsense:x", "create /a"}, onFailure), kStatusOk);
+        EXPECT_TRUE(room.dialer.client.log.empty());
+    }
 }
 
 TEST(ShellLoop, AnInvalidLineIsReportedWithItsNumberAndCause) {
@@ -100,7 +148,7 @@ TEST(ShellLoop, QuitEndsIt) {
 
 TEST(ShellLoop, HistoryAndRedo) {
     Room room;
-    room.type({"create /a", "ls /", "redo 0", "redo 99", "redo x", "history"});
+    room.type({"create /a", "ls /", "redo 0", "redo 99", "redo x", "history"}, OnFailure::KeepGoing);
     EXPECT_EQ(
         room.err.str(),
         "Node already exists: /a\nLine 4: Command index out of range\nLine 5: Command index out of range\n");
@@ -148,7 +196,7 @@ TEST(ShellLoop, ASessionThatNoServerResumesShowsTheCauseAndTheWayOut) {
     options.connect = *client::parseConnectString("one:2181");
     ShellLoop loop(dialer, options, false, printer, 20ms);
     Typed refused({"ls /"}, false);
-    EXPECT_EQ(loop.runLines(refused), kStatusNoConnection);
+    EXPECT_EQ(loop.runLines(refused, OnFailure::KeepGoing), kStatusNoConnection);
     EXPECT_TRUE(err.str().ends_with("did not resume the session\nUse \"connect\" to open a new session.\n"))
         << err.str();
     dialer.reachable = true;

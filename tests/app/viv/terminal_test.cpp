@@ -33,10 +33,10 @@ TEST(Terminal, TheHistoryIsKeptWithoutValues) {
     // One word too many: that is said without a server.
     const std::string typed = "set /db/password s3cret s3cret\nquit\n";
     ASSERT_EQ(::write(terminal, typed.data(), typed.size()), ssize_t(typed.size()));
-    process::child shell(process::exe = VIV_PROGRAM,
-                         process::args = {"shell", "-server", "127.0.0.1:" + std::to_string(freePort())},
-                         environment, process::std_in<end, process::std_out> end,
-                         process::std_err > process::null);
+    process::child shell(
+        process::exe = VIV_PROGRAM,
+        process::args = {"shell", "--keep-going", "-server", "127.0.0.1:" + std::to_string(freePort())},
+        environment, process::std_in<end, process::std_out> end, process::std_err > process::null);
     shell.wait();
     std::fclose(end);
     ::close(terminal);
@@ -174,10 +174,11 @@ TEST(Terminal, NoTypedCharacterIsDroppedInAnyLocale) {
         // The three lines are in UTF-8, GBK and Windows-1252. None of them needs a server.
         const std::string typed = "help ls备份\nhelp ls\xB1\xB8\xB7\xDD\nhelp ls\xE9\nversion\nquit\n";
         ASSERT_EQ(::write(terminal, typed.data(), typed.size()), ssize_t(typed.size()));
-        process::child shell(
-            process::exe = VIV_PROGRAM,
-            process::args = {"shell", "--json", "-server", "127.0.0.1:" + std::to_string(freePort())},
-            environment, process::std_in<end, process::std_out> end, process::std_err > process::null);
+        process::child shell(process::exe = VIV_PROGRAM,
+                             process::args = {"shell", "--json", "--keep-going", "-server",
+                                              "127.0.0.1:" + std::to_string(freePort())},
+                             environment, process::std_in<end, process::std_out> end,
+                             process::std_err > process::null);
         const std::string shown = showsUntil(terminal, VIV_VERSION);
         shell.wait();
         std::fclose(end);
