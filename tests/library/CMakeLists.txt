@@ -17,7 +17,7 @@ set(frameworks googletest)
 if(TARGET viv AND EXISTS /usr/share/java/zookeeper.jar)
   list(APPEND frameworks pytest junit)
 endif()
-if(junit IN_LIST frameworks)
+if(pytest IN_LIST frameworks)
   add_test(NAME library.recipes COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/recipes_test.py ${PROJECT_SOURCE_DIR}
     ${PROJECT_BINARY_DIR})
   set_tests_properties(library.recipes PROPERTIES LABELS "library;slow" TIMEOUT 600 COST 30 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)

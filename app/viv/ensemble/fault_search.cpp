@@ -6,9 +6,11 @@
 #include "viv/ensemble/search_report.h"
 #include "viv/ensemble/trial_labs.h"
 
+#include "base/exit_status.h"
 #include "base/parse.h"
 #include "base/path.h"
 #include "base/time_format.h"
+#include "faultsearch/coverage.h"
 #include "host/quit.h"
 #include "net/clock.h"
 #include "storage/disk.h"
@@ -60,20 +62,10 @@ std::string subtreeProblem(const std::string& path) {
                                  : "\"" + path + "\" is not a valid znode path. It must start with a slash.";
 }
 
-std::string expectationProblem(const std::string& expression) {
-    const auto matcher = matching::Matcher::compile({expression, true});
-    if (!matcher) return matcher.error().message();
-
-    const auto matchesAnything = matcher->matches(" ");
-    return matchesAnything && *matchesAnything ? "This expression would accept every error. Name the errors, "
-                                                 "as in ConnectionLoss|SessionExpired."
-                                               : "";
-}
-
 // The command has the user's own options, except those that concern only a whole search.
 RepeatCommand repeatCommandOf(const EnsembleArguments& arguments, const CLI::App& parsed) {
-    const std::set<std::string> omitted{"--faults", "--inject", "--max-runs", "--jobs",   "--timeout",
-                                        "--json",   "--junit",  "--expect",   "--verbose"};
+    const std::set<std::string> omitted{"--faults",  "--inject", "--max-runs", "--jobs",
+                                        "--timeout", "--json",   "--junit",    "--verbose"};
     RepeatCommand repeat{.command = arguments.command};
     for (const CLI::Option* const option : parsed.get_options()) {
         if (option->get_positional() || omitted.contains(option->get_name())) continue;
@@ -126,8 +118,6 @@ faultsearch::Report performSearch(const EnsembleArguments& arguments, const std:
     faultsearch::Search search;
     search.selection = {.paths = given.paths, .excludedPaths = given.excludedPaths};
     search.jobs = given.jobs;
-    for (const std::string& expression : given.expected)
-        search.expected.push_back(matching::Matcher::compile({expression, true}).value());
     if (given.maxRuns > 0) search.maxRuns = static_cast<std::size_t>(given.maxRuns);
     if (given.timeoutSeconds > 0) search.timeout = std::chrono::seconds(given.timeoutSeconds);
     search.run = std::bind_front(&TrialLabs::run, &labs);
@@ -193,13 +183,6 @@ void addSearchOptions(CLI::App& command, EnsembleArguments& arguments) {
     add("--inject", search.injection, "FAULT", "Repeat one run of a search, and show the command's output")
         ->check(injectionProblem)
         ->excludes(faults);
-    add("--expect", search.expected, "REGEX",
-        "Accept a failed run if every error in its output matches, and it reports no more failures than "
-        "that. "
-        "This trusts the wording, and can hide a bug, so prefer a test that catches the acceptable errors. A "
-        "hang "
-        "is never accepted. This option can be repeated")
-        ->check(expectationProblem);
     add("--path", search.paths, "PATH", "Inject faults only in this subtree. This option can be repeated")
         ->check(subtreeProblem);
     add("--exclude-path", search.excludedPaths, "PATH",
@@ -226,7 +209,7 @@ void addSearchOptions(CLI::App& command, EnsembleArguments& arguments) {
 Result<void> checkSearchOptions(const EnsembleArguments& arguments, const CLI::App& parsed) {
     if (!arguments.search.isRequested()) {
         for (const char* const option :
-             {"--path", "--exclude-path", "--timeout", "--junit", "--json", "--expect", "--verbose"})
+             {"--path", "--exclude-path", "--timeout", "--junit", "--json", "--verbose"})
             if (parsed.count(option) > 0)
                 return makeError(Sentence::data(fmt::format("{} requires --faults or --inject.", option)));
         return {};
@@ -265,7 +248,8 @@ int runFaultSearch(const EnsembleArguments& arguments, const CLI::App& parsed) {
     if (!completed) std::cerr << completed.error().message() << "\n";
 
     if (report.wasInterrupted()) return launch::endWithSignal(signal != 0 ? signal.load() : SIGINT);
-    return !completed || report.count(faultsearch::Verdict::Failed) > 0 ? 1 : junitStatus;
+    if (!completed || junitStatus != kStatusOk) return kStatusFailed;
+    return exitStatus(faultsearch::coverageOf(report), kStatusFailed);
 }
 
 } // namespace zk::viv

@@ -6,6 +6,7 @@
 
 #include "base/characters.h"
 #include "base/parse.h"
+#include "faultsearch/coverage.h"
 #include "health/history.h"
 
 #include <boost/json/array.hpp>
@@ -26,7 +27,7 @@ using search::EndingGroup;
 using search::FailureGroup;
 using search::reportable;
 
-constexpr std::size_t kListedUnreached = 10, kShownErrors = 5, kHeadlineBytes = 60;
+constexpr std::size_t kListedFaults = 10, kShownErrors = 5, kHeadlineBytes = 60;
 
 // --- One run ---
 
@@ -183,12 +184,10 @@ std::string endingsTable(const std::vector<EndingGroup>& endings, bool isVerbose
     std::string text;
     for (std::size_t row = 0; row < endings.size(); ++row) {
         const search::Outcome& example = *endings[row].front().front();
-        text += fmt::format(
-            "{:>{}} {:<4}  {}{}  {}{}{}\n", runs[row], digits, runs[row] == 1 ? "run" : "runs",
-            headlines[row], std::string(width - displayWidth(headlines[row]), ' '),
-            faultsCell(endings[row], isVerbose),
-            example.recurrences < example.repetitions ? "; does not always recur" : "",
-            example.verdict == search::Verdict::Accepted ? "; accepted by wording, not verified" : "");
+        text += fmt::format("{:>{}} {:<4}  {}{}  {}{}\n", runs[row], digits, runs[row] == 1 ? "run" : "runs",
+                            headlines[row], std::string(width - displayWidth(headlines[row]), ' '),
+                            faultsCell(endings[row], isVerbose),
+                            example.recurrences < example.repetitions ? "; does not always recur" : "");
     }
     return text + "\n";
 }
@@ -196,7 +195,7 @@ std::string endingsTable(const std::vector<EndingGroup>& endings, bool isVerbose
 // By default, each ending has one example with its history and output, unless it is a further connection
 // error.
 std::string failuresText(const search::Report& report, const RepeatCommand& repeat, bool isVerbose) {
-    const std::vector<EndingGroup> endings = report.endings(search::Verdict::Failed);
+    const std::vector<EndingGroup> endings = report.endings();
     std::string text = report.baseline ? endingsTable(endings, isVerbose) : "";
     for (const EndingGroup& ending : endings)
         for (const FailureGroup& group : std::span(ending).first(isVerbose ? ending.size() : 1)) {
@@ -214,88 +213,65 @@ std::string failuresText(const search::Report& report, const RepeatCommand& repe
     return text;
 }
 
-std::string acceptedText(const search::Report& report, bool isVerbose) {
-    const std::vector<EndingGroup> endings = report.endings(search::Verdict::Accepted);
-    if (endings.empty()) return {};
-
-    std::string text = "Accepted by --expect:\n" + endingsTable(endings, isVerbose);
-    if (!isVerbose) return text;
-    for (const EndingGroup& ending : endings)
-        for (const FailureGroup& group : ending)
-            text += fmt::format("Accepted in {}: {}\n{}", runCount(group.size()), faultSentence(group),
-                                errorLines(group.front()->ending, {}));
-    return text + "\n";
-}
-
 bool hasFailedBaseline(const search::Report& report) {
     return report.baseline && report.baseline->hasFailed();
 }
 
 // --- The whole search ---
 
-std::size_t unrecordedRequests(const search::Report& report) {
-    const std::size_t requests = report.baseline ? report.baseline->recording.requests : 0;
-    return requests - std::min(requests, search::kRecordedRequestLimit);
-}
-
-std::string unreachedText(const search::Report& report) {
+// Lists the faults that have this verdict under a heading, or returns an empty text.
+std::string faultList(const search::Report& report, search::Verdict verdict, const std::string& heading,
+                      const std::string& advice) {
     std::string text;
     std::size_t count = 0;
     for (const search::Outcome& outcome : report.outcomes)
-        if (outcome.verdict == search::Verdict::NotReached && !outcome.isAmbiguous &&
-            ++count <= kListedUnreached)
+        if (outcome.verdict == verdict && !outcome.isAmbiguous && ++count <= kListedFaults)
             text += "  " + idOf(outcome.injection) + "\n";
     if (count == 0) return {};
 
-    if (count > kListedUnreached)
-        text += fmt::format("  ... and {} more, which --json lists\n", count - kListedUnreached);
-    return "Not reached, and therefore not tested, because the command did not send the request in that "
-           "run:\n" +
-           text +
-           "If a part of a name varies, such as a time, replace it with * and pass the fault to "
-           "--inject.\n\n";
+    if (count > kListedFaults)
+        text += fmt::format("  ... and {} more, which --json lists\n", count - kListedFaults);
+    return heading + "\n" + text + advice + "\n";
+}
+
+std::string untestedText(const search::Report& report) {
+    return faultList(
+               report, search::Verdict::Unchecked,
+               "Unchecked, because the command exited with 0 but sent no request after the fault:", "") +
+           faultList(report, search::Verdict::NotReached,
+                     "Not reached, and therefore not tested, because the command did not send the request in "
+                     "that run:",
+                     "If a part of a name varies, such as a time, replace it with * and pass the fault to "
+                     "--inject.\n");
 }
 
 // Returns one line for each reason why the search may have tested less than its totals suggest.
 std::string coverageWarnings(const search::Report& report) {
+    const Verdict coverage = search::coverageOf(report);
     std::string text;
-    if (unrecordedRequests(report) > 0)
-        text +=
-            fmt::format("Only the first {} of {} requests were considered. Select the others with --path.\n",
-                        search::kRecordedRequestLimit, report.baseline.value().recording.requests);
-    if (report.count(search::Verdict::NotRun) > 0 && !report.wasInterrupted() && !report.error)
-        text += "The search is incomplete. To try the remaining faults, raise --max-runs.\n";
-    for (const std::string& path : report.unmatchedPaths)
-        text += fmt::format(
-            "--path {} selected no request. Check its spelling, and include the client's chroot.\n", path);
+    for (const Verdict::Omission& omission : coverage.omissions())
+        text += omission.reason.english() + "\n";
+    return text;
+}
 
-    std::map<std::string, std::size_t> ambiguous;
-    for (const search::Outcome& outcome : report.outcomes)
-        if (outcome.isAmbiguous)
-            ++ambiguous[outcome.injection.operation + " " + outcome.injection.generalised().pattern];
-    for (const auto& [request, faults] : ambiguous)
-        text +=
-            fmt::format("The requests \"{}\" varied between runs in number, order or result. Faults that may "
-                        "have hit another of them, and count as not reached: {}.\n",
-                        request, faults);
-    return reportable(text);
+bool endedAtConnectionError(const search::Outcome& outcome) {
+    return outcome.verdict == search::Verdict::Unchecked ||
+           outcome.ending.kind == search::Ending::Kind::ConnectionError;
 }
 
 std::string searchTotals(const search::Report& report) {
     using enum search::Verdict;
-    const std::size_t accepted = report.count(Accepted);
+    const std::size_t unchecked = report.count(Unchecked);
     std::string text = fmt::format("Faults: {}, passed: {}, failed: {}, not reached: {}, not run: {}{}.\n",
                                    report.outcomes.size(), report.count(Passed), report.count(Failed),
                                    report.count(NotReached), report.count(NotRun),
-                                   accepted > 0 ? fmt::format(", accepted: {}", accepted) : "");
+                                   unchecked > 0 ? fmt::format(", unchecked: {}", unchecked) : "");
     text += coverageWarnings(report);
 
-    if (report.baseline && report.count(Failed) > 0)
-        text += "A run passes only if the command exits with 0. If your code may rightly report a connection "
-                "error,\n"
-                "let the test tolerate it: with pytest.mark.xfail(raises=ConnectionLoss), or with a catch in "
-                "JUnit or Jest.\n"
-                "The manual has the recipes, under \"Testing an application\".\n";
+    if (std::ranges::any_of(report.outcomes, endedAtConnectionError))
+        text += "If your code may rightly report a connection error, catch it around that operation only.\n"
+                "Then read the znodes, with retries, and check them.\n"
+                "The manual has examples, under \"Testing an application\".\n";
     return text;
 }
 
@@ -305,7 +281,7 @@ const char* verdictKey(search::Verdict verdict) {
     case search::Verdict::Passed: return "passed";
     case search::Verdict::Failed: return "failed";
     case search::Verdict::NotReached: return "notReached";
-    case search::Verdict::Accepted: return "accepted";
+    case search::Verdict::Unchecked: return "unchecked";
     }
     return "";
 }
@@ -369,7 +345,7 @@ Result<void> checkSearchCompleted(const search::Report& report) {
                 : "The command passed once and then failed without faults, so none was injected. It must "
                   "pass every time on a new lab.");
     using enum search::Verdict;
-    if (report.count(Passed) + report.count(Failed) + report.count(Accepted) > 0) return {};
+    if (report.count(Passed) + report.count(Failed) + report.count(Unchecked) > 0) return {};
 
     if (!report.outcomes.empty()) return incomplete("Nothing was tested, because no fault was reached.");
     if (!report.baseline) return incomplete("The search has not finished.");
@@ -390,25 +366,27 @@ std::string searchText(const search::Report& report, const RepeatCommand& repeat
         return "Failed without faults:\n" + endingText(*report.baseline, report) + fileLine(*report.baseline);
     if (report.outcomes.empty()) return {};
 
-    std::string text = failuresText(report, repeat, isVerbose) + acceptedText(report, isVerbose);
+    std::string text = failuresText(report, repeat, isVerbose);
 
     // The user who repeats one run after a fix wants to see the recovery.
-    if (const search::Outcome& only = report.outcomes.front();
-        !report.baseline && only.verdict == search::Verdict::Passed)
-        text += "Passed: " + faultSentence({&only}) + "\n" + historyText(only.run.recording.history) +
+    const search::Outcome& only = report.outcomes.front();
+    const bool hasPassed = only.verdict == search::Verdict::Passed;
+    if (!report.baseline && (hasPassed || only.verdict == search::Verdict::Unchecked))
+        text += (hasPassed ? "Passed: " : "Unchecked: ") + faultSentence({&only}) + "\n" +
+                historyText(only.run.recording.history) +
                 prefixedLines(evidenceText({}, only.run.keptDirectory), "  ") + "\n";
-    return text + unreachedText(report) + searchTotals(report);
+    return text + untestedText(report) + searchTotals(report);
 }
 
 boost::json::object searchJson(const search::Report& report, const RepeatCommand& repeat) {
-    boost::json::object fields{{"version", 1},
+    boost::json::object fields{{"version", 2},
                                {"problem", reportable(errorMessage(checkSearchCompleted(report)).english())},
                                {"coverageWarnings", coverageWarnings(report)},
                                {"interrupted", report.wasInterrupted()},
                                {"timeoutMs", 1000 * timeoutSeconds(report)},
                                {"unrecordedRequests", unrecordedRequests(report)}};
     using enum search::Verdict;
-    for (const search::Verdict verdict : {Passed, Failed, NotReached, NotRun, Accepted})
+    for (const search::Verdict verdict : {Passed, Failed, NotReached, NotRun, Unchecked})
         fields[verdictKey(verdict)] = report.count(verdict);
     fields["withoutFaults"] =
         report.baseline ? boost::json::value(endingJson(*report.baseline)) : boost::json::value();
@@ -418,7 +396,7 @@ boost::json::object searchJson(const search::Report& report, const RepeatCommand
         runs.push_back(boost::json::object{{"fault", idOf(outcome.injection)},
                                            {"verdict", verdictKey(outcome.verdict)},
                                            {"durationMs", outcome.run.took / std::chrono::milliseconds(1)}});
-    for (const EndingGroup& ending : report.endings(Failed))
+    for (const EndingGroup& ending : report.endings())
         for (const FailureGroup& group : ending)
             failures.push_back(failureJson(group, report, repeat));
     fields["runs"] = std::move(runs);
@@ -440,7 +418,7 @@ std::string searchJunit(const search::Report& report, const RepeatCommand& repea
     suite.put("<xmlattr>.tests", report.outcomes.size() + errors);
     suite.put("<xmlattr>.failures", report.count(Failed));
     suite.put("<xmlattr>.errors", errors);
-    suite.put("<xmlattr>.skipped", report.count(NotReached) + report.count(NotRun));
+    suite.put("<xmlattr>.skipped", report.count(NotReached) + report.count(NotRun) + report.count(Unchecked));
     const auto addCase = [&](const std::string& name, Duration took) -> ptree& {
         ptree& test = suite.add("testcase", "");
         test.put("<xmlattr>.classname", "faults: " + command);
@@ -461,11 +439,12 @@ std::string searchJunit(const search::Report& report, const RepeatCommand& repea
             const std::string details = failureText(outcome, runDetails(outcome.run, report), report, repeat);
             test.add("failure", "Failed: " + fault + "\n" + details)
                 .put("<xmlattr>.message", fault + "; " + outcome.ending.headline);
+            test.add("system-out", reportable(outcome.run.output));
         }
         if (outcome.verdict == NotRun || outcome.verdict == NotReached)
             test.put("skipped.<xmlattr>.message", outcome.verdict == NotRun ? "not run" : "not reached");
-        if (outcome.verdict == Failed || outcome.verdict == Accepted)
-            test.add("system-out", reportable(outcome.run.output));
+        if (outcome.verdict == Unchecked)
+            test.put("skipped.<xmlattr>.message", "unchecked: no request was sent after the fault");
     }
     if (hasFailedBaseline(report)) suite.add("system-out", reportable(report.baseline.value().output));
     suite.add("system-err", coverageWarnings(report));

@@ -22,7 +22,7 @@ Result<void> checkSearchCompleted(const faultsearch::Report& report);
 // table of the ways in which runs have ended. If `isVerbose` is true, it has the details of every group.
 std::string searchText(const faultsearch::Report& report, const RepeatCommand& repeat, bool isVerbose);
 boost::json::object searchJson(const faultsearch::Report& report, const RepeatCommand& repeat);
-// Each fault is a test case, which is skipped if it was not reached or not run.
+// Each fault is a test case, which is skipped unless it has passed or failed.
 std::string searchJunit(const faultsearch::Report& report, const RepeatCommand& repeat);
 
 } // namespace zk::viv

@@ -23,7 +23,7 @@ void discardLab(const std::string& directory) {
 } // namespace
 
 Result<faultsearch::Run> TrialLabs::run(const faultsearch::Trial& trial) {
-    const bool isSingle = !arguments_.search.injection.empty();
+    const bool isSingle = !arguments_.search.injection.empty() && trial.injection;
     std::string output;
     const auto printed = [&](std::string_view bytes) {
         if (isSingle) std::cerr << bytes;
@@ -88,15 +88,12 @@ Result<std::string> TrialLabs::save(const faultsearch::Trial& trial, const fault
 
 void TrialLabs::keepOnlyExamples(faultsearch::Report& report) {
     if (report.baseline) kept_.erase(report.baseline->keptDirectory);
-    for (const faultsearch::EndingGroup& ending : report.endings(faultsearch::Verdict::Failed))
+    for (const faultsearch::EndingGroup& ending : report.endings())
         for (const faultsearch::FailureGroup& group : ending)
             kept_.erase(group.front()->run.keptDirectory);
 
-    for (faultsearch::Outcome& outcome : report.outcomes) {
+    for (faultsearch::Outcome& outcome : report.outcomes)
         if (kept_.contains(outcome.run.keptDirectory)) outcome.run.keptDirectory.clear();
-        if (outcome.verdict == faultsearch::Verdict::Accepted && !outcome.run.file.empty())
-            (void)lab::removeEach({std::exchange(outcome.run.file, {}), directory_});
-    }
     std::ranges::for_each(kept_, discardLab);
 }
 

@@ -4,6 +4,7 @@
 #include "base/characters.h"
 #include "base/join.h"
 #include "base/parse.h"
+#include "matching/matcher.h"
 #include "matching/replacer.h"
 
 #include <algorithm>
@@ -168,7 +169,7 @@ class PythonErrors {
         }
         if (!line.starts_with(' ') && std::exchange(isInTraceback_, false)) return line;
 
-        // This is pytest's summary of a test. A message that it has shortened cannot be matched.
+        // This is pytest's summary of a test. A message that it has shortened is ignored.
         const std::size_t dash = line.find(" - ");
         const bool isSummary = (line.starts_with("FAILED ") || line.starts_with("ERROR ")) &&
                                dash != std::string_view::npos && line.find("::") < dash;
@@ -179,8 +180,8 @@ class PythonErrors {
     bool isInTraceback_ = false, isInErrorBlock_ = false;
 };
 
-// Joins a line that only introduces an error to the line that states it, so that a pattern never has to
-// match an introduction, which is the same for every error.
+// Joins a line that only introduces an error to the line that states it, because an introduction is the
+// same for every error.
 std::vector<std::string> joinedLines(std::string_view output) {
     static const matching::Matcher kIntroduction =
         compiled(R"re((?i)^\s*error:.*(?::|\|-)$|(?::\d+|^unknown file): Failure$)re");
@@ -214,20 +215,6 @@ std::vector<OutputLine> errorsAmong(const std::vector<OutputLine>& lines) {
 }
 
 } // namespace
-
-bool Ending::accept(const std::vector<matching::Matcher>& patterns) {
-    const auto isExpected = [&patterns](const std::string& line) {
-        return std::ranges::any_of(patterns, std::bind_front(containsMatch, line));
-    };
-    if (errors.empty() || !std::ranges::all_of(errors, isExpected)) return false;
-
-    const auto other = std::ranges::find_if_not(possibleErrors, isExpected);
-    if (other == possibleErrors.end() && unmatchedFailures == 0) return true;
-
-    kind = Kind::Other;
-    headline = other != possibleErrors.end() ? *other : "more tests failed than --expect matched";
-    return false;
-}
 
 std::string reportable(std::string_view text) {
     std::string valid;
@@ -292,15 +279,11 @@ Ending endingOf(std::optional<int> status, const std::vector<OutputLine>& lines,
     const std::vector<OutputLine> errors = errorsAmong(evidence);
     if (errors.empty() || *status >= kFirstAbnormalStatus) return ending;
 
-    ending.unmatchedFailures = counted - std::min(counted, errors.size());
     for (const OutputLine& line : errors)
         if (keys.erase(line.key) > 0) ending.errors.push_back(line.text);
-    for (const OutputLine& line : evidence)
-        if (!line.namesError && isAlarming(line)) ending.possibleErrors.push_back(line.text);
 
     const auto other = std::ranges::find_if_not(ending.errors, isConnectionError);
-    if (other == ending.errors.end() && ending.unmatchedFailures == 0)
-        ending.kind = Ending::Kind::ConnectionError;
+    if (other == ending.errors.end() && counted <= errors.size()) ending.kind = Ending::Kind::ConnectionError;
     ending.headline = other == ending.errors.end() ? ending.errors.back() : *other;
     return ending;
 }

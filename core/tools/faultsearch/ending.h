@@ -6,8 +6,6 @@
 // thread.
 #pragma once
 
-#include "matching/matcher.h"
-
 #include <map>
 #include <optional>
 #include <set>
@@ -38,14 +36,6 @@ struct Ending {
     std::string headline = {};            // The most important error, or else how the command ended.
     std::vector<std::string> errors = {}; // The lines that state why it failed. A hang or a crash has none.
     std::string key = {};                 // It is equal for runs that ended alike.
-    // Holds the other lines that contain a word such as "failed" or "error".
-    std::vector<std::string> possibleErrors = {};
-    std::size_t unmatchedFailures =
-        0; // The runner has counted this many more failures than there are errors.
-
-    // Returns true if the ending has errors, and the patterns match every failure that the output reports. If
-    // they match only the known errors, the headline becomes the reason for the rejection.
-    bool accept(const std::vector<matching::Matcher>& patterns);
 };
 
 // Returns a client's text without colour codes, and without anything that is invalid in JSON or XML.

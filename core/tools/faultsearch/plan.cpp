@@ -288,6 +288,19 @@ bool Selection::selects(const Step& step) const {
            std::ranges::none_of(excludedPaths, contains) && std::ranges::any_of(kinds, applies);
 }
 
+bool isApplicationRequest(const Step& step) {
+    static const Selection kApplication{.excludedPaths = {"/zookeeper"}};
+    return kApplication.selects(step);
+}
+
+bool isLastRequest(const Injection& injection, const Selection& selection, const History& run) {
+    RequestFinder finder(injection);
+    for (auto step = run.begin(); step != run.end(); ++step)
+        if (finder.isTarget(*step, selection.selects(*step)))
+            return std::none_of(step + 1, run.end(), isApplicationRequest);
+    return false;
+}
+
 std::vector<Injection> planInjections(const History& run, const History& otherRun,
                                       const Selection& selection) {
     RequestDescriber describer(run, otherRun, selection);

@@ -89,6 +89,12 @@ class RequestFinder {
     int occurrences_ = 0;
 };
 
+// Returns true if the step is a request for the application's znodes. Client libraries send other requests
+// by themselves: they restore watches, close sessions, and read /zookeeper/config after they reconnect.
+bool isApplicationRequest(const Step& step);
+// Returns true if `run` has the request of the injection, and no application request after it.
+bool isLastRequest(const Injection& injection, const Selection& selection, const History& run);
+
 // Returns each selected fault for each request of `run`. Requests with a new operation or pattern come before
 // those that repeat one. `otherRun` reveals which names are random. Neither run may have had a fault.
 std::vector<Injection> planInjections(const History& run, const History& otherRun,

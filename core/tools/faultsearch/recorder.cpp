@@ -1,6 +1,7 @@
 #include "faultsearch/recorder.h"
 
 #include <algorithm>
+#include <span>
 
 namespace zk::faultsearch {
 
@@ -20,6 +21,20 @@ Recorder::Treatment treatmentFor(Kind kind) {
 const Step* Recording::faultedStep() const {
     const auto found = std::ranges::find_if(history, [](const Step& step) { return step.fault.has_value(); });
     return found == history.end() ? nullptr : &*found;
+}
+
+bool Recording::continuesAfterFault() const {
+    const Step* const fault = faultedStep();
+    if (fault == nullptr) return false;
+
+    bool hasReconnected = false;
+    for (const Step& step :
+         std::span(history).subspan(static_cast<std::size_t>(fault - history.data()) + 1)) {
+        const bool isVictim = step.client == fault->client;
+        if (isVictim && step.type == Step::Type::Reconnected) hasReconnected = true;
+        if (isApplicationRequest(step) && (!isVictim || hasReconnected)) return true;
+    }
+    return false;
 }
 
 History Recording::excerpt() const {

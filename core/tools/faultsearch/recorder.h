@@ -23,6 +23,9 @@ struct Recording {
 
     // Returns the request at which the fault was injected, or null.
     const Step* faultedStep() const;
+    // Returns true if any client sent an application request after the fault. The requests that the faulted
+    // client sent on its old connection do not count, because it did not know about the fault yet.
+    bool continuesAfterFault() const;
     // Returns the steps around the fault, or the last ones if it was not reached.
     History excerpt() const;
 };

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <future>
+#include <span>
 
 namespace zk::faultsearch {
 
@@ -17,9 +18,18 @@ bool hasReachedFault(const Run& run) {
     return run.recording.faultedStep() != nullptr;
 }
 
-Verdict verdictOf(const Run& run) {
+// `faultless` has the histories of the runs without faults that are known.
+Verdict verdictOf(const Run& run, const Trial& trial, std::span<const History> faultless) {
     if (run.hasFailed()) return Verdict::Failed;
-    return hasReachedFault(run) ? Verdict::Passed : Verdict::NotReached;
+    if (!hasReachedFault(run)) return Verdict::NotReached;
+    if (run.recording.continuesAfterFault()) return Verdict::Passed;
+
+    const Injection& injection = trial.injection.value();
+    const auto endsWithIt = [&](const History& history) {
+        return isLastRequest(injection, trial.selection, history);
+    };
+    const bool isComplete = injection.kind == Kind::Expire && std::ranges::any_of(faultless, endsWithIt);
+    return isComplete ? Verdict::Passed : Verdict::Unchecked;
 }
 
 // A correct command may wait for an abandoned session to expire, and parallel runs slow each other down.
@@ -41,17 +51,13 @@ Result<Run> runOnce(const Search& search, const Trial& trial) {
 Result<Run> runUntilReached(const Search& search, const Trial& trial) {
     for (int attempt = 1;; ++attempt) {
         auto run = runOnce(search, trial);
-        if (!run || verdictOf(*run) != Verdict::NotReached || attempt == kAttemptsToReach) return run;
+        if (!run || run->hasFailed() || hasReachedFault(*run) || attempt == kAttemptsToReach) return run;
     }
 }
 
-// Sets the ending of a failed run, and accepts it if the user expects its errors.
-void judgeFailure(Outcome& outcome, const Search& search, const LineCounts& harmless) {
-    if (!outcome.run.hasFailed() || outcome.verdict == Verdict::NotRun) return;
-
-    outcome.ending = endingOf(outcome.run.status, outcome.run.lines, harmless);
-    const bool isAccepted = hasReachedFault(outcome.run) && outcome.ending.accept(search.expected);
-    outcome.verdict = isAccepted ? Verdict::Accepted : Verdict::Failed;
+void setEnding(Outcome& outcome, const LineCounts& harmless) {
+    if (outcome.verdict == Verdict::Failed)
+        outcome.ending = endingOf(outcome.run.status, outcome.run.lines, harmless);
 }
 
 std::vector<std::string> unmatchedPaths(const Selection& selection, const History& run) {
@@ -67,7 +73,7 @@ std::vector<std::string> unmatchedPaths(const Selection& selection, const Histor
 // A connection error that reached the caller is rarely a bug, so only the first one is repeated.
 std::vector<FailureGroup> groupsToRepeat(const Report& report) {
     std::vector<FailureGroup> groups;
-    for (const EndingGroup& ending : report.endings(Verdict::Failed)) {
+    for (const EndingGroup& ending : report.endings()) {
         const Outcome& example = *ending.front().front();
         if (!hasReachedFault(example.run)) break;
 
@@ -84,11 +90,12 @@ class Searcher {
     explicit Searcher(const Search& search) : search_(search) { report_.timeout = search.timeout; }
 
     Report run() {
+        auto& [first, second] = faultless_;
         // The second run reveals random names, and a command that cannot be repeated.
-        if (!recordBaseline(first_) || !recordBaseline(second_)) return std::move(report_);
-        for (Injection& injection : planInjections(second_, first_, search_.selection))
+        if (!recordBaseline(first) || !recordBaseline(second)) return std::move(report_);
+        for (Injection& injection : planInjections(second, first, search_.selection))
             report_.outcomes.push_back({std::move(injection)});
-        report_.unmatchedPaths = unmatchedPaths(search_.selection, second_);
+        report_.unmatchedPaths = unmatchedPaths(search_.selection, second);
 
         tryFaults();
         repeatFailures();
@@ -158,22 +165,26 @@ class Searcher {
 
         // Later runs may have shown that more lines are harmless.
         for (Outcome& outcome : report_.outcomes)
-            judgeFailure(outcome, search_, harmless_);
+            setEnding(outcome, harmless_);
     }
 
     Result<void> tryFault(Outcome& outcome) {
-        auto run = runOnce(search_, trialOf(outcome.injection));
+        const Trial trial = trialOf(outcome.injection);
+        auto run = runOnce(search_, trial);
         if (!run) return run.error();
-        const bool isAmbiguous = verdictOf(*run) == Verdict::Passed &&
-                                 mayHaveHitAnotherOccurrence(outcome.injection, search_.selection, first_,
-                                                             second_, run->recording.history);
+
+        const Verdict verdict = verdictOf(*run, trial, faultless_);
+        const bool isAmbiguous =
+            verdict == Verdict::Passed &&
+            mayHaveHitAnotherOccurrence(outcome.injection, search_.selection, faultless_[0], faultless_[1],
+                                        run->recording.history);
 
         const std::lock_guard lock(mutex_);
         outcome.isAmbiguous = isAmbiguous;
-        outcome.verdict = isAmbiguous ? Verdict::NotReached : verdictOf(*run);
+        outcome.verdict = isAmbiguous ? Verdict::NotReached : verdict;
         if (!run->hasFailed()) noteHarmless(*run);
         outcome.run = run->hasFailed() ? std::move(*run) : Run{run->status, run->took};
-        judgeFailure(outcome, search_, harmless_);
+        setEnding(outcome, harmless_);
 
         ++progress_.done;
         if (outcome.verdict == Verdict::Failed) ++progress_.failed;
@@ -213,7 +224,7 @@ class Searcher {
     }
 
     const Search& search_;
-    History first_, second_; // The runs without faults.
+    std::array<History, 2> faultless_; // The two runs without faults.
     Instant started_;
     std::mutex mutex_; // Guards the fields below while the jobs run.
     Report report_;
@@ -239,10 +250,10 @@ bool Report::wasInterrupted() const {
     return error && error->code == boost::system::errc::operation_canceled;
 }
 
-std::vector<EndingGroup> Report::endings(Verdict verdict) const {
+std::vector<EndingGroup> Report::endings() const {
     std::vector<const Outcome*> failures;
     for (const Outcome& outcome : outcomes)
-        if (outcome.verdict == verdict) failures.push_back(&outcome);
+        if (outcome.verdict == Verdict::Failed) failures.push_back(&outcome);
     std::ranges::stable_sort(failures, {}, [](const Outcome* each) {
         return std::tuple(!hasReachedFault(each->run), each->ending.kind, -each->recurrences);
     });
@@ -268,15 +279,24 @@ Report repeatFault(const Search& search, const Injection& injection) {
     report.timeout = search.timeout;
     Outcome& outcome = report.outcomes.emplace_back(Outcome{injection});
 
-    auto run = runUntilReached(search, {search.selection, injection, search.timeout, search.isCancelled});
+    const Trial trial{search.selection, injection, search.timeout, search.isCancelled};
+    auto run = runUntilReached(search, trial);
     if (!run) {
         report.error = run.error();
         return report;
     }
 
-    outcome.verdict = verdictOf(*run);
     outcome.run = std::move(*run);
-    judgeFailure(outcome, search, {});
+    outcome.verdict = verdictOf(outcome.run, trial, {});
+    setEnding(outcome, {});
+    if (outcome.verdict != Verdict::Unchecked || injection.kind != Kind::Expire) return report;
+
+    const auto faultless =
+        runOnce(search, {search.selection, std::nullopt, search.timeout, search.isCancelled});
+    if (!faultless)
+        report.error = faultless.error();
+    else if (!faultless->hasFailed())
+        outcome.verdict = verdictOf(outcome.run, trial, {&faultless->recording.history, 1});
     return report;
 }
 

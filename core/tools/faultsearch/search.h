@@ -12,8 +12,10 @@ inline constexpr int kAttemptsToReach = 3;
 // A failure is repeated this many times, to distinguish it from that of an unreliable command.
 inline constexpr int kRepetitions = 2;
 
-// Only the exit status 0 is Passed. Accepted is a failure whose output has the wording that the user expects.
-enum class Verdict { NotRun, Passed, Failed, NotReached, Accepted };
+// A run that exits with 0 is Unchecked if it sends no request after its fault, because it has then given up
+// before checking the znodes. The exception is an expiry after the command's last request: the command has
+// received every response, so that run is Passed.
+enum class Verdict { NotRun, Passed, Failed, NotReached, Unchecked };
 
 struct Outcome {
     Injection injection;
@@ -42,9 +44,9 @@ struct Report {
     std::size_t count(Verdict verdict) const;
     // Returns true if the search was cancelled.
     bool wasInterrupted() const;
-    // Groups the runs that have the verdict Failed or Accepted. The most important ending is first, and those
-    // of runs that did not reach their fault are last. The pointers refer to `outcomes`.
-    std::vector<EndingGroup> endings(Verdict verdict) const;
+    // Groups the runs that have failed. The most important ending is first, and those of runs that did not
+    // reach their fault are last. The pointers refer to `outcomes`.
+    std::vector<EndingGroup> endings() const;
 };
 
 struct Progress {
@@ -57,8 +59,7 @@ struct Search {
     Selection selection;
     std::size_t maxRuns = SIZE_MAX; // Counts the faults, but not the runs that record or repeat.
     int jobs = 1;
-    std::vector<matching::Matcher> expected; // See Ending::accept().
-    std::optional<Duration> timeout;         // By default, it is derived from the runs without faults.
+    std::optional<Duration> timeout; // By default, it is derived from the runs without faults.
 
     // Runs a trial on a fresh lab. This function and the next are called on up to `jobs` threads at a time.
     std::function<Result<Run>(const Trial&)> run;
@@ -70,7 +71,7 @@ struct Search {
 
 // Performs the whole search. At its end, the failures of each group are repeated until one has recurred.
 Report searchFaults(const Search& search);
-// Runs only this fault, without recording the requests first.
+// Runs only this fault. If no request follows an expiry, a run without faults shows whether one should.
 Report repeatFault(const Search& search, const Injection& injection);
 
 } // namespace zk::faultsearch

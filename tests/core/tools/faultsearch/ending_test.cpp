@@ -13,6 +13,10 @@ Ending endingOfOutput(const std::string& output, int status = 1) {
     return endingOf(status, notableLines(output), {{"cleaning up", 1}});
 }
 
+bool isConnectionError(const Ending& ending) {
+    return ending.kind == Ending::Kind::ConnectionError;
+}
+
 TEST(Ending, TheHeadlineIsTheErrorAndNotTheRunnersFooter) {
     const std::pair<const char*, const char*> runners[] = {
         {"Traceback (most recent call last):\n    assert n == 9\nAssertionError: 8 left\n",
@@ -43,46 +47,25 @@ TEST(Ending, AConnectionErrorIsTheSameAtEveryZnode) {
     EXPECT_EQ(first.key, endingOfOutput(error + "/b/c\n\tat A.a(A.java:1)\n").key);
 }
 
-TEST(Ending, AnotherErrorOrACrashIsNotExpected) {
-    const std::vector expected{matching::Matcher::compile({"ConnectionLoss", true}).value()};
+TEST(Ending, AnotherErrorOrACrashIsNotAConnectionError) {
     const std::string loss = "kazoo.exceptions.ConnectionLoss\n";
-    EXPECT_TRUE(endingOfOutput(loss).accept(expected));
+    EXPECT_TRUE(isConnectionError(endingOfOutput(loss)));
 
     for (const int status : {124, 139})
-        EXPECT_FALSE(endingOfOutput(loss, status).accept(expected));
+        EXPECT_FALSE(isConnectionError(endingOfOutput(loss, status)));
     for (const char* const other : {"E   StopIteration\nt.py:4: StopIteration\n",
                                     "Traceback (most recent call last):\n  File t.py\nGaveUp: no\n",
                                     "  | Traceback (most recent call last):\n  |   File t.py\n  | GaveUp\n",
                                     "FAILED t.py::a - Failed: wrong\n"})
-        EXPECT_FALSE(endingOfOutput(other + loss + "FAILED (errors=1)\n").accept(expected)) << other;
-    EXPECT_FALSE(endingOf(std::nullopt, notableLines(loss), {}).accept(expected));
+        EXPECT_FALSE(isConnectionError(endingOfOutput(other + loss + "FAILED (errors=1)\n"))) << other;
+    EXPECT_FALSE(isConnectionError(endingOf(std::nullopt, notableLines(loss), {})));
     std::string manyLines;
     for (int line = 0; line < 1000; ++line)
         manyLines += "working\n";
-    EXPECT_FALSE(endingOfOutput("ValueError: early\n" + manyLines + loss).accept(expected));
+    EXPECT_FALSE(isConnectionError(endingOfOutput("ValueError: early\n" + manyLines + loss)));
 }
 
-TEST(Ending, AnErrorOfAnUnknownFormIsShownAndNotAccepted) {
-    const std::vector expected{matching::Matcher::compile({"connection loss", true}).value()};
-    const std::string loss = "cannot delete /a: connection loss\n";
-    const std::string footer = "make: *** [Makefile:2: check] Error 1\n";
-    EXPECT_TRUE(endingOfOutput(loss + footer, 2).accept(expected));
-
-    for (const std::string other :
-         {"make: *** [Makefile:2: check] Segmentation fault", "make: *** [Makefile:2: check] Error 124",
-          "CHECK(n == 9) failed", "FAIL: count", "[FAILED] count", "ERROR: the count is 8",
-          "[ERROR] the count is 8", ".Exception in thread \"a\" java.lang.IllegalStateException",
-          "Suppressed: a.AssertionFailedError: 8"}) {
-        for (const std::string& output : {other + "\n" + loss, loss + other + "\n"}) {
-            Ending ending = endingOfOutput(output + footer, 2);
-            EXPECT_FALSE(ending.accept(expected)) << output;
-            EXPECT_EQ(ending.headline, other);
-        }
-    }
-}
-
-TEST(Ending, TheSummariesOfMavenAndMakeDoNotPreventAnAcceptance) {
-    const std::vector expected{matching::Matcher::compile({"ConnectionLoss", true}).value()};
+TEST(Ending, TheSummariesOfMavenAndMakeAreNotErrors) {
     const std::string loss = "org.apache.zookeeper.KeeperException$ConnectionLossException: for /a\n";
     const std::string maven =
         "[ERROR] Tests run: 1, Failures: 0, Errors: 1, Skipped: 0 <<< FAILURE! - in LockTest\n"
@@ -92,43 +75,28 @@ TEST(Ending, TheSummariesOfMavenAndMakeDoNotPreventAnAcceptance) {
         "[ERROR] Failed to execute goal surefire:test\n[ERROR] \n[ERROR] Please refer to reports\n"
         "[ERROR] -> [Help 1]\n[ERROR] Re-run Maven using the -X switch\n[ERROR] [Help 1] "
         "MojoFailureException\n";
-    EXPECT_TRUE(endingOfOutput(maven).accept(expected));
+    EXPECT_TRUE(isConnectionError(endingOfOutput(maven)));
 
     const std::string make = "1 of 1 tests failed\nmake: Target 'check' not remade because of errors.\n";
-    EXPECT_TRUE(endingOfOutput(loss + make, 2).accept(expected));
-}
-
-TEST(Ending, AScriptsLastWordsDoNotHideTheErrorBeforeThem) {
-    const std::vector expected{
-        matching::Matcher::compile({"ConnectionLoss|Deployment failed", true}).value()};
-    const std::string loss = "KeeperErrorCode = ConnectionLoss for /a\n";
-    EXPECT_TRUE(endingOfOutput(loss + "Deployment failed\n").accept(expected));
-
-    for (const char* const error :
-         {"Node already exists: /a", "Node does not exist: /a", "Node not empty: /a",
-          "version No is not valid : /a", "Insufficient permission : /a", "  FAILED: one release",
-          "# Node already exists: /a", "  check failed: twice"})
-        EXPECT_FALSE(endingOfOutput(loss + error + "\nDeployment failed\n").accept(expected)) << error;
+    EXPECT_TRUE(isConnectionError(endingOfOutput(loss + make, 2)));
 }
 
 TEST(Ending, AnErrorThatPassingRunsSurviveCountsIfItIsLastOrMoreFrequent) {
-    const std::vector expected{matching::Matcher::compile({"ConnectionLoss", true}).value()};
     const std::string loss = "KeeperErrorCode = ConnectionLoss for /a\n",
                       missing = "Node does not exist: /a\n";
     LineCounts harmless;
     for (const OutputLine& line : notableLines(missing + loss))
         harmless[line.key] = 1;
 
-    const auto isAccepted = [&](const std::string& output) {
-        return endingOf(1, notableLines(output), harmless).accept(expected);
+    const auto endsWithLoss = [&](const std::string& output) {
+        return isConnectionError(endingOf(1, notableLines(output), harmless));
     };
-    EXPECT_TRUE(isAccepted(missing + loss));
-    EXPECT_FALSE(isAccepted(loss + missing));
-    EXPECT_FALSE(isAccepted(missing + loss + missing + loss));
+    EXPECT_TRUE(endsWithLoss(missing + loss));
+    EXPECT_FALSE(endsWithLoss(loss + missing));
+    EXPECT_FALSE(endsWithLoss(missing + loss + missing + loss));
 }
 
-TEST(Ending, ARunIsNotAcceptedIfItCountsMoreFailuresThanWereMatched) {
-    const std::vector expected{matching::Matcher::compile({"ConnectionLoss", true}).value()};
+TEST(Ending, ARunThatCountsMoreFailuresThanItShowsIsNotAConnectionError) {
     const std::string summaries[] = {"=== @ failed, 7 passed in 0.31s ===",
                                      "=== @ errors in 0.31s ===",
                                      "FAILED (failures=@)",
@@ -149,7 +117,7 @@ TEST(Ending, ARunIsNotAcceptedIfItCountsMoreFailuresThanWereMatched) {
 
         std::string summary = summaries[random() % std::size(summaries)];
         output += summary.replace(summary.find('@'), 1, std::to_string(shown + hidden)) + "\n";
-        EXPECT_EQ(endingOfOutput(output).accept(expected), hidden == 0) << output;
+        EXPECT_EQ(isConnectionError(endingOfOutput(output)), hidden == 0) << output;
     }
 }
 
@@ -211,13 +179,10 @@ const Runner kRunners[] = {
     {"Traceback (most recent call last):\n  File t.py\n@\n------\nRan 1 test in 0.1s\n\nFAILED (errors=1)\n",
      "kazoo.exceptions.ConnectionLoss", "AssertionError: 8 != 9"}};
 
-TEST(Ending, ARunIsAcceptedExactlyIfAllItsErrorsAreExpected) {
-    // A user may add a runner's own words to the pattern. Those must not hide a bug.
-    const std::string errors = "CONNECTION_LOSS|connection closed|ConnectionLoss";
+TEST(Ending, ARunIsAConnectionErrorExactlyIfAllItsErrorsAre) {
     for (const unsigned seed : test::SeedRange(300)) {
         std::mt19937 random(seed);
         const Runner& runner = kRunners[random() % std::size(kRunners)];
-        const std::string pattern = random() % 2 == 0 ? errors : errors + "|not ok|at TCP|failing";
 
         std::string output;
         bool hasBug = false;
@@ -228,9 +193,7 @@ TEST(Ending, ARunIsAcceptedExactlyIfAllItsErrorsAreExpected) {
             hasBug = hasBug || isBug;
         }
 
-        Ending ending = endingOfOutput(output);
-        EXPECT_EQ(ending.accept({matching::Matcher::compile({pattern, true}).value()}), !hasBug) << output;
-        EXPECT_EQ(ending.kind == Ending::Kind::ConnectionError, !hasBug) << output;
+        EXPECT_EQ(isConnectionError(endingOfOutput(output)), !hasBug) << output;
     }
 }
 

@@ -1,5 +1,7 @@
 #include "faultsearch/search.h"
 
+#include "base/exit_status.h"
+#include "faultsearch/coverage.h"
 #include "tests/seeds.h"
 
 #include <gtest/gtest.h>
@@ -11,7 +13,14 @@ namespace {
 
 using namespace std::chrono_literals;
 
-// Returns the run of a command that takes one second, and sets /a so many times.
+// Opens another session, and reads the result in it.
+void checkResult(Recorder& recorder) {
+    recorder.event({{}, {}, 1, trace::ClientConnected{8, ""}});
+    recorder.requested({8, jute::OpCode::GetData, "/result"});
+}
+
+// Returns the run of a command that takes one second, and sets /a so many times. After a fault, it checks the
+// result.
 Run runWithWrites(const Trial& trial, std::size_t writes, int status = 0) {
     Recorder recorder(trial.selection, trial.injection, nullptr);
     recorder.event({{}, {}, 1, trace::SessionOpened{7, 30'000}});
@@ -19,16 +28,15 @@ Run runWithWrites(const Trial& trial, std::size_t writes, int status = 0) {
     while (writes-- > 0)
         recorder.completed(recorder.requested({7, jute::OpCode::SetData, "/a"}).ticket, jute::ErrorCode::Ok,
                            "/a");
+    if (trial.injection) checkResult(recorder);
     return {status, 1s, {}, recorder.finish()};
 }
 
-Report searchExpiries(std::function<Result<Run>(const Trial&)> run, std::size_t maxRuns = SIZE_MAX,
-                      const char* expected = nullptr) {
+Report searchExpiries(std::function<Result<Run>(const Trial&)> run, std::size_t maxRuns = SIZE_MAX) {
     Search search;
     search.selection.kinds = {Kind::Expire};
     search.maxRuns = maxRuns;
     search.run = std::move(run);
-    if (expected != nullptr) search.expected = {matching::Matcher::compile({expected, true}).value()};
     return searchFaults(search);
 }
 
@@ -51,7 +59,7 @@ TEST(FaultSearch, TheExampleOfAGroupIsAFailureThatRecurred) {
 
     EXPECT_EQ(tried, (std::vector{1, 2, 3, 4, 1, 1, 2, 2}));
     EXPECT_EQ(report.outcomes.front().recurrences, 0);
-    const auto endings = report.endings(Verdict::Failed);
+    const auto endings = report.endings();
     ASSERT_EQ(endings.size(), 2U) << "the last run failed without its fault";
     const FailureGroup& group = endings.front().front();
     EXPECT_EQ(group.size(), 3U);
@@ -59,7 +67,7 @@ TEST(FaultSearch, TheExampleOfAGroupIsAFailureThatRecurred) {
     EXPECT_EQ(std::pair(group.front()->recurrences, group.front()->repetitions), std::pair(1, 2));
 }
 
-TEST(FaultSearch, EachWayOfEndingHasItsOwnGroupAndOnlyExpectedErrorsAreAccepted) {
+TEST(FaultSearch, EachWayOfEndingHasItsOwnGroup) {
     // The first passes, the second hangs, and only the last is a mere connection error.
     const std::vector<std::string> endings{"",
                                            "",
@@ -80,16 +88,13 @@ TEST(FaultSearch, EachWayOfEndingHasItsOwnGroupAndOnlyExpectedErrorsAreAccepted)
             return made;
         };
 
-        const bool expects = random() % 2 == 0;
-        const Report report = searchExpiries(run, SIZE_MAX, expects ? "ConnectionLoss" : nullptr);
+        const Report report = searchExpiries(run);
         std::set<std::size_t> failing(truth.begin(), truth.end());
         failing.erase(0);
-        if (expects) failing.erase(5);
-        EXPECT_EQ(std::ssize(truth) - std::ranges::count(truth, 0U),
-                  report.count(Verdict::Failed) + report.count(Verdict::Accepted));
+        EXPECT_EQ(std::ssize(truth) - std::ranges::count(truth, 0U), report.count(Verdict::Failed));
 
         std::vector<std::size_t> shown;
-        for (const EndingGroup& group : report.endings(Verdict::Failed)) {
+        for (const EndingGroup& group : report.endings()) {
             shown.push_back(truth[group.front().front()->injection.occurrence - 1]);
             for (const Outcome* const each : group.front())
                 EXPECT_EQ(truth[each->injection.occurrence - 1], shown.back());
@@ -116,6 +121,7 @@ TEST(FaultSearch, AFaultThatHitAnotherOccurrenceDoesNotPass) {
                 recorder.completed(recorder.requested({7, jute::OpCode::Exists, "/flag"}).ticket,
                                    request < polls ? jute::ErrorCode::NoNode : jute::ErrorCode::Ok, "/flag");
 
+            if (trial.injection) checkResult(recorder);
             if (!trial.injection) plannedPolls = polls;
             const int occurrence = trial.injection ? trial.injection->occurrence : 0;
             hitAnother[occurrence] = polls != plannedPolls && occurrence > std::min(polls, plannedPolls);
@@ -128,6 +134,71 @@ TEST(FaultSearch, AFaultThatHitAnotherOccurrenceDoesNotPass) {
             EXPECT_TRUE(hasPassed || varies) << "a run that never varies needs no warning";
         }
     }
+}
+
+enum class Reaction { Checks, GivesUp, Fails };
+
+// Returns the run of a command that sets /a so many times, and reacts to a fault in this way. Its library
+// also sends requests of its own, and some that it had queued before the fault.
+Run runWithReaction(const Trial& trial, int writes, Reaction reaction, std::mt19937& random) {
+    Recorder recorder(trial.selection, trial.injection, nullptr);
+    recorder.event({{}, {}, 1, trace::ClientConnected{7, ""}});
+    for (int write = trial.injection ? trial.injection->occurrence : writes; write > 0; --write)
+        recorder.requested({7, jute::OpCode::SetData, "/a"});
+    if (!trial.injection) return {0, 1s, {}, recorder.finish()};
+
+    if (random() % 2 == 0) recorder.requested({7, jute::OpCode::GetData, "/queued"});
+    const SessionId session = trial.injection->kind == Kind::Expire || random() % 2 == 0 ? 8 : 7;
+    recorder.event({{}, {}, 1, trace::ClientConnected{session, ""}});
+    if (random() % 2 == 0) recorder.requested({session, jute::OpCode::SetWatches, ""});
+    if (random() % 2 == 0) recorder.requested({session, jute::OpCode::GetData, "/zookeeper/config"});
+    if (reaction == Reaction::Checks) recorder.requested({session, jute::OpCode::GetData, "/a"});
+    if (random() % 2 == 0) recorder.requested({session, jute::OpCode::CloseSession, ""});
+    return {reaction == Reaction::Fails ? 1 : 0, 1s, {}, recorder.finish()};
+}
+
+TEST(FaultSearch, TheStatusIsZeroOnlyIfEveryRunHasCheckedItsResult) {
+    for (const unsigned seed : zk::test::SeedRange(200)) {
+        std::mt19937 random(seed);
+        const int writes = 1 + static_cast<int>(random() % 3);
+        std::map<std::string, Reaction> reactions;
+        Search search;
+        search.run = [&](const Trial& trial) {
+            const auto drawn = random() % 6 == 0 ? static_cast<Reaction>(random() % 3) : Reaction::Checks;
+            const std::string id = trial.injection ? idOf(*trial.injection) : "";
+            return runWithReaction(trial, writes, reactions.emplace(id, drawn).first->second, random);
+        };
+        const Report report = searchFaults(search);
+        ASSERT_EQ(std::ssize(report.outcomes), 3 * writes);
+
+        int status = kStatusOk;
+        for (const Outcome& outcome : report.outcomes) {
+            const Injection& fault = outcome.injection;
+            const Reaction reaction = reactions.at(idOf(fault));
+            const bool hasAllResponses = fault.kind == Kind::Expire && fault.occurrence == writes;
+            Verdict expected = Verdict::Passed;
+            if (reaction == Reaction::Fails) {
+                expected = Verdict::Failed;
+                status = kStatusFailed;
+            } else if (reaction == Reaction::GivesUp && !hasAllResponses) {
+                expected = Verdict::Unchecked;
+                if (status == kStatusOk) status = kStatusCannotTell;
+            }
+            EXPECT_EQ(outcome.verdict, expected) << idOf(fault);
+            EXPECT_EQ(repeatFault(search, fault).outcomes.front().verdict, expected) << idOf(fault);
+        }
+        EXPECT_EQ(exitStatus(coverageOf(report), kStatusFailed), status);
+    }
+}
+
+TEST(FaultSearch, AMissedFaultMakesTheSearchIncompleteUnlessASimilarOneWasReached) {
+    const Report polled =
+        searchExpiries([](const Trial& trial) { return runWithWrites(trial, trial.injection ? 1 : 3); });
+    EXPECT_EQ(exitStatus(coverageOf(polled), kStatusFailed), kStatusOk);
+
+    Report missed = polled;
+    missed.outcomes.back().injection.pattern = "/other";
+    EXPECT_EQ(exitStatus(coverageOf(missed), kStatusFailed), kStatusCannotTell);
 }
 
 TEST(FaultSearch, StopsIfEitherRunWithoutFaultsFails) {
