@@ -293,6 +293,20 @@ QString findSaved(const QCommandLineParser& parser, const viv::Connections& save
     return {};
 }
 
+// Returns an error message if an argument is empty, because an unset shell variable must not select a
+// default.
+QString findEmptyValue(const QStringList& arguments) {
+    for (qsizetype index = 1; index < arguments.size(); ++index) {
+        const QString& word = arguments[index];
+        const bool lacksValue = word.startsWith(u'-') && word.indexOf(u'=') == word.size() - 1;
+        if (word.isEmpty() || lacksValue)
+            return QStringLiteral(
+                       "the value after “%1” is empty; if it is a shell variable, check that it is set")
+                .arg(lacksValue ? word : arguments[index - 1]);
+    }
+    return {};
+}
+
 int rejectUsage(const QString& message) {
     // On Windows a program with a window has nowhere to print to, unless it is given a file.
     if (fileno(stderr) < 0) QMessageBox::critical(nullptr, {}, message);
@@ -331,6 +345,8 @@ int main(int argc, char** argv) {
     QCommandLineParser parser;
     describe(parser);
     parser.process(application);
+    if (const QString wrong = findEmptyValue(QApplication::arguments()); !wrong.isEmpty())
+        return rejectUsage(wrong);
     if (viv::isExportRequested(parser)) return viv::runExport(parser);
     viv::Console::Choices choices;
     if (const QString wrong = read(parser, choices); !wrong.isEmpty()) return rejectUsage(wrong);

@@ -67,6 +67,16 @@ class Wrappers(unittest.TestCase):
         missing = f"no zookeeper to stop (could not find file {self.folder}/data/zookeeper_server.pid)"
         self.assertEqual(self.server("stop"), (0, f"Stopping zookeeper ... {missing}\n"))
 
+    def test_a_script_continues_only_after_apaches_znode_commands(self):
+        self.start()
+        ran = self.client(stdin="get /missing\ncreate /first\nexport /first missing/first.txt\ndelete /first\n")
+        self.assertIn("stopped at line 3", ran.stderr)
+        self.assertEqual(self.client("stat", "/first").returncode, 0)
+
+    def test_an_invalid_command_line_fails(self):
+        for arguments in ["stpo"], ["--config", "", "status"]:
+            self.assertEqual(self.server(*arguments), (2, ""))
+
     def test_the_foreground_server_logs_the_readiness_lines_and_receives_signals(self):
         self.configure("admin.enableServer=true", f"admin.serverPort={self.other_port}")
         log = self.folder / "output"

@@ -92,6 +92,24 @@ class Help(unittest.TestCase):
                 self.assertNotRegex(text, r"\b(U?INT|FLOAT|REQUIRED|POSITIVE)\b|TEXT[:=]|Excludes:|Needs:|^  -\S+ TEXT")
         self.assertRegex(help_of(["ensemble", "up"]), r"--servers N .*\(1 to 99; default 3\)")
 
+    def test_no_command_accepts_an_empty_value(self):
+        with contextlib.ExitStack() as stack:
+            home = Home(stack)
+            for command in every_command():
+                text = help_of(command, 1000)
+                usage = re.search(r"^Usage: viv (.*)", text, re.M)[1].split()[len(command):]
+                names = [name.strip("[.]") for name in usage if not re.search("OPTIONS|COMMAND", name)]
+                valid = [{"SHELL": "bash"}.get(name, "1") for name in names]
+                tail = ["true"] if command[-1:] == ("run",) and "COMMAND..." in usage else []
+
+                lines = [[*valid[:index], "", *valid[index + 1:]] for index in range(len(names))]
+                for option in re.findall(r"^  (?:-\w, )?(--[\w-]+) [A-Z]", text, re.M):
+                    lines += [[option, "", *valid, *tail], [option + "=", "1", *valid, *tail]]
+                for words in lines:
+                    with self.subTest(command=command, words=words):
+                        ran = subprocess.run(["viv", *command, *words], input="", capture_output=True, timeout=60, **home.options)
+                        self.assertEqual(ran.returncode, 2, ran)
+
     def test_every_way_to_ask_prints_the_same_help(self):
         for words, command, status in (("", (), 2), ("help", (), 0), ("ensemble", ("ensemble",), 2),
                                        ("help lab up", ("ensemble", "up"), 0), ("lab help rm", ("ensemble", "rm"), 0)):

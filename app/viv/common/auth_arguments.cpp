@@ -11,16 +11,11 @@
 namespace zk::viv {
 
 void addJaasOption(CLI::App& command, std::string& file) {
-    // An unset shell variable must not turn SASL off.
-    const auto check = [](const std::string& name) {
-        return std::string(name.empty() ? "the file name is empty" : "");
-    };
     command
         .add_option("--jaas", file,
                     "Log in with SASL (DIGEST-MD5 or Kerberos), using the Client section of this JAAS file")
         ->type_name("FILE")
-        ->group(kSecurityOptions)
-        ->check(CLI::Validator(check, ""));
+        ->group(kSecurityOptions);
 }
 
 void addAuthOptions(CLI::App& command, AuthArguments& to) {

@@ -4,20 +4,16 @@
 #include "viv/ensemble/lab_addresses.h"
 #include "viv/help/formatter.h"
 
-#include "config/environment.h"
 #include "lab/saved_labs.h"
 #include "local/lab.h"
 #include "local/lab_names.h"
 #include "net/sockets.h"
 
+#include <cstdlib>
+
 namespace zk::viv {
 
 namespace {
-
-// An unset shell variable must not select the default lab or server.
-std::string emptyValueProblem(const std::string& value) {
-    return value.empty() ? "the value is empty" : "";
-}
 
 void applyChoice(LabChoice choice, EnsembleArguments& arguments) {
     arguments.name = std::move(choice.name);
@@ -30,9 +26,14 @@ LabChoice labChoiceOf(const std::string& word) {
     return local::isLabDirectoryWord(word) ? LabChoice{{}, word} : LabChoice{word, {}};
 }
 
-LabChoice labChoiceOfEnvironment() {
-    const std::string word = config::processVariable(kLabVariable);
-    return !word.empty() && local::hasLabFiles(word) ? LabChoice{{}, word} : labChoiceOf(word);
+Result<LabChoice> labChoiceOfEnvironment() {
+    const char* const word = std::getenv(kLabVariable);
+    if (word == nullptr) return LabChoice();
+    if (*word == '\0')
+        return Error{make_error_code(boost::system::errc::invalid_argument),
+                     Sentence::data(std::string(kLabVariable) +
+                                    " is set, but empty. Set it to a lab's name or directory, or unset it.")};
+    return local::hasLabFiles(word) ? LabChoice{{}, word} : labChoiceOf(word);
 }
 
 void addLabOptions(CLI::App& command, EnsembleArguments& arguments) {
@@ -41,25 +42,21 @@ void addLabOptions(CLI::App& command, EnsembleArguments& arguments) {
             .add_option_function<std::string>(
                 "--lab", [&arguments](const std::string& word) { applyChoice(labChoiceOf(word), arguments); },
                 "The lab's name, or a directory such as ./lab (default: $VIV_LAB, or lab)")
-            ->type_name("NAME|DIR")
-            ->check(emptyValueProblem);
+            ->type_name("NAME|DIR");
     CLI::Option* const directory =
         command.add_option("--dir", arguments.lab.directory, "Use the lab in this directory")
             ->excludes(either);
-    CLI::Option* const name =
-        command.add_option("--name", arguments.name, "Name of a saved lab; same as --lab")
-            ->group(kUnlistedOptions)
-            ->excludes(either, directory);
-
-    // With the other commands, these two options have always accepted an empty value.
-    if (command.get_name() != "rm" && command.get_name() != "reset") return;
-    directory->check(emptyValueProblem);
-    name->check(emptyValueProblem);
+    command.add_option("--name", arguments.name, "Name of a saved lab; same as --lab")
+        ->group(kUnlistedOptions)
+        ->excludes(either, directory);
 }
 
 Result<void> resolveLab(EnsembleArguments& arguments, bool usesVariable) {
-    if (usesVariable && arguments.name.empty() && arguments.lab.directory.empty())
-        applyChoice(labChoiceOfEnvironment(), arguments);
+    if (usesVariable && arguments.name.empty() && arguments.lab.directory.empty()) {
+        const auto choice = labChoiceOfEnvironment();
+        if (!choice) return choice.error();
+        applyChoice(*choice, arguments);
+    }
     if (arguments.name.empty()) return {};
 
     const auto directory = lab::SavedLabs(net::portIsFree).directoryOf(arguments.name);
@@ -72,7 +69,6 @@ Result<void> resolveLab(EnsembleArguments& arguments, bool usesVariable) {
 void addLabNameOption(CLI::App& command) {
     command.add_option("--lab", "Use this running lab and its credentials (default: $VIV_LAB)")
         ->type_name("NAME|DIR")
-        ->check(emptyValueProblem)
         ->excludes("--server");
 }
 
@@ -96,10 +92,12 @@ Result<ensemble::AddressFilter> useSelectedLab(CLI::App& program) {
 
     const CLI::Option* const option = (inner.count("--lab") > 0 ? inner : command).get_option("--lab");
     const bool isNamed = option->count() > 0;
-    const LabChoice choice = isNamed ? labChoiceOf(option->as<std::string>()) : labChoiceOfEnvironment();
-    if (choice.name.empty() && choice.directory.empty()) return unrestricted;
+    const Result<LabChoice> choice =
+        isNamed ? labChoiceOf(option->as<std::string>()) : labChoiceOfEnvironment();
+    if (!choice) return choice.error();
+    if (choice->name.empty() && choice->directory.empty()) return unrestricted;
 
-    const auto directory = lab::SavedLabs(net::portIsFree).placeOf(choice.directory, choice.name);
+    const auto directory = lab::SavedLabs(net::portIsFree).placeOf(choice->directory, choice->name);
     const auto lab = directory ? local::attachLab(*directory) : directory.error();
     if (!lab && isNamed) return lab.error();
     if (!lab)

@@ -16,13 +16,14 @@ struct LabChoice {
 // Interprets the value of --lab. See local::isLabDirectoryWord().
 LabChoice labChoiceOf(const std::string& word);
 // Interprets VIV_LAB in the same way. Because the variable used to hold only directories, a plain word is
-// still a directory if that contains a lab.
-LabChoice labChoiceOfEnvironment();
+// still a directory if that contains a lab. Fails with invalid_argument if the variable is set but empty.
+Result<LabChoice> labChoiceOfEnvironment();
 
 // Adds --lab, --dir and --name to a subcommand of viv ensemble.
 void addLabOptions(CLI::App& command, EnsembleArguments& arguments);
 // Sets the directory in `arguments.lab` after parsing, and leaves it empty for the default lab. If no option
-// has selected a lab, and `usesVariable` is true, VIV_LAB does. Fails if the lab's name is invalid.
+// has selected a lab, and `usesVariable` is true, VIV_LAB does. Fails if the variable or the lab's name is
+// invalid.
 Result<void> resolveLab(EnsembleArguments& arguments, bool usesVariable);
 
 } // namespace zk::viv

@@ -76,7 +76,29 @@ std::string rewordedError(const CLI::Error& error) {
     return text.ends_with('.') ? text : text + ".";
 }
 
+// After "--dir=", CLI11 takes the next word for the value.
+bool hasEmptyValue(const CLI::Option& option, const std::vector<std::string>& words) {
+    const auto isValue = [&](const std::string& word) {
+        return std::ranges::count(option.results(), word) > 0;
+    };
+    const auto tookNextWord = [&](const std::string& word, const std::string& next) {
+        return word == option.get_name() + "=" && isValue(next);
+    };
+    return isValue("") || std::ranges::adjacent_find(words, tookNextWord) != words.end();
+}
+
 } // namespace
+
+void rejectEmptyValues(const CLI::App& command, const std::vector<std::string>& words) {
+    for (const CLI::Option* const option : command.get_options()) {
+        const std::string name = option->get_name();
+        if (name != "COMMAND" && name != "WORD" && hasEmptyValue(*option, words))
+            throw CLI::ValidationError(name +
+                                       " is empty. If its value is a shell variable, check that it is set");
+    }
+    for (const CLI::App* const subcommand : command.get_subcommands())
+        rejectEmptyValues(*subcommand, words);
+}
 
 const CLI::App& innermostCommand(const CLI::App& program) {
     return program.get_subcommands().empty() ? program : innermostCommand(*program.get_subcommands().front());

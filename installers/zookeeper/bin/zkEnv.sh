@@ -5,6 +5,10 @@
 # The scripts run in bash because existing environment files are written for it.
 
 if [ $# -gt 1 ] && [ "$1" = --config ]; then
+  if [ -z "$2" ]; then
+    echo "--config is empty. Specify the configuration directory, or omit the option." >&2
+    exit 2
+  fi
   ZOOCFGDIR=$2
   shift 2
 fi

@@ -85,5 +85,8 @@ case $1 in
   # This is the version that the server reports to srvr.
   version) echo "Apache ZooKeeper, version 3.9.5-vivarium-$("$viv" --version | sed 's/^viv //')" ;;
   print-cmd) printf '"%s" server run --readiness-lines "%s"\n' "$viv" "$config" ;;
-  *) echo "Usage: $0 [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd}" >&2 ;;
+  *)
+    echo "Usage: $0 [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd}" >&2
+    exit 2
+    ;;
 esac

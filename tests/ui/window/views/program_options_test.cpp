@@ -22,6 +22,16 @@ std::string runConsole(const QStringList& arguments, const char* platform) {
     return std::to_string(program.exitCode()) + " " + program.readAll().toStdString();
 }
 
+TEST(ProgramOptions, AnEmptyValueIsAUsageError) {
+    for (const char* const name : {"--dir", "--lab", "--connect", "--open", "--settings"}) {
+        const QString option = QString::fromLatin1(name);
+        for (const QStringList& arguments : {QStringList{option, QString()}, QStringList{option + u'='}}) {
+            const std::string ended = runConsole(arguments, "offscreen");
+            EXPECT_TRUE(ended.starts_with("2 ") && ended.find("is empty") != std::string::npos) << ended;
+        }
+    }
+}
+
 TEST(ProgramOptions, HelpAndVersionWorkIfNoWindowCanBeOpened) {
     const std::string help = runConsole({QStringLiteral("--help")}, "unavailable");
     EXPECT_TRUE(help.starts_with("0 ") && help.find("--ensemble") != std::string::npos) << help;
