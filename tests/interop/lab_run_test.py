@@ -94,7 +94,11 @@ class Wrapper(RunCase):
         first = self.script("viv shell set /colour red && viv shell get /a/b/colour", "--dir", "lab",
                             "--import", "conf", "--import", "conf/.=/", "--import", "conf=/a/b")
         self.assertIn("2 znodes at /conf", first.stderr)
-        self.assertIn("overwrote /colour", self.script("true", "--dir", "lab", "--import", "conf/.=/").stderr)
+        again = "--dir", "lab", "--import", "conf/.=/"
+        self.assertIn("--overwrite", self.script("true", *again, status=1).stderr)
+        self.assertEqual(self.script("viv shell get /colour", "--dir", "lab").stdout, "red\n")
+        self.assertIn("overwrote /colour", self.script("true", *again, "--overwrite").stderr)
+        self.script("true", *again)
 
         for lines, status, hint in (("/a\n  ttl 1000", 1, "extendedTypesEnabled"), ("/a\n  acl sasl:bob:r", 1, "--sasl"),
                                     ("/a | blue", 0, "Line 2"), ("/a = blue", 0, "Line 2"), ("a", 1, "Line 2")):
@@ -151,19 +155,27 @@ class Search(RunCase):
             self.script("true", *options.split(), status=2)
 
     def test_every_report_states_what_may_not_have_been_tested(self):
-        script = "viv shell create /job-1$$; viv shell create /job-2$$; true"
+        script = "viv shell create /job-1$$; viv shell create /job-2$$; viv shell ls /"
         options = "--faults", "expire", "--faults", "lose-reply", "--path", "/job-*", "--path", "/typo"
-        report = json.loads(self.script(script, *options, "--json", "--junit", "r.xml").stdout)
+        report = json.loads(self.script(script, *options, "--json", "--junit", "r.xml", status=5).stdout)
         self.assertEqual(report["passed"], 4)
         self.assertIn("--path /typo selected no request", report["coverageWarnings"])
         self.assertEqual(ElementTree.parse(self.home / "r.xml").find(".//system-err").text, report["coverageWarnings"])
 
-        script = r"printf 'create /job-1%s\ncreate /job-2%s\n' $$ $$ | viv shell; true"
+        script = r"printf 'create /job-1%s\ncreate /job-2%s\n' $$ $$ | viv shell; viv shell ls /"
         self.assertNotIn("varied", self.script(script, "--faults", "lose-reply").stdout)
-        script = "viv shell create /a; echo 'stat /a' >> polls; viv shell < polls; true"
-        self.assertIn('"exists /a" varied between runs', self.script(script, "--faults", "expire").stdout)
+        script = "viv shell create /a; echo 'stat /a' >> polls; viv shell < polls; viv shell ls /"
+        self.assertIn('"exists /a" varied between runs', self.script(script, "--faults", "expire", "--path", "/a").stdout)
 
-    def test_the_report_opens_with_the_outcomes_and_accepts_only_expected_errors(self):
+    def test_a_run_that_gives_up_after_its_fault_is_unchecked(self):
+        script, options = "viv shell ls / && viv shell stat /b; true", ("--faults", "lose-request")
+        report = json.loads(self.script(script, *options, "--path", "/b", "--json", status=5).stdout)
+        self.assertEqual((report["passed"], report["unchecked"]), (0, 1))
+        self.assertIn("unchecked: 2", self.script(script, *options, "--junit", "r.xml", status=5).stdout)
+        skipped = ElementTree.parse(self.home / "r.xml").findall(".//skipped")
+        self.assertEqual([each.get("message").split(":")[0] for each in skipped], ["unchecked"] * 2)
+
+    def test_the_report_opens_with_the_outcomes(self):
         script = ("viv shell create -s /a || { echo ConnectionLoss; exit 1; }; viv shell create -s /b || { echo ConnectionLoss; exit 1; }\n"
                   "viv shell create -s /c || { echo first line; seq 100000; echo wrong count; exit 1; }")
         lines = self.script(f"exec 2>&-; {script}", "--faults", "lose-reply", status=1).stdout.splitlines()
@@ -171,23 +183,20 @@ class Search(RunCase):
                                      "2 runs  ConnectionLoss  2 requests (--verbose lists them)"])
         self.assertEqual([line.split(":")[0] for line in lines if line.startswith("Failed in")],
                          ["Failed in 1 run", "Failed in 2 runs, for example"])
-        self.assertNotIn("--expect", "".join(lines))
+        self.assertIn("catch it around that operation", "".join(lines))
         saved = pathlib.Path(next(line for line in lines if "Whole output" in line).split(": ")[1]).read_text()
         self.assertIn("first line\n1\n", saved)
         self.assertIn("create /a", saved)
-
-        options = "--faults", "lose-reply", "--expect", "ConnectionLoss"
-        self.assertIn("failed: 1, not reached: 0, not run: 0, accepted: 2", self.script(script, *options, status=1).stdout)
-        self.assertIn("accepted by wording, not verified", self.script(script, *options, "--exclude-path", "/c").stdout)
 
     def test_each_different_failure_has_a_row_and_its_output(self):
         script = "for name in a b; do viv shell create -s /$name || { echo AssertionError: differs; echo '  in' $name; exit 1; }; done"
         report = self.script(script, "--faults", "lose-reply", status=1).stdout
         self.assertEqual((report.count("1 run   AssertionError"), report.count("|   in ")), (2, 2), report)
+        self.assertNotIn("connection error", report)
 
-    def test_a_hanging_command_cleans_up_and_is_never_accepted(self):
+    def test_a_hanging_command_cleans_up(self):
         script = "trap 'echo cleaned up; exit 1' INT; viv shell create -s /a || while :; do :; done"
-        done = self.script(script, "--inject", "lose-reply:any:create:/a:1", "--timeout", "3", "--expect", r"\w", status=1)
+        done = self.script(script, "--inject", "lose-reply:any:create:/a:1", "--timeout", "3", status=1)
         self.assertIn("| cleaned up", done.stdout)
 
     def test_junit_has_more_output_than_the_text(self):
@@ -201,7 +210,7 @@ class Search(RunCase):
 
     def test_parallel_runs_get_their_own_labs_and_fixtures(self):
         (self.home / "fixture").write_text("vivarium-branch 1\n/a\n")
-        script = "viv shell create /a/once && { seq -f 'create /b%g' 60 | viv shell; true; }"
+        script = "viv shell create /a/once && { seq -f 'create /b%g' 60 | viv shell; viv shell ls /; }"
         done = self.script(script, "--faults", "expire", "--path", "/b*", "--import", "fixture", "--jobs", "8", "--json")
         self.assertEqual(json.loads(done.stdout)["passed"], 60)
 

@@ -42,8 +42,14 @@ class Selection(LabCase):
         self.assertEqual(self.ensemble("run", *SMALL, "viv", "shell", "ls", "/").stdout, "[zookeeper]\n")
         self.assertIn("--lab ./here", self.ensemble("status", "--lab", "here", status=1).stderr)
 
-    def test_an_empty_or_second_choice_is_refused(self):
-        for options in ("--lab", ""), ("--lab", "a", "--dir", "b"), ("--lab", "a", "--name", "b"):
+    def test_an_empty_variable_selects_nothing(self):
+        self.environment["VIV_LAB"] = ""
+        for command in ("ensemble", "up", "--detach"), ("ensemble", "wipe", "1"), ("shell", "ls", "/"), ("health",), ("bench",):
+            self.assertIn("VIV_LAB is set, but empty", self.viv(*command, status=2).stderr)
+        self.ensemble("run", "--lab", "shop", *SMALL, "viv", "shell", "create", "/a", "")
+
+    def test_a_second_choice_is_refused(self):
+        for options in ("--lab", "a", "--dir", "b"), ("--lab", "a", "--name", "b"):
             self.assertIn(options[-2], self.ensemble("down", *options, status=2).stderr)
 
     def test_a_stopped_lab_and_a_mistyped_name_have_different_messages(self):
@@ -80,6 +86,23 @@ class Repetition(LabCase):
                     self.viv("shell", "ls", "/")
                     choose.choice((lambda: None, lambda: self.ensemble("stop", "all"), lambda: self.ensemble("kill", "1"),
                                    lambda: shutil.rmtree(self.home / "build")))()
+
+    def test_up_and_run_succeed_exactly_if_the_lab_has_a_quorum(self):
+        self.up()
+        for seed in seed_range(4):
+            choose = random.Random(seed)
+            absent, fault = choose.sample("123", 1 + seed % 2), ("pause", "split")[seed // 2 % 2]
+            with self.subTest(seed=seed, fault=fault, absent=absent):
+                for server in absent:
+                    self.ensemble(fault, server)
+                    if fault == "split" and len(absent) == 2:
+                        self.ensemble("cut", *(other for other in "123" if other != server))
+                        self.ensemble("cut", *(other for other in "321" if other != server))
+                for command in ("up", "--detach", "--if-needed"), ("run", "--lab", "lab", "true"):
+                    done = self.ensemble(*command, status=len(absent) - 1)
+                    self.assertEqual("no quorum" in done.stderr, len(absent) == 2, done)
+            self.ensemble(*(("resume", "all") if fault == "pause" else ("clear-faults",)))
+            self.ensemble("start", "all", "--wait")
 
     def test_the_option_accepts_no_other_settings_and_is_not_the_default(self):
         self.up("--servers", "1")
@@ -169,6 +192,17 @@ class Files(LabCase):
         self.ensemble("up", "--detach", "--lab", "shop", *taken, status=1)
         self.ensemble("run", "--lab", "shop", *SMALL, "viv", "shell", "stat", "/kept")
 
+    def test_a_recording_replaces_only_a_recording(self):
+        self.up("--servers", "1")
+        (self.home / "notes.txt").write_text("mine")
+        for file, status in ("notes.txt", 1), ("new.jsonl", 0), ("new.jsonl", 0):
+            self.ensemble("record", file, "--seconds", "1", status=status)
+        self.assertEqual((self.home / "notes.txt").read_text(), "mine")
+
+    def test_a_benchmark_fails_if_the_server_rejects_its_requests(self):
+        script = "viv shell create /viv-nodes x world:anyone:rd && viv bench nodes --count 3"
+        self.assertIn("not valid", self.ensemble("run", *SMALL, "sh", "-c", script, status=1).stderr)
+
     def test_rm_deletes_the_audit_logs(self):
         self.ensemble("run", "--lab", "./lab", *SMALL, "--set", "audit.enable=true", "--set", "audit.fileSizeLimitInKb=1",
                       "sh", "-c", "seq -f 'create /n%g' 30 | viv shell")
@@ -234,6 +268,14 @@ class Terminal(LabCase):
             self.assertIn("Create a znode.", shown)
             self.assertLessEqual(max(map(len, shown.splitlines())), 80)
         self.assertIn("\tcreate [-s]", self.viv("shell", "--lab", "lab", "help").stdout)
+
+    def test_a_failure_discards_the_rest_of_a_paste(self):
+        self.up("--servers", "1")
+        self.open_terminal("viv", "shell", "--lab", "lab")
+        self.type("", ") 0] ")
+        self.type("create /old\nexport /old missing/old.txt\n" + "deleteall /old\n" * 400, "were not run")
+        self.type("", ") 2] ")
+        self.assertIn("[old, zookeeper]", self.type("ls /\n", ") 3] "))
 
     def test_bash_inserts_a_name_as_one_word(self):
         names = "my lab", "it's", "cost$x!", "a&b(1)", "end'"

@@ -13,6 +13,7 @@
 #include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <iostream>
 
 namespace zk::viv {
@@ -95,7 +96,14 @@ int runBench(const BenchArguments& arguments) {
         std::cout << boost::json::serialize(roundsJson(rounds)) << "\n";
     else
         std::cout << summaryText(rounds);
-    return 0;
+
+    const bool hasErrors =
+        std::ranges::any_of(rounds, [](const BenchRound& round) { return round.refused > 0; });
+    return hasErrors
+               ? fail("The server rejected some requests, so the result is not valid. Check the ACLs and "
+                      "quotas of " +
+                      options.root + ".")
+               : 0;
 }
 
 int runCeiling(const BenchArguments& arguments) {

@@ -52,9 +52,15 @@ int runBenchNodes(const BenchNodes& bench) {
     } else {
         std::cout << text(bench, *result, memory) << std::flush;
     }
-    if (bench.keep) return 0;
-    const auto removed = load::removeNodes(bench.load);
-    return removed ? 0 : fail(removed.error().message());
+    if (!bench.keep)
+        if (const auto removed = load::removeNodes(bench.load); !removed)
+            return fail(removed.error().message());
+    if (result->refused == 0) return 0;
+
+    return fail(
+        "Some znodes were not created, so the result is not valid. Check the ACLs, quotas and existing "
+        "children of " +
+        bench.load.root + ".");
 }
 
 } // namespace zk::viv

@@ -69,7 +69,7 @@ void awaitImports(const ensemble::Ensemble& lab) {
     constexpr std::chrono::milliseconds kPollInterval{2};
     const Zxid imported = std::ranges::max(lab.view().servers, {}, &ensemble::ServerView::zxid).zxid;
     const auto lags = [&](const ensemble::ServerView& server) {
-        return server.serving && server.zxid < imported;
+        return server.serving && ensemble::isAwake(server.state) && server.zxid < imported;
     };
 
     const Instant until = net::now() + kServingTimeout;
@@ -126,11 +126,13 @@ Result<void> CommandLab::open(const std::function<void()>& onShutDown) {
 Result<void> CommandLab::start(bool isQuiet, const std::function<void()>& onShutDown) {
     if (auto opened = open(onShutDown); !opened) return opened;
     if (!isQuiet) printLabNotices(arguments_, ensemble().view());
-    if (auto ready = awaitServing(ensemble(), kServingTimeout); !ready) return ready;
+    if (auto ready = awaitQuorum(ensemble(), kServingTimeout); !ready) return ready;
 
     std::ostringstream discarded;
+    const bool overwrites = arguments_.isNew || arguments_.overwrite;
     for (const std::string& fixture : arguments_.imports)
-        if (auto imported = importFixture(ensemble().view(), fixture, isQuiet ? discarded : std::cerr);
+        if (auto imported =
+                importFixture(ensemble().view(), fixture, overwrites, isQuiet ? discarded : std::cerr);
             !imported)
             return imported;
     if (!arguments_.imports.empty()) awaitImports(ensemble());

@@ -14,6 +14,7 @@
 #include "viv/ensemble/lab_selection.h"
 #include "viv/ensemble/lab_table.h"
 
+#include "base/exit_status.h"
 #include "ensemble/lab_settings.h"
 #include "lab/saved_labs.h"
 #include "local/lab.h"
@@ -264,9 +265,14 @@ void addRun(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments,
     command
         ->add_option("--import", arguments->imports,
                      "Import this export file or folder before the command runs, at ZNODE if that is given. "
-                     "Existing znodes are overwritten. This option can be repeated")
+                     "This option can be repeated")
         ->type_name("PATH[=ZNODE]")
         ->allow_extra_args(false);
+    command
+        ->add_flag(
+            "--overwrite", arguments->overwrite,
+            "Let the import overwrite the znodes of an existing lab, instead of failing if they differ")
+        ->needs("--import");
     command
         ->add_flag("--keep", arguments->keep,
                    "Keep the lab's log and data, and print their location. A fault search keeps one lab for "
@@ -275,7 +281,7 @@ void addRun(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments,
     addSearchOptions(*command, *arguments);
     command->footer(
         "The exit status is that of the command. With --faults or --inject, it is 1 if a run failed "
-        "or nothing was tested.");
+        "or nothing was tested, and otherwise 5 if a run checked nothing or a request was not tested.");
     command->positionals_at_end();
     command->add_option("COMMAND", arguments->command, "The command and its arguments; put -- before them")
         ->required();
@@ -296,7 +302,11 @@ void addEnsembleCommand(CLI::App& program, Action& chosen, const std::vector<std
                 chosen = [arguments, work, isRun] {
                     const bool isNew = isRun || arguments->memory || arguments->temporary;
                     const auto resolved = resolveLab(*arguments, !isNew);
-                    return resolved ? work() : fail(resolved.error().message());
+                    if (resolved) return work();
+
+                    std::cerr << resolved.error().message() << "\n";
+                    return resolved.error().code == boost::system::errc::invalid_argument ? kStatusUsage
+                                                                                          : kStatusFailed;
                 };
             });
         return command;

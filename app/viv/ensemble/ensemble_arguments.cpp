@@ -4,6 +4,7 @@
 #include "viv/ensemble/ensemble_text.h"
 
 #include "base/parse.h"
+#include "ensemble/availability.h"
 #include "ensemble/lab_settings.h"
 #include "lab/layout.h"
 #include "lab/saved_labs.h"
@@ -18,6 +19,8 @@ namespace zk::viv {
 
 namespace {
 
+constexpr std::chrono::milliseconds kServingPollInterval{2};
+
 // Splits KEY=VALUE. The key may have the prefix of a system property, as in zoo.cfg.
 std::pair<std::string, std::string> splitSetting(std::string_view text) {
     const std::size_t equals = text.find('=');
@@ -31,6 +34,24 @@ std::string settingProblem(const std::string& text) {
     const auto [key, value] = splitSetting(text);
     const auto valid = ensemble::checkLabSetting(key, value);
     return valid ? std::string() : valid.error().message();
+}
+
+// Returns a timeout error with the status of the servers, and the commands that end the lab's faults.
+Error notServingError(const std::string& cause, const ensemble::EnsembleView& view) {
+    std::string message = cause + "\n" + viewText(view, Colours());
+    message.pop_back();
+    if (std::ranges::count(view.servers, trace::ServerState::Paused, &ensemble::ServerView::state) > 0)
+        message += "\nTo continue a paused server, run viv ensemble resume.";
+    if (!view.cuts.empty()) message += "\nTo restore the cut links, run viv ensemble clear-faults.";
+    return {make_error_code(boost::system::errc::timed_out), Sentence::data(message)};
+}
+
+void warnAboutIdleMembers(const ensemble::EnsembleView& view) {
+    for (const ensemble::ServerView& server : view.servers) {
+        const bool serves = server.serving && ensemble::isAwake(server.state);
+        if (server.isMember && ensemble::isRunning(server.state) && !serves)
+            std::cerr << "Warning: Server " << server.sid << " is not serving clients.\n";
+    }
 }
 
 } // namespace
@@ -86,31 +107,52 @@ void printConfigWarnings(const std::string& directory, std::optional<Sid> only) 
 }
 
 Result<void> awaitServing(const ensemble::Ensemble& lab, Duration timeout, std::optional<Sid> only) {
-    constexpr std::chrono::milliseconds kPollInterval{2};
     const auto isAwaited = [&](const ensemble::ServerView& server) {
         return only ? server.sid == only && !server.serving
                     : ensemble::isRunning(server.state) && !server.serving;
     };
 
-    for (const Instant until = net::now() + timeout;; std::this_thread::sleep_for(kPollInterval)) {
+    for (const Instant until = net::now() + timeout;; std::this_thread::sleep_for(kServingPollInterval)) {
         const ensemble::EnsembleView view = lab.view();
         const auto late = std::ranges::find_if(view.servers, isAwaited);
         if (late == view.servers.end()) return {};
         const bool hasStopped = !ensemble::isRunning(late->state);
         if (!hasStopped && net::now() < until) continue;
 
-        std::string status = viewText(view, Colours());
-        status.pop_back();
-        if (std::ranges::count(view.servers, trace::ServerState::Paused, &ensemble::ServerView::state) > 0)
-            status += "\nTo continue a paused server, run viv ensemble resume.";
         const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(timeout).count();
         const std::string message =
             "Server " + std::to_string(late->sid) +
             (hasStopped ? " stopped before it served clients."
                         : " is not serving clients after " + std::to_string(seconds) +
-                              " seconds. It needs a quorum of running servers that it can reach.") +
-            "\n" + status;
-        return Error{make_error_code(boost::system::errc::timed_out), Sentence::data(message)};
+                              " seconds. It needs a quorum of running servers that it can reach.");
+        return notServingError(message, view);
+    }
+}
+
+Result<void> awaitQuorum(const ensemble::Ensemble& lab, Duration forOthers) {
+    // The view of a lab in another process can show a server as stopped just after it has started.
+    constexpr std::chrono::seconds kViewDelay{2};
+    const auto isJoining = [](const ensemble::ServerView& server) {
+        return server.isMember && ensemble::isAwake(server.state) && !server.serving;
+    };
+
+    using enum ensemble::Availability::Kind;
+    Instant lastPossible = net::now();
+    for (const Instant start = net::now();; std::this_thread::sleep_for(kServingPollInterval)) {
+        const Instant now = net::now();
+        const ensemble::EnsembleView view = lab.view();
+        const auto availability = ensemble::availabilityOf(view.servers, view.cuts).kind;
+        if (availability != TooFew && availability != Partitioned) lastPossible = now;
+
+        if (availability == Serving) {
+            const bool expectsOthers = view.cuts.empty() && std::ranges::any_of(view.servers, isJoining);
+            if (expectsOthers && now - start < forOthers) continue;
+
+            warnAboutIdleMembers(view);
+            return {};
+        }
+        if (now - lastPossible > kViewDelay || now - start > kServingTimeout)
+            return notServingError("The lab has no quorum, so it cannot serve clients.", view);
     }
 }
 

@@ -24,7 +24,6 @@ inline constexpr std::chrono::seconds kDownTimeout{30}, kServingTimeout{60};
 struct SearchArguments {
     std::string kinds, injection; // The values of --faults and --inject.
     std::vector<std::string> paths, excludedPaths;
-    std::vector<std::string> expected;   // The regular expressions of --expect.
     int maxRuns = 0, timeoutSeconds = 0; // These are 0 unless they were given.
     int jobs = 1;
     std::string junitFile;
@@ -53,7 +52,7 @@ struct EnsembleArguments {
     int seconds = 0;                              // The duration of a recording.
     std::string user{ensemble::kLabUser}, client; // These select the client settings to print.
     std::vector<std::string> imports, command;    // These are the arguments of `run`.
-    bool keep = false;
+    bool keep = false, overwrite = false;
     SearchArguments search;
 };
 
@@ -72,5 +71,9 @@ void printConfigWarnings(const std::string& directory, std::optional<Sid> only =
 // Waits until every running server, or only one server, serves clients. Fails after the timeout, or if that
 // one server stops.
 Result<void> awaitServing(const ensemble::Ensemble& lab, Duration timeout, std::optional<Sid> only = {});
+// Waits until the lab accepts writes, for at most kServingTimeout, and fails early if too few servers are
+// awake or connected. Unless a link is cut, it also waits up to `forOthers` for the other awake members.
+// Prints a warning for each running member that does not serve clients then.
+Result<void> awaitQuorum(const ensemble::Ensemble& lab, Duration forOthers);
 
 } // namespace zk::viv

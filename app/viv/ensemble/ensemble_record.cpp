@@ -2,6 +2,8 @@
 
 #include "viv/commands.h"
 
+#include "base/exit_status.h"
+#include "base/path.h"
 #include "ensemble/mailbox.h"
 #include "ensemble/seats.h"
 #include "host/quit.h"
@@ -10,6 +12,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <filesystem>
 #include <iostream>
 #include <iterator>
 
@@ -54,9 +57,19 @@ void noteMembers(Recorded& recorded, recording::Members& known,
     known = {now(), std::move(present.seats)};
 }
 
+bool holdsOtherData(const std::string& file) {
+    std::error_code missing;
+    const auto bytes = std::filesystem::file_size(pathOf(file), missing);
+    return !missing && bytes > 0 && !recording::open(file);
+}
+
 } // namespace
 
 int recordLab(const std::string& directory, const std::string& file, int seconds) {
+    if (holdsOtherData(file))
+        return fail("\"" + file +
+                    "\" exists and is not a recording, so it is not replaced. Specify another file.");
+
     const auto attached = local::attachLab(directory);
     if (!attached) return fail(attached.error().message());
     ensemble::Ensemble& lab = **attached;
@@ -88,7 +101,8 @@ int recordLab(const std::string& directory, const std::string& file, int seconds
         std::ranges::move(listener.take(), std::back_inserter(recorded.events));
     }
     listening.reset();
-    if (recorded.events.size() >= Recorded::kMostEvents) {
+    const bool isTruncated = recorded.events.size() >= Recorded::kMostEvents;
+    if (isTruncated) {
         recorded.events.resize(Recorded::kMostEvents);
         std::cerr << "Recording stopped because it reached the maximum number of events.\n";
     }
@@ -98,7 +112,7 @@ int recordLab(const std::string& directory, const std::string& file, int seconds
     recorded.end = recorded.events.empty() ? now() : std::max(now(), recorded.events.back().at);
     if (const auto saved = recording::save(recorded, file); !saved) return fail(saved.error().message());
     std::cout << Core::tr("Saved the recording to %1 (%2 {event|events})\n", file, recorded.events.size());
-    return 0;
+    return isTruncated ? kStatusFailed : kStatusOk;
 }
 
 } // namespace zk::viv

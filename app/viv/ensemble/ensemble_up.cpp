@@ -151,7 +151,8 @@ std::optional<int> useRunningLab(const EnsembleArguments& arguments) {
     if (!started && !std::ranges::all_of(running->view().servers, isServerRunning))
         return fail(started.error().message());
 
-    (void)awaitServing(*running, kDetachTimeout);
+    if (const auto ready = awaitQuorum(*running, kDetachTimeout); !ready)
+        return fail(ready.error().message());
     std::cerr << sizeMismatchNotice(arguments, running->view());
     return printLabStatus(arguments);
 }
@@ -334,7 +335,8 @@ int labUp(EnsembleArguments arguments, const CLI::App& parsed) {
                                           "\": " + process.error().message());
     if (!arguments.json) std::cout << "Started as process " << process->id << "\n" << std::flush;
     if (const auto attached = local::attachLab(arguments.lab.directory))
-        (void)awaitServing(**attached, kDetachTimeout);
+        if (const auto ready = awaitQuorum(**attached, kDetachTimeout); !ready)
+            return fail(ready.error().message());
     return printLabStatus(arguments, true);
 }
 
@@ -388,8 +390,9 @@ void addUpOptions(CLI::App& command, EnsembleArguments& arguments, bool canDetac
     if (canDetach) {
         detach->excludes(temporary)->excludes(memory);
         command
-            .add_flag("--if-needed", arguments.ifNeeded,
-                      "If the lab is already running, start its stopped servers and succeed")
+            .add_flag(
+                "--if-needed", arguments.ifNeeded,
+                "If the lab is already running, start its stopped servers, and succeed if it has a quorum")
             ->excludes(temporary, memory);
     }
 

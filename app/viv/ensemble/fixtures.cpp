@@ -21,8 +21,8 @@ std::vector<std::string> importWords(const std::string& argument) {
     const std::size_t equals = path.find("=/");
     std::error_code ignored;
     if (equals == std::string::npos || std::filesystem::exists(pathOf(path), ignored))
-        return {"import", "-f", path};
-    return {"import", "-f", path.substr(0, equals), path.substr(equals + 1)};
+        return {"import", path};
+    return {"import", path.substr(0, equals), path.substr(equals + 1)};
 }
 
 std::string stringIn(const boost::json::value& value) {
@@ -52,7 +52,8 @@ void printImportChanges(const boost::json::object& result, const std::string& ar
         notices << "--import " << argument << ": overwrote " << stringIn(path) << "\n";
 }
 
-std::string importErrors(const boost::json::object& result, const ensemble::EnsembleView& lab) {
+std::string importErrors(const boost::json::object& result, const ensemble::EnsembleView& lab,
+                         bool overwrites) {
     boost::json::array errors = arrayIn(result, "failed");
     if (result.contains("error")) errors.push_back(result);
 
@@ -64,7 +65,11 @@ std::string importErrors(const boost::json::object& result, const ensemble::Ense
     }
 
     const boost::json::array skipped = arrayIn(result, "skipped");
-    if (!skipped.empty()) {
+    if (!skipped.empty() && !overwrites) {
+        text +=
+            stringIn(skipped.front().at("path")) +
+            " already exists in this lab, and was not changed. To replace such znodes, add --overwrite.\n";
+    } else if (!skipped.empty()) {
         text += stringIn(skipped.front().at("path")) + " exists, and could not be compared or overwritten.\n";
         text += "Znodes skipped: " + std::to_string(skipped.size()) +
                 ". If their ACLs deny access, run viv ensemble reset before the import.\n";
@@ -80,14 +85,18 @@ std::string importErrors(const boost::json::object& result, const ensemble::Ense
 
 } // namespace
 
-Result<void> importFixture(const ensemble::EnsembleView& lab, const std::string& argument,
+Result<void> importFixture(const ensemble::EnsembleView& lab, const std::string& argument, bool overwrites,
                            std::ostream& notices) {
     client::Options options;
     for (const ensemble::ServerView& server : lab.servers)
-        if (server.serving) options.connect.servers.push_back({server.host, server.clientPort});
+        if (server.serving && ensemble::isAwake(server.state))
+            options.connect.servers.push_back({server.host, server.clientPort});
     options.seed = std::random_device()();
     options.tls = lab.clientTls;
     options.sasl = lab.clientSasl;
+
+    std::vector<std::string> words = importWords(argument);
+    if (overwrites) words.emplace_back("-f");
 
     // The shell's warnings are held back, so that a failed import names its cause first.
     std::ostringstream out, warnings;
@@ -95,7 +104,7 @@ Result<void> importFixture(const ensemble::EnsembleView& lab, const std::string&
     int status = 0;
     {
         const auto dialer = net::makeDialer();
-        status = ShellLoop(*dialer, options, true, printer).runWords(importWords(argument));
+        status = ShellLoop(*dialer, options, true, printer).runWords(words);
     }
 
     // A test needs the znodes, even if the file does not record their sequence counters and quotas.
@@ -109,7 +118,7 @@ Result<void> importFixture(const ensemble::EnsembleView& lab, const std::string&
     if (status == 0) return {};
 
     namespace errc = boost::system::errc;
-    const std::string causes = parsed.is_object() ? importErrors(result, lab) : out.str();
+    const std::string causes = parsed.is_object() ? importErrors(result, lab, overwrites) : out.str();
     return Error{make_error_code(status == kStatusInterrupted ? errc::operation_canceled : errc::io_error),
                  Sentence::data(causes + warnings.str() + "--import " + argument +
                                 " failed, so the command was not run.")};
