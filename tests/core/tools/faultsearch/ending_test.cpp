@@ -88,12 +88,10 @@ TEST(Ending, AnErrorThatPassingRunsSurviveCountsIfItIsLastOrMoreFrequent) {
     for (const OutputLine& line : notableLines(missing + loss))
         harmless[line.key] = 1;
 
-    const auto endsWithLoss = [&](const std::string& output) {
-        return isConnectionError(endingOf(1, notableLines(output), harmless));
-    };
-    EXPECT_TRUE(endsWithLoss(missing + loss));
-    EXPECT_FALSE(endsWithLoss(loss + missing));
-    EXPECT_FALSE(endsWithLoss(missing + loss + missing + loss));
+    const auto ended = [&](const std::string& output) { return endingOf(1, notableLines(output), harmless); };
+    EXPECT_TRUE(isConnectionError(ended(missing + loss)));
+    EXPECT_FALSE(isConnectionError(ended(loss + missing)));
+    EXPECT_NE(ended(missing + loss + missing + loss).key, ended(missing + loss).key);
 }
 
 TEST(Ending, ARunThatCountsMoreFailuresThanItShowsIsNotAConnectionError) {
