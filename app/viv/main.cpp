@@ -65,6 +65,7 @@ std::optional<int> parseWords(CLI::App& program, std::vector<std::string> words)
     try {
         words = zk::viv::withLongHealthOptions(zk::viv::withLongOptions(words));
         program.parse(std::vector<std::string>(words.rbegin(), words.rend()));
+        zk::viv::rejectEmptyValues(program, words);
         return std::nullopt;
     } catch (const CLI::CallForHelp&) {
         std::cout << zk::viv::helpText(zk::viv::innermostCommand(program));
@@ -112,7 +113,7 @@ int runCommandLine(int count, char** arguments) {
         const auto found = zk::viv::useSelectedLab(program);
         if (!found) {
             std::cerr << found.error().message() << "\n";
-            return 3;
+            return found.error().code == boost::system::errc::invalid_argument ? kUsageError : 3;
         }
         mayDial = *found;
         return chosen();

@@ -113,7 +113,7 @@ class OnKubernetes(unittest.TestCase):
         self.assertEqual(self.viv("shell", "zk.shop@viewer", "srvr").count("follower"), 2)
 
     def test_the_session_survives_its_forward_and_no_forward_survives_the_shell(self):
-        shell = self.start("viv", "shell", "--server", "kubernetes:zk")
+        shell = self.start("viv", "shell", "--keep-going", "--server", "kubernetes:zk")
 
         def ask(line):
             print(line, file=shell.stdin, flush=True)

@@ -36,7 +36,7 @@ class OnKeeper(unittest.TestCase):
         keeper = Keeper(self.backend)
         with tempfile.TemporaryDirectory() as folder:
             file = pathlib.Path(folder) / "a.txt"
-            printed = viv("shell", "-server", keeper.address, lines=[
+            printed = viv("shell", "--keep-going", "-server", keeper.address, lines=[
                 "create /edit one", "whoami", "create -c /container", "addWatch /edit", "create -s /edit/b- two",
                 "set /edit three", "get /edit", "getAcl /edit", "cp -r /edit /copy", f"export /copy {file}", "deleteall /edit",
                 "ls -R /copy"]).stdout

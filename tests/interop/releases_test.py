@@ -78,7 +78,8 @@ class Releases(unittest.TestCase):
     def shell(self, server, *lines, status=0):
         """Runs the commands over a slow link. Returns the output and the number of connections."""
         with contextlib.closing(Proxy(server.client_port, delayed)) as link:
-            ran = subprocess.run([peers.VIV, "shell", "-server", f"127.0.0.1:{link.port}"], input="\n".join(lines) + "\n", text=True,
+            ran = subprocess.run([peers.VIV, "shell", "--keep-going", "-server", f"127.0.0.1:{link.port}"],
+                                 input="\n".join(lines) + "\n", text=True,
                                  stdout=subprocess.PIPE, stderr=subprocess.STDOUT, cwd=self.ensemble.folder, timeout=300)
         if status is not None:
             self.assertEqual(ran.returncode, status, ran.stdout)

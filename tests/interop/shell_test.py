@@ -55,7 +55,7 @@ class Shell(peers.EnsembleTest):
                 self.ensemble.servers[0].address, "-waitforconnection"]
 
     def viv(self, *words):
-        return [peers.VIV, "shell", "-server", self.ensemble.servers[0].address, *words]
+        return [peers.VIV, "shell", "--keep-going", "-server", self.ensemble.servers[0].address, *words]
 
     def answers(self, program, lines):
         """What it prints for each of the lines."""

@@ -85,7 +85,7 @@ def sample_session(viv):
 def sample_commands(viv):
     lab = viv.sample("ensemble up", "--detach")[0]["directory"]
     sample_session(viv)
-    viv.sample("shell", script=SHELL_SCRIPT)
+    viv.sample("shell", "--keep-going", script=SHELL_SCRIPT)
     for command in ("ensemble status", "ensemble list", "ensemble client-settings", "server list"):
         viv.sample(command)
     viv.sample("ensemble run", f"--faults lose-reply -- {viv.program} shell create /a")

@@ -197,14 +197,11 @@ CLI::App* addInspectSubcommand(CLI::App& parent, const std::string& name, const 
 }
 
 void addAtOption(CLI::App& command, InspectArguments& arguments) {
-    // An empty shell variable must not silently select the latest state.
-    const auto notEmpty = [](const std::string& text) { return text.empty() ? "the value is empty" : ""; };
     command
         .add_option("--at", arguments.at,
                     "Ignore the transactions after this zxid or time, such as 0x100000012, 20:14 or "
                     "2026-03-01T20:14:07")
-        ->type_name("ZXID|TIME")
-        ->check(notEmpty);
+        ->type_name("ZXID|TIME");
 }
 
 inspect::OnProgress terminalProgress() {

@@ -196,10 +196,11 @@ TEST_F(RunningServer, JsonIsOneLineEach) {
 
 TEST_F(RunningServer, SubtreeAndServerCommandsPrintDocumentedJson) {
     const std::string exported = "'" + (folder / "a.json").string() + "'";
-    const Ran script = shell({"--json"}, "create /a x\ncreate /a/b y\ndu /a\nfind /a\nexport /a " + exported +
-                                             "\nimport " + exported +
-                                             " /c\nset /c/b z\ncp -r /a /c\n"
-                                             "diff /c file:a.json\ndiff /a /c\nruok\n");
+    const Ran script =
+        shell({"--json", "--keep-going"}, "create /a x\ncreate /a/b y\ndu /a\nfind /a\nexport /a " +
+                                              exported + "\nimport " + exported +
+                                              " /c\nset /c/b z\ncp -r /a /c\n"
+                                              "diff /c file:a.json\ndiff /a /c\nruok\n");
     EXPECT_EQ(script.status, 1) << script.out;
     expectDocumentedFields(script.out);
     EXPECT_NE(script.out.find("whitelist"), std::string::npos) << "the refusal of ruok has a remedy";
