@@ -1,7 +1,5 @@
 #include "ui/tree/views/address_field.h"
 
-#include "client/typed_input.h"
-#include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
 #include "ui/tree/models/znode_finder.h"
@@ -86,7 +84,7 @@ void AddressField::showMatches() {
     clock.start();
     const ZnodeFinder::Matches matches = finder()->find(query_);
     update_.setInterval(matches.best.empty() ? 0 : kPauseFactor * int(clock.elapsed()));
-    popup_->showMatches(query_, matches, *finder());
+    popup_->showMatches(query_, matches, *finder(), !isTypedPath(query_));
 
     if (!opensMatch_ || finder()->isUpdating()) return;
     if (const std::string best = popup_->currentPath(); !best.empty()) return open(best);
@@ -123,7 +121,7 @@ bool AddressField::isPopupKey(const QKeyEvent& event) const {
     if (!isPopupOpen() || modifiers != Qt::NoModifier) return false;
 
     switch (event.key()) {
-    case Qt::Key_Tab: return !popup_->currentPath().empty();
+    case Qt::Key_Tab: return popup_->hasMatches();
     case Qt::Key_Up:
     case Qt::Key_Down:
     case Qt::Key_PageUp:
@@ -143,7 +141,10 @@ void AddressField::handlePopupKey(const QKeyEvent& event) {
     case Qt::Key_PageDown: return step(kPageRows);
     case Qt::Key_Escape: return showPath(path_);
     case Qt::Key_F5: return Q_EMIT popup_->listingToggled();
-    case Qt::Key_Tab: setText(fromUtf8(popup_->currentPath())); return startQuery();
+    case Qt::Key_Tab:
+        popup_->step(0);
+        setText(fromUtf8(popup_->currentPath()));
+        return startQuery();
     default: return requestSearch();
     }
 }
@@ -167,32 +168,35 @@ void AddressField::enter() {
     startQuery();
     if (!isPopupOpen()) return;
 
-    // On a production connection, Enter requests the other names if no loaded one matches.
-    if (popup_->currentPath().empty() && finder()->state() == ZnodeFinder::State::Unlisted)
+    // If no known name matches, the znode may be new, or not loaded on a production connection.
+    if (popup_->currentPath().empty() && finder()->state() != ZnodeFinder::State::Listing)
         finder()->toggleListing();
     opensMatch_ = true;
     showMatches();
 }
 
-// The tree goes to the path at once. The names may be outdated, so the best match is opened only if the
-// server then reports that the path does not exist, and the user has not moved on.
+// The tree asks the server, because the listed names may be outdated.
 void AddressField::enterPath(const QString& typed) {
-    const std::string path = zk::client::withoutTrailingSlash(typed.toStdString());
-    const std::string best = isPopupOpen() ? popup_->currentPath() : std::string();
-
     closePopup();
     tree_->view().setFocus();
-    if (best.empty() || best == path || !zk::tree::isValidPath(path)) return tree_->go(typed);
 
-    const QPointer<QObject> fallback = new QObject(this);
-    const auto cancel = [fallback] { delete fallback; };
-    connect(&tree_->model(), &TreeModel::revealed, fallback, cancel);
-    connect(tree_, &NodeTree::missing, fallback, [this, cancel, best, tree = tree_] {
-        cancel();
-        if (tree == tree_ && window()->focusWidget() == &tree->view()) open(best);
+    // The request ends when the tree has found the path, or goes to another one.
+    const QPointer<QObject> request = new QObject(this);
+    const auto finish = [request] { delete request; };
+    connect(&tree_->model(), &TreeModel::revealed, request, finish);
+    connect(tree_, &NodeTree::missing, request, [this, finish, typed, tree = tree_](const QString& problem) {
+        if (tree == tree_ && window()->focusWidget() == &tree->view()) offerSimilarPaths(typed, problem);
+        finish();
     });
     tree_->go(typed);
-    if (fallback) connect(tree_, &NodeTree::sought, fallback, cancel);
+    if (request) connect(tree_, &NodeTree::sought, request, finish);
+}
+
+void AddressField::offerSimilarPaths(const QString& typed, const QString& problem) {
+    setFocus();
+    setText(typed);
+    startQuery();
+    if (isPopupOpen()) popup_->showProblem(problem);
 }
 
 void AddressField::open(const std::string& path) {

@@ -1,5 +1,6 @@
 // AddressField is the text field of the address bar. It opens a path, and lists the znodes that match any
-// other text while the user types. GUI thread only.
+// other text while the user types. Enter never opens another znode than a typed path names, unless the user
+// has chosen its row. GUI thread only.
 #pragma once
 
 #include <QLineEdit>
@@ -45,6 +46,7 @@ class AddressField : public QLineEdit {
     void step(int rows);
     void enter();
     void enterPath(const QString& typed);
+    void offerSimilarPaths(const QString& typed, const QString& problem);
     void open(const std::string& path);
     void requestSearch();
 

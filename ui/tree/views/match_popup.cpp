@@ -97,10 +97,15 @@ QString listingButtonText(ZnodeFinder::State state) {
 } // namespace
 
 MatchPopup::MatchPopup(QWidget& field)
-    : QFrame(field.window()), field_(field), list_(new QListWidget(this)), separator_(new QFrame(this)),
-      status_(new QLabel(this)) {
+    : QFrame(field.window()), field_(field), problem_(new QLabel(this)), list_(new QListWidget(this)),
+      separator_(new QFrame(this)), status_(new QLabel(this)) {
     setObjectName(QStringLiteral("matchPopup"));
     hide();
+
+    problem_->setObjectName(QStringLiteral("matchProblem"));
+    problem_->setTextFormat(Qt::PlainText);
+    problem_->setWordWrap(true);
+    problem_->setContentsMargins(12, 6, 12, 6);
 
     list_->setAccessibleName(tr("Matching znodes"));
     list_->setFrameShape(QFrame::NoFrame);
@@ -123,6 +128,7 @@ MatchPopup::MatchPopup(QWidget& field)
     auto* buttons = new QHBoxLayout;
     auto* column = makeInnerColumn(this, 2);
     column->setContentsMargins(6, 6, 6, 6);
+    column->addWidget(problem_);
     column->addWidget(list_);
     column->addWidget(separator_);
     column->addLayout(buttons);
@@ -144,10 +150,13 @@ MatchPopup::MatchPopup(QWidget& field)
 }
 
 void MatchPopup::showMatches(const QString& text, const ZnodeFinder::Matches& matches,
-                             const ZnodeFinder& finder) {
+                             const ZnodeFinder& finder, bool proposesBest) {
     const bool isNewQuery = std::exchange(text_, text) != text || isHidden();
-    if (isNewQuery) isChosen_ = false;
-    if (std::exchange(matches_, matches.best) != matches.best || isNewQuery) fillList();
+    if (isNewQuery) {
+        isChosen_ = false;
+        problem_->hide();
+    }
+    if (std::exchange(matches_, matches.best) != matches.best || isNewQuery) fillList(proposesBest);
 
     status_->setText(finder.describe(matches));
     listing_->setText(listingButtonText(finder.state()));
@@ -158,7 +167,13 @@ void MatchPopup::showMatches(const QString& text, const ZnodeFinder::Matches& ma
     raise();
 }
 
-void MatchPopup::fillList() {
+void MatchPopup::showProblem(const QString& problem) {
+    problem_->setText(problem);
+    problem_->show();
+    place();
+}
+
+void MatchPopup::fillList(bool proposesBest) {
     const std::string chosen = isChosen_ ? currentPath() : std::string();
     QStringList words;
     for (const std::string& word : zk::queries::NameIndex::wordsOf(text_.toStdString()))
@@ -170,7 +185,7 @@ void MatchPopup::fillList() {
 
     const auto kept = std::ranges::find(matches_, chosen, &zk::queries::NameIndex::Match::path);
     isChosen_ = kept != matches_.end();
-    list_->setCurrentRow(isChosen_ ? int(kept - matches_.begin()) : 0);
+    if (isChosen_ || proposesBest) list_->setCurrentRow(isChosen_ ? int(kept - matches_.begin()) : 0);
 }
 
 void MatchPopup::place() {
@@ -178,8 +193,9 @@ void MatchPopup::place() {
     const QPoint corner = field_.mapTo(&window, QPoint(0, field_.height() + 4));
     const int width = std::min(std::max(field_.width(), zoomed(kNarrowestPopup)), window.width());
 
-    // Two rows' height is left for the buttons and the status.
-    const int fitting = std::max(1, (window.height() - corner.y()) / zoomed(kMatchHeight) - 2);
+    // Two rows' height is left for the buttons and the status, and one more for a problem.
+    const int reserved = problem_->isHidden() ? 2 : 3;
+    const int fitting = std::max(1, (window.height() - corner.y()) / zoomed(kMatchHeight) - reserved);
     list_->setFixedHeight(std::min({list_->count(), kVisibleMatches, fitting}) * zoomed(kMatchHeight));
     list_->setVisible(list_->count() > 0);
     separator_->setVisible(list_->count() > 0);
@@ -192,7 +208,8 @@ void MatchPopup::place() {
 
 void MatchPopup::step(int rows) {
     if (list_->count() == 0) return;
-    list_->setCurrentRow(std::clamp(list_->currentRow() + rows, 0, list_->count() - 1));
+    const int current = list_->currentRow();
+    list_->setCurrentRow(current < 0 ? 0 : std::clamp(current + rows, 0, list_->count() - 1));
     isChosen_ = true;
     field_.setAccessibleDescription(list_->currentItem()->data(Qt::AccessibleTextRole).toString());
 }

@@ -23,10 +23,15 @@ class MatchPopup : public QFrame {
     explicit MatchPopup(QWidget& field);
 
     // Shows the matches of `text`. The row that the user has chosen stays current until the text changes.
-    void showMatches(const QString& text, const ZnodeFinder::Matches& matches, const ZnodeFinder& finder);
-    // Moves the current row by this many rows.
+    // Until then, the first row is current if `proposesBest` is true, and otherwise none is.
+    void showMatches(const QString& text, const ZnodeFinder::Matches& matches, const ZnodeFinder& finder,
+                     bool proposesBest);
+    // Shows why the text could not be opened, above the matches, until the text changes.
+    void showProblem(const QString& problem);
+    // Moves the current row by this many rows. If no row is current, the first one becomes current.
     void step(int rows);
-    // Returns the path in the current row, or an empty string if nothing matches.
+    bool hasMatches() const { return !matches_.empty(); }
+    // Returns the path in the current row, or an empty string if no row is current.
     std::string currentPath() const;
     // Returns true if the user has moved to the current row.
     bool isChosen() const { return isChosen_; }
@@ -42,10 +47,11 @@ class MatchPopup : public QFrame {
     void hideEvent(QHideEvent* event) override;
 
   private:
-    void fillList();
+    void fillList(bool proposesBest);
     void place();
 
     QWidget& field_;
+    QLabel* problem_;
     QListWidget* list_;
     QFrame* separator_;
     QLabel* status_;

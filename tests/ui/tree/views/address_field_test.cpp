@@ -70,12 +70,34 @@ TEST_F(Finding, APathIsCompletedWithoutListingTheTree) {
     EXPECT_EQ(child<QLineEdit>("address")->text(), u"/config");
 }
 
-TEST_F(Finding, APathOpensAMatchOnlyIfItDoesNotExist) {
-    find("/dubbo/payment");
-    ASSERT_TRUE(lists(kService));
-    send("Return");
-    ASSERT_TRUE(opens(kService));
+TEST_F(Finding, AMissingPathIsReportedAndOnlyTheUserChoosesASimilarOne) {
+    for (const char* missing : {"/config/pay", "/config/query.ms", "/dubbo/payment"}) {
+        find(missing);
+        ASSERT_TRUE(wait([this] { return popup().hasMatches(); }));
+        for (int attempt = 0; attempt < 2; ++attempt) {
+            send("Return");
+            ASSERT_TRUE(wait([this] { return child<QLabel>("matchProblem")->isVisible(); })) << missing;
+            EXPECT_TRUE(child<QLabel>("matchProblem")->text().contains(u"does not exist"));
+            EXPECT_EQ(popup().currentPath(), "");
+        }
+    }
 
+    ASSERT_TRUE(lists(kService));
+    EXPECT_NE(tree().currentPath(), kService);
+    send("Down");
+    send("Return");
+    EXPECT_TRUE(opens(kService));
+}
+
+TEST_F(Finding, EnterOpensAZnodeThatWasCreatedAfterTheListing) {
+    find("retry");
+    ASSERT_TRUE(isListed());
+    make("/config/payment/query.ms/retry");
+    send("Return");
+    ASSERT_TRUE(opens("/config/payment/query.ms/retry"));
+}
+
+TEST_F(Finding, AnExistingPathOpensEvenIfOnlyOthersAreListed) {
     find("/config/payment/ms");
     ASSERT_TRUE(lists("/config/payment/query.ms") && isListed());
     make("/config/payment/ms");
@@ -131,7 +153,7 @@ TEST_F(Finding, TheLastLineCountsProtectedSubtrees) {
 
 TEST_F(Finding, CtrlEnterSearchesTheValuesOfTheWholeTree) {
     setByOther(kService, "read[timeout]=3000");
-    find("[timeout 3000");
+    find("[timeout]=3000");
     send("Ctrl+Return");
     const auto* panel = console->window().findChild<SearchPanel*>();
     ASSERT_NE(panel, nullptr);
