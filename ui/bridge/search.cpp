@@ -10,6 +10,7 @@
 #include <QCoreApplication>
 #include <QRegularExpression>
 
+#include <algorithm>
 #include <tuple>
 
 namespace viv {
@@ -93,46 +94,17 @@ std::vector<Matcher> wordMatchersOf(const Search::Query& query) {
     return matchers;
 }
 
-std::vector<const Matcher*> wordsMissingFromPath(const std::vector<Matcher>& words, std::string_view path) {
-    std::vector<const Matcher*> missing;
-    for (const Matcher& word : words) {
+Excerpt pathExcerptOfWords(const Matcher& phrase, const std::vector<Matcher>& words, std::string_view path) {
+    const auto isInPath = [path](const Matcher& word) {
         const auto isIn = [&word](std::string_view text) {
             const Excerpt found = nameExcerpt(word, text);
             return found && *found;
         };
         // A word with wildcards can match the name without matching the whole path.
-        if (!isIn(path) && !isIn(path.substr(path.rfind('/') + 1))) missing.push_back(&word);
-    }
-    return missing;
-}
-
-Excerpt pathExcerptOfWords(const Matcher& phrase, const std::vector<Matcher>& words, std::string_view path) {
-    if (wordsMissingFromPath(words, path).empty()) return std::optional(std::string());
+        return isIn(path) || isIn(path.substr(path.rfind('/') + 1));
+    };
+    if (std::ranges::all_of(words, isInPath)) return std::optional(std::string());
     return nameExcerpt(phrase, path);
-}
-
-// The value must contain the words that the path lacks. A path with all words is a match of its own, so the
-// value is then another match only if it also contains all of them. The excerpt shows the whole phrase if the
-// value contains it.
-Excerpt valueExcerptOfWords(const Search::Query& query, const Matcher& phrase,
-                            const std::vector<Matcher>& words, const std::string& path,
-                            const std::string& bytes) {
-    if (Excerpt whole = valueExcerpt(query, phrase, path, bytes); whole && *whole) return whole;
-
-    std::vector<const Matcher*> sought = wordsMissingFromPath(words, path);
-    if (sought.empty() || !query.names) {
-        sought.clear();
-        for (const Matcher& word : words)
-            sought.push_back(&word);
-    }
-
-    std::optional<std::string> first;
-    for (const Matcher* word : sought) {
-        Excerpt excerpt = valueExcerpt(query, *word, path, bytes);
-        if (!excerpt || !*excerpt) return excerpt;
-        if (!first) first = *excerpt;
-    }
-    return first;
 }
 
 } // namespace
@@ -141,9 +113,9 @@ bool Search::Query::matchesWords() const {
     return !isExpression && wordsOfQuery(*this).size() > 1;
 }
 
-zk::matching::Pattern Search::Query::pattern() const {
+zk::matching::Pattern Search::Query::namePattern() const {
     QStringList words = wordsOfQuery(*this);
-    if (isExpression || words.empty()) return {text.toStdString(), isExpression, !capitalsCount};
+    if (isExpression || words.empty()) return pattern();
     if (words.size() == 1) return {words.front().toStdString(), false, !capitalsCount};
 
     words.replaceInStrings(QRegularExpression(QStringLiteral(R"(([][\\^$.|?*+(){}]))")),
@@ -156,28 +128,29 @@ QString Search::faultOf(const Query& query) {
     if (query.text.isEmpty()) return QCoreApplication::translate("Search", "Enter the text to search for.");
     if (!query.names && !query.values)
         return QCoreApplication::translate("Search", "Select “Names”, “Values” or both.");
-    const auto matcher = Matcher::compile(query.pattern());
-    return matcher ? QString() : fromCore(matcher.error().sentence());
+    for (const zk::matching::Pattern& pattern : {query.pattern(), query.namePattern()})
+        if (const auto matcher = Matcher::compile(pattern); !matcher)
+            return fromCore(matcher.error().sentence());
+    return {};
 }
 
-QString Search::matchIn(const Query& query, const QString& text) {
+QString Search::matchIn(const zk::matching::Pattern& pattern, const QString& text) {
     const std::string utf8 = text.toStdString();
-    const auto found = Matcher::compile(query.pattern()).value().findAll(utf8, 1);
+    const auto found = Matcher::compile(pattern).value().findAll(utf8, 1);
     if (!found || found->empty()) return {};
     return fromUtf8(std::string_view(utf8).substr(0, found->front().end).substr(found->front().begin));
 }
 
 Search::Search(Session& session, const Query& query, QObject* parent) : QObject(parent) {
-    const Matcher matcher = Matcher::compile(query.pattern()).value();
     zk::queries::Search::Query where = static_cast<const zk::queries::Search::Query&>(query);
-    where.matchValue = std::bind_front(valueExcerpt, query, matcher);
+    where.matchValue = std::bind_front(valueExcerpt, query, Matcher::compile(query.pattern()).value());
     where.matchesPaths = query.text.contains(u'/');
-    zk::queries::Search::Look look = std::bind_front(nameExcerpt, matcher);
+    zk::queries::Search::Look look =
+        std::bind_front(nameExcerpt, Matcher::compile(query.namePattern()).value());
     if (query.matchesWords()) {
         const Matcher phrase = literalMatcher(query, query.text.trimmed());
         const std::vector<Matcher> words = wordMatchersOf(query);
         look = std::bind_front(pathExcerptOfWords, phrase, words);
-        where.matchValue = std::bind_front(valueExcerptOfWords, query, phrase, words);
         where.matchesPaths = true;
     }
     if (query.text.isEmpty() &&

@@ -28,17 +28,19 @@ class Search : public QObject {
             [](const std::string&, const std::string& bytes) { return bytes; };
         zk::values::Decode decode = {}; // It runs on the dialer's thread, and may be null.
 
-        // Returns true if `text` has several words and is not a regular expression. A znode then matches if
-        // its decoded path and its value together contain every word.
+        // Returns true if `text` has several words and is not a regular expression. A path then matches if it
+        // contains every word. A value always has to contain `text` as it was typed.
         bool matchesWords() const;
-        // If matchesWords() is true, the pattern matches any one of the words.
-        zk::matching::Pattern pattern() const;
+        // Returns the pattern for values.
+        zk::matching::Pattern pattern() const { return {text.toStdString(), isExpression, !capitalsCount}; }
+        // Returns the pattern for names. If matchesWords() is true, it matches any one of the words.
+        zk::matching::Pattern namePattern() const;
     };
 
     // Nothing for an expression that is none: then the sentence says why.
     static QString faultOf(const Query& query);
-    // Returns the first part of `text` that the query matches, or an empty string.
-    static QString matchIn(const Query& query, const QString& text);
+    // Returns the first part of `text` that a pattern of a valid query matches, or an empty string.
+    static QString matchIn(const zk::matching::Pattern& pattern, const QString& text);
 
     // Starts at once. Precondition: faultOf() is empty, or the query only reports listings.
     Search(Session& session, const Query& query, QObject* parent = nullptr);

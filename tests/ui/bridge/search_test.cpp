@@ -60,7 +60,7 @@ TEST_F(SearchTest, FindsNamesOrValues) {
     EXPECT_TRUE(look(query).empty());
 }
 
-TEST_F(SearchTest, FindsWordsInThePathAndTheValueTogether) {
+TEST_F(SearchTest, FindsWordsInPathsAndThePhraseInValues) {
     dialer.inZooKeeper([](FakeZooKeeper& keeper) {
         std::string path = "/app/b/order%2Eyml";
         keeper.create(path, "pool-size: 5", zk::jute::CreateMode::Persistent, 0, nullptr);
@@ -71,9 +71,12 @@ TEST_F(SearchTest, FindsWordsInThePathAndTheValueTogether) {
         return look(query);
     };
     EXPECT_EQ(lookForWords(".YML app"), std::vector<std::string>{"/app/b/order%2Eyml name"});
-    EXPECT_EQ(lookForWords("size order pool"), std::vector<std::string>{"/app/b/order%2Eyml pool-size: 5"});
-    EXPECT_EQ(lookForWords("ord* size"), std::vector<std::string>{"/app/b/order%2Eyml pool-size: 5"});
-    EXPECT_EQ(lookForWords(" needle "), lookForWords("needle"));
+    EXPECT_EQ(lookForWords("ord* app"), std::vector<std::string>{"/app/b/order%2Eyml name"});
+    EXPECT_EQ(lookForWords("size: 5"), std::vector<std::string>{"/app/b/order%2Eyml pool-size: 5"});
+    EXPECT_TRUE(lookForWords("5 size:").empty());
+    EXPECT_TRUE(lookForWords("size order pool").empty());
+    EXPECT_TRUE(lookForWords("pool ").empty());
+    EXPECT_EQ(lookForWords(" needle ").at(0), "/app/a/needle name");
     EXPECT_TRUE(lookForWords("needle pool").empty());
 }
 

@@ -52,8 +52,10 @@ QVariant SearchResults::data(const QModelIndex& index, int role) const {
     if (role == kZnodeNameRole && index.column() == Path) return name();
     if (role != kHighlightRole || index.column() != (hit.inName ? Path : Match)) return {};
 
-    const QString match = Search::matchIn(query_, hit.inName ? name() : fromUtf8(hit.excerpt));
-    return match.isEmpty() && hit.inName ? Search::matchIn(query_, textOf(hit, Path)) : match;
+    if (!hit.inName) return Search::matchIn(query_.pattern(), fromUtf8(hit.excerpt));
+
+    const QString match = Search::matchIn(query_.namePattern(), name());
+    return match.isEmpty() ? Search::matchIn(query_.namePattern(), textOf(hit, Path)) : match;
 }
 
 void SearchResults::sort(int column, Qt::SortOrder order) {
