@@ -82,6 +82,15 @@ std::string encodingOf(std::string_view bytes) {
     return {};
 }
 
+bool fitsRememberedEncoding(std::string_view bytes, const std::string& encoding) {
+    const bool isSingleByte =
+        encoding.starts_with("ISO-8859-") || encoding.starts_with("windows-") || encoding == "KOI8-R";
+    const bool isAscii = std::ranges::all_of(bytes, [](unsigned char byte) { return byte < 0x80; });
+    if (isSingleByte && !isAscii && decoded(bytes, kUtf8).exact) return false;
+
+    return decoded(bytes, encoding).exact;
+}
+
 Decoded decoded(std::string_view bytes, const std::string& encoding) {
     Decoded result;
     result.mark = byteOrderMarkOf(bytes, encoding);

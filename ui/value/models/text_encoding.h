@@ -36,6 +36,9 @@ inline constexpr const char* kUtf8 = "UTF-8";
 const std::vector<std::string>& encodings();
 // The encoding that the bytes look like; empty: none, they are no text.
 std::string encodingOf(std::string_view bytes);
+// Returns true if an encoding that the user chose earlier applies to these bytes. A single-byte encoding can
+// decode almost anything, so it does not apply to valid UTF-8 with non-ASCII characters.
+bool fitsRememberedEncoding(std::string_view bytes, const std::string& encoding);
 Decoded decoded(std::string_view bytes, const std::string& encoding);
 // The mark and the text as bytes, or which character the encoding does not have, with its line.
 BytesOrWhy encoded(std::string_view text, const std::string& mark, const std::string& encoding);
