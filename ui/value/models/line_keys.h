@@ -22,7 +22,7 @@ struct LineKey {
 };
 
 // Returns one key for each line. Blocks that have the same name, such as the entries of a list, are
-// identified by their "id", "name" or "key", and otherwise by matchTexts().
+// identified by a setting such as "id" or "name", and otherwise by matchEntries().
 PerSide<std::vector<LineKey>> lineKeysOf(const PerSide<std::vector<std::string_view>>& lines,
                                          zk::syntax::Syntax syntax);
 

@@ -1,10 +1,13 @@
 #include "ui/value/models/line_merge.h"
 
 #include "base/assert.h"
-#include "ui/value/models/line_keys.h"
+#include "ui/value/models/merge_keys.h"
 
 #include <algorithm>
 #include <limits>
+#include <map>
+#include <numeric>
+#include <set>
 
 namespace viv {
 namespace {
@@ -23,6 +26,67 @@ std::ptrdiff_t shiftBehind(const Change& change) {
     return std::ptrdiff_t(change.bTo) - std::ptrdiff_t(change.aTo);
 }
 
+// Divides the lines that only one side has inserted into their settings, so that a conflict about one of them
+// does not affect the others.
+std::vector<MergePlace> withSingleInsertions(const std::vector<MergePlace>& places,
+                                             const PerVersion<MergeKeys>& keys) {
+    const auto& [baseKeys, myKeys, theirKeys] = keys;
+    std::vector<MergePlace> divided;
+    for (const MergePlace& place : places) {
+        divided.push_back(place);
+        if (place.byMine == place.byTheirs || place.base.from < place.base.to) continue;
+
+        const auto inserted = place.byMine ? &MergePlace::mine : &MergePlace::theirs;
+        const std::vector<LineKey>& lines = (place.byMine ? myKeys : theirKeys).keys;
+        for (std::size_t line = (place.*inserted).from + 1; line < (place.*inserted).to; ++line) {
+            const bool isNested = lines[line].depth > lines[(divided.back().*inserted).from].depth;
+            if (isNested || !lines[line].isNamed) continue;
+
+            (divided.back().*inserted).to = line;
+            (divided.emplace_back(place).*inserted).from = line;
+        }
+    }
+    return divided;
+}
+
+// Returns a number for each place. Places have the same number if both sides changed one subject in them.
+std::vector<std::size_t> groupsOfPlaces(const std::vector<MergePlace>& places,
+                                        const PerVersion<MergeKeys>& keys) {
+    struct SubjectChanges {
+        std::vector<std::size_t> places;
+        bool byMine = false, byTheirs = false;
+    };
+    std::map<std::size_t, SubjectChanges> changes;
+    for (std::size_t index = 0; index < places.size(); ++index) {
+        const MergePlace& place = places[index];
+        const PerVersion<MergePlace::Lines> ranges{place.base, place.mine, place.theirs};
+        for (std::size_t version = 0; version < ranges.size(); ++version)
+            for (std::size_t line = ranges[version].from; line < ranges[version].to; ++line) {
+                SubjectChanges& found = changes[keys[version].subjects[line]];
+                found.places.push_back(index);
+                found.byMine |= place.byMine;
+                found.byTheirs |= place.byTheirs;
+            }
+    }
+    changes.erase(0);
+
+    std::vector<std::size_t> groups(places.size());
+    std::iota(groups.begin(), groups.end(), 0);
+    const auto groupOf = [&groups](std::size_t place) {
+        while (groups[place] != place)
+            place = groups[place] = groups[groups[place]];
+        return place;
+    };
+    for (const auto& [subject, found] : changes)
+        if (found.byMine && found.byTheirs)
+            for (const std::size_t place : found.places)
+                groups[groupOf(place)] = groupOf(found.places.front());
+
+    for (std::size_t place = 0; place < groups.size(); ++place)
+        groups[place] = groupOf(place);
+    return groups;
+}
+
 } // namespace
 
 std::string MergePiece::text() const {
@@ -31,7 +95,10 @@ std::string MergePiece::text() const {
     case Side::Base: return base;
     case Side::Mine: return mine;
     case Side::Theirs: return theirs;
-    case Side::MineThenTheirs: return mine + (mine.empty() || mine.ends_with('\n') ? "" : "\n") + theirs;
+    case Side::MineThenTheirs:
+        if (mine == base) return theirs;
+        if (theirs == base || theirs == mine) return mine;
+        return mine + (mine.empty() || mine.ends_with('\n') ? "" : "\n") + theirs;
     }
     return mine;
 }
@@ -73,41 +140,54 @@ LineMerge::LineMerge(std::string_view base, std::string_view mine, std::string_v
         if (!text.empty()) pieces_.push_back({false, {}, std::move(text), {}, Side::Mine});
     };
     // Lines are compared with their blocks, so that an edit cannot move to an equal line of another block.
-    const auto changesTo = [&, syntax = zk::syntax::syntaxOf(base, {})](const Lines& changed) {
-        const PerSide<Lines> lines{baseLines, changed};
-        return changesByKey(lines, lineKeysOf(lines, syntax));
-    };
+    const PerVersion<MergeKeys> keys =
+        mergeKeysOf({baseLines, mineLines, theirLines}, zk::syntax::syntaxOf(base, {}));
+    const auto& [baseKeys, myKeys, theirKeys] = keys;
+    const std::vector<MergePlace> places = withSingleInsertions(
+        placesThatDiffer(changesByKey({baseLines, mineLines}, {baseKeys.keys, myKeys.keys}),
+                         changesByKey({baseLines, theirLines}, {baseKeys.keys, theirKeys.keys})),
+        keys);
+    const std::vector<std::size_t> groups = groupsOfPlaces(places, keys);
+
+    std::vector<MergePiece> changed;
+    std::set<std::size_t> changedByMine, changedByTheirs, differing;
+    for (std::size_t index = 0; index < places.size(); ++index) {
+        const MergePlace& place = places[index];
+        changed.push_back({true, joined(baseLines, place.base.from, place.base.to),
+                           joined(mineLines, place.mine.from, place.mine.to),
+                           joined(theirLines, place.theirs.from, place.theirs.to)});
+        if (place.byMine) changedByMine.insert(groups[index]);
+        if (place.byTheirs) changedByTheirs.insert(groups[index]);
+        if (changed.back().mine != changed.back().theirs) differing.insert(groups[index]);
+    }
+
+    std::map<std::size_t, std::size_t> conflictOfGroup;
     std::size_t at = 0;
-    for (const MergePlace& place : placesThatDiffer(changesTo(mineLines), changesTo(theirLines))) {
-        plain(joined(baseLines, at, place.base.from));
-        at = place.base.to;
-        std::string my = joined(mineLines, place.mine.from, place.mine.to),
-                    their = joined(theirLines, place.theirs.from, place.theirs.to);
-        if (!place.byTheirs || my == their)
-            plain(std::move(my));
-        else if (!place.byMine)
-            plain(std::move(their));
-        else
-            pieces_.push_back({true, joined(baseLines, place.base.from, place.base.to), std::move(my),
-                               std::move(their), Side::Mine});
+    for (std::size_t index = 0; index < places.size(); ++index) {
+        plain(joined(baseLines, at, places[index].base.from));
+        at = places[index].base.to;
+
+        const std::size_t group = groups[index];
+        MergePiece& piece = changed[index];
+        if (changedByMine.contains(group) && changedByTheirs.contains(group) && differing.contains(group)) {
+            piece.number = conflictOfGroup.try_emplace(group, conflictOfGroup.size()).first->second;
+            pieces_.push_back(std::move(piece));
+        } else
+            plain(std::move(places[index].byMine ? piece.mine : piece.theirs));
     }
     plain(joined(baseLines, at, baseLines.size()));
-}
-
-std::size_t LineMerge::conflicts() const {
-    return std::size_t(
-        std::count_if(pieces_.begin(), pieces_.end(), [](const MergePiece& each) { return each.conflict; }));
+    conflicts_ = conflictOfGroup.size();
 }
 
 const MergePiece& LineMerge::conflict(std::size_t index) const {
     for (const MergePiece& piece : pieces_)
-        if (piece.conflict && index-- == 0) return piece;
+        if (piece.conflict && piece.number == index) return piece;
     zk::brokenPromise("a conflict that there is", __FILE__, __LINE__);
 }
 
 void LineMerge::choose(std::size_t index, Side side) {
     for (MergePiece& piece : pieces_)
-        if (piece.conflict && index-- == 0) piece.chosen = side;
+        if (piece.conflict && piece.number == index) piece.chosen = side;
 }
 
 std::string LineMerge::text() const {
@@ -129,10 +209,22 @@ std::string LineMerge::text() const {
 int LineMerge::lineOf(std::size_t index) const {
     std::string before;
     for (const MergePiece& piece : pieces_) {
-        if (piece.conflict && index-- == 0) break;
+        if (piece.conflict && piece.number == index) break;
         before += piece.text();
     }
     return int(std::count(before.begin(), before.end(), '\n'));
+}
+
+std::vector<int> LineMerge::conflictLines() const {
+    std::vector<int> lines;
+    int first = 0;
+    for (const MergePiece& piece : pieces_) {
+        const int count = int(std::ranges::count(piece.text(), '\n'));
+        for (int line = first; piece.conflict && line < first + std::max(1, count); ++line)
+            lines.push_back(line);
+        first += count;
+    }
+    return lines;
 }
 
 } // namespace viv

@@ -1,6 +1,7 @@
 // Line merge: two texts that were both made from a third, brought together. What only one side changed is
 // taken; what both changed alike is taken once; what both changed differently is a conflict, and somebody
-// chooses.
+// chooses. Changes in different places that may concern the same setting, such as two additions of one key,
+// form one conflict with several pieces.
 #pragma once
 
 #include "ui/value/models/line_diff.h"
@@ -29,6 +30,7 @@ struct MergePiece {
     bool conflict = false;
     std::string base, mine, theirs;
     Side chosen = Side::Mine; // of a conflict
+    std::size_t number = 0;   // The index of its conflict.
     std::string text() const;
 };
 
@@ -36,16 +38,19 @@ class LineMerge {
   public:
     LineMerge(std::string_view base, std::string_view mine, std::string_view theirs);
 
-    std::size_t conflicts() const;
-    // Of the conflict that stands at this place among the conflicts.
+    std::size_t conflicts() const { return conflicts_; }
+    // Returns the first piece of a conflict.
     const MergePiece& conflict(std::size_t index) const;
     void choose(std::size_t index, Side side);
     std::string text() const;
     // The line on which a conflict begins in text(), from 0.
     int lineOf(std::size_t index) const;
+    // Returns the lines of text() that belong to a conflict, from 0. An empty piece has the next line.
+    std::vector<int> conflictLines() const;
 
   private:
     std::vector<MergePiece> pieces_;
+    std::size_t conflicts_ = 0;
 };
 
 } // namespace viv

@@ -51,7 +51,7 @@ Outline outlineByIndentation(const OutlinedText& lines, bool isYaml) {
 
         outline.push_back({.parent = open.empty() ? lines.size() : open.back().second,
                            .name = isSection ? std::string(heading) : name,
-                           .isListEntry = isEntry,
+                           .isListEntry = isEntry || (isSection && heading.starts_with("[[")),
                            .startsDocument = isSeparator});
         open.emplace_back(level, outline.size() - 1);
     }

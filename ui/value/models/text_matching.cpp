@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
+#include <string>
 
 namespace viv {
 namespace {
@@ -10,16 +12,60 @@ namespace {
 constexpr std::string_view kValueSeparators = " \t\"',;=<>[]{}";
 constexpr std::string_view kPartSeparators = " \t\"',;=<>[]{}.:/-_#0123456789";
 
+constexpr std::size_t kHeadLines = 3; // An entry usually starts with what identifies it.
+
+std::vector<std::string_view> splitEntry(std::span<const std::string_view> lines,
+                                         std::string_view separators) {
+    std::vector<std::string_view> words;
+    for (const std::string_view line : lines)
+        for (std::size_t start = line.find_first_not_of(separators); start < line.size();) {
+            const std::size_t end = line.find_first_of(separators, start);
+            words.push_back(line.substr(start, end - start));
+            start = line.find_first_not_of(separators, end);
+        }
+    return words;
+}
+
+// Returns true for a flag, and for a number such as "0.5" or "30s", but not for an address.
+bool isQuantity(std::string_view word) {
+    if (word == "true" || word == "false") return true;
+
+    const std::string_view number =
+        word.substr(0, word.find_last_not_of("bBdgGhikKmMs%") + 1); // npos + 1 is 0.
+    return !number.empty() && number.find_first_not_of("-.0123456789") == std::string_view::npos &&
+           std::ranges::count(number, '.') <= 1;
+}
+
+std::vector<std::string_view> textWithoutQuantities(std::span<const std::string_view> lines) {
+    std::vector<std::string_view> words = splitEntry(lines, kValueSeparators);
+    std::erase_if(words, isQuantity);
+    return words;
+}
+
+std::span<const std::string_view> headOfEntry(const TextBlock& entry) {
+    return std::span(entry).first(std::min(entry.size(), kHeadLines));
+}
+
+bool headsDifferOnlyInDigits(const TextBlock& one, const TextBlock& other) {
+    return splitEntry(headOfEntry(one), kPartSeparators) == splitEntry(headOfEntry(other), kPartSeparators);
+}
+
+// Returns the same number for equal entries. The numbers ascend in the order of the lists.
+PerSide<std::vector<std::size_t>> numberedByText(const PerSide<std::vector<TextBlock>>& entries) {
+    std::map<TextBlock, std::size_t> numberOfText;
+    PerSide<std::vector<std::size_t>> numbers;
+    for (const WhichSide side : kBothSides)
+        for (const TextBlock& entry : entries[side])
+            numbers[side].push_back(numberOfText.try_emplace(entry, numberOfText.size()).first->second);
+    return numbers;
+}
+
 // Returns the whole values, such as "db1.example.com:80", and the names in them, such as "db" and "example".
 std::set<std::string_view> wordsOfEntry(const TextBlock& entry) {
     std::set<std::string_view> words;
-    for (const std::string_view line : entry)
-        for (const std::string_view separators : {kValueSeparators, kPartSeparators})
-            for (std::size_t start = line.find_first_not_of(separators); start < line.size();) {
-                const std::size_t end = line.find_first_of(separators, start);
-                words.insert(line.substr(start, end - start));
-                start = line.find_first_not_of(separators, end);
-            }
+    for (const std::string_view separators : {kValueSeparators, kPartSeparators})
+        for (const std::string_view word : splitEntry(entry, separators))
+            words.insert(word);
 
     // Different entries often have the same number by coincidence, and each entry of a YAML list has a
     // hyphen.
@@ -97,15 +143,38 @@ std::map<std::size_t, std::size_t> leftVersionsOf(NumberedEntries entries) {
 
 } // namespace
 
+PerSide<std::vector<std::size_t>> matchEntries(const PerSide<std::vector<TextBlock>>& entries) {
+    PerSide<std::vector<std::size_t>> numbers = numberedByText(entries);
+
+    // Entries that match already are counted too: a text that several entries share identifies none of them.
+    for (const bool readsOnlyHead : {false, true}) {
+        std::map<std::vector<std::string_view>, PerSide<std::vector<std::size_t>>> owners;
+        for (const WhichSide side : kBothSides)
+            for (std::size_t index = 0; index < entries[side].size(); ++index) {
+                const TextBlock& entry = entries[side][index];
+                owners[textWithoutQuantities(readsOnlyHead ? headOfEntry(entry) : entry)][side].push_back(
+                    index);
+            }
+
+        for (const auto& [text, indexes] : owners)
+            if (indexes.left.size() == 1 && indexes.right.size() == 1)
+                numbers.right[indexes.right.front()] = numbers.left[indexes.left.front()];
+    }
+
+    const std::set<std::size_t> onLeft(numbers.left.begin(), numbers.left.end());
+    const bool hasMatch =
+        std::ranges::any_of(numbers.right, [&](std::size_t number) { return onLeft.contains(number); });
+    if (!hasMatch && std::ranges::equal(entries.left, entries.right, headsDifferOnlyInDigits))
+        numbers.right = numbers.left;
+    return numbers;
+}
+
 PerSide<std::vector<std::size_t>> matchTexts(const PerSide<std::vector<TextBlock>>& entries) {
-    std::map<TextBlock, std::size_t> numberOfText;
-    PerSide<std::vector<std::size_t>> numbers;
+    PerSide<std::vector<std::size_t>> numbers = numberedByText(entries);
     NumberedEntries unmatched;
     for (const WhichSide side : kBothSides)
-        for (const TextBlock& entry : entries[side]) {
-            numbers[side].push_back(numberOfText.try_emplace(entry, numberOfText.size()).first->second);
-            unmatched[side][numbers[side].back()] = &entry;
-        }
+        for (std::size_t index = 0; index < entries[side].size(); ++index)
+            unmatched[side][numbers[side][index]] = &entries[side][index];
     for (const std::size_t number : numbers.right)
         if (unmatched.left.erase(number) > 0) unmatched.right.erase(number);
 

@@ -48,20 +48,12 @@ static JsonSide oppositeSide(JsonSide side) {
 }
 
 std::vector<int> ValueMerge::conflictLines() const {
-    if (json_ && conflicts() > 0) {
-        std::vector<JsonSide> opposite = choices_;
-        std::ranges::transform(opposite, opposite.begin(), oppositeSide);
-        return linesChangedBy(opposite);
-    }
-    std::vector<int> lines;
-    for (std::size_t conflict = 0; conflict < conflicts(); ++conflict) {
-        const std::string text = lines_.value().conflict(conflict).text();
-        const int first = lines_.value().lineOf(conflict),
-                  count = std::max(1, int(std::ranges::count(text, '\n')));
-        for (int line = first; line < first + count; ++line)
-            lines.push_back(line);
-    }
-    return lines;
+    if (conflicts() == 0) return {};
+    if (lines_) return lines_->conflictLines();
+
+    std::vector<JsonSide> opposite = choices_;
+    std::ranges::transform(opposite, opposite.begin(), oppositeSide);
+    return linesChangedBy(opposite);
 }
 
 int ValueMerge::lineOf(std::size_t conflict) const {
