@@ -266,6 +266,13 @@ TextChange textsForComparison(const PerSide<ValueDocument>& documents) {
     return {std::move(texts.left), std::move(texts.right), std::move(storageChanges)};
 }
 
+bool needsWholeMask(const std::vector<ValueDocument>& versions, bool showsText) {
+    return std::ranges::any_of(versions, [showsText](const ValueDocument& version) {
+        const DisplayText text = searchableText(version);
+        return text.hasSecret() && (!showsText || text.masked == zk::summary::kMask);
+    });
+}
+
 QString changeSummary(const PerSide<ValueDocument>& values) {
     TextChange change = textsForComparison(values);
     QStringList parts = std::move(change.storageChanges);

@@ -27,6 +27,10 @@ QStringList storageChangesOf(const PerSide<ValueDocument>& documents);
 // returns hex dumps of both.
 TextChange textsForComparison(const PerSide<ValueDocument>& documents);
 
+// Returns true if a view of these versions of a value must mask all of its text. That is the case if a whole
+// version is a secret, or if one has a secret and the view shows hex dumps instead of texts.
+bool needsWholeMask(const std::vector<ValueDocument>& versions, bool showsText);
+
 // The number of characters of a value that a table cell shows.
 inline constexpr qsizetype kPreviewCharacters = 80;
 // Describes the change from the left value to the right one without its secrets, as in "size: 8 → 10" or "3

@@ -79,6 +79,8 @@ class CodeEditor : public QWidget {
     // A click or Space on a placeholder replaces it with its omitted lines, which requires setLineNumbers().
     void showMasked(const zk::summary::DisplayText& text, const std::vector<std::pair<int, Mark>>& marks,
                     const zk::summary::DisplayText& counterpart = {}, std::vector<OmittedLines> omitted = {});
+    // Reveals the secrets of the text that showMasked() has shown, as its button does.
+    void revealSecrets();
     // For a view that omits lines: shows these numbers in the margin from the next showMasked() on. A line
     // with the number 0 has none.
     void setLineNumbers(std::vector<int> numbers) { lineNumbers_ = std::move(numbers); }
@@ -117,6 +119,8 @@ class CodeEditor : public QWidget {
     void copiedWhole();
     // Emitted when the user clicks the check box with this index, or presses Space on one of its lines.
     void checkBoxClicked(std::size_t index);
+    // Emitted when the user has clicked "Reveal secrets".
+    void secretsRevealed();
 
   protected:
     void changeEvent(QEvent* event) override;

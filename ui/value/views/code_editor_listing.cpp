@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <utility>
 
 namespace viv {
 
@@ -67,6 +68,10 @@ void CodeEditor::showListing() {
         onceWhole([this, start] { sci_->SendScintilla(QsciScintilla::SCI_GOTOPOS, ulong(*start)); });
 }
 
+void CodeEditor::revealSecrets() {
+    if (!std::exchange(listing_.isRevealed, true)) showListing();
+}
+
 void CodeEditor::showRevealButton() {
     const bool isNeeded = listing_.text.hasSecret() && !listing_.isRevealed;
     if (reveal_ == nullptr && !isNeeded) return;
@@ -78,8 +83,8 @@ void CodeEditor::showRevealButton() {
         makeLink(*reveal_);
         static_cast<QVBoxLayout*>(layout())->addWidget(reveal_, 0, Qt::AlignRight);
         connect(reveal_, &QPushButton::clicked, this, [this] {
-            listing_.isRevealed = true;
-            showListing();
+            revealSecrets();
+            Q_EMIT secretsRevealed();
         });
     }
     if (reveal_->hasFocus()) setFocus();

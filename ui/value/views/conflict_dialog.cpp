@@ -18,6 +18,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <map>
 
 namespace viv {
 
@@ -25,12 +26,32 @@ namespace viv {
 struct ComparedSides {
     Differences mine, theirs;
     std::optional<ValueMerge> merge; // of texts with as many conflicts as somebody would go through
-    std::string merged;              // The merged text as it is displayed.
+    Differences merged;              // The changes of both sides in the merged text.
+    std::function<Differences(const ValueMerge&)> listMerge;
 };
 
 namespace {
 
 constexpr std::size_t kAskedAtMost = 50; // conflicts; with more of them somebody chooses a side
+
+// Returns the rows of a listing that show the merged text, by their line in that text, counted from 0.
+std::map<int, int> rowsOfMergedLines(const Differences& merged) {
+    std::vector<int> numbers = merged.numbers;
+    for (const auto& [row, mark] : merged.marks)
+        if (mark == CodeEditor::Mark::Removed) numbers[std::size_t(row)] = 0;
+
+    std::map<int, int> rows;
+    for (std::size_t row = 0; row < numbers.size(); ++row)
+        if (numbers[row] > 0) rows[numbers[row] - 1] = int(row);
+    return rows;
+}
+
+Differences withConflictsMarked(Differences merged, const ValueMerge& merge) {
+    const std::map<int, int> rows = rowsOfMergedLines(merged);
+    for (const int line : merge.conflictLines())
+        if (rows.contains(line)) merged.marks.emplace_back(rows.at(line), CodeEditor::Mark::Conflict);
+    return merged;
+}
 
 // On any thread.
 ComparedSides compared(ConflictDialog::Sides sides) {
@@ -42,14 +63,22 @@ ComparedSides compared(ConflictDialog::Sides sides) {
         if (merge->conflicts() > kAskedAtMost) merge.reset();
     }
 
-    // Secrets are not masked, because the user must see them to choose a side.
-    const auto unmasked = [](const std::string& text) { return DisplayText(text, text); };
-    const DisplayText base = unmasked(sides.base);
-    std::string merged = merge ? merge->displayed(merge->text()) : std::string();
-    const TextChange theirs{base, unmasked(sides.theirs),
+    // An ACL has no secrets that its table does not show.
+    const bool hidesAll = sides.isWhollySecret && sides.isWhollySecret();
+    const auto masked = [hidesAll, isAcl = sides.isAcl](const std::string& text) {
+        if (isAcl) return DisplayText(text, text);
+        return hidesAll ? DisplayText(text, std::string(zk::summary::kMask)) : DisplayText(text);
+    };
+    const auto base = std::make_shared<const DisplayText>(masked(sides.base));
+    const auto listMerge = [base, masked](const ValueMerge& now) {
+        return withConflictsMarked(differencesOf(*base, masked(now.displayed(now.text()))), now);
+    };
+
+    Differences merged = merge ? listMerge(*merge) : Differences();
+    const TextChange theirs{*base, masked(sides.theirs),
                             sides.theirStorageChanges ? sides.theirStorageChanges() : QStringList()};
-    return {differencesOf(base, unmasked(sides.mine)), differencesOf(theirs), std::move(merge),
-            std::move(merged)};
+    return {differencesOf(*base, masked(sides.mine)), differencesOf(theirs), std::move(merge),
+            std::move(merged), listMerge};
 }
 
 } // namespace
@@ -96,9 +125,9 @@ ConflictDialog::ConflictDialog(const QString& path, Sides sides, const zk::jute:
     // Nothing is chosen before it is in sight.
     discard_->setEnabled(false);
     overwrite_->setEnabled(false);
-    const std::size_t size = sides.base.size() + sides.mine.size() + sides.theirs.size();
+    textBytes_ = sides.base.size() + sides.mine.size() + sides.theirs.size();
     BackgroundTask::run(
-        size, this, [sides = std::move(sides)] { return compared(sides); },
+        textBytes_, this, [sides = std::move(sides)] { return compared(sides); },
         [this](ComparedSides found) { display(std::move(found)); });
 }
 
@@ -137,6 +166,7 @@ void ConflictDialog::display(ComparedSides found) {
     discard_->setEnabled(true);
     overwrite_->setEnabled(true);
     merge_ = std::move(found.merge);
+    listMerge_ = std::move(found.listMerge);
     if (!merge_) {
         addAnyVersionOption();
         return makePrimary(*keep_);
@@ -156,6 +186,7 @@ void ConflictDialog::display(ComparedSides found) {
                              "automatically unless there is a conflict."));
     }
     showMerge(found.merged);
+    enableMerging();
     makePrimary(isAcl_ ? *take_ : *save_);
 }
 
@@ -168,6 +199,7 @@ QWidget* ConflictDialog::makeSides(const QString& theirVersion) {
         auto* box = new CodeEditor(title, place);
         box->setReadOnly(true);
         box->setObjectName(name);
+        connect(box, &CodeEditor::secretsRevealed, this, &ConflictDialog::revealSecrets);
         auto* column = new QVBoxLayout;
         column->setSpacing(4);
         column->addWidget(label);
@@ -194,7 +226,8 @@ QWidget* ConflictDialog::makeMerge() {
             : tr("The merge has conflicts: choose a version for the lines that both sides changed"));
     result_ = new CodeEditor(tr("Merged text"), place);
     result_->setReadOnly(true);
-    if (merge_->isByKey()) result_->setSyntax(Syntax::Json);
+    result_->setObjectName(QStringLiteral("merged"));
+    connect(result_, &CodeEditor::secretsRevealed, this, &ConflictDialog::revealSecrets);
     auto* scroll = new QScrollArea(place);
     scroll->setWidget(makeChoices(scroll));
     makeSeamless(*scroll);
@@ -230,9 +263,8 @@ QWidget* ConflictDialog::makeChoices(QWidget* parent) {
         connect(side, &QComboBox::currentIndexChanged, this, [this, side, i](int index) {
             decided_[i] = index > 0;
             if (index > 0) merge_->choose(i, static_cast<Side>(side->currentData().toInt()));
-            showMerge(merge_->displayed(merge_->text()));
-            result_->goTo(merge_->lineOf(i) + 1, 1);
-            side->setFocus();
+            enableMerging();
+            showChoice(i);
         });
         form->addRow(key.isEmpty() ? tr("Conflict &%1").arg(i + 1)
                                    : withoutKeys(fontMetrics().elidedText(key, Qt::ElideLeft, kWidestKey)),
@@ -241,10 +273,36 @@ QWidget* ConflictDialog::makeChoices(QWidget* parent) {
     return choices;
 }
 
-void ConflictDialog::showMerge(const std::string& text) {
-    result_->setText(text);
-    for (const int line : merge_->conflictLines())
-        result_->markLine(line, CodeEditor::Mark::Conflict);
+void ConflictDialog::showMerge(const Differences& merged) {
+    showDifferences(*result_, merged);
+    if (isRevealed_) result_->revealSecrets();
+}
+
+void ConflictDialog::showChoice(std::size_t conflict) {
+    BackgroundTask::run(
+        textBytes_, this,
+        [list = listMerge_, merge = *merge_, conflict] {
+            return std::pair(list(merge), merge.lineOf(conflict));
+        },
+        [this, choice = ++choicesMade_](const std::pair<Differences, int>& listed) {
+            if (choice != choicesMade_) return;
+            const auto& [merged, line] = listed;
+            showMerge(merged);
+
+            constexpr int kRowsAbove = 2;
+            const std::map<int, int> rows = rowsOfMergedLines(merged);
+            if (const auto row = rows.lower_bound(line); row != rows.end())
+                result_->setPlace({.line = row->second, .topLine = std::max(0, row->second - kRowsAbove)});
+        });
+}
+
+void ConflictDialog::revealSecrets() {
+    isRevealed_ = true;
+    for (CodeEditor* view : findChildren<CodeEditor*>())
+        view->revealSecrets();
+}
+
+void ConflictDialog::enableMerging() {
     const auto open = std::count(decided_.begin(), decided_.end(), false);
     take_->setEnabled(open == 0);
     if (save_ != nullptr) save_->setEnabled(open == 0);

@@ -2,7 +2,7 @@
 // each side's changes to the original, and the merged result: what only one side changed is taken,
 // where both did somebody chooses. Nothing is written without a choice, and what is written carries the
 // version that is shown here. Who goes on editing (rejected) has agreed to nothing: the next save asks again.
-// Large texts are compared in the background.
+// Large texts are compared in the background. Secrets are masked only in the views, never in merged().
 #pragma once
 
 #include <QDialog>
@@ -23,6 +23,7 @@ namespace viv {
 
 class CodeEditor;
 struct ComparedSides;
+struct Differences;
 
 class ConflictDialog : public QDialog {
     Q_OBJECT
@@ -42,6 +43,9 @@ class ConflictDialog : public QDialog {
         bool isAcl = false;
         // If set, it describes how the other client changed the storage. It may be called on any thread.
         std::function<QStringList()> theirStorageChanges = {};
+        // If set, it returns true if the texts must be masked as a whole, as the hex dump of a secret must.
+        // It may be called on any thread.
+        std::function<bool()> isWhollySecret = {};
     };
 
     // `read`: what mine stands on.
@@ -63,7 +67,10 @@ class ConflictDialog : public QDialog {
     void display(ComparedSides found);
     QWidget* makeMerge();
     QWidget* makeChoices(QWidget* parent);
-    void showMerge(const std::string& text);
+    void showMerge(const Differences& merged);
+    void showChoice(std::size_t conflict);
+    void enableMerging();
+    void revealSecrets();
 
     QVBoxLayout* column_;
     QHBoxLayout* buttons_;
@@ -76,6 +83,10 @@ class ConflictDialog : public QDialog {
     CodeEditor* result_ = nullptr;
     QPushButton *take_ = nullptr, *save_ = nullptr;
     const bool isAcl_;
+    std::function<Differences(const ValueMerge&)> listMerge_; // It may be called on any thread.
+    std::size_t textBytes_ = 0;                               // The total size of the three versions.
+    int choicesMade_ = 0;                                     // It identifies an outdated listing.
+    bool isRevealed_ = false;
 };
 
 } // namespace viv

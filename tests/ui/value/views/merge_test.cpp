@@ -17,13 +17,17 @@ class MergeAndSave : public LabWindow {
                std::to_string(heartbeat) + "}";
     }
     ConflictDialog* provokeConflict(const std::string& base, const std::string& mine,
-                                    const std::string& theirs) {
-        make("/config", base);
-        if (!go("/config")) return nullptr;
+                                    const std::string& theirs, const char* path = "/config") {
+        make(path, base);
+        if (!go(path)) return nullptr;
         editor().takeText(mine);
-        setByOther("/config", theirs);
+        setByOther(path, theirs);
         page().save();
         return shown<ConflictDialog>();
+    }
+    static std::string allTextsIn(const ConflictDialog& dialog) {
+        return conflictChanges(dialog, "mine") + conflictChanges(dialog, "theirs") +
+               conflictChanges(dialog, "merged");
     }
     bool saved() {
         return wait([this] { return !editor().modified(); });
@@ -86,6 +90,46 @@ TEST_F(MergeAndSave, KeepsTheHeaderOfTheLatestVersion) {
     press("mergeAndSave");
     ASSERT_TRUE(saved());
     EXPECT_EQ(bytesOf("/config"), gzip(config(25, 1), 2));
+}
+
+TEST_F(MergeAndSave, TheMergedTextShowsTheChangesOfBothSides) {
+    std::string lines;
+    for (int line = 0; line < 200; ++line)
+        lines += "key" + std::to_string(line) + "=1\n";
+    auto* dialog =
+        provokeConflict(lines + "a=1\nb=1\nc=1\n", lines + "a=2\nb=1\nc=1\n", lines + "a=1\nb=1\n");
+    ASSERT_NE(dialog, nullptr);
+    EXPECT_EQ(conflictChanges(*dialog, "merged"),
+              "… 197 identical lines\n  key197=1\n  key198=1\n  key199=1\n- a=1\n+ a=2\n  b=1\n- c=1\n");
+    EXPECT_EQ(child<CodeEditor>("merged", dialog)->place().line, 4);
+}
+
+TEST_F(MergeAndSave, MasksTheSecretsOfBothSidesAndSavesThemUnmasked) {
+    auto* dialog = provokeConflict("a=1\nb=1\nc=1\n", "token=hidden1\na=1\nb=2\nc=1\n",
+                                   "a=1\nb=3\nc=1\npassword=hidden2\n");
+    ASSERT_NE(dialog, nullptr);
+    child<QComboBox>("conflict0", dialog)->setCurrentText(QStringLiteral("Mine"));
+    EXPECT_EQ(allTextsIn(*dialog).find("hidden"), std::string::npos) << allTextsIn(*dialog);
+    press("mergeAndSave");
+    ASSERT_TRUE(saved());
+    EXPECT_EQ(bytesOf("/config"), "token=hidden1\na=1\nb=2\nc=1\npassword=hidden2\n");
+}
+
+TEST_F(MergeAndSave, MasksASecretZnodeUntilOneButtonRevealsAllViews) {
+    auto* dialog = provokeConflict("", "hidden1", "hidden2", "/db.password");
+    ASSERT_NE(dialog, nullptr);
+    EXPECT_EQ(allTextsIn(*dialog).find("hidden"), std::string::npos) << allTextsIn(*dialog);
+
+    child<CodeEditor>("mine", dialog)->findChild<QPushButton*>()->click();
+    EXPECT_EQ(conflictChanges(*dialog, "theirs"), "+ hidden2\n");
+    child<QComboBox>("conflict0", dialog)->setCurrentText(QStringLiteral("Theirs"));
+    EXPECT_EQ(conflictChanges(*dialog, "merged"), "+ hidden2\n");
+}
+
+TEST_F(MergeAndSave, MasksTheHexDumpOfASecret) {
+    auto* dialog = provokeConflict("a=1\n", "password=x\n", "\xff\xfe\x01");
+    ASSERT_NE(dialog, nullptr);
+    EXPECT_EQ(conflictChanges(*dialog, "mine").find("password=x"), std::string::npos);
 }
 
 TEST_F(MergeAndSave, RetriesOtherTextsByLine) {
