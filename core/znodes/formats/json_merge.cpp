@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <unordered_map>
+#include <unordered_set>
 #include <vector>
 
 namespace zk::formats {
@@ -103,11 +104,35 @@ struct Versions {
     }
 };
 
+// Returns what one side has put into an array of unchanged length: its objects' changed members, and its
+// other changed elements.
+std::unordered_set<std::string> newContentOf(const std::vector<ValueText>& side,
+                                             const std::vector<ValueText>& base) {
+    std::unordered_set<std::string> content;
+    for (std::size_t index = 0; index < base.size(); ++index) {
+        if (isSameJson(side[index], base[index])) continue;
+        content.insert(withoutSpacing(side[index]));
+        if (!side[index].starts_with('{')) continue;
+
+        const ObjectText before(base[index].starts_with('{') ? base[index] : "{}"), after(side[index]);
+        for (const ObjectText::Member& member : after.members)
+            if (!isSameJson(member.value, before[member.key]))
+                content.insert(std::string(member.key) + withoutSpacing(member.value));
+    }
+    return content;
+}
+
 std::optional<std::string> mergeArrays(const Versions& value) {
     if (!value.allStartWith('[')) return {};
     const auto base = elementsOf(value.base), mine = elementsOf(value.mine),
                theirs = elementsOf(value.theirs);
     if (mine.size() != base.size() || theirs.size() != base.size()) return {};
+
+    // Both sides may have added the same entry, each in place of another one.
+    const std::unordered_set<std::string> theirContent = newContentOf(theirs, base);
+    for (const std::string& content : newContentOf(mine, base))
+        if (theirContent.contains(content)) return {};
+
     std::string out;
     const char* copied = value.theirs.data();
     for (std::size_t index = 0; index < base.size(); ++index) {

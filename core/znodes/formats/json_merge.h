@@ -21,9 +21,10 @@ struct JsonMerge {
 
 // Merges two texts that were both derived from `base`. The result has the layout of `theirs`.
 //
-// Objects are merged by key at every depth. Arrays are merged only if their length is unchanged and no
-// element was changed by both sides, because an index does not identify an element. `choices` resolves the
-// collisions in order; a collision without a choice takes the value of `mine`.
+// Objects are merged by key at every depth. Arrays are merged only if their length is unchanged, no
+// element was changed by both sides, and they did not put the same value into different elements, because an
+// index does not identify an element. `choices` resolves the collisions in order; a collision without a
+// choice takes the value of `mine`.
 //
 // Returns nothing if a text is not a JSON object or array, or if the texts collide as a whole.
 std::optional<JsonMerge> mergeJson(std::string_view base, std::string_view mine, std::string_view theirs,

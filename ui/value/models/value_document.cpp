@@ -91,7 +91,7 @@ Reading readingOfDetected(const zk::codecs::Detected& detected, std::string_view
     reading.face = chosen.face.value_or(Face::Text);
     if (reading.codecs.format != nullptr) return reading;
 
-    const bool encodingFits = chosen.encoding && decoded(detected.content, *chosen.encoding).exact;
+    const bool encodingFits = chosen.encoding && fitsRememberedEncoding(detected.content, *chosen.encoding);
     const std::string encoding = encodingFits ? *chosen.encoding : encodingAt(path, detected.content);
     const ViewedFormat* viewed = viewedFormatOf(detected.content);
     const bool faceFits = chosen.face && (chosen.face != Face::Text || !encoding.empty());

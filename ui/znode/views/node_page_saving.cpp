@@ -259,6 +259,11 @@ void NodePage::compare(ZnodeEdit& edit, const ZnodeEdit::Conflict& conflict) {
     const auto& [current, isText, baseText, mineText, theirText] = conflict;
     ConflictDialog::Sides sides{baseText, mineText, theirText, isText};
     sides.theirStorageChanges = storageComparison(*session_, edit.path(), edit.base().bytes, current.bytes);
+    sides.isWhollySecret = [base = edit.base().bytes, theirs = current.bytes, mine = edit.shown(),
+                            reading = edit.reading(), isMerged = isText] {
+        const Reading decoded{.isSecret = reading.isSecret};
+        return needsWholeMask({{base, reading}, {*mine, decoded}, {theirs, reading}}, isMerged);
+    };
     auto* dialog =
         new ConflictDialog(fromUtf8(edit.path()), std::move(sides), edit.base().stat, current.stat, this);
     dialog->setObjectName(QStringLiteral("conflict"));

@@ -67,6 +67,7 @@ TEST(JsonMerge, MergesArraysOnlyIfDifferentElementsChanged) {
     expectMerge({"[1, [1], 1]", "[2, [1], 1]", "[1, [1], 3]", "[2, [1], 3]"});
     expectMerge({"{'l':[],'b':1}", "{'l':[2],'b':1}", "{'l':[],'b':3}", "{'l':[2],'b':3}"});
     expectMerge({"{'l':[1]}", "{'l':[1,2]}", "{'l':[1,3]}", "{'l':[1,2]}", {"l"}});
+    expectMerge({"{'l':['a','b']}", "{'l':['n','b']}", "{'l':['a','n']}", "{'l':['n','b']}", {"l"}});
     // The weight must not be applied to the host that moved to this index.
     const std::string mine = "{'l':[{'h':'x','w':2},{'h':'y','w':1}]}";
     expectMerge({"{'l':[{'h':'x','w':1},{'h':'y','w':1}]}",
