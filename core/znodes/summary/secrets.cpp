@@ -5,287 +5,25 @@
 #include "base/characters.h"
 #include "base/parse.h"
 #include "formats/escapes.h"
+#include "summary/secret_names.h"
+#include "summary/secret_scanner.h"
 
 #include <algorithm>
-#include <span>
 
 namespace zk::summary {
 
 namespace {
 
-constexpr std::string_view kSecretWords[] = {
-    "password",  "passwd", "passphrase", "pwd",         "secret",    "token",     "jaas",  "credential",
-    "accesskey", "apikey", "privatekey", "keystorekey", "storedkey", "serverkey", "aeskey"};
-// A name whose last word is one of these describes a secret, but does not hold it.
-constexpr std::string_view kHarmlessEndings[] = {
-    "file",     "filename", "filepath",  "path",    "location", "class",     "provider", "timeout",
-    "timems",   "tokens",   "count",     "length",  "size",     "limit",     "ttl",      "interval",
-    "ms",       "millis",   "seconds",   "minutes", "hours",    "days",      "expiry",   "expiration",
-    "lifetime", "type",     "algorithm", "policy",  "enabled",  "separator", "delimiter"};
-// These words are harmless only directly after the secret word: "token-service", but not
-// "token.mail-service".
-constexpr std::string_view kHarmlessNouns[] = {"service", "server", "name",         "endpoint",
-                                               "bucket",  "filter", "filterfactory"};
-// Outside a JAAS section, these settings are not the passwords of users called "id", "name" and so on.
-constexpr std::string_view kUserAttributes[] = {"id",   "name", "agent", "email",
-                                                "home", "dir",  "role",  "group"};
 // Dubbo stores a rule under the name of its service or application, followed by one of these suffixes.
 constexpr std::string_view kDubboRuleSuffixes[] = {".configurators", ".condition-router", ".tag-router",
                                                    ".script-router"};
 
-bool isOneOf(std::string_view word, std::span<const std::string_view> words) {
-    return std::ranges::find(words, word) != words.end();
-}
-
-bool isSettingCharacter(char each) {
-    return (each >= 'a' && each <= 'z') || (each >= 'A' && each <= 'Z') || (each >= '0' && each <= '9') ||
-           each == '.' || each == '_' || each == '-';
-}
-
-// Returns "count" for "maxTokenCount", "token.count" and "TOKEN_COUNT".
-std::string lastWordOf(std::string_view name) {
-    name.remove_prefix(name.find_last_of("._-") + 1);
-    for (std::size_t at = name.size(); at-- > 1;)
-        if (name[at] >= 'A' && name[at] <= 'Z' && name[at - 1] >= 'a') return lowered(name.substr(at));
-    return lowered(name);
-}
-
-// Returns the rest of the name after its last secret word, in lower case and without separators. Returns
-// nothing if the name has no such word.
-std::optional<std::string> afterSecretWord(std::string_view name) {
-    std::string word = lowered(name);
-    std::erase_if(word, [](char each) { return each == '.' || each == '_' || each == '-'; });
-    std::size_t end = 0;
-    for (const std::string_view each : kSecretWords)
-        for (std::size_t at = word.find(each); at != std::string::npos; at = word.find(each, at + 1))
-            if (!std::string_view(word).substr(at).starts_with("tokeniz"))
-                end = std::max(end, at + each.size());
-    return end > 0 ? std::optional(word.substr(end)) : std::nullopt;
-}
-
-bool isSecretName(std::string_view name) {
-    if (name == "cToken") return false;          // BookKeeper's ID of the client that created a ledger.
-    if (lastWordOf(name) == "pass") return true; // It must be a whole word, unlike in "bypass".
-    const std::optional<std::string> rest = afterSecretWord(name);
-    return rest && !isOneOf(*rest, kHarmlessEndings) && !isOneOf(*rest, kHarmlessNouns) &&
-           !isOneOf(lastWordOf(name), kHarmlessEndings);
-}
-
-// The byte offsets of a secret.
-struct SecretRange {
-    std::size_t start, end;
-};
-
-// Finds the secrets in a text, in time that is proportional to its length.
-class SecretScanner {
-  public:
-    explicit SecretScanner(std::string_view text) : text_(text) {}
-
-    std::vector<SecretRange> scan() {
-        for (std::size_t at = 0; at < text_.size();) {
-            std::size_t end = at;
-            while (end < text_.size() && isSettingCharacter(text_[end]))
-                ++end;
-            if (end > at)
-                afterWord(at, end);
-            else if (text_[at] == '<' || text_[at] == '>')
-                afterAngleBracket(at);
-            else if (text_[at] == '{' || text_[at] == '}' || text_[at] == '\n')
-                lineHasBrace_ = text_[at] == '{';
-            at = std::max({end, at + 1, secrets_.empty() ? 0 : secrets_.back().end});
-        }
-        return std::move(secrets_);
-    }
-
-  private:
-    std::size_t bounded(std::size_t at) const { return std::min(at, text_.size()); }
-    std::size_t skip(std::size_t at, std::string_view characters) const {
-        return bounded(text_.find_first_not_of(characters, at));
-    }
-    bool has(std::size_t at, std::string_view part) const {
-        return text_.substr(bounded(at)).starts_with(part);
-    }
-
-    void mask(std::size_t start, std::size_t end) { secrets_.push_back({start, end}); }
-
-    void afterAngleBracket(std::size_t at) {
-        if (inSecretTag_ && text_[at] == '>' && text_[at - 1] != '/') maskElementText(at + 1);
-        inSecretTag_ = false;
-        inTag_ = text_[at] == '<' && at + 1 < text_.size() && isSettingCharacter(text_[at + 1]);
-        namesElement_ = inTag_;
-    }
-
-    void maskElementText(std::size_t start) {
-        const std::size_t content = skip(start, " \t\r\n");
-        mask(content, bounded(text_.find(has(content, "<![CDATA[") ? "]]>" : "<", content)));
-    }
-
-    // The JAAS files of ZooKeeper and Kafka store each user's password as user_NAME="password".
-    bool isJaasUser(std::string_view word, std::size_t end) const {
-        if (!word.starts_with("user_")) return false;
-        if (sawLoginModule_) return has(skip(end, " \t"), "=");
-        const std::string last = lastWordOf(word);
-        return !inTag_ && has(end, "=\"") && !isOneOf(last, kUserAttributes) &&
-               !isOneOf(last, kHarmlessEndings);
-    }
-
-    // Returns true if the word is a host name that is followed by a port, as in auth-token-1:8080.
-    bool isHost(std::size_t start, std::size_t end) const {
-        if (!has(end, ":")) return false;
-        const std::size_t after = skip(end + 1, "0123456789");
-        if (!parseInteger<std::uint16_t>(text_.substr(end + 1, after - end - 1))) return false;
-        if (after < text_.size() && isSettingCharacter(text_[after])) return false;
-        const bool inUrl = start > 0 && (text_[start - 1] == '/' || text_[start - 1] == '@');
-        return inUrl || afterSecretWord(text_.substr(start, end - start)) != "";
-    }
-
-    void afterWord(std::size_t start, std::size_t end) {
-        const std::string_view word = text_.substr(start, end - start);
-        if (namesElement_ && isSecretName(word)) inSecretTag_ = true;
-        namesElement_ = inTag_ && (word == "name" || word == "key" || (namesElement_ && has(end, ":")));
-        if (word.ends_with("LoginModule")) sawLoginModule_ = true;
-        if (has(end, "://")) return maskUrlPassword(end + 3, ':');
-        // Oracle's URLs have the form jdbc:oracle:DRIVER:user/password@host.
-        if (has(start, "jdbc:oracle:")) return maskUrlPassword(end, '/');
-        if (word.ends_with("-----BEGIN")) return maskPrivateKey(end);
-        // ClickHouse stores its users as SQL: IDENTIFIED WITH type BY 'secret'.
-        if (word == "BY" && has(end, " '")) return maskValue(end + 1, "");
-        // A name and its value may be separate fields, as in Hadoop's XML.
-        maskSetting(start, end,
-                    (word == "value" && (inSecretTag_ || isSecretName(previous_))) || isJaasUser(word, end));
-        if (word != "name" && word != "key") previous_ = word;
-    }
-
-    void maskPrivateKey(std::size_t label) {
-        constexpr std::string_view ending = "PRIVATE KEY-----";
-        const std::size_t found = text_.substr(label, 2 * ending.size()).find(ending);
-        if (found == std::string_view::npos) return;
-        mask(label + found + ending.size(), bounded(text_.find("-----END", label + found + ending.size())));
-    }
-
-    // The last @ before the query ends the credentials, because a password may contain @ and / unescaped.
-    void maskUrlPassword(std::size_t start, char separator) {
-        std::size_t end = start;
-        while (end < text_.size() && std::string_view("? \"<\n").find(text_[end]) == std::string_view::npos &&
-               !has(end, "://") && !has(end, "jdbc:"))
-            ++end;
-        const std::string_view url = text_.substr(start, end - start);
-        const std::size_t userEnd = url.find(separator), at = url.rfind('@');
-        if (at != std::string_view::npos && userEnd < at) mask(start + userEnd + 1, start + at);
-    }
-
-    // Masks the value that follows the name from `start` to `end`, if that is the name of a secret.
-    void maskSetting(std::size_t start, std::size_t end, bool isSecret) {
-        const std::size_t sign = skip(end, "\\\"' \t");
-        if (!(has(sign, "=") || has(sign, ":") || has(sign, ">"))) return maskSpacedProperty(start, end);
-        if (!isSecret && !isSecretName(text_.substr(start, end - start))) return;
-        const char before = start > 0 ? text_[start - 1] : '\n';
-        if (has(sign, ">")) {
-            if (before != '/') maskElementText(sign + 1);
-            return;
-        }
-        const std::size_t value = skip(sign + 1, " \t");
-        if (isHost(start, end)) return;
-        if (has(sign, ":") && (has(value, "\n") || has(value, "\r\n"))) return maskNextLines(start, value);
-
-        const bool isUrlParameter = before == '?' || before == '&';
-        const bool isIniComment = skip(text_.rfind('\n', start) + 1, " \t;") == start;
-        const bool isJdbcProperty = before == ';' && has(end, "=") && !isIniComment;
-        const bool isInMapping = has(end, "\"") || (lineHasBrace_ && has(end, ": "));
-        if (isUrlParameter) return maskValue(value, "&\"<\r\n");
-        if (isJdbcProperty) return maskValue(value, ";\r\n");
-        maskValue(value, isInMapping ? ",}\r\n" : "\r\n");
-    }
-
-    // In a properties file, a space can replace the equals sign. A name without parts is more likely prose.
-    void maskSpacedProperty(std::size_t start, std::size_t end) {
-        const std::string_view name = text_.substr(start, end - start);
-        const std::size_t value = skip(end, " \t");
-        const bool startsLine = start == 0 || text_[start - 1] == '\n';
-        if (!startsLine || value == end || name.find_first_of("._") == std::string_view::npos) return;
-        if (isSecretName(name)) maskValue(value, "\r\n");
-    }
-
-    // YAML can continue with a value on the next, more deeply indented line. If that line starts a nested
-    // mapping instead, its own names decide.
-    void maskNextLines(std::size_t name, std::size_t lineEnd) {
-        const std::size_t nameLine = text_.rfind('\n', name) + 1, line = skip(lineEnd, "\r\n");
-        const std::size_t value = skip(line, " ");
-        if (value - line <= skip(nameLine, " -") - nameLine) return;
-
-        const std::string first(text_.substr(value, bounded(text_.find_first_of("\r\n", value)) - value));
-        const bool isQuoted = first.starts_with('"') || first.starts_with('\'');
-        const bool isMapping = first.ends_with(':') ||
-                               first.find(isQuoted ? first.substr(0, 1) + ": " : ": ") != std::string::npos;
-        if (!isMapping && !first.starts_with('#') && !isFlagValue(first))
-            mask(value, endOfYamlBlock(lineEnd));
-    }
-
-    // `stops` has the characters that end a value without quotation marks or brackets.
-    void maskValue(std::size_t start, std::string_view stops) {
-        for (const std::string_view quote : {"\"", "'", "\\\""})
-            if (has(start, quote))
-                return mask(start + quote.size(), endOfQuoted(start + quote.size(), quote));
-        std::size_t end = endOfUnquoted(start, stops);
-        const std::string_view value = text_.substr(start, end - start);
-        if (isFlagValue(value)) return;
-        if (has(start, "{") || has(start, "[")) end = std::max(end, endOfBrackets(start));
-        if (value.size() <= 2 && (has(start, "|") || has(start, ">"))) end = endOfYamlBlock(end);
-        mask(start, end);
-    }
-
-    // In a properties file, a value continues after a line that ends in an unescaped backslash.
-    std::size_t endOfUnquoted(std::size_t at, std::string_view stops) const {
-        for (; at < text_.size() && stops.find(text_[at]) == std::string_view::npos; ++at) {
-            if (has(at, "\\\r\n"))
-                at += 2;
-            else if (has(at, "\\\n") || has(at, "\\\\"))
-                ++at;
-        }
-        return at;
-    }
-
-    // YAML and SQL escape an apostrophe by doubling it.
-    std::size_t endOfQuoted(std::size_t at, std::string_view quote) const {
-        while (at < text_.size() && (!has(at, quote) || has(at, "''")))
-            at += text_[at] == '\\' || has(at, "''") ? 2 : 1;
-        return bounded(at);
-    }
-
-    std::size_t endOfBrackets(std::size_t at) const {
-        for (int depth = 0; at < text_.size(); ++at) {
-            if (text_[at] == '"')
-                at = endOfQuoted(at + 1, "\"");
-            else if (text_[at] == '{' || text_[at] == '[')
-                ++depth;
-            else if ((text_[at] == '}' || text_[at] == ']') && --depth == 0)
-                return at + 1;
-        }
-        return text_.size();
-    }
-
-    // The block continues while its lines are indented at least as much as its first one.
-    std::size_t endOfYamlBlock(std::size_t lineEnd) const {
-        const std::size_t first = skip(lineEnd, "\r\n");
-        const std::string_view indent = text_.substr(first, skip(first, " ") - first);
-        while (!indent.empty() && has(skip(lineEnd, "\r\n"), indent))
-            lineEnd = bounded(text_.find('\n', skip(lineEnd, "\r\n")));
-        return lineEnd;
-    }
-
-    const std::string_view text_;
-    std::vector<SecretRange> secrets_;
-    std::string_view previous_;                // The previous word.
-    bool inTag_ = false, inSecretTag_ = false; // These describe the XML start tag that is being read.
-    bool namesElement_ = false; // True if the next word is the element's name or its name attribute.
-    bool lineHasBrace_ = false; // True after an opening brace, until a closing one or the end of the line.
-    bool sawLoginModule_ = false;
-};
+constexpr int kMaxUrlLevels = 2;
 
 // Returns the ranges that are secrets in the text as it is, or unescaped up to `levels` times. The format of
 // the text is unknown, so a range counts if it is a secret in any of these forms.
 std::vector<SecretRange> findSecrets(std::string_view text, int levels) {
-    std::vector<SecretRange> secrets = SecretScanner(text).scan();
+    std::vector<SecretRange> secrets = scanForSecrets(text);
     if (levels == 0) return secrets;
 
     for (const formats::UnescapedText& form : formats::unescapedForms(text))
@@ -294,8 +32,9 @@ std::vector<SecretRange> findSecrets(std::string_view text, int levels) {
     return secrets;
 }
 
-// Sorts the ranges, and joins those that overlap or touch.
+// Sorts the ranges that are not empty, and joins those that overlap or touch.
 std::vector<SecretRange> joinedRanges(std::vector<SecretRange> ranges) {
+    std::erase_if(ranges, [](SecretRange range) { return range.start >= range.end; });
     std::ranges::sort(ranges, {}, &SecretRange::start);
     std::vector<SecretRange> joined;
     for (const SecretRange& range : ranges) {
@@ -321,19 +60,64 @@ std::string withoutEscapedSecrets(std::string_view text) {
     return result.append(text.substr(copied));
 }
 
+std::string urlDecodedLine(std::string_view line) {
+    std::string decoded = urlDecoded(line);
+    std::ranges::replace(decoded, '\n', ' ');
+    return decoded;
+}
+
 // Dubbo encodes a URL to use it as a name, and its parameters may be encoded URLs too.
 std::string withoutEncodedSecrets(std::string_view line) {
     std::string result(line), decoded(line);
-    for (int level = 0; level < 2 && decoded.find('%') != std::string::npos; ++level) {
-        decoded = urlDecoded(decoded);
-        std::ranges::replace(decoded, '\n', ' ');
+    for (int level = 0; level < kMaxUrlLevels && decoded.find('%') != std::string::npos; ++level) {
+        decoded = urlDecodedLine(decoded);
         if (std::string masked = withoutEscapedSecrets(decoded); masked != decoded)
             result = decoded = std::move(masked);
     }
     return result;
 }
 
+// Returns the ranges of a line that are secrets if it is URL-decoded up to `levels` times.
+std::vector<SecretRange> findEncodedSecrets(std::string_view line, int levels) {
+    if (levels == 0 || line.find('%') == std::string_view::npos) return {};
+
+    const std::string decoded = urlDecodedLine(line);
+    std::vector<SecretRange> secrets = findSecrets(decoded, formats::kMaxEscapeLevels);
+    std::ranges::copy(findEncodedSecrets(decoded, levels - 1), std::back_inserter(secrets));
+    if (secrets.empty()) return secrets;
+
+    constexpr std::size_t kEscapeBytes = 3;
+    std::vector<std::size_t> offsets{0};
+    for (std::size_t at = 0; at < line.size(); offsets.push_back(at)) {
+        const std::string_view escape = line.substr(at, kEscapeBytes);
+        at += escape.size() == kEscapeBytes && urlDecoded(escape).size() == 1 ? kEscapeBytes : 1;
+    }
+
+    for (SecretRange& secret : secrets)
+        secret = {offsets.at(secret.start), offsets.at(secret.end)};
+    return secrets;
+}
+
 } // namespace
+
+std::vector<SecretRange> secretRanges(std::string_view text) {
+    std::vector<SecretRange> secrets = findSecrets(text, formats::kMaxEscapeLevels);
+    for (std::string_view rest = text; !rest.empty();) {
+        const std::size_t lineStart = text.size() - rest.size();
+        for (const auto& [start, end] : findEncodedSecrets(takeUntil(rest, '\n'), kMaxUrlLevels))
+            secrets.push_back({lineStart + start, lineStart + end});
+    }
+    return joinedRanges(std::move(secrets));
+}
+
+bool isWholeValueSecret(std::string_view path, std::string_view text) {
+    return !text.empty() && isSecretZnode(path) && !isFlagValue(trimmed(text));
+}
+
+std::vector<SecretRange> secretRangesOfValue(std::string_view path, std::string_view text) {
+    if (isWholeValueSecret(path, text)) return {{0, text.size()}};
+    return secretRanges(text);
+}
 
 std::string withoutSecrets(std::string_view text) {
     std::string masked = withoutEscapedSecrets(text), result;
@@ -373,7 +157,7 @@ bool isSecretZnode(std::string_view path) {
         return false;
 
     // A URL may mention a secret in any parameter, but its value is an ordinary one.
-    return name.find("://") == std::string::npos && isSecretName(name);
+    return name.find("://") == std::string::npos && secrecyOf(name) == Secrecy::Certain;
 }
 
 bool isFlagValue(std::string_view value) {

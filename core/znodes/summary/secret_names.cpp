@@ -1,0 +1,98 @@
+#include "summary/secret_names.h"
+
+#include "base/characters.h"
+#include "base/parse.h"
+
+namespace zk::summary {
+namespace {
+
+constexpr std::string_view kSecretWords[] = {
+    "password",   "passwd",        "passphrase", "pwd",      "secret",      "token",     "jaas",
+    "credential", "accesskey",     "accountkey", "aeskey",   "apikey",      "apiv3key",  "authkey",
+    "cipherkey",  "encryptionkey", "encryptkey", "hmackey",  "keystorekey", "masterkey", "privatekey",
+    "serverkey",  "sharedkey",     "signingkey", "storedkey"};
+// These must end the name, because "bypass", "passive" and "product_author" are not secrets.
+constexpr std::string_view kSecretEndings[] = {"pass", "requirepass", "storepass", "keypass", "masterauth"};
+constexpr std::string_view kCodisPasswords[] = {"product_auth", "session_auth"};
+constexpr std::string_view kAmbiguousEndings[] = {"auth", "authorization"};
+
+// A name whose last word is one of these describes a secret, but does not hold it.
+constexpr std::string_view kHarmlessEndings[] = {
+    "file",     "filename",  "filepath",   "path",      "location",  "class",     "provider",
+    "timeout",  "timems",    "tokens",     "count",     "length",    "size",      "limit",
+    "ttl",      "interval",  "ms",         "millis",    "seconds",   "minutes",   "hours",
+    "days",     "expiry",    "expiration", "lifetime",  "type",      "algorithm", "policy",
+    "enabled",  "separator", "delimiter",  "frequency", "threshold", "duration",  "period",
+    "validity", "format",    "pattern",    "mode",      "dir",       "factory",   "injector"};
+// These words are harmless only directly after the secret word: "token-service", but not
+// "token.mail-service".
+constexpr std::string_view kHarmlessNouns[] = {"service", "server",     "name",      "endpoint",
+                                               "bucket",  "filter",     "url",       "uri",
+                                               "expire",  "expiretime", "expiresin", "issuer"};
+// BookKeeper's ID of the client that created a ledger, and the directives of nginx that forward a request.
+constexpr std::string_view kHarmlessNames[] = {"cToken",    "proxy_pass", "fastcgi_pass",  "uwsgi_pass",
+                                               "scgi_pass", "grpc_pass",  "memcached_pass"};
+
+// These values of a name such as "clientAuth" select a way to authenticate.
+constexpr std::string_view kAuthenticationModes[] = {
+    "0",         "1",       "on",       "off",    "yes",      "no",       "true",     "false",
+    "none",      "enabled", "disabled", "need",   "want",     "optional", "require",  "required",
+    "requested", "simple",  "basic",    "digest", "plain",    "sasl",     "kerberos", "ldap",
+    "oauth",     "oauth2",  "jwt",      "token",  "password", "default"};
+
+constexpr std::string_view kProseWords[] = {"pass",        "password", "passwords", "passphrase",
+                                            "secret",      "secrets",  "token",     "credential",
+                                            "credentials", "jaas",     "auth",      "authorization"};
+constexpr std::string_view kUserAttributes[] = {"id",   "name", "agent", "email",
+                                                "home", "dir",  "role",  "group"};
+
+} // namespace
+
+std::string lastWordOf(std::string_view name) {
+    name.remove_prefix(name.find_last_of("._-") + 1);
+    for (std::size_t at = name.size(); at-- > 1;)
+        if (name[at] >= 'A' && name[at] <= 'Z' && name[at - 1] >= 'a') return lowered(name.substr(at));
+    return lowered(name);
+}
+
+std::optional<std::string> afterSecretWord(std::string_view name) {
+    std::string word = lowered(name);
+    std::erase_if(word, [](char each) { return each == '.' || each == '_' || each == '-'; });
+
+    std::size_t end = 0;
+    for (const std::string_view each : kSecretWords)
+        for (std::size_t at = word.find(each); at != std::string::npos; at = word.find(each, at + 1))
+            if (!std::string_view(word).substr(at).starts_with("tokeniz"))
+                end = std::max(end, at + each.size());
+    return end > 0 ? std::optional(word.substr(end)) : std::nullopt;
+}
+
+Secrecy secrecyOf(std::string_view name) {
+    if (isOneOf(name, kHarmlessNames)) return Secrecy::None;
+
+    const std::string last = lastWordOf(name);
+    if (isOneOf(last, kSecretEndings) || isOneOf(name, kCodisPasswords)) return Secrecy::Certain;
+    if (isOneOf(last, kHarmlessEndings)) return Secrecy::None;
+
+    const std::optional<std::string> rest = afterSecretWord(name);
+    if (rest && !isOneOf(*rest, kHarmlessEndings) && !isOneOf(*rest, kHarmlessNouns)) return Secrecy::Certain;
+    return isOneOf(last, kAmbiguousEndings) ? Secrecy::Possible : Secrecy::None;
+}
+
+bool isSecretValue(std::string_view value, Secrecy secrecy) {
+    if (secrecy != Secrecy::Possible) return secrecy == Secrecy::Certain;
+
+    const bool isAddress = value.starts_with('/') || value.find("://") != std::string_view::npos;
+    return !isAddress && !isOneOf(lowered(trimmed(value.substr(0, value.find(" #")))), kAuthenticationModes);
+}
+
+bool isProseWord(std::string_view name) {
+    return name.ends_with('.') || isOneOf(lowered(name), kProseWords);
+}
+
+bool isUserAttribute(std::string_view name) {
+    const std::string last = lastWordOf(name);
+    return isOneOf(last, kUserAttributes) || isOneOf(last, kHarmlessEndings);
+}
+
+} // namespace zk::summary

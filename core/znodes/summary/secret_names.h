@@ -1,0 +1,46 @@
+// Decides from the name of a setting whether it holds a secret. The functions may be called on any thread.
+#pragma once
+
+#include <algorithm>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+
+namespace zk::summary {
+
+// What a name implies about its value.
+enum class Secrecy {
+    None,
+    Possible, // A name such as "auth" also labels sections and modes, so the value decides.
+    Certain,
+};
+
+// Classifies a name such as "ssl.key.password", "accessKey" or "DB_PASS".
+Secrecy secrecyOf(std::string_view name);
+// Returns true if this is a secret when it is the value of a name with that secrecy.
+bool isSecretValue(std::string_view value, Secrecy secrecy);
+
+// Returns true if the name is an English word such as "password", which may also appear in a sentence.
+bool isProseWord(std::string_view name);
+// Returns true if a name of the form user_NAME is an attribute such as user_id, and not a user of JAAS.
+bool isUserAttribute(std::string_view name);
+
+// Returns "count" for "maxTokenCount", "token.count" and "TOKEN_COUNT".
+std::string lastWordOf(std::string_view name);
+// Returns the rest of the name after its last secret word, in lower case and without separators. Returns
+// nothing if the name has no such word.
+std::optional<std::string> afterSecretWord(std::string_view name);
+
+// Returns true if the character can be part of a name.
+inline bool isSettingCharacter(char each) {
+    return (each >= 'a' && each <= 'z') || (each >= 'A' && each <= 'Z') || (each >= '0' && each <= '9') ||
+           each == '.' || each == '_' || each == '-';
+}
+
+// Returns true if the list contains the word.
+inline bool isOneOf(std::string_view word, std::span<const std::string_view> words) {
+    return std::ranges::find(words, word) != words.end();
+}
+
+} // namespace zk::summary

@@ -1,0 +1,150 @@
+// Tests that a secret is masked in each notation, and that the settings around it are not.
+#include "base/rng.h"
+#include "summary/secret_ranges.h"
+#include "summary/secrets.h"
+#include "tests/seeds.h"
+
+#include <gtest/gtest.h>
+
+namespace zk::summary {
+namespace {
+
+std::string substituted(std::string text, std::string_view placeholder, std::string_view value) {
+    for (std::size_t at = 0; (at = text.find(placeholder, at)) != std::string::npos; at += value.size())
+        text.replace(at, placeholder.size(), value);
+    return text;
+}
+
+// NAME is the name of a secret, and each HIDE is a part of it. Each SHOW must stay visible.
+struct Notation {
+    std::string text;
+    std::string punctuation = "!#%*+,./:;=?@^~"; // The characters that the notation allows in a secret.
+};
+
+const Notation kNotations[] = {
+    {"NAME=HIDE"},
+    {"NAME[0] = HIDE\\\n  HIDE"},
+    {"NAME=\"HIDE\"HIDE"},
+    {"NAME HIDE1"},
+    {"  NAME \"HIDE HIDE\";"},
+    {"NAME = \"\"\"\nHIDE\"\nHIDE\"\"\"\""},
+    {"NAME = '''\nHIDE\n\nHIDE\\'''"},
+    {"NAME = 'HIDE\\'"},
+    {"NAME: HIDE\n  HIDE"},
+    {"NAME: !!str |2- # comment\n   HIDE\n\n  HIDE: HIDE"},
+    {"NAME: # comment\n  # comment\n  HIDE"},
+    {"NAME:\n- HIDE\n- HIDE"},
+    {"{\"NAME\"\n:\n\"HIDE\", \"a\": \"SHOW\"}"},
+    {R"({"name":"NAME","type":"SHOW }","more":{"name":"a","value":"SHOW"},"value":"HIDE"})"},
+    {R"([{"value":"SHOW","key":"a"},{"value":"HIDE}","key":"NAME"},{"value":"SHOW"}])"},
+    {R"({"ParameterKey":"/app/NAME","Type":"SHOW","ParameterValue":"HIDE"})"},
+    {"env:\n- name: NAME\n  type: SHOW\n  value: HIDE\n- value: SHOW\n  name: a"},
+    {"env:\n- value: HIDE\n  name: NAME\n- name: a\n  value: SHOW"},
+    {"[[env]]\nvalue = \"HIDE\"\nname = \"NAME\"\n[[env]]\nvalue = \"SHOW\"\n[other]"},
+    {"<p><name>NAME</name><about>SHOW</about><value>HIDE</value></p><p><value>SHOW</value></p>"},
+    {"<p>\n<param-value>HIDE</param-value>\n<param-name>NAME</param-name>\n</p>"},
+    {R"(<p value="HIDE\" type="SHOW" name="NAME"/><p value="SHOW"/>)"},
+    {"<p name=\"NAME\">\n  <value>HIDE</value>\n</p>"},
+    {"<NAME><!-- comment -->HIDE</NAME>"},
+    {"run --NAME HIDE --host SHOW"},
+    {"requirepass HIDE"},
+    {"dsn = SHOW:HIDE@(SHOW:3306)/db"},
+    {"user SHOW on >HIDE ~SHOW"},
+    {"# masterauth HIDE"},
+    {"sentinel auth-pass main HIDE", "!#*+,./:=?@^~"},
+    {"  proxy_set_header Authorization \"Basic HIDE\";\n  proxy_pass http://SHOW;"},
+    {"Authorization: Bearer HIDE", "+=.~"},
+    {R"({"Authorization":"Bearer HIDE","Accept":"SHOW"})", "+=.~"},
+    {"product_auth = \"HIDE\""},
+    {"DataSource: SHOW:HIDE@tcp(SHOW:3306)/SHOW"},
+    {R"({"a":"SHOW","dsn":"SHOW:HIDE HIDE@unix(/SHOW)/db"})", "!#*+,./;=?@^~"},
+    {"users:\n  - SHOW@SHOW:HIDE\nprovider: SHOW"},
+    {"- 'SHOW@%:HIDE'"},
+    {"url=Protocol=SHOW;AccountKey=HIDE;Suffix=SHOW", "+/="}};
+
+const std::string kNames[] = {"password", "db.password",    "DB_PASS",
+                              "apiKey",   "encryption.key", "client-secret"};
+
+const std::string kHarmless[] = {"host=SHOW",
+                                 "port: SHOW",
+                                 "# Clients issue AUTH <PASSWORD> before SHOW.",
+                                 "<float name=\"thresholdTokenFrequency\">SHOW</float>",
+                                 R"({"authorization":{"class":"SHOW"},"clientAuth":"need","a":"SHOW"})",
+                                 "repositories:\n- git@host:SHOW",
+                                 "# Set auth for SHOW",
+                                 "fastcgi_pass SHOW:9000;",
+                                 "auth: http://SHOW",
+                                 "module=com.example.auth:SHOW"};
+
+std::size_t occurrences(std::string_view text, std::string_view part) {
+    std::size_t count = 0;
+    for (std::size_t at = 0; (at = text.find(part, at)) != std::string_view::npos; at += part.size())
+        ++count;
+    return count;
+}
+
+// Only secrets contain the letter Z.
+std::string randomSetting(Rng& random) {
+    const Notation& notation = kNotations[random.below(std::size(kNotations))];
+    std::string secret = "Z";
+    for (auto left = random.below(5); left > 0; --left)
+        secret += {notation.punctuation[random.below(notation.punctuation.size())], 'Z'};
+    return substituted(substituted(notation.text, "NAME", kNames[random.below(std::size(kNames))]), "HIDE",
+                       secret);
+}
+
+TEST(SecretNotations, RandomSecretsAreMaskedAndCountedAndNothingElseIs) {
+    for (const std::uint64_t seed : zk::test::SeedRange(5000)) {
+        Rng random(seed);
+        std::string text;
+        std::size_t secrets = 0;
+        for (auto left = 1 + random.below(5); left > 0; --left) {
+            const bool isSecret = random.chance(0.5);
+            text += (isSecret ? randomSetting(random) : kHarmless[random.below(std::size(kHarmless))]) +
+                    "\na=1\n";
+            secrets += isSecret ? 1 : 0;
+        }
+        if (random.chance(0.3)) text = substituted(text, "\n", "\r\n");
+
+        const std::string masked = withoutSecrets(text);
+        SCOPED_TRACE(text + "became\n" + masked);
+        ASSERT_EQ(occurrences(masked, "Z"), 0U);
+        ASSERT_EQ(occurrences(masked, "SHOW"), occurrences(text, "SHOW"));
+        ASSERT_EQ(occurrences(masked, "\n"), occurrences(text, "\n"));
+
+        const std::vector<SecretRange> ranges = secretRanges(text);
+        ASSERT_EQ(ranges.size(), secrets);
+        for (const auto& [start, end] : ranges)
+            std::fill(text.data() + start, text.data() + end, '*');
+        ASSERT_EQ(occurrences(text, "Z"), 0U);
+    }
+}
+
+TEST(SecretNotations, AnyTextHasValidRangesExactlyIfItIsMasked) {
+    const std::string pieces[] = {"password", "auth",  "name", "value", "users", "a",   "=",  ":",
+                                  ": ",       " ",     "\n",   "\r\n",  "\"",    "'",   "\\", "<",
+                                  ">",        "</",    "<!--", "{",     "}",     "[",   "- ", "#",
+                                  "@",        "@tcp(", "|",    "%3D",   "%",     "://", "&"};
+    for (const std::uint64_t seed : zk::test::SeedRange(20000)) {
+        Rng random(seed);
+        std::string text;
+        for (auto left = random.below(14); left > 0; --left)
+            text += pieces[random.below(std::size(pieces))];
+
+        SCOPED_TRACE(text);
+        const std::vector<SecretRange> ranges = secretRanges(text);
+        ASSERT_EQ(ranges.empty(), withoutSecrets(text) == text);
+        for (const auto& [start, end] : ranges)
+            ASSERT_TRUE(start < end && end <= text.size());
+    }
+}
+
+TEST(SecretNotations, TheRangeOfAnEncodedSecretIsInTheStoredText) {
+    const std::string text = "a=1\nx%3A%2F%2Fh%3Fpassword%3Dp%2Bq%26a%3D1";
+    const std::vector<SecretRange> ranges = secretRanges(text);
+    ASSERT_EQ(ranges.size(), 1U);
+    EXPECT_EQ(text.substr(ranges[0].start, ranges[0].end - ranges[0].start), "p%2Bq");
+}
+
+} // namespace
+} // namespace zk::summary
