@@ -50,7 +50,10 @@ class Translator {
             else
                 copyUnescaped();
         }
-        return {std::move(out_), dialect_ == Dialect::Find && (namesBytes_ || !namesCharacters_), namesEnd_};
+
+        const bool isFind = dialect_ == Dialect::Find;
+        return {std::move(out_), isFind && namesBytes_, namesEnd_,
+                isFind && !namesBytes_ && !namesCharacters_};
     }
 
   private:
@@ -96,7 +99,10 @@ class Translator {
             rest_.starts_with("\\x{") && rest_.find('}') > std::string_view("\\x{ff").size();
         if (isLargeCode || rest_.starts_with("\\p") || rest_.starts_with("\\P") || rest_.starts_with("\\X"))
             namesCharacters_ = true;
-        if (numberAfter(rest_, "\\x", 2).value_or(0) >= 0x80) namesBytes_ = true;
+        const std::uint32_t octal =
+            rest_.size() > 3 ? parseInteger<std::uint32_t>(rest_.substr(1, 3), 8).value_or(0) : 0;
+        if (numberAfter(rest_, "\\x", 2).value_or(octal) >= 0x80 || rest_.starts_with("\\C"))
+            namesBytes_ = true;
         copy(2);
     }
 

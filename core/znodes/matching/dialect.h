@@ -12,15 +12,17 @@ namespace zk::matching {
 enum class Dialect {
     Perl,
     // The dialect of the shell's `find`. It adds grep's \<, \>, \` and \', and the classes \l, \u, \L and \U.
-    // An expression matches bytes, unless it names Unicode characters and no bytes above \x7F.
+    // An expression that names a byte above \x7F matches bytes. One that is only ASCII matches characters in
+    // UTF-8 text, and bytes in any other value.
     Find,
 };
 
 // A regular expression for PCRE2.
 struct Expression {
     std::string text;
-    bool matchesBytes = false; // If false, it matches the characters of UTF-8 text.
-    bool namesEnd = false;     // True if it has \z, which must also match after the last line.
+    bool matchesBytes = false;         // If false, it matches the characters of UTF-8 text.
+    bool namesEnd = false;             // True if it has \z, which must also match after the last line.
+    bool matchesBinaryAsBytes = false; // If true, it matches bytes in a value that is not valid UTF-8.
 };
 
 // Returns the expression for a pattern, without the conditions for whole words. It may be invalid.

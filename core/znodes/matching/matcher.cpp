@@ -30,8 +30,8 @@ Owned<pcre2_code> compileExpression(const Expression& expression, std::uint32_t 
     const Owned<pcre2_compile_context> context(pcre2_compile_context_create(nullptr),
                                                pcre2_compile_context_free);
     pcre2_set_newline(context.get(), PCRE2_NEWLINE_ANYCRLF);
-    options |=
-        PCRE2_MULTILINE | (expression.matchesBytes ? PCRE2_NEVER_UTF : PCRE2_UTF | PCRE2_NEVER_BACKSLASH_C);
+    options |= PCRE2_MULTILINE |
+               (expression.matchesBytes ? PCRE2_NEVER_UTF : PCRE2_UTF | PCRE2_UCP | PCRE2_NEVER_BACKSLASH_C);
 
     PCRE2_SIZE offset = 0;
     return {pcre2_compile(codeUnitsOf(expression.text), expression.text.size(), options, &error, &offset,
@@ -57,7 +57,7 @@ Error invalidPattern(const Pattern& pattern, int error) {
 
 // Chinese has no spaces between words, so only the letters of alphabets continue a word.
 std::string asWholeWord(const std::string& expression) {
-    const std::string letter = R"([\w\p{Latin}\p{Greek}\p{Cyrillic}])";
+    const std::string letter = R"([0-9_\p{Latin}\p{Greek}\p{Cyrillic}])";
     const std::string notInWord = "(?:(?<!" + letter + ")|(?!" + letter + "))";
     return notInWord + "(?:" + expression + "\\E)" + notInWord;
 }
@@ -92,6 +92,19 @@ struct Matcher::Compiled {
     std::uint32_t options = 0, groups = 0;
     Owned<pcre2_code> code = {nullptr, pcre2_code_free}; // It is null for exact text.
     Owned<pcre2_match_context> quickLimits = makeMatchContext(kQuickStepsPerPosition);
+    std::unique_ptr<const Compiled> forBinary = nullptr; // If set, it is used for text that is not UTF-8.
+
+    // Returns the same expression, compiled to match bytes.
+    std::unique_ptr<const Compiled> matchingBytes() const {
+        auto bytes = std::make_unique<Compiled>(Compiled{pattern, expression, options, groups});
+        bytes->expression.matchesBytes = true;
+
+        int ignored = 0;
+        bytes->code = compileExpression(bytes->expression, options, ignored);
+        if (!bytes->code) return nullptr;
+        pcre2_jit_compile(bytes->code.get(), PCRE2_JIT_COMPLETE);
+        return bytes;
+    }
 };
 
 // Holds the state of one search through one text.
@@ -184,6 +197,7 @@ Result<Matcher> Matcher::compile(const Pattern& pattern, Dialect dialect) {
 
     pcre2_pattern_info(compiled->code.get(), PCRE2_INFO_CAPTURECOUNT, &compiled->groups);
     pcre2_jit_compile(compiled->code.get(), PCRE2_JIT_COMPLETE); // If this fails, PCRE2 uses its interpreter.
+    if (compiled->expression.matchesBinaryAsBytes) compiled->forBinary = compiled->matchingBytes();
     return Matcher(compiled);
 }
 
@@ -230,7 +244,7 @@ Result<void> Matcher::forEachMatch(std::string_view text, const Visitor& visit) 
         return {};
     }
 
-    Scan scan(*compiled_, text);
+    Scan scan(compiled_->forBinary && !isUtf8(text) ? *compiled_->forBinary : *compiled_, text);
     std::vector<Range> groups;
     int result = 0;
     while ((result = scan.next()) > 0) {

@@ -1,8 +1,8 @@
 // A Matcher finds a pattern in text. Every search and replacement in values uses it, so that a pattern means
 // the same everywhere. Regular expressions are matched by PCRE2.
 //
-// A line ends with LF, CR or CRLF. Ignoring case affects all Unicode letters, but \w, \d and \b know only
-// ASCII, as in Java. In text that is not valid UTF-8, each invalid byte counts as one control character.
+// A line ends with LF, CR or CRLF. Ignoring case, and classes such as \w, \d and \b, apply to all of
+// Unicode. In text that is not valid UTF-8, each invalid byte counts as one control character.
 //
 // A Matcher is immutable and cheap to copy. It may be used on several threads at once.
 #pragma once

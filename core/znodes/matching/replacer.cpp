@@ -84,14 +84,19 @@ std::optional<std::size_t> Replacer::takeGroup(std::string_view& text) const {
 }
 
 Result<ReplacedText> Replacer::replace(std::string_view text, std::optional<Range> only) const {
+    return replaceIf(text,
+                     [only](std::span<const Range> groups) { return !only || groups.front() == *only; });
+}
+
+Result<ReplacedText> Replacer::replaceIf(std::string_view text, const Filter& accepts) const {
     const std::string_view lineEnding = text.find("\r\n") == std::string_view::npos ? "\n" : "\r\n";
     ReplacedText result;
     std::size_t copied = 0;
 
     const Result<void> searched = matcher_.forEachMatch(text, [&](std::span<const Range> groups) {
-        const Range match = groups.front();
-        if (only && match != *only) return match.begin <= only->begin;
+        if (!accepts(groups)) return true;
 
+        const Range match = groups.front();
         result.text += text.substr(copied, match.begin - copied);
         for (const Part& part : parts_) {
             result.text += part.isLineEnding ? lineEnding : std::string_view(part.literal);

@@ -32,6 +32,11 @@ class Replacer {
     // result would exceed kMaxReplacedBytes.
     Result<ReplacedText> replace(std::string_view text, std::optional<Range> only = {}) const;
 
+    // Receives a match, followed by its groups, and returns true if it is to be replaced.
+    using Filter = std::function<bool(std::span<const Range> groups)>;
+    // Replaces the matches that the filter accepts. It fails like replace().
+    Result<ReplacedText> replaceIf(std::string_view text, const Filter& accepts) const;
+
   private:
     // A part of the new text. It is literal text, unless one of the other members is set.
     struct Part {

@@ -43,12 +43,15 @@ TEST(Matcher, AnEscapeHasItsUsualMeaningOrIsRefused) {
     EXPECT_EQ(marked({R"(\u+)", true}, "A"), "refused");
 }
 
-TEST(Matcher, FindKeepsGrepsEscapesAndMatchesBytes) {
+TEST(Matcher, FindKeepsGrepsEscapesAndMatchesBytesOutsideText) {
     const std::tuple<const char*, const char*, const char*> cases[] = {
         {R"(\<port\>)", "port export ports", "«port» export ports"},
         {R"(\`a|b\')", "a b\na b", "«a» b\na «b»"},
         {R"(\u\l+)", "Port", "«Port»"},
-        {"^.{3}$", "订", "«订»"},
+        {"^name=..$", "name=张三", "«name=张三»"},
+        {R"(\<\u\l+\>)", "Émile Müller", "«Émile» «Müller»"},
+        {"^.{4}$", "\xFF订", "«\xFF订»"},
+        {R"(\303\274)", "ü", "«ü»"},
         {R"(^\xEF\xBB\xBF订单)", "\xEF\xBB\xBF订单", "«\xEF\xBB\xBF订单»"},
         {R"(\xFF订单)", "\xFF订单", "«\xFF订单»"},
         {"[订单]", "\xFF认单", "\xFF认«单»"}};

@@ -20,7 +20,8 @@ TEST(Replacer, ExpandsGroupsAndMatchesWholeCharacters) {
         {{"(?<host>\\w+):", true}, "${host}\\\\\\d", "h:", "h\\\\d"},
         {{"[订单].", true}, "<$0>", "认单😀x", "认<单😀>x"},
         {{"[😀-😂]{2}|\\x{20000}", true}, "_", "😁😂😃𠀀𠀁", "_😃_𠀁"},
-        {{"\\w+", true, true}, "_", "a𠁁B", "_𠁁_"},
+        {{"\\w+", true, true}, "_", "a𠁁B😀Müller", "_😀_"},
+        {{"\\bller", true}, "_", "Müller ller", "Müller _"},
         {{".*", true}, "x", "a\r\nb\n", "x\r\nx\n"},
         {{"^", true}, "#", "a\nb\n", "#a\n#b\n"},
         {{"(x)?B$", true, true}, "$1\\t", "ab\r\nbc", "a\t\r\nbc"}};
