@@ -18,7 +18,9 @@ Result<WriteCommand> replacementCommand(const Task& task, subtrees::SubtreeConte
     WriteCommand write{task.command, {}, {source.roots, {}, source.ephemerals, {}, 0}, source.roots};
     values::ReplaceOptions options{.decode = contentDecoder(task.environment),
                                    .encode = task.environment.encode,
-                                   .stopped = task.stopped};
+                                   .stopped = task.stopped,
+                                   .secrets = task.command.has("secrets") ? values::Secrets::Replace
+                                                                          : values::Secrets::Keep};
     if (task.command.has("n") && !task.json)
         options.changed = [&write](const std::string& path, std::string_view before, std::string_view after) {
             write.changedLines[path] = values::changedLines(path, before, after);
@@ -29,6 +31,9 @@ Result<WriteCommand> replacementCommand(const Task& task, subtrees::SubtreeConte
     write.request = std::move(replacement->request);
     write.search = std::move(replacement->verdict);
     write.source.omissions = write.request.omissions;
+
+    for (const Verdict::Omission& omission : write.search->omissions())
+        if (omission.id == values::kSecretsOmission) write.request.warnings.push_back(omission.remedy);
 
     // The console's review lists the omissions itself.
     const bool printsOmissions = !task.environment.console || task.command.has("n");

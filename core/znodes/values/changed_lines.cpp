@@ -1,6 +1,7 @@
 #include "values/changed_lines.h"
 
 #include "base/parse.h"
+#include "summary/secret_ranges.h"
 #include "summary/secrets.h"
 
 #include <algorithm>
@@ -22,8 +23,8 @@ Lines splitLines(std::string_view text) {
 }
 
 std::string maskedValue(std::string_view path, std::string_view text) {
-    const bool hidesAll = summary::isSecretZnode(path) && !summary::isFlagValue(trimmed(text));
-    return hidesAll ? std::string(summary::kMask) : summary::withoutSecrets(text);
+    return summary::isWholeValueSecret(path, text) ? std::string(summary::kMask)
+                                                   : summary::withoutSecrets(text);
 }
 
 // Returns the number of elements that both sequences have at their start, and then at their end.

@@ -4,7 +4,6 @@
 #include "queries/search_scope.h"
 #include "subtrees/subtree_reading.h"
 #include "tree/path.h"
-#include "values/text_replacement.h"
 
 #include <algorithm>
 
@@ -56,6 +55,7 @@ struct ValueRewriter {
     std::vector<subtrees::Omission>& omissions;
     queries::SearchScope& scope;
     SlowMatches slowMatches = {};
+    std::size_t keptMatches = 0; // These were not replaced, to protect a secret.
 
     // Returns the znode's new bytes, or null if it is not to be written. Fails if the pattern is too slow to
     // continue.
@@ -102,12 +102,22 @@ struct ValueRewriter {
         if (!value.content.isText)
             return omitMatch(znode, Core::tr("it contains a match, but cannot be decoded as text."));
 
-        const Result<TextReplacement> replaced = replaceInText(text, znode.path, replacer, options.layouts);
+        const Result<TextReplacement> replaced =
+            replaceInText(text, znode.path, replacer, options.layouts, options.secrets);
         if (!replaced && slowMatches.add(text.size())) return replaced.error();
         if (!replaced) return omitMatch(znode, replaced.error().sentence());
         if (replaced->isIncomplete)
             return omitMatch(znode,
                              Core::tr("a match contains escape sequences. Replace its escaped form first."));
+
+        keptMatches += replaced->inSecrets;
+        scope.matches += replaced->inSecrets;
+        if (replaced->harmsSecret) {
+            keptMatches += replaced->count;
+            scope.matches += replaced->count;
+            omissions.push_back({znode.path, Core::tr("the replacement would unmask or alter a secret.")});
+            return Buffer();
+        }
 
         Result<std::string> bytes =
             replaced->text == text ? znode.bytes.value() : value.store(replaced->text);
@@ -192,7 +202,14 @@ Result<SubtreeReplacement> replaceInSubtrees(subtrees::SubtreeContents source,
 
     std::ranges::sort(request.omissions, tree::inTreeOrder, &subtrees::Omission::path);
     request.znodes = std::make_shared<const plan::WantedZnodes>(std::move(writes));
-    return SubtreeReplacement{std::move(request), scope.verdict()};
+
+    Verdict verdict = scope.verdict();
+    if (rewriter.keptMatches > 0)
+        verdict.omit(
+            {std::string(kSecretsOmission),
+             Core::tr("%1 {match is|matches are} left unchanged to protect secrets.", rewriter.keptMatches),
+             Core::tr("To replace text in secrets too, add --secrets.")});
+    return SubtreeReplacement{std::move(request), std::move(verdict)};
 }
 
 } // namespace zk::values

@@ -4,9 +4,13 @@
 #include "base/verdict.h"
 #include "matching/replacer.h"
 #include "plan/producers.h"
+#include "values/text_replacement.h"
 #include "values/value_search.h"
 
 namespace zk::values {
+
+// The ID of the omission that counts the matches that were not replaced, to protect a secret.
+inline constexpr std::string_view kSecretsOmission = "secrets";
 
 // The options of replaceInSubtrees().
 struct ReplaceOptions {
@@ -19,6 +23,7 @@ struct ReplaceOptions {
     // If set, this receives the old and the new text of each value that changes.
     std::function<void(const std::string& path, std::string_view before, std::string_view after)> changed =
         {};
+    Secrets secrets = Secrets::Keep;
 };
 
 // The result of replaceInSubtrees().
@@ -27,7 +32,7 @@ struct SubtreeReplacement {
     // changed since it was read is not selected. The omissions list the values that cannot be rewritten.
     // Those that merely could not be searched, such as binary values and ephemeral znodes, are `expected`.
     plan::WriteRequest request;
-    Verdict verdict; // It states how many matches there are, and what was not searched.
+    Verdict verdict; // It states how many matches there are, and what was not searched or replaced.
 };
 
 // Computes the new values. Fails if they are too large, if the pattern is too slow (see SlowMatches), or if

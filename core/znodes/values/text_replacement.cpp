@@ -1,6 +1,7 @@
 #include "values/text_replacement.h"
 
 #include "formats/escapes.h"
+#include "summary/secret_ranges.h"
 #include "syntax/check.h"
 
 #include <algorithm>
@@ -41,35 +42,84 @@ Result<bool> showsAllMatches(const matching::Matcher& matcher, std::string_view 
     return true;
 }
 
-Result<TextReplacement> replaceIn(std::string_view text, const matching::Replacer& replacer) {
-    Result<ReplacedText> replaced = replacer.replace(text);
-    if (!replaced) return replaced.error();
-
-    const Result<bool> isComplete = showsAllMatches(replacer.matcher(), text, formats::kMaxEscapeLevels);
-    if (!isComplete) return isComplete.error();
-    return TextReplacement{std::move(replaced->text), replaced->count, !*isComplete};
+// Returns true if the range includes part of a secret. Text that is inserted at either end would extend it.
+bool touchesSecret(const std::vector<summary::SecretRange>& secrets, Range range) {
+    const std::size_t margin = range.begin == range.end ? 1 : 0;
+    const auto next = std::ranges::partition_point(
+        secrets, [&](summary::SecretRange secret) { return secret.end + margin <= range.begin; });
+    return next != secrets.end() && next->start < range.end + margin;
 }
+
+// Returns true if each secret of `before` is still a whole secret in `after`.
+bool keepsSecrets(std::string_view path, std::string_view before, std::string_view after) {
+    const std::vector<summary::SecretRange> wanted = summary::secretRangesOfValue(path, before);
+    if (wanted.empty()) return true;
+
+    auto next = wanted.begin();
+    for (const auto& [start, end] : summary::secretRangesOfValue(path, after))
+        if (next != wanted.end() &&
+            after.substr(start, end - start) == before.substr(next->start, next->end - next->start))
+            ++next;
+    return next == wanted.end();
+}
+
+// Replaces in the different forms of one value.
+struct FormReplacer {
+    std::string_view path;
+    const matching::Replacer& replacer;
+    Secrets secrets;
+
+    Result<TextReplacement> replaceIn(std::string_view text) const {
+        const auto kept = secrets == Secrets::Keep ? summary::secretRangesOfValue(path, text)
+                                                   : std::vector<summary::SecretRange>();
+        // A group in a lookaround can copy a secret that is outside the match.
+        const auto copiesSecret = [&kept](Range group) {
+            return group.begin < group.end && touchesSecret(kept, group);
+        };
+        std::size_t inSecrets = 0;
+        Result<ReplacedText> replaced = replacer.replaceIf(text, [&](std::span<const Range> groups) {
+            const bool isKept =
+                touchesSecret(kept, groups.front()) || std::ranges::any_of(groups, copiesSecret);
+            inSecrets += isKept ? 1 : 0;
+            return !isKept;
+        });
+        if (!replaced) return replaced.error();
+
+        const Result<bool> isComplete = showsAllMatches(replacer.matcher(), text, formats::kMaxEscapeLevels);
+        if (!isComplete) return isComplete.error();
+        return TextReplacement{std::move(replaced->text), replaced->count, !*isComplete, inSecrets};
+    }
+
+    Result<TextReplacement> replaceInDisplayed(std::string_view stored, Layouts layouts) const {
+        const std::optional<DisplayedText> displayed = displayedJson(stored, layouts);
+        if (!displayed || syntax::syntaxOf(stored, path) != syntax::Syntax::Json) return replaceIn(stored);
+
+        Result<TextReplacement> result = replaceIn(displayed->text);
+        if (!result) return result;
+
+        // An invalid result could not be stored on one line again, so the text without indentation is
+        // preferred.
+        const auto hasMatch = [](const TextReplacement& each) { return each.count + each.inSecrets > 0; };
+        const bool isIndented = displayed->conversion.line.has_value();
+        if (!hasMatch(*result) || (isIndented && !canParse(result->text, syntax::Syntax::Json))) {
+            Result<TextReplacement> plainer =
+                isIndented ? replaceInDisplayed(stored, Layouts::Stored) : replaceIn(stored);
+            if (!plainer || hasMatch(*plainer) || plainer->isIncomplete) return plainer;
+        }
+
+        result->text = displayed->conversion.storedText(result->text);
+        return result;
+    }
+};
 
 } // namespace
 
 Result<TextReplacement> replaceInText(std::string_view stored, std::string_view path,
-                                      const matching::Replacer& replacer, Layouts layouts) {
-    const std::optional<DisplayedText> displayed = displayedJson(stored, layouts);
-    if (!displayed || syntax::syntaxOf(stored, path) != syntax::Syntax::Json)
-        return replaceIn(stored, replacer);
-
-    Result<TextReplacement> result = replaceIn(displayed->text, replacer);
-    if (!result) return result;
-
-    // An invalid result could not be stored on one line again, so the text without indentation is preferred.
-    const bool isIndented = displayed->conversion.line.has_value();
-    if (result->count == 0 || (isIndented && !canParse(result->text, syntax::Syntax::Json))) {
-        Result<TextReplacement> plainer =
-            isIndented ? replaceInText(stored, path, replacer, Layouts::Stored) : replaceIn(stored, replacer);
-        if (!plainer || plainer->count > 0 || plainer->isIncomplete) return plainer;
-    }
-
-    result->text = displayed->conversion.storedText(result->text);
+                                      const matching::Replacer& replacer, Layouts layouts, Secrets secrets) {
+    Result<TextReplacement> result =
+        FormReplacer{path, replacer, secrets}.replaceInDisplayed(stored, layouts);
+    if (result && result->count > 0 && secrets == Secrets::Keep)
+        result->harmsSecret = !keepsSecrets(path, stored, result->text);
     return result;
 }
 

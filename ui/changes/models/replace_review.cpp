@@ -68,16 +68,21 @@ std::vector<Review::Option> ReplaceReview::options() {
         all.push_back({name, label, true, flag == flagIfChecked, set, true});
     };
 
-    // These are the options of the editor's FindBar, and none is checked at first there either.
+    // These are the options of the editor's FindBar.
     add("matchCase", Review::tr("Match cas&e"), pattern_.ignoresCase, false);
     add("wholeWord", Review::tr("Whole wor&d"), pattern_.matchesWholeWord, true);
     add("regex", Review::tr("Rege&x"), pattern_.isRegex, true);
+
+    add("revealSecrets", Review::tr("Reveal &secrets"), revealsSecrets_, true);
+    all.back().isOffered = revealsSecrets_ || verdict_.hasOmission(zk::values::kSecretsOmission);
     return all;
 }
 
 QStringList ReplaceReview::notes() const {
     QStringList lines;
     if (warning().isEmpty()) lines += fromCore(verdict_.summary());
+    if (verdict_.hasOmission(zk::values::kSecretsOmission))
+        lines += Review::tr("To replace text in secrets too, select “Reveal secrets”.");
     if (canRetry()) lines += Review::tr("To replace the text in the current values, click Retry.");
     return lines;
 }
@@ -114,6 +119,7 @@ void ReplaceReview::planReplacement(const zk::matching::Replacer& replacer) {
     };
     zk::values::ReplaceOptions options{contentDecoder(codecs), encode,
                                        zk::values::displayedLayoutsFor(pattern_), stopped()};
+    if (revealsSecrets_) options.secrets = zk::values::Secrets::Replace;
 
     // The history must not display the texts if they are parts of a secret.
     const auto isSecret = std::make_shared<bool>(false);
@@ -129,6 +135,7 @@ void ReplaceReview::planReplacement(const zk::matching::Replacer& replacer) {
     const auto finished = [this, isSecret](zk::Result<zk::values::SubtreeReplacement> result) {
         if (!result) return setStage(Stage::Idle, fromCore(result.error().sentence()));
         verdict_ = std::move(result->verdict);
+        if (verdict_.hasOmission(zk::values::kSecretsOmission)) *isSecret = true;
 
         const zk::undo::Origin origin{zk::undo::Origin::Kind::Replace,
                                       *isSecret ? std::string() : replacementText(pattern_.text, newText_)};

@@ -20,6 +20,9 @@ class ReplaceReview : public Review {
     QStringList notes() const override;
     QString warning() const override;
 
+    // Returns true if the user has chosen to see the secrets, and to replace text in them.
+    bool revealsSecrets() const { return revealsSecrets_; }
+
   protected:
     void produce() override;
     void conclude(const RunResult& result) override;
@@ -27,7 +30,8 @@ class ReplaceReview : public Review {
   private:
     void planReplacement(const zk::matching::Replacer& replacer);
 
-    zk::matching::Pattern pattern_{.text = {}, .ignoresCase = true};
+    zk::matching::Pattern pattern_;
+    bool revealsSecrets_ = false;
     std::string newText_;
     zk::Verdict verdict_; // It states what was searched for the current plan.
     std::shared_ptr<const SubtreeContents> values_;

@@ -9,10 +9,23 @@ namespace {
 TEST_F(ShellWrites, ADryRunOfReplacePrintsTheChangedLinesWithoutSecrets) {
     writeFile("value", "host=db1\nport=1\npassword=db1\n");
     run("create /app -file @/value");
-    EXPECT_EQ(run("replace -n /app db1 db2"),
+    EXPECT_EQ(run("replace -n --secrets /app db1 db2"),
               "Would overwrite /app\n  -1: host=db1\n  +1: host=db2\n  -3: password=***\n  +3: password=***\n"
               "Dry run. To overwrite: 1, to skip: 0.\n");
     EXPECT_EQ(withoutValues("replace -n /app old-secret new-secret"), "replace -n /app ");
+}
+
+TEST_F(ShellWrites, ReplaceChangesASecretOnlyIfItIsAskedTo) {
+    run("create /app mysql://shop:shop1@db/shop");
+    run("create /app/password shop2");
+
+    const std::string output = run("replace /app shop store");
+    EXPECT_TRUE(mentions(output, "2 matches are left unchanged to protect secrets."));
+    EXPECT_TRUE(mentions(output, "add --secrets"));
+    EXPECT_EQ(values("/app"), (Values{{"", "mysql://store:shop1@db/store"}, {"/password", "shop2"}}));
+
+    run("replace --secrets /app shop store");
+    EXPECT_EQ(values("/app"), (Values{{"", "mysql://store:store1@db/store"}, {"/password", "store2"}}));
 }
 
 TEST_F(ShellWrites, SetWorksWithoutPermissionToReadTheOldValue) {

@@ -36,6 +36,68 @@ TEST(SubtreeReplacement, MatchesDisplayedAndStoredJsonAndKeepsItOnOneLine) {
     EXPECT_EQ(afterReplacing({R"("max": 16)"}, "x", Layouts::Stored), "unchanged");
 }
 
+// The test builds each value from its parts, so it knows the secrets without asking the scanner.
+TEST(SubtreeReplacement, ChangesEverythingExceptTheSecrets) {
+    const std::pair<std::string, std::string> notations[] = {
+        {"password=", "\n"},       {R"({"apiKey":")", "\"}\n"},  {"<token>", "</token>\n"},
+        {"dsn=u:", "@tcp(h)/d\n"}, {"x%3Fpwd%3D", "%26n%3D1\n"}, {R"({"c":"{\"pwd\":\")", "\\\"}\"}\n"}};
+
+    for (const unsigned seed : zk::test::SeedRange(500)) {
+        std::mt19937_64 random(seed);
+        const Secrets secrets = random() % 4 == 0 ? Secrets::Replace : Secrets::Keep;
+        std::string stored, expected;
+        std::size_t kept = 0;
+        for (auto lines = 1 + random() % 5; lines > 0; --lines) {
+            const bool isSecret = random() % 2 == 0, isKept = isSecret && secrets == Secrets::Keep;
+            const auto [start, end] = isSecret ? notations[random() % std::size(notations)]
+                                               : std::pair<std::string, std::string>("db=", "\n");
+            stored += start;
+            expected += start;
+            for (auto words = 1 + random() % 3; words > 0; --words) {
+                const bool matches = random() % 2 == 0;
+                const std::string word = matches ? "shop" : "Shop";
+                stored += word;
+                expected += matches && !isKept ? "store" : word;
+                kept += matches && isKept ? 1 : 0;
+            }
+            stored += end;
+            expected += end;
+        }
+
+        SCOPED_TRACE(stored);
+        subtrees::SubtreeContents source;
+        source.znodes.push_back({"/a", stored, {}, {}});
+        const auto replacer = matching::Replacer::compile({"shop"}, "store").value();
+        const auto [request, verdict] = replaceInSubtrees(source, replacer, {.secrets = secrets}).value();
+        EXPECT_EQ(request.znodes->empty() ? stored : request.znodes->front().value.value().value(), expected);
+        ASSERT_EQ(verdict.hasOmission(kSecretsOmission), kept > 0);
+        EXPECT_TRUE(kept == 0 ||
+                    verdict.omissions()[0].reason.english().starts_with(std::to_string(kept) + " "));
+    }
+}
+
+TEST(SubtreeReplacement, NeitherUnmasksNorAltersASecretFromOutside) {
+    const std::string stored = "host=a\ndb.password=\"hunter2\"\ntoken=abc\n";
+    const std::tuple<const char*, const char*, std::string, bool> cases[] = {
+        {"db\\.", "sql.", "host=a\nsql.password=\"hunter2\"\ntoken=abc\n", false},
+        {"password", "pw", stored, true},
+        {"token=a", "token=", stored, true},
+        {"\\n\\z", "x", stored, true},
+        {"^host(?=(?s:.*)token=(\\w+))", "$1", stored, true},
+        {"(host|token)=.*", "$0;", "host=a;\ndb.password=\"hunter2\"\ntoken=abc\n", true}};
+
+    for (const auto& [pattern, newText, expected, isIncomplete] : cases) {
+        subtrees::SubtreeContents source;
+        source.znodes.push_back({"/a", stored, {}, {}});
+        const auto replacer = matching::Replacer::compile({pattern, true}, newText).value();
+        const auto [request, verdict] = replaceInSubtrees(source, replacer, {}).value();
+        const std::string result =
+            request.znodes->empty() ? stored : request.znodes->front().value.value().value();
+        EXPECT_EQ(result, expected) << pattern;
+        EXPECT_EQ(verdict.hasOmission(kSecretsOmission), isIncomplete) << pattern;
+    }
+}
+
 // Each piece is a text as an application reads it, and as a program that writes only ASCII stores it.
 TEST(TextReplacement, ChangesWhatAnApplicationReadsAndNoOtherByte) {
     const std::vector<std::pair<std::string, std::string>> pieces{{"退", R"(\u9000)"},
