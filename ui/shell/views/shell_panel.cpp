@@ -37,6 +37,7 @@ ShellPanel::ShellPanel(QSettings& settings, QWidget* parent)
     setObjectName(QStringLiteral("shellPanel"));
     auto* column = makeInnerColumn(this, 0);
     column->addWidget(transcript_, 1);
+    column->addWidget(makeSecretsNotice());
     column->addWidget(makeEntry());
     setProperty("panelInput", QVariant::fromValue<QWidget*>(line_)); // A click on the panel's tab focuses it.
     transcript_->installEventFilter(this);
@@ -61,6 +62,31 @@ ShellPanel::ShellPanel(QSettings& settings, QWidget* parent)
         stop_->setVisible(shell_.busy());
     });
     setBrowser(nullptr);
+}
+
+QWidget* ShellPanel::makeSecretsNotice() {
+    auto* notice = new QWidget(this);
+    auto* count = new QLabel(notice);
+    count->setObjectName(QStringLiteral("maskedShellSecrets"));
+
+    auto* row = new QHBoxLayout(notice);
+    row->setContentsMargins(12, 2, 8, 0);
+    row->addWidget(count);
+    QPushButton* reveal = appendButton(*row, tr("Reveal secrets"), "revealShellSecrets");
+    makeLink(*reveal);
+    row->addStretch();
+
+    connect(&shell_, &Shell::secretsMasked, transcript_, &Transcript::markMasked);
+    connect(reveal, &QPushButton::clicked, this, [this] {
+        focusLine();
+        transcript_->revealSecrets();
+    });
+    connect(transcript_, &Transcript::maskedSecretsChanged, notice, [notice, count](int secrets) {
+        count->setText(tr("%Ln secrets are masked.", nullptr, secrets));
+        notice->setVisible(secrets > 0);
+    });
+    notice->hide();
+    return notice;
 }
 
 QWidget* ShellPanel::makeEntry() {

@@ -46,6 +46,7 @@ class ShellPanel : public QWidget {
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
+    QWidget* makeSecretsNotice();
     QWidget* makeEntry();
     void showPrompt();
     void tieLineToSession();

@@ -51,6 +51,7 @@ Transcript::Transcript(QWidget* parent) : QPlainTextEdit(parent), colours_(new C
     setMaximumBlockCount(kLines);
     setFont(fixedFont());
     setFrameShape(QFrame::NoFrame);
+    connect(this, &QPlainTextEdit::textChanged, this, &Transcript::countMaskedSecrets);
 }
 
 void Transcript::add(Shell::Kind kind, const QString& text) {
@@ -60,6 +61,35 @@ void Transcript::add(Shell::Kind kind, const QString& text) {
     colours_->adding = kind;
     appendPlainText(marked);
     if (kind == Shell::Kind::Typed) verticalScrollBar()->setValue(verticalScrollBar()->maximum());
+}
+
+void Transcript::markMasked(const ShellOutput& output) {
+    const int end = document()->characterCount() - 1;
+    QTextCursor selection(document());
+    selection.setPosition(std::max(0, end - int(output.text.size())));
+    selection.setPosition(end, QTextCursor::KeepAnchor);
+    selection.setKeepPositionOnInsert(true);
+
+    masked_.push_back({selection, output});
+    countMaskedSecrets();
+}
+
+void Transcript::revealSecrets() {
+    colours_->adding = Shell::Kind::Answer;
+    for (auto& [selection, output] : std::exchange(masked_, {})) {
+        selection.setKeepPositionOnInsert(false);
+        if (selection.hasSelection()) selection.insertText(output.revealed);
+    }
+    countMaskedSecrets();
+}
+
+void Transcript::countMaskedSecrets() {
+    std::erase_if(masked_, [](const MaskedText& text) { return !text.selection.hasSelection(); });
+
+    std::size_t count = 0;
+    for (const MaskedText& text : masked_)
+        count += text.output.secrets;
+    Q_EMIT maskedSecretsChanged(int(count));
 }
 
 void Transcript::copyText() {

@@ -20,10 +20,26 @@ class Transcript : public QPlainTextEdit {
     // What is selected, or else everything.
     void copyText();
 
+    // Records that the text that was added last is this output, which has masked secrets.
+    void markMasked(const ShellOutput& output);
+    // Shows the secrets in the present text. Later output is masked again.
+    void revealSecrets();
+
+  Q_SIGNALS:
+    // Reports the number of secrets that are masked in the present text.
+    void maskedSecretsChanged(int count);
+
   protected:
     void changeEvent(QEvent* event) override;
 
   private:
+    struct MaskedText {
+        QTextCursor selection; // It becomes empty if the text is removed.
+        ShellOutput output;
+    };
+    void countMaskedSecrets();
+
+    std::vector<MaskedText> masked_;
     class Colours;
     Colours* colours_;
 };

@@ -3,6 +3,7 @@
 #include "base/parse.h"
 #include "codecs/bookkeeper.h"
 #include "codecs/proto_schema.h"
+#include "summary/secret_ranges.h"
 #include "summary/secrets.h"
 #include "ui/bridge/text.h"
 #include "ui/value/models/byte_order_mark.h"
@@ -173,12 +174,18 @@ ValueDocument::ValueDocument(zk::Buffer raw, Reading reading, QString notice)
     scanText();
 }
 
+static bool isMaskedWhole(const ValueDocument& document) {
+    if (document.content().empty()) return false;
+    return (document.reading().isSecret && !zk::summary::isFlagValue(zk::trimmed(document.text()))) ||
+           zk::codecs::hasUnnamedLedgerPassword(document.content(), document.reading().codecs);
+}
+
 std::string maskedText(const ValueDocument& document, std::string_view text) {
-    if (document.content().empty()) return zk::summary::withoutSecrets(text);
-    const bool hidesAll =
-        (document.reading().isSecret && !zk::summary::isFlagValue(zk::trimmed(document.text()))) ||
-        zk::codecs::hasUnnamedLedgerPassword(document.content(), document.reading().codecs);
-    return hidesAll ? std::string(zk::summary::kMask) : zk::summary::withoutSecrets(text);
+    return isMaskedWhole(document) ? std::string(zk::summary::kMask) : zk::summary::withoutSecrets(text);
+}
+
+std::size_t countSecrets(const ValueDocument& document, std::string_view text) {
+    return isMaskedWhole(document) ? 1 : zk::summary::secretRanges(text).size();
 }
 
 void ValueDocument::scanText() {

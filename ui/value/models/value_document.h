@@ -120,5 +120,7 @@ ValueDocument documentOf(const zk::Buffer& bytes, std::string_view path, const R
 
 // Returns `text` with its secrets masked. `text` must be a rendering of the document's value.
 std::string maskedText(const ValueDocument& document, std::string_view text);
+// Returns the number of secrets that maskedText() masks.
+std::size_t countSecrets(const ValueDocument& document, std::string_view text);
 
 } // namespace viv

@@ -64,6 +64,27 @@ TEST_F(ShellWindow, CommandsAreCarriedOutOnTheConnectionInFront) {
     EXPECT_EQ(bytesOf("/a"), "two words");
 }
 
+TEST_F(ShellWindow, SecretsAreMaskedUntilTheyAreRevealed) {
+    make("/a", "user=ann\npassword=hunter2");
+    make("/a/token", "swordfish");
+    const QLabel& notice = *panel().findChild<QLabel*>(QStringLiteral("maskedShellSecrets"));
+    EXPECT_TRUE(say("set /a/token x").starts_with("lab › set /a/token x\n***\nThe current value"));
+    EXPECT_EQ(notice.text(), u"1 secret is masked.");
+    EXPECT_TRUE(say("get -s /a").starts_with("lab › get -s /a\nuser=ann\npassword=***\ncZxid"));
+    for (const char* command : {"get /a/token", "get -b /a", "get -x /a", "get --decode /a", "export /a"})
+        EXPECT_TRUE(say(command).ends_with("***")) << command;
+    EXPECT_EQ(notice.text(), u"8 secrets are masked.");
+    EXPECT_FALSE(text().contains(u"hunter2") || text().contains(u"swordfish"));
+
+    panel().findChild<QPushButton*>(QStringLiteral("revealShellSecrets"))->click();
+    EXPECT_TRUE(text().contains(u"lab › get /a/token\nswordfish\nlab › get -b /a\ndXNlcj1h"));
+    EXPECT_FALSE(text().contains(u"***") || notice.isVisible());
+
+    EXPECT_EQ(say("get /a/token"), "lab › get /a/token\n***");
+    panel().findChild<Transcript*>()->clear();
+    EXPECT_FALSE(notice.isVisible());
+}
+
 TEST_F(ShellWindow, OnlyWhatWasTypedIsBold) {
     make("/a", "one\ntwo\n\nthree\nfour");
     say("get /a");
