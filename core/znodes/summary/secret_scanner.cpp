@@ -248,7 +248,8 @@ class SecretScanner {
         record.valueField = field;
 
         // The field may also be the first one inside the secret, as in <password><value>.
-        return prefix.empty() ? std::max(tagSecrecy_, secrecyOf(previous_)) : Secrecy::None;
+        if (!prefix.empty()) return Secrecy::None;
+        return std::max(field.element.empty() ? Secrecy::None : tagSecrecy_, secrecyOf(previous_));
     }
 
     // Settings with a sign between their name and their value.
@@ -386,8 +387,9 @@ class SecretScanner {
     void maskDirective(const Word& word) {
         const std::string_view name = textOf(word);
         const bool isOption = name.starts_with("--") && !word.line.isComment;
-        const bool isArgument =
-            isOneOf(previous_, kNamingDirectives) || (previous_ == "set" && text_.has(word.start - 1, "$"));
+        const bool isHeader = name == "Authorization" && text_.has(word.end, " \"");
+        const bool isArgument = isHeader || isOneOf(previous_, kNamingDirectives) ||
+                                (previous_ == "set" && text_.has(word.start - 1, "$"));
         if (!word.startsLine() && !isOption && !isArgument) return;
 
         const Secrecy secrecy = secrecyOf(name);

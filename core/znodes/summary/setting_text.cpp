@@ -92,7 +92,7 @@ std::optional<SecretRange> SettingText::elementText(std::size_t start, std::stri
         end = find("<", find(has(end, "<!--") ? "-->" : "]]>", end));
 
     const bool isClosed = has(end, "</") && has(end + 2, name);
-    const bool isCut = end == size() && (has(0, "<") || endOfName(start) == size());
+    const bool isCut = end == size() && !has(start, " ") && (has(0, "<") || endOfName(start) == size());
     return isClosed || isCut ? std::optional(SecretRange{content, end}) : std::nullopt;
 }
 

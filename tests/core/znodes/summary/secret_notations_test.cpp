@@ -49,6 +49,7 @@ const Notation kNotations[] = {
     {"run --NAME HIDE --host SHOW"},
     {"requirepass HIDE"},
     {"dsn = SHOW:HIDE@(SHOW:3306)/db"},
+    {"RequestHeader set Authorization \"Basic HIDE\"", "+=.~"},
     {"user SHOW on >HIDE ~SHOW"},
     {"# masterauth HIDE"},
     {"sentinel auth-pass main HIDE", "!#*+,./:=?@^~"},
