@@ -70,6 +70,10 @@ Outcome exportToOutput(const Task& task, const std::shared_ptr<const subtrees::S
             outcome.out += piece;
             return true;
         });
+
+    if (task.environment.console)
+        for (const acts::Image& znode : source->znodes)
+            if (znode.bytes) outcome.values.emplace_back(znode.path, *znode.bytes);
     return outcome;
 }
 

@@ -145,10 +145,11 @@ constexpr Spec kSpecs[] = {
      "between two protected ACLs. --no-counters advances no sequence counters, and --all-counters also "
      "advances those of existing empty znodes.",
      "f n delete keep-acls prefer-acl=text no-counters all-counters", 1, 2, false},
-    {Verb::Replace, "replace", "[-n] [-i] [-regex] path old new",
+    {Verb::Replace, "replace", "[-n] [-i] [-regex] [--secrets] path old new",
      "Replace text in all values of a subtree. -n (or --dry-run) only prints the lines that would change, -i "
-     "ignores case. -regex makes old a regular expression, and $1 in new is its first group.",
-     "n i regex", 3, 3, true},
+     "ignores case. -regex makes old a regular expression, and $1 in new is its first group. --secrets "
+     "also replaces text in passwords and other secrets.",
+     "n i regex secrets", 3, 3, true},
     {Verb::Summary, "summary", "path",
      "Explain a known structure, such as a lock, a queue or an application's cluster. For any other znode, "
      "print a table of its children.",

@@ -123,12 +123,23 @@ static void printDecoded(const Task& task, const std::string& bytes, const jute:
     print();
 }
 
+// Returns a task whose outcome tells the console which value it shows.
+static Task showingValue(Task task, const Buffer& bytes) {
+    if (task.environment.console && bytes)
+        task.finish = [finish = task.finish, value = std::pair(task.path, *bytes)](Outcome outcome) {
+            if (!outcome.out.empty()) outcome.values = {value};
+            finish(std::move(outcome));
+        };
+    return task;
+}
+
 void Task::get() const {
     if (command.has("-decode") && (command.has("b") || command.has("x")))
         return misuse(Core::tr("--decode cannot be combined with -b or -x."));
     if (command.has("file")) return client.getData(path, watcher(), answer<client::Data>(&saveValueFile));
     if (command.has("f")) return misuse(Core::tr("-f requires -file."));
-    client.getData(path, watcher(), answer<client::Data>([](const Task& task, const client::Data& data) {
+    client.getData(path, watcher(), answer<client::Data>([](const Task& given, const client::Data& data) {
+                       const Task task = showingValue(given, data.bytes);
                        object out{{"path", task.path}};
                        addDataJson(out, data.bytes);
                        out["stat"] = statJson(data.stat);

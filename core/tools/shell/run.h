@@ -29,6 +29,8 @@ struct Outcome {
     // If set, it passes a long output to `print` in pieces, and `out` is empty. See Environment::streams.
     using Stream = std::function<void(const std::function<bool(std::string_view piece)>& print)>;
     Stream stream = {};
+    // In the console, these are the paths and the values that `out` shows. The console masks their secrets.
+    std::vector<std::pair<std::string, std::string>> values = {};
 };
 using Finish = std::function<void(Outcome)>;
 

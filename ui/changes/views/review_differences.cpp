@@ -2,6 +2,7 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/replace_review.h"
 #include "ui/changes/models/value_check.h"
 #include "ui/changes/models/znode_edits.h"
 #include "ui/changes/views/undo_confirmation.h"
@@ -33,7 +34,7 @@ ComparedValues compareByLine(const PerSide<ValueDocument>& values) {
 
 ReviewDifferences::ReviewDifferences(Review& review, const ReviewValues& values, QWidget* parent)
     : CodeEditor(tr("Changes, line by line"), parent), session_(review.session()), model_(review.model()),
-      values_(values) {
+      values_(values), replacement_(dynamic_cast<const ReplaceReview*>(&review)) {
     setReadOnly(true);
     connect(this, &CodeEditor::checkBoxClicked, this, &ReviewDifferences::toggleChange);
     connect(&model_, &ReviewModel::totalsChanged, this, &ReviewDifferences::showChosenChanges);
@@ -46,7 +47,11 @@ void ReviewDifferences::showRow(std::optional<std::size_t> index) {
     showDifferences(*this, {});
     if (!index || !session_) return;
 
-    const auto compare = [this](const TextChange& change) {
+    const auto compare = [this](TextChange change) {
+        if (replacement_ != nullptr && replacement_->revealsSecrets())
+            for (DisplayText* text : {&change.before, &change.after})
+                text->masked = text->revealed;
+
         BackgroundTask::run(
             change.before.revealed.size() + change.after.revealed.size(), comparison_.get(),
             [change] { return differencesOf(change); },

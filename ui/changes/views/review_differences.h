@@ -9,6 +9,8 @@
 
 namespace viv {
 
+class ReplaceReview;
+
 class LineChanges;
 
 class ReviewDifferences : public CodeEditor {
@@ -48,6 +50,7 @@ class ReviewDifferences : public CodeEditor {
     const QPointer<Session> session_;
     ReviewModel& model_;
     const ReviewValues& values_;
+    const ReplaceReview* replacement_;    // It is null in any other review.
     std::unique_ptr<QObject> comparison_; // It receives the differences of the current row.
     std::optional<Divisible> divisible_;
     std::map<std::string, ChosenLines> chosenLines_; // By path. An entry applies while its row is partial.

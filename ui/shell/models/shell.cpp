@@ -198,6 +198,11 @@ void Shell::show(const Outcome& outcome) {
     if (!outcome.err.empty()) Q_EMIT printed(Kind::Error, shownText(outcome.err));
 }
 
+void Shell::showOutput(const ShellOutput& output) {
+    if (!output.text.isNull()) Q_EMIT printed(Kind::Answer, output.text);
+    if (output.secrets > 0) Q_EMIT secretsMasked(output);
+}
+
 void Shell::requestRepetition(Kind kind, const QString& question) {
     Q_EMIT printed(kind, question);
     Q_EMIT repetitionRequested();
@@ -302,11 +307,11 @@ zk::shell::Environment Shell::makeEnvironment() {
 }
 
 void Shell::run(const zk::shell::Command& command, const std::function<void()>& changed) {
-    const auto ended = guarded(this, whileUnderWay([=, this](const QString& out, const QString& err) {
+    const auto ended = guarded(this, whileUnderWay([=, this](const ShellOutput& out, const QString& err) {
                                    if (changed) changed();
                                    if (command.spec->verb == Verb::AddAuth && err.isNull())
                                        spoken_->noteIdentity({command.arguments[0], command.arguments[1]});
-                                   if (!out.isNull()) Q_EMIT printed(Kind::Answer, out);
+                                   showOutput(out);
                                    if (!err.isNull()) Q_EMIT printed(Kind::Error, err);
                                    setBusy(false);
                                }));
@@ -320,6 +325,7 @@ void Shell::run(const zk::shell::Command& command, const std::function<void()>& 
     if (zk::shell::writesZnodes(command.spec->verb)) write_.emplace();
     asked_ = spoken_->ask(
         [command, watched, ended, environment = makeEnvironment(), writer = spoken_->writer(), write = write_,
+         decode = decoderFor(ZnodeEdits::of(WatchSession::tabOf(*spoken_)).choices()),
          recorder = RecordingClient::recorderOf(WatchSession::tabOf(*spoken_))](
             zk::client::Client& client, const Session::GivenUp& givenUp) {
             // The watch session may use another server, which must first catch up with the shell's writes.
@@ -329,11 +335,11 @@ void Shell::run(const zk::shell::Command& command, const std::function<void()>& 
             const auto gate = write ? makeWriteGate(writer, *write, {}) : nullptr;
             const auto recording = std::make_shared<RecordingClient>(gate ? *gate : client, recorder);
             const zk::shell::Runner runner{*recording, false, watched, givenUp, environment};
-            runner.run(command, [ended, recording, gate](const Outcome& outcome) {
-                ended(shownText(outcome.out), shownText(outcome.err));
+            runner.run(command, [ended, decode, recording, gate](const Outcome& outcome) {
+                ended(maskedOutput(outcome, decode, shownText), shownText(outcome.err));
             });
         },
-        [ended] { ended(QString(), tr("The command was cancelled before it started.")); });
+        [ended] { ended(ShellOutput(), tr("The command was cancelled before it started.")); });
 }
 
 // These commands do not use a RecordingClient. The values that they read are not shown, so they must not
@@ -341,17 +347,18 @@ void Shell::run(const zk::shell::Command& command, const std::function<void()>& 
 void Shell::runOnSubtree(const zk::shell::Command& command) {
     using Plan = std::shared_ptr<zk::shell::WriteCommand>;
     const auto ended = guarded(
-        this, whileUnderWay([this](const QString& out, const QString& err, Kind errKind, const Plan& plan) {
+        this, whileUnderWay([this](const ShellOutput& out, const QString& err, Kind errKind, const Plan& plan) {
             if (plan && spoken_ != session_)
                 return decided(tr("Nothing was written, because you switched to another connection."));
             if (plan) return Q_EMIT writeRequested(plan);
-            if (!out.isNull()) Q_EMIT printed(Kind::Answer, out);
+            showOutput(out);
             if (!err.isNull()) Q_EMIT printed(errKind, err);
             setBusy(false);
         }));
-    const zk::shell::Finish finish = [ended](const Outcome& outcome) {
+    const zk::shell::Finish finish = [ended, decode = decoderFor(ZnodeEdits::of(*spoken_).choices())](
+                                         const Outcome& outcome) {
         const bool failed = outcome.status != zk::kStatusOk && outcome.out.empty();
-        ended(shownText(outcome.out), shownText(outcome.err), failed ? Kind::Error : Kind::Note,
+        ended(maskedOutput(outcome, decode, shownText), shownText(outcome.err), failed ? Kind::Error : Kind::Note,
               outcome.plan);
     };
     asked_ = spoken_->ask(
@@ -382,14 +389,16 @@ void Shell::askServers(const zk::shell::Command& command, bool confirmed) {
     setBusy(true, session_);
     serverCommandEnded_ = std::make_shared<std::atomic<bool>>(false);
     watchServer(); // The command does not wait for a session.
-    const auto ended = guarded(this, whileUnderWay([this](const QString& out, const QString& err) {
-                                   if (!out.isNull()) Q_EMIT printed(Kind::Answer, out);
+    const auto ended = guarded(this, whileUnderWay([this](const ShellOutput& out, const QString& err) {
+                                   showOutput(out);
                                    if (!err.isNull()) Q_EMIT printed(Kind::Error, err);
                                    setBusy(false);
                                }));
     zk::shell::askServers(
         *monitor, request, [flag = serverCommandEnded_] { return flag->load(); },
-        [ended](const Outcome& outcome) { ended(shownText(outcome.out), shownText(outcome.err)); });
+        [ended](const Outcome& outcome) {
+            ended(maskedOutput({}, outcome.out, shownText), shownText(outcome.err));
+        });
 }
 
 // Its limits are a znode of the servers' own, which is written in several steps: the journal has what they
@@ -423,17 +432,17 @@ void Shell::writeOverWhatWasSeen(zk::shell::Command command) {
     };
     if (ofAcl)
         return spoken_->acl(path, this, whileUnderWay([judge](const auto& read) mutable {
-                                judge(read, [](const auto& is) { return aclText(is.acl); });
+                                judge(read, [](const auto& is) { return ShellOutput{aclText(is.acl)}; });
                             }));
-    spoken_->data(path, false, this, whileUnderWay([judge](const auto& read) mutable {
-                      judge(read, [](const auto& is) { return shownText(*is.bytes); });
+    spoken_->data(path, false, this, whileUnderWay([judge, path](const auto& read) mutable {
+                      judge(read, [&](const auto& is) { return maskedOutput(path, *is.bytes, shownText); });
                   }));
 }
 
 void Shell::showFirst(const std::string& path, SeenVersions::Part part, const zk::jute::Stat& stat,
-                      const QString& held) {
+                      const ShellOutput& held) {
     SeenVersions::of(*spoken_).record(part, path, stat);
-    Q_EMIT printed(Kind::Answer, held);
+    showOutput(held);
     requestRepetition(Kind::Note, (part == SeenVersions::Part::Acl
                                        ? tr("The current ACL of %1 (version %2) is shown above. Review "
                                             "it, then enter the command again to overwrite it.")

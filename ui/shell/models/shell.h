@@ -19,6 +19,7 @@
 #include "shell/interpreter.h"
 #include "ui/bridge/session.h"
 #include "ui/changes/models/seen_versions.h"
+#include "ui/shell/models/shell_output.h"
 
 #include <atomic>
 
@@ -62,6 +63,8 @@ class Shell : public QObject {
 
   Q_SIGNALS:
     void printed(viv::Shell::Kind kind, const QString& text);
+    // The text that has just been printed has masked secrets.
+    void secretsMasked(const viv::ShellOutput& output);
     void busyChanged();
     // The latest command has done nothing, and runs only if it is entered again.
     void repetitionRequested();
@@ -84,6 +87,7 @@ class Shell : public QObject {
         std::string text;
     };
     void show(const zk::shell::Outcome& outcome);
+    void showOutput(const ShellOutput& output);
     void requestRepetition(Kind kind, const QString& question);
     void begin(const zk::shell::Command& command);
     // `changed`: told when it has ended, while the session is there.
@@ -94,7 +98,7 @@ class Shell : public QObject {
     void runOnQuota(const zk::shell::Command& command);
     void writeOverWhatWasSeen(zk::shell::Command command);
     void showFirst(const std::string& path, SeenVersions::Part part, const zk::jute::Stat& stat,
-                   const QString& held);
+                   const ShellOutput& held);
     void deleteWhatCanReturn(const zk::shell::Command& command);
     void refuse(const std::string& why);
     void checkDelete(const zk::shell::Command& command);

@@ -137,6 +137,8 @@ void FindBar::open(Mode mode) {
                                  ? fromUtf8(zk::matching::escapeRegex(selected.toStdString()))
                                  : selected);
 
+    // A replacement matches case, unless the user turns that off afterwards.
+    if (mode == Mode::Replace && !replaceRow_->isVisible()) matchCase_->setChecked(true);
     replaceRow_->setVisible(mode == Mode::Replace);
     show();
     searchText_->setFocus(Qt::ShortcutFocusReason);

@@ -298,6 +298,7 @@ std::string ValueEditor::masked(std::string_view text) {
     if (revealed_) return std::string(text);
     std::string shown = maskedText(document(), text);
     isMasked_ = isMasked_ || shown != text;
+    if (shown != text) maskedSecrets_ = int(countSecrets(document(), text));
     return shown;
 }
 
@@ -363,9 +364,9 @@ QString ValueEditor::lockedBecause() const {
     if (isMasked_) {
         const QString hidden = reading().face == Face::Hex
                                    ? tr("The bytes are hidden, because they contain a secret.")
-                                   : tr("Secrets are masked.");
+                                   : tr("%Ln secrets are masked.", nullptr, maskedSecrets_);
         const QString other = reading().face == Face::Text ? textLock() : lock_;
-        return oneAfterTheOther({hidden, other.isEmpty() ? tr("Reveal them to edit the value.") : other});
+        return oneAfterTheOther({hidden, other.isEmpty() ? tr("To edit the value, click “Reveal secrets”.") : other});
     }
     switch (reading().face) {
     case Face::Text: return textLock();

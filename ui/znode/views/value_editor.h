@@ -124,6 +124,7 @@ class ValueEditor : public QWidget {
     bool whole_ = false;
     bool revealed_ = false, isMasked_ = false; // isMasked_ is true while the view differs from the value.
     bool saidIsProblem_ = true;                // Whether said_ reports an error.
+    int maskedSecrets_ = 0;                    // The number of secrets in the text that is masked.
     CodeEditor* text_;
     HexView* hex_;
     ImageView* image_;

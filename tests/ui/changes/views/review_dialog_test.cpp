@@ -303,12 +303,34 @@ TEST_F(ReviewJobs, TheHistoryShowsWhatWasReplacedUnlessItIsASecret) {
         runCommand("znode.replace");
         reviewPart<QLineEdit>("oldText").setText(QLatin1String(from));
         reviewPart<QLineEdit>("newText").setText(QLatin1String(to));
+        reviewPart<QCheckBox>("revealSecrets").setChecked(true);
         EXPECT_TRUE(applyReview("write"));
         return Journal::of(*console->session()).index(0, Journal::What).data().toString().toStdString();
     };
 
     EXPECT_EQ(replace("db1", "pg7"), "1 znode written (replaced “db1” → “pg7”)");
     EXPECT_EQ(replace("hunter2", "swordfish"), "1 znode written (text replaced)");
+}
+
+TEST_F(ReviewJobs, ReplaceMatchesCaseAndChangesOnlyRevealedSecrets) {
+    make("/app", "db=shop\nclass=ShopDao\npassword=shop1\n");
+    ASSERT_TRUE(go("/app"));
+    const auto review = [this] {
+        tree().replaceText();
+        reviewPart<QLineEdit>("newText").setText(QStringLiteral("store"));
+        reviewPart<QLineEdit>("oldText").setText(QStringLiteral("shop"));
+        EXPECT_TRUE(reviewShows("1 match is left unchanged to protect secrets."));
+    };
+
+    review();
+    ASSERT_TRUE(applyReview("write"));
+    EXPECT_EQ(bytesOf("/app"), "db=store\nclass=ShopDao\npassword=shop1\n");
+
+    review();
+    ASSERT_TRUE(reviewPart<QCheckBox>("revealSecrets").isVisible());
+    reviewPart<QCheckBox>("revealSecrets").setChecked(true);
+    ASSERT_TRUE(applyReview("write"));
+    EXPECT_EQ(bytesOf("/app"), "db=store\nclass=ShopDao\npassword=store1\n");
 }
 
 TEST_F(ReviewJobs, ARetriedReplacementUsesTheNewerValueAndReplacesNothingTwice) {

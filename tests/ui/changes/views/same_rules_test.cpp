@@ -41,6 +41,7 @@ class EveryRoute : public KeyboardWindow {
         openReview(tree(), std::make_unique<ReplaceReview>(*console->session(), std::vector{root}));
         reviewPart<QCheckBox>("regex").setChecked(pattern.isRegex);
         reviewPart<QCheckBox>("matchCase").setChecked(!pattern.ignoresCase);
+        reviewPart<QCheckBox>("revealSecrets").setChecked(true);
         reviewPart<QLineEdit>("newText").setText(fromUtf8(newText));
         reviewPart<QLineEdit>("oldText").setText(fromUtf8(pattern.text));
     }
@@ -232,8 +233,8 @@ TEST_F(OneValue, IsInvalidEverywhereOrNowhere) {
         changes["Save"] = saveWarns(reviewed + name, text);
 
         changes["viv set"] = shellWarns({"set", newTarget("/set") + name, text}, root + "/set" + name);
-        changes["viv replace"] =
-            shellWarns({"replace", newTarget("/replace"), "old", password}, root + "/replace" + name);
+        changes["viv replace"] = shellWarns({"replace", "--secrets", newTarget("/replace"), "old", password},
+                                            root + "/replace" + name);
         changes["viv cp"] = shellWarns({"cp", "-r", "-f", source, newTarget("/cp")}, root + "/cp" + name);
         changes["viv import"] =
             shellWarns({"import", "-f", file, newTarget("/import")}, root + "/import" + name);

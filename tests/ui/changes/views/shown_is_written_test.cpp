@@ -206,7 +206,7 @@ TEST_F(ShownIsWritten, BothKindsOfReplaceGiveTheSameBytesByDefault) {
          R"({"title": "\u9000\u6b3e", "port": 9001})"},
         {R"({"title": "\u9000\u6b3e"})", "款", "货", R"({"title": "\u9000\u8d27"})"},
         {"title=\\u9000\nport=9000\n", "9000", "9001", "title=\\u9000\nport=9001\n"},
-        {"owner=M\xFCller\nhost=DB1\n", "db1", "db2", "owner=M\xFCller\nhost=db2\n"}};
+        {"owner=M\xFCller\nDB1=db1\n", "db1", "db2", "owner=M\xFCller\nDB1=db2\n"}};
 
     int number = 0;
     for (const auto& [stored, oldText, newText, expected] : cases) {
