@@ -10,6 +10,7 @@
 #include "viv/help/usage_errors.h"
 #include "viv/shell/shell_options.h"
 
+#include "base/exit_status.h"
 #include "launch/serve_for_parent.h"
 #include "net/open_files.h"
 
@@ -21,15 +22,15 @@
 
 namespace {
 
-constexpr int kUsageError = 2;
 constexpr const char* kFooter = R"(For the options of a command, run: viv help COMMAND
 
 Exit status:
-  0    success
+  0    success; the result is complete
   1    failure; the cause is printed on standard error
   2    invalid command line
   3    cannot connect to a server (viv shell and viv health only)
-  4    the ensemble has a warning or a critical finding (viv health, viv explain), or the data directory has a problem (viv inspect check)
+  4    a check found a problem (viv health, viv explain, viv inspect check and viv inspect diff)
+  5    evidence is missing, so the result is incomplete; the message states how to supply it
   127  unknown shell command (viv shell only)
   130  the command was interrupted (viv shell only))";
 
@@ -46,7 +47,7 @@ std::optional<int> printRequestedHelp(const CLI::App& program, const std::vector
             isRequested = true;
         } else if (isRequested && hasSubcommands && !word.starts_with('-')) {
             std::cerr << zk::viv::unknownWordText(*command, word) << "\n";
-            return kUsageError;
+            return zk::kStatusUsage;
         } else {
             break;
         }
@@ -78,7 +79,7 @@ std::optional<int> parseWords(CLI::App& program, std::vector<std::string> words)
             std::cout << zk::viv::helpText(command);
         else
             std::cerr << zk::viv::usageErrorText(program, error);
-        return kUsageError;
+        return zk::kStatusUsage;
     }
 }
 
@@ -113,13 +114,14 @@ int runCommandLine(int count, char** arguments) {
         const auto found = zk::viv::useSelectedLab(program);
         if (!found) {
             std::cerr << found.error().message() << "\n";
-            return found.error().code == boost::system::errc::invalid_argument ? kUsageError : 3;
+            const bool isUsageError = found.error().code == boost::system::errc::invalid_argument;
+            return isUsageError ? zk::kStatusUsage : zk::kStatusNoConnection;
         }
         mayDial = *found;
         return chosen();
     } catch (const std::exception& error) {
         std::cerr << "viv: " << error.what() << "\n";
-        return 1;
+        return zk::kStatusFailed;
     }
 }
 
@@ -137,5 +139,5 @@ int main(int count, char** arguments) {
 
     std::cerr << "viv: The output is incomplete, because standard output could not be written. Check its "
                  "destination and the free disk space.\n";
-    return status == 0 ? 1 : status;
+    return status == zk::kStatusOk ? zk::kStatusFailed : status;
 }

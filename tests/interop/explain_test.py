@@ -92,7 +92,9 @@ def explain(text):
     if ran.returncode == 1 and b"No messages of a ZooKeeper server" in ran.stderr:
         return None
     result = json.loads(ran.stdout)
-    assert ran.returncode == (4 if any(each["severity"] != "info" for each in result["findings"]) else 0), ran
+    has_problem = any(each["severity"] != "info" for each in result["findings"])
+    assert ran.returncode == (4 if has_problem else 5 if result["assessment"]["omissions"] else 0), ran
+    assert ran.returncode != 5 or result["assessment"]["omissions"][0]["message"].encode() in ran.stderr, ran
     return result
 
 
@@ -347,6 +349,17 @@ class Inputs(unittest.TestCase):
         self.assertEqual(result["leaders"], true_leaders(self.text))
         self.assertIn("gc.log", result["missing"][0]["message"])
 
+    def test_the_status_is_never_0_without_the_log_of_a_server(self):
+        for seed in seed_range(2):
+            generator = random.Random(seed)
+            for release, incident, text in recorded():
+                logs = list(by_server(text).values())
+                if len(logs) == 1:
+                    continue
+                kept = generator.sample(logs, generator.randrange(1, len(logs)))
+                with self.subTest(seed=seed, release=release, incident=incident):
+                    self.assertNotEqual(run("-", data="\n".join(sum(kept, [])).encode()).returncode, 0)
+
     def test_concatenated_logs_are_separated(self):
         result = explain("\n".join(LAYOUTS["kafka"](line[6:]) for line in self.text.splitlines()))
         self.assertEqual(([each["id"] for each in result["servers"]], result["leaders"]), ([1, 2, 3], true_leaders(self.text)))
@@ -355,8 +368,8 @@ class Inputs(unittest.TestCase):
         data = gzip.compress(self.text.encode())
         for length in random.Random(1).sample(range(len(data) // 2, len(data)), 10):
             ran = run("-", data=data[:length])
-            self.assertEqual(ran.returncode, 1)
-            self.assertIn(b"The log standard input was not read completely", ran.stdout)
+            self.assertEqual(ran.returncode, 5)
+            self.assertIn(b"The log standard input was not read completely", ran.stderr)
 
     def test_an_archive_must_be_unpacked(self):
         (self.folder / "zk.log").write_text(self.text)
@@ -364,7 +377,7 @@ class Inputs(unittest.TestCase):
             ran = run(shutil.make_archive(self.folder / "logs", kind, self.folder, "zk.log"))
             self.assertEqual((ran.returncode, ran.stdout), (1, b""))
             self.assertIn(b"is an archive. Unpack it", ran.stderr)
-        self.assertEqual(run(self.folder).stdout.count(b"is an archive"), 3)
+        self.assertEqual(run(self.folder).stderr.count(b"is an archive"), 3)
 
     def test_all_members_of_a_gzip_file_are_read(self):
         data = self.text.encode()
@@ -403,8 +416,8 @@ class Inputs(unittest.TestCase):
             self.assertEqual((ran.returncode, ran.stdout), (1, b""))
             self.assertIn(b"No messages of a ZooKeeper server", ran.stderr)
         client = run("-", data=b"INFO Opening socket connection to server zk1")
-        self.assertEqual(client.returncode, 1)
-        self.assertIn(b"No log of a server was found", client.stdout)
+        self.assertEqual(client.returncode, 5)
+        self.assertIn(b"No log of a server was found", client.stderr)
         self.assertIn(b"Cannot read", run(self.folder / "absent").stderr)
 
 

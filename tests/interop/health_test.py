@@ -2,6 +2,7 @@
 import json
 import os
 import pathlib
+import random
 import signal
 import socket
 import ssl
@@ -20,6 +21,7 @@ import peers
 import proxy
 import stores
 from kdc import Kdc
+from seeds import seed_range
 
 
 def health(servers, *options):
@@ -291,6 +293,45 @@ class BeyondTheFourLetterWords(unittest.TestCase):
                 self.assertTrue(client.recv(100))
                 self.assertIn("Some sessions are missing", self.report(ensemble.connect_string())[1])
                 self.assertEqual(self.report(ensemble.connect_string(), *admin)[1], "")
+
+
+class WithheldServers(unittest.TestCase):
+    """The configuration has no client ports, so the check reaches only the servers that it is given."""
+
+    def whitelisted(self, kinds, words, **options):
+        ensemble = self.enterContext(peers.Ensemble(kinds, **options))
+        for server in ensemble.servers:
+            server.config.write_text(server.config.read_text().replace(peers.WORDS, words))
+        ensemble.start()
+        return ensemble
+
+    def check(self, servers):
+        return health(",".join(server.address for server in servers), "--timeout", "30")
+
+    def test_the_default_whitelist_is_enough_if_all_servers_are_named(self):
+        for count in (1, 3):
+            ensemble = self.whitelisted(["apache"] * count, "")
+            ran = self.check(ensemble.servers)
+            self.assertEqual((ran.returncode, ran.stderr), (0, ""), ran.stdout)
+
+        ran = self.check(ensemble.servers[:1])
+        self.assertEqual(ran.returncode, 5, ran.stdout)
+        self.assertIn("Add the client address of every server", ran.stderr)
+
+    def test_the_status_is_never_0_while_a_server_is_down(self):
+        for seed in seed_range(6):
+            generator = random.Random(seed)
+            words = ["srvr", *generator.sample(["mntr", "conf", "cons", "dirs"], generator.randrange(5))]
+            with self.subTest(seed=seed):
+                ensemble = self.whitelisted(["vivarium"] * 4, "4lw.commands.whitelist=" + ",".join(words), observers=1)
+                ran = self.check(ensemble.servers)
+                self.assertEqual(ran.returncode, 0, ran.stdout + ran.stderr)
+
+                generator.choice([server for server in ensemble.servers if server.mode() != "leader"]).kill()
+                self.assertEqual(self.check(ensemble.servers).returncode, 4)
+                ran = self.check(generator.sample(ensemble.running(), generator.randrange(1, 4)))
+                self.assertIn(ran.returncode, (4, 5), ran.stdout)
+                self.doCleanups()
 
 
 class WithoutServers(unittest.TestCase):

@@ -253,9 +253,9 @@ class Check(unittest.TestCase):
             before = {path: (path.read_bytes(), path.stat().st_mtime_ns) for path in directory.path.rglob("*") if path.is_file()}
             done = directory.check()
             copy = directory.path.with_name("repaired")
-            repair = directory.check("--repair-into", copy)
+            repair = directory.check("--repair-into", copy, "--incomplete")
             with self.subTest(name):
-                self.assertIn(done.returncode, (0, 4) if status is None else (status,), done.stdout + done.stderr)
+                self.assertIn(done.returncode, (0, 4, 5) if status is None else (status,), done.stdout + done.stderr)
                 self.assertEqual(before, {path: (path.read_bytes(), path.stat().st_mtime_ns)
                                           for path in directory.path.rglob("*") if path.is_file()})
                 self.assertEqual(repair.returncode, 1 if name in BEYOND_REPAIR else 0, repair.stderr)
@@ -294,7 +294,8 @@ class Check(unittest.TestCase):
                 directory = self.damaged(name, CASES[name][0])
                 copy = directory.path.with_name("repaired")
                 self.assertFalse(self.starts("apache", mode, directory.path, directory.path))
-                self.assertEqual(directory.check("--repair-into", copy).returncode, 0)
+                self.assertEqual(directory.check("--repair-into", copy, "--incomplete").returncode, 0)
+                self.assertEqual(inspect("check", copy).returncode, 0)
                 self.assertTrue(self.starts("apache", mode, copy, copy, then))
 
     def test_the_plan_lists_the_losses_and_writes_nothing(self):

@@ -124,7 +124,7 @@ class InspectLog(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             renamed = shutil.copy(next(self.data.glob("version-2/snapshot.*.gz")), f"{folder}/backup")
             self.assertEqual(inspect("get", renamed, "/old")[0].strip(), "19")
-        self.assertIn("--log-dir", inspect("log", self.data)[1])
+        self.assertIn("--log-dir", inspect("log", self.data, status=5)[1])
 
     def test_filters_and_formats(self):
         everything = rows(self.config)
@@ -161,7 +161,7 @@ class InspectLog(unittest.TestCase):
         shutil.copytree(self.home, torn)
         with open(max(torn.glob("txn/version-2/log.*"), key=lambda log: int(log.suffix[1:], 16)), "r+b") as log:
             log.truncate(len(log.read().rstrip(b"\0")) - 5)
-        self.assertIn("incomplete record", inspect("log", torn)[1])
+        self.assertIn("incomplete record", inspect("log", torn, status=5)[1])
         mount = ["unshare", "--map-root-user", "--mount", "sh", "-c", 'mount --bind -o ro "$0" "$0" && exec "$@"', str(torn)]
         can_mount = shutil.which("unshare") and subprocess.run([*mount, "true"], capture_output=True).returncode == 0
         for read_only in (False, True):
@@ -171,11 +171,11 @@ class InspectLog(unittest.TestCase):
             before = contents(torn)
             with tempfile.TemporaryDirectory() as scratch:
                 for command, *words in (["log"], ["get", "/new"], ["ls", "/old", "--at", "10"], ["history", "/new"], ["deleted"],
-                                        ["export", "/new"], ["diff", "--at", "10"], ["diff", self.home], ["check"],
-                                        ["check", "--repair-into", f"{scratch}/copy"]):
+                                        ["export", "/new", "--incomplete"], ["diff", "--at", "10"], ["diff", self.home], ["check"],
+                                        ["check", "--repair-into", f"{scratch}/copy", "--incomplete"]):
                     done = subprocess.run([*(mount if read_only and can_mount else []), peers.VIV, "inspect", command, torn, *words],
                                           capture_output=True)
-                    self.assertIn(done.returncode, (0, 4) if command == "check" else (0,), done)
+                    self.assertIn(done.returncode, (0, 4, 5) if command == "check" else (0, 5), done)
                     self.assertTrue(done.stdout, done)
             self.assertEqual(contents(torn), before)
 

@@ -338,9 +338,9 @@ class Commands(unittest.TestCase):
             damaged = pathlib.Path(shutil.copytree(data, ensemble.folder / "damaged"))
             snapshot = snapshots_of(damaged)[0][1]
             (damaged / "version-2/snapshot.fff").write_bytes(snapshot.read_bytes()[:-40])
-            done = self.viv("inspect", "ls", damaged, "--json")
+            done = self.viv("inspect", "ls", damaged, "--json", status=5)
             self.assertEqual(json.loads(done.stdout)["accuracy"], "incomplete")
-            self.assertIn("not exact", done.stderr)
+            self.assertIn("The result is incomplete", done.stderr)
 
 
 if __name__ == "__main__":

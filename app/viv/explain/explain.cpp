@@ -3,9 +3,11 @@
 
 #include "viv/common/colours.h"
 #include "viv/common/terminal.h"
+#include "viv/common/verdict_status.h"
 #include "viv/health/health_text.h"
 #include "viv/inspect/inspect.h"
 
+#include "base/escaping.h"
 #include "base/verdict_json.h"
 #include "explain/explain.h"
 
@@ -20,7 +22,6 @@ namespace zk::viv {
 
 namespace {
 
-constexpr int kExplainUnread = 1, kExplainUsage = 2, kExplainFindings = 4;
 constexpr std::size_t kPrintedLeaders = 10, kPrintedEvents = 50; // The text shows only the latest ones.
 
 struct ExplainArguments {
@@ -53,8 +54,8 @@ std::string diagnosisText(const explain::Diagnosis& diagnosis, bool namesSources
     std::string text = Colours::ofStandardOutput().painted(label) + ": " + logFindingTitle(cause) + "\n";
 
     for (const explain::SourceLine& line : cause.lines)
-        text +=
-            fmt::format("  {}line {}: {}\n", namesSources ? *line.source + ", " : "", line.number, line.text);
+        text += fmt::format("  {}line {}: {}\n", namesSources ? withoutControls(*line.source) + ", " : "",
+                            line.number, withoutControls(line.text, "\t"));
     text += healthParagraph("", cause.evidence) + healthParagraph("", cause.remedy);
 
     for (const explain::Finding& related : diagnosis.related)
@@ -82,7 +83,7 @@ std::string explanationText(const explain::Explanation& explanation, bool namesS
     text += explanation.summary.english() + "\n";
     for (const explain::ServerSummary& server : explanation.servers)
         text += server.text.english() + "\n";
-    if (!explanation.omissions.empty())
+    if (explanation.hasProblem() && !explanation.omissions.empty()) // Otherwise reportStatus() prints them.
         text += explain::omissionsText(explanation.omissions).english() + "\n";
 
     text += latestItemsText("Events", explanation.events, explain::eventText, kPrintedEvents);
@@ -108,10 +109,12 @@ Verdict assessmentOf(const explain::Explanation& explanation) {
 
     for (const explain::ServerSummary& server : explanation.servers)
         if (server.isLost || !server.isServing)
-            verdict.omit({server.isLost ? "outdated-log" : "not-serving", server.text});
+            verdict.omit({server.isLost ? "outdated-log" : "not-serving", server.text,
+                          Core::tr("Add its later log, or check its present state with viv health.")});
     for (const explain::Finding& finding : explanation.findings)
         if (!finding.clearing && finding.id == explain::kUnknownError)
-            verdict.omit({"unknown-error", Core::tr("%1.", finding.title)});
+            verdict.omit({"unknown-error", Core::tr("%1.", finding.title),
+                          Core::tr("Read the quoted lines, and check the present state with viv health.")});
     return verdict;
 }
 
@@ -183,13 +186,13 @@ std::string explanationJson(const explain::Explanation& explanation) {
     all["harmless"] = std::move(harmless);
     all["missing"] = std::move(missing);
     addAssessment(all, verdict);
-    return boost::json::serialize(all) + "\n";
+    return escapedJson(boost::json::serialize(all)) + "\n";
 }
 
 int runExplain(ExplainArguments arguments) {
     if (arguments.paths.empty() && canAskUser()) {
         std::cerr << "Name a log file or a folder, or pass - to read standard input.\n";
-        return kExplainUsage;
+        return kStatusUsage;
     }
     if (arguments.paths.empty()) arguments.paths = {"-"};
 
@@ -209,10 +212,7 @@ int runExplain(ExplainArguments arguments) {
     std::cout << (arguments.json ? explanationJson(*explanation)
                                  : explanationText(*explanation, inputs.size() > 1));
 
-    if (explanation->hasProblem()) return kExplainFindings;
-    const bool isUnread =
-        std::ranges::count(explanation->omissions, explain::kUnreadLog, &explain::Omission::id) > 0;
-    return isUnread || explanation->servers.empty() ? kExplainUnread : 0;
+    return reportStatus(assessmentOf(*explanation), kStatusProblem);
 }
 
 } // namespace
@@ -224,10 +224,12 @@ void addExplainCommand(CLI::App& program, Action& chosen) {
         "LOG", arguments->paths,
         "Text logs of Apache ZooKeeper or Vivarium: files, gzip files, folders, or - for standard input");
     command.add_flag("--json", arguments->json, "Print the result as one line of JSON");
-    command.footer(
-        "Exit status:\n  0    there is no warning and no critical finding\n  1    a log cannot be read, or "
-        "none has messages of a ZooKeeper server\n  2    invalid options\n  4    there is a "
-        "warning or a critical finding");
+    command.footer(R"(Exit status:
+  0  the logs of all servers end without a problem
+  1  a file cannot be opened, or no file has messages of ZooKeeper
+  2  invalid options
+  4  there is a warning or a critical finding
+  5  a log is missing, incomplete or outdated, or has an unknown error)");
     command.callback([arguments, &chosen] { chosen = [arguments] { return runExplain(*arguments); }; });
 }
 

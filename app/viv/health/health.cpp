@@ -3,6 +3,7 @@
 
 #include "viv/common/auth_arguments.h"
 #include "viv/common/tls_arguments.h"
+#include "viv/common/verdict_status.h"
 #include "viv/health/health_text.h"
 
 #include "health/html.h"
@@ -21,7 +22,6 @@ namespace zk::viv {
 
 namespace {
 
-constexpr int kHealthUsage = 2, kHealthUnreachable = 3, kHealthFindings = 4;
 constexpr std::chrono::seconds kSurveyWait{15}; // How much longer a check waits for the survey.
 constexpr std::size_t kQueuedReports = 16, kReportedEvents = 1000;
 
@@ -129,12 +129,10 @@ int checkStatus(const health::Report& report) {
         else
             std::cerr << "No server is reachable. Check the addresses in --server, and that the servers are "
                          "running.\n";
-        return kHealthUnreachable;
+        return kStatusNoConnection;
     }
 
-    return !report.quorum.exists || std::ranges::any_of(report.findings, &health::Finding::isProblem)
-               ? kHealthFindings
-               : 0;
+    return reportStatus(report.verdict(), kStatusProblem);
 }
 
 // Returns false, after printing the cause, if the file cannot be written.
@@ -148,18 +146,18 @@ int runHealth(const HealthArguments& arguments, const ensemble::AddressFilter& m
     auto options = monitorOptionsOf(arguments);
     if (!options) {
         std::cerr << options.error().message() << "\n";
-        return kHealthUsage;
+        return kStatusUsage;
     }
     options->mayDial = mayDial;
 
     if (const auto usable = checkTlsFiles(arguments.tls, options->connection.tls); !usable) {
         std::cerr << usable.error().message() << "\n";
-        return kHealthUnreachable;
+        return kStatusNoConnection;
     }
     if (const auto found = launch::completeTarget(options->connection.connect, *launch::makeFinder());
         !found) {
         std::cerr << "Cannot connect to " << arguments.servers << ": " << found.error().message() << ".\n";
-        return kHealthUnreachable;
+        return kStatusNoConnection;
     }
 
     ReportQueue queue;
@@ -190,12 +188,12 @@ int runHealth(const HealthArguments& arguments, const ensemble::AddressFilter& m
         std::cout << (arguments.json ? healthJson(*report)
                                      : (printed ? "\n" : "") + healthText(*report, arguments.isVerbose))
                   << std::flush;
-        if (!std::cout) return 1; // main() prints the error.
+        if (!std::cout) return kStatusFailed; // main() prints the error.
         // The first report is saved even with --watch, so that an unwritable file is noticed at once.
-        if (!std::exchange(printed, true) && !save()) return 1;
+        if (!std::exchange(printed, true) && !save()) return kStatusFailed;
         if (!arguments.watch) return checkStatus(*report);
     }
-    return !printed || save() ? 0 : 1;
+    return !printed || save() ? kStatusOk : kStatusFailed;
 }
 
 // CLI::Range would accept "nan".
@@ -269,11 +267,13 @@ void addHealthCommand(CLI::App& program, Action& chosen, const ensemble::Address
     addAuthOptions(command, arguments->auth);
     addTlsOptions(command, arguments->tls);
 
-    command.footer(
-        "Exit status:\n  0    there is no warning, or --watch was stopped\n  1    the output or the report "
-        "cannot "
-        "be written\n  2    invalid options\n  3    no server is reachable\n  4    there is a warning "
-        "or a critical finding");
+    command.footer(R"(Exit status:
+  0  every server was checked and there is no warning, or --watch was stopped
+  1  the output or the report cannot be written
+  2  invalid options
+  3  no server is reachable
+  4  there is a warning or a critical finding
+  5  evidence is missing, for example because --server does not lead to every server)");
     command.callback([arguments, &chosen, &mayDial] {
         chosen = [arguments, &mayDial] { return runHealth(*arguments, mayDial); };
     });

@@ -1,6 +1,7 @@
 #include "viv/health/health_text.h"
 
 #include "base/bytes.h"
+#include "base/escaping.h"
 #include "base/verdict_json.h"
 #include "shell/local_time.h"
 #include "viv/common/colours.h"
@@ -251,7 +252,7 @@ std::string healthJson(const health::Report& report) {
     object["findings"] = std::move(findings);
     object["missing"] = std::move(missing);
     addAssessment(object, report.verdict());
-    return boost::json::serialize(object) + "\n";
+    return escapedJson(boost::json::serialize(object)) + "\n";
 }
 
 } // namespace zk::viv

@@ -3,10 +3,13 @@
 
 #include "base/bytes.h"
 #include "base/characters.h"
+#include "base/escaping.h"
 #include "viv/common/terminal.h"
 
 #include "inspect/moment.h"
 #include "inspect/operations.h"
+
+#include <boost/json/serialize.hpp>
 
 #include <algorithm>
 #include <chrono>
@@ -45,10 +48,6 @@ class InspectProgressLine {
 };
 
 void warnAboutDamage(const inspect::DataDirectory& directory) {
-    if (const auto omission = inspect::missingLogs(directory.files());
-        omission && !directory.files().singleFile)
-        warnInspection(Core::tr("%1 %2", omission->reason, omission->remedy));
-
     constexpr std::size_t kMostOfEach = 5;
     const std::size_t places = std::min(directory.damage().size(), kMostOfEach);
     const std::size_t gaps = std::min(directory.gaps().size(), kMostOfEach);
@@ -116,23 +115,20 @@ int inspectLog(const InspectLogArguments& arguments) {
 
     // An invalid --at has the same exit status as in the other subcommands.
     if (!arguments.at.empty() && !inspect::readMoment(arguments.at, **directory))
-        return failInspection(inspectedZxid(arguments, **directory).error());
+        return failInspection(inspectedMoment(arguments, **directory).error());
     auto filter = inspectLogFilter(arguments, **directory);
-    if (!filter) return 2;
+    if (!filter) return kStatusUsage;
 
     inspect::TypedRange shown = filter->range;
     if (std::optional<inspect::TypedMoment>& end = filter->range.to; end && !arguments.at.empty()) {
-        const auto zxid = inspectedZxid("--at", *end, **directory);
-        if (!zxid) return failInspection(zxid.error());
+        const auto moment = inspectedMoment("--at", *end, **directory);
+        if (!moment) return failInspection(moment.error());
         if (!end->truncated) end->last = end->first; // Unlike --to, --at names an instant.
         shown.to = end;
-        end->zxid = *zxid;
+        end->zxid = moment->zxid;
     }
 
     if (const Sentence range = inspect::describeRange(shown, **directory)) std::cerr << range << "\n";
-    if ((*directory)->files().singleFile && (*directory)->files().logs.empty())
-        warnInspection(Sentence::data("There are no transaction logs in " + arguments.directory +
-                                      ". If the server has a dataLogDir, name it with --log-dir."));
 
     const auto selection = inspect::Selection::of(*directory, *filter, terminalProgress());
     if (!selection) return failInspection(selection.error());
@@ -149,8 +145,9 @@ int inspectLog(const InspectLogArguments& arguments) {
     const bool toFile = !terminals().out && std::ftell(stdout) >= 0;
     const auto written =
         (*selection)->write(std::cout, format, toFile ? terminalProgress() : inspect::OnProgress());
-    if (!std::cout) return 1; // main() prints the error.
-    return written ? 0 : failInspection(written.error());
+    if (!std::cout) return kStatusFailed; // main() prints the error.
+    if (!written) return failInspection(written.error());
+    return reportStatus(inspect::logVerdict(**directory, shown), kStatusOk);
 }
 
 void addInspectLogCommand(CLI::App& parent, Action& chosen) {
@@ -178,6 +175,7 @@ void addInspectLogCommand(CLI::App& parent, Action& chosen) {
     to->excludes("--at");
 
     command->add_flag("--csv", arguments->csv, "Print CSV for a spreadsheet")->excludes("--json");
+    command->footer("Exit status: 5 if transactions in the range are missing or cannot be read.");
     command->callback([&chosen, arguments] { chosen = [arguments] { return inspectLog(*arguments); }; });
 }
 
@@ -194,6 +192,10 @@ CLI::App* addInspectSubcommand(CLI::App& parent, const std::string& name, const 
                         "The dataLogDir, if the logs are in a separate directory");
     command->add_flag("--json", arguments.json, "Print JSON");
     return command;
+}
+
+std::string problemIfEmpty(const std::string& value) {
+    return value.empty() ? "the value is empty" : "";
 }
 
 void addAtOption(CLI::App& command, InspectArguments& arguments) {
@@ -221,18 +223,20 @@ Result<std::shared_ptr<const inspect::DataDirectory>> openInspected(const Inspec
     return directory;
 }
 
-Result<Zxid> inspectedZxid(const InspectArguments& arguments, const inspect::DataDirectory& directory) {
-    if (arguments.at.empty()) return directory.lastZxid();
+Result<InspectedMoment> inspectedMoment(const InspectArguments& arguments,
+                                        const inspect::DataDirectory& directory) {
+    if (arguments.at.empty()) return InspectedMoment{directory.lastZxid()};
     const auto moment = inspect::readMoment(arguments.at, directory);
     if (!moment) return errorOfOption("--at", moment.error());
-    return inspectedZxid("--at", *moment, directory);
+    return inspectedMoment("--at", *moment, directory);
 }
 
-Result<Zxid> inspectedZxid(const std::string& option, const inspect::TypedMoment& moment,
-                           const inspect::DataDirectory& directory) {
-    auto zxid = inspect::zxidOfMoment(moment, directory);
+Result<InspectedMoment> inspectedMoment(const std::string& option, const inspect::TypedMoment& moment,
+                                        const inspect::DataDirectory& directory) {
+    using enum inspect::PastTree::Chosen;
+    const auto zxid = inspect::zxidOfMoment(moment, directory);
     if (!zxid) return errorOfOption(option, zxid.error());
-    return zxid;
+    return InspectedMoment{*zxid, moment.zxid ? ByZxid : ByTime};
 }
 
 Result<inspect::TypedRange> inspectedRange(const RangeOption& from, const RangeOption& to,
@@ -251,6 +255,12 @@ int failInspection(const Error& error) {
     return fail(withoutControls(error.message()));
 }
 
+int failAsAbsent(const std::string& message, const Verdict& verdict) {
+    const int failed = fail(withoutControls(message));
+    const int status = reportStatus(verdict, kStatusOk);
+    return status == kStatusOk ? failed : status;
+}
+
 void warnInspection(const Sentence& text) {
     std::cerr << "Warning: " << withoutControls(text.english()) << "\n";
 }
@@ -258,6 +268,24 @@ void warnInspection(const Sentence& text) {
 void printVerdict(std::ostream& out, const Verdict& verdict) {
     out << asPrintableUtf8(verdict.summary()) << "\n";
     if (const Sentence remedy = verdict.remedy()) out << asPrintableUtf8(remedy) << "\n";
+}
+
+void printInspected(std::string_view text) {
+    static const bool toTerminal = terminals().out;
+    if (toTerminal)
+        std::cout << withoutControls(text, "\n\t");
+    else
+        std::cout << text;
+}
+
+void printInspectedJson(const boost::json::object& object) {
+    std::cout << escapedJson(boost::json::serialize(object)) << "\n";
+}
+
+bool acceptsIncomplete(const InspectArguments& arguments, const std::string& question) {
+    if (arguments.incomplete || (canAskUser() && askYesOrNo(question))) return true;
+    std::cerr << "Nothing was written. To accept an incomplete result, add --incomplete.\n";
+    return false;
 }
 
 void addInspectCommand(CLI::App& program, Action& chosen) {
@@ -269,11 +297,13 @@ void addInspectCommand(CLI::App& program, Action& chosen) {
     addInspectCheckCommands(*command, chosen);
 }
 
+std::string asValidUtf8(std::string text) {
+    if (!isUtf8(text)) std::ranges::replace_if(text, [](unsigned char byte) { return byte >= 0x80; }, '?');
+    return text;
+}
+
 std::string asPrintableUtf8(std::string_view text) {
-    std::string printable = withoutControls(text);
-    if (!isUtf8(printable))
-        std::ranges::replace_if(printable, [](unsigned char byte) { return byte >= 0x80; }, '?');
-    return printable;
+    return asValidUtf8(withoutControls(text));
 }
 
 } // namespace zk::viv

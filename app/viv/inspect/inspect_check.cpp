@@ -10,14 +10,11 @@
 #include "inspect/repair.h"
 #include "shell/text.h"
 
-#include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
 namespace zk::viv {
 
 namespace {
-
-constexpr int kProblemsFoundStatus = 4;
 
 struct CheckArguments : InspectArguments {
     std::optional<std::uint32_t> maxBuffer;
@@ -33,8 +30,12 @@ struct DiffArguments : InspectArguments {
 template <class Texts>
 boost::json::array checkedTextsJson(const Texts& texts) {
     boost::json::array out;
-    for (const auto& text : texts)
-        out.emplace_back(asPrintableUtf8(text));
+    for (const auto& text : texts) {
+        if constexpr (std::is_same_v<Texts, std::vector<Sentence>>)
+            out.emplace_back(asValidUtf8(text.english()));
+        else
+            out.emplace_back(asValidUtf8(text));
+    }
     return out;
 }
 
@@ -65,7 +66,7 @@ boost::json::object checkReportJson(const inspect::CheckReport& report) {
         findings.push_back(checkFindingJson(finding));
 
     boost::json::object out{
-        {"sound", report.hasOnlyNotes()},
+        {"sound", exitStatus(report.verdict, kStatusProblem) == kStatusOk},
         {"message", asPrintableUtf8(report.verdict.summary())},
         {"recoverableZxid", report.recoverable ? optionalZxidJson(report.recoverable->zxid) : nullptr},
         {"digestsCompared", report.digestsCompared},
@@ -152,35 +153,35 @@ void printRepairPlan(const inspect::RepairPlan& plan) {
     std::cout.flush();
 }
 
-// Warns if the repair may lack logs, and asks if there is a terminal. Returns false if the user declines.
-bool confirmRepair(const inspect::RepairPlan& plan) {
-    if (!plan.mayLackLogs()) return true;
-
-    std::cerr << "Warning: The copy will lack any transactions after zxid " << hex(plan.state.zxid)
-              << ". If the server has other logs, name their directory with --log-dir.\n";
-    return !canAskUser() || askYesOrNo("Write the copy anyway?");
+// Returns the exit status of a check. Its text output already states which evidence is missing.
+int checkedStatus(const InspectArguments& arguments, const Verdict& verdict) {
+    return arguments.json ? reportStatus(verdict, kStatusProblem) : exitStatus(verdict, kStatusProblem);
 }
 
-// Prints the plan or adds it to `json`, and then writes the copy if one was requested.
-Result<void> planAndRepair(const CheckArguments& arguments, const inspect::DataDirectory& directory,
-                           const inspect::CheckReport& report, boost::json::object& json) {
+// Prints the plan or adds it to `json`, and then writes the copy if one was requested. Returns the exit
+// status.
+int planAndRepair(const CheckArguments& arguments, const inspect::DataDirectory& directory,
+                  const inspect::CheckReport& report, boost::json::object& json) {
     const auto plan = inspect::planRepair(directory, report, terminalProgress());
-    if (!plan) return plan.error();
+    if (!plan) return failInspection(plan.error());
     json["repair"] = repairPlanJson(*plan);
     if (!arguments.json) printRepairPlan(*plan);
-    if (!arguments.repairInto) return {};
-    if (!confirmRepair(*plan))
-        return Error{make_error_code(boost::system::errc::operation_canceled),
-                     Sentence::data("No copy was written.")};
+    if (!arguments.repairInto) return checkedStatus(arguments, report.verdict);
 
-    auto written = inspect::repairInto(directory, *plan, *arguments.repairInto, terminalProgress());
-    if (!written) return written;
+    if (plan->isIncomplete()) {
+        if (arguments.json) printVerdict(std::cerr, plan->verdict);
+        if (!acceptsIncomplete(arguments, "Write the incomplete copy anyway?"))
+            return exitStatus(plan->verdict, kStatusProblem);
+    }
+
+    const auto written = inspect::repairInto(directory, *plan, *arguments.repairInto, terminalProgress());
+    if (!written) return failInspection(written.error());
     json["repair"].as_object()["directory"] = asPrintableUtf8(*arguments.repairInto);
     if (!arguments.json)
         std::cout << "\nWrote the repaired copy to " << asPrintableUtf8(*arguments.repairInto)
                   << ". Use it as the server's dataDir. Only you can read it, so change its owner if the "
                      "server runs as another user.\n";
-    return {};
+    return kStatusOk;
 }
 
 Result<inspect::CheckReport> checkServer(const CheckArguments& arguments,
@@ -198,12 +199,13 @@ void warnAboutConfiguredLimit(const CheckArguments& arguments, const inspect::Fi
                     *files.maxBuffer)));
 }
 
-// Checks every server of a lab. The JSON describes the first one with problems, or else `newest`.
+// Checks every server of a lab. The JSON describes the first one with problems, or else the first one that
+// lacks evidence, or else `newest`.
 int checkLab(const CheckArguments& arguments, const inspect::Files& newest) {
     auto servers = inspect::findMembers(arguments.location(), terminalProgress());
     if (!servers) return failInspection(servers.error());
 
-    bool hasProblems = false;
+    int labStatus = kStatusOk;
     boost::json::object json;
     boost::json::array members;
     for (inspect::Files& files : *servers) {
@@ -218,17 +220,19 @@ int checkLab(const CheckArguments& arguments, const inspect::Files& newest) {
             printCheckReport(*report, **directory);
         }
 
-        const bool isSound = report->hasOnlyNotes();
-        if (!hasProblems && (!isSound || name == newest.name)) json = checkReportJson(*report);
-        hasProblems = hasProblems || !isSound;
+        const int status = checkedStatus(arguments, report->verdict);
+        const bool isSound = status == kStatusOk;
+        const bool isWorse = !isSound && status != labStatus && labStatus != kStatusProblem;
+        if (isWorse) labStatus = status;
+        if (isWorse || (labStatus == kStatusOk && name == newest.name)) json = checkReportJson(*report);
         members.push_back(boost::json::object{{"name", asPrintableUtf8(name)},
                                               {"sound", isSound},
                                               {"message", asPrintableUtf8(report->verdict.summary())}});
     }
 
     json["members"] = std::move(members);
-    if (arguments.json) std::cout << boost::json::serialize(json) << "\n";
-    return hasProblems ? kProblemsFoundStatus : 0;
+    if (arguments.json) printInspectedJson(json);
+    return labStatus;
 }
 
 int inspectCheck(const CheckArguments& arguments) {
@@ -250,12 +254,10 @@ int inspectCheck(const CheckArguments& arguments) {
     boost::json::object json = checkReportJson(*report);
     if (!arguments.json) printCheckReport(*report, **directory);
 
-    Result<void> repaired;
-    if (plansRepair) repaired = planAndRepair(arguments, **directory, *report, json);
-    if (arguments.json) std::cout << boost::json::serialize(json) << "\n";
-
-    if (!repaired) return failInspection(repaired.error());
-    return report->hasOnlyNotes() || arguments.repairInto ? 0 : kProblemsFoundStatus;
+    const int status = plansRepair ? planAndRepair(arguments, **directory, *report, json)
+                                   : checkedStatus(arguments, report->verdict);
+    if (arguments.json) printInspectedJson(json);
+    return status;
 }
 
 // Returns the aspects in which a znode that exists on both sides differs.
@@ -273,7 +275,7 @@ using DifferenceNames = std::array<const char*, 3>;
 
 boost::json::object znodeDifferenceJson(const inspect::ZnodeDifference& difference,
                                         const DifferenceNames& names) {
-    return {{"path", asPrintableUtf8(difference.path)},
+    return {{"path", asValidUtf8(difference.path)},
             {"change", names[static_cast<std::size_t>(difference.kind)]},
             {"aspects", checkedTextsJson(differingAspects(difference))}};
 }
@@ -287,63 +289,67 @@ void printZnodeDifference(const inspect::ZnodeDifference& difference, const Diff
 }
 
 // Resolves --at and --to. If either is a time, it prints the result on standard error.
-Result<std::pair<Zxid, Zxid>> comparedZxids(const DiffArguments& arguments,
-                                            const inspect::DataDirectory& directory) {
+Result<std::pair<InspectedMoment, InspectedMoment>> comparedMoments(const DiffArguments& arguments,
+                                                                    const inspect::DataDirectory& directory) {
     const auto range = inspectedRange({"--at", arguments.at}, {"--to", arguments.to}, directory);
     if (!range) return range.error();
 
     const inspect::TypedMoment latest{directory.lastZxid(), {}, {}};
     const inspect::TypedMoment start = range->from.value_or(latest), end = range->to.value_or(latest);
-    const auto from = inspectedZxid("--at", start, directory), to = inspectedZxid("--to", end, directory);
+    const auto from = inspectedMoment("--at", start, directory);
+    const auto to =
+        range->to ? inspectedMoment("--to", end, directory) : InspectedMoment{directory.lastZxid()};
     if (!from || !to) return (from ? to : from).error();
 
     // The times can be in order although the zxids are not, because the clocks of leaders differ.
-    if (*from > *to)
+    if (from->zxid > to->zxid)
         return Error{Errc::Malformed, Sentence::data(fmt::format(
                                           "The range runs backwards: --at is zxid {}, and --to is zxid {}.",
-                                          hex(*from), hex(*to)))};
+                                          hex(from->zxid), hex(to->zxid)))};
 
     const auto text = [](const inspect::TypedMoment& moment, Zxid zxid) {
         return moment.zxid ? "zxid " + hex(zxid)
                            : fmt::format("{} (zxid {})", inspect::isoTime(moment.first), hex(zxid));
     };
     if (!start.zxid || !end.zxid)
-        std::cerr << "Range: from " << text(start, *from) << " to " << text(end, *to) << ".\n";
+        std::cerr << "Range: from " << text(start, from->zxid) << " to " << text(end, to->zxid) << ".\n";
     return std::pair(*from, *to);
 }
 
 int diffMoments(DiffArguments arguments) {
     if (arguments.others.size() > 1 || arguments.logDirectories.size() > 1) {
         fail("--at compares two points in time in one directory. Give one DIR and at most one PATH.");
-        return 2;
+        return kStatusUsage;
     }
 
     const std::string path = arguments.others.empty() ? "/" : arguments.others.front();
     if (const Sentence fault = tree::pathFault(path)) {
         fail(asPrintableUtf8(fault));
-        return 2;
+        return kStatusUsage;
     }
 
     if (!arguments.logDirectories.empty()) arguments.logDirectory = arguments.logDirectories.front();
     const auto directory = openInspected(arguments);
     if (!directory) return failInspection(directory.error());
-    const auto zxids = comparedZxids(arguments, **directory);
-    if (!zxids) return failInspection(zxids.error());
-    const auto [from, to] = *zxids;
+    const auto moments = comparedMoments(arguments, **directory);
+    if (!moments) return failInspection(moments.error());
+    const auto [from, to] = *moments;
 
     std::vector<std::shared_ptr<const inspect::PastTree>> trees;
-    bool exact = true;
-    for (const Zxid zxid : {from, to}) {
-        auto past = inspect::PastTree::at(*directory, zxid, terminalProgress());
+    for (const InspectedMoment& moment : {from, to}) {
+        auto past = inspect::PastTree::at(*directory, moment.zxid, terminalProgress());
         if (!past) return failInspection(past.error());
-        if ((*past)->caveat()) warnInspection((*past)->caveat());
-        exact = exact && (*past)->accuracy() == inspect::Accuracy::Exact;
         trees.push_back(std::move(*past));
     }
 
+    Verdict verdict = trees[0]->verdict(from.chosen);
+    const Verdict later = trees[1]->verdict(to.chosen);
+    for (const Verdict::Omission& omission : later.omissions())
+        verdict.omit(omission);
+
     if (trees[0]->tree().find(path) == nullptr && trees[1]->tree().find(path) == nullptr)
-        return fail(asPrintableUtf8(path) + " does not exist at zxid " + hex(from) + " or at " + hex(to) +
-                    ".");
+        return failAsAbsent(
+            path + " does not exist at zxid " + hex(from.zxid) + " or at " + hex(to.zxid) + ".", verdict);
 
     const auto print = [&](const inspect::ZnodeDifference& difference) {
         constexpr DifferenceNames kNames{"deleted", "created", "changed"};
@@ -351,13 +357,13 @@ int diffMoments(DiffArguments arguments) {
             printZnodeDifference(difference, kNames);
         } else {
             boost::json::object line = znodeDifferenceJson(difference, kNames);
-            line["exact"] = exact;
-            std::cout << boost::json::serialize(line) << "\n";
+            line["exact"] = verdict.isClean();
+            printInspectedJson(line);
         }
         return static_cast<bool>(std::cout);
     };
     const auto done = inspect::compareTrees(trees[0]->tree(), trees[1]->tree(), path, print);
-    return done ? 0 : failInspection(done.error());
+    return done ? reportStatus(verdict, kStatusOk) : failInspection(done.error());
 }
 
 constexpr DifferenceNames kMemberDifferenceNames{"first", "second", "both"};
@@ -371,7 +377,7 @@ boost::json::object memberComparisonJson(const inspect::MemberComparison& result
                                                      {"time", inspect::isoTime(operation.time)},
                                                      {"session", hex(operation.session)},
                                                      {"op", operation.op},
-                                                     {"path", asPrintableUtf8(operation.path)},
+                                                     {"path", asValidUtf8(operation.path)},
                                                      {"details", asPrintableUtf8(operation.details)},
                                                      {"rolledBack", operation.rolledBack}});
         members.push_back(boost::json::object{{"name", asPrintableUtf8(member.name)},
@@ -432,7 +438,7 @@ int diffMembers(const DiffArguments& arguments) {
 
     if (!arguments.logDirectories.empty() && arguments.logDirectories.size() != locations.size()) {
         fail("Give --log-dir once for each DIR, in the same order.");
-        return 2;
+        return kStatusUsage;
     }
     for (std::size_t index = 0; index < arguments.logDirectories.size(); ++index)
         locations[index].logPath = arguments.logDirectories[index];
@@ -446,10 +452,10 @@ int diffMembers(const DiffArguments& arguments) {
     if (!result) return failInspection(result.error());
 
     if (arguments.json)
-        std::cout << boost::json::serialize(memberComparisonJson(*result)) << "\n";
+        printInspectedJson(memberComparisonJson(*result));
     else
         printMemberComparison(*result);
-    return result->divergence ? kProblemsFoundStatus : 0;
+    return checkedStatus(arguments, result->verdict);
 }
 
 void addInspectDiffCommand(CLI::App& parent, Action& chosen) {
@@ -477,7 +483,11 @@ void addInspectDiffCommand(CLI::App& parent, Action& chosen) {
         ->needs("--at");
 
     command->footer(
-        "Exit status: 4 if the members have diverged, and 0 if no divergence was found or if --at is given.");
+        R"(Exit status:
+  0  the members have not diverged or, with --at, the list of differences is complete
+  1  the command failed
+  4  the members have diverged
+  5  files are missing or damaged, so the comparison is incomplete)");
     command->callback([&chosen, arguments] {
         chosen = [arguments] {
             return arguments->at.empty() ? diffMembers(*arguments) : diffMoments(*arguments);
@@ -503,10 +513,15 @@ void addInspectCheckCommands(CLI::App& parent, Action& chosen) {
         ->add_option("--repair-into", arguments->repairInto, "Write a repaired copy into this new directory")
         ->type_name("NEW")
         ->excludes("--plan");
+    command->add_flag("--incomplete", arguments->incomplete, "Write the copy even if it lacks data, or may")
+        ->needs("--repair-into");
 
     command->footer(
-        "Exit status: 0 if no problem was found or a repaired copy was written, 4 if the directory "
-        "has problems, and 1 if the command failed.");
+        R"(Exit status:
+  0  the directory is sound, or a repaired copy was written
+  1  the command failed
+  4  the directory has problems or, with --repair-into, the copy would lose data
+  5  files are missing or cannot be opened, so the check is incomplete)");
     command->callback([&chosen, arguments] { chosen = [arguments] { return inspectCheck(*arguments); }; });
 
     addInspectDiffCommand(parent, chosen);

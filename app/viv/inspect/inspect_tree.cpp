@@ -12,7 +12,8 @@
 #include "storage/disk.h"
 #include "subtrees/protection.h"
 
-#include <boost/json/serialize.hpp>
+#include <boost/json/array.hpp>
+#include <boost/json/object.hpp>
 #include <fmt/format.h>
 
 #include <set>
@@ -47,10 +48,6 @@ std::string aclOnOneLine(const std::vector<jute::Acl>& acl) {
     return text;
 }
 
-void printPastJson(const boost::json::object& object) {
-    std::cout << boost::json::serialize(object) << "\n";
-}
-
 // Returns the fields that identify the state in every JSON result.
 boost::json::object pastStateJson(const PastTree& past, const std::string& path) {
     boost::json::object out{{"path", path}, {"zxid", hex(past.zxid())}, {"time", nullptr}};
@@ -79,7 +76,7 @@ std::string deletedWithText(const std::string& path, const inspect::Deletion::An
 }
 
 // Reports that the znode does not exist, and how to get it if it was deleted. Returns the exit status.
-int reportMissingZnode(const PastArguments& arguments, const PastTree& past) {
+int reportMissingZnode(const PastArguments& arguments, const PastTree& past, const Verdict& verdict) {
     std::string message = fmt::format("{} does not exist at zxid {}.", arguments.path, hex(past.zxid()));
     const auto deletion =
         inspect::deletionBefore(*past.directory(), arguments.path, past.zxid(), terminalProgress());
@@ -100,43 +97,49 @@ int reportMissingZnode(const PastArguments& arguments, const PastTree& past) {
 
     out["error"] = "NoNode";
     out["message"] = message;
-    if (arguments.json) printPastJson(out);
-    return fail(message);
+    if (arguments.json) printInspectedJson(out);
+    return failAsAbsent(message, verdict);
 }
 
-// Rebuilds the tree at --at, and calls `show` with the znode at PATH. Returns the exit status.
-using ShowPastZnode = int (*)(const PastArguments&, const PastTree&, const tree::Znode&);
-int withPastZnode(const PastArguments& arguments, ShowPastZnode show) {
+// The znode at PATH, in the tree at --at.
+struct PastZnode {
+    const PastTree& past;
+    PastTree::Chosen chosen;
+    const tree::Znode& znode;
+};
+
+// Rebuilds the tree, and calls `show` if the znode exists. Both functions return the exit status.
+int withPastZnode(const PastArguments& arguments, int (*show)(const PastArguments&, const PastZnode&)) {
     const auto directory = openInspected(arguments);
     if (!directory) return failInspection(directory.error());
-    const auto zxid = inspectedZxid(arguments, **directory);
-    if (!zxid) return failInspection(zxid.error());
-    const auto rebuilt = PastTree::at(*directory, *zxid, terminalProgress());
+    const auto moment = inspectedMoment(arguments, **directory);
+    if (!moment) return failInspection(moment.error());
+    const auto rebuilt = PastTree::at(*directory, moment->zxid, terminalProgress());
     if (!rebuilt) return failInspection(rebuilt.error());
+
     const PastTree& past = **rebuilt;
-    if (past.accuracy() != inspect::Accuracy::Exact)
-        warnInspection(
-            Sentence::data(fmt::format("The state at zxid {} is not exact ({}). {}", hex(past.zxid()),
-                                       inspect::name(past.accuracy()), past.caveat().english())));
     const tree::Znode* const znode = past.tree().find(arguments.path);
-    return znode != nullptr ? show(arguments, past, *znode) : reportMissingZnode(arguments, past);
+    if (znode == nullptr) return reportMissingZnode(arguments, past, past.verdict(moment->chosen));
+    return show(arguments, {past, moment->chosen, *znode});
 }
 
-int showPastValue(const PastArguments& arguments, const PastTree& past, const tree::Znode& znode) {
+int showPastValue(const PastArguments& arguments, const PastZnode& found) {
+    const auto& [past, chosen, znode] = found;
     if (arguments.json) {
         boost::json::object out = pastStateJson(past, arguments.path);
         shell::addDataJson(out, Buffer(znode.data()));
         out["stat"] = shell::statJson(znode.stat());
         out["acl"] = shell::aclJson(printableAcl(past.tree().acl(znode)));
-        printPastJson(out);
-        return 0;
+        printInspectedJson(out);
+        return reportStatus(past.verdict(chosen), kStatusOk);
     }
 
     const std::string_view value = znode.data().value_or("");
     if (!terminals().out && !arguments.stat) {
         std::cout << value;
     } else if (shell::isPlainText(value)) {
-        std::cout << value << (value.ends_with('\n') ? "" : "\n");
+        printInspected(value);
+        std::cout << (value.ends_with('\n') ? "" : "\n");
     } else {
         std::cout << shell::hexDump(value);
     }
@@ -144,16 +147,17 @@ int showPastValue(const PastArguments& arguments, const PastTree& past, const tr
     if (arguments.stat)
         std::cout << shell::statText(znode.stat()) << "acl = " << aclOnOneLine(past.tree().acl(znode))
                   << "\n";
-    return 0;
+    return reportStatus(past.verdict(chosen), kStatusOk);
 }
 
-int showPastChildren(const PastArguments& arguments, const PastTree& past, const tree::Znode& znode) {
+int showPastChildren(const PastArguments& arguments, const PastZnode& found) {
+    const auto& [past, chosen, znode] = found;
     boost::json::array list;
     const auto print = [&](std::string_view line) {
         if (arguments.json)
             list.emplace_back(line);
         else
-            std::cout << line << "\n";
+            printInspected(fmt::format("{}\n", line));
         return std::cout.good();
     };
 
@@ -165,13 +169,14 @@ int showPastChildren(const PastArguments& arguments, const PastTree& past, const
         std::ranges::sort(names);
         std::ranges::for_each(names, print);
     }
-    if (!arguments.json) return 0;
 
-    boost::json::object out = pastStateJson(past, arguments.path);
-    out[arguments.recursive ? "paths" : "children"] = std::move(list);
-    out["stat"] = shell::statJson(znode.stat());
-    printPastJson(out);
-    return 0;
+    if (arguments.json) {
+        boost::json::object out = pastStateJson(past, arguments.path);
+        out[arguments.recursive ? "paths" : "children"] = std::move(list);
+        out["stat"] = shell::statJson(znode.stat());
+        printInspectedJson(out);
+    }
+    return reportStatus(past.verdict(chosen), kStatusOk);
 }
 
 // The file is never replaced, because it could be one of the files that are being inspected.
@@ -192,9 +197,19 @@ void warnOfMissingZnodes(const PastTree& past, const std::string& path) {
                                               hex((*fuller)->zxid))));
 }
 
-int exportPastSubtree(const PastArguments& arguments, const PastTree& past, const tree::Znode& /*znode*/) {
-    const auto branch = past.subtree(arguments.path, terminalProgress());
+int exportPastSubtree(const PastArguments& arguments, const PastZnode& found) {
+    const PastTree& past = found.past;
+    const int status = reportStatus(past.verdict(found.chosen), kStatusOk);
+    if (status != kStatusOk && !acceptsIncomplete(arguments, "Write the incomplete export anyway?"))
+        return status;
+
+    const auto branch = past.subtree(arguments.path, terminalProgress(), found.chosen);
     if (!branch) return failInspection(branch.error());
+    if (branch->znodes.empty() && branch->leftOut > 0) {
+        fail("Nothing was written, because the files contain no complete znode of " +
+             asPrintableUtf8(arguments.path) + ".");
+        return kStatusCannotTell;
+    }
     if (branch->znodes.empty())
         return fail(arguments.path +
                     " is an ephemeral znode, which cannot be exported. Use viv inspect get to "
@@ -212,13 +227,16 @@ int exportPastSubtree(const PastArguments& arguments, const PastTree& past, cons
         if (const auto unused = checkPastExportFile(arguments.file); !unused)
             return failInspection(unused.error());
 
-    const auto print = [](std::string_view piece) { return (std::cout << piece).good(); };
+    const auto print = [](std::string_view piece) {
+        printInspected(piece);
+        return std::cout.good();
+    };
     const auto size = toFile ? formats::saveSubtreeFile(arguments.file, *branch, form)
                              : Result<std::uint64_t>(formats::writeSubtree(*branch, form, print));
     if (!size) return failInspection(size.error());
     if (*size > formats::kSubtreeFileLimit)
-        std::cerr << "Warning: The export is too large for import. Export smaller subtrees instead.\n";
-    if (!toFile) return 0;
+        return fail("The export is too large for import. Export smaller subtrees instead.");
+    if (!toFile) return kStatusOk;
 
     if (const auto counts = subtrees::protectionOf(branch->znodes);
         counts.unreadable + counts.withDigests > 0)
@@ -232,11 +250,11 @@ int exportPastSubtree(const PastArguments& arguments, const PastTree& past, cons
     out.insert(
         {{"file", arguments.file}, {"znodes", count}, {"bytes", *size}, {"ephemerals", branch->ephemerals}});
     if (arguments.json)
-        printPastJson(out);
+        printInspectedJson(out);
     else
         std::cout << Core::tr("Exported %1 {znode|znodes} (%2 {byte|bytes}) at zxid %3 to %4\n", count, *size,
                               hex(past.zxid()), arguments.file);
-    return 0;
+    return kStatusOk;
 }
 
 int inspectGet(const PastArguments& arguments) {
@@ -254,7 +272,7 @@ int inspectExport(const PastArguments& given) {
         return fail(arguments.path + " is reserved for ZooKeeper. Choose another path.");
     if (arguments.file.empty() && arguments.json && arguments.format == "text") {
         std::cerr << "With --json, --format text requires --output.\n";
-        return 2;
+        return kStatusUsage;
     }
     // The file is checked first, because rebuilding the tree can take a long time.
     if (!arguments.file.empty())
@@ -286,7 +304,7 @@ void printVersionJson(const std::string& path, const inspect::Version& version) 
                             {"afterGap", version.afterGap}};
     if (version.value) shell::addDataJson(out, *version.value);
     if (version.acl) out["acl"] = shell::aclJson(printableAcl(*version.acl));
-    printPastJson(out);
+    printInspectedJson(out);
 }
 
 std::string versionDetails(const inspect::Version& version) {
@@ -301,27 +319,40 @@ std::string versionDetails(const inspect::Version& version) {
     return text + '"' + withoutControls(shortened(*value, kLongestValue)) + '"';
 }
 
+// Reports that a list was cut. That makes the result incomplete, unless the user has chosen the limit.
+void omitUnlisted(const PastArguments& arguments, const Sentence& reason, Verdict& verdict) {
+    const Sentence remedy = Core::tr("Use --limit to see more.");
+    if (arguments.hasLimit)
+        std::cerr << reason << " " << remedy << "\n";
+    else
+        verdict.omit({"limit", reason, remedy});
+}
+
 int inspectHistory(const PastArguments& arguments) {
     const auto directory = openInspected(arguments);
     if (!directory) return failInspection(directory.error());
-    const auto zxid = inspectedZxid(arguments, **directory);
-    if (!zxid) return failInspection(zxid.error());
+    const auto moment = inspectedMoment(arguments, **directory);
+    if (!moment) return failInspection(moment.error());
 
     inspect::VersionLimits limits;
     limits.versions = arguments.limit;
-    limits.upTo = *zxid;
+    limits.upTo = moment->zxid;
     const auto versions = inspect::versionsOf(**directory, arguments.path, limits, terminalProgress());
     if (!versions) return failInspection(versions.error());
 
+    inspect::TypedRange range;
+    if (!arguments.at.empty()) range.to = inspect::readMoment(arguments.at, **directory).value();
+    Verdict verdict = inspect::historyVerdict(**directory, range, *versions);
     if (versions->list.empty())
-        return fail(
+        return failAsAbsent(
             fmt::format("No version of {} was found up to zxid {}. Use viv inspect deleted to search by "
                         "name.",
-                        arguments.path, hex(*zxid)));
+                        arguments.path, hex(moment->zxid)),
+            verdict);
     if (versions->omitted > 0)
-        std::cerr << Core::tr(
-            "About %1 older {version is|versions are} not shown. Use --limit or --at to see {it|them}.\n",
-            versions->omitted);
+        omitUnlisted(arguments,
+                     Core::tr("About %1 older {version is|versions are} not shown.", versions->omitted),
+                     verdict);
 
     for (const inspect::Version& version : versions->list) {
         if (arguments.json) {
@@ -336,7 +367,7 @@ int inspectHistory(const PastArguments& arguments) {
                                  version.session != 0 ? hex(version.session) : "-",
                                  versionChangeName(version.change), details.empty() ? 1 : 10, details);
     }
-    return 0;
+    return reportStatus(verdict, kStatusOk);
 }
 
 std::string deletionLine(const inspect::Deletion& deletion) {
@@ -366,25 +397,26 @@ int inspectDeleted(const PastArguments& arguments) {
         boost::json::object out = deletionJson(deletion);
         out["recreated"] = deletion.recreated;
         if (arguments.json)
-            printPastJson(out);
+            printInspectedJson(out);
         else
-            std::cout << deletionLine(deletion);
+            printInspected(deletionLine(deletion));
     }
 
     std::set<std::pair<Zxid, std::string>> roots;
     for (const inspect::Deletion& deletion : *found) {
         const auto& root = deletion.deletedWith;
         if (root && !arguments.json && roots.emplace(deletion.lastIntact, root->path).second)
-            std::cerr << deletedWithText(deletion.path, *root) << "\n";
+            std::cerr << withoutControls(deletedWithText(deletion.path, *root)) << "\n";
     }
-    if (found->size() >= arguments.limit)
-        std::cerr << "There may be other deletions. Use --limit to see more.\n";
     if (std::ranges::any_of(*found, &inspect::Deletion::olderSiblings))
         std::cerr << "To list each sequential znode, use --limit.\n";
 
-    const Verdict verdict = inspect::deletionVerdict(**directory, found->size());
-    if (found->empty() || !verdict.omissions().empty()) printVerdict(std::cerr, verdict);
-    return 0;
+    Verdict verdict = inspect::deletionVerdict(**directory, found->size());
+    if (found->size() >= arguments.limit)
+        omitUnlisted(arguments, Core::tr("There may be other deletions."), verdict);
+    const int status = reportStatus(verdict, kStatusOk);
+    if (found->empty() && status == kStatusOk) printVerdict(std::cerr, verdict);
+    return status;
 }
 
 // Adds PATH, which may end with a slash, and --at.
@@ -414,6 +446,8 @@ void addInspectTreeCommands(CLI::App& parent, Action& chosen) {
     const auto add = [&](const std::string& name, const std::string& description,
                          int (*run)(const PastArguments&)) -> CLI::App& {
         CLI::App* const command = addInspectSubcommand(parent, name, description, *arguments);
+        command->footer("Exit status: 5 if the result may be incomplete, for example because files are "
+                        "missing or damaged.");
         command->callback(
             [&chosen, arguments, run] { chosen = [arguments, run] { return run(*arguments); }; });
         return *command;
@@ -442,11 +476,17 @@ void addInspectTreeCommands(CLI::App& parent, Action& chosen) {
     exporter
         .add_option("-o,--output", arguments->file,
                     "Write a new file that only you can read, instead of standard output")
-        ->type_name("FILE");
+        ->type_name("FILE")
+        ->check(problemIfEmpty);
     exporter
         .add_option("--format", arguments->format,
                     "The format of the export (default: json if FILE ends with .json)")
         ->check(CLI::IsMember({"text", "json"}));
+    exporter.add_flag("--incomplete", arguments->incomplete,
+                      "Export a state that is not exact. The file lists unknown znodes as omitted, and "
+                      "import --delete rejects it");
+    exporter.footer(
+        "Exit status: 5 if the state is not exact. Nothing is then written, unless --incomplete is given.");
 }
 
 } // namespace zk::viv

@@ -18,6 +18,10 @@ void omitUnseenVoters(const Report& report, Verdict& verdict) {
         report.members, [](const Member& member) { return member.mayVote() && !member.shared; }));
     const std::size_t polled = listed - std::min(listed, quorum.duplicates);
 
+    const bool namesUnmonitored = std::ranges::any_of(verdict.omissions(), [](const Verdict::Omission& each) {
+        return each.id == kMembersNotMonitored && each.effect == OmissionEffect::Inconclusive;
+    });
+
     if (!quorum.sizeKnown)
         verdict.omit(
             {"voters-unknown",
@@ -29,10 +33,10 @@ void omitUnseenVoters(const Report& report, Verdict& verdict) {
                       Core::tr("The state of %1 of the %2 voters is unknown.", quorum.voters - quorum.serving,
                                quorum.voters),
                       remedy});
-    else if (polled < quorum.voters && !verdict.hasOmission(kMembersNotMonitored))
+    else if (polled < quorum.voters && !namesUnmonitored)
         verdict.omit({kMembersNotMonitored,
-                      Core::tr("The check covered only %1 of the %2 voters.", polled, quorum.voters), remedy,
-                      OmissionEffect::NarrowsScope});
+                      Core::tr("The check covered only %1 of the %2 voters.", polled, quorum.voters),
+                      remedy});
 }
 
 void omitUnknownStates(const Report& report, Verdict& verdict) {
@@ -46,8 +50,11 @@ void omitUnknownStates(const Report& report, Verdict& verdict) {
     }
 
     if (!names.empty())
-        verdict.omit({"state-unknown",
-                      Core::tr("These servers are not known to be serving: %1.", rules::listText(names))});
+        verdict.omit(
+            {"state-unknown",
+             Core::tr("These servers are not known to be serving: %1.", rules::listText(names)),
+             Core::tr(
+                 "Check again in a few seconds, and make sure that these servers allow the command srvr.")});
 }
 
 } // namespace

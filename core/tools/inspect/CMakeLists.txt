@@ -8,6 +8,6 @@ zk_module(inspect
     deletion_search.cpp fuller_tree.cpp versions.cpp versions_deleted.cpp versions_later.cpp
 
     check.cpp check_defects.cpp check_discarded.cpp check_epochs.cpp check_logs.cpp check_snapshots.cpp
-    repair.cpp diverge.cpp diverge_epochs.cpp diverge_states.cpp diverge_trees.cpp
+    repair.cpp repair_marker.cpp diverge.cpp diverge_epochs.cpp diverge_states.cpp diverge_trees.cpp
   DEPENDS ensemble formats server shell
   EXTERNAL Boost::json fmt::fmt)

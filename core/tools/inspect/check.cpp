@@ -63,6 +63,7 @@ void omitMissingFiles(const DataDirectory& directory, Verdict& verdict) {
                       Core::tr("To check another server, choose its directory."),
                       Verdict::Omission::Effect::NarrowsScope});
 
+    if (files.isRepairedCopy) return;
     if (const auto omission = missingSnapshots(files)) return verdict.omit(*omission);
     if (const auto omission = missingLogs(files)) return verdict.omit(*omission);
 

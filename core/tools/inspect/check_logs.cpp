@@ -297,11 +297,7 @@ Result<void> LogChecker::checkDamage() {
                 finding.consequence =
                     Core::tr("Servers ignore the record. A crash normally leaves empty space "
                              "after it, so this file was probably cut short.");
-                run_.report.verdict.omit(
-                    {kLogsEndEarly,
-                     Core::tr("The newest log ends within a record, so later transactions may be missing."),
-                     Core::tr("If this is a copy, copy the log again. Otherwise compare the directory with "
-                              "another member's.")});
+                run_.report.verdict.omit(logCutShort());
             }
         }
         run_.add(std::move(finding), effect);

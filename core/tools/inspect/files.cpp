@@ -6,6 +6,7 @@
 #include "config/properties.h"
 #include "config/server_line.h"
 #include "inspect/directory.h"
+#include "inspect/repair_marker.h"
 #include "inspect/single_file.h"
 #include "storage/txn_log.h"
 
@@ -60,17 +61,6 @@ Error noDataFilesIn(const std::string& path) {
 
 bool hasDataFiles(const Files& files) {
     return !files.snapshots.empty() || !files.logs.empty();
-}
-
-DataFile describeDataFile(const std::string& path, Zxid zxid) {
-    DataFile file{path, zxid};
-    std::error_code failure;
-    if (const auto bytes = std::filesystem::file_size(pathOf(path), failure); !failure) file.bytes = bytes;
-    if (const auto written = std::filesystem::last_write_time(pathOf(path), failure); !failure)
-        file.modifiedMs = std::chrono::duration_cast<std::chrono::milliseconds>(
-                              std::chrono::file_clock::to_sys(written).time_since_epoch())
-                              .count();
-    return file;
 }
 
 Result<std::vector<DataFile>> listDataFiles(const std::string& directory, std::string_view prefix) {
@@ -376,9 +366,11 @@ std::string absoluteDirectory(const std::string& path) {
     return withoutFinalSlash(pathText(std::filesystem::absolute(pathOf(path), ignored).lexically_normal()));
 }
 
-// Fills in the name and the ID of the server.
+// Fills in the name and the ID of the server, and whether its files are a repaired copy.
 void identifyServer(Files& files) {
     if (files.singleFile) return;
+    files.isRepairedCopy = files.logs.empty() && hasValidRepairMarker(files.snapshotDirectory);
+
     std::string dataDir = absoluteDirectory(files.snapshotDirectory);
     if (fileNameIn(dataDir) == "version-2") dataDir = storage::parentOf(dataDir);
     const std::string home = storage::parentOf(dataDir);
@@ -469,6 +461,17 @@ Result<Files> findFiles(const Location& location, const OnProgress& progress) {
     }
     best->otherMembers = members->size() - 1;
     return std::move(*best);
+}
+
+DataFile describeDataFile(const std::string& path, Zxid zxid) {
+    DataFile file{path, zxid};
+    std::error_code failure;
+    if (const auto bytes = std::filesystem::file_size(pathOf(path), failure); !failure) file.bytes = bytes;
+    if (const auto written = std::filesystem::last_write_time(pathOf(path), failure); !failure)
+        file.modifiedMs = std::chrono::duration_cast<std::chrono::milliseconds>(
+                              std::chrono::file_clock::to_sys(written).time_since_epoch())
+                              .count();
+    return file;
 }
 
 std::string fileNameIn(std::string_view path) {

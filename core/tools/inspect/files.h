@@ -38,6 +38,7 @@ struct Files {
     std::set<Sid> listedServers;            // The IDs of the server.N lines in that file.
     bool singleFile = false;                // True if the location names one snapshot or log.
     bool isConfigured = false;              // True if a zoo.cfg has named the directories.
+    bool isRepairedCopy = false;            // True if a repair wrote the files, and no server has used them.
     std::size_t otherMembers = 0;           // The number of a lab's servers that findFiles() did not choose.
 };
 
@@ -47,6 +48,9 @@ struct Files {
 Result<Files> findFiles(const Location& location, const OnProgress& progress = {});
 // Like findFiles(), but returns the files of every server if the location is a lab.
 Result<std::vector<Files>> findMembers(const Location& location, const OnProgress& progress = {});
+
+// Reads the size and the modification time of a file. Each is 0 if it cannot be read.
+DataFile describeDataFile(const std::string& path, Zxid zxid);
 
 // Returns the last component of a path.
 std::string fileNameIn(std::string_view path);

@@ -2,6 +2,7 @@
 #include "inspect/operations.h"
 
 #include "base/characters.h"
+#include "base/escaping.h"
 #include "health/csv.h"
 #include "inspect/moment.h"
 #include "inspect/txn_index.h"
@@ -35,11 +36,11 @@ void appendPathAsJson(std::string& out, std::string_view path) {
         const std::string_view character = path.substr(0, one.bytes);
         if (!one.valid) {
             out += "\\ufffd";
-        } else if (one.isControl()) {
-            out += "\\u00" + toHex(character.substr(character.size() - 1));
+        } else if (one.code < 0x20) {
+            out += "\\u00" + toHex(character);
         } else {
             if (one.code == '"' || one.code == '\\') out += '\\';
-            out += character;
+            out += escapedJson(character);
         }
         path.remove_prefix(character.size());
     }

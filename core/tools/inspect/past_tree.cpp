@@ -1,5 +1,6 @@
 #include "inspect/past_tree.h"
 
+#include "inspect/omissions.h"
 #include "inspect/past_accuracy.h"
 #include "tree/quota.h"
 
@@ -145,6 +146,14 @@ Result<RebuiltTree> rebuildBestTree(const DataDirectory& directory, Zxid zxid, i
                  unreadable ? unreadable : Core::tr("There is no readable snapshot or transaction.")};
 }
 
+// Returns true if an incomplete tree only has a substitute for the znode's value or ACL. The lenient replay
+// creates such znodes with the zxid 0, which the root has too if it does not come from a snapshot.
+bool hasUnknownContents(const tree::DataTree& tree, const tree::Znode& znode) {
+    const tree::StatPersisted stat = znode.persisted();
+    const bool wasOverwritten = stat.mzxid != Zxid() && stat.aversion > 0;
+    return (stat.czxid == Zxid() && !wasOverwritten) || tree.acl(znode).empty();
+}
+
 } // namespace
 
 std::string_view name(Accuracy accuracy) {
@@ -206,6 +215,24 @@ const Sentence& PastTree::caveat() const {
     return caveat_;
 }
 
+Verdict PastTree::verdict(Chosen chosen) const {
+    Verdict made;
+    const bool isOneSnapshot = directory_->files().singleFile && directory_->files().logs.empty();
+    if (chosen == Chosen::ByTime && !isOneSnapshot) {
+        TypedRange following{TypedMoment{zxid_.next(), {}, {}}, {}};
+        if (const Position next = directory_->countUpTo(zxid_); next < directory_->size())
+            following.to = TypedMoment{directory_->zxidAt(next), {}, {}};
+        made = logVerdict(*directory_, following);
+    }
+
+    if (accuracy_ != Accuracy::Exact)
+        made.omit(
+            {"inexact-tree", caveat_,
+             Core::tr("Choose another point in time, or use a directory with all snapshots and logs.")});
+    made.setExamined(Core::tr("This past state is exact."), Core::tr("This past state is not exact."));
+    return made;
+}
+
 bool PastTree::hasTtlZnodes() const {
     std::uint64_t place = 0;
     while (const tree::Znode* const znode = tree_->nextRemovable(place))
@@ -213,8 +240,8 @@ bool PastTree::hasTtlZnodes() const {
     return false;
 }
 
-Result<subtrees::SubtreeContents> PastTree::subtree(const std::string& path,
-                                                    const OnProgress& progress) const {
+Result<subtrees::SubtreeContents> PastTree::subtree(const std::string& path, const OnProgress& progress,
+                                                    Chosen chosen) const {
     const tree::Znode* const root = tree::isValidPath(path) ? tree_->find(path) : nullptr;
     if (root == nullptr)
         return Error{client::toErrorCode(jute::ErrorCode::NoNode),
@@ -242,6 +269,12 @@ Result<subtrees::SubtreeContents> PastTree::subtree(const std::string& path,
             return true;
         }
 
+        if (accuracy_ == Accuracy::Incomplete && hasUnknownContents(*tree_, znode)) {
+            ++copy.leftOut;
+            copy.omissions.push_back({each, Core::tr("the files do not contain its value or its ACL.")});
+            return true;
+        }
+
         if (tree_->find(tree::quotaLimitsPath(each)) != nullptr) copy.quotas.push_back(each);
         jute::Stat stat = znode.stat();
         stat.ephemeralOwner = znode.persisted().ephemeralOwner; // It marks containers and TTL znodes.
@@ -250,6 +283,11 @@ Result<subtrees::SubtreeContents> PastTree::subtree(const std::string& path,
     });
 
     if (!finished) return cancelled();
+
+    const bool isRootOmitted = !copy.omissions.empty() && copy.omissions.front().path == path;
+    if (!isRootOmitted && !verdict(chosen).isClean())
+        copy.omissions.insert(copy.omissions.begin(),
+                              {path, Core::tr("some of its descendants may be missing or out of date.")});
     return copy;
 }
 

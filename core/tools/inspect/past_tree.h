@@ -6,6 +6,7 @@
 // transaction was committed: a server's log can end with proposals that the ensemble later discarded.
 #pragma once
 
+#include "base/verdict.h"
 #include "inspect/directory.h"
 #include "subtrees/subtree_contents.h"
 #include "tree/data_tree.h"
@@ -44,9 +45,19 @@ class PastTree {
     // Returns true if the logs have no gap, but the tree differs from the digest that the leader recorded.
     bool contradictsDigest() const { return contradictsDigest_; }
 
+    // How the user chose the tree. The latest state counts as chosen by time.
+    enum class Chosen { ByZxid, ByTime };
+    // Returns NoneFound if this is exactly the state that the user chose, and otherwise CannotTell. The tree
+    // must then be exported or restored only if the user accepts that. A tree that was chosen by time is
+    // also in doubt if the transactions that follow it are missing. The function does not read the disk.
+    Verdict verdict(Chosen chosen) const;
+
     // Copies a subtree for an export or a restore. Ephemeral znodes are counted and left out, and /zookeeper
-    // is left out. Containers and TTL znodes keep their type. Fails with NoNode if the path does not exist.
-    Result<subtrees::SubtreeContents> subtree(const std::string& path, const OnProgress& progress = {}) const;
+    // is left out. Containers and TTL znodes keep their type. A znode whose value or ACL is unknown becomes
+    // an omission. If the verdict is CannotTell, the root is listed as an omission too, even if it is copied,
+    // because it may lack descendants. Fails with NoNode if the path does not exist.
+    Result<subtrees::SubtreeContents> subtree(const std::string& path, const OnProgress& progress = {},
+                                              Chosen chosen = Chosen::ByZxid) const;
     // Writes the tree as a snapshot and epoch files into a new dataDir, from which a server can start,
     // standalone or as any member of a new ensemble. Only this user can read the files. The directory may
     // exist, but its version-2 must be empty. /zookeeper/config is reset, so it names no server. Ephemeral

@@ -4,6 +4,7 @@
 #include "inspect/check_discarded.h"
 #include "inspect/check_run.h"
 #include "inspect/operations.h"
+#include "inspect/repair_marker.h"
 #include "storage/epochs.h"
 #include "storage/snapshot_file.h"
 
@@ -130,7 +131,8 @@ void describeRepair(const DataDirectory& directory, RepairPlan& plan) {
 void concludeRepair(RepairPlan& plan) {
     const std::string last = hex(plan.state.zxid);
     if (!plan.state.doubts.empty())
-        plan.verdict.omit({"inexact-tree", Core::tr("The recovered tree may not be exact.")});
+        plan.verdict.omit({"inexact-tree", Core::tr("The recovered tree may not be exact."),
+                           Core::tr("Use the directory of another member, or a backup.")});
 
     if (!plan.losses.empty()) plan.verdict.setFound(Core::tr("The copy will lack some data."));
     plan.verdict.setExamined(
@@ -304,6 +306,7 @@ Result<void> repairInto(const DataDirectory& directory, const RepairPlan& plan,
     const auto disk = storage::privateDisk();
     const std::string unfinished = destination + "/unfinished-repair", myid = destination + "/myid";
     Result<void> done = writeRepairedFiles(*disk, unfinished, **tree, plan, progress);
+    if (done) done = writeRepairMarker(*disk, unfinished);
     if (done && original.myid)
         done = storage::replaceFile(*disk, myid, std::to_string(*original.myid) + "\n");
     if (done && progress && !progress({Core::tr("Writing the copy")})) done = cancelled();

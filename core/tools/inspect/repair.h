@@ -1,8 +1,8 @@
 // Repairs a data directory into a new copy. The original is only read.
 //
 // The copy contains one snapshot of the latest state that can be reproduced without skipping a transaction,
-// the epoch files and myid. Transactions after a gap are never applied, because the result would be a tree
-// that never existed.
+// the epoch files, myid and a marker (repair_marker.h). Transactions after a gap are never applied, because
+// the result would be a tree that never existed.
 #pragma once
 
 #include "inspect/check.h"
@@ -39,7 +39,9 @@ struct RepairPlan {
     Sentence contents;
     std::vector<Sentence> losses, notes;
 
-    // Returns true if the server may have logs that were not given. The user should then confirm the repair.
+    // Returns true if the copy lacks data, or may. It must then be written only if the user accepts that.
+    bool isIncomplete() const { return verdict.outcome() != Verdict::Outcome::NoneFound; }
+    // Returns true if the server may have logs that were not given.
     bool mayLackLogs() const { return verdict.hasOmission(kNoLogs) || verdict.hasOmission(kLogsEndEarly); }
 };
 

@@ -2,6 +2,7 @@
 // also bound the work. A snapshot supplies what happened before the logs begin.
 #include "inspect/versions.h"
 
+#include "inspect/omissions.h"
 #include "inspect/past_changes.h"
 #include "inspect/past_replay.h"
 #include "inspect/past_snapshot.h"
@@ -276,6 +277,12 @@ Result<Versions> versionsOf(const DataDirectory& directory, const std::string& p
                             const OnProgress& progress) {
     if (Sentence fault = tree::pathFault(path)) return Error{Errc::Malformed, std::move(fault)};
     return VersionCollector(directory, path, limits, progress).collect();
+}
+
+Verdict historyVerdict(const DataDirectory& directory, const TypedRange& range, const Versions& versions) {
+    Verdict verdict = logVerdict(directory, range);
+    if (std::ranges::any_of(versions.list, &Version::afterGap)) verdict.omit(damagedLogs());
+    return verdict;
 }
 
 } // namespace zk::inspect

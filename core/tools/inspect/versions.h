@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/verdict.h"
+#include "inspect/moment.h"
 #include "inspect/past_tree.h"
 
 namespace zk::inspect {
@@ -40,6 +41,8 @@ struct VersionLimits {
 // most one intact snapshot, and builds no tree. Fails if the path is not valid.
 Result<Versions> versionsOf(const DataDirectory& directory, const std::string& path,
                             VersionLimits limits = {}, const OnProgress& progress = {});
+// Returns CannotTell if the files may lack a version in the range, and otherwise NoneFound.
+Verdict historyVerdict(const DataDirectory& directory, const TypedRange& range, const Versions& versions);
 
 // The deletion of a znode and its descendants.
 struct Deletion {

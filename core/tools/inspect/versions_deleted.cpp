@@ -1,7 +1,6 @@
 // Selects the deletions that a user is looking for, and the state from which to restore them.
 #include "acts/names.h"
 #include "base/characters.h"
-#include "inspect/check_run.h"
 #include "inspect/deletion_search.h"
 #include "inspect/moment.h"
 #include "inspect/omissions.h"
@@ -112,24 +111,15 @@ Result<std::vector<Deletion>> findDeleted(const DataDirectory& directory, std::s
 }
 
 Verdict deletionVerdict(const DataDirectory& directory, std::size_t found) {
-    Verdict verdict;
+    Verdict verdict = logVerdict(directory);
     if (found > 0) verdict.setFound(Core::tr("%1 {deletion was|deletions were} found.", found));
-
-    if (const auto omission = missingLogs(directory.files())) verdict.omit(*omission);
-    const auto hidesTransactions = [&](const Damage& damage) {
-        return mayHideTransactions(directory, damage, {});
-    };
-    if (const std::size_t count = inaccessibleFiles(directory.files()).size(); count > 0)
-        verdict.omit(inaccessibleFilesOmission(directory.files(), count));
-    else if (!directory.gaps().empty() || std::ranges::any_of(directory.damage(), hidesTransactions))
-        verdict.omit({"damaged-logs",
-                      Core::tr("The logs have gaps or unreadable parts, which were not searched."),
-                      Core::tr("Search the directory of another member.")});
-    if (directory.size() == 0) return verdict;
+    if (directory.size() == 0) {
+        const Sentence statement = Core::tr("The files contain no transactions.");
+        verdict.setExamined(statement, statement);
+        return verdict;
+    }
 
     const Zxid first = directory.zxidAt(0), last = directory.zxidAt(directory.size() - 1);
-    if (const Zxid newest = directory.lastZxid(); newest > last && newest.counter() != 0)
-        verdict.omit(logsEndingBefore(newest));
     if (!logsStartAtOrigin(directory) && found == 0)
         verdict.omit({"older-logs", Core::tr("The logs begin at %1.", isoTime(directory.timeAt(0))),
                       Core::tr("If the znode was deleted earlier, search an older backup."),

@@ -491,10 +491,11 @@ void EnsembleMonitor::describeSurvey(health::Report& report) const {
 }
 
 void EnsembleMonitor::addGaps(health::Report& report) const {
-    const auto add = [&report](const char* id, Sentence missing, Sentence remedy,
-                               bool affectsSessions = false) {
+    using enum Verdict::Omission::Effect;
+    const auto add = [&report](const char* id, Sentence missing, Sentence remedy, bool affectsSessions,
+                               Verdict::Omission::Effect effect) {
         report.gaps.push_back(
-            health::gapInChecks(id, std::move(missing), std::move(remedy), affectsSessions));
+            health::gapInChecks(id, std::move(missing), std::move(remedy), affectsSessions, effect));
     };
 
     if (plan_.configured > plan_.membership.members.size())
@@ -505,7 +506,7 @@ void EnsembleMonitor::addGaps(health::Report& report) const {
             followsPods()
                 ? Core::tr("Check whether pods or containers are missing, or are listed as another ensemble.")
                 : Core::tr("Add the client address of every server to the connect string."),
-            true);
+            true, Inconclusive);
 
     const auto failed = std::ranges::find_if(targets_, [](const auto& each) {
         return each.second.isMember && !each.second.poller->adminProblem().empty();
@@ -515,18 +516,16 @@ void EnsembleMonitor::addGaps(health::Report& report) const {
             Core::tr("The AdminServer of %1 cannot be used: %2.", failed->first,
                      failed->second.poller->adminProblem()),
             adminServerAdvice(options_.adminTransport, options_.connection),
-            std::ranges::any_of(report.gaps, &health::Gap::affectsSessions));
+            std::ranges::any_of(report.gaps, &health::Gap::affectsSessions), NarrowsScope);
 
     if (!session_ || !session_->problem() || !report.quorum.exists || isLoginRejected()) return;
 
     // Unless the servers demand a login, they may be unable to open sessions for any client.
-    using enum Verdict::Omission::Effect;
-    report.gaps.push_back(
-        health::gapInChecks("no-session",
-                            Core::tr("The monitor has no session, so it cannot check the sizes of znodes: %1",
-                                     session_->problem()),
-                            Core::tr("Check the connect string and the credentials."), false,
-                            session_->hasFailedAuthentication() ? NarrowsScope : Inconclusive));
+    add("no-session",
+        Core::tr("The monitor has no session, so it cannot check the sizes of znodes: %1",
+                 session_->problem()),
+        Core::tr("Check the connect string and the credentials."), false,
+        session_->hasFailedAuthentication() ? NarrowsScope : Inconclusive);
 }
 
 void EnsembleMonitor::send(health::Command command, const std::optional<client::Address>& member,

@@ -43,12 +43,9 @@ std::string absolutePath(const DiffOperand& operand, const std::string& relative
 
 Outcome diffOutcome(const DiffOperands& operands, const queries::CompareResult& result, bool json) {
     using Kind = queries::Difference::Kind;
+    const Verdict verdict = result.verdict();
     Outcome outcome;
-    outcome.status = result.differing == 0 ? kStatusOk : kStatusDifferent;
-    const bool hasUncomparedZnodes =
-        result.differing > result.confirmed ||
-        std::ranges::count(result.differences, Kind::Unreadable, &queries::Difference::kind) > 0;
-    if (hasUncomparedZnodes || result.fileIsPartial) outcome.status = kStatusNotCompared;
+    outcome.status = exitStatus(verdict, kStatusDifferent);
 
     boost::json::array differences;
     for (const queries::Difference& difference : result.differences) {
@@ -66,7 +63,6 @@ Outcome diffOutcome(const DiffOperands& operands, const queries::CompareResult& 
                 fmt::format("{}: {}{}\n", name.text, path, problem.empty() ? "" : " (" + problem + ")");
     }
 
-    const Verdict verdict = result.verdict();
     if (json) {
         boost::json::object line({{"left", operands[0].side.root},
                                   {"right", operands[1].side.root},
@@ -83,6 +79,7 @@ Outcome diffOutcome(const DiffOperands& operands, const queries::CompareResult& 
             outcome.out += fmt::format("Ephemeral znodes skipped: {}.\n", result.ephemerals);
         for (const Verdict::Omission& omission : verdict.omissions())
             if (omission.id != "ephemerals") outcome.err += omission.reason.english() + "\n";
+        if (const Sentence remedy = verdict.remedy()) outcome.err += remedy.english() + "\n";
     }
     if (result.differing > result.differences.size())
         outcome.err += fmt::format("Only the first {} differences are listed.\n", result.differences.size());

@@ -47,12 +47,15 @@ Outcome usageOutcome(const Task& task, queries::Usage& usage) {
                    size.ephemerals, size.path);
     }
 
-    if (usage.unreadable > 0) {
-        outcome.status = kStatusFailed;
-        outcome.err = Core::tr("The totals are incomplete, because %1 {znode|znodes} could not be read.\n",
-                               usage.unreadable)
-                          .english();
-    }
+    Verdict verdict;
+    verdict.setExamined(Core::tr("The totals are complete."), Core::tr("The totals are incomplete."));
+    if (usage.unreadable > 0)
+        verdict.omit({"unreadable", Core::tr("%1 {znode|znodes} could not be read.", usage.unreadable),
+                      Core::tr("If an ACL denies access, authenticate and try again.")});
+
+    outcome.status = exitStatus(verdict, kStatusOk);
+    if (!verdict.isClean())
+        outcome.err = verdict.summary().english() + "\n" + verdict.remedy().english() + "\n";
     return outcome;
 }
 

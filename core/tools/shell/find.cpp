@@ -271,8 +271,8 @@ class Finder : public std::enable_shared_from_this<Finder> {
             result.err += "The list is incomplete.\n";
         }
 
-        // Scripts rely on status 0 if every znode was read, even if a value could not be decoded.
-        if (isCut || unreadZnodes() > 0) result.status = isInterrupted ? kStatusInterrupted : kStatusFailed;
+        result.status = exitStatus(verdict, kStatusOk);
+        if (isCut) result.status = isInterrupted ? kStatusInterrupted : kStatusFailed;
         result.out = task_.json ? matchesJson(verdict) : matchesText();
         return result;
     }

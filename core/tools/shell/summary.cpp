@@ -103,6 +103,20 @@ boost::json::object summaryJson(const summary::Summary& found, const std::string
             {"gaps", inEnglish(found.gaps)}};
 }
 
+Outcome summaryOutcome(const Task& task, const summary::Summary& found, const std::string& path) {
+    Verdict verdict;
+    verdict.setExamined(Core::tr("The summary is complete."), Core::tr("The summary is incomplete."));
+    for (const Sentence& gap : found.gaps)
+        verdict.omit({"gap", gap, Core::tr("If an ACL denies access, authenticate and try again.")});
+
+    Outcome outcome;
+    outcome.status = exitStatus(verdict, kStatusOk);
+    outcome.out = task.json ? jsonLine(summaryJson(found, path)) : summaryText(found, task.environment);
+    if (!verdict.isClean())
+        outcome.err = verdict.summary().english() + "\n" + verdict.remedy().english() + "\n";
+    return outcome;
+}
+
 } // namespace
 
 void runSummary(const Task& task) {
@@ -113,15 +127,7 @@ void runSummary(const Task& task) {
                        [task, path = *path](const Result<summary::Summarised>& result) {
                            if (!result) return failAt(task, path, result.error());
 
-                           const summary::Summary& found = result->summary;
-                           Outcome outcome;
-                           outcome.out = task.json ? jsonLine(summaryJson(found, path))
-                                                   : summaryText(found, task.environment);
-                           for (const Sentence& gap : found.gaps) {
-                               outcome.status = kStatusFailed;
-                               outcome.err += "The summary is incomplete. " + gap.english() + "\n";
-                           }
-                           task.finish(std::move(outcome));
+                           task.finish(summaryOutcome(task, result->summary, path));
                        });
 }
 

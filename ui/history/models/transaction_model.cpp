@@ -1,5 +1,6 @@
 #include "ui/history/models/transaction_model.h"
 
+#include "inspect/omissions.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
 #include "ui/bridge/write_file.h"
@@ -26,6 +27,7 @@ struct SelectedOperations {
     std::shared_ptr<const zk::inspect::Selection> selection;
     bool isFiltered = false;
     zk::Sentence range;
+    zk::Verdict verdict;
 };
 
 zk::Result<void> writeOperations(const zk::inspect::Selection& selection, const QString& name,
@@ -73,7 +75,8 @@ void TransactionModel::setFilter(const QString& text) {
             const auto selection = zk::inspect::Selection::of(files, *filter, report);
             if (!selection) return selection.error();
             return SelectedOperations{*selection, !filter->empty(),
-                                      zk::inspect::describeRange(filter->range, *files)};
+                                      zk::inspect::describeRange(filter->range, *files),
+                                      zk::inspect::logVerdict(*files, filter->range)};
         },
         [this, files](const zk::Result<SelectedOperations>& selected) {
             if (!selected) return setProblem(fromCore(selected.error().sentence()));
@@ -85,6 +88,7 @@ void TransactionModel::setFilter(const QString& text) {
             isCurrent_ = true;
             isFiltered_ = selected->isFiltered;
             rangeText_ = selected->range ? fromCore(selected->range) : QString();
+            verdict_ = selected->verdict;
             if (!isFiltered_) total_ = size();
 
             first_ = firstRead_ = 0;

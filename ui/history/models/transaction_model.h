@@ -5,6 +5,7 @@
 // operations in and near the window are read in the background.
 #pragma once
 
+#include "base/verdict.h"
 #include "inspect/operations.h"
 #include "ui/bridge/background_task.h"
 #include "ui/common/models/table_model.h"
@@ -37,6 +38,8 @@ class TransactionModel : public TableModel {
     bool isFiltered() const { return isFiltered_; }
     // Returns the dates and the zone to which the filter's times were resolved, or an empty string.
     QString rangeText() const { return isCurrent_ ? rangeText_ : QString(); }
+    // Returns a clean verdict if the logs have every transaction in the range of the listed operations.
+    const zk::Verdict& verdict() const { return verdict_; }
     // Returns the number of all operations in the directory, if they have been counted.
     std::optional<std::size_t> total() const { return total_; }
     // Returns the number of listed operations whose zxid is at most `zxid`.
@@ -73,6 +76,7 @@ class TransactionModel : public TableModel {
     std::optional<std::size_t> total_;
     bool isCurrent_ = false, isFiltered_ = false;
     QString problem_, rangeText_;
+    zk::Verdict verdict_;
     std::size_t first_ = 0;
     int rows_ = 0;
     std::size_t firstRead_ = 0; // The number of the first operation in read_.

@@ -110,7 +110,7 @@ CheckRepairDialog::CheckRepairDialog(const OpenDirectory& directory, zk::inspect
 void CheckRepairDialog::showPlan() {
     status_->setVerdict(plan_->verdict, HealthLevel::Warning,
                         {fromCore(plan_->contents), tr("The original is not changed.")});
-    if (plan_->mayLackLogs()) write_->setText(tr("Write the copy anyway"));
+    if (plan_->isIncomplete()) write_->setText(tr("Write the copy anyway"));
 
     QStringList paragraphs;
     const auto addList = [&paragraphs](const std::vector<zk::Sentence>& sentences) {

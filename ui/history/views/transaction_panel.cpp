@@ -16,6 +16,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QToolButton>
@@ -111,7 +112,7 @@ QLayout* TransactionPanel::makeBar() {
         if (model_->progress())
             model_->cancel();
         else
-            askToExport();
+            confirmExport();
     });
 
     auto* bar = new QHBoxLayout;
@@ -231,6 +232,22 @@ void TransactionPanel::showStatus() {
         emptyText = model_->isFiltered() ? tr("No transaction matches the filter.")
                                          : tr("These files contain no transactions.");
     table_->setEmptyText(emptyText);
+}
+
+void TransactionPanel::confirmExport() {
+    const zk::Verdict verdict = model_->verdict();
+    if (verdict.isClean()) return askToExport();
+
+    auto* question =
+        new QMessageBox(QMessageBox::NoIcon, tr("Export the listed transactions"),
+                        oneAfterTheOther({fromCore(verdict.summary()), fromCore(verdict.remedy())}),
+                        QMessageBox::NoButton, this);
+    question->setTextFormat(Qt::PlainText);
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    connect(question->addButton(tr("&Export the incomplete list"), QMessageBox::AcceptRole),
+            &QPushButton::clicked, this, &TransactionPanel::askToExport);
+    question->setDefaultButton(question->addButton(tr("Cancel"), QMessageBox::RejectRole));
+    question->open();
 }
 
 void TransactionPanel::askToExport() {

@@ -47,6 +47,7 @@ class TransactionPanel : public QWidget {
     void applyFilter();
     void showStatus();
     QString countLabel() const;
+    void confirmExport();
     void askToExport();
 
     OpenDirectory& open_;

@@ -330,6 +330,7 @@ TEST(WithheldEvidence, AnIncidentIsFoundOrItsEvidenceIsReportedAsMissing) {
 
         EXPECT_TRUE(std::ranges::any_of(ids, [&](std::string_view id) { return verdict.hasOmission(id); }))
             << verdict.summary();
+        EXPECT_FALSE(verdict.hasOmission(kMembersNotMonitored)) << verdict.summary();
         EXPECT_LE(std::ranges::count(model.servers, State::Down, &Model::Server::state),
                   model.unseenFollowers)
             << verdict.summary();

@@ -400,5 +400,83 @@ TEST(WithheldEvidence, DivergedMembersNeverAgreeBeyondTheirDivergence) {
     }
 }
 
+// Every value and ACL in the history differs from the empty value and the open ACL of a substitute.
+void writeProtectedHistory(DirectoryBuilder& member, std::mt19937& random) {
+    const auto aclOf = [](int step) {
+        return std::vector<jute::Acl>{{jute::kPermAll, {"ip", "10.0.0." + std::to_string(step)}}};
+    };
+    std::vector<std::string> paths{"/app"};
+    member.create("/app", "root", aclOf(0));
+    for (int step = 1; step <= kHistorySteps; ++step) {
+        const std::string path = paths[random() % paths.size()], value = std::to_string(step);
+        switch (random() % 4) {
+        case 0: member.setData(path, value); break;
+        case 1: member.setAcl(path, aclOf(step)); break;
+        default: member.create(paths.emplace_back(tree::join(path, value)), value, aclOf(step));
+        }
+        if (random() % 9 == 0) member.snapshot();
+        if (random() % 4 == 0) member.roll();
+    }
+    member.writeSyncMark(member.last());
+    member.close();
+}
+
+TEST(WithheldEvidence, AnExportIsCompleteOrMarkedAndInventsNothing) {
+    for (const unsigned seed : test::SeedRange(60)) {
+        std::mt19937 random(seed);
+        DirectoryBuilder member({.digests = seed % 4 != 0});
+        writeProtectedHistory(member, random);
+        const Files files = findFiles(member.location()).value();
+        for (const auto* const kind : {&files.logs, &files.snapshots})
+            for (const DataFile& file : *kind)
+                if (random() % 2 == 0) std::filesystem::remove(pathOf(file.path));
+        if (!findFiles(member.location())) continue;
+
+        const auto directory = member.open();
+        const auto past = PastTree::at(directory, directory->lastZxid()).value();
+        const auto copy = past->subtree("/app", {}, PastTree::Chosen::ByTime);
+        const bool isComplete = past->verdict(PastTree::Chosen::ByTime).isClean();
+        ASSERT_TRUE(copy || !isComplete);
+        if (!copy) continue;
+
+        EXPECT_EQ(subtrees::omittedPaths(*copy).contains("/app"), !isComplete);
+        EXPECT_TRUE(!isComplete || copy->znodes.size() == member.tree().find("/app")->descendantCount() + 1);
+        for (const acts::Image& znode : copy->znodes) {
+            EXPECT_NE(znode.bytes.value_or(""), "") << znode.path;
+            EXPECT_NE(znode.acl, DirectoryBuilder::openAcl()) << znode.path;
+            EXPECT_TRUE(!isComplete || znode.bytes == Buffer(member.tree().find(znode.path)->data()));
+        }
+    }
+}
+
+TEST(WithheldEvidence, ARepairedCopyIsSoundUntilItsFilesChange) {
+    for (const unsigned seed : test::SeedRange(8)) {
+        std::mt19937 random(seed);
+        DirectoryBuilder member;
+        writeHistory(member, seed, 0, kHistorySteps, random);
+        const auto original = member.open();
+        const std::string copy = member.folder() + "/copy";
+        repairInto(*original, planRepair(*original, check(*original).value()).value(), copy).value();
+
+        const auto opened = [&copy] { return DataDirectory::open(findFiles({copy}).value()).value(); };
+        EXPECT_TRUE(check(*opened()).value().verdict.isClean());
+        EXPECT_TRUE(
+            PastTree::at(opened(), member.last()).value()->verdict(PastTree::Chosen::ByTime).isClean());
+
+        // A server that starts on the copy rewrites or adds a file, and may keep its logs elsewhere.
+        const std::string folder = copy + "/version-2/";
+        const auto snapshot = pathOf(opened()->files().snapshots.front().path);
+        switch (seed % 4) {
+        case 0: std::filesystem::remove(pathOf(folder + "repaired")); break;
+        case 1: member.overwrite(folder + "repaired", 0, "2"); break;
+        case 2: member.writeFile(folder + "lastSynced", ""); break;
+        default:
+            std::filesystem::last_write_time(snapshot, std::filesystem::last_write_time(snapshot) +
+                                                           std::chrono::seconds(2));
+        }
+        EXPECT_TRUE(check(*opened()).value().verdict.hasOmission(kNoLogs));
+    }
+}
+
 } // namespace
 } // namespace zk::inspect

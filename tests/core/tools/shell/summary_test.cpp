@@ -18,8 +18,9 @@ TEST(SummaryCommand, PrintsALockAndReportsWhatItCouldNotRead) {
                            "#  State    Value    Created   Session  Name\n"
                            "1  holding  -        45 s ago  0x2a     lock-0000000007\n"
                            "2  waiting  unknown  unknown   unknown  lock-0000000008\n");
-    EXPECT_EQ(outcome.err, "The summary is incomplete. An ACL denies read access to /job/lock-0000000008.\n");
-    EXPECT_EQ(outcome.status, kStatusFailed);
+    EXPECT_EQ(outcome.err, "The summary is incomplete. An ACL denies read access to /job/lock-0000000008.\n"
+                           "If an ACL denies access, authenticate and try again.\n");
+    EXPECT_EQ(outcome.status, kStatusCannotTell);
     EXPECT_EQ(bench.run({"summary", "job"}).status, kStatusUsage);
     EXPECT_EQ(bench.run({"summary", "/none"}).err, "Node does not exist: /none\n");
 }

@@ -17,9 +17,11 @@
 #include <QApplication>
 #include <QContextMenuEvent>
 #include <QDir>
+#include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QSignalSpy>
@@ -265,6 +267,22 @@ TEST_F(HistoryPageTest, TheTableHasOnlyTheVisibleRowsAndGoesToATransaction) {
     enter("transactionFilter", QStringLiteral("session:me"));
     EXPECT_TRUE(wait([&] { return child<QLabel>("transactionProblem").isVisible(); }));
     EXPECT_FALSE(child<QPushButton>("exportTransactions").isEnabled());
+}
+
+TEST_F(HistoryPageTest, AnExportFromLogsWithAGapNeedsConfirmation) {
+    files.setLogging(false);
+    files.setData("/jobs", "lost");
+    files.setLogging(true);
+    files.setData("/jobs", "kept");
+    show();
+
+    child<QPushButton>("exportTransactions").click();
+    auto& question = child<QMessageBox>();
+    EXPECT_TRUE(question.text().contains(QLatin1String("gaps")));
+    EXPECT_EQ(question.buttonRole(question.defaultButton()), QMessageBox::RejectRole);
+    EXPECT_EQ(page->findChild<QFileDialog*>(), nullptr);
+    savePicture(question, "incomplete-export");
+    question.reject();
 }
 
 TEST_F(HistoryPageTest, TheTableShowsTheResolvedRangeAndMarksAFailedMulti) {
