@@ -56,6 +56,7 @@ bool omitMissingEvidence(const DataDirectory& member, const std::string& name, V
 
     if (const auto omission = missingSnapshots(files)) verdict.omit(*omission);
     if (const auto omission = missingLogs(files)) verdict.omit(*omission);
+    if (const auto omission = lostSyncedWrites(member)) verdict.omit(*omission);
     const auto hidesTransactions = [&](const Damage& damage) {
         return mayHideTransactions(member, damage, {});
     };

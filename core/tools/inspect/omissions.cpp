@@ -65,10 +65,8 @@ void omitLaterLogs(const DataDirectory& directory, const NeededZxids& needed, Ve
     const Zxid newest = directory.lastZxid();
     if (const auto omission = missingLogs(directory.files()))
         verdict.omit(*omission);
-    else if (const auto synced = lostSyncedZxid(directory))
-        verdict.omit({kLogsEndEarly,
-                      Core::tr("The server had written zxid %1, but the files end before it.", hex(*synced)),
-                      Core::tr("Use the directory of another member, or a backup.")});
+    else if (const auto lost = lostSyncedWrites(directory))
+        verdict.omit(*lost);
     else if (newest > last && newest.counter() != 0 && !directory.files().isRepairedCopy)
         verdict.omit(logsEndingBefore(newest));
 }
@@ -101,6 +99,14 @@ Verdict::Omission logsEndingBefore(Zxid reached) {
                  hex(reached)),
         Core::tr("Add the newest logs from the server's dataLogDir (--log-dir). There are none if the "
                  "server has only just received the snapshot from its leader.")};
+}
+
+std::optional<Verdict::Omission> lostSyncedWrites(const DataDirectory& directory) {
+    const auto synced = lostSyncedZxid(directory);
+    if (!synced) return std::nullopt;
+    return Verdict::Omission{
+        kLogsEndEarly, Core::tr("The server had written zxid %1, but the files end before it.", hex(*synced)),
+        Core::tr("Use the directory of another member, or a backup.")};
 }
 
 Verdict::Omission damagedLogs() {

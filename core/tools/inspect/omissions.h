@@ -20,6 +20,8 @@ std::optional<Verdict::Omission> missingLogs(const Files& files);
 std::optional<Verdict::Omission> missingSnapshots(const Files& files);
 // Returns the omission for logs that end before `reached`, which is a zxid that a snapshot shows.
 Verdict::Omission logsEndingBefore(Zxid reached);
+// Returns an omission if the sync mark shows that the server had written more than the files contain.
+std::optional<Verdict::Omission> lostSyncedWrites(const DataDirectory& directory);
 // Returns the omission for transactions that are missing between others.
 Verdict::Omission damagedLogs();
 // Returns the omission for a newest log that ends within a record, and not as it would after a crash.
