@@ -97,7 +97,8 @@ def measure(arguments, folder):
     yield (f"Tree at a zxid, in an open directory ({len(times)} zxids, {exact} exact)",
            f"median {statistics.median(times):.2f} s, slowest {max(times):.2f} s", "3 s")
 
-    yield "`viv inspect history`, with opening", f"{median_seconds([*viv, 'history', folder, made['path']], arguments.runs):.2f} s", ""
+    seconds = median_seconds([*viv, "history", folder, made["path"], "--limit", 100], arguments.runs)
+    yield "`viv inspect history`, with opening", f"{seconds:.2f} s", ""
     seconds, get_memory, _ = run([*viv, "get", folder, made["path"], "--at", zxids[times.index(max(times))]])
     yield "`viv inspect get` at the slowest zxid, with opening", f"{seconds:.2f} s", ""
     tree = run([arguments.bench, "tree", folder])[1]

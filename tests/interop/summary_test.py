@@ -56,7 +56,7 @@ class Summaries(peers.EnsembleTest):
         self.zk.create(self.root)
         self.zk.create(self.root + "/b__lock__", b"ann", [make_digest_acl("ann", "x", all=True)], ephemeral=True, sequence=True)
         self.zk.create(self.root + "/a__lock__", b"bob", ephemeral=True, sequence=True)
-        self.assertEqual(self.contenders(status=1), [(None, "holding"), ("bob", "waiting")])
+        self.assertEqual(self.contenders(status=5), [(None, "holding"), ("bob", "waiting")])
 
     def test_kazoos_semaphore(self):
         held = self.zk.Semaphore(self.root, "ann")

@@ -3,6 +3,7 @@
 #include "viv/ensemble/fault_targets.h"
 #include "viv/ensemble/fault_text.h"
 
+#include "base/escaping.h"
 #include "control/request_reports.h"
 #include "ensemble/partition.h"
 #include "host/quit.h"
@@ -83,7 +84,9 @@ void printReports(const std::vector<ensemble::RequestReport>& reports, bool json
             std::cout << std::flush;
             std::cerr << "Requests may be missing here, because a server's reports were interrupted.\n";
         } else {
-            std::cout << (json ? boost::json::serialize(requestJson(report.request, report.skipped)) + "\n"
+            std::cout << (json ? escapedJson(
+                                     boost::json::serialize(requestJson(report.request, report.skipped))) +
+                                     "\n"
                                : requestLine(report.request));
             --left;
         }

@@ -194,10 +194,6 @@ CLI::App* addInspectSubcommand(CLI::App& parent, const std::string& name, const 
     return command;
 }
 
-std::string problemIfEmpty(const std::string& value) {
-    return value.empty() ? "the value is empty" : "";
-}
-
 void addAtOption(CLI::App& command, InspectArguments& arguments) {
     command
         .add_option("--at", arguments.at,

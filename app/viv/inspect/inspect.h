@@ -28,8 +28,6 @@ struct InspectArguments {
 // follow DIR. `arguments` must live as long as the command.
 CLI::App* addInspectSubcommand(CLI::App& parent, const std::string& name, const std::string& description,
                                InspectArguments& arguments);
-// Validates an option, so that an empty shell variable does not silently select its default.
-std::string problemIfEmpty(const std::string& value);
 void addAtOption(CLI::App& command, InspectArguments& arguments);
 
 // Returns a callback that shows progress on standard error, if that is a terminal and the work takes a while.

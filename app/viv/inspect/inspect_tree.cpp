@@ -476,8 +476,7 @@ void addInspectTreeCommands(CLI::App& parent, Action& chosen) {
     exporter
         .add_option("-o,--output", arguments->file,
                     "Write a new file that only you can read, instead of standard output")
-        ->type_name("FILE")
-        ->check(problemIfEmpty);
+        ->type_name("FILE");
     exporter
         .add_option("--format", arguments->format,
                     "The format of the export (default: json if FILE ends with .json)")

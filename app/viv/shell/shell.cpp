@@ -187,7 +187,8 @@ void addShellCommand(CLI::App& program, Action& chosen, const ensemble::AddressF
         "options or arguments\n  "
         "3    cannot connect to a server\n  5    the result is incomplete, because some data could not be "
         "examined\n  127  unknown command\n  130  the command was interrupted\n"
-        "diff exits with 0 if the subtrees are equal, 1 if they differ, and 2 if it fails.");
+        "diff exits with 0 if the subtrees are equal, 1 if they differ, and 2 if it fails.\n"
+        "find, diff, du and summary exit with 5 if they could not read everything.");
     shell->prefix_command();
     shell->callback([arguments, shell, &chosen, &mayDial] {
         // The shell reports a mistyped option as an unknown command.

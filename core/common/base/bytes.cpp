@@ -1,9 +1,12 @@
 #include "base/bytes.h"
 
 #include "base/assert.h"
+#include "base/characters.h"
+#include "base/escaping.h"
 #include "base/ids.h"
 #include "base/sentence.h"
 
+#include <algorithm>
 #include <array>
 #include <cstdio>
 
@@ -37,21 +40,44 @@ std::optional<std::string> fromHex(std::string_view text) {
     return bytes;
 }
 
-std::string withoutControls(std::string_view text, std::string_view kept) {
-    const auto commands = [&](std::size_t at) {
-        const auto byte = static_cast<unsigned char>(text[at]);
-        const bool isSecond = at > 0 && text[at - 1] == '\xC2' && byte < 0xA0; // of U+0080 to U+009F
-        return (byte < 0x20 && kept.find(text[at]) == std::string_view::npos) || byte == 0x7F || isSecond;
-    };
+// Copies the text, and passes each control character that is not in `kept` through `escape`.
+template <class Escape>
+static std::string withEscapedControls(std::string_view text, std::string_view kept, const Escape& escape) {
+    const auto isPrintableAscii = [](unsigned char byte) { return byte >= 0x20 && byte < 0x7F; };
     std::string shown;
     shown.reserve(text.size());
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        if (commands(at))
-            shown += "\\x" + toHex(text.substr(at, 1));
+    while (!text.empty()) {
+        const auto plain =
+            static_cast<std::size_t>(std::ranges::find_if_not(text, isPrintableAscii) - text.begin());
+        shown += text.substr(0, plain);
+        text.remove_prefix(plain);
+        if (text.empty()) break;
+
+        const Character character = firstCharacter(text);
+        const std::string_view bytes = text.substr(0, character.bytes);
+        const bool isControl =
+            character.valid && (character.isControl() || kBidiControls.find(bytes) != std::string_view::npos);
+        if (isControl && kept.find(bytes) == std::string_view::npos)
+            shown += escape(character.code);
         else
-            shown += text[at];
+            shown += bytes;
+        text.remove_prefix(bytes.size());
     }
     return shown;
+}
+
+static std::string unicodeEscape(char32_t code) {
+    return "\\u" + toHex(std::string{static_cast<char>(code >> 8), static_cast<char>(code & 0xFF)});
+}
+
+std::string withoutControls(std::string_view text, std::string_view kept) {
+    return withEscapedControls(text, kept, [](char32_t code) {
+        return code < 0x80 ? "\\x" + toHex(std::string(1, static_cast<char>(code))) : unicodeEscape(code);
+    });
+}
+
+std::string escapedJson(std::string_view json) {
+    return withEscapedControls(json, "\n\r\t", unicodeEscape);
 }
 
 std::string shortened(std::string_view text, std::size_t most) {

@@ -1,4 +1,5 @@
 #include "base/base64.h"
+#include "base/escaping.h"
 #include "shell/decoding.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
@@ -24,7 +25,7 @@ namespace zk::shell {
 using boost::json::object;
 
 std::string jsonLine(const object& value) {
-    return boost::json::serialize(value) + "\n";
+    return escapedJson(boost::json::serialize(value)) + "\n";
 }
 
 // Returns the size of the value that create or set writes, and 0 for other commands.

@@ -103,6 +103,15 @@ WriteRequest requestToWrite(subtrees::SubtreeContents source, const std::vector<
         }
     request.spared = request.omittedTargets;
 
+    // If a root or its ancestor is an omission, the absence of a znode from the source proves nothing.
+    const subtrees::PathSet omitted = subtrees::omittedPaths(source);
+    const auto isInDoubt = [&](const std::string& root) { return subtrees::containsAncestor(omitted, root); };
+    if (std::ranges::any_of(source.roots, isInDoubt)) {
+        request.extrasProblem =
+            Core::tr("The source is incomplete, so no znodes are deleted. Use a complete export.");
+        request.spared.insert(targets.begin(), targets.end());
+    }
+
     // A copy of a whole tree has skipped /zookeeper without listing it.
     const bool isWholeTree = !source.roots.empty() && source.roots.front() == "/";
     if (isWholeTree && std::ranges::count(source.znodes, "/zookeeper", &Image::path) == 0)

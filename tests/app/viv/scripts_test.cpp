@@ -133,14 +133,15 @@ TEST_F(Scripts, InspectListsADeletedSubtreeBeforeTheTurnoverOfALock) {
     EXPECT_TRUE(has(listed, "latest of 3 sequential znodes")) << listed;
 }
 
-TEST_F(Scripts, ARepairWithoutLogsAsksOnATerminalAndWarnsElsewhere) {
+TEST_F(Scripts, ARepairWithoutLogsAsksOnATerminalAndIsRefusedElsewhere) {
     runScript("mkdir -p bare/version-2; cp $(find zoo* -name snapshot.0) bare/version-2");
     const std::string repair = "viv inspect check bare --repair-into copy";
 
-    EXPECT_EQ(runOnTerminal(repair, "n\n"), 1);
+    EXPECT_EQ(runOnTerminal(repair, "n\n"), 5);
     const auto unasked = runScript(repair + " < /dev/null");
-    EXPECT_EQ(unasked.status, 0) << "the declined repair wrote nothing";
-    EXPECT_TRUE(has(unasked.err, "--log-dir"));
+    EXPECT_EQ(unasked.status, 5);
+    EXPECT_TRUE(has(unasked.err, "--incomplete"));
+    EXPECT_EQ(runOnTerminal(repair, "y\n"), 0) << "the refused repairs wrote nothing";
 }
 
 } // namespace

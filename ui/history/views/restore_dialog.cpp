@@ -55,7 +55,8 @@ RestoreDialog::RestoreDialog(std::shared_ptr<const zk::inspect::PastTree> tree, 
                     oneAfterTheOther(
                         {tr("Restore %1 as it was at %2.").arg(fromUtf8(path), pastMomentText(*tree)),
                          tr("Nothing is written until you confirm the preview."), inexactTreeWarning(*tree)}),
-                    tr("&Show preview"), parent),
+                    inexactTreeWarning(*tree).isEmpty() ? tr("&Show preview") : tr("&Show preview anyway"),
+                    parent),
       tree_(std::move(tree)), path_(std::move(path)), tabs_(tabs), saved_(saved),
       restored_(std::move(restored)) {
     auto* chooser = new QWidget(this);

@@ -50,6 +50,7 @@ TEST(Ids, PrintAsZooKeeperDoes) {
 TEST(Text, ControlsAreWrittenAsNumbersButForThoseThatStay) {
     EXPECT_EQ(withoutControls("a\nb\x1B[2J\x7F"), "a\\x0ab\\x1b[2J\\x7f");
     EXPECT_EQ(withoutControls("a\n\tb\r", "\n\t"), "a\n\tb\\x0d");
+    EXPECT_EQ(withoutControls("\xC2\x9Bü\xE2\x80\xAE中\xE2\x81\xA9"), "\\u009bü\\u202e中\\u2069");
 }
 
 TEST(Text, IsCutBetweenLettersAndSaysSo) {

@@ -81,7 +81,7 @@ TEST_F(ShellWrites, WhatADownloadCouldNotReadIsNeitherMissingNorDeleted) {
     run("addauth digest other:password");
 
     EXPECT_TRUE(
-        mentions(run("diff /app file:@/conf", kStatusNotCompared), "Cannot be compared: /app/a/secret"));
+        mentions(run("diff /app file:@/conf", kStatusCannotTell), "Cannot be compared: /app/a/secret"));
     EXPECT_TRUE(mentions(run("import --delete @/conf/a /app/a"), "Kept /app/a/secret"));
     writeFile("conf/a/.vivarium-omitted", "vivarium-omitted 2\n");
     EXPECT_TRUE(mentions(run("import --delete @/conf /app", kStatusFailed), "newer version"));

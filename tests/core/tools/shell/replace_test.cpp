@@ -107,7 +107,7 @@ TEST_F(ShellWrites, ASlowExpressionSkipsALargeValueAndStopsAtShortOnes) {
     const std::string slow = "'^(a|aa)+$'";
     run("create -p /app/a " + std::string(20'000, 'a') + "!");
     run("create /app/b aa");
-    const std::string found = run("find /app -grep " + slow, kStatusFailed);
+    const std::string found = run("find /app -grep " + slow, kStatusCannotTell);
     EXPECT_TRUE(mentions(found, "/app/b\n"));
     EXPECT_TRUE(mentions(found, "/app/a: The regular expression"));
 

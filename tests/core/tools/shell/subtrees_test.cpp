@@ -65,7 +65,7 @@ TEST_F(ShellSubtrees, DuAddsUpSubtrees) {
     EXPECT_EQ(sorted.at(2).at("path"), "/app/config/big");
     EXPECT_EQ(type("du /none").err, "Node does not exist: /none\n");
     client.refusals["/app/config"] = jute::ErrorCode::NoAuth;
-    EXPECT_EQ(type("du").status, kStatusFailed);
+    EXPECT_EQ(type("du").status, kStatusCannotTell);
 }
 
 TEST_F(ShellSubtrees, FindMatchesEscapedValues) {
@@ -114,7 +114,7 @@ TEST_F(ShellSubtrees, FindReportsAnIncompleteList) {
     client.refusals["/app/config"] = jute::ErrorCode::NoAuth;
     const Outcome denied = type("find /app -name '*[g1]'");
     EXPECT_EQ(denied.out, "/app/config\n/app/lock-1\n");
-    EXPECT_EQ(denied.status, kStatusFailed);
+    EXPECT_EQ(denied.status, kStatusCannotTell);
     EXPECT_NE(denied.err.find("incomplete"), std::string::npos);
     client.refusals.clear();
     stopped = [] { return true; };
@@ -382,7 +382,7 @@ TEST_F(ShellSubtrees, DiffUsesTheStatusesOfDiff) {
     EXPECT_EQ(missing.status, kStatusNotCompared);
     EXPECT_NE(missing.err.find("file:/tmp/app.txt"), std::string::npos);
     client.refusals["/copy/config"] = jute::ErrorCode::NoAuth;
-    EXPECT_EQ(type("diff /app /copy").status, kStatusNotCompared);
+    EXPECT_EQ(type("diff /app /copy").status, kStatusDifferent) << "/copy/new is known to differ";
 }
 
 } // namespace

@@ -128,7 +128,7 @@ TEST_F(ValuesEverywhere, InVivWithAndWithoutTheConsole) {
                     .starts_with("1 Cannot decode /damaged. The value cannot be read as gzip"));
     make("/binary", "\xff\x01\xfe");
     const std::string found = runViv(viv, "find / -grep ^1690906");
-    EXPECT_TRUE(found.starts_with("0 /n/a\n/n/b\n2 matches.")) << found;
+    EXPECT_TRUE(found.starts_with("5 /n/a\n/n/b\n2 matches.")) << found;
     EXPECT_NE(found.find("/damaged: The value cannot be read as gzip"), std::string::npos) << found;
     EXPECT_EQ(runViv(viv, "find /binary -value 0000"), "0 ") << "the hex dump is not searched";
 
