@@ -7,6 +7,7 @@
 #include <condition_variable>
 #include <csignal>
 #include <cstdio>
+#include <cstdlib>
 #include <mutex>
 
 namespace zk::viv {
@@ -163,6 +164,7 @@ std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command&
         environment.showProgress = [](const std::string& line) {
             std::fprintf(stderr, "\r%-79s\r", line.c_str());
         };
+    environment.isZkCli = std::getenv("VIV_AS_ZKCLI") != nullptr;
     environment.now = [] {
         return WallTime{std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1)};
     };

@@ -18,6 +18,9 @@ bool mayCopy(const Task& task) {
 
     if (command.has("prefer-acl") && preferred != "source" && preferred != "parent")
         task.misuse(Core::tr("\"%1\" is not valid for --prefer-acl. Use source or parent.", preferred));
+    else if (command.has("replace-acls") && (command.has("prefer-acl") || command.has("values-only")))
+        task.misuse(Core::tr("--replace-acls cannot be combined with %1.",
+                             command.has("prefer-acl") ? "--prefer-acl" : "--values-only"));
     else if (command.has("no-counters") && command.has("all-counters"))
         task.misuse(Core::tr("--all-counters cannot be combined with --no-counters."));
     else if (command.spec->verb == Verb::Cp && command.has("delete") && !command.has("r"))
@@ -29,7 +32,7 @@ bool mayCopy(const Task& task) {
 
 plan::Choices choicesOf(const Command& command) {
     plan::Choices choices;
-    if (!command.has("keep-acls")) choices.acls = plan::AclRule::ReproduceOrOpen;
+    if (command.has("replace-acls")) choices.acls = plan::AclRule::Reproduce;
     if (command.text("prefer-acl") == "source") choices.acls = plan::AclRule::PreferSource;
     if (command.text("prefer-acl") == "parent") choices.acls = plan::AclRule::PreferParent;
 

@@ -1,14 +1,15 @@
 // create: creates one znode and, with -p, its missing ancestors.
 #include "base/base64.h"
 #include "formats/subtree_file.h"
-#include "shell/decoding.h"
+#include "plan/creation_acl.h"
+#include "shell/consent.h"
 #include "shell/print.h"
 #include "shell/task.h"
-#include "tree/path.h"
 
 #include <boost/json/array.hpp>
 
 #include <algorithm>
+#include <utility>
 
 namespace zk::shell {
 
@@ -16,60 +17,24 @@ namespace {
 
 using CreatedPaths = std::vector<std::string>;
 
-// Creates the missing ancestors of `path`, and appends them to `created`. It searches upwards first, because
-// the user may have no permission to create the ancestors that already exist.
-void createAncestors(client::Client& client, const std::string& path,
-                     const std::shared_ptr<CreatedPaths>& created, const client::Callback<void>& done) {
-    const std::string parent(tree::parentOf(path));
-    if (parent == "/") return done({});
-
-    const auto createParent = [&client, parent, created, done](const Result<void>& above) {
-        if (!above) return done(above);
-        client.create(parent, {}, jute::openAcl(), jute::CreateMode::Persistent,
-                      [parent, created, done](const Result<client::Created>& result) {
-                          if (!result && !client::is(result.error(), jute::ErrorCode::NodeExists))
-                              return done(result.error());
-                          if (result) created->push_back(parent);
-                          done({});
-                      });
-    };
-
-    client.exists(parent, nullptr, [=, &client](const Result<std::optional<jute::Stat>>& stat) {
-        if (!stat && !client::is(stat.error(), jute::ErrorCode::NoAuth)) return done(stat.error());
-        if (!stat || *stat) return done({});
-        createAncestors(client, parent, created, createParent);
-    });
-}
-
-void createZnode(const Task& task, const std::vector<jute::Acl>& acl, const CreatedPaths& parents) {
+jute::CreateMode modeOf(const Command& command) {
     using jute::CreateMode;
-    const Command& command = task.command;
-    Buffer data;
-    if (command.arguments.size() > 1) data = command.arguments[1];
-
-    auto done =
-        task.answer<client::Created>([parents, data](const Task& then, const client::Created& created) {
-            boost::json::object out{{"path", created.path}, {"stat", statJson(created.stat)}};
-            if (then.command.has("p")) out["parents"] = boost::json::array(parents.begin(), parents.end());
-
-            Outcome outcome = shell::done("Created " + created.path + "\n", out, then.json);
-            outcome.err = warningForWrite(then.environment, created.path, nullptr, data);
-            then.finish(std::move(outcome));
-        });
-
-    if (command.has("t"))
-        return task.client.createTtl(task.path, std::move(data), acl,
-                                     command.has("s") ? CreateMode::TtlSequential : CreateMode::Ttl,
-                                     std::chrono::milliseconds(command.number("t", 0)), std::move(done));
-    const auto plain = static_cast<CreateMode>((command.has("e") ? 1 : 0) + (command.has("s") ? 2 : 0));
-    task.client.create(task.path, std::move(data), acl, command.has("c") ? CreateMode::Container : plain,
-                       std::move(done));
+    if (command.has("t")) return command.has("s") ? CreateMode::TtlSequential : CreateMode::Ttl;
+    if (command.has("c")) return CreateMode::Container;
+    return static_cast<CreateMode>((command.has("e") ? 1 : 0) + (command.has("s") ? 2 : 0));
 }
 
-void createWithAncestors(Task task, const std::vector<jute::Acl>& acl) {
-    if (static_cast<std::size_t>(std::ranges::count(task.path, '/')) > formats::kMaxImportDepth)
-        return task.misuse(Core::tr("-p supports paths of at most %1 levels.", formats::kMaxImportDepth));
+// The message of a refusal is that of zkCli, so the explanation follows on a line of its own.
+void failCreation(Task task, const Error& error) {
+    if (!task.json && error.detail == plan::unknownParentAcl().detail)
+        task.finish = [error, finish = task.finish](Outcome outcome) {
+            outcome.err += Core::tr("The znode was not created: %1", error).english() + "\n";
+            finish(std::move(outcome));
+        };
+    task.fail(error);
+}
 
+void createZnode(Task task, const client::CreateOp& op) {
     const auto parents = std::make_shared<CreatedPaths>();
     // The parents remain if a later step fails, so they are reported in any case.
     task.finish = [parents, json = task.json, finish = task.finish](Outcome outcome) {
@@ -83,9 +48,30 @@ void createWithAncestors(Task task, const std::vector<jute::Acl>& acl) {
         finish(std::move(outcome));
     };
 
-    createAncestors(task.client, task.path, parents, task.answer<void>([acl, parents](const Task& then) {
-        createZnode(then, acl, *parents);
-    }));
+    const auto report = [task, parents](const Result<client::Created>& created) {
+        if (!created) return failCreation(task, created.error());
+
+        boost::json::object out{{"path", created->path}, {"stat", statJson(created->stat)}};
+        if (task.command.has("p")) out["parents"] = boost::json::array(parents->begin(), parents->end());
+        task.print("Created " + created->path + "\n", out);
+    };
+    if (!task.command.has("p")) return client::create(task.client, op, report);
+    plan::createWithAncestors(
+        task.client, op, Buffer(), [parents](const client::Created& each) { parents->push_back(each.path); },
+        report);
+}
+
+// `op` has no ACL if the command gives none.
+void createWithDefaultAcl(const Task& task, client::CreateOp op) {
+    if (op.acl.empty() && followsZkCli(task)) op.acl = jute::openAcl();
+    if (!op.acl.empty()) return createZnode(task, op);
+
+    plan::readInheritedAcl(checkingClientOf(task), plan::parentOfNew(op.path),
+                           [task, op](const Result<plan::Acl>& acl) mutable {
+                               if (!acl) return failCreation(task, acl.error());
+                               op.acl = *acl;
+                               createZnode(task, op);
+                           });
 }
 
 } // namespace
@@ -108,8 +94,11 @@ void Task::create() const {
             Core::tr("-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential."));
     if (lifetime && ephemeral) return misuse(Core::tr("TTLs cannot be used with Ephemeral znodes"));
     if (lifetime && container) return misuse(Core::tr("TTLs cannot be used with Container znodes"));
+    if (command.has("p") && std::cmp_greater(std::ranges::count(path, '/'), formats::kMaxImportDepth))
+        return misuse(Core::tr("-p supports paths of at most %1 levels.", formats::kMaxImportDepth));
 
-    std::vector<jute::Acl> acl = jute::openAcl();
+    client::CreateOp op{path, {}, {}, modeOf(command), std::chrono::milliseconds(command.number("t", 0))};
+    if (command.arguments.size() > 1) op.data = command.arguments[1];
     if (command.arguments.size() > 2) {
         auto parsed = parseAcl(command.arguments[2]);
         if (!parsed && command.arguments[2].find(':') == std::string::npos)
@@ -117,11 +106,12 @@ void Task::create() const {
                                    "straight quotes, and a comment on its own line.",
                                    parsed.error()));
         if (!parsed) return finish(misunderstood(parsed.error(), json));
-        acl = std::move(*parsed);
+        op.acl = std::move(*parsed);
     }
 
-    if (command.has("p")) return createWithAncestors(*this, acl);
-    createZnode(*this, acl, {});
+    checkNewAcl(*this, op.acl, [task = *this, op] {
+        checkNewValue(task, op.data, [task, op] { createWithDefaultAcl(task, op); });
+    });
 }
 
 } // namespace zk::shell

@@ -3,9 +3,6 @@
 #include "base/encoding.h"
 #include "base/error_category.h"
 #include "base/parse.h"
-#include "formats/digest_id.h"
-#include "formats/znode_text.h"
-#include "summary/secrets.h"
 
 #include <algorithm>
 #include <limits>
@@ -28,16 +25,18 @@ constexpr Spec kSpecs[] = {
      "c w s", 0, 0, false},
     {Verb::Connect, "connect", "host:port,...[/chroot]", "Close the session and open a new one.", "", 0, 1,
      false},
-    {Verb::Create, "create", "[-s] [-e] [-c] [-t ttl] [-p] [-b] path [data|-file file] [acl]",
+    {Verb::Create, "create", "[-s] [-e] [-c] [-t ttl] [-p] [-b] [--no-check] path [data|-file file] [acl]",
      "Create a znode. -s makes it sequential, -e ephemeral, -c a container; -t sets a time to live in "
-     "milliseconds. -p creates missing parents, -b decodes the data from Base64, -file reads it from a file.",
-     "s e c t=long p b file=text", 1, 3, true},
+     "milliseconds. -p creates missing parents, -b decodes the data from Base64, -file reads it from a file. "
+     "Without an ACL, the znode takes its parent's. --no-check allows an invalid value or ACL.",
+     "s e c t=long p b file=text no-check", 1, 3, true},
     {Verb::Delete, "delete", "[-v version] path",
      "Delete a znode that has no children. -v requires the znode to have the given version.", "v=int", 1, 1,
      true},
-    {Verb::DeleteAll, "deleteall", "path [-b batch size]",
-     "Delete a znode and all its descendants. -b limits the number of requests in flight.", "b=int", 1, 1,
-     true},
+    {Verb::DeleteAll, "deleteall", "path [-b batch size] [--yes]",
+     "Delete a znode and all its descendants. -b limits the number of requests in flight, --yes allows the "
+     "path /.",
+     "b=int yes", 1, 1, true},
     {Verb::DelQuota, "delquota", "[-n|-b|-N|-B] path",
      "Remove a subtree's quota. To remove only one limit, use -n (znode count), -b (bytes), -N (hard count) "
      "or -B (hard bytes).",
@@ -76,14 +75,16 @@ constexpr Spec kSpecs[] = {
      "Remove this session's watches on a znode: -c child watches, -d data watches, -a all (the default). -l "
      "removes them locally even if the server is unreachable.",
      "c d a l", 1, 1, true},
-    {Verb::Set, "set", "path data|-file file [-s] [-v version] [-b]",
+    {Verb::Set, "set", "path data|-file file [-s] [-v version] [-b] [--no-check]",
      "Set a znode's data. -s prints the stat, -v requires the given version, -b decodes the data from "
-     "Base64, -file reads it from a file.",
-     "s b v=int file=text", 2, 2, true},
-    {Verb::SetAcl, "setAcl", "[-s] [-v version] [-R] path acl",
+     "Base64, -file reads it from a file. --no-check allows an invalid value.",
+     "s b v=int file=text no-check", 2, 2, true},
+    {Verb::SetAcl, "setAcl", "[-s] [-v version] [-R [--keep-acls|--replace-acls]] [--no-check] path acl",
      "Set a znode's ACL to a comma-separated list of scheme:id:perms entries. -s prints the stat, -v "
-     "requires the given ACL version, -R applies to the whole subtree.",
-     "s R v=int", 2, 2, true},
+     "requires the given ACL version, -R applies to the whole subtree. --keep-acls skips descendants with a "
+     "stricter ACL, and --replace-acls includes them. --no-check allows an invalid ACL, or one that locks "
+     "you out.",
+     "s R v=int keep-acls replace-acls no-check", 2, 2, true},
     {Verb::SetQuota, "setquota", "-n|-b|-N|-B val path",
      "Set a subtree's quota. -n (znode count) and -b (bytes) are soft limits that only log a warning; -N and "
      "-B are the hard limits. Limits take effect only on servers with enforceQuota=true.",
@@ -104,14 +105,18 @@ constexpr Spec kSpecs[] = {
      "the AdminServer's port, -scheme its scheme, and -trust the certificate authorities for HTTPS.",
      "p=int scheme=text trust=text", 1, 2, false},
     {Verb::Cp, "cp",
-     "[-r] [-f] [-n] [--delete] [--keep-acls] [--prefer-acl source|parent] [--no-counters|--all-counters] "
+     "[-r] [-f] [-n] [--delete [--yes]] [--keep-acls|--replace-acls] [--prefer-acl source|parent] [--no-check] "
+     "[--no-counters|--all-counters] "
      "[--values-only] source target",
-     "Copy a znode with its ACL. -r copies the whole subtree, -f overwrites znodes that differ, -n (or "
+     "Copy a znode. -r copies the whole subtree, -f overwrites znodes that differ, -n (or "
      "--dry-run) only prints what would change, --values-only copies no ACLs. --delete deletes the znodes "
-     "that the source lacks. --keep-acls keeps the target's protection, and --prefer-acl chooses between two "
-     "protected ACLs. --no-counters advances no sequence counters, and --all-counters also advances "
+     "that the source lacks, and --yes allows that at the top level. --keep-acls accepts the target's ACLs, "
+     "--replace-acls writes the source's, and --prefer-acl chooses between two protected ones. --no-check "
+     "allows overwriting with invalid values. "
+     "--no-counters advances no sequence counters, and --all-counters also advances "
      "those of existing empty znodes.",
-     "r f n delete keep-acls prefer-acl=text no-counters all-counters values-only", 2, 2, true},
+     "r f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters values-only",
+     2, 2, true},
     {Verb::Diff, "diff", "path|file|folder path|file|folder",
      "Compare the values and ACLs of two subtrees. Either can be an export file or a folder; write an "
      "absolute file name as file:/name.",
@@ -137,19 +142,21 @@ constexpr Spec kSpecs[] = {
      "mindepth=int maxdepth=int ls",
      0, 1, true},
     {Verb::Import, "import",
-     "[-f] [-n] [--delete] [--keep-acls] [--prefer-acl source|parent] [--no-counters|--all-counters] "
+     "[-f] [-n] [--delete [--yes]] [--keep-acls|--replace-acls] [--prefer-acl source|parent] [--no-check] "
+     "[--no-counters|--all-counters] "
      "file|folder [path]",
      "Create the znodes of an export file or a folder, at their original path or at the given one. -f "
      "overwrites znodes that differ, -n (or --dry-run) only prints what would change. --delete deletes the "
-     "znodes that the source lacks. --keep-acls keeps the target's protection, and --prefer-acl chooses "
-     "between two protected ACLs. --no-counters advances no sequence counters, and --all-counters also "
-     "advances those of existing empty znodes.",
-     "f n delete keep-acls prefer-acl=text no-counters all-counters", 1, 2, false},
-    {Verb::Replace, "replace", "[-n] [-i] [-regex] [--secrets] path old new",
+     "znodes that the source lacks, and --yes allows that at the top level. --keep-acls accepts the target's "
+     "ACLs, --replace-acls writes the source's, and --prefer-acl chooses between two protected ones. "
+     "--no-check allows overwriting with invalid values. --no-counters advances no sequence counters, and "
+     "--all-counters also advances those of existing empty znodes.",
+     "f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters", 1, 2, false},
+    {Verb::Replace, "replace", "[-n] [-i] [-regex] [--secrets] [--no-check] path old new",
      "Replace text in all values of a subtree. -n (or --dry-run) only prints the lines that would change, -i "
      "ignores case. -regex makes old a regular expression, and $1 in new is its first group. --secrets "
-     "also replaces text in passwords and other secrets.",
-     "n i regex secrets", 3, 3, true},
+     "also replaces text in passwords and other secrets, and --no-check allows invalid results.",
+     "n i regex secrets no-check", 3, 3, true},
     {Verb::Summary, "summary", "path",
      "Explain a known structure, such as a lock, a queue or an application's cluster. For any other znode, "
      "print a table of its children.",
@@ -223,7 +230,8 @@ struct Parse {
     // A word that begins with a dash: an option's whole name, or letters of several, the last perhaps with
     // its value.
     Sentence takeWord(std::string_view word) {
-        if (extended() && word.starts_with("--")) return takeLongOption(word);
+        const bool isLong = word.starts_with("--") && (extended() || (word.size() > 3 && find(word.substr(2))));
+        if (isLong) return takeLongOption(word);
         if (const Option* const whole = find(word.substr(1))) return take(*whole, std::nullopt);
         for (std::size_t at = 1; at < word.size(); ++at) {
             const Option* const one = find(word.substr(at, 1));
@@ -303,28 +311,12 @@ Result<Command> withCheckedArguments(Command command) {
     if ((spec.verb == Verb::Create || spec.verb == Verb::Set) && arguments.size() > 1 &&
         !checkUtf8(arguments[1]))
         command.notice = Core::tr("Warning: The data is not valid UTF-8. Its bytes are used unchanged.");
-    if (writesPlainPassword(command))
-        command.notice = Core::tr("Warning: The digest ACL seems to contain a password instead of its hash. "
-                                  "That exposes the password, and grants no access. Use addauth and the ACL "
-                                  "auth::cdrwa instead.");
+    if (command.has("keep-acls") && command.has("replace-acls"))
+        return misused(spec, Core::tr("--replace-acls cannot be combined with --keep-acls."));
     return command;
 }
 
 } // namespace
-
-bool writesPlainPassword(const Command& command) {
-    const Verb verb = command.spec->verb;
-    const std::size_t position = verb == Verb::Create ? 2 : 1;
-    if ((verb != Verb::Create && verb != Verb::SetAcl) || command.arguments.size() <= position) return false;
-
-    const auto acl = formats::parseAcl(command.arguments[position]);
-    return acl && std::ranges::any_of(*acl, formats::hasPlainPassword, &jute::Acl::id);
-}
-
-bool writesMask(const Command& command) {
-    const bool writes = command.spec->verb == Verb::Create || command.spec->verb == Verb::Set;
-    return writes && command.arguments.size() > 1 && summary::firstMaskedLine(command.arguments[1]);
-}
 
 const boost::system::error_category& grammarCategory() {
     static const ErrorCategory category("shell", [](int value) {

@@ -1,13 +1,27 @@
 // setAcl -R: gives a whole subtree one ACL.
 #include "plan/executor.h"
 #include "plan/producers.h"
+#include "shell/consent.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
 
 #include <boost/json/array.hpp>
 
+#include <algorithm>
+
 namespace zk::shell {
 namespace {
+
+// Objects to the rows that plan::deselectStricterAcls() has deselected.
+Objection objectionToWidening(const plan::Plan& plan) {
+    const auto first = std::ranges::find(plan.rows, plan::Caution::StricterAcl, &plan::Row::caution);
+    if (first == plan.rows.end()) return {};
+    return {Core::tr("The new ACL widens access to %1 {descendant|descendants} with a stricter ACL than the "
+                     "subtree's root, starting with %2. To skip {it|them}, add --keep-acls.",
+                     std::ranges::count(plan.rows, plan::Caution::StricterAcl, &plan::Row::caution),
+                     first->path),
+            "replace-acls"};
+}
 
 // As in zkCli, every znode is written, even if it has the ACL already, and -v applies to each of them.
 // Returns false if the root has another version.
@@ -17,6 +31,8 @@ bool selectAclRows(const Task& task, plan::Plan& plan) {
 
     for (plan::Row& row : plan.rows) {
         if (row.goal != plan::Goal::SetAcl || row.seen.presence == plan::Presence::Missing) continue;
+        if (row.caution == plan::Caution::StricterAcl && task.command.has("keep-acls")) continue;
+
         row.seen.acl = nullptr;
         row.selected = version == -1 || version == row.seen.revision.aversion;
         if (!row.selected && row.path == task.path) return false;
@@ -34,7 +50,9 @@ std::map<std::size_t, Error> aclErrors(const plan::Executor& executor) {
 
         if (row.seen.presence == plan::Presence::Unreadable)
             errors.try_emplace(index, acts::refusal(jute::ErrorCode::NoAuth, {}));
-        if (!row.selected) errors.try_emplace(index, acts::refusal(jute::ErrorCode::BadVersion, {}));
+        const bool isKept = row.caution == plan::Caution::StricterAcl && row.seen.acl != nullptr;
+        if (!row.selected && !isKept)
+            errors.try_emplace(index, acts::refusal(jute::ErrorCode::BadVersion, {}));
     }
     return errors;
 }
@@ -63,6 +81,7 @@ Outcome aclOutcome(const Task& task, const plan::Executor& executor, const plan:
         Outcome outcome =
             done(stats, {{"path", task.path}, {"changed", changed}, {"missed", paths}}, task.json);
         if (!missed.empty()) outcome.err += missedAclsWarning(missed).english() + "\n";
+        if (!missed.empty() && !followsZkCli(task)) outcome.status = kStatusFailed;
         return outcome;
     }
 
@@ -89,26 +108,36 @@ Outcome aclOutcome(const Task& task, const plan::Executor& executor, const plan:
     return outcome;
 }
 
+void applyAcls(const Task& task, const std::shared_ptr<const plan::Plan>& applied) {
+    const auto changes = task.command.has("s") ? std::make_shared<plan::UndoRecord>() : nullptr;
+    applyPlan(task, applied, changes, [task, applied, changes](const auto& executor) {
+        if (!executor->hasSucceeded()) return task.finish(aclOutcome(task, *executor, changes.get(), {}));
+
+        // As in zkCli, the command also succeeds if the new ACL prevents this session from listing.
+        plan::findMissedAcls(task.client, applied, task.stopped, [=](const auto& missed) {
+            task.finish(aclOutcome(task, *executor, changes.get(),
+                                   missed ? missed->paths : std::vector<std::string>()));
+        });
+    });
+}
+
 } // namespace
 
 void runRecursiveAcl(const Task& task, const std::vector<jute::Acl>& acl) {
+    if (task.environment.console && !task.environment.readOnly)
+        return task.finish({.out = {}, .err = {}, .subtreeAcl = acl});
+
     plan::planAcl(task.client, {task.path}, acl, {task.stopped}, [task](acts::OrFailure<plan::Plan> plan) {
         if (scheduling::isStopped(task.stopped))
             return task.fail(subtrees::stoppedError(Core::tr("no ACL was changed")));
         if (!plan) return failAt(task, plan.error().path, plan.error().error);
+
+        deselectStricterAcls(*plan);
         if (!selectAclRows(task, *plan)) return task.fail(acts::refusal(jute::ErrorCode::BadVersion, {}));
 
-        const auto changes = task.command.has("s") ? std::make_shared<plan::UndoRecord>() : nullptr;
-        const auto applied = std::make_shared<const plan::Plan>(std::move(*plan));
-        applyPlan(task, applied, changes, [task, applied, changes](const auto& executor) {
-            if (!executor->hasSucceeded()) return task.finish(aclOutcome(task, *executor, changes.get(), {}));
-
-            // As in zkCli, the command also succeeds if the new ACL prevents this session from listing.
-            plan::findMissedAcls(task.client, applied, task.stopped, [=](const auto& missed) {
-                task.finish(aclOutcome(task, *executor, changes.get(),
-                                       missed ? missed->paths : std::vector<std::string>()));
-            });
-        });
+        const auto selected = std::make_shared<const plan::Plan>(std::move(*plan));
+        requireConsent(task, task.command.has("keep-acls") ? Objection() : objectionToWidening(*selected),
+                       [task, selected] { applyAcls(task, selected); });
     });
 }
 

@@ -1,6 +1,6 @@
 #include "base/base64.h"
 #include "base/escaping.h"
-#include "shell/decoding.h"
+#include "shell/consent.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
 #include "shell/task.h"
@@ -59,6 +59,10 @@ void Task::misuse(const Sentence& why) const {
 
 void printStat(const Task& task, const jute::Stat& stat, bool wanted) {
     task.print(wanted ? statText(stat) : std::string(), {{"path", task.path}, {"stat", statJson(stat)}});
+}
+
+static void printStatOfWrite(const Task& task, const jute::Stat& stat) {
+    printStat(task, stat, task.command.has("s"));
 }
 
 // A protected znode does not end the listing. It is reported after the others, and the command fails.
@@ -160,22 +164,10 @@ void Task::set() const {
         if (!data) return misuse(Core::tr("\"%1\" is not valid Base64", command.arguments[1]));
     }
 
-    // The old value is only needed for the warning, so the write does not wait for it. A lesson, which has no
-    // background, must not send additional requests. The console would take the read for having seen the
-    // value, which is wrong if a conditional write fails.
-    const auto before = std::make_shared<Buffer>();
-    if (environment.background && !(environment.console && command.has("v")))
-        client.getData(path, {}, [before](Result<client::Data> old) {
-            if (old) *before = std::move(old->bytes);
-        });
-
-    client.setData(path, data, static_cast<std::int32_t>(command.number("v", -1)),
-                   answer<jute::Stat>([before, data](const Task& task, const jute::Stat& stat) {
-                       Outcome outcome = done(task.command.has("s") ? statText(stat) : std::string(),
-                                              {{"path", task.path}, {"stat", statJson(stat)}}, task.json);
-                       outcome.err = warningForWrite(task.environment, task.path, before.get(), data);
-                       task.finish(std::move(outcome));
-                   }));
+    checkNewValue(*this, data, [task = *this, data] {
+        task.client.setData(task.path, data, static_cast<std::int32_t>(task.command.number("v", -1)),
+                            task.answer<jute::Stat>(&printStatOfWrite));
+    });
 }
 
 void Task::stat() const {
@@ -208,14 +200,11 @@ static void failDeletion(Task task, const acts::Failure& failure, std::size_t de
     task.fail(failure.error);
 }
 
-void Task::removeAll() const {
-    const std::int64_t batch = command.number("b", std::numeric_limits<std::int32_t>::max());
-    if (batch < 1) return misuse(Core::tr("-b argument must be greater than 0"));
-
+static void deleteAll(const Task& task, std::size_t batch) {
     const auto progress = std::make_shared<std::size_t>(0);
     subtrees::deleteSubtree(
-        client, path, static_cast<std::size_t>(batch), stopped,
-        [task = *this, progress](const acts::OrFailure<std::size_t>& deleted) {
+        task.client, task.path, batch, task.stopped,
+        [task, progress](const acts::OrFailure<std::size_t>& deleted) {
             if (!deleted) return failDeletion(task, deleted.error(), *progress);
 
             const std::size_t count = *deleted;
@@ -226,6 +215,27 @@ void Task::removeAll() const {
             task.finish(std::move(outcome));
         },
         [progress] { ++*progress; });
+}
+
+void Task::removeAll() const {
+    const std::int64_t batch = command.number("b", std::numeric_limits<std::int32_t>::max());
+    if (batch < 1) return misuse(Core::tr("-b argument must be greater than 0"));
+
+    const auto write = [task = *this, batch] { deleteAll(task, static_cast<std::size_t>(batch)); };
+    if (path != "/") return write();
+
+    // Apache's shell fails because it cannot delete /zookeeper, which does not exist below a chroot.
+    // Only a script with a chroot can therefore rely on zkCli.sh to proceed.
+    const std::string chroot = client.status().chroot;
+    Task asking = *this;
+    if (chroot.empty() || environment.confirm) asking.environment.isZkCli = false;
+
+    const Sentence reason =
+        chroot.empty()
+            ? Core::tr("\"deleteall /\" deletes every znode of this ensemble, which cannot be undone.")
+            : Core::tr("\"deleteall /\" deletes every znode below the chroot %1, which cannot be undone.",
+                       chroot);
+    requireConsent(asking, {reason, "yes"}, write);
 }
 
 void Task::getAcl() const {
@@ -239,12 +249,14 @@ void Task::getAcl() const {
 void Task::setAcl() const {
     auto acl = parseAcl(command.arguments[1]);
     if (!acl) return finish(misunderstood(acl.error(), json));
-    if (!command.has("R"))
-        return client.setAcl(path, std::move(*acl), static_cast<std::int32_t>(command.number("v", -1)),
-                             answer<jute::Stat>([](const Task& task, const jute::Stat& stat) {
-                                 printStat(task, stat, task.command.has("s"));
-                             }));
-    runRecursiveAcl(*this, *acl);
+    if (!command.has("R") && (command.has("keep-acls") || command.has("replace-acls")))
+        return misuse(Core::tr("--keep-acls and --replace-acls require -R."));
+
+    checkNewAcl(*this, *acl, [task = *this, wanted = *acl] {
+        if (task.command.has("R")) return runRecursiveAcl(task, wanted);
+        task.client.setAcl(task.path, wanted, static_cast<std::int32_t>(task.command.number("v", -1)),
+                           task.answer<jute::Stat>(&printStatOfWrite));
+    });
 }
 
 void Task::sync() const {
@@ -254,11 +266,13 @@ void Task::sync() const {
 }
 
 void Runner::run(const Command& command, Finish finish) const {
-    if (command.notice)
-        finish = [notice = command.notice, report = finish](Outcome outcome) {
-            outcome.err.insert(0, notice.english() + "\n");
-            report(std::move(outcome));
-        };
+    const auto warnings = std::make_shared<std::string>();
+    if (command.notice) *warnings = command.notice.english() + "\n";
+    finish = [warnings, report = std::move(finish)](Outcome outcome) {
+        outcome.err.insert(0, *warnings);
+        report(std::move(outcome));
+    };
+
     const bool hasPath = command.spec->path && !command.arguments.empty() && !isExtension(command.spec->verb);
     const Task task{client,
                     json || command.has("json"),
@@ -267,7 +281,8 @@ void Runner::run(const Command& command, Finish finish) const {
                     command,
                     std::move(finish),
                     hasPath ? command.arguments[0] : std::string(),
-                    environment};
+                    environment,
+                    warnings};
     if (hasPath) {
         const bool sequential = command.spec->verb == Verb::Create && command.has("s");
         const Sentence fault = tree::pathFault(sequential ? task.path + "1" : task.path);

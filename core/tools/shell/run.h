@@ -31,6 +31,8 @@ struct Outcome {
     Stream stream = {};
     // In the console, these are the paths and the values that `out` shows. The console masks their secrets.
     std::vector<std::pair<std::string, std::string>> values = {};
+    Sentence objection = {}; // If set, the write lacked the user's consent for this reason. See consent.h.
+    std::vector<jute::Acl> subtreeAcl = {}; // Like `plan`, for setAcl -R.
 };
 using Finish = std::function<void(Outcome)>;
 
@@ -48,8 +50,8 @@ struct Environment {
     // has been destroyed. If this is null, no subtree command reads or writes a file.
     std::function<void(std::function<void()> work, std::function<void()> then)> background = {};
     bool readOnly = false; // True if the connection is locked against writes.
-    // If true, cp, import and replace return their request instead of writing, and no command waits for a
-    // pipe.
+    // If true, cp, import, replace and setAcl -R return their request instead of writing, and no command
+    // waits for a pipe.
     bool console = false;
     // Returns the current time. If this is null, summary prints dates instead of ages.
     std::function<WallTime()> now = {};
@@ -57,12 +59,16 @@ struct Environment {
     Decode decode = {};
     bool streams = false; // True if the program prints Outcome::stream.
     Encode encode = {};   // Serves `replace`, together with `decode`. It may be null.
-    // The session's credentials, with which cp and import predict what the ACLs will allow.
+    // The session's credentials, with which the commands predict what the ACLs will allow.
     std::vector<client::Identity> identities = {};
-    // It is called through `background`. If it is null, as for a script, commands proceed without asking.
+    // It is called through `background`. If it is null, as for a script, a command that would ask fails.
     Confirm confirm = {};
     // Shows a line that replaces the previous one, on the client's thread. It may be null.
     std::function<void(const std::string& line)> showProgress = {};
+    Sentence overruled = {}; // An Outcome::objection that the user has overruled by repeating the command.
+    // If set, the checks read through this client. The console treats the runner's reads as seen by the user.
+    client::Client* checkingClient = nullptr;
+    bool isZkCli = false; // If true, Apache's commands keep the defaults of its zkCli.sh.
 };
 
 struct Runner {

@@ -20,6 +20,8 @@ struct Task {
     Finish finish;
     std::string path; // the first argument, where that is a path and there is one
     Environment environment;
+    // The runner prints these lines before the command's errors. All copies of the task share them.
+    std::shared_ptr<std::string> warnings = std::make_shared<std::string>();
 
     // The text, or the object as JSON.
     void print(const std::string& text, const boost::json::object& value) const {

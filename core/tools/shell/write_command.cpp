@@ -1,7 +1,8 @@
 #include "shell/write_command.h"
 
-#include "base/bytes.h"
 #include "plan/executor.h"
+#include "plan/messages.h"
+#include "shell/consent.h"
 #include "shell/decoding.h"
 #include "shell/subtrees.h"
 #include "tree/path.h"
@@ -18,13 +19,13 @@ Sentence aclConflictMessage(const plan::Plan& plan) {
     return Core::tr(
         "Nothing was written, because the source and the destination have different protected "
         "ACLs for %1 new {znode|znodes}, starting with %2. Choose one with --prefer-acl source or "
-        "--prefer-acl parent.",
+        "--prefer-acl parent, or use --replace-acls.",
         plan.summary.aclConflicts, first->path);
 }
 
-// Returns a question if the plan deletes children of the server's root, or an empty message. If the user has
-// forgotten the chroot of an export, they are the data of every application.
-Sentence topLevelDeletionQuestion(const plan::Plan& plan) {
+// Objects if the plan deletes children of the server's root. If the user has forgotten the chroot of an
+// export, they are the data of every application.
+Objection objectionToDeletions(const plan::Plan& plan) {
     if (!plan.chroot.empty()) return {};
 
     const auto isDeleted = [](const plan::Row& row) {
@@ -32,10 +33,57 @@ Sentence topLevelDeletionQuestion(const plan::Plan& plan) {
     };
     const auto first = std::ranges::find_if(plan.rows, isDeleted);
     if (first == plan.rows.end()) return {};
-    return Core::tr(
-        "This connection has no chroot. Delete %1 top-level {subtree|subtrees}, starting with %2? "
-        "This cannot be undone.",
-        std::ranges::count_if(plan.rows, isDeleted), first->path);
+    return {Core::tr("This connection has no chroot, so --delete deletes %1 top-level {subtree|subtrees}, "
+                     "starting with %2. This cannot be undone.",
+                     std::ranges::count_if(plan.rows, isDeleted), first->path),
+            "yes"};
+}
+
+// Objects to the overwrites that a review deselects.
+Objection objectionToOverwrites(const plan::Plan& plan) {
+    const auto isDamaging = [](const plan::Row& row) {
+        const bool overwrites = row.isApplied() && row.action == plan::Action::Change;
+        return overwrites && (row.hasInvalidValue || row.caution == plan::Caution::SequenceCollision);
+    };
+    const auto first = std::ranges::find_if(plan.rows, isDamaging);
+    if (first == plan.rows.end()) return {};
+
+    const Sentence problem = first->hasInvalidValue
+                                 ? Core::tr("%1: %2", first->path, plan.valueProblemOf(*first))
+                                 : Core::tr("%1: %2.", first->path, describe(first->caution));
+    const auto count = std::ranges::count_if(plan.rows, isDamaging);
+    if (count == 1) return {problem};
+    return {Core::tr("%1 In total, %2 values fail the check. To list them, use -n.", problem, count)};
+}
+
+// Returns a message if the copy's ACLs are not those of the source, and no option has accepted that.
+Sentence unwrittenAclsMessage(const Command& command, const plan::Plan& plan) {
+    if (plan.choices.acls != plan::AclRule::Protect || command.has("keep-acls")) return {};
+
+    const auto lacksSourceAcl = [](const plan::Row& row) {
+        const bool hasOtherAcl = row.sourceAcl != nullptr && row.acl != nullptr && row.acl != row.sourceAcl;
+        return hasOtherAcl && row.skip == plan::Skip::None && !acts::looksLikeAcl(*row.acl, *row.sourceAcl);
+    };
+    const auto first = std::ranges::find_if(plan.rows, lacksSourceAcl);
+    if (first == plan.rows.end()) return {};
+    return Core::tr("The source's ACL is not copied to %1 {znode|znodes}, starting with %2. To accept the "
+                    "destination's ACLs, add --keep-acls. To copy the source's, add --replace-acls.",
+                    std::ranges::count_if(plan.rows, lacksSourceAcl), first->path);
+}
+
+// `executor` is null for a dry run, which fails if the real run would.
+Outcome checkedOutcome(const Task& task, const WriteCommand& write, const plan::Plan& plan,
+                       const plan::Executor* executor) {
+    Outcome outcome = writeOutcome(task, write, plan, executor);
+    const auto fail = [&outcome](const Sentence& why) {
+        outcome.err += why.english() + "\n";
+        if (outcome.status == kStatusOk) outcome.status = kStatusFailed;
+    };
+
+    if (const Sentence message = unwrittenAclsMessage(task.command, plan)) fail(message);
+    if (executor == nullptr && !task.command.has("no-check") && objectionToOverwrites(plan).reason)
+        fail(Core::tr("Some values fail the check, so this command needs --no-check."));
+    return outcome;
 }
 
 void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>& write,
@@ -45,19 +93,15 @@ void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>&
 
     const auto report = [task, write, plan](const std::shared_ptr<const plan::Executor>& executor) {
         offload(
-            task, [task, write, plan, executor] { return writeOutcome(task, *write, *plan, executor.get()); },
+            task,
+            [task, write, plan, executor] { return checkedOutcome(task, *write, *plan, executor.get()); },
             task.finish);
     };
     if (task.command.has("n")) return report(nullptr);
 
-    const Sentence question = task.environment.confirm ? topLevelDeletionQuestion(*plan) : Sentence();
-    if (!question) return applyPlan(task, plan, nullptr, report);
-    offload(
-        task, [task, question] { return task.environment.confirm(withoutControls(question.english())); },
-        [task, plan, report](bool isConfirmed) {
-            if (!isConfirmed) return task.fail("Refused", Core::tr("Nothing was written or deleted."));
-            applyPlan(task, plan, nullptr, report);
-        });
+    requireConsent(task, objectionToOverwrites(*plan), [=] {
+        requireConsent(task, objectionToDeletions(*plan), [=] { applyPlan(task, plan, nullptr, report); });
+    });
 }
 
 } // namespace
@@ -65,7 +109,7 @@ void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>&
 void selectRows(const Command& command, plan::Plan& plan) {
     if (command.spec->verb == Verb::Replace) return;
 
-    const bool mayWiden = plan.choices.acls == plan::AclRule::ReproduceOrOpen;
+    const bool mayWiden = plan.choices.acls == plan::AclRule::Reproduce;
     const bool overwrites = command.has("f"), deletes = command.has("delete");
     for (plan::Row& row : plan.rows) {
         const bool acceptsReaders =
@@ -81,7 +125,6 @@ void runWriteCommand(const Task& task, WriteCommand given) {
     const auto write = std::make_shared<WriteCommand>(std::move(given));
     if (task.environment.console && !task.command.has("n")) return task.finish({kStatusOk, {}, {}, write});
 
-    // An invalid value stays selected, and only gets a warning in the report.
     plan::PlanningOptions options{task.stopped};
     options.checkValue = [decode = contentDecoder(task.environment)](
                              const std::string& path, const Buffer* before, const Buffer& after) {

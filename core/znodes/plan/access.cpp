@@ -67,6 +67,16 @@ bool grantsMore(const Acl& acl, const Acl& other, std::int32_t permissions) {
     return hasAdditionalGrant(acl, other, permissions);
 }
 
+std::vector<jute::Id> possibleDigests(const std::vector<client::Identity>& credentials) {
+    std::vector<jute::Id> digests;
+    for (const auto& [scheme, secret] : credentials) {
+        if (scheme != "digest") continue;
+        for (const char* algorithm : {"SHA1", "SHA-256", "SHA-384", "SHA-512", "SHA3-256"})
+            digests.push_back({scheme, tree::digestId(secret, algorithm)});
+    }
+    return digests;
+}
+
 bool Access::mayHave(const Acl* acl, std::int32_t permissions) const {
     // An unknown ACL may allow the request, so it must not predict a failure.
     if (acl == nullptr || tree::permits(*acl, permissions, identities)) return true;

@@ -17,6 +17,10 @@ bool isOpen(const Acl& acl);
 // If the server hides the digests of either ACL, only their user names are compared.
 bool grantsMore(const Acl& acl, const Acl& other, std::int32_t permissions = jute::kPermAll);
 
+// Returns the digest identities that a server may have derived from these credentials. It does not report its
+// algorithm, so each password has one identity for each usual algorithm.
+std::vector<jute::Id> possibleDigests(const std::vector<client::Identity>& credentials);
+
 // What a connection may do, according to whoAmI.
 struct Access {
     std::vector<jute::Id> identities; // It is empty if they were not requested or not reported.

@@ -85,8 +85,7 @@ class ActionRules {
         if (!acts::hidesDigests(*acl)) return Skip::None;
 
         const bool isInherited = acl != row.sourceAcl || rule_ == AclRule::Parent;
-        if (isInherited) return Skip::UnknownParentAcl;
-        return rule_ == AclRule::ReproduceOrOpen ? Skip::None : Skip::HiddenAcl;
+        return isInherited ? Skip::UnknownParentAcl : Skip::HiddenAcl;
     }
 
     void decideChange(Row& row) {
@@ -149,8 +148,6 @@ class ActionRules {
     // Returns null if the znode should take an ACL that is unknown.
     const Acl* aclOfNewZnode(const Row& row) {
         if (reproduces() && row.sourceAcl != nullptr) return row.sourceAcl;
-        if (rule_ == AclRule::ReproduceOrOpen) return open_;
-
         if (rule_ == AclRule::Parent) return existingAclAbove(row);
         if (rule_ == AclRule::PreferParent && hasConflict(row)) return existingAclAbove(row);
         if (hasProtectedSource(row)) return row.sourceAcl;
@@ -190,7 +187,7 @@ class ActionRules {
         return compare(row.acl, row.sourceAcl).addsReaders ? Widening::NewReaders : Widening::None;
     }
 
-    bool reproduces() const { return rule_ == AclRule::Reproduce || rule_ == AclRule::ReproduceOrOpen; }
+    bool reproduces() const { return rule_ == AclRule::Reproduce; }
 
     // Returns the ACL of the nearest ancestor that exists already, or null if the session cannot read it.
     const Acl* existingAclAbove(const Row& row) const {

@@ -3,6 +3,7 @@
 #include "plan/access.h"
 #include "tree/path.h"
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -12,19 +13,60 @@ namespace {
 
 using jute::ErrorCode;
 
-// The path of a sequential znode may end with a slash.
+void readNearestAcl(client::Client& client, const std::string& path, client::Callback<Acl> done) {
+    client.getAcl(path, [&client, path, done = std::move(done)](const Result<client::AclAndStat>& read) {
+        if (read) return done(read->acl);
+        if (client::is(read.error(), ErrorCode::NoNode) && path != "/")
+            return readNearestAcl(client, std::string(tree::parentOf(path)), done);
+        done(client::is(read.error(), ErrorCode::NoAuth) ? unknownParentAcl() : read.error());
+    });
+}
+
+} // namespace
+
+Error unknownParentAcl() {
+    return acts::refusal(
+        ErrorCode::NoAuth,
+        Core::tr("a new znode takes its parent's ACL, but this connection cannot read all of "
+                 "that ACL. Authenticate as a user with the admin permission, or create each "
+                 "missing znode with an ACL that you choose."));
+}
+
 std::string parentOfNew(const std::string& path) {
     return std::string(tree::parentOf(path + "0"));
 }
 
-Error unknownParentAcl() {
-    return acts::refusal(ErrorCode::NoAuth,
-                         Core::tr("the parent may have been protected since, and this connection cannot read "
-                                  "its complete ACL. Authenticate as a user with the admin permission, or "
-                                  "create the znode with an ACL that you choose."));
+// A copy of an ACL without its digests would lock their users out.
+void readInheritedAcl(client::Client& client, const std::string& parent, client::Callback<Acl> done) {
+    readNearestAcl(client, parent, [done = std::move(done)](const Result<Acl>& acl) {
+        if (acl && acts::hidesDigests(*acl)) return done(unknownParentAcl());
+        done(acl);
+    });
 }
 
-} // namespace
+void createWithAncestors(client::Client& client, const client::CreateOp& op, const Buffer& ancestorValue,
+                         const std::function<void(const client::Created&)>& onAncestor,
+                         const client::Callback<client::Created>& done) {
+    const std::string parent = parentOfNew(op.path);
+    const auto createLeaf = [=, &client](const Result<client::CreatedWithParents>& above) {
+        if (!above && !client::is(above.error(), ErrorCode::NodeExists)) return done(above.error());
+        if (above) {
+            std::ranges::for_each(above->made, onAncestor);
+            onAncestor(above->znode);
+        }
+        client::create(client, op, done);
+    };
+    const auto createAncestors = [=, &client](const Result<Acl>& acl) {
+        if (!acl) return done(acl.error());
+        client::createWithParents(client, {parent, ancestorValue, *acl}, createLeaf);
+    };
+
+    client::create(client, op, [=, &client](const Result<client::Created>& created) {
+        const bool lacksParent = !created && client::is(created.error(), ErrorCode::NoNode) && parent != "/";
+        if (!lacksParent) return done(created);
+        readInheritedAcl(client, parent, createAncestors);
+    });
+}
 
 Result<Acl> chooseCreationAcl(const Acl& seen, const Acl& parent) {
     const bool hasOtherReaders = grantsMore(seen, parent, jute::kPermRead);
@@ -40,14 +82,10 @@ Result<Acl> chooseCreationAcl(const Acl& seen, const Acl& parent) {
 }
 
 void readCreationAcl(client::Client& client, const std::string& path, Acl seen, client::Callback<Acl> done) {
-    const std::string parent = parentOfNew(path);
-    client.getAcl(parent, [&client, parent, seen = std::move(seen),
-                           done = std::move(done)](const Result<client::AclAndStat>& now) {
-        if (now) return done(chooseCreationAcl(seen, now->acl));
-        if (client::is(now.error(), ErrorCode::NoNode) && parent != "/")
-            return readCreationAcl(client, parent, seen, done);
-        done(client::is(now.error(), ErrorCode::NoAuth) ? unknownParentAcl() : now.error());
-    });
+    readNearestAcl(client, parentOfNew(path),
+                   [seen = std::move(seen), done = std::move(done)](const Result<Acl>& parent) {
+                       done(parent ? chooseCreationAcl(seen, *parent) : parent);
+                   });
 }
 
 bool inheritsAcl(const TransactionStep& step) {

@@ -1,6 +1,7 @@
 #include "values/validity.h"
 
 #include "base/characters.h"
+#include "base/parse.h"
 #include "formats/znode_text.h"
 #include "summary/secrets.h"
 #include "syntax/properties_check.h"
@@ -8,6 +9,7 @@
 #include "values/encoding_change.h"
 
 #include <algorithm>
+#include <set>
 
 namespace zk::values {
 namespace {
@@ -84,17 +86,13 @@ Sentence firstUtf8InProperties(const std::string& path, const std::string& befor
                     syntax::faultAt(now.bytes, *offset, {}).line);
 }
 
-// Returns the first line that has the mask in place of a secret.
-std::optional<std::size_t> maskedLineOf(const std::string& path, const Buffer* bytes) {
-    if (bytes == nullptr || !*bytes) return {};
-    return summary::firstMaskedLine(contentOf(path, **bytes, {}).bytes);
+std::string contentBytes(const std::string& path, const Buffer* bytes) {
+    return bytes != nullptr && *bytes ? contentOf(path, **bytes, {}).bytes : std::string();
 }
 
 // Returns the line of the first marker that Git leaves in a file with an unresolved merge conflict.
 std::optional<std::size_t> conflictLineOf(const std::string& path, const Buffer* bytes) {
-    if (bytes == nullptr || !*bytes) return {};
-
-    const std::string text = "\n" + contentOf(path, **bytes, {}).bytes;
+    const std::string text = "\n" + contentBytes(path, bytes);
     const std::size_t start = text.find("\n<<<<<<< ");
     if (text.find("\n>>>>>>> ", start) == std::string::npos) return {};
     return 1 + std::ranges::count(std::string_view(text).substr(0, start), '\n');
@@ -140,13 +138,30 @@ std::optional<ValueProblem> problemOfStoredText(const std::string& path, const B
 
 } // namespace
 
+std::optional<std::size_t> firstNewMask(std::string_view before, std::string_view after) {
+    const std::optional<std::size_t> first = summary::firstMaskedLine(after);
+    if (!first || !summary::firstMaskedLine(before)) return first;
+
+    // A mask that the old value has too must not excuse one that replaces another secret.
+    std::multiset<std::string_view> oldLines;
+    while (!before.empty())
+        oldLines.insert(takeUntil(before, '\n'));
+
+    for (std::size_t number = 1; !after.empty(); ++number) {
+        const std::string_view line = takeUntil(after, '\n');
+        if (number < *first || line.find(summary::kMask) == std::string_view::npos) continue;
+        if (!oldLines.extract(line)) return number;
+    }
+    return {};
+}
+
 std::vector<ValueProblem> problemsOfValue(const std::string& path, const Buffer* before, const Buffer& after,
                                           const Decode& decode, const std::optional<EditedText>& edited) {
     using Kind = ValueProblem::Kind;
     std::vector<ValueProblem> problems;
     if (before != nullptr && *before == after) return problems;
 
-    if (const auto line = maskedLineOf(path, &after); line && !maskedLineOf(path, before))
+    if (const auto line = firstNewMask(contentBytes(path, before), contentBytes(path, &after)))
         problems.push_back(
             {Kind::Mask, Core::tr("Line %1 of the new value has the mask *** in place of a secret.", *line)});
 

@@ -32,6 +32,9 @@ struct EditedText {
         false; // True if the editor has encoded the new text in the way that it read the old one.
 };
 
+// Returns the number of the first line that has the mask in place of a secret, and is not a line of `before`.
+std::optional<std::size_t> firstNewMask(std::string_view before, std::string_view after);
+
 // Returns the problems in the order of their kinds. `before` is null for a new znode. The syntax of a
 // compressed value that cannot be decoded is not checked.
 std::vector<ValueProblem> problemsOfValue(const std::string& path, const Buffer* before, const Buffer& after,

@@ -7,19 +7,26 @@
 namespace zk::shell {
 namespace {
 
-TEST_F(ShellWrites, AnImportWarnsAboutExactlyTheZnodesThatItOpens) {
+TEST_F(ShellWrites, ACopyFailsUntilAnOptionChoosesBetweenTheAcls) {
     run("addauth digest alice:password");
-    run("create /shop \"\" auth::cdrwa");
-    writeFile("shop/new", "secret");
-    EXPECT_EQ(runOn(*session, "import @/shop /public").err, "");
-    EXPECT_TRUE(mentions(run("import -n @/shop"), "Would widen access to /shop/new:"));
-    EXPECT_TRUE(mentions(run("import @/shop"), "Widened access to /shop/new:"));
-    EXPECT_EQ(aclOf("/shop/new"), jute::openAcl());
-    EXPECT_EQ(runOn(*session, "import -f @/shop").err, "");
+    run("create /shop old auth::cdrwa");
+    run("create /staging new");
+    run("create /staging/key x");
+    const auto protection = aclOf("/shop");
 
-    writeFile("shop/sub/second", "secret");
-    EXPECT_EQ(runOn(*session, "import --keep-acls @/shop").err, "");
-    EXPECT_EQ(aclOf("/shop/sub/second"), aclOf("/shop"));
+    EXPECT_TRUE(mentions(run("cp -rf /staging /shop", kStatusFailed), "not copied to 2 znodes"));
+    EXPECT_EQ(values("/shop"), values("/staging"));
+    run("cp -rf --keep-acls /staging /shop");
+    run("cp -rf --replace-acls --values-only /staging /shop", kStatusUsage);
+    EXPECT_EQ(aclOf("/shop/key"), protection);
+
+    run("cp -r --replace-acls /staging /shop/parent/copy");
+    EXPECT_EQ(aclOf("/shop/parent"), protection);
+    EXPECT_EQ(aclOf("/shop/parent/copy"), jute::openAcl());
+
+    EXPECT_TRUE(mentions(run("cp -rfn --replace-acls /staging /shop"), "Would widen access to /shop/key:"));
+    EXPECT_TRUE(mentions(run("cp -rf --replace-acls /staging /shop"), "Widened access to /shop/key:"));
+    EXPECT_EQ(aclOf("/shop"), jute::openAcl());
 }
 
 TEST_F(ShellWrites, KeepAclsWritesNothingUntilAConflictIsResolved) {
@@ -121,9 +128,9 @@ TEST_F(ShellWrites, AReusedSequenceNumberGetsAWarningWithAndWithoutForce) {
     }
     run("export /old @/queue");
 
-    for (const std::string options : {"", "-f -n", "-f"})
+    for (const std::string options : {"", "-f -n", "-f", "-f --no-check"})
         EXPECT_TRUE(mentions(runOn(*session, "import " + options + " @/queue /new").err,
-                             "Warning: /new/job-0000000000: an application may have reused"))
+                             "/new/job-0000000000: an application may have reused"))
             << options;
 }
 
@@ -207,9 +214,9 @@ TEST_F(ShellWrites, DeletingTopLevelSubtreesNeedsConsent) {
     EXPECT_TRUE(questions.empty());
 
     const Values before = values("/solr");
-    EXPECT_TRUE(mentions(run("import -f --delete @/backup /", kStatusFailed), "Nothing was written"));
+    EXPECT_TRUE(mentions(run("import -f --delete @/backup /", kStatusFailed), "Nothing was changed"));
     ASSERT_EQ(questions.size(), 1U);
-    EXPECT_TRUE(mentions(questions[0], "Delete 2 top-level subtrees, starting with /kafka?"));
+    EXPECT_TRUE(mentions(questions[0], "deletes 2 top-level subtrees, starting with /kafka."));
     EXPECT_EQ(values("/solr"), before);
     EXPECT_EQ(find("/configs"), nullptr);
 
@@ -226,7 +233,7 @@ TEST_F(ShellWrites, ZookeeperIsAnOrdinaryNameBelowAChroot) {
     session = connect("/config");
     run("export / @/all");
     run("diff / file:@/all");
-    run("deleteall /");
+    run("deleteall / --yes");
     EXPECT_TRUE(mentions(run("diff / file:@/all", kStatusDifferent), "/zookeeper/connect"));
     run("import @/all");
     EXPECT_EQ(values("/config"), before);
@@ -260,11 +267,11 @@ TEST_F(ShellWrites, ARecursiveAclKeepsItsOptionsAndNamesTheFailure) {
     run("create -p /app/z");
     EXPECT_TRUE(mentions(run("setAcl -R -s -v 0 /app world:anyone:cdrwa"), "aclVersion = 1"));
     run("create /app/new");
-    EXPECT_EQ(run("setAcl -R -v 0 /app world:anyone:r", kStatusFailed), "version No is not valid : /app\n");
+    EXPECT_EQ(run("setAcl -R -v 0 /app world:anyone:ra", kStatusFailed), "version No is not valid : /app\n");
     EXPECT_EQ(aclOf("/app/new"), jute::openAcl());
 
     run("create /app/fixed x world:anyone:r");
-    EXPECT_EQ(run("setAcl -R /app world:anyone:ra", kStatusFailed),
+    EXPECT_EQ(run("setAcl -R --replace-acls /app world:anyone:ra", kStatusFailed),
               "Insufficient permission : /app/fixed\nACLs changed: 3, errors: 1, remaining: 0.\n");
 }
 

@@ -8,6 +8,7 @@ namespace zk::shell {
 
 TEST(ShellRun, CreateInItsFourModes) {
     Bench bench;
+    bench.client.znodes["/"].acl = jute::openAcl();
     EXPECT_EQ(bench.run({"create", "/a", "x"}).out, "Created /a\n");
     EXPECT_EQ(bench.run({"create", "-e", "/b"}).out, "Created /b\n");
     EXPECT_EQ(bench.run({"create", "-s", "/c"}).out, "Created /c0000000007\n");
@@ -57,13 +58,13 @@ TEST(ShellRun, DataAsBase64AndAsAHexDump) {
 TEST(ShellRun, AnAclForAWholeSubtree) {
     Bench bench;
     bench.add({"/a", "/a/b", "/a/b/c", "/d"});
-    EXPECT_EQ(bench.run({"setAcl", "-R", "/a", "world:anyone:r"}).status, kStatusOk);
+    EXPECT_EQ(bench.run({"setAcl", "-R", "/a", "world:anyone:ra"}).status, kStatusOk);
     EXPECT_EQ(bench.client.log, (Words{"setAcl /a", "setAcl /a/b", "setAcl /a/b/c"}));
-    const std::string stats = bench.run({"setAcl", "-R", "-s", "/a", "world:anyone:r"}).out;
+    const std::string stats = bench.run({"setAcl", "-R", "-s", "/a", "world:anyone:ra"}).out;
     EXPECT_TRUE(stats.starts_with("cZxid"));
     EXPECT_NE(stats.rfind("cZxid"), 0u);
     bench.client.refusals["/a/b"] = jute::ErrorCode::NoAuth;
-    EXPECT_EQ(bench.run({"setAcl", "-R", "/a", "world:anyone:r"}).status, kStatusFailed);
+    EXPECT_EQ(bench.run({"setAcl", "-R", "/a", "world:anyone:ra"}).status, kStatusFailed);
 }
 
 TEST(ShellRun, ARefusalIsAStatusAndASentence) {
@@ -113,7 +114,7 @@ TEST(ShellRun, ReadsPrintWhatZkCliPrints) {
     EXPECT_EQ(bench.run({"set", "/a", "new"}).out, "");
     EXPECT_TRUE(bench.run({"set", "-s", "/a", "new"}).out.starts_with("cZxid"));
     EXPECT_EQ(bench.run({"sync", "/a"}).out, "Sync is OK\n");
-    EXPECT_EQ(bench.run({"setAcl", "/a", "ip:127.0.0.1:r"}).status, kStatusOk);
+    EXPECT_EQ(bench.run({"setAcl", "--no-check", "/a", "ip:127.0.0.1:r"}).status, kStatusOk);
     EXPECT_EQ(bench.run({"getAcl", "/a"}).out, "'ip,'127.0.0.1\n: r\n");
     EXPECT_EQ(bench.run({"addauth", "digest", "u:p"}).status, kStatusOk);
     EXPECT_EQ(bench.client.authenticated, Words{"digest u:p"});
@@ -132,7 +133,9 @@ TEST(ShellRun, DeleteAllGoesFromBelow) {
     EXPECT_EQ(bench.run({"deleteall", "/a"}).status, kStatusOk);
     EXPECT_EQ(bench.client.log,
               (Words{"delete /a/d -1", "delete /a/b/c -1", "delete /a/b -1", "delete /a -1"}));
-    EXPECT_EQ(bench.run({"deleteall", "/"}).status, kStatusOk);
+    EXPECT_EQ(bench.run({"deleteall", "/"}).status, kStatusFailed);
+    EXPECT_TRUE(bench.client.znodes.contains("/k"));
+    EXPECT_EQ(bench.run({"deleteall", "/", "--yes"}).status, kStatusOk);
     EXPECT_EQ(bench.client.childrenOf("/"), Words{"zookeeper"});
 }
 
@@ -201,7 +204,7 @@ TEST(ShellRun, WhatIsGivenUpStopsAndSaysHowFarItGot) {
     EXPECT_EQ(bench.client.childrenOf("/a").size(), 7U);
     bench.stopped = [] { return true; };
     EXPECT_TRUE(bench.run({"ls", "-R", "/a"}).err.starts_with("Stopped: "));
-    EXPECT_TRUE(bench.run({"setAcl", "-R", "/a", "world:anyone:r"}).err.starts_with("Stopped: "));
+    EXPECT_TRUE(bench.run({"setAcl", "-R", "/a", "world:anyone:ra"}).err.starts_with("Stopped: "));
     EXPECT_EQ(bench.run({"get", "/a"}).status, kStatusOk) << "one request has an answer or none";
 }
 

@@ -1,0 +1,33 @@
+// Decides what happens to a write that is probably a mistake. The console asks about the same writes. A
+// terminal asks too, and a script writes nothing and fails with the option that allows the write. Only
+// zkCli.sh prints a warning and proceeds, as its scripts expect.
+//
+// Call the functions on the client's thread. Those that take `write` either call it or end the task.
+#pragma once
+
+#include "shell/task.h"
+
+namespace zk::shell {
+
+// A reason not to perform a write without the user's consent.
+struct Objection {
+    Sentence reason;                 // One or more whole sentences. It is empty if there is no objection.
+    std::string option = "no-check"; // The long option that gives consent, without its dashes.
+};
+
+// Returns true if the command was given to zkCli.sh, and Apache's shell has it too.
+bool followsZkCli(const Task& task);
+
+// Returns the client for reads whose results the user does not see.
+client::Client& checkingClientOf(const Task& task);
+
+// Calls `write` if there is no objection, or if the user overrules it.
+void requireConsent(const Task& task, const Objection& objection, const std::function<void()>& write);
+
+// Applies values/validity.h to the value that create or set is about to write at the task's path.
+void checkNewValue(const Task& task, const Buffer& value, const std::function<void()>& write);
+
+// Applies values/acl_validity.h to the ACL that create or setAcl is about to write.
+void checkNewAcl(const Task& task, const std::vector<jute::Acl>& acl, const std::function<void()>& write);
+
+} // namespace zk::shell
