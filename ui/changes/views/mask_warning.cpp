@@ -4,6 +4,7 @@
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/session.h"
 #include "ui/changes/views/write_confirmation.h"
+#include "values/validity.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -32,7 +33,7 @@ std::string ownClipboardText() {
 } // namespace
 
 void confirmIfMasked(QWidget& parent, Session& session, const std::string& path, std::string_view text,
-                     const std::function<void()>& write) {
+                     const std::function<void()>& write, const std::string& before) {
     if (text.find(zk::summary::kMask) == std::string_view::npos) return write();
 
     const auto ask = [&parent, open = QPointer(&session), path, write](std::optional<std::size_t> line) {
@@ -47,7 +48,8 @@ void confirmIfMasked(QWidget& parent, Session& session, const std::string& path,
         openWriteWarning(parent, *open, path, warning, MaskWarning::tr("Use *** as the secret"), write);
     };
     BackgroundTask::run(
-        text.size(), &parent, [copy = std::string(text)] { return zk::summary::firstMaskedLine(copy); }, ask);
+        text.size(), &parent,
+        [before, after = std::string(text)] { return zk::values::firstNewMask(before, after); }, ask);
 }
 
 void reportMaskedCopies(QObject& receiver, const std::function<void(const QString&)>& report) {

@@ -44,30 +44,6 @@ std::optional<std::string> reviewedDownloadRoot(const zk::shell::Command& comman
     return root;
 }
 
-// Returns true for a setAcl of one znode that grants the admin permission neither to everyone nor to the
-// credentials of the session.
-bool mayLockOut(const zk::shell::Command& command, const Session& session) {
-    if (command.spec->verb != Verb::SetAcl || command.has("R")) return false;
-
-    const auto acl = zk::shell::parseAcl(command.arguments[1]);
-    return acl && locksOut(*acl, identitiesOf({}, session.options()));
-}
-
-// Returns the question for a write that is probably a mistake, or an empty text.
-QString confirmationOf(const zk::shell::Command& command, const Session& session) {
-    if (zk::shell::writesMask(command))
-        return viv::Shell::tr("Nothing was written, because the value contains the mask *** "
-                              "in place of a secret. Enter the command again to write it.");
-    if (zk::shell::writesPlainPassword(command))
-        return viv::Shell::tr(
-            "Nothing was written, because the digest ACL seems to contain a password instead of "
-            "its hash. Enter the command again to apply it.");
-    if (mayLockOut(command, session))
-        return viv::Shell::tr("Nothing was written, because this ACL may prevent you from changing or "
-                              "undoing it. Enter the command again to apply it.");
-    return {};
-}
-
 // As much as can be shown: without what would tear a text view apart. Called on the dialer's thread, where it
 // keeps nobody waiting. Null for no text at all, which is not an empty line.
 QString shownText(std::string_view text) {
@@ -234,6 +210,7 @@ void Shell::begin(const zk::shell::Command& command) {
     const Verb verb = command.spec->verb;
     const bool path = !command.arguments.empty() && zk::tree::pathFault(command.arguments[0]).empty();
     const bool again = std::exchange(confirmed_, {}) == line_;
+    if (!again) objection_ = {};
     if (verb == Verb::Reconfig && careful_ && !session_->readOnly() && !again) {
         confirmed_ = line_;
         return requestRepetition(
@@ -249,11 +226,6 @@ void Shell::begin(const zk::shell::Command& command) {
         return requestRepetition(
             Kind::Note,
             tr("This command can stall a busy server of %1. Enter it again to confirm.").arg(name_));
-    }
-    if (const QString question = confirmationOf(command, *session_);
-        !question.isEmpty() && !session_->readOnly()) {
-        confirmed_ = line_; // It stays confirmed, because the command may first display the current state.
-        if (!again) return requestRepetition(Kind::Note, question);
     }
     setBusy(true, WatchSession::isNeededFor(command) ? &WatchSession::of(*session_) : session_.data());
     if (const auto root = reviewedDownloadRoot(command)) {
@@ -286,6 +258,7 @@ zk::shell::Environment Shell::makeEnvironment() {
     environment.readOnly = tab.readOnly();
     environment.console = true;
     environment.identities = tab.options().identities;
+    environment.overruled = objection_;
     environment.now = [] { return zk::WallTime{QDateTime::currentMSecsSinceEpoch()}; };
     environment.background =
         guarded(this, [this, resume](const std::function<void()>& work, const std::function<void()>& then) {
@@ -307,14 +280,18 @@ zk::shell::Environment Shell::makeEnvironment() {
 }
 
 void Shell::run(const zk::shell::Command& command, const std::function<void()>& changed) {
-    const auto ended = guarded(this, whileUnderWay([=, this](const ShellOutput& out, const QString& err) {
-                                   if (changed) changed();
-                                   if (command.spec->verb == Verb::AddAuth && err.isNull())
-                                       spoken_->noteIdentity({command.arguments[0], command.arguments[1]});
-                                   showOutput(out);
-                                   if (!err.isNull()) Q_EMIT printed(Kind::Error, err);
-                                   setBusy(false);
-                               }));
+    const auto ended = guarded(
+        this, whileUnderWay([=, this](const ShellOutput& out, const QString& err, const Outcome& request) {
+            if (request.objection) return askToOverrule(request.objection);
+            if (!request.subtreeAcl.empty()) return handOnAcl(command.arguments[0], request.subtreeAcl);
+
+            if (changed) changed();
+            if (command.spec->verb == Verb::AddAuth && err.isNull())
+                spoken_->noteIdentity({command.arguments[0], command.arguments[1]});
+            showOutput(out);
+            if (!err.isNull()) Q_EMIT printed(Kind::Error, err);
+            setBusy(false);
+        }));
     const auto post = guarded(this, [this] {
         if (!pace_.isActive()) pace_.start();
     });
@@ -334,12 +311,23 @@ void Shell::run(const zk::shell::Command& command, const std::function<void()>& 
 
             const auto gate = write ? makeWriteGate(writer, *write, {}) : nullptr;
             const auto recording = std::make_shared<RecordingClient>(gate ? *gate : client, recorder);
-            const zk::shell::Runner runner{*recording, false, watched, givenUp, environment};
-            runner.run(command, [ended, decode, recording, gate](const Outcome& outcome) {
-                ended(maskedOutput(outcome, decode, shownText), shownText(outcome.err));
+            zk::shell::Runner runner{*recording, false, watched, givenUp, environment};
+            runner.environment.checkingClient = gate ? gate.get() : &client;
+            runner.run(command, [ended, decode, recording, gate](Outcome outcome) {
+                const ShellOutput out = maskedOutput(outcome, decode, shownText);
+                outcome.out.clear();
+                ended(out, shownText(outcome.err), outcome);
             });
         },
-        [ended] { ended(ShellOutput(), tr("The command was cancelled before it started.")); });
+        [ended] { ended(ShellOutput(), tr("The command was cancelled before it started."), Outcome()); });
+}
+
+void Shell::askToOverrule(const zk::Sentence& objection) {
+    if (spoken_ == session_) confirmed_ = line_;
+    objection_ = objection;
+    requestRepetition(Kind::Note, tr("Nothing was written. %1 Enter the command again to proceed anyway.")
+                                      .arg(fromCore(objection)));
+    setBusy(false);
 }
 
 // These commands do not use a RecordingClient. The values that they read are not shown, so they must not
@@ -531,11 +519,14 @@ void Shell::handOn(const std::vector<std::string>& paths) {
 }
 
 void Shell::checkAcl(const zk::shell::Command& command) {
-    const auto acl = zk::shell::parseAcl(command.arguments[1]);
-    if (!acl) return run(command);
-    if (!command.has("v")) return Q_EMIT aclAsked(command.arguments[0], *acl);
+    if (!command.has("v")) return run(command);
     decided(tr("In the console, -v cannot be combined with -R, because -R shows a preview and checks each "
                "znode's version automatically."));
+}
+
+void Shell::handOnAcl(const std::string& path, const std::vector<zk::jute::Acl>& acl) {
+    if (spoken_ == session_) return Q_EMIT aclAsked(path, acl);
+    decided(tr("Nothing was written, because you switched to another connection."));
 }
 
 void Shell::showEvents() {

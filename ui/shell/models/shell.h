@@ -89,6 +89,7 @@ class Shell : public QObject {
     void show(const zk::shell::Outcome& outcome);
     void showOutput(const ShellOutput& output);
     void requestRepetition(Kind kind, const QString& question);
+    void askToOverrule(const zk::Sentence& objection);
     void begin(const zk::shell::Command& command);
     // `changed`: told when it has ended, while the session is there.
     void run(const zk::shell::Command& command, const std::function<void()>& changed = {});
@@ -103,6 +104,7 @@ class Shell : public QObject {
     void refuse(const std::string& why);
     void checkDelete(const zk::shell::Command& command);
     void checkAcl(const zk::shell::Command& command);
+    void handOnAcl(const std::string& path, const std::vector<zk::jute::Acl>& acl);
     void askToDelete(const std::string& path);
     void handOn(const std::vector<std::string>& paths);
     // `session` runs the command. It is null unless `busy` is true.
@@ -129,6 +131,7 @@ class Shell : public QObject {
     // Exists while a server command is running, and is set to true when that command ends.
     std::shared_ptr<std::atomic<bool>> serverCommandEnded_;
     std::string confirmed_; // the line that is done when it comes a second time
+    zk::Sentence objection_; // The objection that repeating that line overrules.
     std::string line_;
     std::shared_ptr<zk::ensemble::Mailbox<Event>> events_;
     QTimer patience_, pace_;

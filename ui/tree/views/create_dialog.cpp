@@ -264,7 +264,7 @@ void CreateDialog::judge() {
                       (sequential ? tr("0000000000 (number assigned by the server)") : QString());
     const bool below = name.contains(QLatin1Char('/'));
     if (below && fault.isEmpty())
-        preview += tr("\nMissing parents are created as persistent znodes with this ACL.");
+        preview += tr("\nMissing parents are persistent, and take their own parent's ACL.");
     preview_->setText(session_ ? session_->describe(preview) : preview);
     if (fault.isEmpty()) showInheritedAcl();
 

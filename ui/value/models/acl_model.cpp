@@ -6,6 +6,7 @@
 #include "ui/bridge/login_name.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/check_text.h"
+#include "values/acl_validity.h"
 
 #include <QStringList>
 
@@ -111,9 +112,7 @@ static std::vector<OwnIdentity> latestIdentities(const std::vector<zk::jute::Id>
 }
 
 QString authEntryFault(const std::vector<zk::jute::Acl>& acl, const std::vector<zk::jute::Id>& identities) {
-    const auto isAuth = [](const zk::jute::Acl& entry) { return entry.id.scheme == "auth"; };
-    const bool hasEarlierPassword = latestIdentities(identities).size() < ownIdentities(identities).size();
-    if (!hasEarlierPassword || std::ranges::none_of(acl, isAuth)) return {};
+    if (!zk::values::admitsEarlierPassword(acl, identities)) return {};
     return AclModel::tr("The auth scheme would grant access to every password that was entered in this tab, "
                         "including earlier ones. Choose a preset again, or name the user in a digest entry.");
 }
@@ -251,13 +250,6 @@ std::vector<OwnIdentity> ownIdentities(const std::vector<zk::jute::Id>& identiti
                                 : AclModel::tr("%1 (earlier password %2)").arg(user, QString::number(number));
     }
     return own;
-}
-
-bool locksOut(std::vector<zk::jute::Acl> acl, const std::vector<zk::jute::Id>& identities) {
-    if (const auto own = ownIdentities(identities); !own.empty())
-        for (zk::jute::Acl& entry : acl)
-            if (entry.id.scheme == "auth") entry.id = own.front().id;
-    return !zk::tree::permits(acl, zk::jute::kPermAdmin, identities);
 }
 
 QVariant AclModel::data(const QModelIndex& index, int role) const {

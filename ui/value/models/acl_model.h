@@ -91,7 +91,5 @@ std::vector<OwnIdentity> ownIdentities(const std::vector<zk::jute::Id>& identiti
 // Returns an error message if the server would expand an "auth" entry of `acl` to several passwords of one
 // user, and an empty string otherwise.
 QString authEntryFault(const std::vector<zk::jute::Acl>& acl, const std::vector<zk::jute::Id>& identities);
-// Returns true if a connection with these identities could not change the ACL again after applying it.
-bool locksOut(std::vector<zk::jute::Acl> acl, const std::vector<zk::jute::Id>& identities);
 
 } // namespace viv

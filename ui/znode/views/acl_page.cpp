@@ -17,6 +17,7 @@
 #include "ui/common/views/style.h"
 #include "ui/znode/views/acl_confirmation.h"
 #include "ui/znode/views/acl_table.h"
+#include "values/acl_validity.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>
@@ -333,7 +334,7 @@ void AclPage::showPermissions() {
     for (std::size_t index = 0; index < presets.size(); ++index)
         presets_->menu()->actions().at(qsizetype(index))->setText(withoutKeys(presets[index].name));
     me_->setVisible(!ownIdentities(all).empty());
-    lockOut_->setVisible(apply_->isEnabled() && locksOut(model_->acl(), all));
+    lockOut_->setVisible(apply_->isEnabled() && zk::values::locksOut(model_->acl(), all));
     if (!session_ || path_.empty() || !readProblem_.isEmpty()) return mine_->clear();
     QStringList who;
     for (const zk::jute::Id& identity : all)
@@ -358,7 +359,7 @@ bool AclPage::shows(const AclChange& change) const {
 }
 
 QString AclPage::lockOutWarning() const {
-    return locksOut(model_->acl(), identities()) ? lockOut_->text() : QString();
+    return zk::values::locksOut(model_->acl(), identities()) ? lockOut_->text() : QString();
 }
 
 void AclPage::apply() {
@@ -434,7 +435,6 @@ void AclPage::applyBelow() {
     const AclChange change = currentChange();
     const auto preview = [this, change] {
         ReviewRequest request = recursiveAclRequest(change.path, change.after);
-        request.adjust = plan::deselectStricterAcls;
         auto* dialog = new ReviewDialog(std::make_unique<Review>(*change.session, std::move(request)), this);
         connect(dialog, &QDialog::finished, this, [this, change, dialog] {
             if (change.session && dialog->review().performed() > 0)

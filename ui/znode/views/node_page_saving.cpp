@@ -110,8 +110,10 @@ void NodePage::recreate() {
 
 // Encodes the edit and passes it to `then`. If it has a mask in place of a secret, the user must agree first.
 void NodePage::prepareWrite(ZnodeEdit& edit, const std::function<void(const ZnodeEdit::Ready&)>& then) {
-    edit.prepare(this, [this, then, path = edit.path(), text = edit.shown()](const ZnodeEdit::Ready& ready) {
-        if (session_) confirmIfMasked(*this, *session_, path, *text, [then, ready] { then(ready); });
+    edit.prepare(this, [this, then, path = edit.path(), text = edit.shown(),
+                        before = edit.isDeleted() ? "" : edit.base().bytes.value_or("")](
+                           const ZnodeEdit::Ready& ready) {
+        if (session_) confirmIfMasked(*this, *session_, path, *text, [then, ready] { then(ready); }, before);
     });
 }
 
