@@ -124,7 +124,7 @@ class Targets(RunCase):
         shell = "shell", "--server", f"127.0.0.1:{self.up('--servers', '1')[0]}"
         for name in "abc":
             client = self.start(*shell)
-            print(f"create -e /{name} x digest:nobody:x:r", file=client.stdin, flush=True)
+            print(f"create -e /{name} x ip:10.9.9.9:r", file=client.stdin, flush=True)
         self.wait_for(lambda: "a, b, c" in self.viv(*shell, "ls", "/").stdout)
 
         self.ensemble("expire", "/b")

@@ -21,7 +21,7 @@ SAME = [
     "get ROOT/none", "ls ROOT", "ls -s ROOT", "ls -sR ROOT", "ls -R ROOT", "ls ROOT/none", "stat ROOT",
     "stat ROOT/none", "set ROOT world", "set -s ROOT more", "set -v 1 ROOT late", "set ROOT/none x", "getAcl ROOT",
     "getAcl -s ROOT/acl", "getAcl ROOT/none", "setAcl ROOT/a world:anyone:crwa",
-    "setAcl -s -v 1 ROOT/a world:anyone:cdrwa", "setAcl -v 7 ROOT/a world:anyone:r",
+    "setAcl -s -v 1 ROOT/a world:anyone:cdrwa", "setAcl -v 7 ROOT/a world:anyone:ra",
     "setAcl -R ROOT/a world:anyone:cdrwa", "getEphemerals ROOT/e", "getEphemerals ROOT/x",
     "getAllChildrenNumber ROOT", "getAllChildrenNumber ROOT/none", "whoami", "addauth digest ann:secret", "whoami",
     "create ROOT/mine x auth::cdrwa", "getAcl ROOT/mine", "addWatch -m PERSISTENT ROOT/a", "addWatch ROOT/c",
@@ -84,6 +84,7 @@ class Shell(peers.EnsembleTest):
             with self.subTest(line):
                 self.assertTrue(theirs)
                 # Our shell adds the cause and its own options.
+                ours = re.sub(r" \[--(no-check|yes|keep-acls\|--replace-acls)\]", "", ours)
                 ours = re.sub(r"^An argument is missing\.\n| \[-p\]|\|-file file| \[-file file \[-f\]\]| \[-b\](?= path \[data)", "", ours)
                 if peers.APACHE < (3, 9):
                     ours = OLDER.get(line, ours)
@@ -173,14 +174,14 @@ class OnApache(unittest.TestCase):
         export = ("vivarium-branch 1\n/shop\n  acl world:anyone:r\n/shop/queue\n  acl world:anyone:cr\n"
                   "/shop/queue/job-0000001200\n/shop/vault\n  acl digest:ann:%s:cdrwa\n  | secret\n/shop/vault/key\n"
                   % base64.b64encode(hashlib.sha1(b"ann:pw").digest()).decode())
-        self.assertIn("Created: 5,", self.shell("import", "-", text=export))
+        self.assertIn("Created: 5,", self.shell("import", "--replace-acls", "-", text=export))
         self.assertIn("job-0000001201", self.shell(text="create -s /shop/queue/job-\n"))
-        out = self.shell(text="addauth digest ann:pw\ncp -r /shop /second\ndiff /shop /second\nget /second/vault\n")
+        out = self.shell(text="addauth digest ann:pw\ncp -r --replace-acls /shop /second\ndiff /shop /second\nget /second/vault\n")
         self.assertIn("Differences: 0.", out)
         self.assertIn("secret", out)
         self.assertEqual(self.shell("getAcl", "/second"), "'world,'anyone\n: r\n")
         self.assertIn("Would fail to write /shop/new: its parent's ACL denies this\n",
-                      self.shell("cp", "-n", "/shop/queue", "/shop/new", status=1))
+                      self.shell("cp", "-n", "--replace-acls", "/shop/queue", "/shop/new", status=1))
 
 
 if __name__ == "__main__":

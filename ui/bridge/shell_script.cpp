@@ -47,7 +47,7 @@ std::string pathWord(const std::string& path) {
     return word.empty() ? zk::shell::asWord(path) : word;
 }
 
-std::string creationLine(const Image& image) {
+std::string creationLine(const Image& image, bool hasProtectedParent) {
     const std::string path = pathWord(image.path), acl = shellAcl(image.acl);
     if (path.empty() || acl.empty()) return {};
 
@@ -56,7 +56,7 @@ std::string creationLine(const Image& image) {
 
     // It must be one command, because a second one would change a znode that exists already. An ACL can only
     // follow a value, so a null value becomes an empty one.
-    const bool open = image.acl == zk::jute::openAcl();
+    const bool open = image.acl == zk::jute::openAcl() && !hasProtectedParent;
     if (!image.bytes && open) return (isPortable ? "create " : "create -b ") + path;
 
     const std::string value = image.bytes.value_or(""), ending = open ? "" : " " + acl;
@@ -72,8 +72,11 @@ std::string rowLines(const zk::plan::Plan& plan, std::size_t index) {
             plan.transaction.empty()
                 ? row.wanted->lifetime.mode != zk::jute::CreateMode::Ephemeral
                 : std::get<zk::client::CreateOp>(plan.transaction[index]).mode == zk::jute::CreateMode::Persistent;
-        return isPersistent && row.acl != nullptr ? creationLine({row.path, row.value(), *row.acl, {}})
-                                                  : std::string();
+        // Without an ACL, viv shell gives the znode its parent's.
+        const auto* above = row.parent == zk::plan::Row::kNoParent ? nullptr : &plan.rows[row.parent];
+        const bool isGuarded = above != nullptr && (!above->acl || *above->acl != zk::jute::openAcl());
+        if (!isPersistent || row.acl == nullptr) return {};
+        return creationLine({row.path, row.value(), *row.acl, {}}, isGuarded);
     }
 
     const std::string path = pathWord(row.path);

@@ -21,8 +21,8 @@ std::vector<std::string> importWords(const std::string& argument) {
     const std::size_t equals = path.find("=/");
     std::error_code ignored;
     if (equals == std::string::npos || std::filesystem::exists(pathOf(path), ignored))
-        return {"import", path};
-    return {"import", path.substr(0, equals), path.substr(equals + 1)};
+        return {"import", "--replace-acls", "--no-check", path};
+    return {"import", "--replace-acls", "--no-check", path.substr(0, equals), path.substr(equals + 1)};
 }
 
 std::string stringIn(const boost::json::value& value) {

@@ -68,20 +68,6 @@ void addLineNumber(shell::Outcome& outcome, std::size_t line) {
     outcome.out = shell::jsonLine(error.get_object());
 }
 
-// Decides whether `deleteall /` may run. Apache's zkCli.sh fails because it cannot delete /zookeeper, which
-// does not exist below a chroot.
-Result<void> permitRootDeletion(const client::ConnectString& connect, const shell::Confirm& confirm) {
-    const auto refused = make_error_code(boost::system::errc::operation_not_permitted);
-    if (std::getenv("VIV_AS_ZKCLI") != nullptr && connect.chroot.empty())
-        return Error{refused, Sentence::data("zkCli.sh cannot delete the root (/), so nothing was deleted. "
-                                             "Check the path. To delete every znode, use viv shell.")};
-    if (!confirm) return {};
-
-    const std::string target = toString(connect.servers) + connect.chroot;
-    if (confirm("Delete all znodes of " + target + "? This cannot be undone.")) return {};
-    return Error{refused, Sentence::data("Nothing was deleted.")};
-}
-
 } // namespace
 
 // Values and names are others' words, and a terminal obeys what stands in them.
@@ -217,12 +203,6 @@ int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
         return tell(shell::notConnected(
             Core::tr("Not connected: the session is closed. Use \"connect\" to open a new session."),
             json_ || command.has("json")));
-
-    const bool deletesRoot = command.spec->verb == shell::Verb::DeleteAll && command.arguments[0] == "/";
-    if (deletesRoot && !options_.readOnly) {
-        if (const auto allowed = permitRootDeletion(options_.connect, confirm_); !allowed)
-            return tell(shell::requestFailed(allowed.error(), "/", json_ || command.has("json")));
-    }
 
     session_->setCodecs(decode_, encode_);
     session_->setConfirm(confirm_);

@@ -226,7 +226,8 @@ Result<void> Player::perform(const Action::ByClient& action, StepResult&) {
             watch->addLine(name, std::string(jute::name(event.type)) + " " + event.path, false);
         };
 
-        shell::Runner{client, false, watched}.run(action.command, [=](const shell::Outcome& outcome) {
+        const shell::Runner runner{client, false, watched, {}, {.isZkCli = true}};
+        runner.run(action.command, [=](const shell::Outcome& outcome) {
             *added = watchSetBy(action, outcome);
             watch->track(
                 [&](ClientTracker& tracker) { tracker.respond(id, number, outcome, *added, watch->now()); });

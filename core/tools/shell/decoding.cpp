@@ -1,7 +1,6 @@
 #include "shell/decoding.h"
 
 #include "shell/text.h"
-#include "values/validity.h"
 
 namespace zk::shell {
 
@@ -19,12 +18,6 @@ values::Decode contentDecoder(const Environment& environment) {
 
 std::string invalidValueWarning(const std::string& path, const Sentence& problem) {
     return Core::tr("Warning: %1: %2", path, problem).english() + "\n";
-}
-
-std::string warningForWrite(const Environment& environment, const std::string& path, const Buffer* before,
-                            const Buffer& after) {
-    const Sentence problem = values::checkValue(path, before, after, contentDecoder(environment));
-    return problem ? invalidValueWarning(path, problem) : std::string();
 }
 
 } // namespace zk::shell

@@ -232,7 +232,7 @@ class WriteReport {
         if (task_.command.has("f")) {
             const char* const advice = row.widening == plan::Widening::NewReaders
                                            ? ". To accept that, use --prefer-acl parent."
-                                           : ". Restrict its ACL first.";
+                                           : ". Restrict its ACL first, or use --replace-acls.";
             return addSkipped(row, "exposed", describe(row.widening).english() + advice);
         }
 
@@ -254,9 +254,6 @@ class WriteReport {
 
     std::vector<Sentence> notes(bool isUnfinished) const {
         std::vector<Sentence> lines;
-        if (!opened_.empty() && plan_.choices.acls == plan::AclRule::ReproduceOrOpen)
-            lines.push_back(Core::tr("To keep the destination's protection, use --keep-acls. To restrict "
-                                     "znodes that have already been written, use setAcl."));
         // The ACLs that were left behind may have protected the values.
         if (source_.valuesOnly && !source_.isFolder && createdOpen_ > 0)
             lines.push_back(Core::tr("Only values are copied, so %1 new {znode gives|znodes give} everyone "

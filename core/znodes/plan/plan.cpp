@@ -5,7 +5,6 @@
 #include "plan/evaluation.h"
 #include "plan/transaction.h"
 #include "subtrees/sequence_counter.h"
-#include "tree/acl.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -100,12 +99,7 @@ void evaluate(Plan& plan) {
 void addOwnDigests(Plan& plan, const std::vector<client::Identity>& identities) {
     if (plan.access.identities.empty() || identities.empty()) return;
 
-    // The server does not report its digest algorithm, so the hash is computed with each usual one.
-    for (const auto& [scheme, credentials] : identities) {
-        if (scheme != "digest") continue;
-        for (const char* algorithm : {"SHA1", "SHA-256", "SHA-384", "SHA-512", "SHA3-256"})
-            plan.access.identities.push_back({scheme, tree::digestId(credentials, algorithm)});
-    }
+    std::ranges::copy(possibleDigests(identities), std::back_inserter(plan.access.identities));
     evaluate(plan);
 }
 

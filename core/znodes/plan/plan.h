@@ -26,8 +26,6 @@ enum class AclRule : std::uint8_t {
     Parent,
     // New and existing znodes get the source's ACL. If it has none, a new znode takes its parent's.
     Reproduce,
-    // Like Reproduce, but if the source has no ACL, a new znode is open to everyone.
-    ReproduceOrOpen,
 };
 
 // Decides which sequence counters are advanced; see counters.h.

@@ -9,5 +9,5 @@ viv=
 if [ -f "$ZOOCFGDIR/zkCli.jaas" ]; then
   CLIENT_JVMFLAGS="-Djava.security.auth.login.config=\"$ZOOCFGDIR/zkCli.jaas\" $CLIENT_JVMFLAGS"
 fi
-export VIV_AS_ZKCLI=1 # Apache's commands then behave as in Apache's shell.
+export VIV_AS_ZKCLI=1 # Apache's commands then keep the defaults of its shell.
 exec "$viv" shell "$@"

@@ -83,7 +83,7 @@ TEST_F(Scripts, InspectCheckTakesTheBufferLimitFromTheConfiguration) {
 }
 
 TEST_F(Scripts, DeletingTheRootPrintsTheCount) {
-    const Ran ran = runScript("viv shell -server $ZK deleteall /");
+    const Ran ran = runScript("viv shell -server $ZK deleteall / --yes");
     EXPECT_EQ(ran.status, 0);
     EXPECT_EQ(ran.err, "Deleted 2 znodes below the root (/).\n");
 }
@@ -110,9 +110,9 @@ TEST_F(Scripts, AUserMustConfirmTheDeletionOfTheRoot) {
     EXPECT_FALSE(hasConfig());
 }
 
-TEST_F(Scripts, AScriptOnATerminalIsNotAskedToConfirm) {
-    EXPECT_EQ(runOnTerminal("viv shell -server $ZK deleteall /", "n\n"), 0);
-    EXPECT_FALSE(hasConfig());
+TEST_F(Scripts, AScriptOnATerminalIsRefusedWithoutAQuestion) {
+    EXPECT_EQ(runOnTerminal("viv shell -server $ZK deleteall /", "y\n"), 1);
+    EXPECT_TRUE(hasConfig());
 }
 
 TEST_F(Scripts, InspectNamesTheWholeDeletionAndWarnsOfAPartialExport) {

@@ -1,5 +1,6 @@
 #include "ui/changes/models/recording_client.h"
 
+#include "plan/creation_acl.h"
 #include "subtrees/subtree_contents.h"
 #include "tree/path.h"
 #include "tree/quota.h"
@@ -292,8 +293,13 @@ WriteHandle createWithParents(Session& session, zk::client::CreateOp op, QObject
     return session.write([op = std::move(op), recorder = RecordingClient::recorderOf(session),
                           back = guarded(receiver, std::move(done))](zk::client::Client& client) {
         const auto recording = std::make_shared<RecordingClient>(client, recorder);
-        zk::client::createWithParents(*recording, op,
-                                      [recording, back](const auto& result) { back(result); });
+        const auto parents = std::make_shared<std::vector<Created>>();
+        zk::plan::createWithAncestors(
+            *recording, op, std::string(), [parents](const Created& parent) { parents->push_back(parent); },
+            [recording, parents, back](const zk::Result<Created>& znode) {
+                using Made = zk::Result<zk::client::CreatedWithParents>;
+                back(znode ? Made(zk::client::CreatedWithParents{*parents, *znode}) : Made(znode.error()));
+            });
     });
 }
 

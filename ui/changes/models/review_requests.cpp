@@ -21,6 +21,7 @@ ReviewRequest recursiveAclRequest(const std::string& path, const plan::Acl& acl)
     ReviewRequest request{Review::Kind::SetAcl, Review::tr("Set the ACL of %1 and its descendants"), {path}};
     request.notes += Review::tr("New ACL: %1.").arg(aclText(acl));
     request.wholeScript = aclScript(request.roots, acl);
+    request.adjust = plan::deselectStricterAcls;
     request.produce = [path, acl](auto& client, auto options, auto done) {
         options.predictsLockout = true;
         plan::planAcl(client, {path}, acl, std::move(options), std::move(done));

@@ -54,7 +54,6 @@ static QString aclRuleText(plan::AclRule rule) {
     case PreferParent: return ReviewDialog::tr("Keep existing ACLs; new znodes prefer their parent's");
     case Parent: return ReviewDialog::tr("The parent's, for new znodes");
     case Reproduce: return ReviewDialog::tr("The source's, for all znodes");
-    case ReproduceOrOpen: return ReviewDialog::tr("Use the source's ACLs, or else open ones");
     }
     return {};
 }

@@ -123,11 +123,14 @@ TEST_F(ShellWrites, ACopyDoesNotWriteToAnEphemeralZnode) {
 TEST_F(ShellWrites, ADryRunPredictsNoFailureBelowAnUnreadableParent) {
     run("create /drop x world:anyone:cd");
     writeFile("conf/a", "1");
-    const std::string prediction = run("import -n @/conf /drop/conf", kStatusCannotTell);
+    EXPECT_TRUE(mentions(run("import @/conf /drop/conf", kStatusFailed), "cannot take its parent's ACL"));
+
+    run("import @/conf");
+    const std::string prediction = run("cp -rn --replace-acls /conf /drop/conf", kStatusCannotTell);
     EXPECT_TRUE(mentions(prediction, "unknown: 2"));
     EXPECT_TRUE(mentions(prediction, "Would widen access to /drop/conf"));
     EXPECT_FALSE(mentions(prediction, "fail"));
-    run("import @/conf /drop/conf");
+    run("cp -r --replace-acls /conf /drop/conf");
 }
 
 TEST_F(ShellWrites, OnlyAnImportMentionsTheCountersOfAFolder) {
@@ -189,7 +192,7 @@ TEST(ShellMirror, AFolderFollowsASubtreeThatChangesItsShape) {
                 shell.run("diff /app file:@/conf");
                 shell.run("import @/conf /copy");
                 EXPECT_EQ(shell.values("/copy"), shell.values("/app"));
-                shell.run("deleteall /");
+                shell.run("deleteall / --yes");
             }
             for (const char* file : foreign)
                 EXPECT_TRUE(shell.hasFile(file)) << file;

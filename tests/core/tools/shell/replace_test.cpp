@@ -31,7 +31,8 @@ TEST_F(ShellWrites, ReplaceChangesASecretOnlyIfItIsAskedTo) {
 TEST_F(ShellWrites, SetWorksWithoutPermissionToReadTheOldValue) {
     run("create /app.json {} world:anyone:w");
     EXPECT_EQ(run("set /app.json []"), "");
-    EXPECT_TRUE(mentions(run("set /app.json ["), "Warning: /app.json: The new value is not valid JSON."));
+    EXPECT_TRUE(
+        mentions(run("set /app.json [", kStatusFailed), "/app.json: The new value is not valid JSON."));
 }
 
 TEST_F(ShellWrites, ReplaceKeepsCompressionAndListsWhatItCannotRewrite) {
@@ -97,10 +98,16 @@ TEST_F(ShellWrites, ReplaceKeepsPropertiesInLatin1) {
 TEST_F(ShellWrites, SetAndCreateApplyTheWholeValueCheck) {
     writeFile("conflict", "<<<<<<< HEAD\na=1\n=======\na=2\n>>>>>>> main\n");
     writeFile("gzip", packed("a=1", formats::Packing::Gzip));
-    EXPECT_TRUE(mentions(run("create /app -file @/conflict"), "unresolved merge conflict"));
-    EXPECT_TRUE(mentions(run("set /app -file @/gzip"), "The encoding changes"));
-    EXPECT_TRUE(mentions(run("set /app a=2"), "The encoding changes"));
-    EXPECT_TRUE(mentions(run("set /app ''"), "The new value is empty"));
+
+    const std::pair<std::string, const char*> writes[] = {
+        {"create /app -file @/conflict", "unresolved merge conflict"},
+        {"set /app -file @/gzip", "The encoding changes"},
+        {"set /app a=2", "The encoding changes"},
+        {"set /app ''", "The new value is empty"}};
+    for (const auto& [line, problem] : writes) {
+        EXPECT_TRUE(mentions(run(line, kStatusFailed), problem));
+        run(line + " --no-check");
+    }
 }
 
 TEST_F(ShellWrites, ASlowExpressionSkipsALargeValueAndStopsAtShortOnes) {

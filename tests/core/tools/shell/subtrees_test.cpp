@@ -74,7 +74,8 @@ TEST_F(ShellSubtrees, FindMatchesEscapedValues) {
         EXPECT_EQ(type(std::string("find /app ") + tests).out, "/app/json\n") << tests;
 }
 
-TEST_F(ShellSubtrees, WritingAMaskSucceedsWithAWarning) {
+TEST_F(ShellSubtrees, WritingAMaskThroughZkCliSucceedsWithAWarning) {
+    environment.isZkCli = true;
     const Outcome outcome = type("set /app password=***");
     EXPECT_EQ(outcome.status, kStatusOk);
     EXPECT_EQ(outcome.err, "Warning: /app: Line 1 of the new value has the mask *** in place of a secret.\n");
@@ -141,7 +142,7 @@ TEST_F(ShellSubtrees, CpKeepsAclsAndSkipsEphemerals) {
                            "Would create /backup/app/config/big\n"
                            "Dry run. To create: 4, to overwrite: 0, unchanged: 0, to skip: 0.\n");
     EXPECT_TRUE(client.log.empty());
-    const Outcome copied = type("cp -R /app /backup/");
+    const Outcome copied = type("cp -R --replace-acls /app /backup/");
     EXPECT_EQ(copied.status, kStatusOk);
     EXPECT_TRUE(copied.err.starts_with("Ephemeral znodes skipped: 1.\nWarning: The new ACLs may prevent"));
     EXPECT_EQ(client.znodes["/backup/app/config"].acl, restricted);
@@ -195,7 +196,7 @@ TEST_F(ShellSubtrees, AnUnfinishedCpReportsWhatItWrote) {
         "Created /copy\nCreated: 1, overwritten: 0, unchanged: 0, skipped: 0, failed: 0, remaining: 2.\n");
     stopped = {};
     client.refusals["/copy/config"] = jute::ErrorCode::NoAuth;
-    const auto report = boost::json::parse(type("cp -rf /app /copy --json").out);
+    const auto report = boost::json::parse(type("cp -rf --replace-acls /app /copy --json").out);
     EXPECT_EQ(report.at("skipped").at(0).at("kind"), "unreadable");
     EXPECT_EQ(report.at("failed").at(0).at("path"), "/copy/config/big");
 }
@@ -206,7 +207,7 @@ TEST_F(ShellSubtrees, ExportAndImportRoundTrip) {
         EXPECT_TRUE(type("export /app " + file(name)).out.starts_with("Exported 4 znodes"));
         const std::string target = std::string("/") + name;
         // The fake server has no stats, so the file has no counters.
-        EXPECT_EQ(type("import --no-counters " + file(name) + " " + target).status, kStatusOk);
+        EXPECT_EQ(type("import --replace-acls --no-counters " + file(name) + " " + target).status, kStatusOk);
         EXPECT_EQ(type("diff /app " + target).status, kStatusOk);
     }
     EXPECT_EQ(type("export /app").out, contents("app.txt"));
@@ -369,7 +370,7 @@ TEST_F(ShellSubtrees, WithoutABackgroundThreadNoFileIsUsed) {
 TEST_F(ShellSubtrees, DiffUsesTheStatusesOfDiff) {
     type("export /app " + file("a"));
     const std::string exported = "'file:" + file("a").substr(1);
-    type("cp -r /app /copy");
+    type("cp -r --replace-acls /app /copy");
     put("/copy/config", "host = DB2\nport = 5432");
     put("/copy/new", "");
     const Outcome different = type("diff /app /copy");

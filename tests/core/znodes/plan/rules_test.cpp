@@ -54,7 +54,6 @@ TEST_F(PlanRules, TheUserChoosesBetweenTwoProtectedAcls) {
 TEST_F(PlanRules, ReproducedAclsAreMarkedIfTheyWidenAccess) {
     EXPECT_EQ(rowFor("/prod/old", open, AclRule::Reproduce).widening, Widening::BeyondCurrent);
     EXPECT_EQ(rowFor("/prod/new", open, AclRule::Reproduce).widening, Widening::BeyondParent);
-    EXPECT_EQ(rowFor("/prod/new", {}, AclRule::ReproduceOrOpen).widening, Widening::BeyondParent);
     EXPECT_EQ(rowFor("/prod/new", {}, AclRule::Reproduce).widening, Widening::None);
     EXPECT_EQ(rowFor("/open", staging, AclRule::Reproduce).widening, Widening::None);
 }

@@ -556,7 +556,7 @@ TEST_F(ShellAndWindow, CopyAndImportTheSameTree) {
         const bool overwrites = (seed & 1) != 0, deletes = (seed & 2) != 0, keepsAcls = (seed & 4) != 0,
                    imports = (seed & 8) != 0;
         const std::string flags = std::string(overwrites ? " -f" : "") + (deletes ? " --delete" : "") +
-                                  (keepsAcls ? " --keep-acls" : "");
+                                  (keepsAcls ? " --keep-acls" : " --replace-acls");
         makeTrees(seed);
 
         if (imports) {

@@ -23,7 +23,7 @@ class EveryRoute : public KeyboardWindow {
     struct Output {
         std::string out, err;
     };
-    Output runViv(const std::vector<std::string>& words) {
+    Output runViv(const std::vector<std::string>& words, bool mayRefuse = false) {
         QStringList arguments{QStringLiteral("shell"), QStringLiteral("-server"), fromUtf8(connectString())};
         for (const std::string& word : words)
             arguments += fromUtf8(word);
@@ -33,7 +33,8 @@ class EveryRoute : public KeyboardWindow {
         EXPECT_TRUE(shell.waitForFinished(kPatienceMs));
         Output output{shell.readAllStandardOutput().toStdString(),
                       shell.readAllStandardError().toStdString()};
-        EXPECT_EQ(shell.exitCode(), 0) << output.err;
+        const bool isRefused = mayRefuse && output.err.find("add --no-check") != std::string::npos;
+        EXPECT_EQ(shell.exitCode(), isRefused ? 1 : 0) << output.err;
         return output;
     }
 
@@ -185,9 +186,14 @@ class OneValue : public EveryRoute {
         return confirm != nullptr;
     }
 
-    bool shellWarns(const std::vector<std::string>& words, const std::string& path) {
-        return runViv(words).err.find("Warning: " + path + ": The new value is not valid") !=
-               std::string::npos;
+    // The value is written in any case, with --no-check if the command is refused.
+    bool shellWarns(std::vector<std::string> words, const std::string& path) {
+        if (runViv(words, true).err.find(path + ": The new value is not valid") == std::string::npos)
+            return false;
+
+        words.emplace_back("--no-check");
+        runViv(words);
+        return true;
     }
 };
 

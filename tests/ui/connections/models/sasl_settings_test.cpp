@@ -3,6 +3,7 @@
 #include "ui/connections/models/jaas_import.h"
 #include "ui/connections/models/secrets.h"
 #include "ui/value/models/acl_model.h"
+#include "values/acl_validity.h"
 
 #include <gtest/gtest.h>
 
@@ -155,10 +156,11 @@ TEST_F(SaslSettings, TheAclEditorValidatesNamesAndDetectsALockOut) {
     const std::vector<zk::jute::Id> jo{{"ip", "127.0.0.1"}, {"x509", "CN=jo"}, {"sasl", "jo"}};
     ASSERT_EQ(ownIdentities(jo).size(), 2U);
     EXPECT_EQ(ownIdentities(jo).front().label.toStdString(), "sasl:jo");
-    EXPECT_FALSE(locksOut({{kPermAll, {"sasl", "jo"}}}, jo));
-    EXPECT_FALSE(locksOut({{kPermAll, {"auth", ""}}}, jo));
-    EXPECT_TRUE(locksOut({{kPermAll, {"sasl", "jo@EXAMPLE.COM"}}}, jo));
-    EXPECT_TRUE(locksOut({{kPermAll, {"sasl", "ann"}}, {zk::jute::kPermRead, {"sasl", "jo"}}}, jo));
+    EXPECT_FALSE(zk::values::locksOut({{kPermAll, {"sasl", "jo"}}}, jo));
+    EXPECT_FALSE(zk::values::locksOut({{kPermAll, {"auth", ""}}}, jo));
+    EXPECT_TRUE(zk::values::locksOut({{kPermAll, {"sasl", "jo@EXAMPLE.COM"}}}, jo));
+    EXPECT_TRUE(
+        zk::values::locksOut({{kPermAll, {"sasl", "ann"}}, {zk::jute::kPermRead, {"sasl", "jo"}}}, jo));
 }
 
 } // namespace
