@@ -507,6 +507,13 @@
             <numerusform>%Ln znodes created</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln stored records of changes or unsaved edits cannot be decrypted, because %1. They remain on disk. Unlock or restore the keychain, and try again.</source>
+        <translation>
+            <numerusform>%Ln stored record of a change or of unsaved edits cannot be decrypted, because %1. It remains on disk. Unlock or restore the keychain, and try again.</numerusform>
+            <numerusform>%Ln stored records of changes or unsaved edits cannot be decrypted, because %1. They remain on disk. Unlock or restore the keychain, and try again.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::LabDesk</name>
@@ -1193,6 +1200,13 @@
             <numerusform>Applied %Ln changes.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln secrets are masked.</source>
+        <translation>
+            <numerusform>%Ln secret is masked.</numerusform>
+            <numerusform>%Ln secrets are masked.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::SpaceModel</name>
@@ -1245,6 +1259,16 @@
         <translation>
             <numerusform>%Ln operation</numerusform>
             <numerusform>%Ln operations</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ValueEditor</name>
+    <message numerus="yes">
+        <source>%Ln secrets are masked.</source>
+        <translation>
+            <numerusform>%Ln secret is masked.</numerusform>
+            <numerusform>%Ln secrets are masked.</numerusform>
         </translation>
     </message>
 </context>

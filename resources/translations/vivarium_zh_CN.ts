@@ -8377,10 +8377,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>其 ACL 不允许此操作</translation>
     </message>
     <message>
-        <source>This connection has the chroot %1, so the new znode %1 has the full path %2. If you did not intend that, remove %1 from the destination path, or connect without the chroot.</source>
-        <translation>此连接的 chroot 为 %1，因此新节点 %1 的完整路径是 %2。如果这不是你的本意，请从目标路径中去掉 %1，或不带 chroot 重新连接。</translation>
-    </message>
-    <message>
         <source>Znodes that still have a temporary ACL entry and may lack their value: %1. Repeat the operation to finish them.</source>
         <translation>仍带有临时 ACL 条目且可能还没有值的节点：%1。请再次执行该操作以完成这些节点。</translation>
     </message>
@@ -9205,12 +9201,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>%1 字节</translation>
     </message>
     <message>
-        <source>The totals are incomplete, because %1 {znode|znodes} could not be read.
-</source>
-        <translation>有 %1 个节点无法读取，因此统计不完整。
-</translation>
-    </message>
-    <message>
         <source>The export contains protected data: %1 {value|values} with restricted read access and %2 {ACL|ACLs} with password digests.
 </source>
         <translation>导出内容包含受保护的数据：%1 个限制读取的值，%2 个含密码摘要的 ACL。
@@ -9361,10 +9351,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>此文件不是 Vivarium 导出的子树。它必须包含键“%1”（整数）和“znodes”（列表）。</translation>
     </message>
     <message>
-        <source>&quot;valuesOnly&quot; must be true or false.</source>
-        <translation>“valuesOnly”必须是 true 或 false。</translation>
-    </message>
-    <message>
         <source>this line belongs to the path that is commented out in line %1. Comment out all lines of that znode, or remove the comment.</source>
         <translation>此行属于第 %1 行被注释掉的路径。请注释掉该节点的所有行，或删除该注释。</translation>
     </message>
@@ -9409,10 +9395,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 已存在，但不是文件夹。</translation>
     </message>
     <message>
-        <source>the file system treats its name as equal to another name in the same folder.</source>
-        <translation>文件系统认为其名称与同一文件夹中的另一个名称相同。</translation>
-    </message>
-    <message>
         <source>%1 is a symbolic link.</source>
         <translation>%1 是符号链接。</translation>
     </message>
@@ -9423,18 +9405,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 exists with different contents.</source>
         <translation>%1 已存在且内容不同。</translation>
-    </message>
-    <message>
-        <source>the name %1 is reserved.</source>
-        <translation>%1 是保留名称。</translation>
-    </message>
-    <message>
-        <source>its name is longer than %1 bytes.</source>
-        <translation>其名称超过 %1 字节。</translation>
-    </message>
-    <message>
-        <source>Windows does not allow this file name.</source>
-        <translation>Windows 不允许此文件名。</translation>
     </message>
     <message>
         <source>remove the comma before %1</source>
@@ -9917,10 +9887,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>连接已中断。%1 已按请求更改，但该更改可能来自其他客户端。请先检查再继续。</translation>
     </message>
     <message>
-        <source>Warning: %1 keeps its owner and mode, which let other users read the protected data in it. If that is not intended, restrict the file&apos;s permissions.</source>
-        <translation>警告：%1 保留了原有的所有者和权限，因此其他用户可以读取其中受保护的数据。如果这不是您的本意，请收紧该文件的权限。</translation>
-    </message>
-    <message>
         <source>the connection was lost. The request has not been applied so far, but the previous server may still forward it. Check the znode before you try again.</source>
         <translation>连接已中断。请求目前尚未生效，但之前的服务器仍可能转发它。请先检查节点再重试。</translation>
     </message>
@@ -10037,24 +10003,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 是临时节点。要更改它的值，请使用 set。</translation>
     </message>
     <message>
-        <source>Nothing was written, because the source and the destination have different protected ACLs for %1 new {znode|znodes}, starting with %2. Choose one with --prefer-acl source or --prefer-acl parent.</source>
-        <translation>未写入任何内容，因为有 %1 个新节点（第一个是 %2）的源和目标具有不同的受保护 ACL。请用 --prefer-acl source 或 --prefer-acl parent 选择其一。</translation>
-    </message>
-    <message>
-        <source>To keep the destination&apos;s protection, use --keep-acls. To restrict znodes that have already been written, use setAcl.</source>
-        <translation>要保留目标的保护，请使用 --keep-acls。要限制已写入的节点，请使用 setAcl。</translation>
-    </message>
-    <message>
         <source>Only values are copied, so %1 new {znode gives|znodes give} everyone full access.</source>
         <translation>由于只复制值，%1 个新节点允许所有人完全访问。</translation>
-    </message>
-    <message>
-        <source>This connection has no chroot. Delete %1 top-level {subtree|subtrees}, starting with %2? This cannot be undone.</source>
-        <translation>此连接没有 chroot。要删除 %1 棵顶层子树（第一棵是 %2）吗？此操作无法撤销。</translation>
-    </message>
-    <message>
-        <source>Nothing was written or deleted.</source>
-        <translation>没有写入或删除任何内容。</translation>
     </message>
     <message>
         <source>To overwrite the znodes that differ, use -f.</source>
@@ -10067,14 +10017,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>The command did not finish. Run it again to write the remaining znodes.</source>
         <translation>命令未完成。请再次运行以写入其余节点。</translation>
-    </message>
-    <message>
-        <source>To advance %1 more sequence {counter|counters}, repeat the shell command %3 with --all-counters. This creates and deletes %2 temporary {child|children}, and triggers watches.</source>
-        <translation>要再推进 %1 个顺序计数器，请加上 --all-counters 重新运行 Shell 命令 %3。这会创建并删除 %2 个辅助子节点，并触发监听。</translation>
-    </message>
-    <message>
-        <source>Sequence counters advanced: %1 of %2.</source>
-        <translation>已推进的顺序计数器：%1 个，共 %2 个。</translation>
     </message>
     <message>
         <source>its sequence counter could not be advanced, so the numbers of its sequential children may repeat. Cause: %1</source>
@@ -10141,10 +10083,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>源为空，因此不会删除任何文件。请检查节点路径。</translation>
     </message>
     <message>
-        <source>Git does not store empty folders. To keep their znodes, add a file named .gitkeep to: %1</source>
-        <translation>Git 不保存空文件夹。要保留对应的节点，请在以下文件夹中添加名为 .gitkeep 的文件：%1</translation>
-    </message>
-    <message>
         <source>the export could not read it.</source>
         <translation>导出时无法读取它。</translation>
     </message>
@@ -10171,10 +10109,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>An undo cannot restore %1 sequence {counter|counters}, because of the limit of %2 steps: %3. The numbers of sequential znodes there would repeat.</source>
         <translation>由于 %2 步的上限，撤销无法恢复 %1 个顺序计数器：%3。那里的顺序节点序号将会重复。</translation>
-    </message>
-    <message>
-        <source>%1 sequence {counter|counters} cannot be advanced far enough, because of an ACL or the limit of %2 steps: %3. The numbers of sequential znodes there may repeat. To keep all counters, copy the servers&apos; data directory instead.</source>
-        <translation>由于 ACL 或 %2 步的上限，有 %1 个顺序计数器无法推进到位：%3。那里的顺序节点序号可能重复。要保留所有计数器，请改为复制服务器的数据目录。</translation>
     </message>
     <message>
         <source>it is reserved for ZooKeeper</source>
@@ -10263,10 +10197,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 would have %2 bytes, but its hard quota is %3. If the servers enforce quotas, some writes will fail, and others may exceed the quota. Raise the quota first.</source>
         <translation>%1 将有 %2 字节，但其硬配额为 %3。如果服务器强制执行配额，部分写入会失败，其他写入可能超出配额。请先提高配额。</translation>
-    </message>
-    <message>
-        <source>%2 {znode gets|znodes get} a temporary ACL entry (%1, without read permission) until the writes are complete.</source>
-        <translation>在写入完成之前，%2 个节点会带有一个临时 ACL 条目（%1，不含读权限）。</translation>
     </message>
     <message>
         <source>This connection will not be able to read %1 {znode|znodes} afterwards, because of {its|their} new ACL.</source>
@@ -10925,10 +10855,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>下载文件夹时跳过了它。</translation>
     </message>
     <message>
-        <source>%1 is damaged or is from a newer version of Vivarium. It lists the znodes that a download skipped. Download the folder again, or repair or delete this file.</source>
-        <translation>%1 已损坏或来自更新版本的 Vivarium。它列出了下载时跳过的节点。请重新下载文件夹，或者修复或删除此文件。</translation>
-    </message>
-    <message>
         <source>It was skipped when the file or folder was written or read.</source>
         <translation>写入或读取该文件或文件夹时跳过了它。</translation>
     </message>
@@ -11141,10 +11067,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>警告：在此期间有 %1 个节点以其他 ACL 创建，第一个是 %2。要更改所有 ACL，请再次运行该命令。</translation>
     </message>
     <message>
-        <source>To advance %1 sequence {counter|counters}, %2 temporary children were created and deleted. If the names are not sequence numbers, use --no-counters next time.</source>
-        <translation>为推进 %1 个顺序计数器，已创建并删除 %2 个临时子节点。如果这些名称不是序号，下次请使用 --no-counters。</translation>
-    </message>
-    <message>
         <source>it is kept, because the subtree is empty.</source>
         <translation>子树为空，因此保留。</translation>
     </message>
@@ -11167,10 +11089,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>its file may have local edits, which overwriting would destroy</source>
         <translation>其文件可能有本地修改，覆盖后将会丢失</translation>
-    </message>
-    <message>
-        <source>the value is protected, but other users can read its file</source>
-        <translation>该值受保护，但其他用户可以读取它的文件</translation>
     </message>
     <message>
         <source>the ACL of an ancestor cannot be read</source>
@@ -11729,14 +11647,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>找到 %1 次删除。</translation>
     </message>
     <message>
-        <source>The logs have gaps or unreadable parts, which were not searched.</source>
-        <translation>日志中有缺口或无法读取的部分，这些部分未被搜索。</translation>
-    </message>
-    <message>
-        <source>Search the directory of another member.</source>
-        <translation>请搜索其他成员的目录。</translation>
-    </message>
-    <message>
         <source>The logs begin at %1.</source>
         <translation>日志从 %1 开始。</translation>
     </message>
@@ -11935,10 +11845,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>It is still a voter, and writes may depend on it.</source>
         <translation>它仍是投票成员，写入可能依赖于它。</translation>
-    </message>
-    <message>
-        <source>Warning: The digest ACL seems to contain a password instead of its hash. That exposes the password, and grants no access. Use addauth and the ACL auth::cdrwa instead.</source>
-        <translation>警告：digest ACL 中似乎是密码而不是其哈希值。这样会泄露密码，而且不会授予任何访问权限。请改用 addauth 和 ACL auth::cdrwa。</translation>
     </message>
     <message>
         <source>The current value is compressed or encoded, but the new one is plain text.</source>
@@ -12685,10 +12591,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>最近 %2 内至少发生了 %1 次选举。每次选举都会断开所有客户端。</translation>
     </message>
     <message>
-        <source>the parent may have been protected since, and this connection cannot read its complete ACL. Authenticate as a user with the admin permission, or create the znode with an ACL that you choose.</source>
-        <translation>父节点此后可能已受保护，而此连接无法读取它的完整 ACL。请以具有管理权限的用户身份认证，或在创建节点时自行选择 ACL。</translation>
-    </message>
-    <message>
         <source>its ACL and the parent&apos;s current ACL admit different readers. Create the znode again, and check its ACL in the dialog.</source>
         <translation>它的 ACL 与父节点当前的 ACL 允许不同的用户读取。请重新创建该节点，并在对话框中核对其 ACL。</translation>
     </message>
@@ -12821,10 +12723,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 不是单台服务器的目录。请选择它的一个子目录，例如：%2。</translation>
     </message>
     <message>
-        <source>This is normal for a repaired copy, and for a server that has not logged a write since a resynchronisation. Otherwise open the server&apos;s zoo.cfg, or specify its dataLogDir as the log directory (--log-dir on the command line).</source>
-        <translation>对于修复后的副本，以及重新同步后尚未记录写入的服务器，这是正常的。否则请打开服务器的 zoo.cfg，或把它的 dataLogDir 指定为日志目录（命令行中为 --log-dir）。</translation>
-    </message>
-    <message>
         <source>The logs do not cover the whole period from zxid %1 to zxid %2, so later changes are not marked.</source>
         <translation>日志没有完整涵盖从 zxid %1 到 zxid %2 的时段，因此不标记之后的更改。</translation>
     </message>
@@ -12843,6 +12741,276 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Server %1 already uses this client address. Choose another host or client port.</source>
         <translation>服务器 %1 已在使用此客户端地址。请选择其他主机或客户端端口。</translation>
+    </message>
+    <message>
+        <source>Check again in a few seconds, and make sure that these servers allow the command srvr.</source>
+        <translation>请过几秒再检查，并确认这些服务器允许 srvr 命令。</translation>
+    </message>
+    <message>
+        <source>Open the server&apos;s zoo.cfg, or specify its dataLogDir as the log directory (--log-dir on the command line). If the server has not logged a write yet, open only its newest snapshot.</source>
+        <translation>请打开服务器的 zoo.cfg，或把它的 dataLogDir 指定为日志目录（命令行中用 --log-dir）。如果服务器尚未记录任何写入，请只打开它最新的快照。</translation>
+    </message>
+    <message>
+        <source>The server had written zxid %1, but the files end before it.</source>
+        <translation>服务器已写入 zxid %1，但文件在此之前就结束了。</translation>
+    </message>
+    <message>
+        <source>Use the directory of another member, or a backup.</source>
+        <translation>请使用其他成员的目录或备份。</translation>
+    </message>
+    <message>
+        <source>The logs have gaps or unreadable parts.</source>
+        <translation>日志有缺口或无法读取的部分。</translation>
+    </message>
+    <message>
+        <source>Add the older logs from a backup, or choose a later start.</source>
+        <translation>请从备份中补上更早的日志，或选择更晚的起点。</translation>
+    </message>
+    <message>
+        <source>The logs are complete.</source>
+        <translation>日志是完整的。</translation>
+    </message>
+    <message>
+        <source>The logs are incomplete.</source>
+        <translation>日志不完整。</translation>
+    </message>
+    <message>
+        <source>Choose another point in time, or use a directory with all snapshots and logs.</source>
+        <translation>请选择其他时间点，或使用包含全部快照和日志的目录。</translation>
+    </message>
+    <message>
+        <source>This past state is exact.</source>
+        <translation>这个历史状态是精确的。</translation>
+    </message>
+    <message>
+        <source>This past state is not exact.</source>
+        <translation>这个历史状态不精确。</translation>
+    </message>
+    <message>
+        <source>the files do not contain its value or its ACL.</source>
+        <translation>文件中没有它的值或 ACL。</translation>
+    </message>
+    <message>
+        <source>some of its descendants may be missing or out of date.</source>
+        <translation>它的部分后代节点可能缺失或已过时。</translation>
+    </message>
+    <message>
+        <source>The files contain no transactions.</source>
+        <translation>文件中没有事务。</translation>
+    </message>
+    <message>
+        <source>The new ACL of %1 does not give this session the admin permission, so you could not change or undo it.</source>
+        <translation>%1 的新 ACL 没有授予此会话管理权限，之后您将无法更改或撤销它。</translation>
+    </message>
+    <message>
+        <source>The server did not report this session&apos;s identities, so the new ACL of %1 may prevent you from changing or undoing it.</source>
+        <translation>服务器没有报告此会话的身份，因此 %1 的新 ACL 可能使您无法更改或撤销它。</translation>
+    </message>
+    <message>
+        <source>Warning: %1</source>
+        <translation>警告：%1</translation>
+    </message>
+    <message>
+        <source>%1
+Nothing was changed. To proceed anyway, add --%2.</source>
+        <translation>%1
+未做任何更改。如果仍要继续，请加上 --%2。</translation>
+    </message>
+    <message>
+        <source>Nothing was changed.</source>
+        <translation>未做任何更改。</translation>
+    </message>
+    <message>
+        <source>--replace-acls cannot be combined with %1.</source>
+        <translation>--replace-acls 不能与 %1 同时使用。</translation>
+    </message>
+    <message>
+        <source>The znode was not created: %1</source>
+        <translation>未创建节点：%1</translation>
+    </message>
+    <message>
+        <source>The totals are complete.</source>
+        <translation>总计是完整的。</translation>
+    </message>
+    <message>
+        <source>The totals are incomplete.</source>
+        <translation>总计不完整。</translation>
+    </message>
+    <message>
+        <source>%1 {znode|znodes} could not be read.</source>
+        <translation>有 %1 个节点无法读取。</translation>
+    </message>
+    <message>
+        <source>If an ACL denies access, authenticate and try again.</source>
+        <translation>如果是 ACL 拒绝访问，请认证后重试。</translation>
+    </message>
+    <message>
+        <source>--replace-acls cannot be combined with --keep-acls.</source>
+        <translation>--replace-acls 不能与 --keep-acls 同时使用。</translation>
+    </message>
+    <message>
+        <source>The new ACL widens access to %1 {descendant|descendants} with a stricter ACL than the subtree&apos;s root, starting with %2. To skip {it|them}, add --keep-acls.</source>
+        <translation>有 %1 个后代节点的 ACL 比子树的根节点更严格，新 ACL 会放宽其访问权限，第一个是 %2。要跳过这些节点，请加上 --keep-acls。</translation>
+    </message>
+    <message>
+        <source>&quot;deleteall /&quot; deletes every znode of this ensemble, which cannot be undone.</source>
+        <translation>“deleteall /”会删除此集群的所有节点，且无法撤销。</translation>
+    </message>
+    <message>
+        <source>&quot;deleteall /&quot; deletes every znode below the chroot %1, which cannot be undone.</source>
+        <translation>“deleteall /”会删除 chroot %1 之下的所有节点，且无法撤销。</translation>
+    </message>
+    <message>
+        <source>--keep-acls and --replace-acls require -R.</source>
+        <translation>--keep-acls 和 --replace-acls 需要与 -R 一起使用。</translation>
+    </message>
+    <message>
+        <source>The summary is complete.</source>
+        <translation>摘要是完整的。</translation>
+    </message>
+    <message>
+        <source>The summary is incomplete.</source>
+        <translation>摘要不完整。</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because the source and the destination have different protected ACLs for %1 new {znode|znodes}, starting with %2. Choose one with --prefer-acl source or --prefer-acl parent, or use --replace-acls.</source>
+        <translation>未写入任何内容，因为对于 %1 个新节点（第一个是 %2），源和目标有不同的受保护 ACL。请用 --prefer-acl source 或 --prefer-acl parent 选择其一，或使用 --replace-acls。</translation>
+    </message>
+    <message>
+        <source>This connection has no chroot, so --delete deletes %1 top-level {subtree|subtrees}, starting with %2. This cannot be undone.</source>
+        <translation>此连接没有 chroot，因此 --delete 会删除 %1 个顶层子树，第一个是 %2。此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>%1 In total, %2 values fail the check. To list them, use -n.</source>
+        <translation>%1共有 %2 个值未通过检查。要列出它们，请使用 -n。</translation>
+    </message>
+    <message>
+        <source>The source&apos;s ACL is not copied to %1 {znode|znodes}, starting with %2. To accept the destination&apos;s ACLs, add --keep-acls. To copy the source&apos;s, add --replace-acls.</source>
+        <translation>源的 ACL 不会复制到 %1 个节点，第一个是 %2。要接受目标的 ACL，请加上 --keep-acls。要复制源的 ACL，请加上 --replace-acls。</translation>
+    </message>
+    <message>
+        <source>Some values fail the check, so this command needs --no-check.</source>
+        <translation>部分值未通过检查，因此该命令需要 --no-check。</translation>
+    </message>
+    <message>
+        <source>In a new session, first run: addauth digest %1</source>
+        <translation>如果使用新的会话，请先运行：addauth digest %1</translation>
+    </message>
+    <message>
+        <source>If the empty znodes are not containers, use --all-counters.</source>
+        <translation>如果这些空节点不是容器节点，请使用 --all-counters。</translation>
+    </message>
+    <message>
+        <source>If no application depends on the sequence numbers, use --no-counters.</source>
+        <translation>如果没有应用依赖这些序号，请使用 --no-counters。</translation>
+    </message>
+    <message>
+        <source>%1 is damaged or is from a newer version of Vivarium. Repair this file, or delete it and download the folder again.</source>
+        <translation>%1 已损坏，或来自较新版本的 Vivarium。请修复该文件，或删除它并重新下载文件夹。</translation>
+    </message>
+    <message>
+        <source>%1 has two files for the znode %2. Delete one of them; %3 lists the other.</source>
+        <translation>%1 中有两个文件对应节点 %2。请删除其中一个；另一个列在 %3 中。</translation>
+    </message>
+    <message>
+        <source>%1 lacks the name of its znode. Download the folder again.</source>
+        <translation>%1 中缺少其节点的名称。请重新下载文件夹。</translation>
+    </message>
+    <message>
+        <source>The source was exported from %1, which is outside this connection&apos;s chroot %2. Name a destination path, such as &quot;%3&quot;, or connect without the chroot.</source>
+        <translation>源是从 %1 导出的，该路径在此连接的 chroot %2 之外。请指定目标路径（如“%3”），或不带 chroot 连接。</translation>
+    </message>
+    <message>
+        <source>&quot;/&quot; (in the shell, &quot;/.&quot;)</source>
+        <translation>“/”（在 Shell 中为“/.”）</translation>
+    </message>
+    <message>
+        <source>The source does not record its chroot, and its path %1 starts with this connection&apos;s chroot. Name the destination path: %2 if that is a full path, or else &quot;%1&quot;.</source>
+        <translation>源没有记录 chroot，而其路径 %1 以此连接的 chroot 开头。请指定目标路径：如果它是完整路径，请用 %2，否则用“%1”。</translation>
+    </message>
+    <message>
+        <source>The source was exported with the chroot %1, but this connection has the chroot %2. To restore the znodes at their original location, name the destination path %3.</source>
+        <translation>源导出时的 chroot 是 %1，而此连接的 chroot 是 %2。要把节点恢复到原位置，请指定目标路径 %3。</translation>
+    </message>
+    <message>
+        <source>&quot;chroot&quot; must be one valid path. Use / if there is no chroot.</source>
+        <translation>“chroot”必须是一个有效的路径。没有 chroot 时请用 /。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; must be true or false.</source>
+        <translation>“%1”必须是 true 或 false。</translation>
+    </message>
+    <message>
+        <source>the export is incomplete, so it can be written only to a new file</source>
+        <translation>导出不完整，因此只能写入新文件</translation>
+    </message>
+    <message>
+        <source>the znode has never had a child. If it is a container, advancing its counter would make the server delete it.</source>
+        <translation>该节点从未有过子节点。如果它是容器节点，推进计数器会使服务器删除它。</translation>
+    </message>
+    <message>
+        <source>this connection may not create and delete children there.</source>
+        <translation>此连接无权在该处创建和删除子节点。</translation>
+    </message>
+    <message>
+        <source>it would take more than %1 steps. To keep all counters, copy the servers&apos; data directory instead.</source>
+        <translation>所需步数超过 %1。要保留所有计数器，请改为复制服务器的数据目录。</translation>
+    </message>
+    <message>
+        <source>a new znode takes its parent&apos;s ACL, but this connection cannot read all of that ACL. Authenticate as a user with the admin permission, or create each missing znode with an ACL that you choose.</source>
+        <translation>新节点采用父节点的 ACL，但此连接无法完整读取该 ACL。请以具有管理权限的用户身份认证，或用您选择的 ACL 逐个创建缺少的节点。</translation>
+    </message>
+    <message>
+        <source>The source is incomplete, so no znodes are deleted. Use a complete export.</source>
+        <translation>来源不完整，因此不会删除任何节点。请使用完整的导出文件。</translation>
+    </message>
+    <message>
+        <source>%1 {znode gets|znodes get} a temporary ACL entry for this connection until the writes are complete.</source>
+        <translation>在写入完成之前，%1 个节点会带有一个授权给此连接的临时 ACL 条目。</translation>
+    </message>
+    <message>
+        <source>%1 sequence {counter is|counters are} lower than on the other side, starting with that of %2. The numbers of sequential znodes there may repeat.</source>
+        <translation>%1 个顺序计数器比另一侧的小，第一个属于 %2。其中顺序节点的序号可能重复。</translation>
+    </message>
+    <message>
+        <source>%1 sequence {counter is|counters are} lower in the first subtree, or in the file.</source>
+        <translation>%1 个顺序计数器在第一棵子树或文件中较小。</translation>
+    </message>
+    <message>
+        <source>OpenSSL could not encrypt the data. Check its configuration.</source>
+        <translation>OpenSSL 无法加密数据。请检查它的配置。</translation>
+    </message>
+    <message>
+        <source>the encryption key is not available</source>
+        <translation>加密密钥不可用</translation>
+    </message>
+    <message>
+        <source>The digest entry of %1 seems to contain a password instead of its hash, which exposes the password and grants no access. Authenticate as that user, and use the ACL auth::cdrwa.</source>
+        <translation>%1 的 digest 条目似乎包含密码而不是其哈希，这会泄露密码，且不授予任何访问权限。请以该用户身份认证，并使用 ACL auth::cdrwa。</translation>
+    </message>
+    <message>
+        <source>The digest entry of %1 has x in place of its hash, which grants no access. The server shows the hash only to users with the admin permission.</source>
+        <translation>%1 的 digest 条目用 x 代替了哈希，不授予任何访问权限。服务器只向具有管理权限的用户显示哈希。</translation>
+    </message>
+    <message>
+        <source>This session has several passwords for one user, and the auth scheme grants access to all of them. Use a new session, or name the user in a digest entry.</source>
+        <translation>此会话中同一用户有多个密码，auth 方案会向所有这些密码授予访问权限。请使用新会话，或在 digest 条目中指定用户。</translation>
+    </message>
+    <message>
+        <source>the replacement would unmask or alter a secret.</source>
+        <translation>替换会暴露或改动敏感信息。</translation>
+    </message>
+    <message>
+        <source>%1 {match is|matches are} left unchanged to protect secrets.</source>
+        <translation>为保护敏感信息，%1 个匹配项保持不变。</translation>
+    </message>
+    <message>
+        <source>To replace text in secrets too, add --secrets.</source>
+        <translation>要同时替换敏感信息中的文本，请添加 --secrets。</translation>
     </message>
 </context>
 <context>
@@ -14608,6 +14776,14 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>Expand the subtree</source>
         <translation>展开子树</translation>
+    </message>
+    <message>
+        <source>The SSH host has changed. Saving deletes any SSH password or passphrase that this connection has stored for %1.</source>
+        <translation>SSH 主机已更改。保存后，此连接为 %1 保存的 SSH 密码或私钥口令将被删除。</translation>
+    </message>
+    <message>
+        <source>The SSH user or port has changed. If this connection has an imported SSH password, saving deletes it.</source>
+        <translation>SSH 用户或端口已更改。如果此连接有导入的 SSH 密码，保存后它将被删除。</translation>
     </message>
 </context>
 <context>
@@ -19669,12 +19845,6 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <translation>创建</translation>
     </message>
     <message>
-        <source>
-Missing parents are created as persistent znodes with this ACL.</source>
-        <translation>
-缺少的父节点会创建为持久节点，并使用此 ACL。</translation>
-    </message>
-    <message>
         <source>Same as the parent</source>
         <translation>与父节点相同</translation>
     </message>
@@ -19769,6 +19939,12 @@ Missing parents are created as persistent znodes with this ACL.</source>
     <message>
         <source>Creating…</source>
         <translation>正在创建…</translation>
+    </message>
+    <message>
+        <source>
+Missing parents are persistent, and take their own parent&apos;s ACL.</source>
+        <translation>
+缺少的父节点是持久节点，并采用其上级节点的 ACL。</translation>
     </message>
 </context>
 <context>
@@ -20328,6 +20504,10 @@ What to do: %2</source>
         <source>Edit</source>
         <translation>编辑</translation>
     </message>
+    <message>
+        <source>Unsaved edits of secrets and protected values would not survive a crash. They cannot be encrypted, because %1.</source>
+        <translation>对敏感信息和受保护的值的未保存编辑会在崩溃时丢失。无法加密它们，因为%1。</translation>
+    </message>
 </context>
 <context>
     <name>viv::EmptyLabBar</name>
@@ -20342,6 +20522,21 @@ What to do: %2</source>
     <message>
         <source>This lab is empty.</source>
         <translation>此实验集群为空。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::EncryptionKeys</name>
+    <message>
+        <source>this system has no keychain service</source>
+        <translation>此系统没有钥匙串服务</translation>
+    </message>
+    <message>
+        <source>the keychain is locked or does not have the key</source>
+        <translation>钥匙串已锁定或没有该密钥</translation>
+    </message>
+    <message>
+        <source>the keychain did not store the key</source>
+        <translation>钥匙串没有保存密钥</translation>
     </message>
 </context>
 <context>
@@ -21499,6 +21694,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>The result is unknown, because the server may still apply the change. The console keeps checking until the previous session has expired.</source>
         <translation>结果未知，因为服务器仍可能应用此更改。控制台会持续检查，直到上一个会话过期。</translation>
     </message>
+    <message>
+        <source>Znodes known to have changed: %1. Others may have changed too, and cannot be rolled back, because secrets and protected values could not be logged without a keychain.</source>
+        <translation>已知已更改的节点：%1。其他节点也可能已更改且无法回滚，因为没有钥匙串时无法记录敏感信息和受保护的值。</translation>
+    </message>
 </context>
 <context>
     <name>viv::Journal</name>
@@ -21805,6 +22004,16 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>%1 (unconfirmed: %2)</source>
         <translation>%1（未确认：%2）</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln stored records of changes or unsaved edits cannot be decrypted, because %1. They remain on disk. Unlock or restore the keychain, and try again.</source>
+        <translation>
+            <numerusform>有 %Ln 条更改或未保存编辑的记录无法解密，因为%1。它们仍保留在磁盘上。请解锁或恢复钥匙串，然后重试。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Changes to secrets and protected values can be undone only until this connection is closed. They cannot be encrypted, because %1.</source>
+        <translation>对敏感信息和受保护的值所做的更改只能在关闭此连接之前撤销。无法加密它们，因为%1。</translation>
     </message>
 </context>
 <context>
@@ -26262,6 +26471,10 @@ You see a preview before anything is written.</source>
         <source>Show the &amp;earlier tree</source>
         <translation>显示更早的节点树(&amp;E)</translation>
     </message>
+    <message>
+        <source>&amp;Show preview anyway</source>
+        <translation>仍然显示预览(&amp;S)</translation>
+    </message>
 </context>
 <context>
     <name>viv::Review</name>
@@ -26380,10 +26593,6 @@ You see a preview before anything is written.</source>
     <message>
         <source>Advance se&amp;quence counters</source>
         <translation>推进顺序计数器(&amp;Q)</translation>
-    </message>
-    <message>
-        <source>Advance all counters completel&amp;y (%1 writes)</source>
-        <translation>完整推进所有计数器，需写入 %1 次(&amp;Y)</translation>
     </message>
     <message>
         <source>&amp;Keep a copy for undo (uses %1 of memory)</source>
@@ -26628,10 +26837,6 @@ You see a preview before anything is written.</source>
         <translation>撤销历史的上限为 %1，此操作过大，无法撤销。继续之前，请备份需要的数据。</translation>
     </message>
     <message>
-        <source>You can undo this.</source>
-        <translation>此操作可以撤销。</translation>
-    </message>
-    <message>
         <source>An undo may be incomplete.</source>
         <translation>可能无法完全撤销。</translation>
     </message>
@@ -26662,10 +26867,6 @@ You see a preview before anything is written.</source>
     <message>
         <source>The connection was lost. The operation resumes after reconnecting.</source>
         <translation>连接已断开。重新连接后操作将继续。</translation>
-    </message>
-    <message>
-        <source>Advancing the sequence counters…</source>
-        <translation>正在推进顺序计数器…</translation>
     </message>
     <message>
         <source>The operation was stopped, because the session ended.</source>
@@ -27101,6 +27302,26 @@ You see a preview before anything is written.</source>
         <source>Confirmed changes: %1 of %2. The server may have applied more.</source>
         <translation>已确认的更改：%1 项，共 %2 项。服务器可能已应用更多更改。</translation>
     </message>
+    <message>
+        <source>The source will not be deleted, because a sequence counter cannot be copied.</source>
+        <translation>由于有顺序计数器无法复制，源不会被删除。</translation>
+    </message>
+    <message>
+        <source>Reveal &amp;secrets</source>
+        <translation>显示敏感信息(&amp;S)</translation>
+    </message>
+    <message>
+        <source>To replace text in secrets too, select “Reveal secrets”.</source>
+        <translation>要同时替换敏感信息中的文本，请勾选“显示敏感信息”。</translation>
+    </message>
+    <message>
+        <source>Also advance those of existing empt&amp;y znodes</source>
+        <translation>同时推进已有空节点的计数器(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Advancing the sequence counters: %1%.</source>
+        <translation>正在推进顺序计数器：%1%。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewDialog</name>
@@ -27143,10 +27364,6 @@ You see a preview before anything is written.</source>
     <message>
         <source>From %1</source>
         <translation>来自 %1</translation>
-    </message>
-    <message>
-        <source>Use the source&apos;s ACLs, or else open ones</source>
-        <translation>使用源的 ACL，没有则完全开放</translation>
     </message>
     <message>
         <source>&amp;Copy the report</source>
@@ -28703,24 +28920,16 @@ Double-click for details</source>
         <translation>结果未知。重新连接后将进行核对；如果更改已生效，它会出现在“更改”面板中。</translation>
     </message>
     <message>
-        <source>Nothing was written, because the value contains the mask *** in place of a secret. Enter the command again to write it.</source>
-        <translation>值中敏感信息的位置上是掩码 ***，因此没有写入。再次输入该命令即可写入。</translation>
-    </message>
-    <message>
-        <source>Nothing was written, because this ACL may prevent you from changing or undoing it. Enter the command again to apply it.</source>
-        <translation>未写入任何内容，因为此 ACL 可能使你无法再修改或撤销它。再次输入该命令即可应用。</translation>
-    </message>
-    <message>
-        <source>Nothing was written, because the digest ACL seems to contain a password instead of its hash. Enter the command again to apply it.</source>
-        <translation>未写入任何内容，因为 digest ACL 中似乎是密码而不是其哈希值。再次输入该命令即可应用。</translation>
-    </message>
-    <message>
         <source>Nothing was written.</source>
         <translation>未写入任何内容。</translation>
     </message>
     <message>
         <source>The session that held this shell&apos;s watches expired. Set them again.</source>
         <translation>保存此 Shell 监听的会话已过期。请重新设置监听。</translation>
+    </message>
+    <message>
+        <source>Nothing was written. %1 Enter the command again to proceed anyway.</source>
+        <translation>未写入任何内容。%1如果仍要继续，请再次输入该命令。</translation>
     </message>
 </context>
 <context>
@@ -28818,6 +29027,16 @@ Double-click for details</source>
     <message>
         <source>The remaining pasted lines follow your next command. Press Up to repeat the last one, or Esc to discard them.</source>
         <translation>其余粘贴的行将排在下一条命令之后。按上方向键可重复上一条命令，按 Esc 可丢弃这些行。</translation>
+    </message>
+    <message>
+        <source>Reveal secrets</source>
+        <translation>显示敏感信息</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln secrets are masked.</source>
+        <translation>
+            <numerusform>已遮盖 %Ln 项敏感信息。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -29465,6 +29684,10 @@ A scan sends one read request per znode. It does not read values or change anyth
         <source>Open previous settings…</source>
         <translation>打开原设置…</translation>
     </message>
+    <message>
+        <source>Try again</source>
+        <translation>重试</translation>
+    </message>
 </context>
 <context>
     <name>viv::SuccessMessage</name>
@@ -30036,6 +30259,10 @@ An address appears if Operate has recorded the session.</source>
         <source>Export the listed transactions</source>
         <translation>导出列出的事务</translation>
     </message>
+    <message>
+        <source>&amp;Export the incomplete list</source>
+        <translation>导出不完整的列表(&amp;E)</translation>
+    </message>
 </context>
 <context>
     <name>viv::TransactionTable</name>
@@ -30277,6 +30504,21 @@ An address appears if Operate has recorded the session.</source>
     </message>
 </context>
 <context>
+    <name>viv::UndoLifetime</name>
+    <message>
+        <source>You can undo this. Without a keychain, secrets and protected values can be restored only until the connection is closed.</source>
+        <translation>此操作可以撤销。由于没有钥匙串，敏感信息和受保护的值只能在关闭连接之前恢复。</translation>
+    </message>
+    <message>
+        <source>You can undo this.</source>
+        <translation>此操作可以撤销。</translation>
+    </message>
+    <message>
+        <source>You can undo this while the connection is open.</source>
+        <translation>连接打开期间，此操作可以撤销。</translation>
+    </message>
+</context>
+<context>
     <name>viv::UnknownWritesBar</name>
     <message>
         <source>Dismiss warning</source>
@@ -30434,14 +30676,6 @@ An address appears if Operate has recorded the session.</source>
         <translation>这些字节包含敏感信息，因此已隐藏。</translation>
     </message>
     <message>
-        <source>Secrets are masked.</source>
-        <translation>敏感信息已遮盖。</translation>
-    </message>
-    <message>
-        <source>Reveal them to edit the value.</source>
-        <translation>显示后才能编辑该值。</translation>
-    </message>
-    <message>
         <source>Value</source>
         <translation>值</translation>
     </message>
@@ -30460,6 +30694,16 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>Base&amp;64</source>
         <translation>Base&amp;64</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln secrets are masked.</source>
+        <translation>
+            <numerusform>已遮盖 %Ln 项敏感信息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>To edit the value, click “Reveal secrets”.</source>
+        <translation>要编辑该值，请单击“显示敏感信息”。</translation>
     </message>
 </context>
 <context>
