@@ -32,9 +32,6 @@ Result<WriteCommand> replacementCommand(const Task& task, subtrees::SubtreeConte
     write.search = std::move(replacement->verdict);
     write.source.omissions = write.request.omissions;
 
-    for (const Verdict::Omission& omission : write.search->omissions())
-        if (omission.id == values::kSecretsOmission) write.request.warnings.push_back(omission.remedy);
-
     // The console's review lists the omissions itself.
     const bool printsOmissions = !task.environment.console || task.command.has("n");
     for (const auto& [path, reason, expected] : write.source.omissions) {

@@ -73,7 +73,7 @@ std::vector<Review::Option> ReplaceReview::options() {
     add("wholeWord", Review::tr("Whole wor&d"), pattern_.matchesWholeWord, true);
     add("regex", Review::tr("Rege&x"), pattern_.isRegex, true);
 
-    add("revealSecrets", Review::tr("Reveal &secrets"), revealsSecrets_, true);
+    add("revealSecrets", Review::tr("Reveal and replace &secrets"), revealsSecrets_, true);
     all.back().isOffered = revealsSecrets_ || verdict_.hasOmission(zk::values::kSecretsOmission);
     return all;
 }
@@ -82,7 +82,7 @@ QStringList ReplaceReview::notes() const {
     QStringList lines;
     if (warning().isEmpty()) lines += fromCore(verdict_.summary());
     if (verdict_.hasOmission(zk::values::kSecretsOmission))
-        lines += Review::tr("To replace text in secrets too, select “Reveal secrets”.");
+        lines += Review::tr("To replace text in secrets too, select “Reveal and replace secrets”.");
     if (canRetry()) lines += Review::tr("To replace the text in the current values, click Retry.");
     return lines;
 }

@@ -12,6 +12,7 @@
 #include "ui/shell/views/transcript.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/transfer.h"
+#include "values/replacement.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -341,6 +342,8 @@ void ShellPanel::previewWrite(const std::shared_ptr<zk::shell::WriteCommand>& wr
 
     if (command.has("delete")) request.notes += fromCore(write->request.extrasProblem);
     if (write->search) request.notes += fromCore(write->search->summary());
+    if (write->search && write->search->hasOmission(zk::values::kSecretsOmission))
+        request.notes += fromCore(write->search->remedy());
     request.produce = [write](auto& client, auto options, auto done) {
         plan::planWrite(client, write->request, std::move(options), std::move(done));
     };

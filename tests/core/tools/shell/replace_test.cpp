@@ -16,16 +16,16 @@ TEST_F(ShellWrites, ADryRunOfReplacePrintsTheChangedLinesWithoutSecrets) {
 }
 
 TEST_F(ShellWrites, ReplaceChangesASecretOnlyIfItIsAskedTo) {
-    run("create /app mysql://shop:shop1@db/shop");
+    run("create /app db?user=shop&password=shop1");
     run("create /app/password shop2");
 
-    const std::string output = run("replace /app shop store");
+    const std::string output = run("replace /app shop store", kStatusCannotTell);
     EXPECT_TRUE(mentions(output, "2 matches are left unchanged to protect secrets."));
     EXPECT_TRUE(mentions(output, "add --secrets"));
-    EXPECT_EQ(values("/app"), (Values{{"", "mysql://store:shop1@db/store"}, {"/password", "shop2"}}));
+    EXPECT_EQ(values("/app"), (Values{{"", "db?user=store&password=shop1"}, {"/password", "shop2"}}));
 
     run("replace --secrets /app shop store");
-    EXPECT_EQ(values("/app"), (Values{{"", "mysql://store:store1@db/store"}, {"/password", "store2"}}));
+    EXPECT_EQ(values("/app"), (Values{{"", "db?user=store&password=store1"}, {"/password", "store2"}}));
 }
 
 TEST_F(ShellWrites, SetWorksWithoutPermissionToReadTheOldValue) {
