@@ -11,6 +11,7 @@
 #include "shell/write_command.h"
 #include "subtrees/sequence_counter.h"
 #include "tree/path.h"
+#include "values/replacement.h"
 
 #include <boost/json/array.hpp>
 #include <fmt/format.h>
@@ -267,6 +268,8 @@ class WriteReport {
         std::ranges::copy(plan_.summary.warnings, std::back_inserter(lines));
         addCounterNotes(lines);
         if (write_.search && !write_.search->omissions().empty()) lines.push_back(write_.search->summary());
+        if (write_.search && write_.search->hasOmission(values::kSecretsOmission))
+            lines.push_back(write_.search->remedy());
         if (needsForce_) lines.push_back(Core::tr("To overwrite the znodes that differ, use -f."));
         if (!isUnfinished) return lines;
 
