@@ -81,6 +81,16 @@ TEST_F(ShellWrites, AnIncompleteExportNeverReplacesABackup) {
     EXPECT_TRUE(hasFile("partial"));
 }
 
+TEST_F(ShellWrites, AnImportKeepsTheFurtherEntriesOfAnOpenAcl) {
+    run("create /app x world:anyone:cdrwa,ip:10.0.0.1:r");
+    run("create /app/child x world:anyone:cdrwa");
+    run("export /app @/backup");
+
+    run("import @/backup /copy");
+    EXPECT_EQ(aclOf("/copy"), aclOf("/app"));
+    EXPECT_EQ(aclOf("/copy/child"), jute::openAcl());
+}
+
 void createAwkwardZnodes(SimulatedShell& shell, std::mt19937& random) {
     const std::vector<std::string> names{
         "a",           ".settings",       "rules.bak",          ".git", ".idea", "mine~", "config",
