@@ -153,7 +153,13 @@ class ActionRules {
         if (hasProtectedSource(row)) return row.sourceAcl;
 
         // ZooKeeper does not inherit ACLs, so an open source would leave a hole in a protected subtree. The
-        // znode therefore takes the ACL that its parent has after the plan.
+        // znode therefore takes its parent's ACL. Below an open parent, it keeps any further entries.
+        const Acl* const inherited = aclOfParentAfterPlan(row);
+        const bool staysOpen = row.sourceAcl != nullptr && inherited != nullptr && isOpen(*inherited);
+        return staysOpen ? row.sourceAcl : inherited;
+    }
+
+    const Acl* aclOfParentAfterPlan(const Row& row) {
         if (row.parent == Row::kNoParent) return existingAclAbove(row);
         const Row& parent = plan_.rows[row.parent];
         const bool planSetsParent = parent.action == Action::Create || parent.isApplied();

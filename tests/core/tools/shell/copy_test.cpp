@@ -112,7 +112,7 @@ TEST_F(ShellWrites, DiffReportsALowerCounterIfTheZnodeMayNumberItsChildren) {
 
 TEST_F(ShellWrites, AnAnonymousCopyDoesNotMakeAuthEntriesValid) {
     writeFile("fixed", "vivarium-branch 1\n/a\n  acl world:anyone:r\n/a/b\n");
-    run("import @/fixed");
+    run("import --replace-acls @/fixed");
     EXPECT_EQ(aclOf("/a").size(), 1U);
 
     run("create /mine x auth::cdrwa", kStatusFailed);

@@ -157,8 +157,10 @@ TEST(ShellMirror, AnInterruptedDownloadNeverCausesADeletion) {
             growTree(shell, random, "/app", {"a", "b", "c"}, nullptr);
             const auto before = shell.values("/app");
             subtrees::SubtreeContents source{{"/app"}, {}, 0, {}, 0};
-            for (const auto& [path, value] : before)
-                source.znodes.push_back({"/app" + path, value, {}, {}});
+            for (const auto& entry : before) {
+                const std::string path = "/app" + entry.first;
+                source.znodes.push_back({path, Buffer(shell.find(path)->data()), {}, {}});
+            }
             acts::sortParentsFirst(source.znodes);
 
             auto left = 1 + random() % (before.size() - 1);
