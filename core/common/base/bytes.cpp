@@ -55,8 +55,7 @@ static std::string withEscapedControls(std::string_view text, std::string_view k
 
         const Character character = firstCharacter(text);
         const std::string_view bytes = text.substr(0, character.bytes);
-        const bool isControl =
-            character.valid && (character.isControl() || kBidiControls.find(bytes) != std::string_view::npos);
+        const bool isControl = character.valid && (character.isControl() || isBidiControl(character.code));
         if (isControl && kept.find(bytes) == std::string_view::npos)
             shown += escape(character.code);
         else

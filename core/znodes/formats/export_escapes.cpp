@@ -2,9 +2,8 @@
 
 #include "base/bytes.h"
 #include "base/characters.h"
+#include "base/escaping.h"
 #include "base/parse.h"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 
@@ -12,9 +11,7 @@ namespace zk::formats {
 namespace {
 
 bool isUnsafeCharacter(const Character& character) {
-    const bool isOverride = character.code >= 0x202A && character.code <= 0x202E;
-    const bool isIsolate = character.code >= 0x2066 && character.code <= 0x2069;
-    return character.isControl() || isOverride || isIsolate;
+    return character.isControl() || isBidiControl(character.code);
 }
 
 // Removes the printable ASCII characters at the start of the text, and returns them.
@@ -62,21 +59,6 @@ std::string unescapeField(std::string_view text) {
         text.remove_prefix(code ? kEscapeLength : 1);
     }
     return bytes;
-}
-
-std::string escapeJsonText(std::string_view json) {
-    std::string text(takePrintableAscii(json));
-    while (!json.empty()) {
-        const Character character = firstCharacter(json);
-        if (isUnsafeCharacter(character))
-            text += fmt::format("\\u{:04x}", static_cast<std::uint32_t>(character.code));
-        else
-            text += json.substr(0, character.bytes);
-
-        json.remove_prefix(character.bytes);
-        text += takePrintableAscii(json);
-    }
-    return text;
 }
 
 } // namespace zk::formats

@@ -17,7 +17,4 @@ std::string escapeField(std::string_view bytes, std::string_view separators = {}
 // Reverses escapeField(). A backslash that does not start \xNN stands for itself.
 std::string unescapeField(std::string_view text);
 
-// Writes these characters as \uNNNN. `json` must be serialised JSON in valid UTF-8, on one line.
-std::string escapeJsonText(std::string_view json);
-
 } // namespace zk::formats

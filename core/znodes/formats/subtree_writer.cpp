@@ -2,6 +2,7 @@
 #include "base/base64.h"
 #include "base/characters.h"
 #include "base/error_message.h"
+#include "base/escaping.h"
 #include "base/path.h"
 #include "formats/export_escapes.h"
 #include "formats/subtree_entry.h"
@@ -84,7 +85,7 @@ std::string chrootField(const std::string& chroot) {
 }
 
 std::string exportedJson(const boost::json::value& value) {
-    return escapeJsonText(boost::json::serialize(value));
+    return escapedJson(boost::json::serialize(value));
 }
 
 std::string znodeAsLines(const acts::Image& one, const ExportedCounters& counters) {

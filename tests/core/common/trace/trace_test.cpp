@@ -10,7 +10,7 @@ TEST(Sentence, IsOneLineWhateverAClientSays) {
         return sentence({{}, {}, 1, Log{Severity::Info, Sentence::data(std::move(text))}});
     };
     EXPECT_EQ(said("scheme \"x\"\n2026-12-17 ERROR forged \x1B[31m\x7F \xC2\x9B gr\xC3\xBC\xC3\x9F"),
-              "scheme \"x\"\\x0a2026-12-17 ERROR forged \\x1b[31m\\x7f \xC2\\x9b gr\xC3\xBC\xC3\x9F");
+              "scheme \"x\"\\x0a2026-12-17 ERROR forged \\x1b[31m\\x7f \\u009b gr\xC3\xBC\xC3\x9F");
     EXPECT_EQ(said("nothing of that kind"), "nothing of that kind");
     EXPECT_EQ(sentence({{}, {}, 1, Log{Severity::Info, Sentence::phrase("\x1B[31m")}}), "\\x1b[31m")
         << "a phrase may be what another program has sent";
