@@ -100,6 +100,10 @@ class Wrapper(RunCase):
         self.assertIn("overwrote /colour", self.script("true", *again, "--overwrite").stderr)
         self.script("true", *again)
 
+        (self.home / "open").write_text("vivarium-branch 1\n/private/key\n")
+        self.script("viv shell create /private '' ip:127.0.0.1:cdrwa", "--dir", "lab")
+        self.assertNotIn("anyone", self.script("viv shell getAcl /private/key", "--dir", "lab", "--import", "open").stdout)
+
         for lines, status, hint in (("/a\n  ttl 1000", 1, "extendedTypesEnabled"), ("/a\n  acl sasl:bob:r", 1, "--sasl"),
                                     ("/a | blue", 0, "Line 2"), ("/a = blue", 0, "Line 2"), ("a", 1, "Line 2")):
             (self.home / "fixture").write_text(f"vivarium-branch 1\n{lines}\n")

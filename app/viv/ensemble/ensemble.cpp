@@ -269,9 +269,9 @@ void addRun(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments,
         ->type_name("PATH[=ZNODE]")
         ->allow_extra_args(false);
     command
-        ->add_flag(
-            "--overwrite", arguments->overwrite,
-            "Let the import overwrite the znodes of an existing lab, instead of failing if they differ")
+        ->add_flag("--overwrite", arguments->overwrite,
+                   "Let the import replace the values and ACLs of an existing lab, instead of failing if "
+                   "they differ")
         ->needs("--import");
     command
         ->add_flag("--keep", arguments->keep,

@@ -21,8 +21,8 @@ std::vector<std::string> importWords(const std::string& argument) {
     const std::size_t equals = path.find("=/");
     std::error_code ignored;
     if (equals == std::string::npos || std::filesystem::exists(pathOf(path), ignored))
-        return {"import", "--replace-acls", "--no-check", path};
-    return {"import", "--replace-acls", "--no-check", path.substr(0, equals), path.substr(equals + 1)};
+        return {"import", "--no-check", path};
+    return {"import", "--no-check", path.substr(0, equals), path.substr(equals + 1)};
 }
 
 std::string stringIn(const boost::json::value& value) {
@@ -96,6 +96,7 @@ Result<void> importFixture(const ensemble::EnsembleView& lab, const std::string&
     options.sasl = lab.clientSasl;
 
     std::vector<std::string> words = importWords(argument);
+    words.emplace_back(overwrites ? "--replace-acls" : "--keep-acls");
     if (overwrites) words.emplace_back("-f");
 
     // The shell's warnings are held back, so that a failed import names its cause first.

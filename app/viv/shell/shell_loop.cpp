@@ -43,10 +43,10 @@ bool isApacheZnodeCommand(const shell::Spec* spec, const shell::Interpreter::Ste
     if (spec == nullptr || shell::isExtension(spec->verb)) return false;
     if (spec->verb == shell::Verb::Config || spec->verb == shell::Verb::Reconfig) return true;
 
+    // Apache's options for these commands are single letters, and it has no create -p.
+    const auto isOwn = [](const auto& option) { return option.first.size() > 1 || option.first == "p"; };
     const auto* const command = std::get_if<shell::Command>(&step);
-    const bool hasOwnOption =
-        command != nullptr && (command->has("file") || command->has("-decode") || command->has("p"));
-    return spec->path && !hasOwnOption;
+    return spec->path && (command == nullptr || std::ranges::none_of(command->options, isOwn));
 }
 
 // Returns true if the lines after a failed one may run.
