@@ -93,6 +93,7 @@ class Labs(unittest.TestCase):
                 break
         self.assertGreaterEqual(servers, 9)
         for server in json.loads(line)["servers"]:
+            self.assertTrue(server["serving"], line)
             client = RawClient(server["clientPort"])
             self.addCleanup(client.vanish)
             self.assertEqual(client.create(f"/{server['clientPort']}")[0], 0)

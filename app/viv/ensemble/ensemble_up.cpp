@@ -182,7 +182,7 @@ Result<void> checkNotHosted(const EnsembleArguments& arguments) {
 }
 
 // With --json, it prints one line with the lab's addresses and nothing else, so that a program can wait for
-// it.
+// it. The line is printed when the servers serve clients.
 int upInForeground(const EnsembleArguments& arguments) {
     host::Quit quit;
     const host::StopDeadline deadline(quit);
@@ -194,6 +194,10 @@ int upInForeground(const EnsembleArguments& arguments) {
     const auto hosted = local::hostLab(
         options, quit,
         [&](ensemble::Ensemble& ensemble, const Sentence& problem) -> ensemble::Subscription {
+            if (arguments.json && problem.empty())
+                if (const auto ready = awaitQuorum(ensemble, kDetachTimeout); !ready)
+                    printWarning(ready.error().sentence());
+
             const ensemble::EnsembleView view = ensemble.view();
             if (!problem.empty()) std::cerr << withDamageAdvice(problem, arguments, view).english() << "\n";
             failed = std::none_of(view.servers.begin(), view.servers.end(), isServerRunning);
