@@ -174,7 +174,7 @@ class OnApache(unittest.TestCase):
         export = ("vivarium-branch 1\n/shop\n  acl world:anyone:r\n/shop/queue\n  acl world:anyone:cr\n"
                   "/shop/queue/job-0000001200\n/shop/vault\n  acl digest:ann:%s:cdrwa\n  | secret\n/shop/vault/key\n"
                   % base64.b64encode(hashlib.sha1(b"ann:pw").digest()).decode())
-        self.assertIn("Created: 5,", self.shell("import", "--replace-acls", "-", text=export))
+        self.assertIn("Created: 5,", self.shell("import", "--replace-acls", "-", text=export, status=5))
         self.assertIn("job-0000001201", self.shell(text="create -s /shop/queue/job-\n"))
         out = self.shell(text="addauth digest ann:pw\ncp -r --replace-acls /shop /second\ndiff /shop /second\nget /second/vault\n")
         self.assertIn("Differences: 0.", out)
