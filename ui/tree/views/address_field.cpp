@@ -159,11 +159,9 @@ void AddressField::step(int rows) {
 void AddressField::enter() {
     if (finder() == nullptr) return;
 
-    // The open znode's name may contain characters that the field cannot reproduce.
     const QString typed = text();
     if (isPopupOpen() && popup_->isChosen()) return open(popup_->currentPath());
-    if (typed == fromUtf8(path_)) return open(path_);
-    if (isTypedPath(typed)) return enterPath(typed);
+    if (isTypedPath(typed) || typed == fromUtf8(path_)) return enterPath(typed);
 
     startQuery();
     if (!isPopupOpen()) return;
@@ -188,7 +186,12 @@ void AddressField::enterPath(const QString& typed) {
         if (tree == tree_ && window()->focusWidget() == &tree->view()) offerSimilarPaths(typed, problem);
         finish();
     });
-    tree_->go(typed);
+
+    // The open znode's name may contain characters that the field cannot reproduce.
+    if (typed == fromUtf8(path_))
+        tree_->goExactly(std::string(path_)); // Opening it changes path_.
+    else
+        tree_->go(typed);
     if (request) connect(tree_, &NodeTree::sought, request, finish);
 }
 
