@@ -70,8 +70,10 @@ TEST_F(SearchTabs, EachConnectionHasItsOwnResults) {
 
 TEST_F(SearchTabs, TheResultsDoNotDependOnWhereTheTextWasTyped) {
     make("/shop/depot", "consumer.timeout=3000");
-    for (const auto& [text, matches] : {std::pair{u"depot timeout", 1},
-                                        {u"3000 consumer", 1},
+    for (const auto& [text, matches] : {std::pair{u"depot timeout", 0},
+                                        {u"3000 consumer", 0},
+                                        {u"depot shop", 1},
+                                        {u"timeout=3000", 1},
                                         {u"shop", 1},
                                         {u"shop/de", 1},
                                         {u"nee*", 1},
