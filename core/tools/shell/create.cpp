@@ -77,16 +77,6 @@ void createWithDefaultAcl(const Task& task, client::CreateOp op) {
 } // namespace
 
 void Task::create() const {
-    if (command.has("b") && command.arguments.size() > 1) {
-        const std::optional<std::string> bytes = fromBase64(command.arguments[1]);
-        if (!bytes) return misuse(Core::tr("\"%1\" is not valid Base64", command.arguments[1]));
-
-        Task decoded = *this;
-        decoded.command.arguments[1] = *bytes;
-        decoded.command.options.erase("b");
-        return decoded.create();
-    }
-
     const bool sequential = command.has("s"), ephemeral = command.has("e"), container = command.has("c"),
                lifetime = command.has("t");
     if (container && (sequential || ephemeral))
@@ -98,7 +88,10 @@ void Task::create() const {
         return misuse(Core::tr("-p supports paths of at most %1 levels.", formats::kMaxImportDepth));
 
     client::CreateOp op{path, {}, {}, modeOf(command), std::chrono::milliseconds(command.number("t", 0))};
-    if (command.arguments.size() > 1) op.data = command.arguments[1];
+    if (command.arguments.size() > 1) {
+        op.data = command.has("b") ? fromBase64(command.arguments[1]) : command.arguments[1];
+        if (!op.data) return misuse(Core::tr("\"%1\" is not valid Base64", command.arguments[1]));
+    }
     if (command.arguments.size() > 2) {
         auto parsed = parseAcl(command.arguments[2]);
         if (!parsed && command.arguments[2].find(':') == std::string::npos)

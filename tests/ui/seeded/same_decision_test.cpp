@@ -92,7 +92,7 @@ TEST_F(SameDecision, ForAValue) {
             put(base + route, before);
 
         open(base + "editor");
-        page().editor().edit().setPlainText(QString::fromStdString(after));
+        page().editor().takeText(after);
         page().save();
         dismissDialog();
         copyInReview(base + "source", base + "review");

@@ -30,6 +30,7 @@ const DoubtfulWrite kDoubtfulWrites[] = {
     {"set /t/db password=***", "--no-check", true},
     {"set /t/json -file @/broken", "--no-check"},
     {"create /t/new.json {", "--no-check", true},
+    {"create -b /t/new.json ew==", "--no-check"},
     {"create -p /t/a/b password=***", "--no-check"},
     {"create /t/new x digest:bob:secret:cdrwa", "--no-check", true},
     {"setAcl /t/db digest:bob:secret:cdrwa", "--no-check", true},
