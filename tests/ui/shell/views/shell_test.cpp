@@ -157,6 +157,7 @@ TEST_F(ShellWindow, PastedLinesWaitWhileACommandAsksToBeRepeated) {
     QGuiApplication::clipboard()->setText(QStringLiteral("create /a x digest:ann:hunter2:r\ncreate /b"));
     QTest::keySequence(&line(), QKeySequence::Paste);
     QTest::keyClick(&line(), Qt::Key_Return);
+    ASSERT_TRUE(ready());
     EXPECT_EQ(line().text(), QString());
 
     QTest::keyClick(&line(), Qt::Key_Up);
