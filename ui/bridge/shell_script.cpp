@@ -65,6 +65,12 @@ std::string creationLine(const Image& image, bool hasProtectedParent) {
     return "create -b " + path + " " + zk::shell::portableWord(zk::base64(value)) + ending;
 }
 
+// Lets viv shell write a value whose warning the user has accepted in the review.
+std::string withConsent(std::string line, const zk::plan::Row& row) {
+    if (row.hasInvalidValue && !line.empty()) line.insert(line.find(' '), " --no-check");
+    return line;
+}
+
 std::string rowLines(const zk::plan::Plan& plan, std::size_t index) {
     const zk::plan::Row& row = plan.rows[index];
     if (row.action == zk::plan::Action::Create) {
@@ -76,7 +82,7 @@ std::string rowLines(const zk::plan::Plan& plan, std::size_t index) {
         const auto* above = row.parent == zk::plan::Row::kNoParent ? nullptr : &plan.rows[row.parent];
         const bool isGuarded = above != nullptr && (!above->acl || *above->acl != zk::jute::openAcl());
         if (!isPersistent || row.acl == nullptr) return {};
-        return creationLine({row.path, row.value(), *row.acl, {}}, isGuarded);
+        return withConsent(creationLine({row.path, row.value(), *row.acl, {}}, isGuarded), row);
     }
 
     const std::string path = pathWord(row.path);
@@ -93,7 +99,8 @@ std::string rowLines(const zk::plan::Plan& plan, std::size_t index) {
     const std::string setAcl = "setAcl " + condition(row.seen.revision.aversion) + path + " " + acl;
     if (!row.seen.valueDiffers) return setAcl;
     const std::string set = settingLine(path, *row.value(), condition(row.seen.revision.version));
-    if (!row.setsAcl()) return set;
+    // Apache's shell rejects --no-check, and would then give the old value the new ACL.
+    if (!row.setsAcl()) return withConsent(set, row);
 
     // The new value must not be readable under the old ACL, nor the old value under the new one.
     if (row.seen.acl == nullptr) return {};
@@ -135,13 +142,13 @@ QString planScript(const zk::plan::Plan& plan) {
 
     // Apache's shell continues after an error, so a later line could open the ACL of a value that was not
     // replaced.
-    static const QRegularExpression base64Line(QStringLiteral(R"(^(create|set( -v -?\d+)?) -b )"),
-                                               QRegularExpression::MultilineOption);
-    if (!script.contains(base64Line)) return script;
+    static const QRegularExpression vivLine(QStringLiteral(R"(^(create|set( -v -?\d+)?) (-b|--no-check) )"),
+                                            QRegularExpression::MultilineOption);
+    if (!script.contains(vivLine)) return script;
     return QStringLiteral("# %1\n%2")
         .arg(QCoreApplication::translate("Script",
                                          "Run this script with viv shell. Apache's zkCli.sh may reject "
-                                         "the lines with -b, and would still run the others."),
+                                         "the lines with -b or --no-check, and would still run the others."),
              script);
 }
 

@@ -11,7 +11,7 @@ using zk::jute::kPermAll;
 using zk::jute::kPermRead;
 
 const std::string kNeedsViv =
-    "# Run this script with viv shell. Apache's zkCli.sh may reject the lines with -b, "
+    "# Run this script with viv shell. Apache's zkCli.sh may reject the lines with -b or --no-check, "
     "and would still run the others.\n";
 
 QString puttingBackScript(const Images& znodes) {
@@ -47,6 +47,24 @@ TEST(ShellScript, NoValueIsReadableUnderTheOtherValuesAcl) {
     EXPECT_TRUE(script(open, ann).starts_with("setAcl "));
     EXPECT_TRUE(script(ann, open).starts_with("set "));
     EXPECT_EQ(script(ann, bob).find("/a"), std::string::npos);
+}
+
+TEST(ShellScript, StatesWhatTheShellWouldNotDoByDefault) {
+    using zk::plan::Action;
+    const zk::plan::Acl open = zk::jute::openAcl(), guarded{{kPermAll, {"ip", "10.0.0.1"}}};
+    const zk::plan::Wanted wanted{.path = "/a", .value = "new"};
+    zk::plan::Plan plan;
+    plan.rows.push_back({.path = "/a",
+                         .seen = {.acl = &guarded, .valueDiffers = true},
+                         .wanted = &wanted,
+                         .hasInvalidValue = true,
+                         .acl = &guarded,
+                         .action = Action::Change});
+    plan.rows.push_back(
+        {.path = "/a/b", .wanted = &wanted, .parent = 0, .acl = &open, .action = Action::Create});
+
+    EXPECT_EQ(planScript(plan).toStdString(),
+              kNeedsViv + "set --no-check -v 0 /a new\ncreate /a/b new world:anyone:cdrwa\n");
 }
 
 TEST(ShellScript, AnAclIsWrittenAsTheShellReadsIt) {

@@ -287,7 +287,10 @@ QString Review::script() const {
             .arg(tr("These commands only copy the znodes. To complete the move, delete the originals."),
                  planScript(plan()));
 
-    const bool isWhole = plan().summary.applied() == model_->totals().selectable;
+    // viv shell refuses a setAcl -R that would widen a stricter ACL.
+    const bool isWhole =
+        plan().summary.applied() == model_->totals().selectable &&
+        std::ranges::count(plan().rows, plan::Caution::StricterAcl, &plan::Row::caution) == 0;
     return isWhole && !request_.wholeScript.isEmpty() ? request_.wholeScript : planScript(plan());
 }
 

@@ -34,9 +34,9 @@ TEST(Phrases, SayWhatIsWrong) {
               "Server 7 does not exist. The server IDs in this lesson range from 1 to 6.");
     EXPECT_EQ(problemOfAction("jump 1"),
               "Unknown action. Examples of valid actions are “start 1”, “cut 1 3” and “A: ls /”.");
-    EXPECT_EQ(
-        problemOfAction("A: create"),
-        "An argument is missing.\ncreate [-s] [-e] [-c] [-t ttl] [-p] [-b] path [data|-file file] [acl]");
+    EXPECT_EQ(problemOfAction("A: create"),
+              "An argument is missing.\n"
+              "create [-s] [-e] [-c] [-t ttl] [-p] [-b] [--no-check] path [data|-file file] [acl]");
     EXPECT_EQ(problemOfAction("A: history"),
               "The command “history” is available only in the interactive shell, not in a lesson.");
     EXPECT_EQ(problemOfCondition("1 is SLEEPING"), "Unknown server state SLEEPING. Use LOOKING, FOLLOWING, "
