@@ -1,10 +1,10 @@
 // The output of cp, import and replace, as text and as JSON.
 #include "base/exit_status.h"
 #include "base/verdict_json.h"
-#include "client/temporary_identity.h"
 #include "plan/counters.h"
 #include "plan/executor.h"
 #include "plan/messages.h"
+#include "plan/temporary_identity.h"
 #include "shell/decoding.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
@@ -286,7 +286,7 @@ class WriteReport {
         // The password is lost when this process exits, and the final ACLs may admit nobody who could finish.
         if (unfinished + unknown_.count > 0 && usesTemporaryIdentity(plan_))
             lines.push_back(
-                Core::tr("In a new session, first run: addauth digest %1", client::temporaryIdentity().auth));
+                Core::tr("In a new session, first run: addauth digest %1", plan::temporaryIdentity().auth));
         return lines;
     }
 

@@ -1,8 +1,8 @@
 #include "plan/executor.h"
 
 #include "base/assert.h"
-#include "client/temporary_identity.h"
 #include "plan/counters.h"
+#include "plan/temporary_identity.h"
 #include "plan/transaction.h"
 #include "scheduling/job_queue.h"
 #include "subtrees/sequence_counter.h"
@@ -70,7 +70,7 @@ void Executor::commit(Client& client) {
 // Works through this client whenever it is connected.
 void Executor::follow(Client& client) {
     // If the server rejects the identity, the session ends, and so does the operation.
-    if (usesTemporaryIdentity(*plan_)) client.addAuth(client::temporaryIdentity(), [](const auto&) {});
+    if (usesTemporaryIdentity(*plan_)) client.addAuth(temporaryIdentity(), [](const auto&) {});
 
     // A client without a connection would queue the requests, and send them even after stop().
     progress_.stage = client.status().state == SessionState::Connecting ? Stage::Waiting : Stage::Working;

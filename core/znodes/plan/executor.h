@@ -120,7 +120,7 @@ class Executor : public std::enable_shared_from_this<Executor> {
     client::Subscription connection_;
 };
 
-// Returns true if applying the plan adds client::temporaryIdentity() to the session, for temporary ACLs.
+// Returns true if applying the plan adds temporaryIdentity() to the session, for temporary ACLs.
 bool usesTemporaryIdentity(const Plan& plan);
 
 // Returns the operation that applies a row, for the message of its failure.

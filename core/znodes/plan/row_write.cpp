@@ -1,7 +1,7 @@
 #include "plan/row_write.h"
 
 #include "client/create.h"
-#include "client/temporary_identity.h"
+#include "client/temporary_user.h"
 #include "plan/evaluation.h"
 #include "subtrees/sequence_counter.h"
 #include "tree/acl.h"
