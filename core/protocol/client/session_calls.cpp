@@ -1,6 +1,6 @@
 #include "base/error_message.h"
 #include "client/session_call.h"
-#include "client/temporary_identity.h"
+#include "client/temporary_user.h"
 #include "tree/quota_data.h"
 
 #include <algorithm>
@@ -13,9 +13,9 @@ using jute::ErrorCode;
 using jute::OpCode;
 
 // Returns the ACL, or an empty one, which servers reject, if it would lock the user out; see
-// temporary_identity.h.
+// temporary_user.h.
 static auto aclToSend(std::vector<jute::Acl> acl, const Options& options, const auto& known) {
-    const auto isTemporary = [](const auto& each) { return each.identity == temporaryIdentity(); };
+    const auto isTemporary = [](const auto& each) { return isTemporaryUser(each.identity); };
     const auto meansUser = [](const jute::Acl& entry) {
         return entry.id.scheme == "auth" && entry.id.id != kTemporaryUser;
     };

@@ -1,4 +1,5 @@
 // setAcl -R: gives a whole subtree one ACL.
+#include "base/exit_status.h"
 #include "plan/executor.h"
 #include "plan/producers.h"
 #include "shell/consent.h"
@@ -57,16 +58,26 @@ std::map<std::size_t, Error> aclErrors(const plan::Executor& executor) {
     return errors;
 }
 
-Sentence missedAclsWarning(const std::vector<std::string>& missed) {
-    return Core::tr(
-        "Warning: %1 {znode was|znodes were} created in the meantime with another ACL, starting with "
-        "%2. To change every ACL, run the command again.",
-        missed.size(), missed.front());
+// Returns the result of looking for znodes that were created while the command ran.
+Verdict verdictOfCheck(const acts::OrFailure<plan::MissedAcls>& missed) {
+    Verdict verdict;
+    const Sentence changed = Core::tr("Every listed ACL was changed.");
+    verdict.setExamined(changed, changed);
+
+    if (!missed)
+        verdict.omit({"unchecked", Core::tr("The subtree could not be checked for new znodes. Cause: %1",
+                                            missed.error().error)});
+    else if (!missed->paths.empty())
+        verdict.setFound(Core::tr(
+            "Warning: %1 {znode was|znodes were} created in the meantime with another ACL, starting with "
+            "%2. To change every ACL, run the command again.",
+            missed->paths.size(), missed->paths.front()));
+    return verdict;
 }
 
 // `changes` has the new stats. It is null unless they are to be printed.
 Outcome aclOutcome(const Task& task, const plan::Executor& executor, const plan::UndoRecord* changes,
-                   const std::vector<std::string>& missed) {
+                   const acts::OrFailure<plan::MissedAcls>& checked) {
     const plan::Progress& progress = executor.progress();
     const std::size_t changed = progress.count(plan::Outcome::Applied);
     const std::map<std::size_t, Error> errors = aclErrors(executor);
@@ -77,11 +88,14 @@ Outcome aclOutcome(const Task& task, const plan::Executor& executor, const plan:
             for (const acts::Image& znode : changes->images)
                 stats += statText(znode.stat);
 
+        const std::vector<std::string> missed = checked ? checked->paths : std::vector<std::string>();
         const boost::json::array paths(missed.begin(), missed.end());
         Outcome outcome =
             done(stats, {{"path", task.path}, {"changed", changed}, {"missed", paths}}, task.json);
-        if (!missed.empty()) outcome.err += missedAclsWarning(missed).english() + "\n";
-        if (!missed.empty() && !followsZkCli(task)) outcome.status = kStatusFailed;
+
+        const Verdict verdict = verdictOfCheck(checked);
+        if (!verdict.isClean()) outcome.err += verdict.summary().english() + "\n";
+        if (!followsZkCli(task)) outcome.status = exitStatus(verdict, kStatusFailed);
         return outcome;
     }
 
@@ -111,12 +125,12 @@ Outcome aclOutcome(const Task& task, const plan::Executor& executor, const plan:
 void applyAcls(const Task& task, const std::shared_ptr<const plan::Plan>& applied) {
     const auto changes = task.command.has("s") ? std::make_shared<plan::UndoRecord>() : nullptr;
     applyPlan(task, applied, changes, [task, applied, changes](const auto& executor) {
-        if (!executor->hasSucceeded()) return task.finish(aclOutcome(task, *executor, changes.get(), {}));
+        if (!executor->hasSucceeded())
+            return task.finish(aclOutcome(task, *executor, changes.get(), plan::MissedAcls()));
 
         // As in zkCli, the command also succeeds if the new ACL prevents this session from listing.
         plan::findMissedAcls(task.client, applied, task.stopped, [=](const auto& missed) {
-            task.finish(aclOutcome(task, *executor, changes.get(),
-                                   missed ? missed->paths : std::vector<std::string>()));
+            task.finish(aclOutcome(task, *executor, changes.get(), missed));
         });
     });
 }

@@ -3,7 +3,7 @@
 // If a znode's ACL would prevent the rest of an operation, or would not protect its value in time, the znode
 // first gets a temporary ACL. That consists of the wanted entries and one entry for the connection's own
 // identity, which never grants reading. An anonymous connection gets an identity for this purpose
-// (client/temporary_identity.h). A stopped operation leaves the entry in place, so that repeating the
+// (temporary_identity.h). A stopped operation leaves the entry in place, so that repeating the
 // operation can finish it.
 #pragma once
 
