@@ -65,10 +65,14 @@ inline testing::AssertionResult reviewShows(const std::string& text) {
     return testing::AssertionResult(found) << reviewText();
 }
 
-// Waits until the review promises an undo without any reservation or warning.
-inline testing::AssertionResult reviewPromisesUndo() {
+inline constexpr QStringView kUndoWithoutKeychain =
+    u"You can undo this. Without a keychain, secrets and protected values can be restored only until the "
+    u"connection is closed.";
+
+// Waits until the review promises an undo in exactly these words, without any warning.
+inline testing::AssertionResult reviewPromisesUndo(QStringView promise = u"You can undo this.") {
     const QLabel& label = reviewPart<QLabel>("assurance");
-    const bool found = QTest::qWaitFor([&] { return label.text() == u"You can undo this."; }, kPatienceMs);
+    const bool found = QTest::qWaitFor([&] { return label.text() == promise; }, kPatienceMs);
     return testing::AssertionResult(found) << label.text().toStdString();
 }
 

@@ -142,7 +142,7 @@ TEST_F(CompareWindow, PromotesOneLineToLockedProductionInFourActionsAndUndoesIt)
     EXPECT_EQ(reviewPart<QCheckBox>("selectAll").checkState(), Qt::PartiallyChecked);
     EXPECT_EQ(reviewPart<QLabel>("destinationName").text(), u"− prod");
     EXPECT_EQ(reviewPart<QLabel>("sourceName").text(), u"+ staging");
-    EXPECT_TRUE(reviewPromisesUndo());
+    EXPECT_TRUE(reviewPromisesUndo(kUndoWithoutKeychain));
     EXPECT_GT(settledReview().findChild<CodeEditor*>()->width(), settledReview().width() / 2);
 
     unlockInReview();

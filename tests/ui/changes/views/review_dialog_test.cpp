@@ -116,7 +116,7 @@ TEST_F(ReviewJobs, PromotingThreeSettingsKeepsProductionProtected) {
                   [&] { toggleReviewRow("/prod/orders/db.password"); },
                   [&] {
                       EXPECT_TRUE(reviewShows("Nobody gains access."));
-                      EXPECT_TRUE(reviewPromisesUndo());
+                      EXPECT_TRUE(reviewPromisesUndo(kUndoWithoutKeychain));
                       EXPECT_EQ(reviewPart<QPushButton>("write").text(), u"Change 2, create 1");
                       EXPECT_FALSE(reviewPart<QPushButton>("write").isEnabled());
                       typeInReview("3");
