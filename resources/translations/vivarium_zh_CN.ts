@@ -13012,6 +13012,14 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <source>To replace text in secrets too, add --secrets.</source>
         <translation>要同时替换敏感信息中的文本，请添加 --secrets。</translation>
     </message>
+    <message>
+        <source>Every listed ACL was changed.</source>
+        <translation>已修改列出的所有 ACL。</translation>
+    </message>
+    <message>
+        <source>The subtree could not be checked for new znodes. Cause: %1</source>
+        <translation>无法检查子树中是否有新节点。原因：%1</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -15638,8 +15646,8 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         </translation>
     </message>
     <message>
-        <source>Run this script with viv shell. Apache&apos;s zkCli.sh may reject the lines with -b, and would still run the others.</source>
-        <translation>请用 viv shell 运行此脚本。Apache 的 zkCli.sh 可能拒绝带 -b 的行，但仍会执行其余各行。</translation>
+        <source>Run this script with viv shell. Apache&apos;s zkCli.sh may reject the lines with -b or --no-check, and would still run the others.</source>
+        <translation>请用 viv shell 运行此脚本。Apache 的 zkCli.sh 可能拒绝带 -b 或 --no-check 的行，但仍会运行其余的行。</translation>
     </message>
 </context>
 <context>
@@ -27307,20 +27315,20 @@ You see a preview before anything is written.</source>
         <translation>由于有顺序计数器无法复制，源不会被删除。</translation>
     </message>
     <message>
-        <source>Reveal &amp;secrets</source>
-        <translation>显示敏感信息(&amp;S)</translation>
-    </message>
-    <message>
-        <source>To replace text in secrets too, select “Reveal secrets”.</source>
-        <translation>要同时替换敏感信息中的文本，请勾选“显示敏感信息”。</translation>
-    </message>
-    <message>
         <source>Also advance those of existing empt&amp;y znodes</source>
         <translation>同时推进已有空节点的计数器(&amp;Y)</translation>
     </message>
     <message>
         <source>Advancing the sequence counters: %1%.</source>
         <translation>正在推进顺序计数器：%1%。</translation>
+    </message>
+    <message>
+        <source>Reveal and replace &amp;secrets</source>
+        <translation>显示并替换敏感信息(&amp;S)</translation>
+    </message>
+    <message>
+        <source>To replace text in secrets too, select “Reveal and replace secrets”.</source>
+        <translation>要同时替换敏感信息中的文本，请勾选“显示并替换敏感信息”。</translation>
     </message>
 </context>
 <context>
