@@ -3,6 +3,7 @@ import base64
 import hashlib
 import json
 import re
+import socket
 import subprocess
 import unittest
 
@@ -78,6 +79,14 @@ class Shell(peers.EnsembleTest):
         for line, theirs, ours in self.both(SAME):
             with self.subTest(line):
                 self.assertEqual(ours, theirs)
+
+    def test_a_frozen_server_does_not_hide_one_that_responds(self):
+        with socket.create_server(("127.0.0.1", 0)) as frozen:
+            servers = f"127.0.0.1:{frozen.getsockname()[1]},{self.ensemble.servers[0].address}"
+            # Each shell chooses its first server at random.
+            shells = [subprocess.Popen([peers.VIV, "shell", "-server", servers, "ls", "/"], stdout=subprocess.DEVNULL)
+                      for _ in range(12)]
+            self.assertEqual([shell.wait(60) for shell in shells], [0] * len(shells))
 
     def test_usage_is_the_same(self):
         for line, theirs, ours in self.both(USAGE):

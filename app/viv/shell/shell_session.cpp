@@ -235,7 +235,11 @@ shell::Outcome ShellSession::run(const shell::Command& command, bool interactive
     const auto running = start(command, json);
     std::unique_lock lock(shared_->mutex);
     while (!running->outcome) {
-        const bool overdue = InterruptScope::requested() || Clock::now() >= shared_->alone + patience_;
+        // One frozen server can use up the whole timeout, so each of the others must get its turn too.
+        const std::size_t servers = connect_.servers.size();
+        const std::size_t turns = shared_->status.failedAttempts < servers ? servers : 1;
+        const bool overdue =
+            InterruptScope::requested() || Clock::now() >= shared_->alone + patience_ * turns;
         const bool hasNoServer = shared_->status.state == SessionState::Connecting && overdue;
         const bool givesUp = hasNoServer || (InterruptScope::requested() && !stopsByItself(command));
         if (running->checksWrite && (givesUp || shared_->status.state == SessionState::Expired)) {
