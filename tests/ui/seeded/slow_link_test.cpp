@@ -165,6 +165,7 @@ TEST_F(SlowLink, ChildrenKeepTheirValuesDuringAnOutage) {
 TEST_F(SlowLink, AnAclDraftIsRecoveredWithoutItsPlainPassword) {
     open("/app/a");
     page().aclPage().model().add({31, {"digest", "bob:plain"}});
+    desktop.runFor(3000); // The first confidential draft waits for a key from the keychain.
     desktop.restart();
     open("/app/a");
     EXPECT_EQ(page().aclPage().model().acl().back().id.id, zk::tree::digestId("bob:plain"));
