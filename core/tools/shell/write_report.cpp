@@ -80,6 +80,7 @@ class WriteReport {
             made.setFound(Sentence::data("incomplete"));
 
         if (dryRun_ && (unknown_.count > 0 || plan_.summary.mayExceedLimit)) cannotTell("unpredictable");
+        if (!std::ranges::all_of(source_.omissions, &subtrees::Omission::expected)) cannotTell("omitted");
         if (hasUnknownCounters()) cannotTell("counters");
         if (lacksQuota()) cannotTell("quotas");
         if (write_.search)

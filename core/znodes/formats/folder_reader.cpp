@@ -137,9 +137,8 @@ class FolderReader {
                 if (!tree::isValidPath(path) || !checkImportLimits(branch_.omissions.size() + 1, path))
                     return damagedListError(file);
                 if (undownloaded_.insert(relativeName(path)).second)
-                    branch_.omissions.push_back({relativeName(path),
-                                                 Core::tr("it was skipped when the folder was downloaded."),
-                                                 true});
+                    branch_.omissions.push_back(
+                        {relativeName(path), Core::tr("it was skipped when the folder was downloaded.")});
             }
         }
         return {};
@@ -225,7 +224,7 @@ class FolderReader {
     Sentence ignoredFilesWarning() const {
         std::vector<std::string_view> names;
         for (const subtrees::Omission& omission : branch_.omissions)
-            if (omission.expected && !undownloaded_.contains(omission.path)) names.push_back(omission.path);
+            if (omission.expected) names.push_back(omission.path);
         if (names.empty()) return {};
         return Core::tr("Hidden, backup and system files are skipped: %1.",
                         shortened(joinWith(names, ", "), 1000));

@@ -74,6 +74,23 @@ TEST(ShellMirror, DeletesExactlyWhatTheSourceIsKnownToLack) {
     });
 }
 
+TEST(ShellMirror, AnImportExitsWithZeroOnlyIfItsExportDid) {
+    zk::test::forEachSeed([](std::uint64_t seed) {
+        SimulatedShell shell;
+        std::mt19937_64 random(seed);
+        subtrees::PathSet spared;
+        growTree(shell, random, "/source", {"a", "b", "c"}, &spared);
+
+        const std::string format = std::array{"text", "json", "folder"}[seed % 3];
+        const Outcome exported = shell.runOn(*shell.session, "export /source @/export -format " + format);
+        for (const std::string option : {" -n", ""}) {
+            const Outcome imported = shell.runOn(*shell.session, "import @/export /copy" + option);
+            EXPECT_EQ(imported.status, exported.status == kStatusOk ? kStatusOk : kStatusCannotTell)
+                << imported.out << imported.err;
+        }
+    });
+}
+
 TEST_F(ShellWrites, WhatADownloadCouldNotReadIsNeitherMissingNorDeleted) {
     for (const std::string znode : {"/app x", "/app/a x", "/app/a/b x", "/app/a/secret x auth::cdrwa"})
         asOther("create " + znode);
@@ -82,7 +99,7 @@ TEST_F(ShellWrites, WhatADownloadCouldNotReadIsNeitherMissingNorDeleted) {
 
     EXPECT_TRUE(
         mentions(run("diff /app file:@/conf", kStatusCannotTell), "Cannot be compared: /app/a/secret"));
-    EXPECT_TRUE(mentions(run("import --delete @/conf/a /app/a"), "Kept /app/a/secret"));
+    EXPECT_TRUE(mentions(run("import --delete @/conf/a /app/a", kStatusCannotTell), "Kept /app/a/secret"));
     writeFile("conf/a/.vivarium-omitted", "vivarium-omitted 2\n");
     EXPECT_TRUE(mentions(run("import --delete @/conf /app", kStatusFailed), "newer version"));
 
@@ -99,7 +116,7 @@ TEST_F(ShellWrites, TheOmissionsOfAFolderSurviveEditorsAndMounts) {
     for (const char* text : {"vivarium-omitted 1\r\nsecret\r\n", "vivarium-omitted 1\nsecret \n",
                              "\xEF\xBB\xBFvivarium-omitted 1\n\nsecret"}) {
         writeFile("conf/.vivarium-omitted", text);
-        EXPECT_TRUE(mentions(run("import --delete @/conf /app"), "Kept /app/secret"));
+        EXPECT_TRUE(mentions(run("import --delete @/conf /app", kStatusCannotTell), "Kept /app/secret"));
     }
 
 #ifndef _WIN32
@@ -107,7 +124,7 @@ TEST_F(ShellWrites, TheOmissionsOfAFolderSurviveEditorsAndMounts) {
     std::filesystem::rename(directory / "conf/.vivarium-omitted",
                             directory / "conf/..data/.vivarium-omitted");
     std::filesystem::create_symlink("..data/.vivarium-omitted", directory / "conf/.vivarium-omitted");
-    EXPECT_TRUE(mentions(run("import --delete @/conf /app"), "Kept /app/secret"));
+    EXPECT_TRUE(mentions(run("import --delete @/conf /app", kStatusCannotTell), "Kept /app/secret"));
 #endif
 }
 
