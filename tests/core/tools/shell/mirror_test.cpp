@@ -275,7 +275,7 @@ TEST_F(ShellWrites, ASourceBelowTheTargetIsSpared) {
 TEST_F(ShellWrites, APastedExportStillSparesItsOmissions) {
     run("create -p /app/private");
     writeFile("pasted", "vivarium-branch 1\n#\u00A0Omitted: /app/private:\u00A0denied\n/app\n/app/key\n");
-    EXPECT_TRUE(mentions(run("import --delete @/pasted"), "Kept /app/private:"));
+    EXPECT_TRUE(mentions(run("import --delete @/pasted", kStatusCannotTell), "Kept /app/private:"));
 
     writeFile("zkui", "/app=a=1\n/app=b=2\n");
     EXPECT_TRUE(mentions(run("import --delete @/zkui", kStatusFailed), "without their parents"));
