@@ -13020,6 +13020,10 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <source>The subtree could not be checked for new znodes. Cause: %1</source>
         <translation>无法检查子树中是否有新节点。原因：%1</translation>
     </message>
+    <message>
+        <source>The path is the root (/), so this command applies to every znode of this ensemble.</source>
+        <translation>路径是根节点（/），因此该命令会作用于这个集群的所有节点。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>

@@ -78,6 +78,12 @@ client::Client& checkingClientOf(const Task& task) {
     return task.environment.checkingClient != nullptr ? *task.environment.checkingClient : task.client;
 }
 
+Objection objectionToWholeEnsemble(const Task& task) {
+    if (task.path != "/" || !task.client.status().chroot.empty()) return {};
+    return {Core::tr("The path is the root (/), so this command applies to every znode of this ensemble."),
+            "yes"};
+}
+
 void requireConsent(const Task& task, const Objection& objection, const std::function<void()>& write) {
     const Environment& environment = task.environment;
     const bool isOverruled = isWaived(task, objection.option) || objection.reason == environment.overruled;

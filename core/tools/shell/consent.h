@@ -21,6 +21,9 @@ bool followsZkCli(const Task& task);
 // Returns the client for reads whose results the user does not see.
 client::Client& checkingClientOf(const Task& task);
 
+// Objects if the task's path is the server's root, which an empty variable in "/$APP" produces.
+Objection objectionToWholeEnsemble(const Task& task);
+
 // Calls `write` if there is no objection, or if the user overrules it.
 void requireConsent(const Task& task, const Objection& objection, const std::function<void()>& write);
 

@@ -79,12 +79,13 @@ constexpr Spec kSpecs[] = {
      "Set a znode's data. -s prints the stat, -v requires the given version, -b decodes the data from "
      "Base64, -file reads it from a file. --no-check allows an invalid value.",
      "s b v=int file=text no-check", 2, 2, true},
-    {Verb::SetAcl, "setAcl", "[-s] [-v version] [-R [--keep-acls|--replace-acls]] [--no-check] path acl",
+    {Verb::SetAcl, "setAcl",
+     "[-s] [-v version] [-R [--keep-acls|--replace-acls] [--yes]] [--no-check] path acl",
      "Set a znode's ACL to a comma-separated list of scheme:id:perms entries. -s prints the stat, -v "
      "requires the given ACL version, -R applies to the whole subtree. --keep-acls skips descendants with a "
-     "stricter ACL, and --replace-acls includes them. --no-check allows an invalid ACL, or one that locks "
-     "you out.",
-     "s R v=int keep-acls replace-acls no-check", 2, 2, true},
+     "stricter ACL, --replace-acls includes them, and --yes allows the path /. --no-check allows an invalid "
+     "ACL, or one that locks you out.",
+     "s R v=int keep-acls replace-acls yes no-check", 2, 2, true},
     {Verb::SetQuota, "setquota", "-n|-b|-N|-B val path",
      "Set a subtree's quota. -n (znode count) and -b (bytes) are soft limits that only log a warning; -N and "
      "-B are the hard limits. Limits take effect only on servers with enforceQuota=true.",
@@ -152,11 +153,12 @@ constexpr Spec kSpecs[] = {
      "--no-check allows overwriting with invalid values. --no-counters advances no sequence counters, and "
      "--all-counters also advances those of existing empty znodes.",
      "f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters", 1, 2, false},
-    {Verb::Replace, "replace", "[-n] [-i] [-regex] [--secrets] [--no-check] path old new",
+    {Verb::Replace, "replace", "[-n] [-i] [-regex] [--secrets] [--no-check] [--yes] path old new",
      "Replace text in all values of a subtree. -n (or --dry-run) only prints the lines that would change, -i "
      "ignores case. -regex makes old a regular expression, and $1 in new is its first group. --secrets "
-     "also replaces text in passwords and other secrets, and --no-check allows invalid results.",
-     "n i regex secrets no-check", 3, 3, true},
+     "also replaces text in passwords and other secrets, --no-check allows invalid results, and --yes "
+     "allows the path /.",
+     "n i regex secrets no-check yes", 3, 3, true},
     {Verb::Summary, "summary", "path",
      "Explain a known structure, such as a lock, a queue or an application's cluster. For any other znode, "
      "print a table of its children.",

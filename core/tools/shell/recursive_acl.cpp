@@ -150,8 +150,10 @@ void runRecursiveAcl(const Task& task, const std::vector<jute::Acl>& acl) {
         if (!selectAclRows(task, *plan)) return task.fail(acts::refusal(jute::ErrorCode::BadVersion, {}));
 
         const auto selected = std::make_shared<const plan::Plan>(std::move(*plan));
-        requireConsent(task, task.command.has("keep-acls") ? Objection() : objectionToWidening(*selected),
-                       [task, selected] { applyAcls(task, selected); });
+        requireConsent(task, objectionToWholeEnsemble(task), [task, selected] {
+            requireConsent(task, task.command.has("keep-acls") ? Objection() : objectionToWidening(*selected),
+                           [task, selected] { applyAcls(task, selected); });
+        });
     });
 }
 

@@ -99,9 +99,10 @@ void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>&
     };
     if (task.command.has("n")) return report(nullptr);
 
-    requireConsent(task, objectionToOverwrites(*plan), [=] {
-        requireConsent(task, objectionToDeletions(*plan), [=] { applyPlan(task, plan, nullptr, report); });
-    });
+    const Objection toScope = task.command.spec->verb == Verb::Replace ? objectionToWholeEnsemble(task)
+                                                                       : objectionToDeletions(*plan);
+    requireConsent(task, objectionToOverwrites(*plan),
+                   [=] { requireConsent(task, toScope, [=] { applyPlan(task, plan, nullptr, report); }); });
 }
 
 } // namespace

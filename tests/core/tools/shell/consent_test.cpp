@@ -42,6 +42,8 @@ const DoubtfulWrite kDoubtfulWrites[] = {
     {"cp -f /t/db /t/json", "--no-check"},
     {"import -f @/folder /t", "--no-check"},
     {"import -f --delete @/folder/. /", "--yes"},
+    {"setAcl -R / auth::cdrwa", "--yes", true},
+    {"replace / Winter Summer", "--yes"},
 };
 
 struct ShellWithTree : SimulatedShell {
