@@ -1,5 +1,6 @@
 // The question as bytes: the token, a newline, the prompt's length in decimal, a newline, the prompt. The
 // answer: '+' and the answer, or '-' where it is refused; then the connection ends.
+// The length of a notice is preceded by '!'.
 #include "launch/askpass.h"
 
 #include "base/bytes.h"
@@ -41,7 +42,10 @@ std::optional<int> answerAsAskpass(int argc, char** argv) {
     boost::system::error_code error;
     socket.connect({asio::ip::address_v4::loopback(), port}, error);
     if (error) return 1;
-    const std::string question = token + "\n" + std::to_string(prompt.size()) + "\n" + prompt;
+    const char* const kind = std::getenv("SSH_ASKPASS_PROMPT");
+    const bool isNotice = kind != nullptr && std::string_view(kind) == "none";
+    const std::string question =
+        token + (isNotice ? "\n!" : "\n") + std::to_string(prompt.size()) + "\n" + prompt;
     asio::write(socket, asio::buffer(question), error);
     std::string answer;
     asio::read(socket, asio::dynamic_buffer(answer, kPromptMax), error);
@@ -63,15 +67,16 @@ struct AskpassDesk::Visitor : net::StreamUser {
         if (in.size() > desk.token_.size() + kHeadRest + kPromptMax) return stream->close(), desk.leave(id);
         if (second == std::string::npos) return;
         std::size_t size = 0;
-        const auto read = std::from_chars(in.data() + first + 1, in.data() + second, size);
+        const bool isNotice = in[first + 1] == '!';
+        const auto read = std::from_chars(in.data() + first + (isNotice ? 2 : 1), in.data() + second, size);
         const bool sound =
             in.compare(0, first, desk.token_) == 0 && read.ptr == in.data() + second && size <= kPromptMax;
         if (!sound) return stream->close(), desk.leave(id);
         if (in.size() - second - 1 < size) return;
         asked = true;
-        const std::string prompt = in.substr(second + 1, size);
-        desk.asked_(prompt, [at = &desk, alive = std::weak_ptr(desk.alive_),
-                             number = id](std::optional<std::string> answer) {
+        const Prompt prompt{id, in.substr(second + 1, size), isNotice};
+        desk.events_.asked(prompt, [at = &desk, alive = std::weak_ptr(desk.alive_),
+                                    number = id](std::optional<std::string> answer) {
             if (alive.expired()) return;
             const auto found = at->visitors_.find(number);
             if (found != at->visitors_.end()) found->second->answer(answer);
@@ -90,13 +95,12 @@ struct AskpassDesk::Visitor : net::StreamUser {
     std::unique_ptr<net::Stream> stream;
 };
 
-AskpassDesk::AskpassDesk(net::Loop& loop, std::function<void(const std::string&, Answer)> asked)
-    : loop_(loop), asked_(std::move(asked)), token_(lab::newToken()) {}
+AskpassDesk::AskpassDesk(net::Loop& loop, Events events)
+    : loop_(loop), events_(std::move(events)), token_(lab::newToken()) {}
 AskpassDesk::~AskpassDesk() = default;
 
-Result<std::unique_ptr<AskpassDesk>>
-AskpassDesk::open(net::Loop& loop, std::function<void(const std::string&, Answer)> asked) {
-    std::unique_ptr<AskpassDesk> desk(new AskpassDesk(loop, std::move(asked)));
+Result<std::unique_ptr<AskpassDesk>> AskpassDesk::open(net::Loop& loop, Events events) {
+    std::unique_ptr<AskpassDesk> desk(new AskpassDesk(loop, std::move(events)));
     auto listener = net::Listener::open(loop, "127.0.0.1", 0, 4, Core::tr("port for SSH password prompts"));
     if (!listener) return listener.error();
     desk->listener_ = std::move(*listener);
@@ -116,7 +120,7 @@ void AskpassDesk::visited(std::unique_ptr<net::Stream> stream) {
 // Not from inside the visitor's own call.
 void AskpassDesk::leave(std::uint64_t id) {
     loop_.post([this, alive = std::weak_ptr(alive_), id] {
-        if (!alive.expired()) visitors_.erase(id);
+        if (!alive.expired() && visitors_.erase(id) != 0) events_.left(id);
     });
 }
 

@@ -25,8 +25,17 @@ class AskpassDesk {
   public:
     using Answer =
         std::function<void(std::optional<std::string>)>; // on the loop's thread, once; nothing: refused
-    static Result<std::unique_ptr<AskpassDesk>>
-    open(net::Loop& loop, std::function<void(const std::string& prompt, Answer)> asked);
+    struct Prompt {
+        std::uint64_t id = 0; // The first prompt of a desk has the ID 1.
+        std::string text;
+        bool isNotice = false; // ssh expects no answer, and ends the program when the notice is obsolete.
+    };
+    struct Events {
+        std::function<void(const Prompt&, Answer)> asked;
+        std::function<void(std::uint64_t id)> left; // The program that showed this prompt has ended.
+    };
+    // Destroying the desk refuses all open prompts. The callbacks must not destroy it.
+    static Result<std::unique_ptr<AskpassDesk>> open(net::Loop& loop, Events events);
     ~AskpassDesk();
 
     // What ssh's environment must have so that it asks here, where `program` calls answerAsAskpass().
@@ -34,12 +43,12 @@ class AskpassDesk {
 
   private:
     struct Visitor;
-    AskpassDesk(net::Loop& loop, std::function<void(const std::string&, Answer)> asked);
+    AskpassDesk(net::Loop& loop, Events events);
     void visited(std::unique_ptr<net::Stream> stream);
     void leave(std::uint64_t id);
 
     net::Loop& loop_;
-    const std::function<void(const std::string&, Answer)> asked_;
+    const Events events_;
     std::string token_;
     std::unique_ptr<net::Listener> listener_;
     std::map<std::uint64_t, std::unique_ptr<Visitor>> visitors_; // at most kVisitorsMax

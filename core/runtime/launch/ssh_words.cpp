@@ -2,6 +2,7 @@
 
 #include "net/sockets.h"
 
+#include <algorithm>
 #include <regex>
 
 namespace zk::launch {
@@ -103,6 +104,12 @@ Ending endingOf(const std::string& printed, const TunnelOptions& options) {
     const std::string host = destination(options);
     const auto says = [&](std::string_view part) { return contains(printed, part); };
     if (says("REMOTE HOST IDENTIFICATION HAS CHANGED")) return changedKey(printed, host);
+    if (says("you have requested strict checking"))
+        return {
+            Kind::UnknownKey,
+            Core::tr("the host key of %1 is unknown and was not accepted, because StrictHostKeyChecking "
+                     "is set to yes: get the key from the host's administrator, and add it to known_hosts",
+                     host)};
     if (says("Host key verification failed") || says("No matching host key"))
         return {Kind::UnknownKey,
                 Core::tr("the host key of %1 is unknown and was not accepted: connect again and verify its "
@@ -138,6 +145,17 @@ Ending endingOf(const std::string& printed, const TunnelOptions& options) {
     return {Kind::Other,
             Core::tr("the SSH connection to %1 ended: %2. To investigate, run ssh to that host in a terminal",
                      host, line.empty() ? Core::tr("the process produced no output") : Sentence::data(line))};
+}
+
+bool failedBeforeLogin(const std::string& printed) {
+    // A proxy has the address UNKNOWN. It also closes the connection if its own login has failed.
+    static const std::regex kUnreached(
+        R"(ssh: connect to host \S+ port \d+: |ssh: Could not resolve hostname |open failed: connect failed|)"
+        R"(timed out during banner exchange|)"
+        R"(exchange_identification: .*\s+(Connection (closed|reset) by|banner exchange: Connection to) (?!UNKNOWN))");
+    constexpr std::size_t kTailBytes = 1024; // std::regex needs stack space for each byte of a match.
+    return std::regex_search(printed.substr(printed.size() - std::min(printed.size(), kTailBytes)),
+                             kUnreached);
 }
 
 Sentence refusedForward(std::string_view line, const TunnelOptions& options) {

@@ -39,6 +39,10 @@ struct Ending {
 // Why ssh ended, by what it has printed to its standard error.
 Ending endingOf(const std::string& printed, const TunnelOptions& options);
 
+// Returns true if the standard error of an ssh that has ended proves that a host was not reached, so that no
+// login can have failed.
+bool failedBeforeLogin(const std::string& printed);
+
 // Of a line that ssh prints while the tunnel stands: why a connection through it was refused. Empty: it is
 // none of those.
 Sentence refusedForward(std::string_view line, const TunnelOptions& options);

@@ -20,6 +20,7 @@
 #include <algorithm>
 #include <deque>
 #include <filesystem>
+#include <functional>
 
 namespace zk::launch {
 
@@ -55,10 +56,11 @@ int askVersion(const std::string& program) {
     return output ? sshVersionOf(output->err) : 0;
 }
 
-// The settings of the user's SSH configuration that determine the timeout for connecting.
+// The settings of the user's SSH configuration that the tunnel's own options depend on.
 struct HostSettings {
     bool mayUseProxy = true; // This is also true if the configuration could not be read.
     bool hasConnectTimeout = false;
+    bool refusesUnknownKeys = true; // StrictHostKeyChecking is yes, or the configuration could not be read.
 };
 
 // Runs "ssh -G", which prints the configuration of the host without logging in.
@@ -74,7 +76,8 @@ HostSettings readHostSettings(const Ssh& ssh, const TunnelOptions& options) {
     const auto hasLine = [&](const std::string& start) {
         return output->out.find("\n" + start) != std::string::npos;
     };
-    return {hasLine("proxyjump ") || hasLine("proxycommand "), !hasLine("connecttimeout none")};
+    return {hasLine("proxyjump ") || hasLine("proxycommand "), !hasLine("connecttimeout none"),
+            hasLine("stricthostkeychecking true") || hasLine("stricthostkeychecking yes")};
 }
 
 class Tunnel : public SshTunnel {
@@ -116,7 +119,10 @@ class Tunnel : public SshTunnel {
         if (open_) addForwards();
     }
 
-    void retry() override { final_ = {}; }
+    void retry() override {
+        final_ = {};
+        failedLogins_ = 0;
+    }
 
   private:
     bool isShared() const { return troubled_ != nullptr; }
@@ -151,8 +157,7 @@ class Tunnel : public SshTunnel {
         }
 
         replaced_.push_back(std::exchange(run_, nullptr));
-        ++runs_;
-        open_ = false;
+        endRun();
     }
 
     // Where our end is a port, every user of this machine has the way to the servers: so it is a socket in a
@@ -182,7 +187,9 @@ class Tunnel : public SshTunnel {
         };
         const bool asks = desk_ != nullptr;
         all.insert(all.end(), {"-N", "-T", "-a", "-x"});
-        option(asks ? "StrictHostKeyChecking=ask" : "StrictHostKeyChecking=yes");
+        option(asks && !settings.refusesUnknownKeys ? "StrictHostKeyChecking=ask"
+                                                    : "StrictHostKeyChecking=yes");
+        option("LogLevel=INFO"); // A lower level would hide the cause of a failure.
         option(asks ? "BatchMode=no" : "BatchMode=yes");
         option("NumberOfPasswordPrompts=" + std::to_string(ensemble::kSshAttempts));
         // It counts the forwards of the user's own configuration too. Only a port can be taken by others.
@@ -218,27 +225,46 @@ class Tunnel : public SshTunnel {
         return all;
     }
 
+    // Each ssh has its own desk, so that its prompts end with it.
     void openDesk() {
-        if (desk_ || ssh_.self.empty() || !events_.ask) return;
-        auto desk = AskpassDesk::open(loop_, [this](const std::string& prompt, AskpassDesk::Answer answer) {
-            asked(prompt, std::move(answer));
-        });
+        if (ssh_.self.empty() || !events_.ask) return;
+        const auto left = [this](std::uint64_t id) {
+            if (id == shownPrompt_) withdrawPrompt();
+        };
+        auto desk = AskpassDesk::open(loop_, {std::bind_front(&Tunnel::asked, this), left});
         if (desk) desk_ = std::move(*desk);
     }
 
-    void asked(const std::string& prompt, AskpassDesk::Answer answer) {
+    void withdrawPrompt() {
+        if (std::exchange(shownPrompt_, 0) != 0 && events_.withdrawn) events_.withdrawn();
+    }
+
+    void asked(const AskpassDesk::Prompt& prompt, AskpassDesk::Answer answer) {
         proxyTimer_.cancel();
-        const TunnelQuestion question = questionOf(prompt, destination(options_), version_);
-        const auto reply = [this, run = runs_, isSecret = question.kind == TunnelQuestion::Kind::Secret,
+        withdrawPrompt(); // ssh shows one prompt at a time.
+        shownPrompt_ = prompt.id;
+        if (prompt.isNotice) {
+            if (events_.notified) events_.notified(prompt.text);
+            return;
+        }
+
+        const TunnelQuestion question = questionOf(prompt.text, destination(options_), version_);
+        const auto reply = [this, run = runs_, id = prompt.id,
+                            isSecret = question.kind == TunnelQuestion::Kind::Secret,
                             answer = std::move(answer)](const std::optional<std::string>& text) {
-            if (!text && run == runs_) {
+            const bool isObsolete = run != runs_ || id != shownPrompt_;
+            if (isObsolete) return answer(std::nullopt);
+
+            if (open_) withdrawPrompt(); // No login follows that would report the end of the prompt.
+            shownPrompt_ = 0;
+            if (!text && !open_) {
                 refused_ = true;
                 // ssh would submit an empty password instead, and then ask again.
-                if (isSecret) cancel();
+                if (isSecret) return cancel();
             }
             answer(text);
         };
-        events_.ask(question, ++prompts_[prompt],
+        events_.ask(question, ++prompts_[prompt.text],
                     [&loop = loop_, alive = std::weak_ptr(alive_), reply](std::optional<std::string> text) {
                         if (alive.expired()) return;
                         loop.post([alive, reply, text = std::move(text)] {
@@ -247,16 +273,24 @@ class Tunnel : public SshTunnel {
                     });
     }
 
-    void cancel() {
+    // Ends the current ssh with its prompts, so that the next find() starts another one.
+    void endRun() {
+        proxyTimer_.cancel();
         run_.reset();
+        desk_.reset();
         ++runs_;
+        open_ = false;
+        withdrawPrompt();
+    }
+
+    void cancel() {
+        endRun();
         final_ = Core::tr("the SSH login to %1 was cancelled", destination(options_));
         fail(final_);
     }
 
     void proxyTimedOut() {
-        run_.reset();
-        ++runs_;
+        endRun();
         fail(endingOf("Connection timed out", options_).sentence);
     }
 
@@ -316,6 +350,7 @@ class Tunnel : public SshTunnel {
     void opened() {
         proxyTimer_.cancel();
         open_ = true;
+        failedLogins_ = 0;
         err_.clear(); // A password that was rejected earlier is not the reason why this ssh will end.
         setTrouble({});
         if (events_.opened) events_.opened();
@@ -329,13 +364,15 @@ class Tunnel : public SshTunnel {
     }
 
     void ended(int) {
-        proxyTimer_.cancel();
-        run_.reset();
+        const bool wasOpen = open_;
+        endRun();
         const Ending ending = endingOf(err_, options_);
-        if (ending.kind == Ending::Kind::Port && !open_ && attempts_ > 1) return start(attempts_ - 1);
-        if (refused_ || ending.isFinal()) final_ = ending.sentence;
-        if (open_) setTrouble(ending.sentence);
-        open_ = false;
+        if (ending.kind == Ending::Kind::Port && !wasOpen && attempts_ > 1) return start(attempts_ - 1);
+
+        // A host may ban an address after repeated failures, and ssh does not always name their cause.
+        if (!wasOpen && !failedBeforeLogin(err_)) ++failedLogins_;
+        if (refused_ || ending.isFinal() || failedLogins_ >= kFailedLoginsMax) final_ = ending.sentence;
+        if (wasOpen) setTrouble(ending.sentence);
         fail(ending.sentence);
     }
 
@@ -362,6 +399,8 @@ class Tunnel : public SshTunnel {
     std::string out_, err_, partialLine_;
     bool open_ = false, refused_ = false;
     int attempts_ = 0, version_ = 0, runs_ = 0;
+    int failedLogins_ = 0;          // Since the last successful login or retry().
+    std::uint64_t shownPrompt_ = 0; // The ID of the notice or unanswered question, or 0.
     Sentence trouble_, final_;
     std::deque<std::pair<std::size_t, Found>> waiting_;
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);

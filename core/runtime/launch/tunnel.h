@@ -4,7 +4,7 @@
 //
 // Always true: a host's key is checked strictly. An unknown one is accepted only where a person says so, a
 // changed one never. What only a person can mend (a refused key or password) is not tried again by the same
-// tunnel.
+// tunnel. Neither is a login that has failed kFailedLoginsMax times in a row, whatever the cause.
 #pragma once
 
 #include "ensemble/shared_tunnel.h"
@@ -38,6 +38,8 @@ class SshTunnel : public net::Route {
 std::unique_ptr<SshTunnel> makeSshTunnel(net::Loop& loop, Ssh ssh, TunnelOptions options,
                                          ensemble::TunnelEvents events,
                                          std::function<void(const Sentence&)> troubled);
+
+inline constexpr int kFailedLoginsMax = 3; // Attempts that do not reach the host are not counted.
 
 inline constexpr std::size_t kForwardsMax = 64; // servers of one connection
 inline constexpr std::size_t kWaitingMax = 64;  // calls of find() that wait for a tunnel

@@ -15,12 +15,12 @@ class Askpass : public ::testing::Test {
     Askpass() {
         std::promise<std::string> told;
         thread.post([&] {
-            desk = *AskpassDesk::open(thread.loop(),
-                                      [this](const std::string& prompt, AskpassDesk::Answer answer) {
-                                          const std::lock_guard lock(mutex);
-                                          prompts.push_back(prompt);
-                                          answer(reply);
-                                      });
+            const auto take = [this](const AskpassDesk::Prompt& prompt, const AskpassDesk::Answer& answer) {
+                const std::lock_guard lock(mutex);
+                prompts.push_back(prompt.text);
+                answer(reply);
+            };
+            desk = *AskpassDesk::open(thread.loop(), {take, [](std::uint64_t) {}});
             told.set_value(desk->environment("program").at("VIVARIUM_ASKPASS"));
         });
         std::istringstream parts(told.get_future().get());

@@ -1,6 +1,7 @@
 // Tunnels through the system's ssh to a real sshd on loopback, with a real server at the other end.
 #include "sshd.h"
 #include "tests/core/runtime/host/fixture.h"
+#include "tests/seeds.h"
 
 #include "examine/examination.h"
 #include "launch/tunnel.h"
@@ -10,6 +11,7 @@
 #include <atomic>
 #include <fstream>
 #include <iterator>
+#include <random>
 
 namespace zk::launch {
 namespace {
@@ -271,6 +273,136 @@ TEST_F(SharedTunnelTest, ACancelledLoginIsRepeatedOnlyOnRequest) {
     cancels = false;
     shared->retry();
     EXPECT_TRUE(connects()) << last().lastError;
+}
+
+// Runs a shared tunnel through a script that wraps the real ssh, and counts the events.
+class WrappedSshTest : public TunnelTest {
+  protected:
+    ~WrappedSshTest() override {
+        connection.reset();
+        dialer.reset();
+    }
+    // The script runs before each login. The variable DIR names a directory for its files.
+    void dialThrough(const std::string& script, const std::string& configuration = {}) {
+        std::ofstream(files / "config") << configuration;
+        ssh.arguments = {"-F", files / "config"};
+        ssh.program = files / "wrapped-ssh";
+        std::ofstream(ssh.program) << "#!/bin/sh\nDIR='" << files.path() << "'\n"
+                                   << "case \" $* \" in *' -N '*) ;; *) exec ssh \"$@\" ;; esac\n"
+                                   << "await() { until [ -e \"$DIR/$1\" ]; do sleep 0.02; done; }\n"
+                                   << script << "\nexec ssh \"$@\"\n";
+        std::filesystem::permissions(ssh.program, std::filesystem::perms::owner_all);
+
+        dialer = net::makeDialer(makeTunnels(ssh));
+        client::Options made = options();
+        made.tunnel->ask = ensemble::AskSharedTunnel{shared};
+        dial(made);
+    }
+    void release(const std::string& name) { std::ofstream(files / name) << '\n'; }
+    void refuse() {
+        const std::lock_guard lock(mutex);
+        pending(std::nullopt);
+    }
+    static bool reaches(const std::atomic<int>& counter, int value) {
+        return host::eventually([&] { return counter >= value; }, kPatience);
+    }
+
+    TunnelOptions::Answer pending;
+    std::atomic<int> prompts = 0, logins = 0, failures = 0, finalFailures = 0, notices = 0, withdrawals = 0;
+    const std::shared_ptr<ensemble::SharedTunnel> shared =
+        std::make_shared<ensemble::SharedTunnel>(ensemble::TunnelEvents{
+            [this](const TunnelQuestion&, int, const TunnelOptions::Answer& answer) {
+                const std::lock_guard lock(mutex);
+                pending = answer;
+                ++prompts;
+            },
+            [this] { ++logins; },
+            [this](const Sentence&, bool isFinal) { ++(isFinal ? finalFailures : failures); },
+            [this](const std::string&) { ++notices; }, [this] { ++withdrawals; }});
+};
+
+TEST_F(WrappedSshTest, ANoticeIsNotAQuestionAndEndsWithItsProcess) {
+    dialThrough("SSH_ASKPASS_PROMPT=none \"$SSH_ASKPASS\" 'Confirm user presence' & await touched; kill $!");
+    ASSERT_TRUE(reaches(notices, 1));
+    EXPECT_EQ(withdrawals, 0);
+
+    release("touched");
+    EXPECT_TRUE(reaches(withdrawals, 1));
+    EXPECT_TRUE(connects()) << last().lastError;
+    EXPECT_EQ(prompts, 0);
+}
+
+TEST_F(WrappedSshTest, CancellingAPromptDoesNotEndAnOpenTunnel) {
+    dialThrough("(\"$SSH_ASKPASS\" 'Code:'; touch \"$DIR/refused\") & await asked");
+    ASSERT_TRUE(reaches(prompts, 1));
+    release("asked");
+    ASSERT_TRUE(connects()) << last().lastError;
+
+    refuse();
+    ASSERT_TRUE(host::eventually([this] { return std::filesystem::exists(files / "refused"); }, kPatience));
+    EXPECT_TRUE(writes("/through"));
+    EXPECT_EQ(failures + finalFailures, 0);
+}
+
+TEST_F(WrappedSshTest, APromptEndsWithItsSshAndCannotCancelTheNextOne) {
+    dialThrough(
+        "[ -e \"$DIR/asked\" ] || { \"$SSH_ASKPASS\" 'Code:' & await asked; exit 255; }; await refused");
+    ASSERT_TRUE(reaches(prompts, 1));
+    release("asked");
+    ASSERT_TRUE(reaches(withdrawals, 1));
+
+    refuse();
+    release("refused");
+    EXPECT_TRUE(connects()) << last().lastError;
+    EXPECT_EQ(finalFailures, 0);
+}
+
+TEST_F(WrappedSshTest, ThreeFailedLoginsAreFinalWhateverSshPrints) {
+    const std::vector<std::string> causes{"", "Connection closed by 10.0.0.1 port 22",
+                                          "Authentication timed out", "Connection refused by policy",
+                                          "kex_exchange_identification: Connection closed by remote "
+                                          "host\r\nConnection closed by UNKNOWN port 65535"};
+    int round = 0;
+    for (const unsigned seed : test::SeedRange(3)) {
+        std::mt19937 random(seed);
+        std::ofstream(files / "cause") << causes[random() % causes.size()];
+        if (round++ == 0)
+            dialThrough(
+                "[ -e \"$DIR/cause\" ] && { echo >> \"$DIR/logins\"; cat \"$DIR/cause\" >&2; exit 255; }");
+        else
+            shared->retry();
+
+        ASSERT_TRUE(reaches(finalFailures, round));
+        const auto attempts = last().failedAttempts;
+        ASSERT_TRUE(host::eventually([&] { return last().failedAttempts >= attempts + 2; }, kPatience));
+        EXPECT_EQ(std::filesystem::file_size(files / "logins"), std::size_t(3 * round));
+    }
+
+    std::filesystem::remove(files / "cause");
+    shared->retry();
+    EXPECT_TRUE(connects()) << last().lastError;
+}
+
+TEST_F(WrappedSshTest, AnUnreachableHostIsNotAFailedLogin) {
+    sshd.stop();
+    dialThrough("");
+    ASSERT_TRUE(reaches(failures, kFailedLoginsMax + 1));
+    ASSERT_EQ(sshd.start(), "");
+    EXPECT_TRUE(connects()) << last().lastError;
+}
+
+TEST_F(WrappedSshTest, AQuietConfigurationDoesNotHideTheCause) {
+    sshd.know(sshd.makeKey("other") + ".pub");
+    dialThrough("", "LogLevel QUIET\n");
+    expectTrouble("HAS CHANGED");
+}
+
+TEST_F(WrappedSshTest, StrictHostKeyCheckingRefusesAnUnknownKeyWithoutAsking) {
+    std::filesystem::remove(sshd.knownHosts());
+    dialThrough("", "StrictHostKeyChecking yes\n");
+    expectTrouble("because StrictHostKeyChecking is set to yes");
+    EXPECT_EQ(prompts, 0);
+    EXPECT_EQ(known(), "");
 }
 
 TEST_F(TunnelTest, WhatStandsInTheWayIsASentence) {
