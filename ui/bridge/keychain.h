@@ -23,7 +23,9 @@ class Keychain {
     virtual void read(const QString& name, QObject* receiver, std::function<void(const Reading&)> done) = 0;
     virtual void write(const QString& name, const QString& secret, QObject* receiver,
                        std::function<void(const QString& problem)> done) = 0;
-    virtual void erase(const QString& name) = 0;
+    // Reports a problem if the item may still exist. Deleting a missing item succeeds.
+    virtual void erase(const QString& name, QObject* receiver,
+                       std::function<void(const QString& problem)> done) = 0;
 };
 
 } // namespace viv

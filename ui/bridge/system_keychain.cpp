@@ -1,6 +1,7 @@
 #include "ui/bridge/system_keychain.h"
 
 #include "ui/bridge/guarded.h"
+#include "ui/bridge/keychain_lock.h"
 
 #include <QTimer>
 
@@ -28,6 +29,14 @@ QString problemOf(const QKeychain::Job& job) {
     default: break;
     }
     return QObject::tr("the keychain service is not available (%1)").arg(job.errorString());
+}
+
+// Like problemOf(), for a job that reports the same result for a locked item as for a missing one.
+QString problemOrLockOf(const QKeychain::Job& job) {
+    QString problem = problemOf(job);
+    if (problem.isEmpty() && isKeychainItemLocked(service(), job.key()))
+        return QObject::tr("the keychain is locked");
+    return problem;
 }
 
 // The first of what comes counts: the answer, or that the time is over.
@@ -78,7 +87,8 @@ void SystemKeychain::read(const QString& name, QObject* receiver, std::function<
         job->setInsecureFallback(false);
         job->setKey(name);
         QObject::connect(job, &QKeychain::Job::finished, job, [job, back] {
-            back(Reading{job->error() == QKeychain::NoError, job->textData(), problemOf(*job)});
+            const bool found = job->error() == QKeychain::NoError;
+            back(Reading{found, job->textData(), found ? QString() : problemOrLockOf(*job)});
         });
         job->start();
     });
@@ -97,11 +107,20 @@ void SystemKeychain::write(const QString& name, const QString& secret, QObject* 
     });
 }
 
-void SystemKeychain::erase(const QString& name) {
-    QMetaObject::invokeMethod(place_, [name, place = place_] {
+void SystemKeychain::erase(const QString& name, QObject* receiver, std::function<void(const QString&)> done) {
+    const auto back = guarded(receiver, once<QString>(receiver, patienceMs_, tooLate(), std::move(done)));
+    QMetaObject::invokeMethod(place_, [name, back, place = place_] {
+        // Only a read asks the user to unlock the item. QtKeychain runs its jobs in order.
+        if (isKeychainItemLocked(service(), name)) {
+            auto* unlock = new QKeychain::ReadPasswordJob(service(), place);
+            unlock->setKey(name);
+            unlock->start();
+        }
+
         auto* job = new QKeychain::DeletePasswordJob(service(), place);
         job->setInsecureFallback(false);
         job->setKey(name);
+        QObject::connect(job, &QKeychain::Job::finished, job, [job, back] { back(problemOrLockOf(*job)); });
         job->start();
     });
 }

@@ -21,7 +21,7 @@ class SystemKeychain : public Keychain {
     void read(const QString& name, QObject* receiver, std::function<void(const Reading&)> done) override;
     void write(const QString& name, const QString& secret, QObject* receiver,
                std::function<void(const QString&)> done) override;
-    void erase(const QString& name) override;
+    void erase(const QString& name, QObject* receiver, std::function<void(const QString&)> done) override;
 
   private:
     const int patienceMs_;

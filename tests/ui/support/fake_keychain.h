@@ -26,7 +26,10 @@ class FakeKeychain : public Keychain {
         if (problem.isEmpty()) secrets[name] = secret;
         QTimer::singleShot(0, receiver, [done = std::move(done), why = problem] { done(why); });
     }
-    void erase(const QString& name) override { secrets.remove(name); }
+    void erase(const QString& name, QObject* receiver, std::function<void(const QString&)> done) override {
+        if (problem.isEmpty()) secrets.remove(name);
+        QTimer::singleShot(0, receiver, [done = std::move(done), why = problem] { done(why); });
+    }
 };
 
 } // namespace viv::test

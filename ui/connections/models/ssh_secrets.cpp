@@ -35,20 +35,18 @@ QString sshSecretOwner(const Connection& connection, const zk::TunnelQuestion& q
 }
 
 void readSshSecret(Keychain& keychain, const Connection& connection, const zk::TunnelQuestion& question,
-                   QObject* receiver, std::function<void(const std::optional<QString>& secret)> done) {
+                   QObject* receiver, std::function<void(const Keychain::Reading&)> done) {
     const QString owner = sshSecretOwner(connection, question);
-    if (owner.isEmpty()) return done(std::nullopt);
+    if (owner.isEmpty()) return done({});
     const QString old = oldSshItemFor(connection.tunnel, question);
-    keychain.read(
-        inKeychain(connection, kSshSecretsItem), receiver,
-        [&keychain, connection, owner, old, receiver, done](const Keychain::Reading& item) {
-            const QJsonValue secret = QJsonDocument::fromJson(item.secret.toUtf8()).object().value(owner);
-            if (secret.isString()) return done(secret.toString());
-            if (old.isEmpty() || !item.problem.isEmpty()) return done(std::nullopt);
-            keychain.read(inKeychain(connection, old), receiver, [done](const Keychain::Reading& former) {
-                done(former.found ? std::optional(former.secret) : std::nullopt);
-            });
-        });
+    keychain.read(inKeychain(connection, kSshSecretsItem), receiver,
+                  [&keychain, connection, owner, old, receiver, done](const Keychain::Reading& item) {
+                      const QJsonValue secret =
+                          QJsonDocument::fromJson(item.secret.toUtf8()).object().value(owner);
+                      if (secret.isString()) return done({true, secret.toString(), {}});
+                      if (old.isEmpty() || !item.problem.isEmpty()) return done({false, {}, item.problem});
+                      keychain.read(inKeychain(connection, old), receiver, done);
+                  });
 }
 
 QString withSshSecret(const QString& item, const QString& owner, const QString& secret) {

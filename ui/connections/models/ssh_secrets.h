@@ -7,7 +7,6 @@
 #include "ui/connections/models/connections.h"
 
 #include <functional>
-#include <optional>
 
 namespace viv {
 
@@ -20,9 +19,9 @@ inline constexpr QLatin1String kSshSecretsItem("ssh-secrets"), kOldSshPassphrase
 // to the user, and the answer must not be stored.
 QString sshSecretOwner(const Connection& connection, const zk::TunnelQuestion& question);
 
-// Calls `done` with the secret that was stored for the question's account or key file, or with nothing.
+// Calls `done` with the secret that was stored for the question's account or key file, if there is one.
 void readSshSecret(Keychain& keychain, const Connection& connection, const zk::TunnelQuestion& question,
-                   QObject* receiver, std::function<void(const std::optional<QString>& secret)> done);
+                   QObject* receiver, std::function<void(const Keychain::Reading&)> done);
 
 // Returns the contents of kSshSecretsItem with this secret added or replaced.
 QString withSshSecret(const QString& item, const QString& owner, const QString& secret);

@@ -38,14 +38,25 @@ void readRemainingSecrets(Keychain& keychain, StoredSecrets found, QStringList n
     });
 }
 
+void eraseKeychainItem(Keychain& keychain, const QString& item, QObject* receiver,
+                       const OnKeychainFailure& failed) {
+    keychain.erase(item, receiver, [failed](const QString& problem) {
+        if (problem.isEmpty()) return;
+        failed(QObject::tr(
+                   "The saved passwords could not be deleted: %1. Delete the “vivarium” items that you no "
+                   "longer need in the system keychain.")
+                   .arg(problem));
+    });
+}
+
 // Writes the item `to`. Deletes the item `replaced`, if one is named, once the new one has been read back.
 void copyKeychainItem(Keychain& keychain, const QString& secret, const QString& to, const QString& replaced,
                       QObject* receiver, const OnKeychainFailure& failed) {
     keychain.write(to, secret, receiver, [=, &keychain](const QString& problem) {
-        if (!problem.isEmpty()) return failed(problem);
+        if (!problem.isEmpty()) return failed(notStoredText(problem));
         if (replaced.isEmpty()) return;
         keychain.read(to, receiver, [=, &keychain](const Keychain::Reading& copy) {
-            if (copy.found && copy.secret == secret) keychain.erase(replaced);
+            if (copy.found && copy.secret == secret) eraseKeychainItem(keychain, replaced, receiver, failed);
         });
     });
 }
@@ -64,18 +75,25 @@ void copyTunnelSecrets(Keychain& keychain, const Connection& from, const Connect
     for (const QString& name : retainedSecretNames(to)) {
         if (!isOfTunnel(name) || isForOtherSshAccount(name, from.tunnel, to.tunnel)) continue;
         keychain.read(inKeychain(from, name), receiver, [=, &keychain](const Keychain::Reading& reading) {
+            if (!reading.problem.isEmpty()) return failed(notStoredText(reading.problem));
             if (reading.found)
                 copyKeychainItem(keychain, reading.secret, inKeychain(to, name), {}, receiver, failed);
         });
     }
 }
 
-void eraseSecret(Keychain& keychain, const Connection& saved, const QString& name) {
-    keychain.erase(inKeychain(saved, name));
-    keychain.erase(formerlyInKeychain(saved, name));
+void eraseSecret(Keychain& keychain, const Connection& saved, const QString& name, QObject* receiver,
+                 const OnKeychainFailure& failed) {
+    for (const QString& item : {inKeychain(saved, name), formerlyInKeychain(saved, name)})
+        eraseKeychainItem(keychain, item, receiver, failed);
 }
 
 } // namespace
+
+QString notStoredText(const QString& problem) {
+    return QObject::tr("The passwords could not be saved: %1. You must enter them each time you connect.")
+        .arg(problem);
+}
 
 void readSecrets(Keychain* keychain, const Connection& connection, QObject* receiver,
                  std::function<void(const StoredSecrets&)> done) {
@@ -104,7 +122,7 @@ void updateSecrets(Keychain& keychain, const Connection* before, const Connectio
     } else {
         for (const QString& name : retainedSecretNames(*before))
             if (!retained.contains(name) || isForOtherSshAccount(name, before->tunnel, after.tunnel))
-                eraseSecret(keychain, *before, name);
+                eraseSecret(keychain, *before, name, receiver, failed);
     }
 
     const QStringList inDialog = secretNames(after);
@@ -116,7 +134,7 @@ void updateSecrets(Keychain& keychain, const Connection* before, const Connectio
         if (entered.of(name) == secret || !inDialog.contains(name)) {
             if (item != target) copyKeychainItem(keychain, secret, target, replaced, receiver, failed);
         } else if (before != nullptr && (entered.of(name).isEmpty() || item != target)) {
-            keychain.erase(item);
+            eraseKeychainItem(keychain, item, receiver, failed);
         }
     }
 }
@@ -139,10 +157,12 @@ QString sshSecretDeletionText(const Connection& before, const Connection& after)
     return {};
 }
 
-void eraseSecrets(Keychain& keychain, const Connection& saved) {
+void eraseSecrets(Keychain& keychain, const Connection& saved, QObject* receiver,
+                  const OnKeychainFailure& failed) {
     for (const QString& name : retainedSecretNames(saved))
-        eraseSecret(keychain, saved, name);
-    if (saved.keepSecrets) keychain.erase(formerlyInKeychain(saved, QStringLiteral("ssh")));
+        eraseSecret(keychain, saved, name, receiver, failed);
+    if (saved.keepSecrets)
+        eraseKeychainItem(keychain, formerlyInKeychain(saved, QStringLiteral("ssh")), receiver, failed);
 }
 
 } // namespace viv

@@ -22,8 +22,11 @@ struct StoredSecrets {
     bool lacksHosts = false;      // Version 0.1 stored one of them, without the hosts that it is for.
 };
 
-// Receives the cause of a failed write. It is not called after a success.
-using OnKeychainFailure = std::function<void(const QString& problem)>;
+// Receives a message for the user about a password that could not be stored or deleted.
+using OnKeychainFailure = std::function<void(const QString& message)>;
+
+// Returns the message about passwords that were not stored because of this problem of the keychain.
+QString notStoredText(const QString& problem);
 
 // Calls `done` at once, with no passwords, if `keychain` is null or the connection does not store any.
 void readSecrets(Keychain* keychain, const Connection& connection, QObject* receiver,
@@ -44,6 +47,7 @@ void updateSecrets(Keychain& keychain, const Connection* before, const Connectio
 QString sshSecretDeletionText(const Connection& before, const Connection& after);
 
 // Deletes all passwords of a connection.
-void eraseSecrets(Keychain& keychain, const Connection& saved);
+void eraseSecrets(Keychain& keychain, const Connection& saved, QObject* receiver,
+                  const OnKeychainFailure& failed);
 
 } // namespace viv

@@ -74,12 +74,11 @@ Login& Connector::makeLogin(const Connection& connection, QObject* parent) {
 
 void Connector::adopt(Login& login) {
     login.setWindow(window_);
-    connect(&login, &Login::storingFailed, this, &Connector::reportNotStored);
+    connect(&login, &Login::keychainFailed, this, &Connector::said);
 }
 
-void Connector::reportNotStored(const QString& problem) {
-    Q_EMIT said(
-        tr("The passwords could not be saved: %1. You must enter them each time you connect.").arg(problem));
+OnKeychainFailure Connector::keychainReporter() {
+    return [this](const QString& message) { Q_EMIT said(message); };
 }
 
 // Collects the passwords from the keychain and from the user. `then` is not called if the user cancels.
@@ -182,7 +181,7 @@ void Connector::restoreAll() {
 void Connector::forgetRemoved() {
     for (const Removed& former : std::exchange(removed_, {}))
         if (ports_.keychain != nullptr && saved_->find(former.connection.id) == nullptr)
-            eraseSecrets(*ports_.keychain, former.connection);
+            eraseSecrets(*ports_.keychain, former.connection, this, keychainReporter());
 }
 
 void Connector::change(const Connection& connection, const Session& session, std::function<void()> replaced) {
@@ -275,7 +274,7 @@ void Connector::finishDialog(const ConnectDialog& dialog, const Connection& show
         if (!stored.owner.id.isEmpty() && stored.owner.id != entered.id)
             Q_EMIT duplicated(stored.owner.id, entered.id);
 
-        const auto failed = [this](const QString& problem) { reportNotStored(problem); };
+        const OnKeychainFailure failed = keychainReporter();
         if (ports_.keychain != nullptr) {
             updateSecrets(*ports_.keychain, before ? &*before : nullptr, entered, stored, secrets, this,
                           failed);
@@ -307,8 +306,7 @@ void Connector::finishDialog(const ConnectDialog& dialog, const Connection& show
 // sent if another edit has changed those settings.
 void Connector::finishWithoutPasswords(const Connection& before, const Connection& saved, bool savesOnly) {
     if (ports_.keychain != nullptr)
-        updateSecrets(*ports_.keychain, &before, saved, {}, {}, this,
-                      [this](const QString& problem) { reportNotStored(problem); });
+        updateSecrets(*ports_.keychain, &before, saved, {}, {}, this, keychainReporter());
     if (!savesOnly) open(saved);
 }
 

@@ -109,7 +109,7 @@ class Connector : public QObject {
                               const Secrets& used = {});
     void finishDialog(const ConnectDialog& dialog, const Connection& shown, const StoredSecrets& stored);
     void finishWithoutPasswords(const Connection& before, const Connection& saved, bool savesOnly);
-    void reportNotStored(const QString& problem);
+    OnKeychainFailure keychainReporter();
     void showFiles(const Connection& connection, const Secrets& secrets, QWidget* above);
 
     QWidget& window_;

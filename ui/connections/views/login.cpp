@@ -11,6 +11,7 @@
 #include "ui/connections/views/tunnel_dialog.h"
 
 #include <QFileInfo>
+#include <QMessageBox>
 
 #include <algorithm>
 #include <tuple>
@@ -89,11 +90,13 @@ Login::Login(Connection connection, Keychain* keychain, zk::ensemble::Examiner* 
                   [this](const zk::TunnelQuestion& question, int attempt,
                          const zk::TunnelOptions::Answer& answer) { answerSsh(question, attempt, answer); }),
           guarded(this, [this] { tunnelOpened(); }),
-          guarded(this,
-                  [this](const zk::Sentence& cause, bool isFinal) { tunnelFailed(cause, isFinal); })})) {}
+          guarded(this, [this](const zk::Sentence& cause, bool isFinal) { tunnelFailed(cause, isFinal); }),
+          guarded(this, [this](const std::string& text) { showSshNotice(text); }),
+          guarded(this, [this] { withdrawSshPrompt(); })})) {}
 
 Login::~Login() {
     if (prompt_) prompt_->deleteLater();
+    if (sshPrompt_) sshPrompt_->deleteLater();
 }
 
 Login* Login::of(const Session& session) {
@@ -199,7 +202,7 @@ void Login::storeWhenConnected(const Secrets& secrets, bool remembers) {
 void Login::store(const Secrets& secrets) {
     if (!keepsSecrets()) return;
     writeSecrets(*keychain_, connection_, secrets, this,
-                 [this](const QString& problem) { Q_EMIT storingFailed(problem); });
+                 [this](const QString& message) { Q_EMIT keychainFailed(message); });
     Q_EMIT PasswordEdits::of(*saved_).stored(connection_.id, secrets);
 }
 
@@ -321,16 +324,26 @@ void Login::answerSsh(const zk::TunnelQuestion& question, int attempt,
     const bool usesKeychain = keychain_ != nullptr && saved != nullptr && saved->keepSecrets;
     if (attempt > 1 || isOnlyKnownHere || !usesKeychain) return answerOrAsk();
 
-    readSshSecret(*keychain_, connection_, question, this, [=, this](const std::optional<QString>& secret) {
-        if (secret) ssh_[owner] = {.text = *secret, .remembers = true, .hasWorked = true};
+    const int withdrawn = withdrawnSshPrompts_;
+    readSshSecret(*keychain_, connection_, question, this, [=, this](const Keychain::Reading& stored) {
+        if (withdrawn != withdrawnSshPrompts_) return;
+
+        if (stored.found) ssh_[owner] = {.text = stored.secret, .remembers = true, .hasWorked = true};
+        if (!stored.problem.isEmpty() && !ssh_.contains(owner))
+            Q_EMIT keychainFailed(
+                tr("Cannot read the saved SSH password: %1. Enter it to connect.").arg(stored.problem));
         answerOrAsk();
     });
 }
 
+// If this is true, no dialog may open, because it would take the keyboard from an editor or an open prompt.
+bool Login::isReconnectingAutomatically() const {
+    return session_ != nullptr && retriesAtFailure_ == tunnel_->retries();
+}
+
 void Login::askUser(const zk::TunnelQuestion& question, int attempt,
                     const zk::TunnelOptions::Answer& answer) {
-    // The prompt of an automatic reconnection would take the keyboard from an editor or from an open prompt.
-    if (session_ != nullptr && retriesAtFailure_ == tunnel_->retries()) {
+    if (isReconnectingAutomatically()) {
         hasDeclinedPrompt_ = true;
         return answer(std::nullopt);
     }
@@ -365,6 +378,28 @@ void Login::askUser(const zk::TunnelQuestion& question, int attempt,
     }
     connect(prompt_, &QDialog::rejected, this, [once] { once(std::nullopt); });
     connect(prompt_, &QObject::destroyed, this, [once] { once(std::nullopt); });
+    sshPrompt_ = prompt_;
+}
+
+// Closing the notice does not affect the login.
+void Login::showSshNotice(const std::string& text) {
+    const QString notice = tr("SSH login: %1").arg(fromUtf8(text).trimmed());
+    if (session_ != nullptr) session_->setAbsence({notice, {}});
+    if (isReconnectingAutomatically()) return;
+
+    auto* const box =
+        new QMessageBox(QMessageBox::Information, tr("SSH tunnel"), notice, QMessageBox::Close, front());
+    box->setObjectName(QStringLiteral("sshNotice"));
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setTextFormat(Qt::PlainText);
+    box->open();
+    sshPrompt_ = box;
+}
+
+void Login::withdrawSshPrompt() {
+    ++withdrawnSshPrompts_;
+    if (sshPrompt_) sshPrompt_->reject();
+    if (session_ != nullptr) session_->setAbsence({});
 }
 
 void Login::tunnelOpened() {
@@ -392,7 +427,7 @@ void Login::storeSshSecrets(const QMap<QString, QString>& verified, QList<Connec
     const Connection holder = holders.takeFirst();
     keychain_->read(inKeychain(holder, kSshSecretsItem), this, [=, this](const Keychain::Reading& item) {
         // Writing the item without having read it would delete its other secrets.
-        if (!item.problem.isEmpty()) return Q_EMIT storingFailed(item.problem);
+        if (!item.problem.isEmpty()) return Q_EMIT keychainFailed(notStoredText(item.problem));
 
         QString all = item.secret;
         for (const auto& [owner, secret] : verified.asKeyValueRange())
@@ -400,7 +435,7 @@ void Login::storeSshSecrets(const QMap<QString, QString>& verified, QList<Connec
         const Connection* const now = saved_->find(holder.id);
         if (now != nullptr && now->keepSecrets && now->tunnel == holder.tunnel)
             writeSecrets(*keychain_, holder, {{{kSshSecretsItem, all}}}, this,
-                         [this](const QString& problem) { Q_EMIT storingFailed(problem); });
+                         [this](const QString& message) { Q_EMIT keychainFailed(message); });
         storeSshSecrets(verified, holders);
     });
 }

@@ -56,7 +56,8 @@ class Login : public QObject {
     void rememberIdentity(const QString& user, const QString& password);
 
   Q_SIGNALS:
-    void storingFailed(const QString& problem);
+    // Emitted with a message for the user if a password could not be read, stored or deleted.
+    void keychainFailed(const QString& message);
     void outdatedChanged();
     // Emitted when the user wants to edit the connection's login.
     void editRequested();
@@ -80,6 +81,9 @@ class Login : public QObject {
 
     void answerSsh(const zk::TunnelQuestion& question, int attempt, const zk::TunnelOptions::Answer& answer);
     void askUser(const zk::TunnelQuestion& question, int attempt, const zk::TunnelOptions::Answer& answer);
+    bool isReconnectingAutomatically() const;
+    void showSshNotice(const std::string& text);
+    void withdrawSshPrompt();
     void tunnelOpened();
     void storeSshSecrets(const QMap<QString, QString>& verified, QList<Connection> holders);
     void tunnelFailed(const zk::Sentence& cause, bool isFinal);
@@ -92,6 +96,8 @@ class Login : public QObject {
     const std::shared_ptr<zk::ensemble::SharedTunnel> tunnel_;
     QPointer<QWidget> window_;
     QPointer<QDialog> prompt_;
+    QPointer<QDialog> sshPrompt_; // The question or notice of ssh. A question is also prompt_.
+    int withdrawnSshPrompts_ = 0;
     Session* session_ = nullptr;
     Secrets unverified_;
     Secrets storedSinceOpening_; // The saved connection's passwords that were replaced after attach().

@@ -29,8 +29,8 @@ class SshSecrets : public testing::Test {
     }
     std::string answerTo(const zk::TunnelQuestion& asked) {
         std::string answer;
-        readSshSecret(keychain, connection, asked, &receiver, [&](const std::optional<QString>& secret) {
-            answer = secret ? secret->toStdString() : "none";
+        readSshSecret(keychain, connection, asked, &receiver, [&](const Keychain::Reading& stored) {
+            answer = stored.found ? stored.secret.toStdString() : "none";
         });
         EXPECT_TRUE(QTest::qWaitFor([&] { return !answer.empty(); }, test::kPatienceMs));
         return answer;

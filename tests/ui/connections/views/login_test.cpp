@@ -469,6 +469,38 @@ TEST_F(SshLogin, ThePromptReportsAMissingKeyFile) {
     find<LoginPrompt>()->reject();
 }
 
+TEST_F(SshLogin, NoticesAndQuestionsCloseWhenSshWithdrawsThem) {
+    open();
+    tunnel->events().notified("Confirm user presence");
+    ASSERT_NE(find<QDialog>("sshNotice"), nullptr);
+    EXPECT_EQ(find<QDialog>("sshNotice")->findChild<QLineEdit*>(), nullptr);
+    tunnel->events().withdrawn();
+    EXPECT_EQ(find<QDialog>(), nullptr);
+
+    ask(1);
+    ASSERT_NE(find<LoginPrompt>(), nullptr);
+    tunnel->events().withdrawn();
+    EXPECT_EQ(find<QDialog>(), nullptr);
+    EXPECT_EQ(console->session()->absence(), Session::Absence());
+}
+
+TEST_F(SshLogin, APasswordThatCannotBeReadOrDeletedIsReported) {
+    QString reported;
+    QObject receiver;
+    QObject::connect(&connector(), &Connector::said, &receiver,
+                     [&](const QString& text) { reported = text; });
+    open();
+    keychain.problem = QStringLiteral("the keychain is locked");
+    ask(1);
+    EXPECT_TRUE(reported.startsWith(u"Cannot read the saved SSH password: the keychain is locked"));
+    enter("typed");
+
+    connector().remove(save(QStringLiteral("shop"), QStringLiteral("secret")).id);
+    connector().forgetRemoved();
+    settle();
+    EXPECT_TRUE(reported.contains(u"could not be deleted: the keychain is locked"));
+}
+
 TEST_F(SshLogin, AfterAFinalFailureTheBannerOffersReconnect) {
     open();
     ask(1, "", zk::TunnelQuestion::Kind::UnknownHost);
