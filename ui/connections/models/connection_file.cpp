@@ -20,6 +20,7 @@
 #include <algorithm>
 #include <functional>
 #include <limits>
+#include <optional>
 
 namespace viv {
 namespace {
@@ -214,11 +215,16 @@ FileEntry vivariumEntry(const QJsonObject& object) {
     return entry;
 }
 
+void addImportWarning(FileEntry& entry, const QString& warning) {
+    if (!entry.warning.contains(warning)) entry.warning = oneAfterTheOther({entry.warning, warning});
+}
+
 // Adds an identity. `credentials` has the form "USER:PASSWORD", and the password may contain colons.
 void addImportedIdentity(FileEntry& entry, const QString& scheme, const QString& credentials) {
     const qsizetype colon = credentials.indexOf(u':');
     if (scheme.trimmed().toLower() != u"digest" || colon < 1) {
-        entry.warning = ConnectionFileText::tr("An identity that is not digest:USER:PASSWORD is ignored.");
+        addImportWarning(entry,
+                         ConnectionFileText::tr("An identity that is not digest:USER:PASSWORD is ignored."));
         return;
     }
 
@@ -231,13 +237,21 @@ int timeoutSecondsOf(int milliseconds) {
     return std::min((milliseconds - 1) / 1000 + 1, kMaxTimeoutSeconds);
 }
 
-// Old versions of PrettyZoo have no port, and store "host:port" as the host.
-QString prettyZooAddress(const QString& host, int port) {
-    if (port == 0 || host.isEmpty()) return host;
+// PrettyZoo appends the port to the text of the host, so it applies only to the last server of a list. Old
+// versions have no port, and store "host:port" as the host.
+void setPrettyZooHosts(FileEntry& entry, const QString& hosts, int port) {
+    entry.connection.hosts = hosts;
+    if (port == 0 || hosts.isEmpty()) return;
 
-    const std::string name = host.trimmed().toStdString();
-    const bool hasPort = host.contains(u':') && !zk::parseIpAddress(zk::withoutBrackets(name));
-    return hasPort ? host : fromUtf8(zk::hostAndPort(zk::withoutBrackets(name), std::uint16_t(port)));
+    const QString others = hosts.left(hosts.lastIndexOf(u',') + 1), last = hosts.mid(others.size()).trimmed();
+    const std::string name(zk::withoutBrackets(last.toStdString()));
+    const bool hasPort = last.contains(u':') && !zk::parseIpAddress(name);
+    if (!hasPort && !hosts.contains(u'/'))
+        entry.connection.hosts = others + fromUtf8(zk::hostAndPort(name, std::uint16_t(port)));
+    else if (!last.endsWith(QStringLiteral(":%1").arg(port)))
+        addImportWarning(entry, ConnectionFileText::tr(
+                                    "Port %1 is ignored, because the hosts end with a port or a chroot.")
+                                    .arg(port));
 }
 
 // With a tunnel, the entry's own host and port are only the tunnel's local end.
@@ -253,7 +267,7 @@ void readPrettyZooTunnel(JsonFieldReader fields, FileEntry& entry) {
     int port = 0;
     fields.field("remoteHost", host);
     fields.number("remotePort", port, 0, kMaxPortNumber);
-    entry.connection.hosts = prettyZooAddress(host, port);
+    setPrettyZooHosts(entry, host, port);
 }
 
 FileEntry prettyZooEntry(const QJsonObject& object) {
@@ -267,10 +281,14 @@ FileEntry prettyZooEntry(const QJsonObject& object) {
     fields.field("host", host);
     fields.field("url", url);
     fields.number("port", port, 0, kMaxPortNumber);
-    connection.hosts = host.isEmpty() ? url : prettyZooAddress(host, port);
 
     fields.field("sshTunnelEnabled", connection.tunnel.on);
-    if (connection.tunnel.on) readPrettyZooTunnel(fields.object("sshTunnelConfig"), entry);
+    if (connection.tunnel.on)
+        readPrettyZooTunnel(fields.object("sshTunnelConfig"), entry);
+    else if (host.isEmpty())
+        connection.hosts = url;
+    else
+        setPrettyZooHosts(entry, host, port);
 
     QStringList identities;
     fields.field("aclList", identities);
@@ -323,13 +341,55 @@ zk::Result<ConnectionFile> parseJsonConnections(std::string_view text, const QSt
     return file;
 }
 
-zk::Result<ConnectionFile> parseZooInspector(std::string_view text, const QString& name) {
-    const auto properties = zk::config::readProperties(text, name.toStdString());
-    if (!properties) return unknownConnectionFormat(name);
+// The values of a Java properties file. The keys are in lower case.
+using ImportedProperties = QMap<QString, QString>;
 
-    QMap<QString, QString> values;
+std::optional<ImportedProperties> parseImportedProperties(std::string_view text) {
+    const auto properties = zk::config::readProperties(text, {});
+    if (!properties) return std::nullopt;
+
+    ImportedProperties values;
     for (const zk::config::Property& property : *properties)
         values[fromUtf8(zk::lowered(property.key))] = fromUtf8(property.value);
+    return values;
+}
+
+// The keys under which a program stores its TLS settings. The stores' passwords are entered when connecting.
+struct ImportedTlsKeys {
+    QLatin1String secure, trustStore, keyStore;
+};
+constexpr ImportedTlsKeys kZooInspectorTlsKeys{
+    QLatin1String("clientsecure"), QLatin1String("truststorelocation"), QLatin1String("keystorelocation")};
+constexpr ImportedTlsKeys kJavaClientTlsKeys{QLatin1String("zookeeper.client.secure"),
+                                             QLatin1String("zookeeper.ssl.truststore.location"),
+                                             QLatin1String("zookeeper.ssl.keystore.location")};
+
+Connection::Tls importedTls(const ImportedProperties& values, const ImportedTlsKeys& keys) {
+    Connection::Tls tls;
+    tls.on = values.value(keys.secure).trimmed().toLower() == u"true";
+    if (!tls.on) return tls;
+
+    tls.trust = values.value(keys.trustStore).trimmed();
+    tls.certificate = values.value(keys.keyStore).trimmed();
+    return tls;
+}
+
+// ZooInspector has many forks, which may enable TLS with other keys.
+void warnAboutUnknownTlsKeys(const ImportedProperties& values, FileEntry& entry) {
+    static const QRegularExpression kTlsWord(QStringLiteral("ssl|tls|secure"));
+    const auto isUnknown = [](const QString& key) {
+        return key != kZooInspectorTlsKeys.secure && key.contains(kTlsWord);
+    };
+    const auto key = std::find_if(values.keyBegin(), values.keyEnd(), isUnknown);
+    if (key == values.keyEnd()) return;
+
+    addImportWarning(entry, ConnectionFileText::tr(
+                                "The setting “%1” is ignored. Check the TLS settings before you connect.")
+                                .arg(key->left(kMaxLabelLength)));
+}
+
+zk::Result<ConnectionFile> parseZooInspector(std::string_view text, const QString& name) {
+    const ImportedProperties values = parseImportedProperties(text).value_or(ImportedProperties());
     const auto value = [&values](const char* key) { return values.value(QLatin1String(key)); };
     if (!values.contains(QStringLiteral("hosts"))) return unknownConnectionFormat(name);
 
@@ -339,6 +399,8 @@ zk::Result<ConnectionFile> parseZooInspector(std::string_view text, const QStrin
     else if (!value("timeout").isEmpty())
         shared.warning = ConnectionFileText::tr("The invalid timeout is ignored.");
     if (!value("authdata").isEmpty()) addImportedIdentity(shared, value("authscheme"), value("authdata"));
+    shared.connection.tls = importedTls(values, kZooInspectorTlsKeys);
+    warnAboutUnknownTlsKeys(values, shared);
 
     // Spaces separate connect strings, unless they are next to the comma between two servers.
     QString hosts = value("hosts").simplified();
@@ -395,26 +457,26 @@ void finishFileEntry(FileEntry& entry) {
 
     if (entry.problem.isEmpty()) entry.problem = importProblemOf(connection);
     if (connection.tls.on && !connection.tls.verifyHost)
-        entry.warning = ConnectionFileText::tr("TLS does not verify the host name.");
+        addImportWarning(entry, ConnectionFileText::tr("TLS does not verify the host name."));
 }
 
-} // namespace
+// PrettyZoo applies the Java client properties in this file to all of its connections.
+void applyPrettyZooProperties(ConnectionFile& file, const QString& path) {
+    if (!QFileInfo::exists(path)) return;
 
-zk::Result<ConnectionFile> parseConnectionFile(std::string_view text, const QString& name) {
-    // JSON that follows a comment is still recognised, so that the error names that line.
-    const auto contains = [text](std::string_view part) { return text.find(part) != std::string_view::npos; };
-    const bool isJson = text.starts_with('{') || contains("\"servers\"") || contains("\"connections\"");
-    auto file = isJson ? parseJsonConnections(text, name) : parseZooInspector(text, name);
-    if (!file) return file;
-    if (file->entries.empty())
-        return connectionFileError(ConnectionFileText::tr("%1 contains no connections.").arg(name));
-
-    for (FileEntry& entry : file->entries)
-        finishFileEntry(entry);
-    return file;
+    const auto text = zk::readTextFile(path.toStdString(), zk::kSmallFileLimit);
+    const auto values = text ? parseImportedProperties(*text) : std::nullopt;
+    for (FileEntry& entry : file.entries) {
+        if (values)
+            entry.connection.tls = importedTls(*values, kJavaClientTlsKeys);
+        else
+            addImportWarning(
+                entry, ConnectionFileText::tr("Cannot read %1. Check the TLS settings before you connect.")
+                           .arg(QDir::toNativeSeparators(path)));
+    }
 }
 
-zk::Result<ConnectionFile> readConnectionFile(const QString& path) {
+zk::Result<ConnectionFile> readInAnyEncoding(const QString& path) {
     const auto text = zk::readTextFile(path.toStdString(), zk::kSmallFileLimit);
     if (!text) return text.error();
 
@@ -437,6 +499,30 @@ zk::Result<ConnectionFile> readConnectionFile(const QString& path) {
 
     return connectionFileError(
         ConnectionFileText::tr("%1 is not valid UTF-8. Save the file as UTF-8.").arg(name));
+}
+
+} // namespace
+
+zk::Result<ConnectionFile> parseConnectionFile(std::string_view text, const QString& name) {
+    // JSON that follows a comment is still recognised, so that the error names that line.
+    const auto contains = [text](std::string_view part) { return text.find(part) != std::string_view::npos; };
+    const bool isJson = text.starts_with('{') || contains("\"servers\"") || contains("\"connections\"");
+    auto file = isJson ? parseJsonConnections(text, name) : parseZooInspector(text, name);
+    if (!file) return file;
+    if (file->entries.empty())
+        return connectionFileError(ConnectionFileText::tr("%1 contains no connections.").arg(name));
+
+    for (FileEntry& entry : file->entries)
+        finishFileEntry(entry);
+    return file;
+}
+
+zk::Result<ConnectionFile> readConnectionFile(const QString& path) {
+    auto file = readInAnyEncoding(path);
+    if (file && file->program == u"PrettyZoo")
+        applyPrettyZooProperties(*file,
+                                 QFileInfo(path).dir().filePath(QStringLiteral("zookeeper.properties")));
+    return file;
 }
 
 FileEntry withSshUser(FileEntry entry, const QString& user) {

@@ -1,8 +1,8 @@
 // Reads and writes files of connections. The console writes its own JSON format, which contains no secrets,
 // and also reads the files of PrettyZoo and ZooInspector. The format is described in formats.md.
 //
-// A file is untrusted input: reading it opens no other file and no connection. The functions may be called on
-// any thread, and those that take a path block.
+// A file is untrusted input: reading it opens no file that it names, and no connection. The functions may be
+// called on any thread, and those that take a path block.
 #pragma once
 
 #include "base/result.h"
@@ -32,7 +32,8 @@ struct ConnectionFile {
 // Recognises the format by the UTF-8 text. Fails if the format is unknown, or if the file is damaged or has
 // no entries or too many. An invalid entry only gets a problem. `name` identifies the file in messages.
 zk::Result<ConnectionFile> parseConnectionFile(std::string_view text, const QString& name);
-// Reads and parses a file. It also fails if the file is unreadable or larger than 4 MiB.
+// Reads and parses a file. It also fails if the file is unreadable or larger than 4 MiB. PrettyZoo's
+// connections get the TLS settings of the file zookeeper.properties in the same directory.
 zk::Result<ConnectionFile> readConnectionFile(const QString& path);
 
 // Returns the entry with another SSH user, and without the key file and the SSH password of the former user.

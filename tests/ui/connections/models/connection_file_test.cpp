@@ -93,6 +93,49 @@ TEST(ConnectionFiles, PrettyZooHasOldEntriesAndTunnels) {
         EXPECT_EQ(file.entries[index].problem.isEmpty(), index < 3) << index;
 }
 
+TEST(ConnectionFiles, PrettyZooAppendsItsPortToTheLastServer) {
+    for (const unsigned seed : zk::test::SeedRange(100)) {
+        std::mt19937 random(seed);
+        const auto port = [&] { return std::to_string(2181 + random() % 3); };
+        std::string hosts;
+        for (auto others = random() % 4; others > 0; --others)
+            hosts += "zk" + std::to_string(others) + (random() % 2 == 0 ? ":" + port() : "") + ",";
+        hosts += random() % 2 == 0 ? "last" : "[::1]";
+        const std::string appended = port();
+
+        const ConnectionFile file =
+            parsedConnections(R"({"servers": [{"host": ")" + hosts + R"(", "port": )" + appended + "}]}");
+        EXPECT_EQ(file.entries.at(0).connection.hosts.toStdString(), hosts + ":" + appended);
+    }
+
+    const ConnectionFile file =
+        parsedConnections(R"({"servers": [{"host": "a:1", "port": 2}, {"host": "a:1", "port": 1}]})");
+    EXPECT_TRUE(file.entries.at(0).warning.contains(u"Port 2 is ignored"));
+    EXPECT_TRUE(file.entries.at(1).warning.isEmpty());
+}
+
+TEST(ConnectionFiles, TlsSettingsAreImportedOrReported) {
+    const Connection::Tls expected{true, QStringLiteral("/ca.jks"), QStringLiteral("/jo.p12"), {}, true};
+    const std::string stores = "hosts=a\ntruststoreLocation=/ca.jks\nkeystoreLocation=/jo.p12\n";
+    const ConnectionFile::Entry secure = parsedConnections(stores + "clientSecure=TRUE").entries.at(0);
+    EXPECT_EQ(secure.connection.tls, expected);
+    EXPECT_TRUE(secure.problem.isEmpty() && secure.warning.isEmpty());
+    EXPECT_FALSE(parsedConnections(stores + "clientSecure=false").entries.at(0).connection.tls.on);
+    EXPECT_TRUE(parsedConnections("hosts=a\nuseSSL=true").entries.at(0).warning.contains(u"usessl"));
+
+    const QTemporaryDir folder;
+    const auto write = [&](const char* name, const char* text) {
+        QFile file(folder.filePath(QLatin1String(name)));
+        EXPECT_TRUE(file.open(QIODevice::WriteOnly) && file.write(text) > 0);
+        return file.fileName();
+    };
+    const QString prettyZoo = write("prettyZoo.cfg", R"({"servers": [{"host": "a", "port": 2281}]})");
+    EXPECT_FALSE(readConnectionFile(prettyZoo).value().entries.at(0).connection.tls.on);
+    write("zookeeper.properties", "zookeeper.client.secure=true\nzookeeper.ssl.trustStore.location=/ca.jks\n"
+                                  "zookeeper.ssl.keyStore.location=/jo.p12\n");
+    EXPECT_EQ(readConnectionFile(prettyZoo).value().entries.at(0).connection.tls, expected);
+}
+
 TEST(ConnectionFiles, ZooInspectorHasOneConnectStringOrSeveral) {
     const ConnectionFile file =
         parsedConnections("#Default connection\nhosts=a\\:1, b\\:2/x c\\:3\ntimeout=5000\n"
