@@ -1,6 +1,7 @@
 #include "viv/completion/bash_words.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace zk::viv {
 
@@ -22,10 +23,19 @@ std::string bashCharacter(char c, char quote) {
 
 } // namespace
 
-BashWord parseBashWord(std::string_view typed) {
+std::vector<BashWord> parseBashLine(std::string_view typed, std::string_view replaced) {
+    const std::size_t replacedAt = typed.ends_with(replaced) ? typed.size() - replaced.size() : 0;
+    std::vector<BashWord> words;
     BashWord word;
+    bool isInWord = false;
     for (std::size_t at = 0; at < typed.size(); ++at) {
         const char c = typed[at];
+        if (word.openQuote == 0 && containsCharacter(" \t\n", c)) {
+            if (std::exchange(isInWord, false)) words.push_back(std::exchange(word, {}));
+            continue;
+        }
+
+        isInWord = true;
         const std::string_view next = typed.substr(at + 1, 1);
         const bool escapesInQuotes =
             word.openQuote == '"' && !next.empty() && containsCharacter(kSpecialInQuotes, next.front());
@@ -34,20 +44,20 @@ BashWord parseBashWord(std::string_view typed) {
             ++at;
         } else if (c == word.openQuote) {
             word.openQuote = 0;
-            word.quoteStart = 0;
         } else if (word.openQuote == 0 && (c == '"' || c == '\'')) {
             word.openQuote = c;
-            word.quoteStart = word.text.size();
         } else {
             word.text += c;
         }
+        if (at < replacedAt) word.kept = word.text.size();
     }
-    return word;
+    words.push_back(word);
+    return words;
 }
 
 std::string bashReplacement(const BashWord& word, std::string_view candidate) {
     std::string text;
-    for (const char c : candidate.substr(std::min(word.quoteStart, candidate.size())))
+    for (const char c : candidate.substr(std::min(word.kept, candidate.size())))
         text += bashCharacter(c, word.openQuote);
 
     // Bash closes the quotation only if the text does not already end with that mark.

@@ -50,15 +50,14 @@ struct CompletionContext {
     std::map<std::string, std::string> values = {}; // The key is the name of an option.
 };
 
-// Bash splits --seconds=5 into three words. This splits it in the same way for the other shells.
+// Splits --seconds=5 into the option and its value.
 std::vector<std::string> withoutEqualsSigns(const std::vector<std::string>& words) {
     std::vector<std::string> split;
     for (const std::string& word : words) {
         const std::size_t equals = word.starts_with("--") ? word.find('=') : std::string::npos;
-        if (word != "=") split.push_back(word.substr(0, equals));
+        split.push_back(word.substr(0, equals));
         if (equals != std::string::npos) split.push_back(word.substr(equals + 1));
     }
-    if (words.back() == "=") split.emplace_back();
     return split;
 }
 
@@ -142,11 +141,17 @@ Completions completionsIn(CompletionContext context, const std::string& typed) {
     return found;
 }
 
+// Bash passes the command line and the text that it will replace, instead of the words.
 int printCompletions(const CLI::App& program, std::vector<std::string> words, bool isForBash) {
-    const BashWord last = parseBashWord(words.empty() ? "" : words.back());
-    if (isForBash)
-        for (std::string& word : words)
-            word = parseBashWord(word).text;
+    BashWord last;
+    if (isForBash) {
+        words.resize(2);
+        const std::vector<BashWord> line = parseBashLine(words[0], words[1]);
+        last = line.back();
+        words.clear();
+        for (const BashWord& word : std::span(line).subspan(1))
+            words.push_back(word.text);
+    }
 
     const Completions found = completionsOf(program, words);
     for (const Candidate& each : found.candidates)
@@ -187,9 +192,8 @@ Completions completionsOf(const CLI::App& program, const std::vector<std::string
     std::erase_if(found.candidates, [&](const Candidate& each) { return !each.word.starts_with(typed); });
 
     // A candidate replaces the shell's whole word, which may begin with the option.
-    if (words.back().ends_with(typed) && words.back() != "=")
-        for (Candidate& each : found.candidates)
-            each.word.insert(0, words.back(), 0, words.back().size() - typed.size());
+    for (Candidate& each : found.candidates)
+        each.word.insert(0, words.back(), 0, words.back().size() - typed.size());
     return found;
 }
 
@@ -198,8 +202,8 @@ void addCompletionCommands(CLI::App& program, std::function<int()>& chosen) {
 
     const auto words = std::make_shared<std::vector<std::string>>();
     CLI::App* const complete = program.add_subcommand("complete", "Print candidates for tab completion");
-    complete->group({});                                          // Hides the subcommand from --help.
-    const CLI::Option* const bash = complete->add_flag("--bash"); // The words have Bash's quoting.
+    complete->group({}); // Hides the subcommand from --help.
+    const CLI::Option* const bash = complete->add_flag("--bash");
     complete->add_option("WORD", *words);
     complete->callback([&program, &chosen, words, bash] {
         chosen = [&program, words, bash] { return printCompletions(program, *words, bash->count() > 0); };

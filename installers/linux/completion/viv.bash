@@ -2,7 +2,7 @@
 # Bash completion for viv. `viv complete` prints the candidates. If there are none, file names are completed, unless it exits with 3.
 _viv() {
     local found word
-    found=$("$1" complete --bash -- "${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null)
+    found=$("${1/#\~\//$HOME/}" complete --bash -- "${COMP_LINE:0:COMP_POINT}" "$2" 2>/dev/null)
     if (($? == 3)); then compopt +o default 2>/dev/null; fi
 
     COMPREPLY=()

@@ -1,9 +1,11 @@
 #compdef viv
 # Zsh completion for viv. `viv complete` prints the candidates. If there are none, file names are completed, unless it exits with 3.
 _viv() {
-    local output
+    local output program=${(Q)words[1]} typed=$PREFIX
     local -a found
-    output=$("${words[1]}" complete -- "${(@)words[2,CURRENT]}" 2>/dev/null)
+    # PREFIX lacks the mark that opens a quotation.
+    typed=${compstate[quote]}$typed${compstate[quote]}
+    output=$("${program/#\~\//$HOME/}" complete -- "${(@Q)words[2,CURRENT-1]}" "${(Q)typed}" 2>/dev/null)
     (( $? == 3 )) && return 1
 
     found=(${(f)"$(print -r -- "$output" | sed $'s/:/\\\\:/g; s/\t/:/')"})
@@ -12,6 +14,7 @@ _viv() {
     elif (( $#found )); then
         _describe viv found
     else
+        compset -P 1 '--*=' # A file name may follow an option.
         _files
     fi
 }

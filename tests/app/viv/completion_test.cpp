@@ -33,8 +33,7 @@ TEST(Completion, OffersSubcommandsAndTheirOptions) {
     EXPECT_EQ(offered({"en"}), Words{"ensemble"});
     EXPECT_EQ(offered({"server", "st"}), (Words{"start-foreground", "start", "stop", "status"}));
     EXPECT_EQ(offered({"ensemble", "up", "--servers", "3", "--mem"}), Words{"--memory"});
-    EXPECT_EQ(offered({"ensemble", "up", "--servers", "=", "3", "--mem"}),
-              Words{"--memory"}); // bash splits at =
+    EXPECT_EQ(offered({"ensemble", "up", "--servers=3", "--mem"}), Words{"--memory"});
 }
 
 TEST(Completion, OffersTheValuesOfAnOptionThatHasAFew) {
@@ -44,7 +43,7 @@ TEST(Completion, OffersTheValuesOfAnOptionThatHasAFew) {
 TEST(Completion, OffersFaultsAndSettings) {
     EXPECT_EQ(offered({"lab", "run", "--faults", "expire,lose-rep"}), Words{"expire,lose-reply"});
     EXPECT_EQ(offered({"lab", "run", "--faults=ea"}), Words{"--faults=each"});
-    EXPECT_EQ(offered({"lab", "run", "--faults", "="}).size(), 4U);
+    EXPECT_EQ(offered({"lab", "run", "--faults="}).size(), 4U);
     EXPECT_EQ(offered({"ensemble", "settings", "--set", "maxCli"}), Words{"maxClientCnxns="});
     EXPECT_TRUE(offered({"ensemble", "settings", "--set", "dataDi"}).empty()) << "a lab sets this key itself";
 }
