@@ -20,10 +20,16 @@ add_custom_command(OUTPUT en.qm COMMAND ${LRELEASE} -silent ${plurals} -qm en.qm
 file(CONFIGURE OUTPUT plurals.qrc CONTENT "<RCC><qresource prefix=\"/plurals\"><file>en.qm</file></qresource></RCC>\n")
 
 zk_glob(bridge bridge/*.cpp bridge/*.h)
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  set(dbus Qt6::DBus)
+  list(FILTER bridge EXCLUDE REGEX "keychain_lock_default")
+else()
+  list(FILTER bridge EXCLUDE REGEX "keychain_lock_linux")
+endif()
 zk_module(bridge
   SOURCES ${bridge}
   DEPENDS inspect shell formats health undo ensemble
-  EXTERNAL Qt6::Core Qt6::Network Qt6Keychain::Qt6Keychain)
+  EXTERNAL Qt6::Core Qt6::Network Qt6Keychain::Qt6Keychain ${dbus})
 zk_resources(zk_bridge ${CMAKE_CURRENT_BINARY_DIR}/plurals.qrc)
 target_compile_definitions(zk_bridge PUBLIC QT_NO_KEYWORDS QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII)
 

@@ -61,7 +61,7 @@ if(NOT VIV_LIBRARY_ONLY)
 endif()
 
 if(VIV_GUI AND NOT VIV_LIBRARY_ONLY)
-  find_package(Qt6 6.4 QUIET COMPONENTS Widgets Network Test OPTIONAL_COMPONENTS Charts Svg)
+  find_package(Qt6 6.4 QUIET COMPONENTS Widgets Network Test OPTIONAL_COMPONENTS Charts DBus Svg)
   zk_require(Qt6Widgets_FOUND "Qt 6.4 or later" qt6-qtbase-devel qt6-base)
   zk_require(Qt6Charts_FOUND "Qt Charts" qt6-qtcharts-devel qt6-charts)
   zk_require(Qt6Svg_FOUND "Qt SVG" qt6-qtsvg-devel qt6-svg)

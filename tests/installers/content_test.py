@@ -89,7 +89,7 @@ class Content(unittest.TestCase):
     def test_bash_completes_from_the_programs_own_options(self):
         def complete(program, *words):
             scripts = self.root / "usr/share/bash-completion/completions"
-            return run("bash", "-c", """source "$1"; COMP_WORDS=("${@:3}"); COMP_CWORD=$(($# - 3))
+            return run("bash", "-c", """source "$1"; COMP_LINE="${*:3}"; COMP_POINT=${#COMP_LINE}
                                         "_$2" "$3" "${@: -1}"; echo "${COMPREPLY[@]}" """,
                        "bash", scripts / program, program, self.root / "usr/bin" / program, *words).stdout.split()
 

@@ -92,7 +92,7 @@ TEST(Keychain, IsTheCredentialManager) {
     EXPECT_EQ(read().secret, secret);
     EXPECT_EQ(credentials(), before + 1);
 
-    keychain.erase(name);
+    keychain.erase(name, &waiting, [](const QString&) {});
     EXPECT_FALSE(read().found);
     EXPECT_EQ(credentials(), before);
 }

@@ -25,6 +25,10 @@ struct TunnelEvents {
     // The login has failed. If `isFinal` is true, only the user can correct the cause, so the tunnel does not
     // try again until SharedTunnel::retry() is called.
     std::function<void(const Sentence& cause, bool isFinal)> failed;
+    // ssh shows a notice that needs no response, such as a request to touch a security key.
+    std::function<void(const std::string& text)> notified = {};
+    // The last notice or unanswered question is obsolete and must be closed. A later answer is ignored.
+    std::function<void()> withdrawn = {};
 };
 
 class SharedTunnel {
