@@ -435,6 +435,18 @@
         <source>%1 is not valid UTF-8. Save the file as UTF-8.</source>
         <translation>%1 不是有效的 UTF-8。请把文件另存为 UTF-8。</translation>
     </message>
+    <message>
+        <source>Port %1 is ignored, because the hosts end with a port or a chroot.</source>
+        <translation>主机列表以端口或 chroot 结尾，因此忽略端口 %1。</translation>
+    </message>
+    <message>
+        <source>The setting “%1” is ignored. Check the TLS settings before you connect.</source>
+        <translation>已忽略设置“%1”。连接前请检查 TLS 设置。</translation>
+    </message>
+    <message>
+        <source>Cannot read %1. Check the TLS settings before you connect.</source>
+        <translation>无法读取 %1。连接前请检查 TLS 设置。</translation>
+    </message>
 </context>
 <context>
     <name>Core</name>
@@ -13024,6 +13036,10 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <source>The path is the root (/), so this command applies to every znode of this ensemble.</source>
         <translation>路径是根节点（/），因此该命令会作用于这个集群的所有节点。</translation>
     </message>
+    <message>
+        <source>the host key of %1 is unknown and was not accepted, because StrictHostKeyChecking is set to yes: get the key from the host&apos;s administrator, and add it to known_hosts</source>
+        <translation>%1 的主机密钥未知，且 StrictHostKeyChecking 设为 yes，因此未被接受：请向该主机的管理员索取密钥，并将其添加到 known_hosts</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -14796,6 +14812,18 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>The SSH user or port has changed. If this connection has an imported SSH password, saving deletes it.</source>
         <translation>SSH 用户或端口已更改。如果此连接有导入的 SSH 密码，保存后它将被删除。</translation>
+    </message>
+    <message>
+        <source>the keychain is locked</source>
+        <translation>钥匙串已锁定</translation>
+    </message>
+    <message>
+        <source>The saved passwords could not be deleted: %1. Delete the “vivarium” items that you no longer need in the system keychain.</source>
+        <translation>无法删除已保存的密码：%1。请在系统钥匙串中删除不再需要的“vivarium”条目。</translation>
+    </message>
+    <message>
+        <source>The passwords could not be saved: %1. You must enter them each time you connect.</source>
+        <translation>无法保存密码：%1。每次连接时都需要输入密码。</translation>
     </message>
 </context>
 <context>
@@ -19626,10 +19654,6 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <translation>此系统没有钥匙串，因此每次连接时都需要输入密码。</translation>
     </message>
     <message>
-        <source>The passwords could not be saved: %1. You must enter them each time you connect.</source>
-        <translation>无法保存密码：%1。每次连接时都需要输入密码。</translation>
-    </message>
-    <message>
         <source>An older version of Vivarium saved the passwords for “%1” without recording which hosts they are for. Check the hosts before you connect.</source>
         <translation>“%1”的密码由旧版 Vivarium 保存，没有记录对应的主机。请在连接前核对主机。</translation>
     </message>
@@ -23465,6 +23489,18 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>The console has stopped trying.</source>
         <translation>控制台已停止尝试。</translation>
+    </message>
+    <message>
+        <source>Cannot read the saved SSH password: %1. Enter it to connect.</source>
+        <translation>无法读取已保存的 SSH 密码：%1。请输入密码以连接。</translation>
+    </message>
+    <message>
+        <source>SSH login: %1</source>
+        <translation>SSH 登录：%1</translation>
+    </message>
+    <message>
+        <source>SSH tunnel</source>
+        <translation>SSH 隧道</translation>
     </message>
 </context>
 <context>
