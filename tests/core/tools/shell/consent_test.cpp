@@ -42,7 +42,6 @@ const DoubtfulWrite kDoubtfulWrites[] = {
     {"cp -f /t/db /t/json", "--no-check"},
     {"import -f @/folder /t", "--no-check"},
     {"import -f --delete @/folder/. /", "--yes"},
-    {"setAcl -R / auth::cdrwa", "--yes", true},
     {"replace / Winter Summer", "--yes"},
 };
 
@@ -100,6 +99,16 @@ TEST(ShellConsent, ADryRunPredictsTheRefusalOfAValue) {
     ShellWithTree shell;
     EXPECT_TRUE(mentions(shell.run("import -n -f @/folder /t", kStatusFailed), "needs --no-check"));
     shell.run("import -n -f --no-check @/folder /t");
+}
+
+TEST(ShellConsent, ARecursiveAclOfTheRootNeedsYes) {
+    ShellWithTree shell;
+    const ZnodeStates before = statesOf(shell);
+    EXPECT_TRUE(mentions(shell.run("setAcl -R --keep-acls / auth::cdrwa", kStatusFailed), "add --yes."));
+    EXPECT_EQ(statesOf(shell), before);
+
+    shell.run("setAcl -R --keep-acls --yes / auth::cdrwa");
+    EXPECT_NE(statesOf(shell), before);
 }
 
 TEST(ShellConsent, ARecursiveAclCanKeepStricterAcls) {

@@ -59,7 +59,7 @@ TEST_F(HistoryOnDisk, ACopyAddsOnlyWhatTheOtherHistoryLacks) {
 }
 
 TEST_F(HistoryOnDisk, APlanThatIsWrittenInPartsIsReadAsAWhole) {
-    const acts::Image image{"/a", std::string(600'000, 'x'), jute::openAcl(), {}};
+    acts::Image image{"/a", std::string(600'000, 'x'), jute::openAcl(), {}};
     const std::vector<writes::Revision> seen(5, {Zxid(1), 2, 3});
     ASSERT_TRUE(OperationLog::begin(history, {.roots = {"/a"}})
                     .value()

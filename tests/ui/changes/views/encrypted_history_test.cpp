@@ -152,7 +152,7 @@ TEST_F(EncryptedHistory, AnInterruptionSaysWhatItsLogLacks) {
                                                        {.kind = Operation::Kind::Import,
                                                         .roots = {"/app"},
                                                         .atMs = QDateTime::currentMSecsSinceEpoch()});
-        const Image secret{"/app/db", "password=hunter2", zk::jute::openAcl(), {}};
+        Image secret{"/app/db", "password=hunter2", zk::jute::openAcl(), {}};
         EXPECT_FALSE((*log)->plan(zk::undo::Secrecy::Confidential, 1, [&secret] { return secret; }));
         EXPECT_FALSE((*log)->announce(secret));
     }
