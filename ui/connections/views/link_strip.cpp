@@ -1,6 +1,7 @@
 #include "ui/connections/views/link_strip.h"
 
 #include "base/time_format.h"
+#include "ensemble/shared_tunnel.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/banner.h"
 #include "ui/common/views/icons.h"
@@ -56,7 +57,14 @@ LinkStrip::LinkStrip(Session* session, QWidget* parent)
     connect(diagnose_, &QPushButton::clicked, this, &LinkStrip::diagnosisAsked);
     connect(remedy_, &QPushButton::clicked, session, &Session::remedyAsked);
     retry_->setObjectName(QStringLiteral("retryLogin"));
-    connect(retry_, &QPushButton::clicked, session, &Session::retry);
+    connect(retry_, &QPushButton::clicked, session, [session] {
+        const auto& tunnel = session->options().tunnel;
+        if (const auto shared = tunnel ? zk::ensemble::sharedTunnelOf(*tunnel) : nullptr) {
+            shared->retry(); // The tunnel may have stopped trying as well.
+            session->setAbsence({});
+        }
+        session->retry();
+    });
     renew_->setObjectName(QStringLiteral("newSession"));
     renew_->setToolTip(
         tr("Stop waiting for this session. Its ephemeral znodes are deleted when it expires."));

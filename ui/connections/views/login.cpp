@@ -384,7 +384,7 @@ void Login::askUser(const zk::TunnelQuestion& question, int attempt,
 // Closing the notice does not affect the login.
 void Login::showSshNotice(const std::string& text) {
     const QString notice = tr("SSH login: %1").arg(fromUtf8(text).trimmed());
-    if (session_ != nullptr) session_->setAbsence({notice, {}});
+    if (session_ != nullptr) session_->setAbsence({tr("Waiting for the SSH login\u2026"), {}, notice});
     if (isReconnectingAutomatically()) return;
 
     auto* const box =

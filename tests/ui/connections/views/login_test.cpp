@@ -484,6 +484,22 @@ TEST_F(SshLogin, NoticesAndQuestionsCloseWhenSshWithdrawsThem) {
     EXPECT_EQ(console->session()->absence(), Session::Absence());
 }
 
+TEST_F(SshLogin, ANoticeOfAnAutomaticReconnectionAppearsOnlyInTheBanner) {
+    open();
+    tunnel->events().failed(zk::Sentence::data("the cause"), false);
+    tunnel->events().notified("Confirm user presence");
+    EXPECT_EQ(find<QDialog>(), nullptr);
+    EXPECT_TRUE(console->session()->absence().advice.contains(u"Confirm user presence"));
+}
+
+TEST_F(SshLogin, TheReconnectButtonOfARejectedLoginAlsoRestartsTheTunnel) {
+    open();
+    auto* const reconnect = console->window().findChild<QPushButton*>(QStringLiteral("retryLogin"));
+    ASSERT_NE(reconnect, nullptr);
+    reconnect->click();
+    EXPECT_EQ(tunnel->retries(), 1);
+}
+
 TEST_F(SshLogin, APasswordThatCannotBeReadOrDeletedIsReported) {
     QString reported;
     QObject receiver;
