@@ -30832,6 +30832,10 @@ An address appears if Operate has recorded the session.</source>
         <source>Session</source>
         <translation>会话</translation>
     </message>
+    <message>
+        <source>session ended</source>
+        <translation>会话已结束</translation>
+    </message>
 </context>
 <context>
     <name>viv::VersionsPage</name>

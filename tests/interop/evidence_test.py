@@ -36,6 +36,7 @@ class WithALab(unittest.TestCase):
         cls.addClassCleanup(viv, "ensemble", "down", "--dir", cls.lab)
 
         lines = ["create /app real", f"create '{REORDERING}' '{CONTROLS}'"]
+        assert cls.shell("create", "-e", "/leader", "host").returncode == 0
         for number in range(ZNODES):
             lines += [f"create /app/n{number} v{number}", f"set /app/n{number // 2} w{number}"]
             lines += [f"delete /app/n{number}"] * (number > 40 and number % 5 == 0)
@@ -170,6 +171,11 @@ class Inspect(WithALab):
         self.assertEqual(viv(*repair, "--incomplete").returncode, 0)
         for command in ("check", "ls", "export"):
             self.assertEqual(viv("inspect", command, self.copy(data.with_name("new"))).returncode, 0, command)
+
+    def test_a_closed_session_is_not_called_expired(self):
+        listed = viv("inspect", "history", self.original, "/leader", "--json")
+        operations = [json.loads(line).get("op") for line in listed.stdout.splitlines()]
+        self.assertEqual(list(filter(None, operations)), ["create", "sessionEnd"])
 
     def test_a_list_that_the_default_limit_cuts_is_incomplete(self):
         self.shell(script="create /busy\n" + "set /busy x\n" * 120)

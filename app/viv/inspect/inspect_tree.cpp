@@ -281,8 +281,8 @@ int inspectExport(const PastArguments& given) {
     return withPastZnode(arguments, exportPastSubtree);
 }
 
-std::string_view versionChangeName(inspect::Version::Change change) {
-    switch (change) {
+std::string_view versionChangeName(const inspect::Version& version) {
+    switch (version.change) {
     case inspect::Version::Change::Snapshot: return "snapshot";
     case inspect::Version::Change::Created: return "create";
     case inspect::Version::Change::ValueSet: return "setData";
@@ -290,7 +290,9 @@ std::string_view versionChangeName(inspect::Version::Change change) {
     case inspect::Version::Change::Deleted: return "delete";
     case inspect::Version::Change::Expired: break;
     }
-    return "expire";
+
+    // The same transaction ends a session that expires and one that its client closes.
+    return version.ephemeral ? "sessionEnd" : "expire";
 }
 
 void printVersionJson(const std::string& path, const inspect::Version& version) {
@@ -298,7 +300,7 @@ void printVersionJson(const std::string& path, const inspect::Version& version) 
                             {"zxid", hex(version.zxid)},
                             {"time", inspect::isoTime(version.time)},
                             {"session", hex(version.session)},
-                            {"op", versionChangeName(version.change)},
+                            {"op", versionChangeName(version)},
                             {"version", version.version},
                             {"ephemeral", version.ephemeral},
                             {"afterGap", version.afterGap}};
@@ -365,7 +367,7 @@ int inspectHistory(const PastArguments& arguments) {
         std::cout << fmt::format("{:<12}  {}  {:<18}  {:<{}}{}\n", hex(version.zxid),
                                  inspect::isoTime(version.time),
                                  version.session != 0 ? hex(version.session) : "-",
-                                 versionChangeName(version.change), details.empty() ? 1 : 10, details);
+                                 versionChangeName(version), details.empty() ? 1 : 10, details);
     }
     return reportStatus(verdict, kStatusOk);
 }

@@ -105,7 +105,7 @@ QString VersionsModel::changeText(const zk::inspect::Version& version) {
     case VersionChange::ValueSet: return tr("set, version %1").arg(version.version);
     case VersionChange::AclSet: return tr("ACL set");
     case VersionChange::Deleted: return tr("deleted");
-    case VersionChange::Expired: return tr("expired");
+    case VersionChange::Expired: return version.ephemeral ? tr("session ended") : tr("expired");
     }
     return {};
 }
