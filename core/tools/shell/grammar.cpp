@@ -146,7 +146,8 @@ constexpr Spec kSpecs[] = {
      "[-f] [-n] [--delete [--yes]] [--keep-acls|--replace-acls] [--prefer-acl source|parent] [--no-check] "
      "[--no-counters|--all-counters] "
      "file|folder [path]",
-     "Create the znodes of an export file or a folder, at their original path or at the given one. -f "
+     "Create the znodes of an export file or a folder, at their original path or at the given one, which is "
+     "required if the export has another chroot. -f "
      "overwrites znodes that differ, -n (or --dry-run) only prints what would change. --delete deletes the "
      "znodes that the source lacks, and --yes allows that at the top level. --keep-acls accepts the target's "
      "ACLs, --replace-acls writes the source's, and --prefer-acl chooses between two protected ones. "

@@ -133,6 +133,9 @@ class FolderWriter {
         if (parent.path != tree::parentOf(znode.path)) return makeError(Core::tr("its parent is skipped."));
         if (!isZnodeName(tree::nameOf(znode.path)))
             return makeError(Core::tr("its name has a character that ZooKeeper does not allow."));
+        if (parents_.size() >= kMaxImportDepth)
+            return makeError(
+                Core::tr("a folder can be uploaded only with up to %1 levels.", kMaxImportDepth));
 
         const std::string file = parent.prefix + claimFileName(parent, znode);
         auto added = addEntry(znode, file, hasChildren);

@@ -38,7 +38,8 @@ std::uint64_t writeSubtree(const subtrees::SubtreeContents& branch, ExportForm f
 Result<void> checkExportTarget(const std::string& file, const subtrees::SubtreeContents& branch);
 // Writes an export file, and returns its size. Only this user can read it, except that a replaced file keeps
 // its owner and mode if the export is known to have no protected data. If checkExportTarget() or writing
-// fails, or if writing is stopped, an existing file is unchanged. This function blocks.
+// fails, if the file would exceed kSubtreeFileLimit, or if writing is stopped, an existing file is unchanged.
+// This function blocks.
 Result<std::uint64_t> saveSubtreeFile(const std::string& file, const subtrees::SubtreeContents& branch,
                                       ExportForm form, const scheduling::Stopped& stopped = {});
 // Writes one value to a file. Only this user can read it, except that a replaced file keeps its owner and

@@ -210,6 +210,9 @@ Result<std::uint64_t> saveSubtreeFile(const std::string& file, const subtrees::S
         writeSubtree(branch, form, [&](std::string_view piece) {
             written = target.write(size, piece);
             size += piece.size();
+            if (size > kSubtreeFileLimit)
+                written = makeError(Core::tr(
+                    "the file would exceed the 1 GiB that an import can read. Export the subtree in parts"));
             if (scheduling::isStopped(stopped))
                 written = subtrees::stoppedError(Core::tr("the file was not written"));
             return written.has_value();

@@ -188,6 +188,17 @@ TEST_F(Folders, LeftoversAreSkippedAndListed) {
     EXPECT_EQ(read.leftOut, 0U);
 }
 
+TEST_F(Folders, ADownloadOmitsWhatIsTooDeepToUpload) {
+    Images znodes{znode("", "top")};
+    while (znodes.size() <= kMaxImportDepth)
+        znodes.push_back({znodes.back().path + "/d", "value", {}, {}});
+
+    const FolderReport report = download(znodes);
+    ASSERT_EQ(report.omissions.size(), 1U);
+    EXPECT_EQ(report.omissions.front().path, znodes.back().path);
+    EXPECT_EQ(upload().branch.znodes.size(), kMaxImportDepth);
+}
+
 TEST_F(Folders, AnUploadHasLimitsAndCanBeStopped) {
     fs::path deepest = folder;
     for (std::size_t level = 1; level < kMaxImportDepth; ++level)
