@@ -26,7 +26,6 @@ EDITORS = {
     "notepad-bom": lambda text: codecs.BOM_UTF8 + text.replace("\n", "\r\n").encode(),
     "powershell-utf16le": lambda text: codecs.BOM_UTF16_LE + text.replace("\n", "\r\n").encode("utf-16-le"),
     "notepad-utf16be": lambda text: codecs.BOM_UTF16_BE + text.replace("\n", "\r\n").encode("utf-16-be"),
-    "utf16-without-bom": lambda text: text.encode("utf-16-le"),
 }
 
 
@@ -128,8 +127,9 @@ class Files(unittest.TestCase):
         encrypted = subprocess.run(["openssl", "pkey", "-in", self.certificate, "-aes128", "-passout", "pass:sesame"],
                                    capture_output=True, text=True, check=True).stdout
         encrypted += self.certificate.with_suffix(".crt").read_text()
-        for editor, save in EDITORS.items():
+        for editor in ("plain", "crlf", "no-final-newline"):
             with self.subTest(editor):
+                save = EDITORS[editor]
                 trust = self.write("trust.pem", self.authority.certificate.read_text(), save)
                 own = self.write("own.pem", self.certificate.read_text().replace("\n", "\n    "), save)
                 self.expect("zookeeper", *self.shell(secure=True), "--trust", trust, "--cert", own, "ls", "/")
@@ -165,6 +165,12 @@ class Files(unittest.TestCase):
         huge = self.write("huge", "")
         os.truncate(huge, 3 << 30)
         self.expect_refusals(huge, r"is larger than the limit of \d+ [KM]iB|The input is not text")
+
+    def test_other_encodings_are_refused_with_the_cause(self):
+        for encoding in ("utf-16-le", "utf-32"):
+            with self.subTest(encoding):
+                file = self.write("other", "1\n", lambda text: text.encode(encoding))
+                self.expect_refusals(file, r"save it as UTF-8|^--(trust|cert)\b.*not in PEM, PKCS12 or JKS format")
 
     def test_a_gzip_bomb_is_refused(self):
         bomb = self.write("bomb.gz", "", lambda _: gzip.compress(bytes(16 << 20)) * 192)  # It expands to 3 GiB.

@@ -31,7 +31,9 @@ bool concernsThisServer(const std::string& name, const std::string& text) {
     for (const char* other : {"ZOOKEEPER_NAME", "ZOOKEEPER_HOME", "ZOOKEEPER_USER", "ZOO_USER",
                               "ZOO_LOG_FILE", "ZOO_DATADIR_AUTOCREATE_DISABLE"})
         if (name == other) return false;
-    for (const char* prefix : {"ZOO_", "ZOOKEEPER_", "ALLOW_ANONYMOUS_LOGIN", "ALLOW_EMPTY_PASSWORD"})
+    // A name that starts with an environment file's byte order mark must be refused, and not ignored.
+    for (const char* prefix :
+         {"ZOO_", "ZOOKEEPER_", "ALLOW_ANONYMOUS_LOGIN", "ALLOW_EMPTY_PASSWORD", "\xEF\xBB\xBF"})
         if (uppered(name).starts_with(prefix)) return true;
     return name == "JVMFLAGS_FILE";
 }
@@ -45,14 +47,16 @@ bool concernsSecurity(std::string_view name) {
 }
 
 Variables::Variables(const TextMap& environment, const TextMap& presets) {
-    for (const auto& [rawName, text] : environment) {
-        const std::string name = decodeText(rawName); // An environment file may start with a byte order mark.
+    for (const auto& [name, text] : environment) {
         const bool isPreset = presets.contains(name) && presets.at(name) == text;
         if (text.empty() || isPreset || !concernsThisServer(name, text)) continue;
         const std::size_t invalid =
             uppered(name).find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-");
         if (invalid == std::string::npos)
             given_[name] = text;
+        else if (invalid == 0)
+            errors.insert(
+                "a variable's name starts with a byte order mark. Save the environment file without one.");
         else
             errors.insert("a variable's name has a space or another invalid character after " +
                           name.substr(0, invalid) + ". Write it as NAME=VALUE.");
@@ -61,7 +65,7 @@ Variables::Variables(const TextMap& environment, const TextMap& presets) {
 
 std::string Variables::read(const std::string& name) {
     used_.insert(name);
-    std::string text = given_.contains(name) ? decodeText(given_.at(name)) : "";
+    std::string text = given_.contains(name) ? given_.at(name) : "";
     if (const std::string source = name + "_FILE"; given_.contains(source)) {
         const auto contents = readTextFile(read(source), kFileLimitBytes);
         text = contents ? *contents : "";
@@ -72,7 +76,7 @@ std::string Variables::read(const std::string& name) {
                           "text, must not be empty, and must be readable by the server's user.");
     }
 
-    text = text.substr(0, text.find('\n', text.find_last_not_of(" \t\n") + 1));
+    text = text.substr(0, text.find_first_of("\r\n", text.find_last_not_of(" \t\r\n") + 1));
     const bool isPassword = mentions(name, {"_PASSWORD", "SUPERPASSWORD"}) && !name.ends_with("_FILE") &&
                             !name.starts_with("ALLOW_");
     if (isPassword) return text;

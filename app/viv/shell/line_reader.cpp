@@ -43,7 +43,7 @@ class PlainReader : public LineReader {
         decoder_.add(piece, text_);
         if (ended_) decoder_.finish(text_);
         if (text_.find('\0', searched) < (firstLine_ ? text_.size() : 1))
-            problem_ = Core::tr("The input is not text. Check that you passed the correct file.");
+            problem_ = Core::tr("The input is not text in UTF-8. Check that it is the right file, and save it as UTF-8.");
         else if (text_.size() > kLineLimit)
             problem_ = Core::tr("A line of the input is longer than the limit of %1 MiB.", kLineLimit / kMiB);
     }

@@ -1,11 +1,16 @@
 #include "base/characters.h"
 
+#include <boost/nowide/utf/utf.hpp>
+
 #include <algorithm>
 #include <cstdio>
+#include <iterator>
 
 namespace zk {
 
 namespace {
+
+using Utf8Traits = boost::nowide::utf::utf_traits<char>;
 
 constexpr char32_t kFullWidthSpace = 0x3000, kFullWidthOffset = 0xFEE0;
 
@@ -58,36 +63,14 @@ std::optional<Sentence> describeFirst(std::string_view text, const Matches& matc
 } // namespace
 
 Character firstCharacter(std::string_view text) {
-    const auto byte = [&](std::size_t index) { return static_cast<unsigned char>(text[index]); };
-    if (byte(0) < 0x80) return {byte(0), 1, true};
-
-    std::size_t size = 2;
-    if (byte(0) >= 0xE0) size = 3;
-    if (byte(0) >= 0xF0) size = 4;
-    if (byte(0) < 0xC2 || byte(0) > 0xF4 || size > text.size()) return {};
-
-    char32_t code = byte(0) & (0x7FU >> size);
-    for (std::size_t index = 1; index < size; ++index) {
-        if ((byte(index) & 0xC0) != 0x80) return {};
-        code = code << 6 | (byte(index) & 0x3FU);
-    }
-
-    const bool overlong = (size == 3 && code < 0x800) || (size == 4 && code < 0x10000);
-    const bool isSurrogate = code >= 0xD800 && code < 0xE000;
-    if (overlong || code > 0x10FFFF || isSurrogate) return {};
-    return {code, size, true};
+    auto next = text.begin();
+    const char32_t code = Utf8Traits::decode(next, text.end());
+    if (!boost::nowide::utf::is_valid_codepoint(code)) return {};
+    return {code, static_cast<std::size_t>(next - text.begin()), true};
 }
 
 void appendUtf8(std::string& out, char32_t code) {
-    if (code < 0x80) return out.push_back(static_cast<char>(code));
-
-    int following = 1;
-    if (code >= 0x800) following = 2;
-    if (code >= 0x10000) following = 3;
-
-    out.push_back(static_cast<char>((0xFF80U >> following) | code >> 6 * following));
-    for (int index = following - 1; index >= 0; --index)
-        out.push_back(static_cast<char>(0x80 | (code >> 6 * index & 0x3F)));
+    Utf8Traits::encode(code, std::back_inserter(out));
 }
 
 std::string lowered(std::string_view text) {

@@ -1,33 +1,24 @@
 #include "base/text_file.h"
 
-#include "base/characters.h"
 #include "base/path.h"
+
+#include <boost/endian/conversion.hpp>
+#include <boost/nowide/utf/convert.hpp>
 
 #include <cerrno>
 #include <fstream>
 #include <new>
+#include <utility>
 
 namespace zk {
 
 namespace {
 
-using namespace std::string_view_literals;
 namespace errc = boost::system::errc;
 
 constexpr std::size_t kTextPieceBytes = 64 * 1024;
-constexpr char32_t kReplacement = 0xFFFD;
-
-struct ByteOrderMark {
-    std::string_view bytes;
-    std::size_t unitBytes;
-    bool bigEndian;
-};
-// The UTF-32 byte-order mark starts with the UTF-16 one, so it is tested first.
-constexpr ByteOrderMark kMarks[] = {{"\xFF\xFE\0\0"sv, 4, false},
-                                    {"\0\0\xFE\xFF"sv, 4, true},
-                                    {"\xFF\xFE"sv, 2, false},
-                                    {"\xFE\xFF"sv, 2, true},
-                                    {"\xEF\xBB\xBF"sv, 1, false}};
+constexpr std::string_view kUtf8Mark = "\xEF\xBB\xBF", kUtf16LittleMark = "\xFF\xFE",
+                           kUtf16BigMark = "\xFE\xFF";
 
 Error cannotRead(const std::string& file, errc::errc_t cause) {
     const boost::system::error_code code = errc::make_error_code(cause);
@@ -47,22 +38,19 @@ Result<std::string> ifMemoryAllows(const std::string& file, const Read& read) {
 
 } // namespace
 
-bool TextDecoder::detectEncoding(bool atEnd) {
-    for (const ByteOrderMark& mark : kMarks) {
-        if (!atEnd && kept_.size() < mark.bytes.size() && mark.bytes.starts_with(kept_)) return false;
-        if (!kept_.starts_with(mark.bytes)) continue;
-        kept_.erase(0, mark.bytes.size());
-        unitBytes_ = mark.unitBytes;
-        bigEndian_ = mark.bigEndian;
-        return true;
+// Leaves the encoding unknown while the bytes may be an incomplete mark.
+void TextDecoder::readByteOrderMark() {
+    for (const auto& [mark, encoding] :
+         {std::pair(kUtf8Mark, Encoding::Utf8), std::pair(kUtf16LittleMark, Encoding::Utf16Little),
+          std::pair(kUtf16BigMark, Encoding::Utf16Big)}) {
+        if (kept_.starts_with(mark)) {
+            kept_.erase(0, mark.size());
+            encoding_ = encoding;
+            return;
+        }
+        if (mark.starts_with(kept_)) return;
     }
-    if (!atEnd && kept_.size() < 2) return false;
-
-    // Every format starts with an ASCII character, and in UTF-16 one of its two bytes is zero.
-    const bool utf16 = kept_.size() >= 2 && (kept_[0] == '\0') != (kept_[1] == '\0');
-    unitBytes_ = utf16 ? 2 : 1;
-    bigEndian_ = utf16 && kept_[0] == '\0';
-    return true;
+    encoding_ = Encoding::Utf8;
 }
 
 void TextDecoder::appendLines(std::string_view text, std::string& out) {
@@ -78,45 +66,30 @@ void TextDecoder::appendLines(std::string_view text, std::string& out) {
 }
 
 void TextDecoder::decodeBuffered(std::string& out) {
-    if (unitBytes_ == 1) return appendLines(std::exchange(kept_, {}), out);
+    if (encoding_ == Encoding::Utf8) return appendLines(std::exchange(kept_, {}), out);
 
-    const auto unitAt = [this](std::size_t at) {
-        char32_t unit = 0;
-        for (std::size_t index = 0; index < unitBytes_; ++index)
-            unit = unit << 8 |
-                   static_cast<unsigned char>(kept_[at + (bigEndian_ ? index : unitBytes_ - 1 - index)]);
-        return unit;
-    };
+    const auto load =
+        encoding_ == Encoding::Utf16Big ? boost::endian::load_big_u16 : boost::endian::load_little_u16;
+    std::u16string units;
+    for (std::size_t at = 0; at + 1 < kept_.size(); at += 2)
+        units += static_cast<char16_t>(load(reinterpret_cast<const unsigned char*>(&kept_[at])));
+    if (!units.empty() && boost::nowide::utf::utf_traits<char16_t>::is_first_surrogate(units.back()))
+        units.pop_back();
 
-    std::string text;
-    std::size_t at = 0;
-    for (; at + unitBytes_ <= kept_.size(); at += unitBytes_) {
-        char32_t code = unitAt(at);
-        if (unitBytes_ == 2 && code >= 0xD800 && code < 0xDC00) {
-            if (at + 4 > kept_.size()) break;
-            if (const char32_t low = unitAt(at + 2); low >= 0xDC00 && low < 0xE000) {
-                code = 0x10000 + ((code - 0xD800) << 10) + (low - 0xDC00);
-                at += 2;
-            }
-        }
-        const bool isInvalid = (code >= 0xD800 && code < 0xE000) || code > 0x10FFFF;
-        appendUtf8(text, isInvalid ? kReplacement : code);
-    }
-
-    kept_.erase(0, at);
-    appendLines(text, out);
+    kept_.erase(0, 2 * units.size());
+    appendLines(boost::nowide::utf::convert_string<char>(units.data(), units.data() + units.size()), out);
 }
 
 void TextDecoder::add(std::string_view bytes, std::string& out) {
-    if (unitBytes_ == 1) return appendLines(bytes, out);
+    if (encoding_ == Encoding::Utf8) return appendLines(bytes, out);
+
     kept_ += bytes;
-    if (unitBytes_ != 0 || detectEncoding(false)) decodeBuffered(out);
+    if (encoding_ == Encoding::Unknown) readByteOrderMark();
+    if (encoding_ != Encoding::Unknown) decodeBuffered(out);
 }
 
 void TextDecoder::finish(std::string& out) {
-    if (unitBytes_ == 0) detectEncoding(true);
-    decodeBuffered(out);
-    if (!std::exchange(kept_, {}).empty()) appendUtf8(out, kReplacement);
+    if (!std::exchange(kept_, {}).empty()) out += "\xEF\xBF\xBD"; // U+FFFD replaces an incomplete character.
 }
 
 std::string decodeText(std::string_view bytes) {
@@ -125,6 +98,12 @@ std::string decodeText(std::string_view bytes) {
     decoder.add(bytes, text);
     decoder.finish(text);
     return text;
+}
+
+Error notTextError(const std::string& file) {
+    return {Errc::Malformed,
+            Core::tr("%1 is not a text file in UTF-8. Check that it is the right file, and save it as UTF-8.",
+                     file)};
 }
 
 Error tooLargeError(const std::string& file, std::uint64_t limitBytes) {
@@ -183,9 +162,7 @@ Result<std::string> readTextFile(const std::string& file, std::uint64_t limitByt
             return !binary && (!first || startsWell == nullptr || startsWell(text));
         });
         if (!done) return done.error();
-        if (binary)
-            return Error{Errc::Malformed,
-                         Core::tr("%1 is not a text file. Check that it is the right file.", file)};
+        if (binary) return notTextError(file);
 
         decoder.finish(text);
         return text;

@@ -1,5 +1,5 @@
-// The reader for all text files that users write or edit. It accepts UTF-8 and UTF-16, with or without a
-// byte-order mark, and UTF-32 with one. Lines may end in LF, CR LF or CR. The result is always UTF-8 with LF.
+// The reader for all text files that users write or edit. It accepts UTF-8, and UTF-16 with a byte order
+// mark. Lines may end in LF, CR LF or CR. The result is always UTF-8 with LF.
 // Bytes that are not valid UTF-8 are passed on unchanged; see isUtf8() in base/characters.h.
 //
 // The functions keep no state and may be called on any thread. Those that read a file block.
@@ -25,13 +25,15 @@ class TextDecoder {
     bool needsMore() const { return !kept_.empty(); }
 
   private:
-    bool detectEncoding(bool atEnd);
+    enum class Encoding { Unknown, Utf8, Utf16Little, Utf16Big };
+
+    void readByteOrderMark();
     void decodeBuffered(std::string& out);
     void appendLines(std::string_view text, std::string& out);
 
     std::string kept_;
-    std::size_t unitBytes_ = 0; // A code unit has 1, 2 or 4 bytes. 0 means that the encoding is unknown.
-    bool bigEndian_ = false, afterReturn_ = false;
+    Encoding encoding_ = Encoding::Unknown;
+    bool afterReturn_ = false;
 };
 
 // Decodes a whole file's contents.
@@ -50,6 +52,8 @@ Result<std::string> readBytes(const std::string& file, std::uint64_t limitBytes)
 Result<std::string> readTextFile(const std::string& file, std::uint64_t limitBytes,
                                  bool (*startsWell)(std::string_view start) = nullptr);
 
+// Returns the error for a file that contains zero bytes: binary data, or text in an unsupported encoding.
+Error notTextError(const std::string& file);
 // Returns the error for input that exceeds its limit.
 Error tooLargeError(const std::string& file, std::uint64_t limitBytes);
 

@@ -120,9 +120,7 @@ Result<std::vector<JaasSection>> parseJaas(std::string_view bytes, const std::st
                                            const JaasProperties& properties) {
     if (bytes.size() > kJaasLimit) return tooLargeError(file, kJaasLimit);
     const std::string text = decodeText(bytes);
-    if (text.find('\0') != std::string::npos)
-        return Error{Errc::Malformed,
-                     Core::tr("%1 is not a text file. Check that it is the right file.", file)};
+    if (text.find('\0') != std::string::npos) return notTextError(file);
     auto entries = parseJaasSyntax(text, file);
     if (!entries) return entries.error();
     std::vector<JaasSection> sections;

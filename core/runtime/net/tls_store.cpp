@@ -1,6 +1,7 @@
 #include "net/tls_store.h"
 
 #include "base/bytes.h"
+#include "base/characters.h"
 #include "base/text_file.h"
 #include "net/jks.h"
 #include "net/pkcs12.h"
@@ -31,15 +32,16 @@ Error asPasswordError(Error error) {
 Result<std::string> content(const std::string& file, const std::string& purpose, const char* suffix,
                             TlsContext::Side side = TlsContext::Side::Server) {
     auto bytes = readBytes(file, kKeyStoreLimit);
+    if (bytes && (bytes->starts_with("\xFF\xFE") || bytes->starts_with("\xFE\xFF"))) bytes = notTextError(file);
     if (bytes) return bytes;
     if (purpose.empty()) return Error{Errc::Malformed, bytes.error().sentence()};
     return Error{Errc::Malformed, Core::tr("%1: %2", tlsSetting(side, purpose + suffix), bytes.error())};
 }
 
-// Decodes a PEM file and removes indentation, which OpenSSL does not accept.
+// Removes the indentation of a PEM file, which OpenSSL does not accept.
 std::string pemText(std::string_view bytes) {
     std::string text;
-    for (const char c : decodeText(bytes))
+    for (const char c : bytes)
         if ((c != ' ' && c != '\t') || (!text.empty() && text.back() != '\n')) text += c;
     return text;
 }
@@ -48,8 +50,8 @@ std::string pemText(std::string_view bytes) {
 Result<std::string> passwordOf(const KeyStore& store, const std::string& purpose) {
     if (store.passwordPath.empty()) return store.password;
     auto text = content(store.passwordPath, purpose, ".passwordPath");
-    if (text) *text = decodeText(*text);
     if (text && text->ends_with('\n')) text->pop_back();
+    if (text && text->ends_with('\r')) text->pop_back();
     return text;
 }
 
@@ -78,7 +80,7 @@ Format formatOf(const KeyStore& store, std::string_view bytes) {
     if (isBcfks(bytes)) return Format::Bcfks;
     if (store.type == "PEM") return Format::Pem;
     if (store.type == "PKCS12") return Format::Pkcs12;
-    return decodeText(bytes).find("-----BEGIN ") != std::string::npos ? Format::Pem : Format::Pkcs12;
+    return bytes.find("-----BEGIN ") != std::string_view::npos ? Format::Pem : Format::Pkcs12;
 }
 
 // Explains why a file is in none of the formats. Build tools and Kubernetes secrets cause the first two.
@@ -100,6 +102,8 @@ Sentence wrongStorePassword(const std::string& password, const std::string& purp
     if (password.back() == ' ' || password.back() == '\t' || password.back() == '\n')
         return Core::tr(
             "the password is wrong; it ends with a space or an empty line, which counts as part of it");
+    if (firstCharacter(password).code == U'\uFEFF')
+        return Core::tr("the password is wrong; its file starts with a byte order mark, so save it without one");
     return purpose.empty() ? Core::tr("the password is wrong")
                            : Core::tr("the password is wrong; check %1.password or %1.passwordPath", purpose);
 }

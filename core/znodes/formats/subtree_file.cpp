@@ -140,9 +140,7 @@ Result<SubtreeFile> parseExportFile(const std::string& file) {
         return !binary && mayStartExport(text);
     });
     if (!done) return done.error();
-    if (binary)
-        return Error{Errc::Malformed,
-                     Core::tr("%1 is not a text file. Check that it is the right file.", file)};
+    if (binary) return notTextError(file);
 
     if (!compressed.empty()) return readSubtreeFile(compressed);
     decoder.finish(text);

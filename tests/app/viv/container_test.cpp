@@ -133,11 +133,16 @@ TEST(ContainerVariables, AcceptsWhatTheOfficialImageAccepts) {
 }
 
 TEST(ContainerVariables, AnEnvironmentFileFromWindowsIsUnderstood) {
-    const Translated result = translated({{"\uFEFFZOO_ENABLE_AUTH", "\"yes\"\r"},
+    const Translated result = translated({{"ZOO_ENABLE_AUTH", "\"yes\"\r"},
                                           {"ZOO_SERVER_USERS", "'ann'\r"},
-                                          {"ZOO_SERVER_PASSWORDS", "\uFEFFhunter2\r"}});
+                                          {"ZOO_SERVER_PASSWORDS", "hunter2\r"}});
     EXPECT_EQ(result.errors, "");
     EXPECT_NE(result.jaas.find("user_ann=\"hunter2\""), std::string::npos) << result.jaas;
+}
+
+TEST(ContainerVariables, ANameWithAByteOrderMarkIsRefused) {
+    EXPECT_NE(translated({{"\uFEFFZOO_ENABLE_AUTH", "yes"}}).errors.find("byte order mark"),
+              std::string::npos);
 }
 
 TEST(ContainerVariables, AQuotedPasswordIsKeptWithAWarning) {

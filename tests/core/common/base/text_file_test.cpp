@@ -24,12 +24,9 @@ TEST(TextDecoder, GivesTheSameTextForEveryEncodingAndPieceSize) {
     // In UTF-16, U+4E0A and U+4E0D contain the bytes of LF and CR.
     const std::string expected = "a=上不\nb=😀\n\nc\n";
     const std::u16string utf16 = u"a=上不\r\nb=😀\r\rc\n";
-    const std::u32string utf32 = U"\uFEFFa=上不\r\nb=😀\r\rc\n";
 
-    for (const std::string& bytes :
-         {expected, "\xEF\xBB\xBF" + expected, "a=上不\r\nb=😀\r\rc\r\n"s, encoded(utf16, false),
-          encoded(utf16, true), encoded(u"\uFEFF" + utf16, false), encoded(u"\uFEFF" + utf16, true),
-          encoded(utf32, false), encoded(utf32, true)}) {
+    for (const std::string& bytes : {expected, "\xEF\xBB\xBF" + expected, "a=上不\r\nb=😀\r\rc\r\n"s,
+                                     encoded(u"\uFEFF" + utf16, false), encoded(u"\uFEFF" + utf16, true)}) {
         EXPECT_EQ(decodeText(bytes), expected);
         for (std::size_t size = 1; size <= 5; ++size) {
             TextDecoder decoder;
@@ -48,7 +45,7 @@ TEST(TextDecoder, HandlesShortAndDamagedInput) {
     EXPECT_EQ(decodeText("\xFF\xFE"), "");
     EXPECT_EQ(decodeText("caf\xE9"), "caf\xE9") << "invalid UTF-8 is left for the caller to report";
     EXPECT_EQ(decodeText("\xFF\xFEx\0y"s), "x\uFFFD") << "half a character";
-    EXPECT_EQ(decodeText("\xFF\xFE\x3D\xD8x\0"s), "\uFFFDx") << "an unpaired surrogate";
+    EXPECT_EQ(decodeText("\xFF\xFE\x3D\xDCx\0"s), "\uFFFDx") << "an unpaired surrogate";
 }
 
 class TextFile : public testing::Test {

@@ -26,9 +26,9 @@ std::string warning(const std::string& text) {
     return result->warnings.empty() ? "" : result->warnings[0].english();
 }
 
-// Encodes as UTF-16, which Windows calls "Unicode", with or without a byte-order mark.
-std::string utf16(const std::string& text, bool marked, bool bigEndian) {
-    std::string out = !marked ? "" : bigEndian ? "\xFE\xFF" : "\xFF\xFE";
+// Encodes as UTF-16, which Windows calls "Unicode", with a byte order mark.
+std::string utf16(const std::string& text, bool bigEndian) {
+    std::string out = bigEndian ? "\xFE\xFF" : "\xFF\xFE";
     for (const char c : text) {
         if (bigEndian) out.push_back('\0');
         out.push_back(c);
@@ -50,13 +50,12 @@ TEST(PlainText, AByteOrderMarkIsNoPartOfTheFirstKey) {
 }
 
 TEST(PlainText, Utf16IsRead) {
-    for (const bool marked : {true, false})
-        for (const bool bigEndian : {true, false}) {
-            const auto result = read(utf16(kThree, marked, bigEndian), utf16("2\r\n", marked, bigEndian));
-            ASSERT_TRUE(result) << result.error().message();
-            EXPECT_EQ(result->config.text, kThree);
-            EXPECT_EQ(result->config.self, 2);
-        }
+    for (const bool bigEndian : {true, false}) {
+        const auto result = read(utf16(kThree, bigEndian), utf16("2\r\n", bigEndian));
+        ASSERT_TRUE(result) << result.error().message();
+        EXPECT_EQ(result->config.text, kThree);
+        EXPECT_EQ(result->config.self, 2);
+    }
 }
 
 TEST(PlainText, MyIdMayHaveAByteOrderMark) {

@@ -136,11 +136,15 @@ TEST_F(Jks, PasswordErrorsNameTheCause) {
 
 TEST_F(Jks, ThePasswordMayBeInAFile) {
     KeyStore store = several();
-    store.passwordPath = written("password", "\xEF\xBB\xBF" + store.password + "\r\n").location;
+    store.passwordPath = written("password", store.password + "\r\n").location;
     store.password.clear();
     EXPECT_EQ(subjects(store, "ssl.keyStore").front(), "CN=server");
     written("password", several().password + "\n\n");
     expectError(store, "ssl.keyStore", "ends with a space or an empty line");
+    written("password", "\xEF\xBB\xBF" + several().password);
+    expectError(store, "ssl.keyStore", "byte order mark");
+    written("password", "\xFF\xFE" + several().password);
+    expectError(store, "ssl.keyStore", "save it as UTF-8");
 }
 
 TEST_F(Jks, TheContentOverridesTheTypeAndTheExtension) {
