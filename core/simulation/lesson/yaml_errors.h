@@ -1,5 +1,4 @@
-// Finds the line and the cause of an error in the YAML syntax. libyaml reports where it noticed an error,
-// which is often not the line that contains the mistake.
+// Describes errors in the YAML syntax of a lesson. The functions may be called on any thread.
 #pragma once
 
 #include "lesson/yaml_tree.h"
@@ -11,8 +10,7 @@
 
 namespace zk::lesson {
 
-// Returns the first syntax error in any document of the text. It tries small corrections near the error, and
-// describes the one with which libyaml parses the most text.
+// Returns the first syntax error in any document of the text, at the position that libyaml reports.
 std::optional<Fault> findSyntaxError(std::string_view text);
 
 // Returns the lines that look like a list item or like one of the keys, but that YAML does not read that way:

@@ -76,7 +76,7 @@ TEST(Mistakes, TheOriginalHasNone) {
     EXPECT_EQ(listed(made.faults) + listed(made.warnings), "");
 }
 
-TEST(Mistakes, OneSpaceTooFewOrTooManyIsFoundOnEveryLine) {
+TEST(Mistakes, OneSpaceTooFewOrTooManyIsReportedOnThatLineOrTheNext) {
     int line = 0;
     for (std::size_t at = 0; at < kHandwritten.size(); at = kHandwritten.find('\n', at) + 1) {
         ++line;
@@ -85,7 +85,7 @@ TEST(Mistakes, OneSpaceTooFewOrTooManyIsFoundOnEveryLine) {
         if (kHandwritten[at] == ' ') texts.push_back(std::string(kHandwritten).erase(at, 1));
         for (const std::string& text : texts) {
             const std::vector<Fault> faults = read(text).faults;
-            EXPECT_TRUE(faults.size() == 1 && faults[0].line == line &&
+            EXPECT_TRUE(faults.size() == 1 && (faults[0].line == line || faults[0].line == line + 1) &&
                         faults[0].what.english().find("indentation") != std::string::npos)
                 << "line " << line << "\n"
                 << listed(faults);
@@ -94,8 +94,8 @@ TEST(Mistakes, OneSpaceTooFewOrTooManyIsFoundOnEveryLine) {
 }
 
 TEST(Mistakes, InIndentation) {
-    expectReports({{"    within", "   within", "Spaces found: 3; expected: 4"},
-                   {"    within", "  within", "Spaces found: 2; expected: 4"},
+    expectReports({{"    within", "   within", "column 4"},
+                   {"    within", "  within", "column 3"},
                    {"    within", "\twithin", "tab"},
                    {"    within", "　　within", "full-width space"},
                    {"    within", "  　within", "full-width space"},
@@ -113,22 +113,27 @@ TEST(Mistakes, InPunctuation) {
                    {"- split 5", "-　split 5", "full-width space"},
                    {"servers: 5", "servers: ５", "５ is a full-width character"},
                    {"within: 40", "within：40", "： is a full-width character"},
-                   {"heal, zh", "heal，zh", "full-width character “，”"},
+                   {"heal, zh", "heal，zh", "， is a full-width character"},
                    {"heal, zh: ", "heal, zh：", "： is a full-width character"},
-                   {"恢复}", "恢复｝", "full-width character “｝”"},
-                   {"serve\", 4", "serve\"，4", "full-width character “，”"},
+                   {"恢复}", "恢复｝", "｝ is a full-width character"},
+                   {"serve\", 4", "serve\"，4", "， is a full-width character"},
                    {"\"3\", \"5\", Nobody", "3，5，Nobody", "， is a full-width character"},
-                   {"\"It is cut off.\"", "“Note: cut off”", "typographic quotation marks"},
+                   {"\"It is cut off.\"", "“Note: cut off”", "typographic quotation mark"},
                    {"within: 40", "within:40", "a space is missing after “within:”"},
                    {"- title: The end", "-title: The end", "a space is missing after “-”"},
                    {"A: set", "A:set", "Write “A: set /x 1”"},
-                   {"all serve]", "all serve", "has no closing “]”"},
-                   {"恢复}", "恢复", "has no closing “}”"},
-                   {"writes\"", "writes", "quotation mark on this line is not closed"},
-                   {"off.\"", "off.", "quotation mark on this line is not closed"},
                    {"\"A client writes\"", "\"A\" writes", "text follows a closing quotation mark"},
                    {"A client writes", "C:\\data", "backslash"},
                    {"The end", "The\x01end", "control character"}});
+}
+
+TEST(Mistakes, AnUnclosedBracketOrQuotationMarkIsReportedWithItsStart) {
+    for (const std::string ending : {"all serve]", "恢复}", "writes\"", "off.\""}) {
+        const std::size_t last = kHandwritten.find(ending) + ending.size() - 1;
+        const std::string line = std::to_string(std::ranges::count(kHandwritten.substr(0, last), '\n') + 1);
+        const std::string all = listed(read(std::string(kHandwritten).erase(last, 1)).faults);
+        EXPECT_NE(all.find("starts on line " + line + ")"), std::string::npos) << all;
+    }
 }
 
 TEST(Mistakes, InQuoting) {

@@ -128,7 +128,7 @@ TEST(Reader, SaysWhereATextIsNoYaml) {
               (Faults{"2: Invalid YAML: ： is a full-width character; replace it with :."}));
     for (const char* text : {"title:\u00a0T\nservers: 2\n", "servers: 2\ntitle:\u00a0T\nsteps: []\n"})
         EXPECT_NE(faultsOf(text).at(0).find("no-break space"), std::string::npos) << faultsOf(text).at(0);
-    EXPECT_EQ(faultsOf(with("[1, 2]", "[1, 2")).at(0).substr(0, 18), "10: Invalid YAML: ");
+    EXPECT_NE(faultsOf(with("[1, 2]", "[1, 2")).at(0).find("starts on line 10)"), std::string::npos);
 
     EXPECT_EQ(faultsOf("title: \xC4\xE3\xBA\xC3\n"),
               (Faults{"0: The file is not valid UTF-8 text. Save it as UTF-8."}));
@@ -144,9 +144,8 @@ TEST(Reader, SaysWhereATextIsNoYaml) {
     EXPECT_EQ(
         faultsOf(with("- start all", "- start 1\n       - start 2\n      - start 1")),
         (Faults{"7: Invalid YAML: the indentation of this line is wrong. Spaces found: 7; expected: 6."}));
-    EXPECT_TRUE(faultsOf(with("- start all", "- start 1\n      start 2"))
-                    .at(0)
-                    .starts_with("7: Invalid YAML: this line is neither"));
+    EXPECT_TRUE(faultsOf(with("- start all", "- start 1\n      start 2")).at(0).find("starts on line 7)") !=
+                std::string::npos);
 }
 
 TEST(Reader, ListsOnlyTheFirstErrors) {
