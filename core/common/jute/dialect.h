@@ -28,6 +28,8 @@ struct Dialect {
     // The cversion counts only created and deleted children, so the next sequence number can be derived from
     // it. Keeper also increments it when a child's value is set (ClickHouse issue 115457).
     bool cversionRevealsSequence = true;
+    // Deleting a child updates the parent's pzxid. In Keeper, only creating one does (same issue).
+    bool pzxidCoversDeletions = true;
     // The znode that contains the server list.
     std::string_view configPath = "/zookeeper/config";
 
@@ -76,6 +78,7 @@ inline constexpr Dialect kKeeperDialect{
     .storesAclsAsSent = false,
     .storesNullValues = false,
     .cversionRevealsSequence = false,
+    .pzxidCoversDeletions = false,
     .configPath = "/keeper/config",
     .zxidHasEpoch = false,
     .reportedZxidOnlyRises = false,

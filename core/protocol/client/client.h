@@ -12,6 +12,7 @@
 #include "base/tls_options.h"
 #include "base/tunnel_options.h"
 #include "jute/client_records.h"
+#include "jute/dialect.h"
 
 #include <cstdint>
 #include <functional>
@@ -124,6 +125,8 @@ struct Status {
     // login is slow, or has failed for a reason that may be temporary.
     bool loginStalled = false;
     std::string chroot; // The prefix of all paths of the session, or an empty string.
+    // Describes the servers. It is never null, and is ZooKeeper's until the first handshake has completed.
+    const jute::Dialect* dialect = &jute::kZooKeeperDialect;
 };
 
 struct WatchEvent {

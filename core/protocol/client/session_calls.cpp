@@ -1,4 +1,5 @@
 #include "base/error_message.h"
+#include "client/dialect_rules.h"
 #include "client/session_call.h"
 #include "client/temporary_user.h"
 #include "tree/quota_data.h"
@@ -130,6 +131,7 @@ std::optional<Error> SessionMachine::refusalOf(OpCode op, std::string_view body)
                        Core::tr("this connection is read-only, so writes are not allowed"));
     if (Sentence fault = quotaFaultOfRequest(op, body))
         return refusal(ErrorCode::BadArguments, std::move(fault));
+    if (const auto stored = checkAclsAreStored(op, body, *dialect_); !stored) return stored.error();
     if (pending_.size() >= kPendingMax)
         return refusal(
             ErrorCode::ThrottledOp,
@@ -280,7 +282,7 @@ void SessionMachine::getAcl(std::string path, Callback<AclAndStat> done) {
                                            std::move(done), [this](jute::GetAclResponse response) {
                                                // Keeper does not store the open ACL, and returns an empty
                                                // list for it.
-                                               if (thirdParty_ && response.acl.empty())
+                                               if (!dialect_->storesAclsAsSent && response.acl.empty())
                                                    response.acl = jute::openAcl();
                                                return AclAndStat{std::move(response.acl), response.stat};
                                            });

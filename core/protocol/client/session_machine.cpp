@@ -173,7 +173,7 @@ void SessionMachine::disconnected(Instant now, const Sentence& why) {
     now_ = now;
     if (phase_ == Phase::Running) noteClosedByServer();
     // ClickHouse Keeper closes the connection if it does not know a request.
-    if (phase_ == Phase::Login && thirdParty_ && loginXid_ != 0 && !closing_)
+    if (phase_ == Phase::Login && !dialect_->toleratesNewerRequests && loginXid_ != 0 && !closing_)
         return (void)continueLogin(login_->unsupported());
     if (phase_ == Phase::Handshake && everWritable_ && lastZxid_ != Zxid() && !closing_)
         return (void)resumeRefused(why);
@@ -377,6 +377,7 @@ Status SessionMachine::status() const {
         status.lostEphemerals.assign(ephemerals_.begin(), ephemerals_.end());
     }
     status.chroot = options_.connect.chroot;
+    status.dialect = dialect_;
     status.roundTrip = roundTrip_;
     status.lastZxid = lastZxid_;
     status.watches = watches_.size();

@@ -145,7 +145,7 @@ class SessionMachine final : public SessionClient, public Schedulable {
     // Of a znode whose creation is being answered: what is known of it where the answer has no Stat.
     void completeStat(jute::Stat& stat, jute::CreateMode mode) const;
     std::optional<int> releaseLacking(const jute::ReplyHeader& header) const;
-    // Restricts the session to the operations of ZooKeeper 3.4 if the handshake is not ZooKeeper's own.
+    // Selects Keeper's dialect if the handshake is not ZooKeeper's own.
     void adaptTo(const jute::ConnectResponse& response);
     // Called when the server closes the connection. Detects an operation that it rejects in this way.
     void noteClosedByServer();
@@ -241,7 +241,7 @@ class SessionMachine final : public SessionClient, public Schedulable {
     std::size_t awaited_ = 0;
     bool hasCreate2_ = false;             // a server has carried one out
     std::optional<int> lacking_;          // the first release that the servers are known to be older than
-    bool thirdParty_ = false;             // True for ClickHouse Keeper and similar servers.
+    const jute::Dialect* dialect_ = &jute::kZooKeeperDialect;
     std::set<jute::OpCode> supported_;    // The newer operations to which a server has replied.
     std::set<jute::OpCode> rejected_;     // The newer operations on which the servers close the connection.
     std::optional<jute::OpCode> suspect_; // The operation on which the previous connection was closed.

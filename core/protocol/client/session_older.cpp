@@ -4,6 +4,7 @@
 //
 // Third-party servers, such as ClickHouse Keeper, send no reply to an unknown request. They close the
 // connection, and Keeper also ends the session (see its KeeperTCPHandler.cpp).
+#include "client/dialect_rules.h"
 #include "client/session_machine.h"
 
 #include <algorithm>
@@ -41,7 +42,7 @@ bool isNewer(OpCode op) {
 
 std::optional<Error> SessionMachine::tooNew(OpCode op) const {
     if (releaseOf(op) == kFirstRelease) return std::nullopt;
-    if (thirdParty_)
+    if (!dialect_->toleratesNewerRequests)
         return Error{toErrorCode(ErrorCode::Unimplemented),
                      Core::tr("%1 is not available with ClickHouse Keeper and other third-party servers",
                               jute::name(op))};
@@ -64,8 +65,8 @@ void SessionMachine::offerOlder(OpCode op, std::string_view body) {
 bool SessionMachine::adapt(Pending& pending) const {
     if (!pending.refusal) pending.refusal = tooNew(pending.contains.value_or(pending.op));
     if (pending.refusal) return true;
-    const bool lacksCreate2 =
-        thirdParty_ || lacking_ == kCreate2Release || rejected_.contains(OpCode::Create2);
+    const bool lacksCreate2 = !dialect_->toleratesNewerRequests || lacking_ == kCreate2Release ||
+                              rejected_.contains(OpCode::Create2);
     if (!lacksCreate2 || pending.older.empty()) return false;
     pending.useOlder();
     return true;
@@ -76,9 +77,18 @@ bool SessionMachine::adapt(Pending& pending) const {
 void SessionMachine::adaptTo(const jute::ConnectResponse& response) {
     const bool hasPassword = response.password.value_or("").find_first_not_of('\0') != std::string::npos;
     if (response.readOnly.has_value() && hasPassword) return;
-    thirdParty_ = true;
-    for (Pending& pending : pending_)
+    dialect_ = &jute::kKeeperDialect;
+
+    // The requests that have waited for this handshake were checked against ZooKeeper's dialect.
+    constexpr std::size_t kFrameHeaderBytes = 3 * sizeof(std::int32_t);
+    for (Pending& pending : pending_) {
         adapt(pending);
+        if (pending.refusal || pending.frame.empty()) continue;
+
+        const std::string_view body = std::string_view(pending.frame).substr(kFrameHeaderBytes);
+        if (const auto stored = checkAclsAreStored(pending.op, body, *dialect_); !stored)
+            pending.refusal = stored.error();
+    }
 }
 
 // A server can also close the connection because it is stopping. An operation is therefore given up only if

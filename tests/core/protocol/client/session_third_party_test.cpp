@@ -2,7 +2,10 @@
 // they do not know.
 #include "script.h"
 
+#include "tests/seeds.h"
+
 #include <algorithm>
+#include <random>
 
 namespace zk::client {
 namespace {
@@ -112,6 +115,55 @@ TEST_F(ThirdPartyServers, KeepersEmptyAclIsTheOpenAcl) {
     });
     script.reply(script.requests().at(0).xid, 1, jute::encode(jute::GetAclResponse{}));
     EXPECT_EQ(acl, jute::openAcl());
+}
+
+// Returns a random ACL, and whether Keeper's older releases would store the same entries.
+std::pair<std::vector<jute::Acl>, bool> randomAcl(std::mt19937& random) {
+    const jute::Acl open = jute::openAcl().front();
+    const std::vector<jute::Acl> kept{{jute::kPermRead, {"world", "anyone"}},
+                                      {jute::kPermAll, {"digest", "jo:a"}}};
+    const std::vector<jute::Acl> entries{
+        kept[0], kept[1], open, {jute::kPermAll, {"ip", "10.0.0.1"}}, {jute::kPermRead, {"sasl", "jo"}}};
+
+    std::vector<jute::Acl> acl, stored;
+    for (auto count = 1 + random() % 3; count > 0; --count) {
+        acl.push_back(entries[random() % entries.size()]);
+        if (std::ranges::count(kept, acl.back()) > 0) stored.push_back(acl.back());
+    }
+    if (stored.empty()) stored = {open};
+    return {acl, std::set(acl.begin(), acl.end()) == std::set(stored.begin(), stored.end())};
+}
+
+TEST(KeeperAcls, NoRequestWithAnAclThatWouldBeStoredDifferentlyIsSent) {
+    for (const unsigned seed : zk::test::SeedRange(300)) {
+        std::mt19937 random(seed);
+        const auto [acl, isStored] = randomAcl(random);
+        const auto route = random() % 4;
+        const bool isKeeper = random() % 4 != 0, waitsForHandshake = random() % 2 == 0;
+
+        std::optional<ErrorCode> code;
+        const auto done = [&code](const auto& result) { code = toErrorCode(result.error()); };
+        const auto write = [&](Client& client) {
+            if (route == 0) client.setAcl("/a", acl, -1, done);
+            if (route == 1) client.create("/a", "", acl, jute::CreateMode::Persistent, done);
+            if (route == 2) client.multi({SetDataOp{"/", ""}, CreateOp{"/a", "", acl}}, done);
+            if (route == 3)
+                client.request(OpCode::SetAcl, jute::encode(jute::SetAclRequest{"/a", acl, -1}), done);
+        };
+
+        Script script;
+        script.start();
+        if (waitsForHandshake) script.use(write);
+        script.connect();
+        script.sent.clear();
+        script.receive(Script::frame(
+            encode(jute::ConnectResponse{0, 30000, 5, std::string(16, isKeeper ? '\0' : 'p'), false})));
+        if (!waitsForHandshake) script.use(write);
+
+        const bool isRefused = isKeeper && !isStored;
+        EXPECT_EQ(script.requests().size(), isRefused ? 0U : 1U) << "seed " << seed;
+        EXPECT_EQ(code, isRefused ? std::optional(ErrorCode::BadArguments) : std::nullopt) << "seed " << seed;
+    }
 }
 
 TEST_F(ThirdPartyServers, AReadThatClosesTwoConnectionsIsNotSentAgain) {
