@@ -51,8 +51,20 @@ std::string exportSummary(const Task& task, const subtrees::SubtreeContents& sou
     return jsonLine(out);
 }
 
+// Like omissionsOutcome(), for the formats that record sequence counters.
+Outcome fileOutcome(const subtrees::SubtreeContents& source) {
+    Outcome outcome = omissionsOutcome(source);
+    const Sentence warning = subtrees::unknownCountersWarning(source);
+    if (!warning) return outcome;
+
+    outcome.err +=
+        warning.english() + "\nIf no application depends on the sequence numbers, use --no-counters.\n";
+    if (outcome.status == kStatusOk) outcome.status = kStatusCannotTell;
+    return outcome;
+}
+
 Outcome exportToOutput(const Task& task, const std::shared_ptr<const subtrees::SubtreeContents>& source) {
-    Outcome outcome = omissionsOutcome(*source);
+    Outcome outcome = fileOutcome(*source);
     const Outcome::Stream stream = [source, form = requestedForm(task, {}),
                                     oneLine = task.json](const formats::TextSink& print) {
         formats::writeSubtree(*source, form, [&](std::string_view piece) {
@@ -94,7 +106,7 @@ Result<Outcome> exportToFile(const Task& task, const subtrees::SubtreeContents& 
                              const std::string& file) {
     const auto bytes = writeExportFile(task, source, file);
     if (!bytes) return bytes.error();
-    Outcome outcome = omissionsOutcome(source);
+    Outcome outcome = fileOutcome(source);
     const subtrees::Protection protection = subtrees::protectionOf(source.znodes);
     if (protection.unreadable + protection.withDigests > 0)
         outcome.err += Core::tr("The export contains protected data: %1 {value|values} with restricted read "

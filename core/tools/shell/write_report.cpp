@@ -90,6 +90,8 @@ class WriteReport {
     }
 
     bool hasUnknownCounters() const {
+        const auto isUnknown = [](const auto& low) { return low.second == plan::CounterObstacle::Unknown; };
+        if (std::ranges::any_of(plan_.summary.lowCounters, isUnknown)) return true;
         if (!source_.lacksCounters || plan_.choices.counters == plan::CounterRule::None) return false;
 
         // The only sequential name may have been the folder's own, which the target has replaced.
@@ -156,13 +158,16 @@ class WriteReport {
         if (dryRun_) {
             for (const auto& [index, obstacle] : plan_.summary.lowCounters) {
                 lowCounters_.emplace_back(plan_.rows[index].path);
-                addFailure(plan_.rows[index], plan::lowCounterError(obstacle));
+                if (obstacle != plan::CounterObstacle::Unknown)
+                    addFailure(plan_.rows[index], plan::lowCounterError(obstacle));
             }
             return;
         }
 
         for (const std::size_t index : executor_->lowCounters()) {
             lowCounters_.emplace_back(plan_.rows[index].path);
+
+            if (plan_.summary.hasUnknownCounter(index)) continue; // Nothing is known to have failed.
 
             // If the row itself has failed, the error is its own, and has been reported.
             const plan::Outcome outcome = executor_->outcome(index);

@@ -53,7 +53,10 @@ using ExportedCounters = std::unordered_map<std::string_view, std::int64_t>; // 
 
 // Returns the counters that a file must contain. A counter is not needed if creating the exported children
 // restores it, and none of them has a sequential name.
-ExportedCounters countersToExport(const acts::Images& znodes) {
+ExportedCounters countersToExport(const subtrees::SubtreeContents& branch) {
+    if (subtrees::unknownCountersWarning(branch)) return {};
+
+    const acts::Images& znodes = branch.znodes;
     struct Children {
         std::int64_t count = 0;
         bool areSequential = false;
@@ -77,6 +80,7 @@ ExportedCounters countersToExport(const acts::Images& znodes) {
 }
 
 bool recordsCounters(const subtrees::SubtreeContents& branch) {
+    if (subtrees::unknownCountersWarning(branch)) return false;
     return !branch.znodes.empty() && subtrees::recordedCounter(branch.znodes.back());
 }
 
@@ -118,7 +122,7 @@ std::string znodeAsJson(const acts::Image& one, const ExportedCounters& counters
 
 void writeLinesForm(const subtrees::SubtreeContents& branch, const TextSink& add) {
     const auto addLine = [&add](std::string_view line) { return add(std::string(line) + "\n"); };
-    const ExportedCounters counters = countersToExport(branch.znodes);
+    const ExportedCounters counters = countersToExport(branch);
     addLine(std::string(kLinesBegin) + std::to_string(kSubtreeFileVersion));
     if (branch.chroot) addLine(std::string(kLinesChroot) + escapeField(chrootField(*branch.chroot), " "));
     if (branch.valuesOnly) addLine(kLinesValuesOnly);
@@ -138,7 +142,7 @@ void writeLinesForm(const subtrees::SubtreeContents& branch, const TextSink& add
 }
 
 void writeJsonForm(const subtrees::SubtreeContents& branch, const TextSink& add) {
-    const ExportedCounters counters = countersToExport(branch.znodes);
+    const ExportedCounters counters = countersToExport(branch);
     add("{\"" + std::string(kJsonVersion) + "\": " + std::to_string(kSubtreeFileVersion) + ", ");
     if (branch.chroot)
         add("\"chroot\": " + exportedJson(boost::json::string(chrootField(*branch.chroot))) + ", ");

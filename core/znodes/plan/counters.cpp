@@ -16,6 +16,13 @@ bool willExistAsCopy(const Row& row) {
     return row.seen.presence != Presence::Missing || (row.isApplied() && !row.isExpectedToFail());
 }
 
+// Returns true if the row restores a znode below the parent that it had, whose counter has never decreased.
+bool returnsToItsParent(const Plan& plan, const Row& row) {
+    const std::optional<Identity>& origin = row.wanted->origin;
+    const bool hasNewParent = origin && origin->czxid < plan.rows[row.parent].seen.revision.czxid;
+    return plan.isUndo && !hasNewParent;
+}
+
 // Returns the number that a server has generated for the row's name, or -1.
 std::int64_t generatedNumber(const Plan& plan, const Row& row) {
     const std::int64_t number = subtrees::sequenceOf(row.path);
@@ -25,8 +32,7 @@ std::int64_t generatedNumber(const Plan& plan, const Row& row) {
     // sequential, such as user-0000090000, must not cause thousands of writes.
     const Row& parent = plan.rows[row.parent];
     std::optional<std::int32_t> sourceCounter = row.wanted->parentCounter;
-    const bool hasNewParent = row.wanted->origin && row.wanted->origin->czxid < parent.seen.revision.czxid;
-    if (plan.isUndo && !hasNewParent) sourceCounter = parent.seen.counter;
+    if (returnsToItsParent(plan, row)) sourceCounter = parent.seen.counter;
     if (parent.goal == Goal::Write && parent.wanted->counter) sourceCounter = parent.wanted->counter;
     if (sourceCounter) return number < *sourceCounter ? number : -1;
 
@@ -41,8 +47,14 @@ bool isContainer(const Row& row) {
     return row.wanted != nullptr && row.wanted->lifetime.mode == jute::CreateMode::Container;
 }
 
-// Returns the advances that are needed so that no number repeats. The key is the index of the row.
-std::map<std::size_t, CounterAdvance> findNeededAdvances(const Plan& plan) {
+// What is needed so that no number repeats. The keys are the indices of the rows.
+struct CounterNeeds {
+    std::map<std::size_t, CounterAdvance> advances;
+    // The counters that may have to reach these numbers, but whose steps cannot be counted.
+    std::map<std::size_t, std::int64_t> unknown;
+};
+
+CounterNeeds findCounterNeeds(const Plan& plan) {
     const std::vector<Row>& rows = plan.rows;
     std::vector<std::int32_t> created(rows.size()), namedChildren(rows.size());
     for (const Row& row : rows) {
@@ -54,10 +66,20 @@ std::map<std::size_t, CounterAdvance> findNeededAdvances(const Plan& plan) {
         if (row.goal == Goal::Write && generatedNumber(plan, row) < 0) ++namedChildren[row.parent];
     }
 
-    std::map<std::size_t, CounterAdvance> needed;
-    const auto require = [&](std::size_t index, std::int64_t counter) {
-        const std::int64_t steps = counter - rows[index].seen.counter - created[index];
-        if (steps > 0 && steps > needed[index].steps) needed[index] = {index, counter, steps};
+    CounterNeeds needs;
+    const auto require = [&](std::size_t index, std::int64_t counter, bool isExact, bool isOwnHistory) {
+        // If the server hides a counter, the children are its only proof. That does not matter for an undo
+        // within the same znode, because the upper bound never decreases either.
+        const SeenState& seen = rows[index].seen;
+        const bool isReadable = plan.dialect->cversionRevealsSequence;
+        const std::int64_t reached = isReadable || isOwnHistory ? seen.counter : seen.children;
+        const std::int64_t steps = counter - reached - created[index];
+        if (steps <= 0) return;
+
+        if (!isExact || !isReadable)
+            needs.unknown[index] = std::max(needs.unknown[index], counter);
+        else if (steps > needs.advances[index].steps)
+            needs.advances[index] = {index, counter, steps};
     };
 
     for (std::size_t index = 0; index < rows.size(); ++index) {
@@ -65,13 +87,22 @@ std::map<std::size_t, CounterAdvance> findNeededAdvances(const Plan& plan) {
         // A comparison writes only what the user has selected, so its other rows must not advance a counter.
         const bool isUnchosen = plan.isComparison && !row.isApplied();
         if (!willExistAsCopy(row) || isUnchosen) continue;
-        if (row.parent != Row::kNoParent) require(row.parent, generatedNumber(plan, row) + 1);
+        if (row.parent != Row::kNoParent)
+            require(row.parent, generatedNumber(plan, row) + 1, true, returnsToItsParent(plan, row));
 
         // If the children with ordinary names explain the counter, the source has never generated a number.
         const std::int64_t counter = row.wanted->counter.value_or(0);
-        if (counter > namedChildren[index]) require(index, counter);
+        const bool isSameZnode =
+            plan.isUndo && row.wanted->origin && row.wanted->origin->czxid == row.seen.revision.czxid;
+        if (counter > namedChildren[index])
+            require(index, counter, plan.sourceDialect->cversionRevealsSequence, isSameZnode);
     }
-    return needed;
+
+    // An advance that reaches the upper bound leaves nothing in doubt.
+    for (const auto& [index, advance] : needs.advances)
+        if (needs.unknown.contains(index) && needs.unknown.at(index) <= advance.target)
+            needs.unknown.erase(index);
+    return needs;
 }
 
 // Returns true if the znode will never have had a child. Only then can a step cause a container's deletion.
@@ -104,12 +135,28 @@ std::string examplePaths(const Plan& plan, const std::vector<std::size_t>& indic
     return indices.size() > kExamples ? text + ", ..." : text;
 }
 
+void reportUnknownCounters(Plan& plan, const std::vector<std::size_t>& indices) {
+    if (indices.empty()) return;
+
+    for (const std::size_t index : indices) {
+        if (plan.choices.counters == CounterRule::None)
+            plan.summary.waivedCounters.push_back(index);
+        else
+            plan.summary.lowCounters.emplace(index, CounterObstacle::Unknown);
+    }
+    plan.summary.warnings.push_back(Core::tr(
+        "%1 sequence {counter is|counters are} not copied, because ClickHouse Keeper does not report "
+        "counters: %2. If an application creates sequential znodes there, their numbers may repeat.",
+        indices.size(), examplePaths(plan, indices)));
+}
+
 } // namespace
 
 void planCounters(Plan& plan) {
     Summary& summary = plan.summary;
+    const CounterNeeds needs = findCounterNeeds(plan);
     std::vector<std::size_t> lower, containers;
-    for (const auto& [index, advance] : findNeededAdvances(plan)) {
+    for (const auto& [index, advance] : needs.advances) {
         if (isUnused(advance) && isContainer(plan.rows[index])) {
             // The source would restart at 0 too, because a server deletes a container that has become empty.
             summary.waivedCounters.push_back(index);
@@ -125,6 +172,13 @@ void planCounters(Plan& plan) {
             summary.counterSteps += advance.steps;
         }
     }
+
+    // A counter that is known to stay lower has been listed already.
+    std::vector<std::size_t> unknown;
+    for (const auto& [index, upperBound] : needs.unknown)
+        if (!std::ranges::binary_search(lower, index) && !std::ranges::binary_search(containers, index))
+            unknown.push_back(index);
+    reportUnknownCounters(plan, unknown);
 
     if (!containers.empty())
         summary.warnings.push_back(
@@ -144,6 +198,11 @@ void planCounters(Plan& plan) {
         Core::tr("%1: %2", plan.rows[first].path, lowCounterError(obstacle).sentence()));
 }
 
+bool Summary::hasUnknownCounter(std::size_t row) const {
+    const auto low = lowCounters.find(row);
+    return low != lowCounters.end() && low->second == CounterObstacle::Unknown;
+}
+
 bool Summary::sparesPossibleContainers() const {
     return std::ranges::any_of(lowCounters,
                                [](const auto& low) { return low.second == CounterObstacle::MayBeContainer; });
@@ -161,6 +220,8 @@ Error lowCounterError(CounterObstacle obstacle) {
                                               "advancing its counter would make the server delete it."));
     case CounterObstacle::Denied:
         return because(NoAuth, Core::tr("this connection may not create and delete children there."));
+    case CounterObstacle::Unknown:
+        return because(BadArguments, Core::tr("ClickHouse Keeper does not report sequence counters."));
     case CounterObstacle::TooFar: break;
     }
     return because(BadArguments,

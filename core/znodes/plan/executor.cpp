@@ -179,7 +179,7 @@ void Executor::advance(scheduling::BulkClient& client, const CounterAdvance& cou
         --inFlight_;
         if (result || client::is(result.error(), jute::ErrorCode::NoNode)) {
             ++progress_.advancedCounters;
-            lowCounters_.erase(index);
+            if (!plan_->summary.hasUnknownCounter(index)) lowCounters_.erase(index);
         } else if (!acts::isWithheld(result.error())) {
             ++progress_.failedCounters;
             errors_.try_emplace(index, result.error());

@@ -1,4 +1,5 @@
 // Predicts what the ACLs will allow, and decides how the executor works within them.
+#include "client/dialect_rules.h"
 #include "plan/evaluation.h"
 
 namespace zk::plan {
@@ -93,6 +94,9 @@ void predictRisks(Plan& plan) {
         const bool sendsCreate = row.action == Action::Create && row.method != Method::Resume;
         if (sendsCreate && row.parent != Row::kNoParent)
             row.risk = riskBelow(plan, plan.rows[row.parent], kPermCreate);
+
+        if (row.sendsAcl() && !client::checkAclIsStored(*row.acl, *plan.dialect))
+            row.risk = Risk::AclNotStored;
     }
     predictDeletions(plan);
 }

@@ -74,6 +74,8 @@ Error expectedError(Risk risk) {
     case Risk::ParentDenies: return refusal(NoAuth, Core::tr("its parent's ACL denies this"));
     case Risk::Unknown: return refusal(NoAuth, Core::tr("the ACL of an ancestor cannot be read"));
     case Risk::ChildRemains: return refusal(NotEmpty, Core::tr("a child will remain"));
+    case Risk::AclNotStored:
+        return refusal(BadArguments, Core::tr("ClickHouse Keeper may discard some entries of its ACL"));
     case Risk::None:
     case Risk::Denied: break;
     }

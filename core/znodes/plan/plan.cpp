@@ -1,6 +1,7 @@
 #include "plan/plan.h"
 
 #include "acts/znode_kind.h"
+#include "client/dialect_rules.h"
 #include "plan/counters.h"
 #include "plan/evaluation.h"
 #include "plan/transaction.h"
@@ -62,6 +63,10 @@ Expected Plan::expectationOf(const Row& row) const {
     // A transaction cannot change ACLs, so a new ACL does not conflict with it.
     if (!transaction.empty()) return Versions{seen.czxid, seen.version};
     return unchangedSince(seen, row.goal);
+}
+
+bool Plan::changesValue(const Row& row, const Buffer& current) const {
+    return !client::isSameValue(current, row.value(), dialect->storesNullValues ? *sourceDialect : *dialect);
 }
 
 SeenState Plan::stateOf(const jute::Stat& stat, const Acl& acl) {
@@ -161,7 +166,7 @@ static bool recordSeenState(Plan& plan, std::size_t index, const acts::Image* no
 
     const bool hasVanished = now == nullptr;
     if (hasVanished && row.parent != Row::kNoParent) --plan.rows[row.parent].seen.children;
-    state.valueDiffers = !hasVanished && writesValue(row) && now->bytes != row.value();
+    state.valueDiffers = !hasVanished && writesValue(row) && plan.changesValue(row, now->bytes);
     row.seen = state;
     if (row.action == Action::Change) row.acl = state.acl; // evaluate() does not set it for a transaction.
 

@@ -39,7 +39,8 @@ enum class CounterRule : std::uint8_t {
 enum class CounterObstacle : std::uint8_t {
     MayBeContainer, // The znode exists and has never had a child. After one step, a container is deleted.
     Denied,
-    TooFar, // It would take more than subtrees::kMaxCounterSteps steps.
+    TooFar,  // It would take more than subtrees::kMaxCounterSteps steps.
+    Unknown, // The source or the destination does not reveal its counter, so the steps cannot be counted.
 };
 
 // What the user can choose for a whole plan. Call evaluate() after changing a choice.
@@ -82,6 +83,8 @@ struct Summary {
     std::vector<Sentence> details = {};  // Further facts for a review or a dry run.
 
     std::size_t applied() const { return creates + changes + deletes; }
+    // Returns true if the row's counter is not copied because of CounterObstacle::Unknown.
+    bool hasUnknownCounter(std::size_t row) const;
     // Returns true if CounterRule::All would advance more counters.
     bool sparesPossibleContainers() const;
 };
@@ -104,7 +107,10 @@ struct Plan {
     bool prefersTransaction = false;     // If true, the selected rows are committed atomically if possible.
     std::vector<client::Op> transaction; // If not empty, the selected rows are committed atomically.
 
+    const jute::Dialect* sourceDialect = &jute::kZooKeeperDialect; // It is that of the source's server.
+
     // These members describe the connection for which the plan was made.
+    const jute::Dialect* dialect = &jute::kZooKeeperDialect;
     SessionId session = 0;
     std::string chroot;
     const Acl* aclAboveChroot = nullptr; // It is read only if the chroot is missing, and is null if unknown.
@@ -125,6 +131,8 @@ struct Plan {
     const Acl* intern(const Acl& acl) { return acl.empty() ? nullptr : &*acls->insert(acl).first; }
     // Returns the state of an existing znode. `acl` is empty if it is unknown.
     SeenState stateOf(const jute::Stat& stat, const Acl& acl);
+    // Returns true if writing the row's value would change `current`, as far as both servers can distinguish.
+    bool changesValue(const Row& row, const Buffer& current) const;
     // Returns why the value that a row writes is invalid. Row::hasInvalidValue must be true.
     const Sentence& valueProblemOf(const Row& row) const {
         return row.partial ? row.partial->problem : valueProblems.at(row.path);

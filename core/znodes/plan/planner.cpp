@@ -209,6 +209,7 @@ void Planner::identify() {
 }
 
 void Planner::finish() {
+    plan_.dialect = client_.status().dialect;
     spareExtras();
 
     const std::vector<std::int32_t> children = existingChildren(plan_.rows);
@@ -288,7 +289,8 @@ void Planner::compareValue(scheduling::BulkClient& bulk, Row& row) {
         if (value) {
             row.seen.revision.version = value->stat.version;
             row.seen.bytes = value->stat.dataLength;
-            row.seen.valueDiffers = value->bytes != row.value();
+            plan_.dialect = client_.status().dialect; // The session may have connected during this step.
+            row.seen.valueDiffers = plan_.changesValue(row, value->bytes);
             if (row.seen.valueDiffers) checkValue(row, &value->bytes);
 
             // Two connections can reach one tree, and a move onto the source itself would delete the only

@@ -84,6 +84,7 @@ WriteRequest requestToWrite(subtrees::SubtreeContents source, const std::vector<
                             const Expectations& expected) {
     WriteRequest request;
     request.excludesName = source.excludesName;
+    request.sourceDialect = source.dialect;
     if (Sentence warning = subtrees::omittedQuotasWarning(source))
         request.warnings.push_back(std::move(warning));
 
@@ -136,6 +137,7 @@ void planWrite(client::Client& client, WriteRequest write, PlanningOptions optio
     request.plan.omittedTargets = std::move(write.omittedTargets);
     request.plan.sourceWarnings = std::move(write.warnings);
     request.plan.extrasProblem = write.extrasProblem;
+    request.plan.sourceDialect = write.sourceDialect;
 
     const std::string chroot = client.status().chroot;
     for (Row& row : request.plan.rows)

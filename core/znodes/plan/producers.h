@@ -53,6 +53,7 @@ struct WriteRequest {
     subtrees::PathSet omittedTargets = {};
     std::vector<Sentence> warnings = {};
     Sentence extrasProblem = {};
+    const jute::Dialect* sourceDialect = &jute::kZooKeeperDialect;
 };
 // Returns the request that writes each root of the source at its target. It spares whatever the source has
 // omitted, and an empty source deletes nothing. `expected` has paths at the destination. The function may be

@@ -55,6 +55,7 @@ enum class Risk : std::uint8_t {
     ParentDenies,
     Denied,
     ChildRemains,
+    AclNotStored, // The server would store a different ACL, so the row is refused without a request.
 };
 
 // How the executor writes a row.
@@ -125,6 +126,8 @@ struct Row {
     bool isApplied() const { return selected && action != Action::None; }
     // Returns true if the action replaces the ACL of an existing znode.
     bool setsAcl() const { return action == Action::Change && acl != seen.acl; }
+    // Returns true if the action sends `acl` to the server.
+    bool sendsAcl() const { return action == Action::Create || setsAcl(); }
     // Returns true if the row's goal has been reached already.
     bool isIdentical() const {
         return goal != Goal::Ancestor && action == Action::None && skip == Skip::None;

@@ -1,6 +1,7 @@
 #include "plan/row_write.h"
 
 #include "client/create.h"
+#include "client/dialect_rules.h"
 #include "client/temporary_user.h"
 #include "plan/evaluation.h"
 #include "subtrees/sequence_counter.h"
@@ -35,6 +36,10 @@ void RowWrite::run(client::Client& client, client::Callback<Outcome> done) {
     client_ = &client;
     done_ = std::move(done);
     before_.path = row_.path;
+
+    // The client would refuse the ACL too, but only after the value that it should protect was written.
+    if (row_.risk == Risk::AclNotStored)
+        return end(client::checkAclIsStored(*row_.acl, *plan_.dialect).error());
 
     if (hasTemporaryAcl_) return finishCreation();
     if (row_.method == Method::Resume) return resumeCreation();

@@ -50,7 +50,13 @@ struct ComparedPath {
     std::optional<WhichSide> higherCounter() const {
         const auto &left = znode.left.counter, &right = znode.right.counter;
         if (!foundOnBoth() || !left || !right || left == right) return {};
-        return left > right ? WhichSide::Left : WhichSide::Right;
+
+        // A counter that is not known is an upper bound, which can only prove that the other one is higher.
+        const WhichSide higher = left > right ? WhichSide::Left : WhichSide::Right;
+        return hasKnownCounter(higher) ? std::optional(higher) : std::nullopt;
+    }
+    bool hasKnownCounter(WhichSide side) const {
+        return subtrees::isCounterKnown(znode[side].stat, *znode[side].dialect);
     }
     bool needsValues() const {
         return foundOnBoth() && znode.left.stat.dataLength == znode.right.stat.dataLength;
@@ -172,6 +178,10 @@ class SubtreeComparison : public std::enable_shared_from_this<SubtreeComparison>
         if (difference && difference->problem) ++counts_.unreadable;
         if (each.foundOnBoth() && (left.acl.empty() || right.acl.empty())) ++counts_.withoutAcl;
         if (!difference && !each.foundOnBoth()) ++counts_.implied;
+
+        const bool knowsCounters =
+            each.hasKnownCounter(WhichSide::Left) && each.hasKnownCounter(WhichSide::Right);
+        if (each.foundOnBoth() && !knowsCounters && !each.higherCounter()) ++counts_.unknownCounters;
     }
 
     void countDifferentCounter(const std::string& path, WhichSide higher) {
@@ -252,8 +262,10 @@ class SubtreeComparison : public std::enable_shared_from_this<SubtreeComparison>
         });
         for (std::size_t at = 0; at < owners_.left.size(); ++at) {
             const Buffer &left = replies_.left[at].value, &right = replies_.right[at].value;
+            const bool ignoresNull = hasFolder || !replies_.left[at].dialect->storesNullValues ||
+                                     !replies_.right[at].dialect->storesNullValues;
             batch_[owners_.left[at]].sameValue =
-                hasFolder ? left.value_or("") == right.value_or("") : left == right;
+                ignoresNull ? left.value_or("") == right.value_or("") : left == right;
         }
 
         for (const WhichSide side : kBothSides)
@@ -439,6 +451,14 @@ Verdict CompareResult::verdict() const {
             {"other-counters",
              Core::tr("%1 sequence {counter is|counters are} lower in the first subtree, or in the file.",
                       higherCounters),
+             {},
+             NarrowsScope});
+    if (unknownCounters > 0)
+        made.omit(
+            {"unknown-counters",
+             Core::tr("%1 sequence {counter was|counters were} not compared, because ClickHouse Keeper does "
+                      "not report counters.",
+                      unknownCounters),
              {},
              NarrowsScope});
     if (withoutAcl > 0)

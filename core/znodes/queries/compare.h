@@ -70,6 +70,7 @@ struct CompareResult {
     // The copy is the right side, unless only that side is a file.
     std::size_t lowerCounters = 0, higherCounters = 0;
     std::string firstLowerCounter = {}; // The path in the copy.
+    std::size_t unknownCounters = 0;    // The znodes whose counter a server does not reveal.
 
     // Returns the verdict of a finished comparison.
     Verdict verdict() const;

@@ -56,8 +56,10 @@ class ServerQueryBatch {
         return true;
     }
 
-    Result<ZnodeReplies> takeResult() {
+    Result<ZnodeReplies> takeResult(const jute::Dialect* dialect) {
         if (error_) return *error_;
+        for (ZnodeReply& reply : replies_)
+            reply.dialect = dialect;
         return std::move(replies_);
     }
 
@@ -119,10 +121,10 @@ ZnodeReply replyFromFile(const subtrees::SubtreeContents& file, const ZnodeQuery
 void queryServer(client::Client& client, ZnodeQueries queries, client::Callback<ZnodeReplies> done,
                  scheduling::Stopped stopped) {
     const auto batch = std::make_shared<ServerQueryBatch>(std::move(queries));
-    const auto ended = [batch, stopped, done = std::move(done)] {
+    const auto ended = [&client, batch, stopped, done = std::move(done)] {
         if (scheduling::isStopped(stopped))
             return done(subtrees::stoppedError(Core::tr("the preview is incomplete")));
-        done(batch->takeResult());
+        done(batch->takeResult(client.status().dialect));
     };
     const auto next = [batch, stopped](scheduling::BulkClient& bulk) {
         return !scheduling::isStopped(stopped) && batch->sendNext(bulk);

@@ -31,6 +31,7 @@ struct ZnodeReply {
     // Holds the sorted names, each followed by a slash. This takes far less memory than one string per name.
     std::string children;
     std::optional<std::int64_t> counter = {}; // The sequence counter. A file may not record it.
+    const jute::Dialect* dialect = &jute::kZooKeeperDialect; // It is that of the server that has responded.
 };
 
 using ZnodeQueries = std::vector<ZnodeQuery>;

@@ -66,6 +66,10 @@ std::int64_t counterOf(const jute::Stat& stat) {
     return (static_cast<std::uint32_t>(stat.cversion) + static_cast<std::uint32_t>(stat.numChildren)) / 2;
 }
 
+bool isCounterKnown(const jute::Stat& stat, const jute::Dialect& dialect) {
+    return dialect.cversionRevealsSequence || counterOf(stat) <= stat.numChildren;
+}
+
 std::optional<std::int64_t> recordedCounter(const acts::Image& image) {
     if (image.stat.czxid == Zxid() && image.stat.cversion <= 0 && image.stat.numChildren == 0) return {};
     return counterOf(image.stat);

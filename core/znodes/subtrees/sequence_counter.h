@@ -14,8 +14,11 @@ inline constexpr std::int64_t kMaxCounterSteps = 10'000'000;
 
 // Returns the number in the last ten characters of a path, or -1 if no server could have generated them.
 std::int64_t sequenceOf(std::string_view path);
-// Returns the number that the next sequential child of a znode with this stat will get.
+// Returns the number that the next sequential child of a znode with this stat will get. Unless
+// isCounterKnown() is true, it is only an upper bound. The number of children is always a lower bound.
 std::int64_t counterOf(const jute::Stat& stat);
+// Returns true if counterOf() is exact for this stat from a server with this dialect.
+bool isCounterKnown(const jute::Stat& stat, const jute::Dialect& dialect);
 // Returns the counter that the znode had at its source, or nothing if the source did not record it.
 std::optional<std::int64_t> recordedCounter(const acts::Image& image);
 // Records a positive counter in the stat of an image that was read from a file.

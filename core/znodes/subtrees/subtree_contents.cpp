@@ -1,5 +1,6 @@
 #include "subtrees/subtree_contents.h"
 
+#include "subtrees/sequence_counter.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -27,6 +28,16 @@ std::string underOther(const std::string& path, const std::string& place, const 
 }
 
 } // namespace
+
+Sentence unknownCountersWarning(const SubtreeContents& contents) {
+    const auto isKnown = [&](const acts::Image& znode) {
+        return isCounterKnown(znode.stat, *contents.dialect);
+    };
+    if (std::ranges::all_of(contents.znodes, isKnown)) return {};
+
+    return Core::tr("The sequence counters are not exported, because ClickHouse Keeper does not report them. "
+                    "After an import, the numbers of sequential znodes may repeat.");
+}
 
 Sentence omittedQuotasWarning(const SubtreeContents& contents) {
     if (contents.quotas.empty()) return {};

@@ -36,10 +36,15 @@ struct SubtreeContents {
     // The chroot to which the paths are relative. It is "" for full paths, and not set if it is unknown.
     std::optional<std::string> chroot = {};
     bool lacksCounters = false; // True if it does not record sequence counters that it may need.
+    const jute::Dialect* dialect = &jute::kZooKeeperDialect; // That of the server from which it was read.
 };
 
 // Returns a warning that names the quotas which a copy or an export omits, or an empty message.
 Sentence omittedQuotasWarning(const SubtreeContents& contents);
+
+// Returns a warning if the server has not revealed all sequence counters, or an empty message. An export then
+// records none of them.
+Sentence unknownCountersWarning(const SubtreeContents& contents);
 
 // Returns an image that specifies neither a value nor an ACL. Writing it creates the znode if it is missing,
 // and never changes an existing one. The mark is in the stat, so that the log of an operation preserves it.

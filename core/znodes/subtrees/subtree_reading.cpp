@@ -196,6 +196,7 @@ class ContentsReader : public std::enable_shared_from_this<ContentsReader> {
         if (scheduling::isStopped(options_.stopped)) return done_(acts::cancellation());
         if (failure_) return done_(*failure_);
 
+        contents_.dialect = client_.status().dialect;
         listed_ = std::vector<Listed>();
         std::erase_if(contents_.znodes, [this](const acts::Image& image) {
             if (!containsAncestor(unreadable_, image.path)) return containsAncestor(absent_, image.path);

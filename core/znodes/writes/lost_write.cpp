@@ -3,6 +3,7 @@
 #include "acts/failure.h"
 #include "acts/image.h"
 #include "base/error_category.h"
+#include "client/dialect_rules.h"
 #include "tree/path.h"
 #include "tree/quota.h"
 #include "writes/overwrite.h"
@@ -67,12 +68,15 @@ class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
         const auto pass = [then](const auto* stat) { then(stat != nullptr ? *stat : std::nullopt); };
         client_.exists(path, {}, handle<std::optional<jute::Stat>>(pass, std::move(denied)));
     }
+    bool hasValue(const client::Data& znode, const Buffer& value) const {
+        return client::isSameValue(znode.bytes, value, *client_.status().dialect);
+    }
     // Calls `then` with the znode's stat, or null if it does not exist, and with whether it has this value.
     void compareValue(const std::string& path, const Buffer& value,
                       const std::function<void(const jute::Stat* now, bool matches)>& then) {
-        const auto compareBytes = [&value, then](const client::Data* now) {
+        const auto compareBytes = [this, &value, then](const client::Data* now) {
             if (now == nullptr) return then(nullptr, false);
-            then(&now->stat, now->bytes == value);
+            then(&now->stat, hasValue(*now, value));
         };
         const auto compareSize = [&value, then](const client::AclAndStat* now) {
             if (now == nullptr) return then(nullptr, false);
@@ -213,7 +217,7 @@ class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
         const std::string parent(tree::parentOf(path));
         readStat(parent, [this, parent, then](const std::optional<jute::Stat>& now) {
             if (!now) return checkParent(parent, then);
-            if (now->pzxid <= write_.seen) return reject();
+            if (now->pzxid <= write_.seen && client_.status().dialect->pzxidCoversDeletions) return reject();
             then(now->numChildren);
         });
     }
@@ -248,7 +252,7 @@ class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
                         handle<client::Data>([this, &op, index](const client::Data* now) {
                             if (now != nullptr && now->stat.czxid <= write_.seen)
                                 return compareSibling(op, siblings_.size());
-                            if (now != nullptr && now->bytes == op.data && isAsCreated(op, now->stat))
+                            if (now != nullptr && hasValue(*now, op.data) && isAsCreated(op, now->stat))
                                 matches_.push_back({siblings_[index], now->stat});
                             compareSibling(op, index + 1);
                         }));

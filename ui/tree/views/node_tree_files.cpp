@@ -64,7 +64,8 @@ QString exportWarning(const Images& znodes) {
 
 void exportSubtrees(NodeTree& tree, const SourceRequest& source, const QString& file) {
     readSource(tree, source, [&tree, file](const std::shared_ptr<const SubtreeContents>& branch) {
-        const QString warning = exportWarning(branch->znodes);
+        const QString warning =
+            oneAfterTheOther({fromCore(unknownCountersWarning(*branch)), exportWarning(branch->znodes)});
         const QString report =
             NodeTree::tr("Exported %Ln znodes to %1. %2", nullptr, int(branch->znodes.size()))
                 .arg(file, oneAfterTheOther({skippedZnodesText(*branch), warning}));

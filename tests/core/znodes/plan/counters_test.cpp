@@ -250,5 +250,33 @@ TEST(SequenceNumbers, NeverRepeatAfterAnUndo) {
     }
 }
 
+TEST_F(SequenceCounters, AMoveOnKeeperKeepsItsSourceUnlessTheCountersAreWaived) {
+    link.isKeeper = true;
+    openSession();
+    for (const CounterRule rule : {CounterRule::Safe, CounterRule::None}) {
+        const bool isWaived = rule == CounterRule::None;
+        const SubtreeContents source = read("/app");
+        WriteRequest request = requestToWrite(source, {isWaived ? "/waived" : "/kept"});
+        request.choices.counters = rule;
+        const Plan copy = plan(writing(request));
+        Plan deletion = plan(deletingExactly(source.znodes));
+        EXPECT_TRUE(copy.summary.advances.empty());
+
+        perform(copy);
+        keepUncopiedSources(*executor, deletion);
+        perform(deletion);
+        EXPECT_EQ(find("/app") == nullptr, isWaived);
+    }
+}
+
+TEST_F(SequenceCounters, AnUndoOnKeeperNeedsNoCounterForAParentThatHasRemained) {
+    link.isKeeper = true;
+    openSession();
+    perform(plan(deleting("/app/job-0000000005")));
+    undo();
+    EXPECT_NE(find("/app/job-0000000005"), nullptr);
+    EXPECT_TRUE(executor->lowCounters().empty());
+}
+
 } // namespace
 } // namespace zk::plan
