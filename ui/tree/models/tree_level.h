@@ -65,6 +65,7 @@ struct TreeLevel {
     std::string problem;       // a sentence, where it could not be read again
     std::int32_t expected = 0; // names that are coming, or would come if that was wanted
     zk::Zxid pzxid;            // of the listing: when a child came or went last
+    std::int32_t listed = 0;   // The number of children in that listing.
     std::uint32_t ticket = 0;  // of this level: work for one that was at the same path before is dropped
     bool busy = false;         // is being arranged elsewhere
     bool wanted = false;       // somebody has said yes to a very large one

@@ -113,6 +113,7 @@ void TreeModel::listed(const std::string& path, std::uint32_t ticket,
     if (!result) return loadFailed(node, result.error());
     node->level->problem.clear();
     node->level->pzxid = result->stat.pzxid;
+    node->level->listed = result->stat.numChildren;
     node->isProtected = false;
     setChildCount(node, std::int32_t(result->names.size()));
     take(node, std::move(result->names));

@@ -71,7 +71,9 @@ void TreeModel::takeStat(const std::string& path, const zk::jute::Stat& stat) {
     node->ttl = zk::acts::isTtl(stat);
     const TreeLevel* level = node->level.get();
     const bool listed = level != nullptr && (level->state == TreeLevel::State::Loaded || level->busy);
-    const bool older = listed && level->pzxid < stat.pzxid;
+    // In Keeper, a deletion does not change the pzxid.
+    const bool lostChildren = listed && level->pzxid == stat.pzxid && stat.numChildren < level->listed;
+    const bool older = lostChildren || (listed && level->pzxid < stat.pzxid);
     if (older && !node->expanded) node->stale = true;
     if (!node->level || node->stale) setChildCount(node, stat.numChildren);
     if (!same) changed(node);

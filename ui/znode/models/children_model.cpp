@@ -310,7 +310,8 @@ bool ChildrenModel::needsList(const zk::jute::Stat& parent) {
                   .arg(countText(kListedChildren)));
     else {
         if (!listed_) clear(tr("Listing %Ln children…", nullptr, count));
-        return listed_ != parent.pzxid || listedBy_ != session_->status().session;
+        return listed_ != std::pair(parent.pzxid, parent.numChildren) ||
+               listedBy_ != session_->status().session;
     }
     return false;
 }
@@ -324,7 +325,7 @@ void ChildrenModel::list() {
             cost, receiver_.get(),
             [known = byName_, names = std::move(found->names)] { return mergedChildRows(known, names); },
             [this, parent = found->stat, id = session_ ? session_->status().session : 0](ChildRows merged) {
-                listed_ = parent.pzxid;
+                listed_ = {parent.pzxid, parent.numChildren};
                 listedBy_ = id;
                 byName_ = std::move(merged);
                 if (byName_.empty()) clear(tr("This znode has no children."));

@@ -124,7 +124,9 @@ class ChildrenModel : public TableModel {
     ChildRows rows_;                    // The part of sorted_ that passes the filter.
     std::unique_ptr<QObject> receiver_; // Receives the responses. It is null while the model is stopped.
 
-    std::optional<zk::Zxid> listed_; // The parent's pzxid when it was listed.
+    // The parent's pzxid and number of children when it was listed. In Keeper, a deletion changes only the
+    // number.
+    std::optional<std::pair<zk::Zxid, std::int32_t>> listed_;
     zk::SessionId listedBy_ = 0; // Another session may see other data with the same zxids, as after a reset.
     int unlisted_ = 0;
     bool listsAll_ = false, isListing_ = false, listsAgain_ = false;

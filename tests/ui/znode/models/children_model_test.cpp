@@ -38,5 +38,27 @@ TEST(ChildrenRows, AreListedAgainByANewSessionAlthoughThePzxidIsTheSame) {
     EXPECT_TRUE(QTest::qWaitFor([&] { return rows.rowOf("/app/new") == 0; }, kPatienceMs));
 }
 
+TEST(ChildrenRows, FollowADeletionThatLeavesThePzxidUnchangedAsInKeeper) {
+    FakeDialer dialer;
+    dialer.inZooKeeper([](FakeZooKeeper& keeper) {
+        for (std::string path : {"/app", "/app/a", "/app/b"})
+            keeper.create(path, "", zk::jute::CreateMode::Persistent, 7, nullptr);
+    });
+
+    Session session(dialer, {});
+    ChildrenModel rows;
+    rows.open(&session, "/app");
+    rows.reload();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return rows.rowCount() == 2; }, kPatienceMs));
+
+    dialer.inZooKeeper([](FakeZooKeeper& keeper) {
+        const zk::Zxid pzxid = keeper.find("/app")->stat.pzxid;
+        keeper.remove("/app/a", -1);
+        keeper.find("/app")->stat.pzxid = pzxid;
+    });
+    rows.reload();
+    EXPECT_TRUE(QTest::qWaitFor([&] { return rows.rowCount() == 1; }, kPatienceMs));
+}
+
 } // namespace
 } // namespace viv::test
