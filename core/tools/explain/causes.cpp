@@ -139,8 +139,10 @@ Cause lostLeader(const Server& server, const Entry& entry, std::optional<Sid> pe
         return consequence(
             "sync-failed", Weight::Fault,
             Core::tr("%1 could not synchronise with %2", server.subject, leader),
-            Core::tr("Read the leader's log at this time. If each attempt fails after initLimit times "
-                     "tickTime, the data probably takes too long to transfer, so raise initLimit."));
+            Core::tr(
+                "Read the leader's log at this time. If each attempt fails after initLimit times "
+                "tickTime, check the network between the two servers, also with large packets, and "
+                "their disks. Raising initLimit helps only if the transfer is slow but makes progress."));
 
     if (entry.stage == Stage::Registering)
         return consequence("join-failed", Weight::Change,
@@ -514,7 +516,10 @@ std::optional<Cause> machineProblem(const Server& server, const Entry& entry) {
                 "above the logged length, and restart them. Apache ZooKeeper ignores this setting "
                 "in zoo.cfg. If the server failed while loading its data, first run \"viv inspect check "
                 "zoo.cfg\", which distinguishes a large record from a damaged file. Otherwise a length of "
-                "hundreds of megabytes means that another program connected to the quorum port."));
+                "hundreds of megabytes means that another program connected to the quorum port. "
+                "The log does not show what the record contains. It can be a large value or multi, or the "
+                "end of a "
+                "session with thousands of ephemeral znodes, which recurs whenever such a session ends."));
     case Kind::DiskFull:
         return ownProblem(
             "disk-full", Weight::Fatal, Ending::Quiet,

@@ -1,6 +1,6 @@
-// Lists what happened to the servers. Each event is one line of one log, at that line's time. Apache logs
-// nothing when it is killed, so no event has a duration.
-#include "explain/servers.h"
+// Lists what happened to the servers. Each event is one line of one log, or a burst of expiries, at the
+// time of its first line. Apache logs nothing when it is killed, so no downtime has a duration.
+#include "explain/expiries.h"
 
 namespace zk::explain {
 
@@ -70,6 +70,10 @@ std::vector<Event> eventsOf(const Server& server, const std::vector<Server>& all
         else if (server.joinsAt(index) && after.state != ServerState::Standalone)
             add(index, "serving", joiningText(server, index));
     }
+
+    for (const ExpiryBurst& burst : findExpiryBursts(server))
+        events.push_back(
+            {"sessions-expiring", burst.from, server.id, {}, Core::tr("%1.", burstText(server, burst))});
     return events;
 }
 

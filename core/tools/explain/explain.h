@@ -52,7 +52,7 @@ struct Outage {
     End end = End::EndOfLog;                   // What the log has at the time `to`.
 };
 
-// A start, a stop, a lost connection or a change of role, at the time of the line that shows it.
+// A start, a stop, a lost connection, a change of role or a burst of expiries, at the time of its first line.
 struct Event {
     std::string_view id; // resources/help/json.md lists the IDs.
     std::optional<LogTime> time;

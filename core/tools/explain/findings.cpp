@@ -2,6 +2,7 @@
 // only a comparison of several logs reveals.
 #include "base/join.h"
 #include "base/time_format.h"
+#include "explain/expiries.h"
 #include "explain/problems.h"
 #include "health/rules_wording.h"
 
@@ -27,13 +28,17 @@ std::optional<LogTime> beginningOf(const Entry& entry) {
 class Examination {
   public:
     Examination(const Server& server, const std::vector<Server>& all)
-        : server_(server), entries_(server.entries), all_(all), isStuck_(server.isStuck()) {}
+        : server_(server), entries_(server.entries), all_(all), isStuck_(server.isStuck()),
+          bursts_(findExpiryBursts(server)) {
+        std::erase_if(bursts_, [](const ExpiryBurst& each) { return !each.tookEffect; });
+    }
 
     std::vector<RankedFinding> run() {
         for (const Problem& problem : collectProblems(server_, all_))
             judge(problem);
         if (server_.isClient) return std::move(found_);
 
+        reportBursts();
         checkTwin();
         checkStandalone();
         checkRivalLeader();
@@ -50,13 +55,6 @@ class Examination {
         const std::optional<bool> hasJoined = server_.status().hasJoined;
         const Entry& last = entries_[problem.entries.back()];
         if (weight == Weight::ClientFault) return Severity::Warning;
-
-        // A replaced leader steps down within seconds, and its attempts to expire sessions have no effect.
-        const bool keptLeading =
-            hasJoined != false && server_.timeAfter(problem.entries.back()) >= kLongElection &&
-            (server_.joinings.empty() || server_.joinings.back() < problem.entries.front());
-        const bool isBurst = count >= 5 && spanOf(server_, problem) <= 1min;
-        if (last.kind == Kind::SessionExpired && isBurst && keptLeading) return Severity::Warning;
 
         // A healthy server is behind a client only for a moment.
         const bool staysBehind =
@@ -101,6 +99,7 @@ class Examination {
         const Kind kind = entries_[problem.example].kind;
         const std::size_t last = problem.entries.back();
         if (kind == Kind::Listening) return finding.clearing;
+        if (kind == Kind::SessionExpired) return finding.count == expiriesInBursts();
         if (kind == Kind::ConnectFailed && entries_[last].failure != Failure::Unknown)
             return finding.clearing && spanOf(server_, problem) < kLongRestart;
         if (problem.cause.weight != Weight::Transient) return false;
@@ -181,6 +180,32 @@ class Examination {
     Finding& add(std::string_view id, Severity severity, Rank rank, Sentence title, const Entry& entry) {
         found_.push_back({findingAt(id, severity, std::move(title), entry), &server_, rank});
         return found_.back().finding;
+    }
+
+    std::uint64_t expiriesInBursts() const {
+        std::uint64_t count = 0;
+        for (const ExpiryBurst& burst : bursts_)
+            count += burst.count;
+        return count;
+    }
+
+    void reportBursts() {
+        constexpr std::size_t kLatestBursts = 10; // The events list all of them.
+        for (const ExpiryBurst& burst : std::span(bursts_).last(std::min(bursts_.size(), kLatestBursts))) {
+            const bool isPast = server_.to() > burst.to + kQuietTime;
+            Finding finding = findingAt("sessions-expiring", isPast ? Severity::Info : Severity::Warning,
+                                        burstText(server_, burst), entries_[burst.example]);
+            finding.clearing = isPast;
+            finding.since.ms = burst.from.count();
+            finding.count = burst.count;
+            finding.evidence = Core::tr("It received no heartbeat from them within their timeouts, so their "
+                                        "ephemeral znodes were deleted.");
+            finding.remedy =
+                Core::tr("Check whether their clients were killed or paused, or lost their network "
+                         "connection at that time.");
+            found_.push_back({std::move(finding), &server_, Rank::Consequence, Weight::Notice,
+                              static_cast<std::int64_t>(burst.count)});
+        }
     }
 
     // A server contacts every voter when it starts, and logs either a failure or a vote.
@@ -384,6 +409,7 @@ class Examination {
     const std::vector<Entry>& entries_;
     const std::vector<Server>& all_;
     const bool isStuck_;
+    std::vector<ExpiryBurst> bursts_; // Only those that took effect.
     std::vector<RankedFinding> found_;
 };
 

@@ -389,6 +389,17 @@ void LogReader::flush(OpenStream& stream) {
     if (entries_ > kMostEntries) discardMiddle();
 }
 
+// Returns true if one more expiry makes a burst of the latest ones, to which the entry's quoted line does not
+// belong. That expiry needs its own entry, so that the burst can be quoted.
+static bool completesNewBurst(const Entry& entry, LogTime pause) {
+    const auto isLong = [](LogTime each) { return each > kLongestPauseInBurst; };
+    constexpr std::size_t kPauses = kSmallestBurst - 1;
+    if (entry.pauses.size() < kPauses || isLong(pause)) return false;
+
+    const auto latest = std::span(entry.pauses).last(kPauses);
+    return isLong(latest.front()) && std::ranges::none_of(latest.subspan(1), isLong);
+}
+
 void LogReader::store(OpenStream& stream, const Match& match) {
     const Message& message = match.message;
     if (message.self) stream.self = message.self;
@@ -409,13 +420,15 @@ void LogReader::store(OpenStream& stream, const Match& match) {
         ++earlier;
     }
 
-    if (latest != nullptr && message.kind != Kind::Routine && latest->time &&
-        *stream.time - *latest->time > kQuietTime) {
+    const bool isTimed = latest != nullptr && message.kind != Kind::Routine && latest->time;
+    const LogTime pause = isTimed ? stream.time.value() - latest->time.value() : LogTime();
+    if (isTimed && (pause > kQuietTime || completesNewBurst(*latest, pause))) {
         stream.recent.clear();
     } else if (earlier >= 2) {
         Entry& entry = *latest;
         if (message.ms > entry.ms) entry.lines = quote(stream.record, match);
         entry.ms = std::max(entry.ms, message.ms);
+        if (isTimed && message.kind == Kind::SessionExpired) entry.pauses.push_back(pause);
         entry.time = stream.time;
         entry.order = ++order_;
         ++entry.count;

@@ -1,5 +1,5 @@
-// LogReader turns the text of logs into entries. It reads the text in pieces, and its memory use is limited.
-// It performs no I/O. Use each reader on one thread.
+// LogReader turns the text of logs into entries. It reads the text in pieces, and its memory use is limited,
+// apart from eight bytes for each expired session. It performs no I/O. Use each reader on one thread.
 #pragma once
 
 #include "explain/explain.h"
@@ -13,6 +13,10 @@ namespace zk::explain {
 // A problem that lasts is logged again within this time.
 inline constexpr LogTime kQuietTime = std::chrono::minutes(5);
 
+// These define a burst of expiring sessions; see expiries.h.
+inline constexpr std::size_t kSmallestBurst = 5;
+inline constexpr LogTime kLongestPauseInBurst = std::chrono::seconds(15);
+
 // A message at its place in a log. If a message repeats while the server's state does not change, one entry
 // represents its first occurrence, and another one all later occurrences, at the place of the last.
 struct Entry : Message {
@@ -22,6 +26,7 @@ struct Entry : Message {
     std::uint64_t section = 0; // A new section starts when the time jumps back, as in concatenated logs.
     bool followsGap = false;   // True if entries before this one were discarded or are missing.
     std::vector<SourceLine> lines = {};
+    std::vector<LogTime> pauses = {}; // The times between its occurrences. Only expiries record them.
 };
 
 // The lines of one source that have the same label, and that either a server or a client has logged.

@@ -25,6 +25,94 @@ std::string eventsIn(const std::string& text) {
     });
 }
 
+// A leader's log with bursts among single expiries, elections and other messages.
+struct LogWithBursts {
+    struct Burst {
+        std::int64_t from, to;
+        std::uint64_t count;
+        bool tookEffect;
+    };
+
+    explicit LogWithBursts(unsigned seed) : random(seed) {
+        for (auto steps = 1 + random() % 12; steps > 0; --steps) {
+            // These pauses are on both sides of the time after which the reader stops merging repetitions.
+            constexpr std::int64_t kPauses[] = {16, 40, 200, 400, 10'000};
+            now += kPauses[random() % std::size(kPauses)];
+
+            const auto choice = random() % 6;
+            if (choice == 0)
+                elect();
+            else if (choice < 3)
+                addBurst();
+            else
+                expire(1 + random() % 4, "single");
+        }
+        text += logged(now += 20, "Processing srvr command");
+    }
+
+    void elect() {
+        text += logged(now, "LOOKING");
+        text += logged(++now, kLeads);
+    }
+
+    void expire(std::uint64_t count, const std::string& mark) {
+        for (; count > 0; --count) {
+            text += logged(now, "Expiring session 0x1, " + mark);
+            if (random() % 4 == 0) text += logged(now, "Processing srvr command");
+            if (count > 1) now += static_cast<std::int64_t>(random() % 3);
+        }
+    }
+
+    void addBurst() {
+        Burst burst{now, now, 5 + random() % 60, random() % 4 != 0};
+        expire(burst.count, "burst " + std::to_string(burst.from));
+        burst.to = now;
+        bursts.push_back(burst);
+        if (!burst.tookEffect) elect();
+    }
+
+    static std::string titleOf(const Burst& burst) {
+        const auto time = [](std::int64_t second) { return timeText(LogTime(kLogStartMs + second * 1000)); };
+        const std::string period = burst.from == burst.to
+                                       ? "at " + time(burst.from)
+                                       : "from " + time(burst.from) + " to " + time(burst.to);
+        return (burst.tookEffect ? "Server 1 expired " : "Server 1 tried to expire ") +
+               std::to_string(burst.count) + " sessions " + period;
+    }
+
+    std::mt19937 random;
+    std::string text = logged(0, kLeads);
+    std::int64_t now = 0;
+    std::vector<Burst> bursts;
+};
+
+TEST(LogEvents, ABurstOfExpiriesIsOneEventWhateverElseTheLogContains) {
+    for (const unsigned seed : zk::test::SeedRange(300)) {
+        const LogWithBursts log(seed);
+        const Explanation explanation = explained(log.text);
+
+        std::vector<std::pair<std::int64_t, std::string>> expected, reported;
+        for (const Event& event : explanation.events)
+            if (event.id == "sessions-expiring") reported.emplace_back(secondOf(event), event.text.english());
+
+        bool hasRecentBurst = false;
+        for (const LogWithBursts::Burst& burst : log.bursts) {
+            const std::string title = LogWithBursts::titleOf(burst);
+            expected.emplace_back(burst.from, title + ".");
+            if (!burst.tookEffect) continue;
+
+            const auto finding = std::ranges::find(explanation.findings, title,
+                                                   [](const Finding& each) { return each.title.english(); });
+            ASSERT_NE(finding, explanation.findings.end()) << title << ", seed " << seed;
+            EXPECT_EQ(finding->count, burst.count);
+            EXPECT_TRUE(finding->lines.at(0).text.ends_with("burst " + std::to_string(burst.from))) << seed;
+            hasRecentBurst = hasRecentBurst || log.now - burst.to <= 300;
+        }
+        EXPECT_EQ(reported, expected) << "seed " << seed;
+        EXPECT_EQ(explanation.hasProblem(), hasRecentBurst) << "seed " << seed;
+    }
+}
+
 TEST(LogEvents, EachDowntimeBeginsWithALossOrWithSilence) {
     using Timeline = std::vector<std::pair<std::int64_t, std::string_view>>;
     for (const unsigned seed : zk::test::SeedRange(100)) {

@@ -125,7 +125,7 @@ TEST(LogFindings, EachCauseIsNamedOnceAndIsPastAfterACleanRestart) {
     }
 }
 
-TEST(LogFindings, ExpiringSessionsIsAnAttemptAndWarnsOnlyIfTheLeaderRemains) {
+TEST(LogFindings, ExpiringSessionsIsOnlyAnAttemptUnlessTheLeaderRemains) {
     const std::string leads = "Peer state changed: leading - broadcast";
     std::string attempts = logged(0, leads);
     for (int session = 1; session <= 6; ++session)
@@ -144,7 +144,8 @@ TEST(LogFindings, ExpiringSessionsIsAnAttemptAndWarnsOnlyIfTheLeaderRemains) {
         const auto found = std::ranges::find(findings, "sessions-expiring", &Finding::id);
         ASSERT_NE(found, findings.end()) << ending;
         EXPECT_EQ(found->severity, severity) << ending;
-        EXPECT_NE(found->title.english().find("tried to expire"), std::string::npos);
+        const bool isAttempt = found->title.english().find("tried to expire") != std::string::npos;
+        EXPECT_EQ(isAttempt, severity == health::Severity::Info) << ending;
     }
 }
 
