@@ -98,6 +98,10 @@ def explain(text):
     return result
 
 
+def has_problem(result):
+    return result["assessment"]["outcome"] == "found"
+
+
 def by_server(text):
     logs = {}
     for line in text.splitlines():
@@ -139,7 +143,7 @@ class IncidentChecks(unittest.TestCase):
         self.assert_nothing_false(result, incident, text)
         self.assertEqual(result["leaders"], true_leaders(text))
         self.assertEqual(len(result["servers"]), len(by_server(text)), result["servers"])
-        self.assertEqual(result["verdict"] is None, lasts, result["findings"])
+        self.assertEqual(has_problem(result), lasts, result["findings"])
         self.assertIn((cause, not lasts), [(each["id"], each["clearing"]) for each in result["findings"][:1 if lasts else None]])
         return result
 
@@ -181,7 +185,7 @@ class Recorded(IncidentChecks):
         for release, incident, text in recorded():
             for sid, lines in by_server(text).items() if TRUTH[incident][1] and incident != "disk-full" else ():
                 before = explain("\n".join(lines))
-                if before["verdict"] or any(each["ended"] for each in before["outages"]):
+                if not has_problem(before) or any(each["ended"] for each in before["outages"]):
                     continue
 
                 length = datetime.timedelta(milliseconds=before["servers"][0]["to"] - before["servers"][0]["from"])
@@ -192,7 +196,7 @@ class Recorded(IncidentChecks):
                     first = generator.choice([0, first])
                     with self.subTest(release=release, incident=incident, sid=sid, seed=seed, pause=pause, first=first, last=last):
                         later = shifted(lines[first:last], length + datetime.timedelta(seconds=pause))
-                        self.assertIsNone(explain("\n".join(lines + later))["verdict"])
+                        self.assertTrue(has_problem(explain("\n".join(lines + later))))
 
     def test_the_layout_does_not_change_the_causes(self):
         def causes(lines):

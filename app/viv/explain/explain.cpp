@@ -178,7 +178,6 @@ std::string explanationJson(const explain::Explanation& explanation) {
 
     object all;
     all["servers"] = std::move(servers);
-    all["verdict"] = explanation.hasProblem() ? value() : value(verdict.summary().english());
     all["findings"] = std::move(findings);
     all["events"] = std::move(events);
     all["leaders"] = std::move(leaders);
