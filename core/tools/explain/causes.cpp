@@ -518,8 +518,8 @@ std::optional<Cause> machineProblem(const Server& server, const Entry& entry) {
                 "zoo.cfg\", which distinguishes a large record from a damaged file. Otherwise a length of "
                 "hundreds of megabytes means that another program connected to the quorum port. "
                 "The log does not show what the record contains. It can be a large value or multi, or the "
-                "end of a "
-                "session with thousands of ephemeral znodes, which recurs whenever such a session ends."));
+                "end of a session with thousands of ephemeral znodes, which recurs whenever such a session "
+                "ends."));
     case Kind::DiskFull:
         return ownProblem(
             "disk-full", Weight::Fatal, Ending::Quiet,
