@@ -66,7 +66,7 @@ class OnKeeper(unittest.TestCase):
         for acl in ("world:anyone:cdrwa,digest:jo:AAAAAAAAAAAAAAAAAAAAAAAAAAA=:r", "ip:127.0.0.1:cdrwa"):
             file = self.file("acl.json")
             file.write_text(json.dumps({"vivariumBranch": 1, "znodes": [{"path": "/acl", "data": "secret", "acl": acl.split(",")}]}))
-            for command in (f"setAcl /acl {acl}", f"setAcl -R /acl {acl}", f"create /acl/new x {acl}",
+            for command in (f"setAcl --no-check /acl {acl}", f"setAcl --no-check -R /acl {acl}", f"create /acl/new x {acl}",
                             f"import -n -f --replace-acls {file}", f"import -f --replace-acls {file}"):
                 with self.subTest(command):
                     ran = shell(keeper, command)
@@ -93,7 +93,7 @@ class OnKeeper(unittest.TestCase):
             shell(target, f"create {new}", f"create {new}/own", *[f"set {new}/own y"] * generator.choice([0, 30]))
 
             if source is target:
-                runs = [shell(keeper, f"cp -r -f {old}/. {new}")]
+                runs = [shell(keeper, f"cp -r -f {old} {new}")]
             else:
                 runs = [shell(source, f"export {old} {file}"), shell(target, f"import -f {file} {new}")]
             status, printed = max(each.returncode for each in runs), "".join(each.stdout for each in runs)
@@ -111,7 +111,7 @@ class OnKeeper(unittest.TestCase):
         keeper, file = Keeper(self.backend), self.file("null.txt")
         shell(self.direct, "create /null", f"export /null {file}")
         self.assertEqual(shell(keeper, f"import {file} /empty").returncode, 0)
-        for command in (f"diff /empty {file}", f"import {file} /empty"):
+        for command in (f"diff /empty file:{file}", f"import {file} /empty"):
             ran = shell(keeper, command)
             self.assertEqual(ran.returncode, 0, ran.stdout)
         self.assertNotEqual(shell(self.direct, "diff /null /empty").returncode, 0)
