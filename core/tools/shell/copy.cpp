@@ -76,14 +76,22 @@ void copyTo(const Task& task, subtrees::SubtreeContents source, const std::strin
 }
 
 // Returns the path of the copy of `source`. An argument that ends with a slash names the copy's parent, so
-// "/." names the root itself.
+// "/." names the root itself. rsync ignores that slash, so a command that overwrites or deletes refuses it.
 std::optional<std::string> targetArgument(const Task& task, const std::string& argument,
                                           const std::string& source) {
     if (argument == "/.") return "/";
 
     auto target = znodeArgument(task, argument);
     if (!target || !argument.ends_with('/') || source == "/") return target;
-    return tree::join(*target, tree::nameOf(source));
+
+    const std::string child = tree::join(*target, tree::nameOf(source));
+    const bool replaces = task.command.has("f") || task.command.has("delete");
+    if (!replaces || *target == "/") return child;
+
+    task.misuse(Core::tr(
+        "With -f or --delete, the target must be exact, but %1 ends with a slash. Write either %2 or %3.",
+        argument, *target, child));
+    return std::nullopt;
 }
 
 } // namespace
@@ -119,9 +127,11 @@ void runImport(const Task& task) {
         const std::string place = subtrees::commonParent(file.branch.roots);
         // As in cp(1), "folder/." means the folder's contents, so its name is not appended to the target.
         const std::string named = arguments[0].ends_with("/.") ? "/" : place;
-        const std::string target = arguments.size() > 1 ? *targetArgument(task, arguments[1], named) : place;
+        const auto target = arguments.size() > 1 ? targetArgument(task, arguments[1], named) : place;
+        if (!target) return;
+
         file.branch.lacksCounters = file.importWarning == formats::missingCountersWarning();
-        copyTo(task, std::move(file.branch), place, target,
+        copyTo(task, std::move(file.branch), place, *target,
                formats::joinWarnings(file.warning, file.importWarning));
     });
 }

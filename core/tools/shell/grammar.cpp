@@ -109,7 +109,7 @@ constexpr Spec kSpecs[] = {
      "[-r] [-f] [-n] [--delete [--yes]] [--keep-acls|--replace-acls] [--prefer-acl source|parent] [--no-check] "
      "[--no-counters|--all-counters] "
      "[--values-only] source target",
-     "Copy a znode. -r copies the whole subtree, -f overwrites znodes that differ, -n (or "
+     "Copy a znode to the target, or below it if that ends with a slash. -r copies the whole subtree, -f overwrites znodes that differ, -n (or "
      "--dry-run) only prints what would change, --values-only copies no ACLs. --delete deletes the znodes "
      "that the source lacks, and --yes allows that at the top level. --keep-acls accepts the target's ACLs, "
      "--replace-acls writes the source's, and --prefer-acl chooses between two protected ones. --no-check "
@@ -128,7 +128,7 @@ constexpr Spec kSpecs[] = {
      "d=int s h S", 0, 1, true},
     {Verb::Export, "export",
      "[-f] [-n] [-format text|json|folder] [--delete] [--no-counters] [--values-only] path [file]",
-     "Write a subtree to a file or folder, or print it. -f replaces existing files, -n (or --dry-run) writes "
+     "Write a subtree to a file or folder, or print it. Ephemeral znodes are skipped. -f replaces existing files, -n (or --dry-run) writes "
      "nothing, -format overrides the format that the file name implies, --values-only exports no ACLs. "
      "--no-counters exports no sequence counters. --delete deletes a folder's files that have no znode.",
      "f n format=text delete no-counters values-only", 1, 2, true},
@@ -147,7 +147,7 @@ constexpr Spec kSpecs[] = {
      "[--no-counters|--all-counters] "
      "file|folder [path]",
      "Create the znodes of an export file or a folder, at their original path or at the given one, which is "
-     "required if the export has another chroot. -f "
+     "required if the export has another chroot. A path that ends with a slash is their parent. -f "
      "overwrites znodes that differ, -n (or --dry-run) only prints what would change. --delete deletes the "
      "znodes that the source lacks, and --yes allows that at the top level. --keep-acls accepts the target's "
      "ACLs, --replace-acls writes the source's, and --prefer-acl chooses between two protected ones. "
@@ -366,6 +366,8 @@ Result<Command> parseCommand(const std::vector<std::string>& words) {
     const std::string_view name = words.empty() ? std::string_view() : std::string_view(words[0]);
     const Spec* const spec = findSpec(name);
     if (!spec) return Error{GrammarErrc::UnknownCommand, unknown(name)};
+    if (words.size() == 2 && words[1] == "--help") return Command{findSpec("help"), {}, {words[0]}};
+
     Parse parse{words, {spec, {}, {}}, optionsOf(*spec)};
     if (isExtension(spec->verb)) parse.known.push_back({"json", {}});
     if (spec->verb == Verb::Word && name != spec->name) parse.command.arguments.emplace_back(name);

@@ -39,11 +39,13 @@ Objection objectionToDeletions(const plan::Plan& plan) {
             "yes"};
 }
 
-// Objects to the overwrites that a review deselects.
-Objection objectionToOverwrites(const plan::Plan& plan) {
-    const auto isDamaging = [](const plan::Row& row) {
-        const bool overwrites = row.isApplied() && row.action == plan::Action::Change;
-        return overwrites && (row.hasInvalidValue || row.caution == plan::Caution::SequenceCollision);
+// Objects to the overwrites that a review deselects, and to a folder's invalid files, as `create` does. An
+// export or a copy may create invalid values, because they must reproduce their source.
+Objection objectionToValues(const WriteCommand& write, const plan::Plan& plan) {
+    const auto isDamaging = [&write](const plan::Row& row) {
+        if (!row.isApplied()) return false;
+        if (row.action != plan::Action::Change) return write.source.isFolder && row.hasInvalidValue;
+        return row.hasInvalidValue || row.caution == plan::Caution::SequenceCollision;
     };
     const auto first = std::ranges::find_if(plan.rows, isDamaging);
     if (first == plan.rows.end()) return {};
@@ -56,6 +58,22 @@ Objection objectionToOverwrites(const plan::Plan& plan) {
     return {Core::tr("%1 In total, %2 values fail the check. To list them, use -n.", problem, count)};
 }
 
+// Objects if znodes are created whose ACLs were left behind, because those may have been stricter.
+Objection objectionToUnknownAcls(const WriteCommand& write, const plan::Plan& plan) {
+    if (!write.source.valuesOnly || write.source.isFolder || plan.choices.acls == plan::AclRule::PreferParent)
+        return {};
+
+    const auto isCreated = [](const plan::Row& row) {
+        return row.isApplied() && row.action == plan::Action::Create;
+    };
+    const auto first = std::ranges::find_if(plan.rows, isCreated);
+    if (first == plan.rows.end()) return {};
+    return {Core::tr("The source has only values, so %1 new {znode takes|znodes take} the parent's ACL, "
+                     "starting with %2. That may give more clients access than the original ACLs did.",
+                     std::ranges::count_if(plan.rows, isCreated), first->path),
+            "keep-acls"};
+}
+
 // Returns a message if the copy's ACLs are not those of the source, and no option has accepted that.
 Sentence unwrittenAclsMessage(const Command& command, const plan::Plan& plan) {
     if (plan.choices.acls != plan::AclRule::Protect || command.has("keep-acls")) return {};
@@ -66,9 +84,13 @@ Sentence unwrittenAclsMessage(const Command& command, const plan::Plan& plan) {
     };
     const auto first = std::ranges::find_if(plan.rows, lacksSourceAcl);
     if (first == plan.rows.end()) return {};
+
+    const bool hasNewReaders =
+        std::ranges::count(plan.rows, plan::Widening::NewReaders, &plan::Row::widening) > 0;
     return Core::tr("The source's ACL is not copied to %1 {znode|znodes}, starting with %2. To accept the "
-                    "destination's ACLs, add --keep-acls. To copy the source's, add --replace-acls.",
-                    std::ranges::count_if(plan.rows, lacksSourceAcl), first->path);
+                    "destination's ACLs, add %3. To copy the source's, add --replace-acls.",
+                    std::ranges::count_if(plan.rows, lacksSourceAcl), first->path,
+                    hasNewReaders ? "--prefer-acl parent" : "--keep-acls");
 }
 
 // `executor` is null for a dry run, which fails if the real run would.
@@ -81,8 +103,12 @@ Outcome checkedOutcome(const Task& task, const WriteCommand& write, const plan::
     };
 
     if (const Sentence message = unwrittenAclsMessage(task.command, plan)) fail(message);
-    if (executor == nullptr && !task.command.has("no-check") && objectionToOverwrites(plan).reason)
+    if (executor != nullptr) return outcome;
+
+    if (!task.command.has("no-check") && objectionToValues(write, plan).reason)
         fail(Core::tr("Some values fail the check, so this command needs --no-check."));
+    if (!task.command.has("keep-acls") && objectionToUnknownAcls(write, plan).reason)
+        fail(Core::tr("The new znodes take their parent's ACL, so this command needs --keep-acls."));
     return outcome;
 }
 
@@ -101,8 +127,10 @@ void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>&
 
     const Objection toScope = task.command.spec->verb == Verb::Replace ? objectionToWholeEnsemble(task)
                                                                        : objectionToDeletions(*plan);
-    requireConsent(task, objectionToOverwrites(*plan),
-                   [=] { requireConsent(task, toScope, [=] { applyPlan(task, plan, nullptr, report); }); });
+    const auto apply = [=] { applyPlan(task, plan, nullptr, report); };
+    const auto checkScope = [=] { requireConsent(task, toScope, apply); };
+    const auto checkAcls = [=] { requireConsent(task, objectionToUnknownAcls(*write, *plan), checkScope); };
+    requireConsent(task, objectionToValues(*write, *plan), checkAcls);
 }
 
 } // namespace

@@ -29,6 +29,45 @@ TEST_F(ShellWrites, ACopyFailsUntilAnOptionChoosesBetweenTheAcls) {
     EXPECT_EQ(aclOf("/shop"), jute::openAcl());
 }
 
+TEST_F(ShellWrites, ValuesWithoutTheirAclsAreCreatedOnlyWithConsent) {
+    run("addauth digest alice:password");
+    run("create /shop secret auth::cdrwa");
+    run("export --values-only /shop @/values");
+
+    for (const std::string command : {"cp -r --values-only /shop /copy", "import @/values /copy"}) {
+        EXPECT_TRUE(mentions(run(command + " -n", kStatusFailed), "--keep-acls"));
+        EXPECT_TRUE(mentions(run(command, kStatusFailed), "--keep-acls"));
+        run("stat /copy", kStatusFailed);
+
+        run(command + " --keep-acls");
+        EXPECT_EQ(values("/copy"), values("/shop"));
+        run("delete /copy");
+    }
+}
+
+TEST_F(ShellWrites, OverwritingNeedsAnExactTarget) {
+    run("create /staging new");
+    run("create /live old");
+    run("export /staging @/export");
+
+    for (const char* command :
+         {"cp -f /staging /live/", "cp -r --delete /staging /live/", "import -f @/export /live/"})
+        EXPECT_TRUE(mentions(run(command, kStatusUsage), "either /live or /live/staging"));
+    EXPECT_EQ(values("/live"), (Values{{"", "old"}}));
+    EXPECT_TRUE(mentions(run("import --help"), "ends with a slash"));
+}
+
+TEST_F(ShellWrites, AnUploadRefusesTheFilesThatCreateRefuses) {
+    run("create /conf");
+    run("create /conf/broken.xml <a><b></a> --no-check");
+    run("export -format folder /conf @/folder");
+    run("cp -r /conf /copy");
+
+    EXPECT_TRUE(mentions(run("import @/folder /uploaded", kStatusFailed), "--no-check"));
+    run("stat /uploaded", kStatusFailed);
+    run("import --no-check @/folder /uploaded");
+}
+
 TEST_F(ShellWrites, KeepAclsWritesNothingUntilAConflictIsResolved) {
     run("addauth digest alice:password");
     run("create /production old auth::cdrwa");

@@ -272,7 +272,8 @@ TEST_F(ShellSubtrees, ValuesOnlyWorksWithHiddenAclsAndNeverChangesAnAcl) {
         EXPECT_TRUE(type("import -f " + file(name)).out.starts_with("Overwrote /app/config\n"));
         EXPECT_EQ(client.znodes["/app/config"].acl, hidden);
     }
-    EXPECT_NE(type("cp -r --values-only /app /copy").err.find("everyone full access"), std::string::npos);
+    EXPECT_NE(type("cp -r --values-only --keep-acls /app /copy").err.find("everyone full access"),
+              std::string::npos);
     EXPECT_EQ(client.znodes["/copy/config"].data, client.znodes["/app/config"].data);
 }
 
