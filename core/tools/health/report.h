@@ -74,6 +74,7 @@ struct Member : MemberInfo {
     std::optional<Timing> timing; // Empty if no recent request was timed on this member.
     std::array<std::optional<double>, kMetrics> values; // A value is empty if it is unknown.
 
+    const jute::Dialect& dialect() const { return dialectOf(product); }
     std::optional<double> value(Metric metric) const { return values[static_cast<std::size_t>(metric)]; }
 };
 

@@ -369,9 +369,9 @@ Parsed parseWordResponse(Topic topic, std::string_view text, Sample& sample) {
     const bool wasCounted = sample.metrics.contains(kConnectionCount);
     if (!parseWordLines(topic, text, sample)) return Parsed::Invalid;
 
-    // Keeper counts sessions. The others count connections, including the one that asked.
     const auto count = sample.metrics.find(kConnectionCount);
-    if (!wasCounted && count != sample.metrics.end() && sample.product != Product::Keeper)
+    if (!wasCounted && count != sample.metrics.end() &&
+        dialectOf(sample.product).connectionCountIncludesProbe)
         count->second = std::max(count->second - 1, 0.0);
 
     if (topic == Topic::Status) sample.sources.srvr = true;

@@ -84,7 +84,7 @@ void Roster::RecentPolls::takeIdentity(const Sample& sample, std::optional<Sid> 
         return;
     }
 
-    const bool hasEpoch = sample.zxid && sample.product != Product::Keeper;
+    const bool hasEpoch = sample.zxid && dialectOf(sample.product).zxidHasEpoch;
     // A follower becomes the leader only in a new epoch.
     const bool changedRole =
         hasEpoch && sample.state == State::Leading && followedEpoch == sample.zxid->epoch();

@@ -244,7 +244,7 @@ void checkZxid(const Situation& situation, Alarm& alarm) {
     const MemberTrend* reference = situation.reference();
     if (!reference) return alarm.withdraw(kEnsemble);
     const Member& member = reference->member;
-    if (!member.zxid || member.state == State::Standalone || member.product == Product::Keeper) return;
+    if (!member.zxid || member.state == State::Standalone || !member.dialect().zxidHasEpoch) return;
 
     LimitUsage counter{static_cast<double>(member.zxid->counter()), 0xffff'ffffu, {}};
     counter.perSecond = relevantRate(situation.zxidCounter, counter.value, counter.limit);

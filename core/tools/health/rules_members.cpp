@@ -254,7 +254,8 @@ void checkDataLoss(const Situation& situation, Alarm& alarm) {
     const MemberTrend* leader = situation.reference();
     const bool leads =
         leader && (leader->member.state == State::Leading || leader->member.state == State::Standalone);
-    if (!leads || leader->isAlias || leader->member.product == Product::Keeper) return alarm.keep(kEnsemble);
+    if (!leads || leader->isAlias || !leader->member.dialect().reportedZxidOnlyRises)
+        return alarm.keep(kEnsemble);
 
     // New writes raise the zxid again, but only a restart can restore the data. No poll shows that it did.
     const std::optional<Zxid> lost = lostZxid(*leader);

@@ -9,6 +9,7 @@
 #include "base/ids.h"
 #include "base/time.h"
 #include "client/client.h"
+#include "jute/dialect.h"
 
 #include <map>
 #include <optional>
@@ -42,6 +43,11 @@ constexpr std::string_view name(State state) {
 }
 
 enum class Product { Unknown, Apache, Vivarium, Keeper };
+
+// Returns how a product behaves. An unknown product is assumed to behave like ZooKeeper.
+constexpr const jute::Dialect& dialectOf(Product product) {
+    return product == Product::Keeper ? jute::kKeeperDialect : jute::kZooKeeperDialect;
+}
 
 // Sources records which commands supplied a sample's data.
 struct Sources {

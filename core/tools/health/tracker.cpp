@@ -232,7 +232,7 @@ class Tracker::Impl {
     void noteElection(const MemberTrend& trend, State before) {
         const Member& member = trend.member;
         const bool leads = member.state == State::Leading;
-        const bool hasEpoch = member.zxid && member.product != Product::Keeper;
+        const bool hasEpoch = member.zxid && member.dialect().zxidHasEpoch;
         const std::int64_t epoch = hasEpoch ? member.zxid->epoch() : 0;
         // A follower is used only if the leader has had a whole poll in which to report the new epoch itself.
         const bool settled = hasEpoch && member.state != State::Standalone && trend.before(0).continues &&

@@ -34,25 +34,38 @@ bool isRelease34(const MemberTrend& trend) {
     return predates(trend, {3, 5, 0});
 }
 
-bool isKeeper(const Situation& situation) {
-    return std::ranges::any_of(situation.members,
-                               [](const auto& each) { return each.member.product == Product::Keeper; });
+bool hasAdminServer(const MemberTrend& trend) {
+    return trend.member.dialect().hasAdminServer && !isRelease34(trend);
+}
+
+// The members of an ensemble have the same dialect, but one that has never responded does not reveal it.
+const jute::Dialect& ensembleDialect(const Situation& situation) {
+    for (const MemberTrend& each : situation.members)
+        if (each.member.product != Product::Unknown) return each.member.dialect();
+    return dialectOf(Product::Unknown);
+}
+
+// Returns the line of the servers' configuration that allows every command that a monitor sends.
+std::string whitelistLine(const jute::Dialect& dialect) {
+    // Liveness probes send ruok, so a line without it would make Kubernetes restart the servers.
+    const std::string key(dialect.whitelistSetting), words = "srvr,mntr,cons,conf,dirs,ruok";
+    return dialect.xmlSettingsSection.empty() ? key + "=" + words
+                                              : "<" + key + ">" + words + "</" + key + ">";
 }
 
 Sentence whitelistRemedy(const Situation& situation, const std::string& commands) {
-    if (isKeeper(situation))
+    if (const jute::Dialect& dialect = ensembleDialect(situation); !dialect.xmlSettingsSection.empty())
         return Core::tr(
-            "Add %1 to four_letter_word_white_list in the keeper_server section. Keep the commands "
-            "that are allowed now, because probes may need them. Restart one server at a time, "
-            "and wait for it to rejoin.",
-            commands);
+            "Add %1 to %2 in the %3 section. Keep the commands that are allowed now, because probes "
+            "may need them. Restart one server at a time, and wait for it to rejoin.",
+            commands, std::string(dialect.whitelistSetting), std::string(dialect.xmlSettingsSection));
 
     Sentence remedy =
         Core::tr("Add %1 to 4lw.commands.whitelist in zoo.cfg. Keep the commands that are "
                  "allowed now, because probes may need them. Restart one server at a time, and wait for it "
                  "to rejoin. Anyone who can reach the client port can then send these commands.",
                  commands);
-    if (std::ranges::any_of(situation.members, isRelease34)) return remedy;
+    if (!std::ranges::all_of(situation.members, hasAdminServer)) return remedy;
     return followedBy(Core::tr("Specify the AdminServer port, which is 8080 by default and needs no restart. "
                                "If the AdminServer is disabled, allow the commands instead."),
                       remedy);
@@ -86,7 +99,7 @@ void addUnsupportedCommands(const Situation& situation, std::vector<Gap>& gaps) 
 void addUnreadServerLists(const Situation& situation, std::vector<Gap>& gaps) {
     const auto hasList = [](const MemberTrend& each) {
         return each.serves() && each.member.state != State::Standalone && !each.isAlias &&
-               each.member.product != Product::Keeper && !isRelease34(each);
+               each.member.dialect().membersHaveOwnServerLists && !isRelease34(each);
     };
     if (std::ranges::count_if(situation.members, hasList) < 2) return;
 
@@ -127,11 +140,10 @@ void addMovedServers(const Situation& situation, std::vector<Gap>& gaps) {
 // Apache ZooKeeper refuses most commands by default, so the verdict states all of them in one short sentence.
 Verdict::Omission refusedCommandsOmission(const Situation& situation, const Sentence& topics,
                                           const std::string& commands) {
-    Sentence remedy =
-        Core::tr("Specify the AdminServer port, or add %1 to 4lw.commands.whitelist.", commands);
-    if (std::ranges::any_of(situation.members, isRelease34))
-        remedy = Core::tr("Add %1 to 4lw.commands.whitelist.", commands);
-    if (isKeeper(situation)) remedy = Core::tr("Add %1 to four_letter_word_white_list.", commands);
+    const Sentence remedy =
+        std::ranges::all_of(situation.members, hasAdminServer)
+            ? Core::tr("Specify the AdminServer port, or add %1 to 4lw.commands.whitelist.", commands)
+            : Core::tr("Add %1 to %2.", commands, std::string(ensembleDialect(situation).whitelistSetting));
 
     return {"commands-not-allowed", Core::tr("Missing information: %1.", topics), remedy,
             Verdict::Omission::Effect::NarrowsScope};
@@ -139,20 +151,14 @@ Verdict::Omission refusedCommandsOmission(const Situation& situation, const Sent
 
 // Must be the first function that adds to `gaps`.
 void addRefusedCommands(const Situation& situation, std::vector<Gap>& gaps) {
-    const bool keeper = isKeeper(situation);
     Sentence topics;
     std::string commands;
     const auto add = [&](Sentence missing, const Sentence& topic, std::string_view command) {
         topics = topics ? Core::tr("%1, %2", topics, topic) : topic;
         commands.append(commands.empty() ? "" : ",").append(command);
 
-        // Liveness probes send ruok, so a line without it would make Kubernetes restart the servers.
-        const std::string words = "srvr,mntr,cons,conf,dirs,ruok";
-        gaps.push_back({std::move(missing),
-                        {},
-                        keeper ? "<four_letter_word_white_list>" + words + "</four_letter_word_white_list>"
-                               : "4lw.commands.whitelist=" + words,
-                        command == "cons"});
+        gaps.push_back(
+            {std::move(missing), {}, whitelistLine(ensembleDialect(situation)), command == "cons"});
     };
 
     const auto servingThat = [&](auto lacks) {

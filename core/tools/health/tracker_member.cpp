@@ -20,7 +20,8 @@ bool isWriteOperation(std::string_view operation) {
 } // namespace
 
 double transactionsBetween(Zxid from, Zxid to, Product product) {
-    if (product == Product::Keeper) return static_cast<double>(to.value) - static_cast<double>(from.value);
+    if (!dialectOf(product).zxidHasEpoch)
+        return static_cast<double>(to.value) - static_cast<double>(from.value);
 
     const double start = from.counter(), end = to.counter();
     if (to.epoch() == from.epoch()) return end - start;
@@ -43,8 +44,8 @@ void MemberTrend::addSample(Sample sample) {
     };
     member.values = {};
     if (sample.zxid)
-        show(Metric::Zxid, member.product == Product::Keeper ? static_cast<double>(sample.zxid->value)
-                                                             : sample.zxid->counter());
+        show(Metric::Zxid, member.dialect().zxidHasEpoch ? sample.zxid->counter()
+                                                         : static_cast<double>(sample.zxid->value));
     show(Metric::Outstanding, sample.metric("outstanding_requests"));
     show(Metric::Connections, sample.metric("num_alive_connections"));
     show(Metric::Znodes, sample.metric("znode_count"));
@@ -136,7 +137,7 @@ Reading MemberTrend::read(const Sample& sample) {
     const Reading& previous = readings.back();
     const double seconds = inSeconds(sample.at - previous.at);
     if (sample.zxid && previous.zxid && *sample.zxid >= *previous.zxid &&
-        (member.product == Product::Keeper || sample.zxid->epoch() == previous.zxid->epoch()))
+        (!member.dialect().zxidHasEpoch || sample.zxid->epoch() == previous.zxid->epoch()))
         reading.writesPerSecond = transactionsBetween(*previous.zxid, *sample.zxid, member.product) / seconds;
     if (const auto packets = increase(sample, "packets_received"))
         reading.requestsPerSecond = *packets / seconds;

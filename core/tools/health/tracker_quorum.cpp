@@ -17,7 +17,8 @@ bool isExaminedVoter(const Situation& situation, const MemberTrend& trend) {
 
     // Keeper replicates its server list, so its members cannot have different ones.
     return isVoter && !trend.member.outsider && !trend.isAlias && trend.serverId() &&
-           trend.pollsWithoutMetrics == 0 && (hasSameList || trend.member.product == Product::Keeper);
+           trend.pollsWithoutMetrics == 0 &&
+           (hasSameList || !trend.member.dialect().membersHaveOwnServerLists);
 }
 
 Sentence quorumSummary(const Voting& voting) {

@@ -33,7 +33,7 @@ bool haveDifferentLists(const MemberTrend& one, const MemberTrend& other) {
 }
 
 std::int64_t epochOf(const Member& member) {
-    return member.zxid && member.product != Product::Keeper ? member.zxid->epoch() : 0;
+    return member.zxid && member.dialect().zxidHasEpoch ? member.zxid->epoch() : 0;
 }
 
 std::size_t asVoterCount(double reported) {
@@ -42,9 +42,8 @@ std::size_t asVoterCount(double reported) {
 }
 
 // Returns how many of synced_followers have no vote, for example because they were removed and still run.
-// Keeper does not include those in that metric.
 std::size_t nonVotingFollowers(const MemberTrend* leader) {
-    if (!leader || leader->member.product == Product::Keeper) return 0;
+    if (!leader || !leader->member.dialect().followerCountIncludesNonVoters) return 0;
     return asVoterCount(leader->metric("synced_non_voting_followers").value_or(0));
 }
 
@@ -73,7 +72,7 @@ std::optional<std::size_t> ensembleSize(const Situation& situation) {
 // zxids of one server form one rising sequence, whichever address reports them.
 bool seemToBeOneLeader(const MemberTrend& one, const MemberTrend& other, Duration interval) {
     if (!acceptsWritesItself(one) || one.member.state != other.member.state || !one.member.zxid ||
-        one.member.product == Product::Keeper || epochOf(one.member) != epochOf(other.member))
+        !one.member.dialect().zxidHasEpoch || epochOf(one.member) != epochOf(other.member))
         return false;
 
     for (const char* const key : {"serverId", "clientPort", "dataDir"})
@@ -249,11 +248,11 @@ bool Situation::othersServeDespite(const MemberTrend& member) const {
     });
 }
 
-// A server in read-only mode reports a zxid, and Keeper has no such setting.
+// A server in read-only mode reports a zxid.
 bool Situation::mayLeadSilently(const MemberTrend& member) const {
     const Member& polled = member.member;
     return polled.state == State::Looking && !polled.zxid && polled.mayVote() && !member.isAlias &&
-           polled.product != Product::Keeper && std::ranges::none_of(members, acceptsWritesItself) &&
+           polled.dialect().leaderMayRefuseClients && std::ranges::none_of(members, acceptsWritesItself) &&
            othersServeDespite(member);
 }
 

@@ -277,11 +277,10 @@ void EnsembleMonitor::tick() {
     tick_.at(nextTick_, [this] { tick(); });
 }
 
-// Keeper would append a sync to its log.
+// A monitor must not add to the servers' logs in every poll.
 void EnsembleMonitor::sendSyncs() {
-    if (reported_.empty() ||
-        std::ranges::count(reported_, health::Product::Keeper, &health::Member::product) != 0)
-        return;
+    const auto logsSyncs = [](const health::Member& each) { return !each.dialect().syncIsUnlogged; };
+    if (reported_.empty() || std::ranges::any_of(reported_, logsSyncs)) return;
 
     for (auto& [name, session] : memberSessions_)
         session.sync();

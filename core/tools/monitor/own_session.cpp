@@ -129,19 +129,21 @@ void OwnSession::readConfiguration() {
             readConfiguration();
         });
     transport_->use([&](client::Client& client) {
-        client.getData("/zookeeper/config", watcher, deferred([this](const Result<client::Data>& data) {
+        client.getData(std::string(jute::kZooKeeperDialect.configPath), watcher,
+                       deferred([this](const Result<client::Data>& data) {
                            watching_ = watching_ || data.has_value();
-                           configurationRead(data, false);
+                           configurationRead(data, jute::kZooKeeperDialect);
                        }));
     });
 }
 
-void OwnSession::configurationRead(const Result<client::Data>& data, bool fromKeeper) {
+void OwnSession::configurationRead(const Result<client::Data>& data, const jute::Dialect& dialect) {
     const auto failedWith = [&](jute::ErrorCode code) { return !data && client::is(data.error(), code); };
-    if (failedWith(jute::ErrorCode::NoNode) && !fromKeeper)
+    if (failedWith(jute::ErrorCode::NoNode) && dialect.configPath != jute::kKeeperDialect.configPath)
         return transport_->use([this](client::Client& client) {
-            client.getData("/keeper/config", {}, deferred([this](const Result<client::Data>& next) {
-                               configurationRead(next, true);
+            client.getData(std::string(jute::kKeeperDialect.configPath), {},
+                           deferred([this](const Result<client::Data>& next) {
+                               configurationRead(next, jute::kKeeperDialect);
                            }));
         });
 
@@ -156,12 +158,13 @@ void OwnSession::configurationRead(const Result<client::Data>& data, bool fromKe
     const auto lines = health::parseSettings(data ? data->bytes.value_or("") : "");
     // The top byte of a session's ID is the ID of the server that created it.
     const auto serverId = static_cast<Sid>(static_cast<std::uint64_t>(id_) >> 56);
-    if (data && !fromKeeper) {
+    if (data && dialect.membersHaveOwnServerLists) {
         serverList_ = lines;
         serverList_["serverId"] = std::to_string(serverId);
     }
 
-    const auto creator = !fromKeeper && *server_ == creator_ ? std::optional(serverId) : std::nullopt;
+    const auto creator =
+        dialect.sessionIdNamesServer && *server_ == creator_ ? std::optional(serverId) : std::nullopt;
     const client::Address source = *server_;
     const auto notify = events_.connected;
     notify(health::configuredServers(lines), source, creator);

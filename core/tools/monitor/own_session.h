@@ -95,7 +95,7 @@ class OwnSession {
     void close();
     void statusChanged(const client::Status& status);
     void readConfiguration();
-    void configurationRead(const Result<client::Data>& data, bool fromKeeper);
+    void configurationRead(const Result<client::Data>& data, const jute::Dialect& dialect);
 
     Access& access_;
     ClosingSessions& closing_;

@@ -162,7 +162,7 @@ void Poller::wordReceived(Topic topic, const Response& response) {
         refused = parsed == Parsed::Refused;
     } else if (response.outcome == Response::Outcome::Closed) {
         // Keeper refuses a word by closing the connection, which also looks like an empty list of clients.
-        refused = sample_.product == health::Product::Keeper;
+        refused = !health::dialectOf(sample_.product).explainsRefusedWords;
         if (refused && topic == Topic::Clients && sample_.metric("num_alive_connections") == 0.0) {
             sample_.connections.emplace();
             sample_.sources.cons = true;

@@ -66,7 +66,7 @@ const std::vector<ServerCommandRow>& serverCommandRows() {
 
 } // namespace
 
-QStringList serverCommandNames(zk::health::Command::Kind kind, bool keeper) {
+QStringList serverCommandNames(zk::health::Command::Kind kind, const zk::jute::Dialect& dialect) {
     using enum ServerCommandRow::Of;
     QStringList names;
     if (kind == zk::health::Command::Kind::AdminServer) {
@@ -74,7 +74,8 @@ QStringList serverCommandNames(zk::health::Command::Kind kind, bool keeper) {
             if (!row.post) names += fromUtf8(row.names.front());
     } else {
         for (const ServerCommandRow& row : serverCommandRows())
-            if (row.of == All || row.of == (keeper ? Keeper : ZooKeeper)) names += fromUtf8(row.name);
+            if (row.of == All || row.of == (dialect.hasZooKeeperWords ? ZooKeeper : Keeper))
+                names += fromUtf8(row.name);
     }
     names.sort();
     return names;

@@ -9,8 +9,8 @@
 
 namespace viv {
 
-// Returns the sorted names of the known commands of one kind. `keeper` selects ClickHouse Keeper's words.
-QStringList serverCommandNames(zk::health::Command::Kind kind, bool keeper);
+// Returns the sorted names of the known commands of one kind. `dialect` selects the four-letter words.
+QStringList serverCommandNames(zk::health::Command::Kind kind, const zk::jute::Dialect& dialect);
 // Returns a sentence that describes the command, or an empty string if the command is unknown.
 QString serverCommandDescription(const zk::health::Command& command);
 // Fails if the command cannot be sent as it is written.

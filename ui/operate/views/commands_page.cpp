@@ -153,10 +153,12 @@ void CommandsPage::showEvent(QShowEvent* event) {
 
 void CommandsPage::refresh() {
     const std::vector<zk::health::Member>& reported = health_.report()->members;
-    const bool isKeeper =
-        std::ranges::count(reported, zk::health::Product::Keeper, &zk::health::Member::product) > 0;
-    // The product is unknown while a member is down, so a Keeper stays one.
-    if (isKeeper && !std::exchange(isKeeper_, true)) offerCommands();
+    // The product is unknown while a member is down, so the page keeps a dialect that it has seen.
+    for (const zk::health::Member& member : reported)
+        if (dialect_.hasZooKeeperWords && !member.dialect().hasZooKeeperWords) {
+            dialect_ = member.dialect();
+            offerCommands();
+        }
     settings_->setVisible(command().kind == zk::health::Command::Kind::AdminServer &&
                           !health_.options().adminPort);
 
@@ -180,7 +182,7 @@ void CommandsPage::refresh() {
 void CommandsPage::offerCommands() {
     const bool isWord = command().kind == zk::health::Command::Kind::Word;
     command_->clear();
-    command_->addItems(serverCommandNames(command().kind, isKeeper_));
+    command_->addItems(serverCommandNames(command().kind, dialect_));
     command_->setCurrentIndex(
         command_->findText(isWord ? QStringLiteral("srvr") : QStringLiteral("server_stats")));
     settings_->setVisible(!isWord && !health_.options().adminPort);

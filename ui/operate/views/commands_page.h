@@ -54,7 +54,8 @@ class CommandsPage : public QWidget {
     QHBoxLayout* columns_;
     std::vector<zk::health::MemberInfo> members_; // Entry n belongs to item n + 1 of `member_`.
     std::vector<ResponsePane*> responses_;
-    bool isKeeper_ = false, scrolling_ = false;
+    zk::jute::Dialect dialect_;
+    bool scrolling_ = false;
     QString request_; // The latest command and its time.
     int sent_ = 0;    // Numbers the commands, so that replies to earlier ones are ignored.
 };

@@ -297,7 +297,7 @@ void SessionsPage::refreshNotice() {
     notice_->setText(lines.join(QLatin1Char('\n')), setting);
 
     const auto lacksAdminServer = [](const zk::health::Member& member) {
-        return member.product == zk::health::Product::Keeper || member.version.starts_with("3.4.");
+        return !member.dialect().hasAdminServer || member.version.starts_with("3.4.");
     };
     const bool offersAdminServer = !setting.isEmpty() && health_.lab() == nullptr &&
                                    !health_.settings().adminPort && !health_.report()->adminPort &&
