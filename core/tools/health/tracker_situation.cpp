@@ -47,10 +47,16 @@ std::size_t nonVotingFollowers(const MemberTrend* leader) {
     return asVoterCount(leader->metric("synced_non_voting_followers").value_or(0));
 }
 
-// Returns the number of voters that the leader counts, including itself.
+// Returns true if the leader stops counting a follower that has stopped.
+bool countsFollowersReliably(const MemberTrend& leader) {
+    const std::string_view proof = leader.member.dialect().metricOfReliableFollowerCount;
+    return proof.empty() || leader.metric(proof);
+}
+
+// Returns the number of voters that the leader counts, including itself, if that count is reliable.
 std::optional<std::size_t> votersWithLeader(const MemberTrend* leader) {
     const auto followers = leader ? leader->metric("synced_followers") : std::nullopt;
-    if (!followers) return std::nullopt;
+    if (!followers || !countsFollowersReliably(*leader)) return std::nullopt;
     return asVoterCount(*followers - static_cast<double>(nonVotingFollowers(leader))) + 1;
 }
 

@@ -148,5 +148,35 @@ TEST(Voters, AnOutsiderNeverCountsAsAVoter) {
         }
 }
 
+TEST(Voters, AStoppedKeeperDoesNotCountAlthoughAnOlderLeaderCountsIt) {
+    for (const unsigned seed : test::SeedRange(100)) {
+        std::mt19937 random(seed);
+        ModelledEnsemble model;
+        model.product = Product::Keeper;
+        model.servers.resize(5);
+        model.monitor({0, 1, 2, 3, 4}, 5);
+        model.poll(static_cast<int>(random() % 3));
+
+        const int stopped = 1 + static_cast<int>(random() % 2);
+        for (int index = 0; index < stopped; ++index)
+            model.servers[std::size_t(index)].state = random() % 2 == 0 ? State::Down : State::NotResponding;
+        model.unseenFollowers = stopped;
+
+        const Report& report = model.poll(3 + static_cast<int>(random() % 20));
+        EXPECT_EQ(report.quorum.serving, std::size_t(5 - stopped));
+        EXPECT_EQ(report.quorum.tolerated, std::size_t(2 - stopped));
+        EXPECT_EQ(report.verdict().outcome(), Verdict::Outcome::Found);
+    }
+}
+
+TEST(Voters, ACorrectedKeeperConfirmsAFollowerThatCannotBeReached) {
+    ModelledEnsemble model;
+    model.product = Product::Keeper;
+    model.servers[0].state = State::Down;
+    model.unseenFollowers = 1;
+    model.servers[2].metrics["learners"] = 2;
+    EXPECT_EQ(model.poll(3).quorum.summary, "Quorum: 3 of 3 voters are serving");
+}
+
 } // namespace
 } // namespace zk::health
