@@ -240,13 +240,11 @@ std::string healthJson(const health::Report& report) {
 
     boost::json::object object;
     object["time"] = report.time.ms;
-    object["quorum"] = boost::json::object{
-        {"exists", report.quorum.exists},
-        {"voters", report.quorum.voters},
-        {"serving", report.quorum.serving},
-        {"tolerated", report.quorum.tolerated},
-        {"tolerance_proven", report.quorum.tolerated > 0 && report.quorum.areVotersExamined},
-        {"message", report.quorum.summary.english()}};
+    object["quorum"] = boost::json::object{{"exists", report.quorum.exists},
+                                           {"voters", report.quorum.voters},
+                                           {"serving", report.quorum.serving},
+                                           {"tolerated", report.quorum.tolerated},
+                                           {"message", report.quorum.summary.english()}};
     object["timing"] = timingJson(report.timing);
     object["members"] = std::move(members);
     object["findings"] = std::move(findings);

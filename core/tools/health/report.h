@@ -149,8 +149,6 @@ struct Quorum {
     std::size_t tolerated = 0; // The number of serving voters beyond a majority.
     Sentence summary;          // An example is "Quorum: 3 of 3 voters are serving".
     bool sizeKnown = true;     // False if `voters` is only the number of known members.
-    // True if each serving voter reported its metrics and the same server list, and there is no warning.
-    bool areVotersExamined = false;
     // The number of listed voters that may be a second address of another one, and are therefore not counted.
     std::size_t duplicates = 0;
 };

@@ -194,7 +194,7 @@ class Tracker::Impl {
             return std::pair(a.severity, !a.clearing) > std::pair(b.severity, !b.clearing);
         });
 
-        made.quorum = situation.describeQuorum(made.findings);
+        made.quorum = situation.describeQuorum();
         made.timing = situation.longestTiming();
         made.events = std::exchange(events_, {});
         made.gaps = situation.gaps();

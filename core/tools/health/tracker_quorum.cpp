@@ -3,23 +3,10 @@
 #include "health/tracker_situation.h"
 
 #include <algorithm>
-#include <functional>
-#include <utility>
 
 namespace zk::health::rules {
 
 namespace {
-
-bool isExaminedVoter(const Situation& situation, const MemberTrend& trend) {
-    const bool isVoter = trend.member.state == State::Leading || trend.member.state == State::Following;
-    const bool hasSameList = !trend.serverList.empty() && !trend.serverList.hasGroups() &&
-                             !situation.hasDoubtfulServerList(trend) && !situation.hasMoved(trend);
-
-    // Keeper replicates its server list, so its members cannot have different ones.
-    return isVoter && !trend.member.outsider && !trend.isAlias && trend.serverId() &&
-           trend.pollsWithoutMetrics == 0 &&
-           (hasSameList || !trend.member.dialect().membersHaveOwnServerLists);
-}
 
 Sentence quorumSummary(const Voting& voting) {
     const Quorum& quorum = voting.quorum;
@@ -38,7 +25,7 @@ Sentence quorumSummary(const Voting& voting) {
 
 } // namespace
 
-Quorum Situation::describeQuorum(const std::vector<Finding>& findings) const {
+Quorum Situation::describeQuorum() const {
     Quorum quorum = voting.quorum;
 
     // The voters may still hold their roles while they commit nothing.
@@ -52,10 +39,6 @@ Quorum Situation::describeQuorum(const std::vector<Finding>& findings) const {
     quorum.summary = quorumSummary(voting);
     const std::size_t needed = voting.majority() + voting.stuck;
     quorum.tolerated = voting.listsDiffer ? 0 : quorum.serving - std::min(quorum.serving, needed);
-
-    const auto examined = std::ranges::count_if(members, std::bind_front(isExaminedVoter, std::cref(*this)));
-    quorum.areVotersExamined = quorum.exists && voting.exact && std::cmp_equal(examined, quorum.serving) &&
-                               std::ranges::none_of(findings, &Finding::isProblem);
     return quorum;
 }
 

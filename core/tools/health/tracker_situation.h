@@ -109,8 +109,8 @@ struct Situation {
     Member describe(const MemberTrend& member) const;
     // Updates `voting` and MemberTrend::isAlias from the members' latest samples.
     void countVotes();
-    // Returns the quorum with its summary. `findings` are the current ones.
-    Quorum describeQuorum(const std::vector<Finding>& findings) const;
+    // Returns the quorum with its summary.
+    Quorum describeQuorum() const;
     // Returns the information that the servers do not provide.
     std::vector<Gap> gaps() const;
 

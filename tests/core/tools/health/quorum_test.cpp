@@ -8,11 +8,6 @@
 namespace zk::health {
 namespace {
 
-// Returns the value of the JSON field tolerance_proven.
-bool hasExaminedSpareVoter(const Report& report) {
-    return report.quorum.tolerated > 0 && report.quorum.areVotersExamined;
-}
-
 // Hides commands and sessions, and lets tunnels lead to the same server.
 void hideCommandsAndIdentities(ModelledEnsemble& model, std::mt19937& random) {
     model.srvrOnly = random() % 2 == 0;
@@ -22,7 +17,7 @@ void hideCommandsAndIdentities(ModelledEnsemble& model, std::mt19937& random) {
     if (random() % 2 == 0) model.monitorThroughTunnels({random() % 3, random() % 3, random() % 3}, 3);
 }
 
-TEST(WithheldEvidence, AnEnsembleWithAFaultHasNoExaminedSpareVoter) {
+TEST(WithheldEvidence, AnEnsembleWithAFaultIsNeverClean) {
     for (const unsigned seed : test::SeedRange(400)) {
         std::mt19937 random(seed);
         ModelledEnsemble model;
@@ -40,26 +35,17 @@ TEST(WithheldEvidence, AnEnsembleWithAFaultHasNoExaminedSpareVoter) {
 
         // Different data is found only after two polls.
         const Report& report = model.poll(3);
-        EXPECT_FALSE(hasExaminedSpareVoter(report));
         EXPECT_FALSE(report.verdict().isClean());
         EXPECT_LE(report.quorum.serving, follower.state == State::Following ? 3U : 2U)
             << report.quorum.summary;
     }
 }
 
-TEST(Voters, TheVotersAreExaminedAlsoThroughTunnels) {
+TEST(Voters, TheVotersAreCountedAlsoThroughTunnels) {
     ModelledEnsemble model;
-    EXPECT_TRUE(hasExaminedSpareVoter(model.poll(3)));
-
     model.monitorThroughTunnels({2, 0, 1}, 3);
-    EXPECT_TRUE(hasExaminedSpareVoter(model.poll(3)));
-}
-
-TEST(Voters, VotingGroupsAreNotExamined) {
-    ModelledEnsemble model;
-    for (ModelledEnsemble::Server& server : model.servers)
-        server.serverList.insert({{"group.1", "1:2:3"}, {"weight.3", "0"}});
-    EXPECT_FALSE(hasExaminedSpareVoter(model.poll(3)));
+    EXPECT_EQ(model.poll(3).quorum.tolerated, 1U);
+    EXPECT_TRUE(model.isQuiet());
 }
 
 TEST(Voters, AFollowerWithoutAVoteDoesNotReplaceADeadVoter) {
@@ -118,8 +104,7 @@ TEST(Voters, ALeadersOutdatedZnodeIsAnOmissionAndNotAFinding) {
     model.srvrOnly = true;
     model.servers[2].serverList["server.1"] = "replaced:2888:3888:participant";
 
-    EXPECT_FALSE(hasExaminedSpareVoter(model.poll(3)));
-    EXPECT_TRUE(model.report.findings.empty());
+    EXPECT_TRUE(model.poll(3).findings.empty());
     EXPECT_TRUE(model.report.verdict().hasOmission("unread-server-list"));
 }
 
