@@ -146,7 +146,7 @@ struct Quorum {
     std::size_t voters = 0;    // The size of the ensemble, as far as it is known.
     std::size_t serving = 0;   // The voters that are known to be leading or following.
     bool exists = false;       // True if the ensemble is known to accept writes.
-    std::size_t tolerated = 0; // The number of serving voters beyond a majority.
+    std::size_t tolerated = 0; // The serving voters remain a quorum after this many failures.
     Sentence summary;          // An example is "Quorum: 3 of 3 voters are serving".
     bool sizeKnown = true;     // False if `voters` is only the number of known members.
     // The number of listed voters that may be a second address of another one, and are therefore not counted.

@@ -116,8 +116,9 @@ const std::vector<Rule> kRules{
      Core::tr("Find the application behind this session. If it polls for changes, let it use a watch or a "
               "cache instead.")},
     {"no-failure-tolerated", Severity::Warning, 2, Page::None, checkTolerance, "`srvr`, the number of voters",
-     "So many voters have failed that the remaining ones are a bare majority. If the leader does not confirm "
-     "the failures, the finding states that they are possible.",
+     "The failure of one more voter can end the quorum, taking groups and weights into account. If the "
+     "leader does not confirm "
+     "earlier failures, the finding states that they are possible.",
      Core::tr("Bring the missing voters back before you restart or change any other server.")},
     {"repeated-elections", Severity::Warning, 0, Page::Logs, checkElections, "`srvr`",
      "There were three elections within 120 polls.",

@@ -144,6 +144,21 @@ Sentence describeLine(const MemberTrend& trend, Sid id) {
                         : Core::tr("Server %1 has the line %2.", name, line);
 }
 
+// With groups, it matters which voter fails, and even a complete ensemble may depend on one of them.
+void raiseDependenceOnOneVoter(const Situation& situation, Alarm& alarm) {
+    const QuorumRule& rule = situation.voting.rule;
+    Finding& finding = alarm.raise(
+        kEnsemble, Core::tr("One more failure may stop the ensemble"),
+        followedBy(
+            Core::tr(
+                "With the configured groups and weights, the failure of a single voter can end the quorum."),
+            describeFailures(situation)));
+    if (rule.toleratedFailures(rule.allVoters()) == 0)
+        finding.remedy =
+            Core::tr("Start any missing voters. Before you restart a server, change the group.N and "
+                     "weight.N settings so that the quorum does not depend on a single server.");
+}
+
 } // namespace
 
 Sentence describeFailures(const Situation& situation) {
@@ -372,7 +387,7 @@ void checkDown(const Situation& situation, Alarm& alarm) {
     }
 
     if (!voting.exact || !voting.quorum.exists) return alarm.withdraw(kEnsemble);
-    if (voting.allPolled && voting.quorum.serving + voting.failed < voting.quorum.voters)
+    if (voting.allPolled && voting.quorum.serving + voting.failed.count < voting.quorum.voters)
         alarm.raise(
             kEnsemble, Core::tr("A voter that is not monitored has left the quorum"),
             Core::tr("The leader counts only %1 of %2 voters.", voting.quorum.serving, voting.quorum.voters));
@@ -445,7 +460,12 @@ void checkTolerance(const Situation& situation, Alarm& alarm) {
     if (!quorum.exists || !voting.allPolled || std::ranges::any_of(situation.members, mayBeFiltered))
         return alarm.withdraw(kEnsemble);
     if (voting.isBlockedByDisks()) return alarm.withdraw(kEnsemble);
-    if (!voting.settled || quorum.voters < 3 || quorum.serving > voting.majority()) return;
+    if (!voting.settled || quorum.voters < 3 || voting.rule.toleratedFailures(voting.serving) > 0) return;
+
+    const VoterSet remaining =
+        voting.exact ? voting.possiblyServing() : voting.rule.allVoters().without(voting.failed);
+    if (voting.rule.toleratedFailures(remaining) > 0) return alarm.withdraw(kEnsemble);
+    if (voting.rule.groups()) return raiseDependenceOnOneVoter(situation, alarm);
 
     // ZooKeeper 3.4 does not report its size, so `voters` is then the number of monitored servers.
     if (voting.exact)
@@ -454,13 +474,11 @@ void checkTolerance(const Situation& situation, Alarm& alarm) {
             followedBy(Core::tr("Only %1 of %2 voters are serving, which is the minimum for a quorum.",
                                 quorum.serving, quorum.voters),
                        describeFailures(situation)));
-    else if (voting.failed + voting.majority() >= quorum.voters)
+    else
         alarm.raise(kEnsemble, Core::tr("One more failure may stop the ensemble"),
                     followedBy(Core::tr("Of the %2 known voters, only %1 are confirmed to be serving.",
                                         quorum.serving, quorum.voters),
                                describeFailures(situation)));
-    else
-        alarm.withdraw(kEnsemble);
 }
 
 void checkEnsembleSize(const Situation& situation, Alarm& alarm) {

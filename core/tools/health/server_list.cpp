@@ -2,6 +2,7 @@
 
 #include "base/address.h"
 #include "base/parse.h"
+#include "config/config.h"
 
 #include <algorithm>
 #include <set>
@@ -55,6 +56,19 @@ bool describeSamePeer(const PeerEntry& one, const PeerEntry& other, bool isOwner
     return mayBeForwarded || one.hasWildcard || other.hasWildcard || one.addresses == other.addresses;
 }
 
+// Reads the lines as a server reads those of its peers.
+std::optional<zk::Quorum> votingGroupsOf(const ServerSettings& lines) {
+    const auto isGroup = [](const auto& line) { return line.first.starts_with("group."); };
+    if (std::ranges::none_of(lines, isGroup)) return std::nullopt;
+
+    std::string text;
+    for (const auto& [key, value] : lines)
+        if (key.starts_with("server.") || key.starts_with("group.") || key.starts_with("weight."))
+            text.append(key).append("=").append(value).append("\n");
+    const auto members = config::parseMembers(text);
+    return members ? std::optional(members->quorum()) : std::nullopt;
+}
+
 } // namespace
 
 ServerList::ServerList(const ServerSettings& lines) {
@@ -62,9 +76,9 @@ ServerList::ServerList(const ServerSettings& lines) {
     if (version == lines.end()) return;
 
     version_ = version->second;
+    groups_ = votingGroupsOf(lines);
     for (const auto& [key, value] : lines) {
         if (key == "serverId") owner_ = parseInteger<Sid>(value);
-        if (key.starts_with("group.")) hasGroups_ = true;
         std::string_view rest = key;
         if (takeUntil(rest, '.') != "server") continue;
         if (const auto id = parseInteger<Sid>(rest)) servers_.emplace(*id, value);

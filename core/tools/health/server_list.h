@@ -3,6 +3,7 @@
 // It is a plain value, and its text comes from a server.
 #pragma once
 
+#include "base/quorum.h"
 #include "health/responses.h"
 
 namespace zk::health {
@@ -21,8 +22,8 @@ class ServerList {
     bool isStatic() const { return version_ == "0"; }
     // Returns true if one of the servers is an observer.
     bool hasObserver() const;
-    // Returns true if there are voting groups, with which a quorum is not a majority of the voters.
-    bool hasGroups() const { return hasGroups_; }
+    // Returns the voting groups and weights, or nothing if a quorum is a majority of the voters.
+    const std::optional<zk::Quorum>& groups() const { return groups_; }
     // Returns the line of this server, such as "server.1=zk1:2888:3888:participant", or "" if there is none.
     std::string lineOf(Sid id) const;
     // Returns the IDs that only one list has, or whose roles or quorum addresses differ. Client addresses are
@@ -39,7 +40,7 @@ class ServerList {
     std::map<Sid, std::string> servers_;
     std::optional<Sid> owner_;
     std::string version_; // This is "0" for a static configuration.
-    bool hasGroups_ = false;
+    std::optional<zk::Quorum> groups_;
 };
 
 } // namespace zk::health

@@ -2,8 +2,6 @@
 // so nothing here states that a failure is tolerated.
 #include "health/tracker_situation.h"
 
-#include <algorithm>
-
 namespace zk::health::rules {
 
 namespace {
@@ -37,8 +35,8 @@ Quorum Situation::describeQuorum() const {
     }
 
     quorum.summary = quorumSummary(voting);
-    const std::size_t needed = voting.majority() + voting.stuck;
-    quorum.tolerated = voting.listsDiffer ? 0 : quorum.serving - std::min(quorum.serving, needed);
+    if (quorum.exists && !voting.listsDiffer)
+        quorum.tolerated = voting.rule.toleratedFailures(voting.serving.without(voting.stuck));
     return quorum;
 }
 

@@ -118,13 +118,19 @@ bool leaderWouldKnow(const Situation& situation, const MemberTrend& member) {
 
 // The monitored voters, by what their polls show.
 struct VoterTally {
-    std::size_t listed = 0, serving = 0, looking = 0, unknown = 0, stuck = 0;
-    std::size_t unreachable = 0;  // Without those that the leader shows to be following.
+    std::size_t listed = 0, unknown = 0;
+    VoterSet serving, notServing, stuck;
+    VoterSet unreachable;         // Without those that the leader shows to be following.
     std::size_t unnoticed = 0;    // The unreachable ones that the leader may count although they have failed.
     std::size_t aliases = 0;      // The addresses that lead to a voter that is already counted.
     std::size_t unidentified = 0; // The serving ones that may do so, because their IDs are unknown.
     std::vector<const MemberTrend*> possibleLeaders; // See Situation::mayLeadSilently().
 };
+
+void addVoter(VoterSet& voters, const MemberTrend& member) {
+    ++voters.count;
+    if (const auto id = member.serverId()) voters.ids.insert(*id);
+}
 
 VoterTally tallyVoters(const Situation& situation) {
     VoterTally tally;
@@ -139,13 +145,13 @@ VoterTally tallyVoters(const Situation& situation) {
         ++tally.listed;
         if (each.member.state == State::Following) ++followers;
         if (each.member.state == State::Following && each.serverId()) ++identified;
-        if (servesEnsemble(situation, each)) ++tally.serving;
-        if (each.serves() && each.stuckWrite) ++tally.stuck;
-        if (each.member.state == State::Looking) ++tally.looking;
+        if (servesEnsemble(situation, each)) addVoter(tally.serving, each);
+        if (each.serves() && each.stuckWrite) addVoter(tally.stuck, each);
+        if (each.member.state == State::Looking) addVoter(tally.notServing, each);
         if (each.member.state == State::Unknown) ++tally.unknown;
         if (situation.mayLeadSilently(each)) tally.possibleLeaders.push_back(&each);
         if (!each.fails() || situation.isOnlyUnreachable(each)) continue;
-        ++tally.unreachable;
+        addVoter(tally.unreachable, each);
         if (!leaderWouldKnow(situation, each)) ++tally.unnoticed;
     }
 
@@ -159,17 +165,36 @@ std::optional<client::Address> findSilentLeader(const Situation& situation, cons
     if (tally.possibleLeaders.size() != 1) return std::nullopt;
     const client::Address& address = tally.possibleLeaders.front()->member.address;
     const std::size_t voters = ensembleSize(situation).value_or(std::max<std::size_t>(tally.listed, 3));
-    const bool leads = tally.serving + 1 == voters || situation.voting.silentLeader == address;
+    const bool leads = tally.serving.count + 1 == voters || situation.voting.silentLeader == address;
     return leads ? std::optional(address) : std::nullopt;
+}
+
+// Only a serving member reveals its voting groups, so the previous ones apply while no list can be read.
+QuorumRule quorumRuleOf(const Situation& situation, std::size_t voters) {
+    const MemberTrend* source = nullptr;
+    for (const MemberTrend& each : situation.members)
+        if (!each.serverList.empty() && !each.member.outsider && (!source || source->listMayBeOutdated))
+            source = &each;
+
+    const QuorumRule& previous = situation.voting.rule;
+    const std::optional<zk::Quorum>& groups = source ? source->serverList.groups() : previous.groups();
+    if (!groups || groups->voters().size() != voters) return QuorumRule(voters);
+    return groups == previous.groups() ? previous : QuorumRule(*groups);
+}
+
+// A voter that has never responded may have no ID. It is then one of those that are not serving.
+void identifyFailedVoters(Voting& voting, const VoterTally& tally) {
+    const VoterSet others = voting.rule.allVoters().without(tally.serving);
+    if (others.ids.size() == voting.failed.count) voting.failed.ids = others.ids;
 }
 
 // A connect string with three or more servers is assumed to be complete if the configuration is unknown.
 Voting::Loss lossWithoutQuorum(const Voting& voting, const VoterTally& tally) {
-    const bool majorityFailed = voting.failed + voting.majority() > voting.quorum.voters;
-    if (!voting.allPolled || voting.failed == 0 || (tally.unknown > 0 && !majorityFailed))
+    const bool tooManyFailed = !voting.rule.isMetBy(voting.rule.allVoters().without(voting.failed));
+    if (!voting.allPolled || voting.failed.count == 0 || (tally.unknown > 0 && !tooManyFailed))
         return Voting::Loss::None;
     const bool amongReachable =
-        majorityFailed && tally.looking > 0 && (voting.sizeKnown || tally.listed >= 3);
+        tooManyFailed && tally.notServing.count > 0 && (voting.sizeKnown || tally.listed >= 3);
     return amongReachable ? Voting::Loss::AmongReachable : Voting::Loss::Unknown;
 }
 
@@ -312,7 +337,7 @@ bool Situation::areWritesStalled() const {
 }
 
 bool Situation::hidesClients() const {
-    if (voting.exact ? voting.seen < voting.quorum.serving : voting.sizeKnown || voting.failed > 0)
+    if (voting.exact ? voting.seen < voting.quorum.serving : voting.sizeKnown || voting.failed.count > 0)
         return true;
     return std::ranges::any_of(members, [](const MemberTrend& each) {
         if (!each.serves()) return each.member.observer && each.fails();
@@ -363,30 +388,41 @@ void Situation::countVotes() {
     // If the size is unknown, the report states only how many of the listed addresses are serving.
     const std::size_t unidentified = result.sizeKnown ? tally.unidentified : 0;
     quorum.duplicates = tally.aliases + unidentified;
-    result.seen = tally.serving - unidentified + (result.silentLeader ? 1 : 0);
+    result.seen = tally.serving.count - unidentified + (result.silentLeader ? 1 : 0);
     if (counted && nonVotingFollowers(leader()) > 0) result.seen = std::min(result.seen, *counted);
 
+    const QuorumRule& rule = result.rule = quorumRuleOf(*this, quorum.voters);
+
     // Unless a leader is visible, one of the voters that serve no clients may be the leader.
-    const bool leaderUnseen = tally.looking > 0 && std::ranges::none_of(members, acceptsWritesItself);
-    const std::size_t absent = tally.looking - (leaderUnseen ? 1 : 0);
+    VoterSet absent = tally.notServing;
+    if (absent.count > 0 && std::ranges::none_of(members, acceptsWritesItself))
+        absent = {absent.count - 1, {}};
     // A leader may keep its role for a while after its followers have reported that they left it.
-    const bool lost =
-        result.sizeKnown && result.seen < result.majority() && absent + result.majority() > quorum.voters;
+    const bool lost = result.sizeKnown && !rule.isMetBy({result.seen, tally.serving.ids}) &&
+                      !rule.isMetBy(rule.allVoters().without(absent));
     if (lost) quorum.exists = false;
-    result.failed = tally.unreachable + (quorum.exists ? absent : tally.looking);
+
+    result.failed = quorum.exists ? absent : tally.notServing;
+    result.failed.count += tally.unreachable.count;
+    result.failed.ids.insert(tally.unreachable.ids.begin(), tally.unreachable.ids.end());
+    identifyFailedVoters(result, tally);
     if (!quorum.exists) result.loss = lost ? Voting::Loss::Certain : lossWithoutQuorum(result, tally);
 
     const auto minus = [](std::size_t a, std::size_t b) { return a - std::min(a, b); };
-    const std::size_t confirmed = std::max(std::min(counted.value_or(0), minus(quorum.voters, result.failed)),
-                                           minus(counted.value_or(0), tally.looking + tally.unnoticed));
+    const std::size_t confirmed =
+        std::max(std::min(counted.value_or(0), minus(quorum.voters, result.failed.count)),
+                 minus(counted.value_or(0), tally.notServing.count + tally.unnoticed));
     quorum.serving = std::min(quorum.voters, std::max(result.seen, confirmed));
-    result.exact = result.sizeKnown && result.settled &&
-                   quorum.serving >= std::min(counted.value_or(quorum.voters), minus(quorum.voters, absent));
-    if (quorum.exists && quorum.serving < result.majority()) {
-        // A serving member proves that a majority exists, whatever can be reached from here.
-        quorum.serving = std::min(result.majority(), quorum.voters);
+    result.exact =
+        result.sizeKnown && result.settled &&
+        quorum.serving >= std::min(counted.value_or(quorum.voters), minus(quorum.voters, absent.count));
+    if (quorum.exists && quorum.serving < rule.smallestQuorum()) {
+        // A serving member proves that a quorum exists, whatever can be reached from here.
+        quorum.serving = std::min(rule.smallestQuorum(), quorum.voters);
         result.exact = false;
     }
+    result.serving = {quorum.serving,
+                      quorum.serving == quorum.voters ? rule.allVoters().ids : tally.serving.ids};
 
     result.listsDiffer =
         std::ranges::any_of(members, [this](const auto& each) { return !withOtherServerList(each).empty(); });

@@ -2,6 +2,7 @@
 // read it.
 #pragma once
 
+#include "health/quorum_rule.h"
 #include "health/survey.h"
 #include "health/tracker_member.h"
 
@@ -14,7 +15,7 @@ struct Voting {
         None,           // There is a quorum, or nothing suggests otherwise.
         Unknown,        // The monitored servers have failed, but the others may form a quorum.
         AmongReachable, // A quorum would need servers that cannot be reached.
-        Certain,        // So many voters report that they are not serving that no majority remains.
+        Certain,        // So many voters report that they are not serving that no quorum remains.
     };
 
     Quorum quorum; // describeQuorum() completes it.
@@ -26,15 +27,21 @@ struct Voting {
     bool standalone = false;  // True if the only voter is a standalone server.
     bool listsDiffer = false; // True if two members run with different server lists.
     std::size_t seen = 0;     // The voters whose own polls show that they are in the quorum.
-    // Counts the polled voters that are not serving, or are unreachable and may be down.
-    std::size_t failed = 0;
-    std::size_t stuck = 0; // The serving voters that cannot acknowledge writes, because their disk is stuck.
+    QuorumRule rule;
+    VoterSet serving; // Has the IDs of the voters that are certain to be serving.
+    VoterSet failed;  // The polled voters that are not serving, or are unreachable and may be down.
+    VoterSet stuck;   // The serving voters that cannot acknowledge writes, because their disk is stuck.
     std::optional<client::Address>
         silentLeader; // The leader, if it does not serve clients (leaderServes=no).
 
-    std::size_t majority() const { return quorum.voters / 2 + 1; }
+    // Returns the serving voters, with the IDs of all that may be among them.
+    VoterSet possiblyServing() const {
+        return rule.allVoters().without({quorum.voters - quorum.serving, failed.ids});
+    }
     // Returns true if stuck disks leave too few voters to commit a write.
-    bool isBlockedByDisks() const { return exact && stuck > 0 && quorum.serving < majority() + stuck; }
+    bool isBlockedByDisks() const {
+        return exact && stuck.count > 0 && !rule.isMetBy(possiblyServing().without(stuck));
+    }
 };
 
 // How a member's number of znodes compares with the leader's in their latest polls.

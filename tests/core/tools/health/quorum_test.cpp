@@ -1,8 +1,10 @@
 // Checks that the quorum counts only the voters that are serving, whatever evidence is withheld.
+#include "base/quorum.h"
 #include "modelled_ensemble.h"
 #include "tests/seeds.h"
 
 #include <gtest/gtest.h>
+#include <numeric>
 #include <random>
 
 namespace zk::health {
@@ -161,6 +163,87 @@ TEST(Voters, ACorrectedKeeperConfirmsAFollowerThatCannotBeReached) {
     model.unseenFollowers = 1;
     model.servers[2].metrics["learners"] = 2;
     EXPECT_EQ(model.poll(3).quorum.summary, "Quorum: 3 of 3 voters are serving");
+}
+
+// Gives the model three to seven voters, usually with groups and weights. Returns the servers' rule.
+zk::Quorum configureRandomGroups(ModelledEnsemble& model, std::mt19937& random) {
+    const Sid voters = 3 + static_cast<Sid>(random() % 5);
+    const auto groupCount = random() % 4;
+    decltype(Sample::settings) lines{{"version", "0"}};
+    std::set<Sid> ids;
+    std::map<Sid, std::int64_t> weights, groups;
+    for (Sid id = 1; id <= voters; ++id) {
+        const std::string number = std::to_string(id);
+        ids.insert(id);
+        lines["server." + number] = "zk" + number + ":2888:3888:participant";
+        if (groupCount == 0) continue;
+
+        groups[id] = static_cast<std::int64_t>(1 + random() % groupCount);
+        weights[id] = static_cast<std::int64_t>(id == 3 || random() % 2 == 0 ? 1 : random() % 4);
+        std::string& group = lines["group." + std::to_string(groups[id])];
+        group += (group.empty() ? "" : ":") + number;
+        lines["weight." + number] = std::to_string(weights[id]);
+    }
+
+    model.servers.resize(ids.size());
+    for (ModelledEnsemble::Server& server : model.servers)
+        server.serverList = lines;
+    return {ids, weights, groups};
+}
+
+// Returns the smallest number of failures among `running` that ends the quorum.
+std::size_t failuresThatEnd(const zk::Quorum& rule, const std::set<Sid>& running) {
+    if (!rule.contains(running)) return 0;
+    std::size_t fewest = running.size();
+    for (const Sid id : running) {
+        std::set<Sid> others = running;
+        others.erase(id);
+        fewest = std::min(fewest, 1 + failuresThatEnd(rule, others));
+    }
+    return fewest;
+}
+
+TEST(Voters, TheToleratedFailuresAreThoseOfTheServersOwnRule) {
+    for (const unsigned seed : test::SeedRange(400)) {
+        std::mt19937 random(seed);
+        ModelledEnsemble model;
+        const zk::Quorum rule = configureRandomGroups(model, random);
+        std::vector<std::size_t> indexes(model.servers.size());
+        std::iota(indexes.begin(), indexes.end(), 0);
+        if (random() % 2 == 0)
+            model.monitor(indexes, indexes.size());
+        else
+            model.monitorThroughTunnels(indexes, indexes.size());
+        model.srvrOnly = random() % 2 == 0;
+
+        // Server 3 leads, so only failures that leave it a quorum are applied.
+        std::set<Sid> running = rule.voters();
+        for (const Sid id : rule.voters()) {
+            if (id == 3 || random() % 3 != 0) continue;
+            running.erase(id);
+            if (rule.contains(running))
+                model.servers[std::size_t(id - 1)].state = random() % 2 == 0 ? State::Down : State::Looking;
+            else
+                running.insert(id);
+        }
+
+        const std::size_t tolerated = failuresThatEnd(rule, running) - 1;
+        const Report& report = model.poll(5);
+        EXPECT_TRUE(report.quorum.exists);
+        EXPECT_EQ(report.quorum.serving, running.size());
+        EXPECT_EQ(report.quorum.tolerated, tolerated);
+        EXPECT_EQ(model.finding("no-failure-tolerated") != nullptr, tolerated == 0);
+    }
+}
+
+TEST(Voters, AMajorityWithoutARequiredGroupIsNoQuorum) {
+    ModelledEnsemble model;
+    for (ModelledEnsemble::Server& server : model.servers)
+        server.serverList.insert({{"group.1", "1"}, {"group.2", "2:3"}});
+    model.poll(3);
+
+    model.servers[0].state = State::Looking;
+    EXPECT_EQ(model.poll().quorum.summary, "No quorum");
 }
 
 } // namespace
