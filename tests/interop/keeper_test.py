@@ -140,7 +140,7 @@ class OnKeeper(unittest.TestCase):
         for keeper in keepers:
             keeper.role = None
         status, report = self.health(keepers)
-        self.assertEqual((status, {member["state"] for member in report["members"]}), (4, {"LOOKING"}))
+        self.assertEqual((status, {member["state"] for member in report["members"]}), (4, {"NOT_SERVING"}))
         self.assertIn("no-quorum", [finding["id"] for finding in report["findings"]])
 
     @unittest.skipUnless("WINDOW_TEST" in os.environ, "this build has no console")

@@ -45,7 +45,7 @@ std::vector<std::string> memberCells(const health::Member& member) {
     std::vector<std::string> cells{
         member.id ? std::to_string(*member.id) : "-",
         withoutControls(member.pod ? member.pod->name : client::toString(member.address)),
-        std::string(member.noAccess ? "NO_ACCESS" : health::name(member.state)),
+        std::string(member.noAccess ? "NO_ACCESS" : member.stateName()),
         member.zxid ? hex(*member.zxid) : "-"};
 
     for (const HealthColumn& column : kHealthColumns) {
@@ -131,7 +131,7 @@ boost::json::object memberJson(const health::Member& member) {
     boost::json::object object;
     object["address"] = client::toString(member.address);
     object["id"] = member.id ? boost::json::value(*member.id) : boost::json::value();
-    object["state"] = health::name(member.state);
+    object["state"] = member.stateName();
     object["zxid"] = textOrNull(member.zxid ? hex(*member.zxid) : "");
     object["observer"] = member.observer || member.state == health::State::Observing;
     object["product"] = textOrNull(productName(member.product));

@@ -24,7 +24,7 @@ std::optional<Sid> leaderAfterElection(const MetricHistory& history, WallTime el
 
 // If a period has several states, a failure takes precedence.
 trace::ServerState laneState(const HistoryPoint& point) {
-    for (const State state : {State::Down, State::NotResponding, State::Looking, State::Leading,
+    for (const State state : {State::Down, State::NotResponding, State::NotServing, State::Leading,
                               State::Following, State::Observing, State::Standalone})
         if (point.was(state)) return memberShape(state);
     return memberShape(State::Unknown);
@@ -36,7 +36,7 @@ trace::ServerState memberShape(State state) {
     switch (state) {
     case State::Down:
     case State::NotResponding: return trace::ServerState::Crashed;
-    case State::Looking: return trace::ServerState::Looking;
+    case State::NotServing: return trace::ServerState::Looking;
     case State::Leading: return trace::ServerState::Leading;
     case State::Following: return trace::ServerState::Following;
     case State::Observing: return trace::ServerState::Observing;

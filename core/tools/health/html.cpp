@@ -89,7 +89,7 @@ Sentence htmlSeverityWord(Severity severity) {
 std::string_view htmlStateTone(State state) {
     if (state == State::Leading || state == State::Standalone) return "good";
     if (isServing(state)) return "info";
-    return state == State::Looking || state == State::Unknown ? "warning" : "critical";
+    return state == State::NotServing || state == State::Unknown ? "warning" : "critical";
 }
 
 class HtmlReportWriter {

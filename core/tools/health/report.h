@@ -59,11 +59,12 @@ struct Timing {
 struct Member : MemberInfo {
     // The polls of all members decide the state. For example, a leader with leaderServes=no is Leading.
     State state = State::Unknown;
-    bool reachable = true; // False if the latest poll received no valid response.
-    WallTime since;        // The monitor first saw this state at this time.
-    WallTime polled;       // The latest poll ended at this time, which is 0 before the first poll.
-    Sentence problem;      // The cause, if the state is Unknown, Down or NotResponding.
-    bool noAccess = false; // See Sample::noAccess.
+    bool isLooking = false; // See Sample::isLooking().
+    bool reachable = true;  // False if the latest poll received no valid response.
+    WallTime since;         // The monitor first saw this state at this time.
+    WallTime polled;        // The latest poll ended at this time, which is 0 before the first poll.
+    Sentence problem;       // The cause, if the state is Unknown, Down or NotResponding.
+    bool noAccess = false;  // See Sample::noAccess.
     ServerCertificate certificate;
     std::optional<Pod> pod;
     Product product = Product::Unknown;
@@ -74,6 +75,10 @@ struct Member : MemberInfo {
     std::optional<Timing> timing; // Empty if no recent request was timed on this member.
     std::array<std::optional<double>, kMetrics> values; // A value is empty if it is unknown.
 
+    // Returns name(state), or "LOOKING" if that is known to be the reason why the member is not serving.
+    std::string_view stateName() const {
+        return state == State::NotServing && isLooking ? "LOOKING" : name(state);
+    }
     const jute::Dialect& dialect() const { return dialectOf(product); }
     std::optional<double> value(Metric metric) const { return values[static_cast<std::size_t>(metric)]; }
 };

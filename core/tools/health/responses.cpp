@@ -132,7 +132,7 @@ State stateOfReportedMode(std::string_view mode) {
     if (mode == "follower") return State::Following;
     if (mode == "observer") return State::Observing;
     if (mode == "standalone") return State::Standalone;
-    if (mode == "read-only") return State::Looking;
+    if (mode == "read-only") return State::NotServing;
     return State::Unknown;
 }
 
@@ -285,7 +285,7 @@ bool parseWordLines(Topic topic, std::string_view text, Sample& sample) {
 bool reportsNotServing(std::string_view text, Sample& sample) {
     if (!text.starts_with("This ") || takeUntil(text, '\n').find("not currently serving") == text.npos)
         return false;
-    if (sample.state == State::Unknown) sample.state = State::Looking;
+    if (sample.state == State::Unknown) sample.state = State::NotServing;
     return true;
 }
 

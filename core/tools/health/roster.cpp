@@ -187,7 +187,7 @@ bool Roster::addSample(const client::Address& address, const Sample& sample, con
     facts.staticList.clear();
     if (ServerList(sample.serverLines()).isStatic() && !sample.listMayBeOutdated())
         facts.staticList = configuredServers(sample.serverLines());
-    if (sample.state < State::Looking) return facts != before;
+    if (sample.state < State::NotServing) return facts != before;
 
     facts.responded = true;
     facts.standalone = sample.state == State::Standalone;

@@ -12,7 +12,7 @@ using Page = Finding::Page;
 
 const std::vector<Rule> kRules{
     {"no-quorum", Severity::Critical, 0, Page::Logs, checkQuorum, "`srvr`",
-     "So many voters are LOOKING that no majority remains. If a majority is either LOOKING or unreachable, "
+     "So many voters are not serving that no quorum remains. If a quorum would need unreachable voters, "
      "the finding is limited to the reachable servers.",
      Core::tr(
          "The servers report the cause only in their logs, so run \"viv explain\" on those. Typical causes "
@@ -61,7 +61,8 @@ const std::vector<Rule> kRules{
      Core::tr("Read the end of the server's log, fix the cause, and start the server. If it is running, "
               "check its address, the firewall, the TLS settings and maxClientCnxns.")},
     {"member-looking", Severity::Warning, 0, Page::Logs, checkLooking, "`srvr`",
-     "A server is not in the configuration, or is LOOKING in two polls while another serves. If the leader "
+     "A server is not in the configuration, or is not serving in two polls while another serves. If the "
+     "leader "
      "cannot be "
      "seen, the finding states that this server may be the leader with `leaderServes=no`.",
      Core::tr("The server reports the cause only in its log, so run \"viv explain\" on that. Typical causes "

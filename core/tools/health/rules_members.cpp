@@ -14,7 +14,7 @@ namespace {
 constexpr std::chrono::milliseconds kDelay{1500};
 
 bool isReadOnly(const Member& member) {
-    return member.state == State::Looking && member.zxid;
+    return member.state == State::NotServing && member.zxid;
 }
 
 void raiseTooFarBehind(const MemberTrend& member, Alarm& alarm) {
@@ -172,8 +172,8 @@ Sentence describeFailures(const Situation& situation) {
     if (const Sentence names = named(State::Down)) text = Core::tr("Cannot be reached: %1.", names);
     if (const Sentence names = named(State::NotResponding))
         text = followedBy(text, Core::tr("Not responding: %1.", names));
-    if (const Sentence names = named(State::Looking))
-        text = followedBy(text, Core::tr("Looking for a leader: %1.", names));
+    if (const Sentence names = named(State::NotServing))
+        text = followedBy(text, Core::tr("Not serving: %1.", names));
     if (const Sentence names = named(State::Standalone))
         text = followedBy(text, Core::tr("Standalone, with data of its own: %1.", names));
     if (std::ranges::any_of(situation.members, isReadOnly, &MemberTrend::member))
@@ -220,7 +220,7 @@ void checkVisibility(const Situation& situation, Alarm& alarm) {
         alarm.raise(
             kEnsemble, Core::tr("No monitored server is serving clients"),
             followedBy(Core::tr("The state of the other voters is unknown. A leader with leaderServes=no "
-                                "responds like a server that is looking for a leader."),
+                                "responds like a server that has not joined a quorum."),
                        describeFailures(situation)));
     }
 }
@@ -433,7 +433,7 @@ void checkLooking(const Situation& situation, Alarm& alarm) {
         }
         if (each.serves() || each.member.outsider) continue;
 
-        const bool staysOutside = situation.voting.quorum.exists && each.member.state == State::Looking &&
+        const bool staysOutside = situation.voting.quorum.exists && each.member.state == State::NotServing &&
                                   each.polledAt > each.stateSince && situation.othersServeDespite(each);
         if (!staysOutside || each.stuckWrite || situation.voting.silentLeader == each.member.address)
             alarm.withdraw(subjectOf(each));
@@ -447,7 +447,7 @@ void checkLooking(const Situation& situation, Alarm& alarm) {
                 each, Core::tr("Server %1 is not part of the quorum", fullName(each.member)),
                 isReadOnly(each.member)
                     ? Core::tr("It is in read-only mode, so its clients read stale data and cannot write.")
-                    : Core::tr("It is running, but has not joined the leader that the others follow."));
+                    : Core::tr("It is running, but it is not serving while other servers are."));
     }
 }
 

@@ -56,6 +56,7 @@ std::string fullName(const MemberInfo& member) {
 Sentence stateText(State state, bool noAccess) {
     if (state == State::Down) return noAccess ? Core::tr("inaccessible") : Core::tr("down");
     if (state == State::NotResponding) return Core::tr("not responding");
+    if (state == State::NotServing) return Core::tr("not serving");
     if (state == State::Unknown) return Core::tr("unknown");
     return toSentence(name(state));
 }

@@ -23,7 +23,7 @@ enum class State {
     Unknown,       // The member has not been polled yet, or the polls do not reveal its state.
     Down,          // The connection was refused or could not be made.
     NotResponding, // The connection or the request timed out.
-    Looking,       // The server runs, but serves no clients, or only read-only ones.
+    NotServing,    // The server runs, but serves no clients, or only read-only ones.
     Leading,
     Following,
     Observing,
@@ -34,10 +34,10 @@ enum class State {
 constexpr bool isServing(State state) {
     return state >= State::Leading;
 }
-// Returns the state's name as JSON and CSV output have it: "UNKNOWN", "DOWN", "NOT_RESPONDING", "LOOKING",
-// "LEADING", "FOLLOWING", "OBSERVING" or "STANDALONE".
+// Returns the state's name as JSON and CSV output have it: "UNKNOWN", "DOWN", "NOT_RESPONDING",
+// "NOT_SERVING", "LEADING", "FOLLOWING", "OBSERVING" or "STANDALONE".
 constexpr std::string_view name(State state) {
-    constexpr std::string_view kNames[] = {"UNKNOWN", "DOWN",      "NOT_RESPONDING", "LOOKING",
+    constexpr std::string_view kNames[] = {"UNKNOWN", "DOWN",      "NOT_RESPONDING", "NOT_SERVING",
                                            "LEADING", "FOLLOWING", "OBSERVING",      "STANDALONE"};
     return kNames[static_cast<int>(state)];
 }
@@ -108,6 +108,11 @@ struct Sample {
     // The member's clients, without the monitor's own polls. Empty if the server does not report them.
     std::optional<std::vector<ClientConnection>> connections;
 
+    // Returns true if the server is known to be looking for a leader. Read-only mode exists only in that
+    // state. Any other server that is not serving may have a leader, and be unable to synchronise with it.
+    bool isLooking() const {
+        return state == State::NotServing && (zxid || notServing == admin::NotServing::Looking);
+    }
     // Returns whichever of `settings` and `configuration` has the member's server list.
     const auto& serverLines() const { return configuration.empty() ? settings : configuration; }
     // Returns true if that list is a leader's /zookeeper/config. A follower writes its own list to that znode

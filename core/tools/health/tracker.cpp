@@ -241,7 +241,7 @@ class Tracker::Impl {
 
         const bool changed =
             hasEpoch ? epoch_ && epoch > *epoch_ : leader_ && leader_->address != member.address;
-        if (trend.polls > 1 && (changed || (leads && !leader_ && !epoch_ && before == State::Looking))) {
+        if (trend.polls > 1 && (changed || (leads && !leader_ && !epoch_ && before == State::NotServing))) {
             Sentence text =
                 !leads     ? Core::tr("Election: epoch %1 began", epoch)
                 : hasEpoch ? Core::tr("Election: server %1 leads epoch %2", rules::shortName(member), epoch)

@@ -95,6 +95,7 @@ void MemberTrend::takeState(const Sample& sample) {
 
     polledAt = sample.at;
     member.polled = sample.time;
+    member.isLooking = sample.isLooking();
     member.reachable = !fails();
     member.problem = sample.problem;
     member.noAccess = sample.noAccess;

@@ -16,7 +16,7 @@ bool acceptsWritesItself(const MemberTrend& trend) {
 // A standalone server is neither a voter nor the leader of the ensemble to which the other members belong.
 bool servesEnsemble(const Situation& situation, const MemberTrend& trend) {
     const auto isInEnsemble = [](const MemberTrend& each) {
-        return each.member.state >= State::Looking && each.member.state != State::Standalone;
+        return each.member.state >= State::NotServing && each.member.state != State::Standalone;
     };
     return trend.serves() && (isInEnsemble(trend) || std::ranges::none_of(situation.members, isInEnsemble));
 }
@@ -147,7 +147,7 @@ VoterTally tallyVoters(const Situation& situation) {
         if (each.member.state == State::Following && each.serverId()) ++identified;
         if (servesEnsemble(situation, each)) addVoter(tally.serving, each);
         if (each.serves() && each.stuckWrite) addVoter(tally.stuck, each);
-        if (each.member.state == State::Looking) addVoter(tally.notServing, each);
+        if (each.member.state == State::NotServing) addVoter(tally.notServing, each);
         if (each.member.state == State::Unknown) ++tally.unknown;
         if (situation.mayLeadSilently(each)) tally.possibleLeaders.push_back(&each);
         if (!each.fails() || situation.isOnlyUnreachable(each)) continue;
@@ -282,7 +282,7 @@ bool Situation::othersServeDespite(const MemberTrend& member) const {
 // A server in read-only mode reports a zxid.
 bool Situation::mayLeadSilently(const MemberTrend& member) const {
     const Member& polled = member.member;
-    return polled.state == State::Looking && !polled.zxid && polled.mayVote() && !member.isAlias &&
+    return polled.state == State::NotServing && !polled.zxid && polled.mayVote() && !member.isAlias &&
            polled.dialect().leaderMayRefuseClients && std::ranges::none_of(members, acceptsWritesItself) &&
            othersServeDespite(member);
 }
@@ -357,9 +357,9 @@ Member Situation::describe(const MemberTrend& member) const {
         described.state = State::Leading;
     } else if (mayLeadSilently(member)) {
         described.state = State::Unknown;
-        described.problem =
-            Core::tr("%1 serves no clients; it is either LOOKING, or the leader with leaderServes=no",
-                     client::toString(described.address));
+        described.problem = Core::tr("%1 serves no clients; either it has not joined the quorum, or it is "
+                                     "the leader with leaderServes=no",
+                                     client::toString(described.address));
     } else if (isOnlyUnreachable(member)) {
         described.state = State::Unknown;
     }

@@ -91,11 +91,11 @@ void Poller::statusReceived(const Response& response) {
 }
 
 void Poller::continueAfter(Topic topic) {
-    if (notServing_ && sample_.state == State::Unknown) sample_.state = State::Looking;
+    if (notServing_ && sample_.state == State::Unknown) sample_.state = State::NotServing;
     if (depth_ == Depth::Status) return checkAddress();
     // If srvr did not reveal the state, mntr may.
     if (topic == Topic::Status && sample_.state == State::Unknown) return ask(Topic::Metrics);
-    if (sample_.state == State::Looking && !sample_.zxid) return askWhyNotServing();
+    if (sample_.state == State::NotServing && !sample_.zxid) return askWhyNotServing();
     if (!health::isServing(sample_.state)) return finish();
     for (std::size_t next = indexOf(topic) + 1; next < health::kTopics; ++next)
         if (isDue(static_cast<Topic>(next))) return ask(static_cast<Topic>(next));
@@ -227,7 +227,7 @@ void Poller::finish() {
                      "maxClientCnxns, or a proxy may be unable to reach the server",
                      sample_.problem);
     }
-    if (sample_.state >= State::Looking) sample_.problem = {};
+    if (sample_.state >= State::NotServing) sample_.problem = {};
 
     if (sample_.state != State::Unknown && !health::isServing(sample_.state)) {
         // The server may be restarting with another configuration.

@@ -49,8 +49,8 @@ QString historyValueText(const zk::health::HistoryPoint& point, zk::health::Metr
         parts += HistoryPlot::tr("down");
     else if (point.was(State::NotResponding))
         parts += HistoryPlot::tr("not responding");
-    else if (point.was(State::Looking))
-        parts += QStringLiteral("LOOKING");
+    else if (point.was(State::NotServing))
+        parts += HistoryPlot::tr("not serving");
 
     return parts.isEmpty() ? QStringLiteral("\u2013") : listed(parts);
 }

@@ -155,7 +155,9 @@ QString memberStateText(const zk::health::Member& member) {
     case zk::health::State::Unknown: return HealthSummaryText::tr("UNKNOWN");
     case zk::health::State::Down: return HealthSummaryText::tr("DOWN");
     case zk::health::State::NotResponding: return HealthSummaryText::tr("NOT RESPONDING");
-    default: return fromUtf8(zk::health::name(member.state));
+    case zk::health::State::NotServing:
+        return member.isLooking ? fromUtf8(member.stateName()) : HealthSummaryText::tr("NOT SERVING");
+    default: return fromUtf8(member.stateName());
     }
 }
 

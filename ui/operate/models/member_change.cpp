@@ -17,7 +17,7 @@ constexpr int kConfigurationReadAttempts = 5;
 std::optional<zk::ensemble::MemberStates::State> previewStateOf(zk::health::State polled) {
     using State = zk::ensemble::MemberStates::State;
     if (polled == zk::health::State::Unknown) return std::nullopt;
-    if (polled == zk::health::State::Looking || polled == zk::health::State::Standalone)
+    if (polled == zk::health::State::NotServing || polled == zk::health::State::Standalone)
         return State::Unsynchronised;
     return zk::health::isServing(polled) ? State::Serving : State::Down;
 }

@@ -240,7 +240,7 @@ void EnsemblePages::refresh() {
     // The client can only guess why a server closes its connection, but the polls show it.
     const bool isLeaderless =
         !report.quorum.exists &&
-        std::ranges::count(report.members, zk::health::State::Looking, &zk::health::Member::state) > 0;
+        std::ranges::count(report.members, zk::health::State::NotServing, &zk::health::Member::state) > 0;
     findChild<LinkStrip*>()->setKnownCause(
         isLeaderless ? tr("The servers that respond accept no sessions, because they are not serving.")
                      : QString());

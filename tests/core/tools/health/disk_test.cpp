@@ -271,7 +271,7 @@ TEST(StuckDisk, AFollowerThatIsBehindIsNotLooking) {
     Sample sample;
     parseWordResponse(Topic::Status, usual, sample);
     parseNotServingReason(usual, sample);
-    EXPECT_EQ(sample.state, State::Looking);
+    EXPECT_EQ(sample.state, State::NotServing);
 
     parseNotServingReason(usual + "zk_not_serving_reason\tfollower_behind\n", sample);
     EXPECT_EQ(sample.state, State::Following);

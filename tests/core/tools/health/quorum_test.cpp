@@ -26,7 +26,7 @@ TEST(WithheldEvidence, AnEnsembleWithAFaultIsNeverClean) {
         ModelledEnsemble::Server& follower = model.servers[random() % 2];
         switch (random() % 7) {
         case 0: follower.state = State::Down; break;
-        case 1: follower.state = State::Looking; break;
+        case 1: follower.state = State::NotServing; break;
         case 2: follower.extraZnodes = 100; break;
         case 3: follower.metrics.insert({{"disk_write_age_ms", 45'000}, {"disk_write_stuck", 1}}); break;
         case 4: model.servers[0].serverList["server.1"] = "replacement:2888:3888:participant"; break;
@@ -79,7 +79,7 @@ TEST(Voters, TheLeadersCountSaysNothingAboutAnAddressThatMayBeAnObserver) {
 }
 
 TEST(Voters, AStandaloneReplacementIsCriticalWithoutAVisibleLeader) {
-    for (const State other : {State::Following, State::Looking}) {
+    for (const State other : {State::Following, State::NotServing}) {
         ModelledEnsemble model;
         model.servers[0].state = State::Standalone;
         model.servers[1].state = other;
@@ -112,7 +112,7 @@ TEST(Voters, ALeadersOutdatedZnodeIsAnOmissionAndNotAFinding) {
 
 TEST(Voters, AnOutsiderNeverCountsAsAVoter) {
     for (const State voter : {State::Following, State::Down})
-        for (const State outsider : {State::Following, State::Looking, State::Down}) {
+        for (const State outsider : {State::Following, State::NotServing, State::Down}) {
             ModelledEnsemble model;
             model.srvrOnly = true;
             model.servers[0].state = voter;
@@ -222,7 +222,8 @@ TEST(Voters, TheToleratedFailuresAreThoseOfTheServersOwnRule) {
             if (id == 3 || random() % 3 != 0) continue;
             running.erase(id);
             if (rule.contains(running))
-                model.servers[std::size_t(id - 1)].state = random() % 2 == 0 ? State::Down : State::Looking;
+                model.servers[std::size_t(id - 1)].state =
+                    random() % 2 == 0 ? State::Down : State::NotServing;
             else
                 running.insert(id);
         }
@@ -242,7 +243,7 @@ TEST(Voters, AMajorityWithoutARequiredGroupIsNoQuorum) {
         server.serverList.insert({{"group.1", "1"}, {"group.2", "2:3"}});
     model.poll(3);
 
-    model.servers[0].state = State::Looking;
+    model.servers[0].state = State::NotServing;
     EXPECT_EQ(model.poll().quorum.summary, "No quorum");
 }
 

@@ -86,7 +86,7 @@ TEST(Responses, OtherVersionsAndProducts) {
         sampleOfWord(Topic::Status, "Zookeeper version: 3.9.5-vivarium-0.1.0, built on today\n"
                                     "READ-ONLY mode; serving only read-only clients\nMode: read-only\n");
     EXPECT_EQ(std::tuple(ours.product, ours.version, ours.state),
-              std::tuple(Product::Vivarium, "0.1.0", State::Looking));
+              std::tuple(Product::Vivarium, "0.1.0", State::NotServing));
     const Sample prometheus =
         sampleOfWord(Topic::Metrics, "zk_server_state\tfollower\nzk_fsynctime_sum\t1.5E7\n"
                                      "zk_fsynctime{quantile=\"0.5\"}\tNaN\nzk_uptime\t-1\n");
@@ -139,7 +139,7 @@ TEST(Responses, RefusalsAndServersWithoutAQuorum) {
                                    "This instance is not currently serving requests"}) {
         sample = {};
         EXPECT_EQ(parseWordResponse(Topic::Status, text, sample), Parsed::NotServing);
-        EXPECT_EQ(sample.state, State::Looking);
+        EXPECT_EQ(sample.state, State::NotServing);
     }
     EXPECT_EQ(parseAdminResponse(Topic::Status,
                                  R"({"error": "This ZooKeeper instance is not currently serving requests"})",

@@ -43,24 +43,24 @@ void stopServers(Model& m, int polls = 1) {
 // clang-format off
 const ModelledIncident kModelledIncidents[] = {
     {"no-quorum", Severity::Critical, 1,
-     [](Model& m) { m.servers[0].state = m.servers[1].state = State::Down, m.servers[2].state = State::Looking; },
+     [](Model& m) { m.servers[0].state = m.servers[1].state = State::Down, m.servers[2].state = State::NotServing; },
      restoreServers,
      "No quorum among the reachable servers. The ensemble accepts no writes, unless servers that cannot be reached "
      "from this machine still form a quorum. Cannot be reached: 1 (zk1:2181), 2 (zk2:2181). "
-     "Looking for a leader: 3 (zk3:2181)."},
+     "Not serving: 3 (zk3:2181)."},
     {"quorum-unknown", Severity::Critical, 1,
-     [](Model& m) { m.monitor({0}, 3), m.servers[0].state = State::Looking; }, restoreServers,
+     [](Model& m) { m.monitor({0}, 3), m.servers[0].state = State::NotServing; }, restoreServers,
      "No monitored server is serving clients."},
     {"quorum-unknown", Severity::Critical, 1,
      [](Model& m) { m.monitor({0}, 3), m.servers[0].state = State::NotResponding; }, restoreServers,
      "No monitored server responds."},
     {"quorum-unknown", Severity::Critical, 1, [](Model& m) { for (auto& each : m.servers) each.state = State::Down; },
      restoreServers, "They have failed, or cannot be reached from this machine."},
-    {"no-quorum", Severity::Critical, 1, [](Model& m) { for (auto& each : m.servers) each.state = State::Looking; },
+    {"no-quorum", Severity::Critical, 1, [](Model& m) { for (auto& each : m.servers) each.state = State::NotServing; },
      restoreServers, "The ensemble has no quorum. No writes or new sessions are accepted."},
     {"login-rejected", Severity::Warning, 1, [](Model& m) { m.tracker.setLoginProblem(Sentence::data("wrong password")); },
      [](Model& m) { m.tracker.setLoginProblem({}); }, "are incomplete: wrong password"},
-    {"no-quorum", Severity::Critical, 1, [](Model& m) { m.servers[0].state = m.servers[1].state = State::Looking; },
+    {"no-quorum", Severity::Critical, 1, [](Model& m) { m.servers[0].state = m.servers[1].state = State::NotServing; },
      restoreServers, "The ensemble has no quorum."},
     {"two-leaders", Severity::Critical, 2, [](Model& m) { m.servers[0].state = State::Leading; }, restoreServers,
      "These servers accept writes independently of each other: 1 (zk1:2181), 3 (zk3:2181)."},
@@ -84,13 +84,13 @@ const ModelledIncident kModelledIncidents[] = {
      restoreServers, "Server 2 (zk2:2181) cannot be reached from this machine. The leader reports that all voters follow it."},
     {"member-down", Severity::Warning, 1, [](Model& m) { m.servers[2].state = State::Down; }, restoreServers,
      "Server 3 (zk3:2181) is down or cannot be reached from this machine."},
-    {"member-looking", Severity::Warning, 2, [](Model& m) { m.monitor({0, 1}, 3), m.servers[0].state = State::Looking; },
+    {"member-looking", Severity::Warning, 2, [](Model& m) { m.monitor({0, 1}, 3), m.servers[0].state = State::NotServing; },
      restoreServers, "Either it has not joined the quorum, or it is the leader and has leaderServes=no."},
     {"no-failure-tolerated", Severity::Warning, 1, [](Model& m) { m.servers[1].state = State::Down; }, restoreServers,
      "One more failure will stop the ensemble. Only 2 of 3 voters are serving"},
     {"member-down", Severity::Warning, 1, [](Model& m) { m.monitor({1, 2}, 3), m.servers[0].state = State::Down; },
      restoreServers, "The leader counts only 2 of 3 voters."},
-    {"member-looking", Severity::Warning, 2, [](Model& m) { m.servers[0].state = State::Looking; }, restoreServers,
+    {"member-looking", Severity::Warning, 2, [](Model& m) { m.servers[0].state = State::NotServing; }, restoreServers,
      "Server 1 (zk1:2181) is not part of the quorum."},
     {"no-failure-tolerated", Severity::Warning, 1,
      [](Model& m) { m.srvrOnly = true, m.servers[1].state = State::NotResponding; }, restoreServers,
@@ -251,7 +251,7 @@ const HarmlessCondition kHarmlessConditions[] = {
      }},
     {"a high zxid of Keeper", [](Model& m) { m.product = Product::Keeper, m.zxid = Zxid(7, 4'290'000'000); }},
     {"voters that are not monitored", [](Model& m) { m.srvrOnly = true, m.monitor({0}, 3); }},
-    {"a leader with leaderServes=no", [](Model& m) { m.servers[2].state = State::Looking; }},
+    {"a leader with leaderServes=no", [](Model& m) { m.servers[2].state = State::NotServing; }},
     {"an observer", [](Model& m) { m.servers.emplace_back().state = State::Observing, m.monitor({0, 1, 2, 3}, 3); }},
 };
 // clang-format on
@@ -543,9 +543,9 @@ TEST(Rules, TwoAddressesAreTwoLeadersOnlyIfTheirZxidsDiffer) {
 
 TEST(Rules, TheRemedyForALostQuorumMentionsStoppedVotersOnlyIfSomeAreUnreachable) {
     Model model;
-    for (const State state : {State::Looking, State::Down}) {
+    for (const State state : {State::NotServing, State::Down}) {
         model.servers[0].state = state;
-        model.servers[1].state = model.servers[2].state = State::Looking;
+        model.servers[1].state = model.servers[2].state = State::NotServing;
         model.poll(2);
 
         ASSERT_NE(model.finding("no-quorum"), nullptr);
@@ -609,7 +609,7 @@ TEST(Rules, ADisagreementIsKeptWhileWritesHideIt) {
     model.writesPerSecond = 10;
     model.poll(20);
     EXPECT_TRUE(model.finding("members-disagree"));
-    model.servers[0].state = State::Looking;
+    model.servers[0].state = State::NotServing;
     model.poll();
     model.servers[0] = {};
     EXPECT_TRUE(model.poll(5).findings.empty());
@@ -677,7 +677,7 @@ TEST(Rules, BuiltInZnodesOfAnotherReleaseAreNotADisagreement) {
 }
 
 TEST(Rules, ADisagreementIsNotResolvedWithoutAComparison) {
-    for (const State state : {State::Down, State::Looking, State::NotResponding, State::Following}) {
+    for (const State state : {State::Down, State::NotServing, State::NotResponding, State::Following}) {
         Model model;
         model.servers[0].extraZnodes = -49;
         model.poll(3);

@@ -115,8 +115,8 @@ TEST_F(SessionTrackerTest, ASessionMayHaveMovedToAMemberThatDoesNotListItsClient
 
 TEST_F(SessionTrackerTest, NoSessionExpiresWithoutAQuorum) {
     lists(one, 0, {connection(7)});
-    poll(one, 5, State::Looking);
-    EXPECT_TRUE(poll(one, 3600, State::Looking).empty());
+    poll(one, 5, State::NotServing);
+    EXPECT_TRUE(poll(one, 3600, State::NotServing).empty());
     EXPECT_TRUE(lists(one, 3605, {}).empty());
     EXPECT_EQ(lists(one, 3620, {}).size(), 1u);
 }

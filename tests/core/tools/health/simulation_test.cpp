@@ -244,7 +244,7 @@ class MonitoredScenario {
         if (member.state == State::Leading)
             return held([&](const auto& state) { return state.leaders.contains(sid); });
         // Without a visible follower, nothing distinguishes a leader with leaderServes=no.
-        if (member.state == State::Looking && (leaderServes_ || report_.quorum.exists))
+        if (member.state == State::NotServing && (leaderServes_ || report_.quorum.exists))
             return held([&](const auto& state) { return !state.inQuorum.contains(sid); });
         return true;
     }

@@ -90,7 +90,7 @@ TEST(Timings, ExpirationsThatMayBeThoseOfHealthChecksAreNoWarning) {
             ModelledEnsemble model;
             model.poll(disruption == Disruption::Start ? 1 : 30);
             if (disruption == Disruption::Outage) {
-                model.servers[0].state = model.servers[1].state = State::Looking;
+                model.servers[0].state = model.servers[1].state = State::NotServing;
                 model.poll(3);
                 model.servers[0].state = model.servers[1].state = State::Following;
             }

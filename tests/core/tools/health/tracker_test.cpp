@@ -1,7 +1,11 @@
+#include "health/responses.h"
 #include "health/rules_wording.h"
 #include "modelled_ensemble.h"
+#include "tests/seeds.h"
 
 #include <gtest/gtest.h>
+
+#include <random>
 
 namespace zk::health {
 namespace {
@@ -93,26 +97,26 @@ TEST(Tracker, TheQuorumSummaryClaimsOnlyWhatIsKnown) {
     model.servers[1].state = State::Unknown;
     EXPECT_EQ(model.poll().quorum.summary, "Quorum: unknown");
     EXPECT_TRUE(model.report.findings.empty());
-    model.servers[1].state = State::Looking;
+    model.servers[1].state = State::NotServing;
     EXPECT_EQ(model.poll().quorum.summary, "Quorum: unknown");
 
     model.monitor({0, 1, 2}, 3);
     model.servers[0].state = model.servers[2].state = State::Down;
     EXPECT_EQ(model.poll().quorum.summary, "No quorum among the reachable servers");
-    model.servers[0].state = model.servers[2].state = State::Looking;
+    model.servers[0].state = model.servers[2].state = State::NotServing;
     EXPECT_EQ(model.poll().quorum.summary, "No quorum");
 }
 
 TEST(Tracker, ALeaderThatServesNoClientsIsRecognisedByItsFollowers) {
     ModelledEnsemble model;
-    model.servers[2].state = State::Looking;
+    model.servers[2].state = State::NotServing;
     EXPECT_EQ(model.poll().members[2].state, State::Leading);
     EXPECT_EQ(model.report.quorum.summary, "Quorum: 3 of 3 voters are serving");
     model.poll(3);
     EXPECT_TRUE(model.isQuiet());
     model.servers[0].state = State::Down;
     EXPECT_EQ(model.poll(2).members[2].state, State::Leading);
-    model.servers[0].state = State::Looking;
+    model.servers[0].state = State::NotServing;
     EXPECT_EQ(model.poll(2).members[2].state, State::Unknown) << "either of the two may be the leader";
     EXPECT_TRUE(model.report.quorum.exists);
 }
@@ -251,6 +255,23 @@ TEST(Tracker, NumbersAreReadable) {
     EXPECT_EQ(rules::sizeText(512), "512 B");
     EXPECT_EQ(rules::rateText(0.002), "173 per day");
     EXPECT_EQ(rules::listText({"a", "b", "c", "d", "e", "f", "g"}), "a, b, c, d, e and 2 more");
+}
+
+TEST(Tracker, AMemberIsCalledLookingOnlyIfItRevealsThat) {
+    const auto stateAfter = [](std::string_view srvr, std::string_view mntr) {
+        ModelledEnsemble model;
+        Sample sample;
+        parseWordResponse(Topic::Status, srvr, sample);
+        parseNotServingReason(mntr, sample);
+        model.tracker.addSample(ModelledEnsemble::address(0), sample);
+        return std::string(model.tracker.report({}, {}).members[0].stateName());
+    };
+
+    constexpr std::string_view kRefusal = "This ZooKeeper instance is not currently serving requests\n";
+    EXPECT_EQ(stateAfter(kRefusal, kRefusal), "NOT_SERVING");
+    EXPECT_EQ(stateAfter(kRefusal, "zk_not_serving_reason\tsynchronising\n"), "NOT_SERVING");
+    EXPECT_EQ(stateAfter(kRefusal, "zk_not_serving_reason\tlooking\n"), "LOOKING");
+    EXPECT_EQ(stateAfter("Zxid: 0x100000002\nMode: read-only\n", ""), "LOOKING");
 }
 
 } // namespace

@@ -156,7 +156,7 @@ TEST_F(MonitorTest, DiscoversAnEnsembleAndFollowsItsMembers) {
     ASSERT_EQ(stop((leader + 1) % 3), "");
     ASSERT_TRUE(reports([&] { return has(1, State::Down); }));
     ASSERT_EQ(stop(leader), "");
-    ASSERT_TRUE(reports([&] { return has(2, State::Down) && has(1, State::Looking); }));
+    ASSERT_TRUE(reports([&] { return has(2, State::Down) && has(1, State::NotServing); }));
 }
 
 TEST_F(MonitorTest, TimesASyncOnEachMemberWithoutAddingWrites) {

@@ -433,9 +433,10 @@ TEST(ClassroomTruth, APolledServerHasOnlyTheZxidAndTheLeaderThatItsPollsReveal) 
             zk::health::Report report = healthyThreeMembers();
             const Sid leader = Sid(rng.below(4));
             for (zk::health::Member& member : report.members) {
-                member.state = rng.chance(0.5) ? State::Following : State::Looking;
+                member.state = rng.chance(0.5) ? State::Following : State::NotServing;
                 if (member.id == leader) member.state = State::Leading;
-                member.zxid = member.state == State::Looking ? std::nullopt : std::optional(zk::Zxid(3, 7));
+                member.zxid =
+                    member.state == State::NotServing ? std::nullopt : std::optional(zk::Zxid(3, 7));
             }
             monitors.publish(report);
 
@@ -477,7 +478,7 @@ TEST(ClassroomEnsemble, ThePolledCaptionNamesASilentFollowerAndAMissingQuorum) {
 
     silence(zk::health::State::Leading);
     std::ranges::find(report.members, true, &zk::health::Member::reachable)->state =
-        zk::health::State::Looking;
+        zk::health::State::NotServing;
     EXPECT_EQ(titleAfterPoll().toStdString(), "The quorum is missing");
 }
 
