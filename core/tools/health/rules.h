@@ -32,8 +32,8 @@ class Alarm {
 
     // Applies the rule, and returns an event for each finding that was raised or cleared.
     std::vector<Event> update(const Situation& situation);
-    // Appends the findings. Those that are clearing are worded so that they do not claim a present problem.
-    void appendTo(std::vector<Finding>& findings) const;
+    // Appends the findings. Those that are clearing state how long before `now` their evidence was observed.
+    void appendTo(std::vector<Finding>& findings, Instant now) const;
 
     // Rule::check calls the following functions.
 

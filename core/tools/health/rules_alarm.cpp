@@ -1,5 +1,7 @@
 #include "health/rules.h"
 
+#include "base/time_format.h"
+
 namespace zk::health::rules {
 
 std::vector<Event> Alarm::update(const Situation& situation) {
@@ -36,12 +38,13 @@ std::vector<Event> Alarm::update(const Situation& situation) {
     return events;
 }
 
-void Alarm::appendTo(std::vector<Finding>& findings) const {
+void Alarm::appendTo(std::vector<Finding>& findings, Instant now) const {
     for (const auto& [subject, entry] : active_) {
         Finding& finding = findings.emplace_back(entry.finding);
         if (!finding.clearing) continue;
         finding.title = Core::tr("No longer observed: %1", finding.title);
-        finding.evidence = Core::tr("This finding will disappear unless the condition returns.");
+        finding.evidence =
+            Core::tr("Last observed %1 ago: %2", durationText(now - entry.confirmedAt), finding.evidence);
         finding.metric.reset();
     }
 }

@@ -189,7 +189,7 @@ class Tracker::Impl {
         }
 
         for (const rules::Alarm& alarm : alarms_)
-            alarm.appendTo(made.findings);
+            alarm.appendTo(made.findings, situation.now);
         std::stable_sort(made.findings.begin(), made.findings.end(), [](const Finding& a, const Finding& b) {
             return std::pair(a.severity, !a.clearing) > std::pair(b.severity, !b.clearing);
         });
