@@ -18,7 +18,7 @@ enum class Metric {
     Latency,     // The mean latency of its clients' writes since the previous poll, in milliseconds.
     Fsync,       // The mean time of a log sync since the previous poll, in milliseconds.
     Outstanding, // The requests that are waiting for a response.
-    Connections,
+    Connections, // The connections of clients, without those of the monitor.
     Znodes,
     Watches,
     Writes,   // Transactions per second.

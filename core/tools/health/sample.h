@@ -107,6 +107,7 @@ struct Sample {
     std::map<std::string, std::string, std::less<>> configuration;
     // The member's clients, without the monitor's own polls. Empty if the server does not report them.
     std::optional<std::vector<ClientConnection>> connections;
+    std::size_t ownConnections = 0; // num_alive_connections includes this many sessions of the monitor.
 
     // Returns true if the server is known to be looking for a leader. Read-only mode exists only in that
     // state. Any other server that is not serving may have a leader, and be unable to synchronise with it.

@@ -47,7 +47,8 @@ void MemberTrend::addSample(Sample sample) {
         show(Metric::Zxid, member.dialect().zxidHasEpoch ? sample.zxid->counter()
                                                          : static_cast<double>(sample.zxid->value));
     show(Metric::Outstanding, sample.metric("outstanding_requests"));
-    show(Metric::Connections, sample.metric("num_alive_connections"));
+    if (const auto connections = sample.metric("num_alive_connections"))
+        show(Metric::Connections, std::max(*connections - static_cast<double>(sample.ownConnections), 0.0));
     show(Metric::Znodes, sample.metric("znode_count"));
     show(Metric::Watches, sample.metric("watch_count"));
     if (!serves()) {

@@ -61,6 +61,10 @@ class OwnSession {
     std::optional<client::Address> server() const { return server_ ? server_ : status().trying; }
     // Continues the session on another server, which needs no write. Precondition: server() is not empty.
     void moveTo(const client::Address& server) { transport_->moveTo(server); }
+    // Returns the address to which the session has had a connection since `time` or earlier, if there is one.
+    std::optional<client::Address> connectedSince(Instant time) const;
+    // Returns the ID of the connected server, if the session's ID reveals it.
+    std::optional<Sid> serverId() const { return serverId_; }
     // Returns true if the connected server may not be the one whose ID is part of the session's ID.
     bool hasReconnected() const { return server_ && *server_ != creator_; }
     bool isSurveying() const { return surveyState_ != SurveyState::Idle; }
@@ -108,6 +112,7 @@ class OwnSession {
     health::ServerSettings serverList_;
     std::optional<client::Address> server_; // Empty while the session is disconnected.
     client::Address creator_;               // The server that created the session.
+    std::optional<Sid> serverId_;
     SessionId id_ = 0;
     SurveyState surveyState_ = SurveyState::Idle;
     bool watching_ = false, hasWorked_ = false;
