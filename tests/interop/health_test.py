@@ -308,6 +308,13 @@ class WithheldServers(unittest.TestCase):
     def check(self, servers):
         return health(",".join(server.address for server in servers), "--timeout", "30")
 
+    def test_opening_a_local_session_is_not_taken_for_a_write(self):
+        for setting in ("false", "true"):
+            ensemble = self.whitelisted(["apache"] * 3, "localSessionsEnabled=" + setting)
+            ran = self.check(ensemble.servers)
+            self.assertEqual((ran.returncode, "No write was timed" in ran.stdout), (0, setting == "true"), ran.stdout)
+            self.doCleanups()
+
     def test_the_default_whitelist_is_enough_if_all_servers_are_named(self):
         for count in (1, 3):
             ensemble = self.whitelisted(["apache"] * count, "")

@@ -40,8 +40,8 @@ struct Pod {
     std::optional<std::int64_t> restarts;
 };
 
-// How long a request of the monitor took. Opening a session is a write. A sync writes nothing,
-// but waits for the writes in flight.
+// How long a request of the monitor took. Opening a session is a write, unless the session is local. A sync
+// writes nothing, but waits for the writes in flight.
 struct Timing {
     enum class Request { OpenSession, Sync };
     // A request is slow if it takes this much longer than the round trip.

@@ -235,6 +235,7 @@ void EnsembleMonitor::openMemberSessions() {
         if (!target.state || !health::isServing(*target.state) || memberSessions_.contains(name)) continue;
 
         memberSessions_.try_emplace(name, *access_, closing_, kLongSessionTimeout, events, target.address);
+        target.zxidBeforeSession = target.zxid;
         target.awaitedPolls = kPollsOfARate;
     }
 }
@@ -321,6 +322,7 @@ void EnsembleMonitor::polled(const client::Address& address, bool full, health::
     const std::string name = client::toString(address);
     Target& source = targets_.at(name);
     source.polled = true;
+    source.zxid = sample.zxid;
     if (full) completeFromSession(source, sample);
     const bool changed = full && std::exchange(source.state, sample.state) != sample.state;
     const bool confirmsProbe = !isPolling() && !source.isMember && sample.zxid;
@@ -455,6 +457,7 @@ void EnsembleMonitor::publish() {
     report.adminPort = options_.adminPort;
     if (followsPods()) describePods(report);
     if (isPolling() && discovered_) addGaps(report);
+    addUntimedWrites(report);
     addUntimedMembers(report);
     if (isPolling() && options_.survey) describeSurvey(report);
     onReport_(std::make_shared<const health::Report>(std::move(report)));
@@ -468,6 +471,26 @@ void EnsembleMonitor::addUntimedMembers(health::Report& report) const {
         return;
 
     const Sentence missing = Core::tr("No request was timed on %1.", health::rules::listText(names));
+    report.gaps.insert(report.gaps.begin(), health::gapInChecks("not-timed", missing, {}));
+}
+
+// A server opens a local session without a transaction, so that is fast even if every write is slow.
+void EnsembleMonitor::addUntimedWrites(health::Report& report) const {
+    std::vector<std::string> names;
+    for (const health::Member& member : report.members) {
+        const std::string name = client::toString(member.address);
+        const auto session = memberSessions_.find(name);
+        if (!member.timing || session == memberSessions_.end()) continue;
+
+        const auto before = targets_.at(name).zxidBeforeSession, after = session->second.firstZxid();
+        const bool showsWrite = before && after > before;
+        if (after && !showsWrite) names.push_back(name);
+    }
+    if (names.empty()) return;
+
+    const Sentence missing =
+        Core::tr("No write was timed on %1, because the zxid shows none for opening a session.",
+                 health::rules::listText(names));
     report.gaps.insert(report.gaps.begin(), health::gapInChecks("not-timed", missing, {}));
 }
 

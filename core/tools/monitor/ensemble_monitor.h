@@ -31,8 +31,9 @@ class EnsembleMonitor {
         std::unique_ptr<Poller> poller;
         bool isMember = false;
         bool polled = false;
-        int awaitedPolls = 0;               // The polls until its rates exclude the opening of its session.
-        std::optional<double> packets;      // Its count of received packets, which a restart resets.
+        int awaitedPolls = 0;          // The polls until its rates exclude the opening of its session.
+        std::optional<double> packets; // Its count of received packets, which a restart resets.
+        std::optional<Zxid> zxid, zxidBeforeSession; // From its latest poll, and the last before its session.
         std::optional<health::State> state; // This is the state in the last sample sent to the tracker.
     };
 
@@ -68,6 +69,7 @@ class EnsembleMonitor {
     void reportBy(Instant when);
     void publish();
     void addUntimedMembers(health::Report& report) const;
+    void addUntimedWrites(health::Report& report) const;
     void describeSurvey(health::Report& report) const;
     void addGaps(health::Report& report) const;
 

@@ -151,6 +151,7 @@ void OwnSession::configurationRead(const Result<client::Data>& data, const jute:
     const bool isFinal = data || failedWith(jute::ErrorCode::NoNode) || failedWith(jute::ErrorCode::NoAuth);
     if (!server_ || !isFinal) return;
 
+    if (!firstZxid_) firstZxid_ = status().lastZxid;
     hasWorked_ = true;
     problem_ = {};
     reopenDelay_ = kFirstReopenDelay;

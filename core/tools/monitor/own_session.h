@@ -75,6 +75,8 @@ class OwnSession {
     // Returns what the latest survey has left out.
     const health::SurveyCoverage& surveyCoverage() const { return coverage_; }
     SessionId id() const { return id_; } // Returns 0 until a server has accepted the session.
+    // Returns the server's zxid just after the first session was opened, or nothing until that is known.
+    std::optional<Zxid> firstZxid() const { return firstZxid_; }
     // Returns why the servers refuse the session, or an empty message. A lost connection does not count.
     const Sentence& problem() const { return problem_; }
     // Returns true if authentication has failed. The session is then not opened again.
@@ -114,6 +116,7 @@ class OwnSession {
     client::Address creator_;               // The server that created the session.
     std::optional<Sid> serverId_;
     SessionId id_ = 0;
+    std::optional<Zxid> firstZxid_;
     SurveyState surveyState_ = SurveyState::Idle;
     bool watching_ = false, hasWorked_ = false;
     std::optional<client::AuthProblem> authProblem_;
