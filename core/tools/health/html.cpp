@@ -256,7 +256,9 @@ class HtmlReportWriter {
 
     void writeEvents() {
         add("<h2>", text(Core::tr("Events")), "</h2>\n<table>\n");
-        for (const Event& event : input_.events)
+        std::vector<Event> events = input_.events;
+        sortLatestFirst(events);
+        for (const Event& event : events)
             add("<tr><td class='quiet'>", localTime(event.time), "</td><td><b class='", name(event.severity),
                 "'>", text(htmlSeverityWord(event.severity)), "</b></td><td class='wide'>", text(event.text),
                 "</td></tr>\n");

@@ -68,6 +68,10 @@ Sentence Timing::text() const {
                       : Core::tr("Opening a session has not completed after %1.", time);
 }
 
+void sortLatestFirst(std::vector<Event>& events) {
+    std::ranges::stable_sort(events, std::greater(), [](const Event& each) { return each.time.ms; });
+}
+
 Sentence Report::headline() const {
     return rules::followedBy(Core::tr("%1.", quorum.summary), timing ? timing->text() : Sentence());
 }

@@ -123,6 +123,9 @@ struct Event {
     Sentence text;
 };
 
+// Orders events by time, the latest first. An event can be recorded long after its time.
+void sortLatestFirst(std::vector<Event>& events);
+
 // Information that the servers do not provide, and how to enable it.
 struct Gap {
     Sentence missing;    // A whole sentence that names the members and what is missing.
@@ -169,7 +172,7 @@ struct Report {
     Quorum quorum;
     std::optional<Timing> timing;  // The longest of the members' timings, if there is one.
     std::vector<Finding> findings; // The most severe finding is first.
-    std::vector<Event> events;     // The events since the previous report, oldest first.
+    std::vector<Event> events;     // The events recorded since the previous report, in that order.
     std::vector<Gap> gaps;
     std::vector<Verdict::Omission> unchecked; // What the monitor itself has left out, such as in its survey.
     std::optional<std::uint16_t> adminPort;   // The AdminServer port in use, which a pod may have declared.

@@ -2,9 +2,9 @@
 
 #include "health/rules.h"
 #include "health/rules_wording.h"
+#include "health/session_events.h"
 
 #include <algorithm>
-#include <set>
 #include <tuple>
 #include <utility>
 
@@ -49,7 +49,8 @@ class SuspendedTime {
 
 class Tracker::Impl {
   public:
-    Impl(Duration interval, std::int64_t packetLimit) : situation(interval, packetLimit) {
+    Impl(Duration interval, std::int64_t packetLimit)
+        : situation(interval, packetLimit), sessionEvents_(interval) {
         for (const rules::Rule& rule : rules::table())
             alarms_.emplace_back(rule);
         situation.countVotes();
@@ -277,32 +278,20 @@ class Tracker::Impl {
         if (reference.metric("watch_count")) situation.watches.add(reading.at, watches);
     }
 
-    // Short sessions end all the time in some ensembles, so there is at most one event in twelve polls.
     void noteEndedSessions(const std::vector<SessionInfo>& sessions) {
-        constexpr std::size_t kHostsKept = 1000;
-        for (const SessionInfo& session : sessions) {
-            if (session.isMonitor) continue;
-            ++endedSessions_;
-            if (endedHosts_.size() < kHostsKept) endedHosts_.insert(session.host);
-        }
-        if (endedSessions_ == 0 || endedNotedAt_ > situation.ago(12)) return;
-        const Sentence hosts = rules::listText({endedHosts_.begin(), endedHosts_.end()});
-        record({situation.time, Event::Kind::SessionsEnded, Severity::Info,
-                Core::tr("%1 {session|sessions} ended (%2)", rules::grouped(endedSessions_), hosts)});
-        endedNotedAt_ = situation.now;
-        endedSessions_ = 0;
-        endedHosts_.clear();
+        for (const SessionInfo& session : sessions)
+            if (!session.isMonitor) sessionEvents_.add(session, situation.now);
+        for (Event& event : sessionEvents_.take(situation.now))
+            record(std::move(event));
     }
 
+    SessionEvents sessionEvents_;
     std::vector<rules::Alarm> alarms_;
     std::vector<Event> events_;
     bool started_ = false;
     std::optional<Instant> surveyedAt_;
     std::optional<std::int64_t> epoch_; // The current epoch, and its leader if that is known.
     std::optional<MemberInfo> leader_;
-    double endedSessions_ = 0; // The ended sessions that have no event yet, and their addresses.
-    std::set<std::string> endedHosts_;
-    std::optional<Instant> endedNotedAt_;
 };
 
 Tracker::Tracker(Duration interval, std::int64_t packetLimit)

@@ -61,7 +61,10 @@ EventsTable::EventsTable(QWidget* parent)
 }
 
 void EventsTable::setEvents(std::vector<zk::health::Event> events) {
-    // New events arrive at the top and old ones leave at the bottom, so the rows between them are reused.
+    zk::health::sortLatestFirst(events);
+
+    // Most new events arrive at the top and old ones leave at the bottom, so the rows between them are
+    // reused.
     const auto same = [](const zk::health::Event& one, const zk::health::Event& other) {
         return one.time.ms == other.time.ms && one.text == other.text;
     };

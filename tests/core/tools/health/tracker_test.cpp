@@ -170,7 +170,49 @@ TEST(Tracker, EndedSessionsAreSummarised) {
     model.servers[0].connections.clear();
     model.poll(20);
     EXPECT_EQ(model.eventTexts(Event::Kind::SessionsEnded),
-              EventTexts{"3 sessions ended (10.2.0.17, 10.2.0.18)"});
+              EventTexts{"3 sessions have ended, and were last seen at this time (10.2.0.17, 10.2.0.18)"});
+}
+
+TEST(Tracker, EachBurstOfEndedSessionsIsOneEventWithTheTimeAtWhichTheyWereLastSeen) {
+    for (const unsigned seed : test::SeedRange(100)) {
+        std::mt19937 random(seed);
+        ModelledEnsemble model;
+        std::vector<std::pair<std::int64_t, int>> expected, reported; // The times and the counts.
+        for (int burst = 0; burst < 5; ++burst) {
+            const int count = 1 + static_cast<int>(random() % 40);
+            for (int made = 0; made < count; ++made)
+                model.connect(random() % 3, "10.2.0.17", "PING", 1);
+            model.poll(3 + static_cast<int>(random() % 15));
+            expected.emplace_back(model.wallTime().ms, count);
+
+            // All but one of the sessions may last for one more poll.
+            const auto first = std::ranges::find_if(
+                model.servers, [](const auto& each) { return !each.connections.empty(); });
+            first->connections.pop_back();
+            model.poll(static_cast<int>(random() % 2));
+            for (ModelledEnsemble::Server& server : model.servers)
+                server.connections.clear();
+        }
+
+        model.poll(20);
+        for (const Event& event : model.events)
+            if (event.kind == Event::Kind::SessionsEnded)
+                reported.emplace_back(event.time.ms, std::stoi(event.text.english()));
+        EXPECT_EQ(reported, expected);
+    }
+}
+
+TEST(Tracker, SessionsThatKeepEndingHaveFewEvents) {
+    ModelledEnsemble model;
+    model.eachRound = [&model] {
+        model.servers[0].connections.clear();
+        model.connect(0, "10.2.0.17", "PING", 1);
+    };
+    model.poll(60);
+    EXPECT_EQ(
+        model.eventTexts(Event::Kind::SessionsEnded),
+        EventTexts(
+            4, "13 sessions have ended, and were last seen between this time and 60 s later (10.2.0.17)"));
 }
 
 TEST(Tracker, EventsAreBounded) {
