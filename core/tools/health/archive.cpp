@@ -1,6 +1,7 @@
 #include "health/archive.h"
 
 #include "health/archive_tables.h"
+#include "health/rules_wording.h"
 
 #include <algorithm>
 #include <cmath>
@@ -134,6 +135,10 @@ Result<void> Archive::open(const std::string& file) {
                                            file)};
 
     database_ = std::move(database);
+    // If the samples cannot be read, the next query or write reports that.
+    if (now_.ms == 0)
+        (void)database_->transaction(SqlDatabase::Access::Read,
+                                     [this] { earlierZxids_ = tables::readLatestZxids(*database_); });
     return {};
 }
 
@@ -165,6 +170,7 @@ Result<void> Archive::record(const Report& report) {
     }
 
     unwritten_->events.insert(unwritten_->events.end(), report.events.begin(), report.events.end());
+    recordDataLoss(report);
     recordSessions(report.sessions);
 
     if (unwritten_->size() < limits_.unwritten) return {};
@@ -181,6 +187,27 @@ Result<void> Archive::record(const Report& report) {
         sessions_.reset(); // The next report then counts as changed in every session.
     }
     return flushed;
+}
+
+// The rule zxid-decreased compares only the polls of one monitor, so it misses a loss between two of them.
+void Archive::recordDataLoss(const Report& report) {
+    const auto leader = std::ranges::find_if(report.members, [](const Member& each) {
+        return (each.state == State::Leading || each.state == State::Standalone) && each.zxid && !each.shared;
+    });
+    if (leader == report.members.end()) return;
+
+    const auto stored = std::exchange(earlierZxids_, {});
+    const auto earlier = stored.find(client::toString(leader->address));
+    if (earlier == stored.end() || !leader->dialect().reportedZxidOnlyRises) return;
+
+    // Another console may have stored a later poll.
+    const bool isOlder = earlier->second.time.ms < periodStart(leader->polled, tables::kTiers[0].step).ms;
+    const Zxid before = earlier->second.zxid.value(), current = leader->zxid.value();
+    if (isOlder && current < before && mustHaveZxid(leader->state, before))
+        unwritten_->events.push_back({now_, Event::Kind::FindingRaised, Severity::Critical,
+                                      Core::tr("Data has probably been lost: the zxid of server %1 decreased "
+                                               "from %2 to %3 while it was not monitored",
+                                               rules::shortName(*leader), hex(before), hex(current))});
 }
 
 // Both lists are sorted by id, so one pass finds the differences.

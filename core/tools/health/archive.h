@@ -54,7 +54,7 @@ class Archive {
 
     // Collects the report's metrics, events and changed sessions in memory. If too many changes are unwritten
     // and flush() fails, they are replaced by an event that states the missing period, and the error is
-    // returned.
+    // returned. The first leader gets an event if its zxid is lower than the last one stored for its address.
     Result<void> record(const Report& report);
     // Writes the collected changes in one transaction, and occasionally deletes expired data. After an error,
     // the changes remain collected.
@@ -74,6 +74,7 @@ class Archive {
 
   private:
     struct Unwritten;
+    void recordDataLoss(const Report& report);
     void recordSessions(const SessionList& list);
     void prune();
 
@@ -83,6 +84,8 @@ class Archive {
     SessionList sessions_;    // The previous report's list, which the next one is compared with.
     std::int64_t writer_ = 0; // A random number that identifies this archive's events in a shared file.
     WallTime now_;            // The time of the latest report.
+    // The zxids that were stored before the first report, until a leader has been compared with them.
+    std::map<std::string, HistoryPoint> earlierZxids_;
     std::optional<WallTime> pruned_;
     std::size_t writtenSincePruning_ = 0;
 };

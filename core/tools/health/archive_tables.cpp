@@ -146,6 +146,22 @@ void readSamples(SqlDatabase& database, const Tier& tier, MetricHistory& history
     });
 }
 
+std::map<std::string, HistoryPoint> readLatestZxids(SqlDatabase& database) {
+    // SQLite takes the other columns from the row that has the maximum.
+    SqlStatement row(database, "SELECT host, port, max(time), zxid FROM samples"
+                               " WHERE step = ? AND zxid IS NOT NULL GROUP BY host, port");
+    row.with(kTiers[0].step.count());
+
+    std::map<std::string, HistoryPoint> points;
+    while (row.next()) {
+        HistoryPoint& point =
+            points[client::toString({row.text(0), static_cast<std::uint16_t>(row.integer(1))})];
+        point.time = {row.integer(2)};
+        point.zxid = Zxid(row.integer(3));
+    }
+    return points;
+}
+
 void writeEvents(SqlDatabase& database, const std::vector<Event>& events, std::int64_t writer) {
     if (events.empty()) return;
     SqlStatement insert(database, "INSERT INTO events (time, kind, severity, text, writer)"

@@ -31,6 +31,9 @@ void writeSamples(SqlDatabase& database, const SampleRows& rows);
 // Reads the members of `history` from a tier. Its span and its step, a multiple of the tier's, must be set.
 void readSamples(SqlDatabase& database, const Tier& tier, MetricHistory& history);
 
+// Returns the latest point with a zxid for each member in the finest tier. The key is the member's address.
+std::map<std::string, HistoryPoint> readLatestZxids(SqlDatabase& database);
+
 // Skips an event if another writer has stored the same one at about the same time.
 void writeEvents(SqlDatabase& database, const std::vector<Event>& events, std::int64_t writer);
 std::vector<Event> readEvents(SqlDatabase& database, WallTime from, std::size_t limit);

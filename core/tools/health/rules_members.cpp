@@ -90,15 +90,13 @@ bool keptItsLeader(const MemberTrend& trend) {
 }
 
 // Returns the highest zxid that the member reported before its latest poll, if that is higher than the latest
-// one. A leader starts its epoch with a zxid that no transaction has, so a standalone server need not have
-// it.
+// one.
 std::optional<Zxid> lostZxid(const MemberTrend& trend) {
     const Reading& latest = trend.before(0);
     std::optional<Zxid> highest = latest.zxid;
     for (const Reading& each : trend.readings) {
         if (!each.zxid || each.at >= latest.at) continue;
-        if (each.zxid->counter() > 0 || trend.member.state == State::Leading)
-            highest = std::max(highest, each.zxid);
+        if (mustHaveZxid(trend.member.state, *each.zxid)) highest = std::max(highest, each.zxid);
     }
     return latest.zxid && highest > latest.zxid ? highest : std::nullopt;
 }

@@ -34,6 +34,11 @@ enum class State {
 constexpr bool isServing(State state) {
     return state >= State::Leading;
 }
+// Returns true if a leader or standalone server must still have a zxid that it has reported. A leader starts
+// its epoch with a zxid that no transaction has, so a standalone server need not have that one.
+inline bool mustHaveZxid(State state, Zxid reported) {
+    return reported.counter() > 0 || state == State::Leading;
+}
 // Returns the state's name as JSON and CSV output have it: "UNKNOWN", "DOWN", "NOT_RESPONDING",
 // "NOT_SERVING", "LEADING", "FOLLOWING", "OBSERVING" or "STANDALONE".
 constexpr std::string_view name(State state) {

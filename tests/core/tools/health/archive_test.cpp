@@ -2,6 +2,7 @@
 
 #include "health/archive_sql.h"
 #include "tests/core/tools/health/history_reports.h"
+#include "tests/seeds.h"
 
 #include <gtest/gtest.h>
 
@@ -311,6 +312,32 @@ TEST_F(ArchiveFile, OnlyItsOwnerCanReadIt) {
     EXPECT_EQ(std::filesystem::status(folder).permissions(), perms::owner_all);
 }
 #endif
+
+TEST_F(ArchiveFile, ALowerZxidAfterReopeningIsOneEvent) {
+    std::int64_t seconds = 0;
+    std::optional<Zxid> previous;
+    std::size_t losses = 0;
+    for (const unsigned seed : test::SeedRange(40)) {
+        std::mt19937 random(seed);
+        const Zxid zxid(1 + static_cast<std::int64_t>(random() % 3),
+                        1 + static_cast<std::uint32_t>(random() % 3));
+        if (std::exchange(previous, zxid) > zxid) ++losses;
+        seconds += static_cast<std::int64_t>(random() % 600);
+
+        open();
+        // The members may be followers at first, and their polls may be written before there is a leader.
+        for (const bool hasLeader : {random() % 2 == 0, true, true}) {
+            Report report = reportAt(seconds += 5);
+            report.members[0].state = State::Following;
+            if (hasLeader) report.members[random() % 3].state = State::Leading;
+            for (Member& member : report.members)
+                setZxid(member, zxid);
+            record(report);
+            flush();
+        }
+        EXPECT_EQ(archive->events({}, 100).value().size(), losses);
+    }
+}
 
 } // namespace
 } // namespace zk::health::invented
