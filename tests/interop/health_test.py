@@ -315,6 +315,25 @@ class WithheldServers(unittest.TestCase):
             self.assertEqual((ran.returncode, "No write was timed" in ran.stdout), (0, setting == "true"), ran.stdout)
             self.doCleanups()
 
+    def test_only_the_connections_of_clients_are_counted(self):
+        for kind, words in (("apache", ""), ("vivarium", peers.WORDS)):
+            ensemble = self.whitelisted([kind] * 3, words)
+            expected = {server.address: 0 for server in ensemble.servers}
+            for seed in seed_range(4):
+                generator = random.Random(seed)
+                # The second name of a server is not listed, but the main session may use it.
+                addresses = [*expected, f"localhost:{generator.choice(ensemble.servers).client_port}"]
+                ran = health(",".join(addresses), "--json", "--timeout", "30")
+                self.assertEqual({member["address"].replace("localhost", "127.0.0.1"): member["connections"]
+                                  for member in json.loads(ran.stdout)["members"]}, expected, f"{kind}, seed {seed}")
+
+                address = generator.choice(list(expected))
+                client = KazooClient(address, timeout=30)
+                client.start(timeout=60)
+                self.addCleanup(client.stop)
+                expected[address] += 1
+            self.doCleanups()
+
     def test_the_default_whitelist_is_enough_if_all_servers_are_named(self):
         for count in (1, 3):
             ensemble = self.whitelisted(["apache"] * count, "")

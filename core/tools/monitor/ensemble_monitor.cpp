@@ -323,6 +323,7 @@ void EnsembleMonitor::polled(const client::Address& address, bool full, health::
     Target& source = targets_.at(name);
     source.polled = true;
     source.zxid = sample.zxid;
+    sample.ownConnections = ownConnectionsTo(address, sample.at);
     if (full) completeFromSession(source, sample);
     const bool changed = full && std::exchange(source.state, sample.state) != sample.state;
     const bool confirmsProbe = !isPolling() && !source.isMember && sample.zxid;
@@ -368,6 +369,21 @@ void EnsembleMonitor::completeFromSession(Target& member, health::Sample& sample
     const bool needsNewId = info != reported_.end() && info->outsider && found->second.hasReconnected();
     const bool hasRestarted = !serves || member.packets < packets;
     if (needsNewId || (hasRestarted && found->second.hasFailedAuthentication())) memberSessions_.erase(found);
+}
+
+std::size_t EnsembleMonitor::ownConnectionsTo(const client::Address& member, Instant time) const {
+    const auto own = memberSessions_.find(client::toString(member));
+    const std::size_t count = own != memberSessions_.end() && own->second.connectedSince(time) ? 1 : 0;
+    const auto dialled = session_ ? session_->connectedSince(time) : std::nullopt;
+    if (!dialled) return count;
+
+    // The main session may reach a member under another name, or through a load balancer.
+    const auto& members = plan_.membership.members;
+    auto reached = std::ranges::find(members, *dialled, &health::MemberInfo::address);
+    if (reached == members.end() && session_->serverId())
+        reached = std::ranges::find(members, session_->serverId(), &health::MemberInfo::id);
+    if (reached == members.end() && members.size() == 1) reached = members.begin();
+    return reached != members.end() && reached->address == member ? count + 1 : count;
 }
 
 bool EnsembleMonitor::awaitsMember() const {

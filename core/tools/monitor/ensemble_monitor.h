@@ -58,6 +58,7 @@ class EnsembleMonitor {
     void poll(Target& target);
     void polled(const client::Address& address, bool full, health::Sample sample, const std::string& ip);
     void completeFromSession(Target& member, health::Sample& sample);
+    std::size_t ownConnectionsTo(const client::Address& member, Instant time) const;
     bool awaitsMember() const;
     bool isLoginRejected() const;
     Sentence loginProblem() const;

@@ -84,6 +84,7 @@ void OwnSession::close() {
     watching_ = false;
     surveyState_ = SurveyState::Idle;
     server_.reset();
+    serverId_.reset();
     syncSentAt_.reset();
     closing_.close(std::move(transport_), access_.handshakeWait);
 }
@@ -101,6 +102,7 @@ void OwnSession::statusChanged(const client::Status& status) {
 
     if (surveyState_ == SurveyState::Running) surveyState_ = SurveyState::Interrupted;
     serverList_.clear();
+    serverId_.reset();
     creator_ = {}; // Behind a load balancer, the same address may lead to another server next time.
     if (status.state == client::SessionState::Connecting) {
         if (status.failedAttempts < (member_ ? 1 : access_.connection().connect.servers.size())) return;
@@ -164,11 +166,10 @@ void OwnSession::configurationRead(const Result<client::Data>& data, const jute:
         serverList_["serverId"] = std::to_string(serverId);
     }
 
-    const auto creator =
-        dialect.sessionIdNamesServer && *server_ == creator_ ? std::optional(serverId) : std::nullopt;
+    serverId_ = dialect.sessionIdNamesServer && *server_ == creator_ ? std::optional(serverId) : std::nullopt;
     const client::Address source = *server_;
     const auto notify = events_.connected;
-    notify(health::configuredServers(lines), source, creator);
+    notify(health::configuredServers(lines), source, serverId_);
 }
 
 void OwnSession::sync() {
@@ -188,6 +189,12 @@ std::optional<health::Timing> OwnSession::waitingRequest() const {
     const auto& handshake = transport_->handshake();
     if (!handshake || handshake->receivedAt) return std::nullopt;
     return health::Timing{OpenSession, handshake->server, net::now() - handshake->sentAt, false};
+}
+
+std::optional<client::Address> OwnSession::connectedSince(Instant time) const {
+    if (!transport_) return std::nullopt;
+    const auto& handshake = transport_->handshake();
+    return handshake && handshake->sentAt <= time ? std::optional(handshake->server) : std::nullopt;
 }
 
 void OwnSession::survey(const std::vector<std::string>& paths) {
