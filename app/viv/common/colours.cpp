@@ -19,10 +19,10 @@ Colours Colours::ofStandardOutput() {
 std::string Colours::painted(const std::string& word) const {
     constexpr int kRed = 31, kGreen = 32, kYellow = 33, kBlue = 94, kPurple = 35, kGrey = 90;
     static const std::map<std::string, int> kCodes{
-        {"LEADING", kGreen},  {"STANDALONE", kGreen},   {"FOLLOWING", kBlue}, {"OBSERVING", kPurple},
-        {"LOOKING", kYellow}, {"STOPPED", kGrey},       {"PAUSED", kGrey},    {"CRASHED", kRed},
-        {"DOWN", kRed},       {"NOT_RESPONDING", kRed}, {"NO_ACCESS", kRed},  {"WARNING", kYellow},
-        {"CRITICAL", kRed}};
+        {"LEADING", kGreen},  {"STANDALONE", kGreen},   {"FOLLOWING", kBlue},     {"OBSERVING", kPurple},
+        {"LOOKING", kYellow}, {"NOT_SERVING", kYellow}, {"STOPPED", kGrey},       {"PAUSED", kGrey},
+        {"CRASHED", kRed},    {"DOWN", kRed},           {"NOT_RESPONDING", kRed}, {"NO_ACCESS", kRed},
+        {"WARNING", kYellow}, {"CRITICAL", kRed}};
 
     const auto code = kCodes.find(uppered(trimmed(word)));
     if (!areEnabled_ || code == kCodes.end()) return word;
