@@ -267,9 +267,9 @@ shell::Outcome ShellSession::run(const shell::Command& command, bool interactive
 
     // Even if the command has finished, a script must not continue.
     if (InterruptScope::requested()) done.status = kStatusInterrupted;
-    if (done.status != kStatusFailed || done.reportsWrites || connect_.chroot.empty() ||
-        !lacksItsChroot())
-        return done;
+
+    const bool mayNeedChroot = !connect_.chroot.empty() && !done.reportsWrites && verb != shell::Verb::Import;
+    if (done.status != kStatusFailed || !mayNeedChroot || !lacksItsChroot()) return done;
     return shell::noChroot(connect_, json);
 }
 

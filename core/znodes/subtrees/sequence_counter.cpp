@@ -7,24 +7,47 @@
 
 #include <algorithm>
 #include <limits>
+#include <memory>
 
 namespace zk::subtrees {
 namespace {
 
-std::vector<client::Op> counterSteps(std::string_view parent, std::int64_t steps) {
-    constexpr std::size_t kMultiBytes = 100'000, kBytesPerStep = 100; // Far below the default jute.maxbuffer.
-    const std::string child = tree::join(parent, "vivarium-counter");
-    const auto most = static_cast<std::int64_t>(1 + kMultiBytes / (2 * child.size() + kBytesPerStep));
-    std::vector<client::Op> ops;
-    for (std::int64_t step = 0; step < std::min(steps, most); ++step) {
-        ops.emplace_back(client::CreateOp{child, std::string(), jute::openAcl()});
-        ops.emplace_back(client::DeleteOp{child});
-    }
-    return ops;
+using StepOutcomes = Result<std::vector<client::OpOutcome>>;
+
+bool isFailedStep(const client::OpOutcome& outcome) {
+    return outcome.err != jute::ErrorCode::Ok;
 }
 
-// `previous` is the counter before the last multi. `cause` is reported if that multi has not advanced it.
-// `losses` counts the multi requests that have lost their responses.
+// Sends at most `steps` steps, as a pipeline of small multi requests. Apache keeps its last 500 transactions
+// in memory, at about 900 bytes per step, so large ones would exhaust a small heap. `done` receives the first
+// outcome with an error, or the last outcome.
+void sendCounterSteps(client::Client& client, std::string_view parent, std::int64_t steps,
+                      const client::Callback<std::vector<client::OpOutcome>>& done) {
+    constexpr std::size_t kMultiBytes = 5000, kBytesPerStep = 100;
+    constexpr std::int64_t kMultisInFlight = 32;
+    const std::string child = tree::join(parent, "vivarium-counter");
+    const auto perMulti = static_cast<std::int64_t>(1 + kMultiBytes / (2 * child.size() + kBytesPerStep));
+    const std::int64_t multis = std::min(kMultisInFlight, (steps + perMulti - 1) / perMulti);
+
+    const auto pending = std::make_shared<std::int64_t>(multis);
+    const auto failure = std::make_shared<std::optional<StepOutcomes>>();
+    for (std::int64_t multi = 0; multi < multis; ++multi) {
+        std::vector<client::Op> ops;
+        for (std::int64_t step = 0; step < std::min(perMulti, steps - multi * perMulti); ++step) {
+            ops.emplace_back(client::CreateOp{child, std::string(), jute::openAcl()});
+            ops.emplace_back(client::DeleteOp{child});
+        }
+
+        client.multi(std::move(ops), [pending, failure, done](const StepOutcomes& outcomes) {
+            const bool hasFailed = !outcomes || std::ranges::any_of(*outcomes, isFailedStep);
+            if (hasFailed && !*failure) *failure = outcomes;
+            if (--*pending == 0) done(failure->value_or(outcomes));
+        });
+    }
+}
+
+// `previous` is the counter before the last steps. `cause` is reported if those have not advanced it.
+// `losses` counts the consecutive attempts that have lost a response.
 void advanceFrom(client::Client& client, const std::string& parent, std::int64_t target,
                  std::int64_t previous, const Error& cause, int losses, const OnCounterProgress& progressed,
                  const client::Callback<void>& done) {
@@ -36,15 +59,14 @@ void advanceFrom(client::Client& client, const std::string& parent, std::int64_t
         if (steps <= 0) return done({});
         if (counter == previous) return done(cause);
 
-        client.multi(counterSteps(parent, steps), [=, &client](const auto& outcomes) {
+        sendCounterSteps(client, parent, steps, [=, &client](const auto& outcomes) {
             if (!outcomes && writes::isInDoubt(outcomes.error()) && losses < scheduling::kLossRetries) {
                 client.sync(parent, [](const auto&) {}); // The new server may lag behind the leader.
                 return advanceFrom(client, parent, target, -1, {}, losses + 1, progressed, done);
             }
             if (!outcomes) return done(outcomes.error());
 
-            const auto failed = std::ranges::find_if(
-                *outcomes, [](const client::OpOutcome& each) { return each.err != jute::ErrorCode::Ok; });
+            const auto failed = std::ranges::find_if(*outcomes, isFailedStep);
             const auto code = failed == outcomes->end() ? jute::ErrorCode::Unimplemented : failed->err;
             advanceFrom(client, parent, target, counter, {client::toErrorCode(code), {}}, 0, progressed,
                         done);

@@ -136,6 +136,16 @@ TEST_F(ShellWrites, ExportsKeepSequenceCounters) {
     run("import --no-counters @/old /accepted");
 }
 
+// Apache keeps its last 500 transactions in memory, however large they are.
+TEST_F(ShellWrites, ACounterAdvancesInSmallTransactions) {
+    writeFile("queue", "vivarium-branch 3\n/queue\n  counter 5001\n");
+    run("import @/queue");
+
+    const auto created = find("/queue")->stat();
+    EXPECT_GE(created.pzxid.value - created.czxid.value, 100U);
+    EXPECT_TRUE(mentions(run("create -s /queue/job-"), "job-0000005001"));
+}
+
 TEST_F(ShellWrites, DiffReportsALowerCounterIfTheZnodeMayNumberItsChildren) {
     writeFile("source", "vivarium-branch 3\n/a\n  counter 9\n/a/ids\n  counter 5\n"
                         "/a/queue\n  counter 8\n/a/queue/job-0000000007\n");
