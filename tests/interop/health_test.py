@@ -15,6 +15,7 @@ import unittest.mock
 import urllib.request
 
 from kazoo.client import KazooClient
+from kazoo.security import make_digest_acl
 
 import certificates
 import peers
@@ -332,6 +333,22 @@ class WithheldServers(unittest.TestCase):
                 client.start(timeout=60)
                 self.addCleanup(client.stop)
                 expected[address] += 1
+            self.doCleanups()
+
+    def test_a_hidden_or_missing_tree_is_not_called_healthy(self):
+        for kind in ("apache", "vivarium"):
+            address = self.whitelisted([kind], peers.WORDS).servers[0].address
+            client = KazooClient(address, timeout=30, auth_data=[("digest", "ops:right")])
+            client.start(timeout=60)
+            self.addCleanup(client.stop)
+            for path in ("/app", "/app/config"):
+                client.create(path, acl=[make_digest_acl("ops", "right", all=True)])
+
+            for chroot, password, status in (("", "right", 0), ("/app", "right", 0), ("", "wrong", 5), ("/app", "wrong", 5),
+                                             ("/ap", "right", 5)):
+                ran = health(address + chroot, "--auth", "digest:ops:" + password, "--timeout", "30")
+                self.assertEqual(ran.returncode, status, f"{kind} {chroot} {password}: {ran.stdout}")
+            self.assertEqual(health(address, "--no-survey", "--timeout", "30").returncode, 0)
             self.doCleanups()
 
     def test_the_default_whitelist_is_enough_if_all_servers_are_named(self):

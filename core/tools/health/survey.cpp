@@ -100,6 +100,7 @@ class Survey::Run : public std::enable_shared_from_this<Run> {
         client_.exists(absolute(memory, path), nullptr,
                        [self = shared_from_this(), path, cost](Result<std::optional<jute::Stat>> stat) {
                            if (stat && *stat) self->measure(path, **stat, cost);
+                           if (stat && !*stat && path == "/") self->coverage_.lacksRoot = true;
                            if (!stat) ++self->coverage_.unlisted;
                            self->received(stat || concernsOneZnode(stat.error()));
                        });

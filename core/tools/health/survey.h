@@ -21,6 +21,7 @@ struct SurveyCoverage {
     std::size_t measured = 0; // The znodes that it visited.
     std::size_t unlisted = 0; // The znodes whose children it could not list, usually because of their ACLs.
     bool isSample = false;    // True if it stopped at one of its limits.
+    bool lacksRoot = false;   // True if the chroot does not exist.
 };
 
 class Survey {

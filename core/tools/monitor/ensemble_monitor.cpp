@@ -523,7 +523,21 @@ void EnsembleMonitor::describeSurvey(health::Report& report) const {
     if (coverage.isSample)
         omit("znode-limit",
              Core::tr("Sizes were checked in a sample of %1 {znode|znodes}.", coverage.measured));
-    if (coverage.unlisted > 0)
+
+    // A wrong chroot or password hides the tree, which must not look like a tree without problems.
+    const bool isMostlyHidden = coverage.unlisted > 0 && coverage.measured <= coverage.unlisted + 1;
+    if (coverage.lacksRoot)
+        report.unchecked.push_back({"no-chroot",
+                                    Core::tr("No sizes were checked, because the chroot does not exist."),
+                                    Core::tr("Correct the chroot.")});
+    else if (isMostlyHidden)
+        report.unchecked.push_back(
+            {"protected",
+             Core::tr(
+                 "Sizes were checked in only %1 {znode|znodes}, and not in %2 protected {subtree|subtrees}.",
+                 coverage.measured, coverage.unlisted),
+             Core::tr("Check the credentials. To check only the servers, run viv health with --no-survey.")});
+    else if (coverage.unlisted > 0)
         omit("protected",
              Core::tr("Sizes were not checked in %1 protected {subtree|subtrees}.", coverage.unlisted));
 }
