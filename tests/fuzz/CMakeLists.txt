@@ -6,7 +6,7 @@ set(sources targets.cpp record_targets.cpp election_targets.cpp storage_targets.
     ${PROJECT_SOURCE_DIR}/core/runtime/net/jks.cpp ${PROJECT_SOURCE_DIR}/core/runtime/host/peer_sasl.cpp # They need nothing else from their modules.
     # The decoders of the control port: without Asio, which they do not need.
     ${PROJECT_SOURCE_DIR}/core/runtime/control/fault_records.cpp
-    ${PROJECT_SOURCE_DIR}/core/runtime/control/control_records.cpp ${PROJECT_SOURCE_DIR}/core/runtime/control/control_events.cpp)
+    ${PROJECT_SOURCE_DIR}/core/runtime/control/control_records.cpp)
 # The log reader and the filter parser of inspect, without the modules that the rest of it needs.
 foreach(file directory filter log_indexer moment operations time_text timeline txn_decoder txn_index)
   list(APPEND sources ${PROJECT_SOURCE_DIR}/core/tools/inspect/${file}.cpp)

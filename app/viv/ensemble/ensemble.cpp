@@ -46,7 +46,7 @@ int printLabs(const EnsembleArguments& arguments) {
 
 int down(const EnsembleArguments& arguments) {
     const std::string& directory = arguments.lab.directory;
-    const auto attached = local::attachLab(directory);
+    const auto attached = local::attachLab(directory, local::AttachPurpose::ShutDown);
     const auto stopped =
         attached ? local::shutDownLab(**attached, directory, kDownTimeout) : attached.error();
     if (stopped) {
@@ -131,7 +131,9 @@ changeLab(const EnsembleArguments& arguments,
           const std::function<void(ensemble::Ensemble&, std::function<void(Sentence)>)>& change) {
     ensemble::LabOptions lab = arguments.lab;
     lab.mustExist = true;
-    lab.attachOnly = local::attachLab(lab.directory).has_value(); // The lab may be in memory.
+    const auto running = local::attachLab(lab.directory);
+    if (!running && local::isOtherVersion(running.error())) return running.error();
+    lab.attachOnly = running.has_value(); // The lab may be in memory.
     if (!lab.attachOnly && !local::hasLabFiles(lab.directory)) return local::notRunningError(lab.directory);
     printConfigWarnings(lab.directory);
     const auto opened = local::openLab(lab);

@@ -21,7 +21,10 @@ Result<ensemble::EnsembleView> readClientView(const std::string& wanted) {
     options.directory = wanted;
     options.attachOnly = true;
     const auto opened = local::openLab(options);
-    if (!opened) return local::hasLabFiles(wanted) ? opened.error() : local::notRunningError(wanted);
+    if (!opened) {
+        const bool exists = local::hasLabFiles(wanted) || local::isOtherVersion(opened.error());
+        return exists ? opened.error() : local::notRunningError(wanted);
+    }
     return opened->ensemble->view();
 }
 

@@ -43,7 +43,9 @@ Result<SelectedLab> selectLab(const EnsembleArguments& arguments) {
     selected.isSaved = !arguments.name.empty() || arguments.lab.directory.empty();
     const std::string name = selected.isSaved ? pathOf(*directory).filename().string() : *directory;
     selected.files = saved.look(name, *directory);
-    if (const auto attached = local::attachLab(*directory)) selected.running = *attached;
+    const auto attached = local::attachLab(*directory);
+    if (!attached && local::isOtherVersion(attached.error())) return attached.error();
+    if (attached) selected.running = *attached;
 
     std::error_code ignored;
     const bool isDamaged =

@@ -120,6 +120,7 @@ std::shared_ptr<control::AttachedEnsemble> joinRunningLab(const EnsembleArgument
         const auto pass = lab::readPass(*storage::systemDisk(), *directory);
         if (!pass || pass->pid != *owner) continue;
         const auto running = local::attachLab(*directory);
+        if (!running && local::isOtherVersion(running.error())) break;
         if (running && local::joinLab(**running, *directory)) return *running;
     }
     return nullptr;

@@ -31,7 +31,7 @@ std::string stateCell(const ensemble::EnsembleView& view) {
 
 std::vector<std::string> labRow(ensemble::SavedLab lab) {
     std::string state = lab.process == 0 ? "stopped" : "not responding";
-    if (lab.process != 0)
+    if (lab.process != 0) {
         if (const auto running = local::attachLab(lab.directory)) {
             const ensemble::EnsembleView view = (*running)->view();
             state = stateCell(view);
@@ -42,7 +42,10 @@ std::vector<std::string> labRow(ensemble::SavedLab lab) {
                 lab.clientPorts.push_back(server.clientPort);
             lab.tls = view.clientTls.has_value();
             lab.sasl = view.clientSasl.has_value();
+        } else if (local::isOtherVersion(running.error())) {
+            state = "different version";
         }
+    }
 
     std::vector<std::string> row{withoutControls(titleOfLab(lab)),
                                  state,

@@ -33,7 +33,7 @@ ControlRequest requestOf(ControlOp op, std::int64_t operand = 0, bool flag = fal
 
 class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, private net::StreamUser {
   public:
-    Attached() = default;
+    explicit Attached(std::int32_t version) : version_(version) {}
     ~Attached() override {
         thread_.post([this] {
             again_.cancel();
@@ -62,12 +62,7 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
     }
 
     void act(ensemble::Verb verb, std::int64_t operand, std::function<void(Sentence)> done) override {
-        switch (verb) {
-        case ensemble::Verb::AddServer: return ask(requestOf(ControlOp::AddServer, 0, operand != 0), done);
-        case ensemble::Verb::RemoveServer: return ask(requestOf(ControlOp::RemoveServer, operand), done);
-        case ensemble::Verb::MovePorts: return ask(requestOf(ControlOp::MoveClientPorts, operand), done);
-        default: return ask(requestOf(ControlOp::Act, operand, false, static_cast<std::int32_t>(verb)), done);
-        }
+        ask(requestOf(ControlOp::Act, operand, false, static_cast<std::int32_t>(verb)), done);
     }
     void actOnAll(ensemble::Verb verb, std::function<void(Sentence)> done) override {
         ask(requestOf(ControlOp::ActOnAll, 0, false, static_cast<std::int32_t>(verb)), done);
@@ -80,9 +75,8 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
         ask(requestOf(ControlOp::Configure), done, encodeChange(change));
     }
     void shutDown(std::function<void(Sentence)> done) override { ask(requestOf(ControlOp::ShutDown), done); }
-    bool refusesShutDown() const override { return (features_ & kRefusesShutDown) != 0; }
+    bool refusesShutDown() const override { return refusesShutDown_; }
     void join(std::function<void(Sentence)> done) override {
-        if ((features_ & kSupportsJoin) == 0) return done({});
         ask(requestOf(ControlOp::Join), done);
     }
 
@@ -140,7 +134,7 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
     }
     static Sentence problemOf(const ControlMessage& answer) {
         if (answer.text.empty()) return {};
-        jute::Reader in(answer.body); // empty from an older program
+        jute::Reader in(answer.body);
         Sentence problem;
         jute::read(in, problem);
         return in.ok() && problem ? problem : Sentence::data(answer.text);
@@ -156,11 +150,6 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
     void send(ControlRequest request, Answered answered, std::string rest = {}) {
         thread_.post([this, request, answered = std::move(answered), rest = std::move(rest)]() mutable {
             if (gone_) return answered(refusal(gone()));
-            if (request.op == static_cast<std::int32_t>(ControlOp::Fault) &&
-                (features_ & kSupportsFaults) == 0)
-                return answered(refusal(Core::tr(
-                    "This lab was started by an older version of Vivarium, which cannot list sessions "
-                    "or inject faults. Stop the lab, and start it again with this version.")));
             request.id = ++lastId_;
             waiting_[request.id] = std::move(answered);
             const std::string payload = jute::encode(request) + rest;
@@ -178,7 +167,7 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
                                                 in_.clear();
                                                 out_.clear();
                                                 stream_->start(*this, out_);
-                                                appendFrame(out_, ControlHello{kControlVersion, token_});
+                                                appendFrame(out_, ControlHello{version_, token_});
                                                 stream_->flush();
                                             });
     }
@@ -235,7 +224,7 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
             return;
         case ControlWhat::Report: return faults_.received(message.body);
         case ControlWhat::View:
-            features_ = message.id;
+            refusesShutDown_ = message.id != 0;
             if (auto view = decodeView(message.body)) show(std::move(*view));
             linked();
             return opened({});
@@ -259,7 +248,7 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
         stream_.reset();
         if (first_)
             return opened(
-                Core::tr("the control port rejected the token in ensemble.json and closed the connection"));
+                Core::tr("the control port rejected the token or this version of Vivarium"));
         const bool was = std::exchange(linked_, false);
         if (!was && ++refusals_ >= kRelinkRefusals) return end();
         failAll(cutOff());
@@ -300,7 +289,8 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
     mutable std::mutex mutex_; // of the view
     ensemble::EnsembleView view_;
     ensemble::Observers observers_;
-    std::atomic<std::int64_t> features_ = 0; // The host's bits, such as kSupportsFaults.
+    std::atomic<bool> refusesShutDown_ = false;
+    const std::int32_t version_; // The version of the host.
     // The thread's own:
     std::unique_ptr<net::Dial> dial_;
     std::unique_ptr<net::Stream> stream_;
@@ -327,8 +317,8 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
 } // namespace
 
 Result<std::shared_ptr<AttachedEnsemble>> attach(std::uint16_t controlPort, const std::string& token,
-                                                 Duration patience) {
-    const auto attached = std::make_shared<Attached>();
+                                                 Duration patience, std::int32_t version) {
+    const auto attached = std::make_shared<Attached>(version);
     const auto first = std::make_shared<std::promise<Sentence>>();
     auto opened = first->get_future();
     attached->open(controlPort, token, patience,

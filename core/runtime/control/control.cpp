@@ -200,9 +200,6 @@ void ControlServer::carryOut(std::uint64_t connection, const ControlRequest& req
         const auto [from, to] = unpackLink(request.sid);
         return ensemble_.actOnLink(static_cast<ensemble::LinkVerb>(request.verb), from, to, done);
     }
-    case ControlOp::AddServer: return ensemble_.act(ensemble::Verb::AddServer, request.flag, done);
-    case ControlOp::RemoveServer: return ensemble_.act(ensemble::Verb::RemoveServer, request.sid, done);
-    case ControlOp::MoveClientPorts: return ensemble_.act(ensemble::Verb::MovePorts, request.sid, done);
     case ControlOp::Configure: {
         auto change = decodeChange(rest);
         return change ? ensemble_.configure(std::move(*change), done) : done(change.error().sentence());
@@ -268,8 +265,7 @@ void ControlServer::sendReports(std::uint64_t connection) {
 }
 
 void ControlServer::sendView(Connection& connection, std::string view) {
-    const std::int64_t features = kSupportsFaults | kSupportsJoin | (shutDown_ ? 0 : kRefusesShutDown);
-    say(connection, {static_cast<std::int32_t>(ControlWhat::View), features, {}, std::move(view)});
+    say(connection, {static_cast<std::int32_t>(ControlWhat::View), shutDown_ ? 0 : 1, {}, std::move(view)});
 }
 
 void ControlServer::answer(std::uint64_t connection, std::int64_t id, const Sentence& problem,

@@ -2,17 +2,12 @@
 
 #include "control/fault_records.h"
 #include "control/field_codec.h"
-#include "ensemble/lab_settings.h"
 
-#include <algorithm>
+#include <utility>
 
 namespace zk::control {
 
 namespace {
-
-using ensemble::ServerView;
-
-constexpr std::int32_t kPortsOfServer = 3;
 
 // What a client needs for a secured lab. It is sent only to a program that has shown the token, and the
 // token's file is as private as the password's.
@@ -47,7 +42,7 @@ void takeAccess(ensemble::EnsembleView& view, const AccessRecord& record) {
 }
 
 // Lists the fields of a status in wire order, for a FieldWriter or a FieldReader. The counters are sent with
-// their names, so that any version can read them.
+// their names, so that a new counter does not change the encoding.
 void visitStatus(auto& archive, auto& status, std::map<std::string, std::int64_t>& counters) {
     archive(status.version, status.state, status.serving, status.readOnly, status.sid, status.zxid,
             status.epoch, status.leader, status.uptimeMs, status.avgLatencyMs, status.minLatencyMs,
@@ -63,16 +58,29 @@ void visitStatus(auto& archive, auto& status, std::map<std::string, std::int64_t
                 one.lastLatencyMs, one.minLatencyMs, one.maxLatencyMs, one.avgLatencyMs);
     });
     archive(status.sessionExpiries, status.ephemeralsBySession, status.configuration, status.ensembleText,
-            status.environment);
+            status.environment, status.ttlZnodes);
 }
 
-void visitSetup(auto& archive, auto& setup) {
-    archive(setup.settings, setup.listenAddress, setup.remoteHosts, setup.authenticates);
+// Lists the fields of a view that need no conversion, in wire order.
+void visitView(auto& archive, auto& view) {
+    archive(view.name, view.directory, view.connectString);
+    archive.each(view.servers, [&](auto& one) {
+        archive(one.sid, one.state, one.observer, one.weight, one.group, one.silence, one.inferred, one.serving,
+                one.host, one.clientPort, one.quorumPort, one.electionPort, one.directory, one.epoch, one.zxid,
+                one.problem, one.configVersion, one.isMember, one.pendingKeys, one.warning);
+    });
+
+    auto& setup = view.setup;
+    archive(setup.settings, setup.listenAddress, setup.remoteHosts, setup.authenticates, setup.mixedKeys);
 }
 
-void visitWarnings(auto& archive, auto& view) {
-    archive(view.setup.mixedKeys);
-    archive.each(view.servers, [&](auto& one) { archive(one.pendingKeys, one.warning); });
+// Returns the default value of this alternative of trace::What, or nothing if the index is out of range.
+template <std::size_t Index = 0>
+std::optional<trace::What> eventOfKind(std::size_t kind) {
+    if constexpr (Index == std::variant_size_v<trace::What>)
+        return std::nullopt;
+    else
+        return kind == Index ? trace::What(std::in_place_index<Index>) : eventOfKind<Index + 1>(kind);
 }
 
 } // namespace
@@ -85,77 +93,50 @@ ensemble::Link unpackLink(std::int64_t packed) {
     return {packed >> 32, packed & 0xFFFFFFFF};
 }
 
-// Every version reads the first part, which has the servers' problems in English. Older programs ignore the
-// later parts that they do not know, and do not send them.
 std::string encodeView(const ensemble::EnsembleView& view) {
     std::string bytes;
     FieldWriter out(bytes);
-    out(view.name, view.directory, view.connectString);
-    out.each(view.servers, [&](const ServerView& one) {
-        const std::vector<std::int32_t> ports{one.clientPort, one.quorumPort, one.electionPort};
-        out(one.sid, one.state, one.observer, one.inferred, one.serving, one.host, ports, one.directory,
-            one.epoch, one.zxid, one.problem.english());
-    });
-    const bool isPlain = std::ranges::all_of(view.servers, [](const ensemble::ServerView& server) {
-        return server.problem.empty() && server.weight == 1 && !server.group &&
-               server.silence == Duration(0) && server.configVersion == 0 && server.isMember;
-    });
-    const bool isSecured = view.clientTls || view.clientSasl;
-    const bool hasWarnings = !ensemble::configurationWarnings(view).empty();
-    const bool hasSetup = hasWarnings || view.setup != ensemble::LabSetup();
-    if (view.cuts.empty() && view.faults.empty() && isPlain && !isSecured && !hasSetup) return bytes;
-    out.each(view.servers, [&](const ServerView& one) { out(one.problem); });
+    visitView(out, view);
     out.each(view.cuts, [&](const ensemble::Link& cut) { out(cut.from, cut.to); });
-    out.each(view.servers, [&](const ServerView& one) {
-        out(one.weight, one.group.value_or(0), one.group.has_value(),
-            std::int64_t{one.silence / std::chrono::milliseconds(1)});
-    });
-    out(accessOf(view));
-    out.each(view.servers,
-             [&](const ServerView& one) { out(static_cast<std::int64_t>(one.configVersion), one.isMember); });
-    if (!view.faults.empty() || hasSetup) out(encodeFaults(view.faults));
-    if (hasSetup) visitSetup(out, view.setup);
-    if (hasWarnings) visitWarnings(out, view);
+    out(accessOf(view), encodeFaults(view.faults));
     return bytes;
 }
 
 Result<ensemble::EnsembleView> decodeView(std::string_view bytes) {
     FieldReader in(bytes);
     ensemble::EnsembleView view;
-    in(view.name, view.directory, view.connectString);
-    in.each(view.servers, [&](ServerView& one) {
-        in(one.sid, one.state, one.observer, one.inferred, one.serving, one.host);
-        if (in.count() != kPortsOfServer) in.fail();
-        for (std::uint16_t* const port : {&one.clientPort, &one.quorumPort, &one.electionPort})
-            *port = static_cast<std::uint16_t>(in.i32());
-        in(one.directory, one.epoch, one.zxid);
-        one.problem = Sentence::data(std::string(in.ustring()));
-    });
-    if (in.left() > 0) in.each(view.servers, [&](ServerView& one) { in(one.problem); });
     std::vector<std::pair<Sid, Sid>> cuts;
-    if (in.left() > 0) in(cuts);
+    AccessRecord access;
+    visitView(in, view);
+    in(cuts, access);
+    auto faults = decodeFaults(in.ustring());
+    if (!in.ok() || !faults) return jute::malformed("EnsembleView", in.offset());
+
     for (const auto& [from, to] : cuts)
         view.cuts.insert({from, to});
-    if (in.left() > 0)
-        in.each(view.servers, [&](ServerView& one) {
-            in(one.weight, one.group.emplace());
-            if (!in.boolean()) one.group.reset();
-            one.silence = std::chrono::milliseconds(in.i64());
-        });
-    AccessRecord access;
-    if (in.left() > 0) in(access);
     takeAccess(view, access);
-    if (in.left() > 0)
-        in.each(view.servers, [&](ServerView& one) {
-            one.configVersion = static_cast<std::uint64_t>(in.i64());
-            in(one.isMember);
-        });
-    auto faults = in.left() > 0 ? decodeFaults(in.ustring()) : Result<ensemble::Faults>(ensemble::Faults());
-    if (in.left() > 0) visitSetup(in, view.setup);
-    if (in.left() > 0) visitWarnings(in, view);
-    if (!in.ok() || !faults) return jute::malformed("EnsembleView", in.offset());
     view.faults = std::move(*faults);
     return view;
+}
+
+std::string encodeEvent(const trace::Event& event) {
+    std::string bytes = encodeFields(event.what.index(), event.at.time_since_epoch(), event.wall.ms, event.server);
+    std::visit(FieldWriter(bytes), event.what);
+    return bytes;
+}
+
+Result<trace::Event> decodeEvent(std::string_view bytes) {
+    FieldReader in(bytes);
+    std::size_t kind = 0;
+    Duration at{};
+    WallTime wall;
+    Sid server = 0;
+    in(kind, at, wall.ms, server);
+
+    std::optional<trace::What> what = eventOfKind(kind);
+    if (what) std::visit(in, *what);
+    if (!what || !in.ok()) return jute::malformed("Event", in.offset());
+    return trace::Event{Instant(at), wall, server, std::move(*what)};
 }
 
 // An empty address and a negative port mean "unchanged".
@@ -183,7 +164,6 @@ std::string encodeStatus(const admin::NodeStatus& status) {
     std::string bytes;
     FieldWriter out(bytes);
     visitStatus(out, status, counters);
-    if (status.ttlZnodes > 0) out(status.ttlZnodes);
     return bytes;
 }
 
@@ -192,7 +172,6 @@ Result<admin::NodeStatus> decodeStatus(std::string_view bytes) {
     admin::NodeStatus status;
     std::map<std::string, std::int64_t> counters;
     visitStatus(in, status, counters);
-    if (in.left() > 0) in(status.ttlZnodes);
     if (!in.ok()) return jute::malformed(Core::tr("the status of a server"), in.offset());
     for (const admin::CounterRow& row : admin::counterRows())
         if (row.absent.empty()) status.counters[row.counter] = counters[std::string(row.name)];

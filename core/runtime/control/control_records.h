@@ -1,13 +1,18 @@
 // What an ensemble's control port says: jute records in frames of an int length and that many bytes, over
 // loopback. Who connects says Hello with the token of ensemble.json and is answered with the View, or the
 // connection closes.
+//
+// Both processes must have the same kControlVersion, which the host writes to ensemble.json. So that any
+// version can stop a lab, these parts never change: the frames, ControlHello, ControlRequest, ControlMessage,
+// the numbers in ControlWhat, and the requests ShutDown and ActOnAll with Verb::Crash.
 #pragma once
 
 #include "ensemble/ensemble.h"
 
 namespace zk::control {
 
-inline constexpr std::int32_t kControlVersion = 1;
+// Increment this whenever an encoding or the meaning of a number changes.
+inline constexpr std::int32_t kControlVersion = 2;
 inline constexpr std::size_t kControlFrameLimit = 4 * 1024 * 1024;
 
 struct ControlHello {
@@ -16,17 +21,12 @@ struct ControlHello {
     ZK_FIELDS(ControlHello, version, token);
 };
 
-// Act runs any command. AddServer, RemoveServer and MoveClientPorts run the commands that older hosts do not
-// accept in an Act.
 enum class ControlOp : std::int32_t {
     Act = 1,
     ActOnAll = 2,
-    AddServer = 3,
     Status = 4,
     Transactions = 5,
     ShutDown = 6,
-    RemoveServer = 7,
-    MoveClientPorts = 8,
     ActOnLink = 9,
     Fault = 10,           // See control/fault_records.h.
     Configure = 11,       // The request is followed by encodeChange().
@@ -39,7 +39,7 @@ struct ControlRequest {
     std::int64_t id = 0; // chosen by who asks; comes back in the answer
     std::int32_t op = 0, verb = 0;
     Sid sid = 0;       // The operand of a command, or packLink() for ActOnLink.
-    bool flag = false; // of AddServer: an observer; of Transactions: on
+    bool flag = false; // For Transactions, true starts the events and false stops them.
     ZK_FIELDS(ControlRequest, id, op, verb, sid, flag);
 };
 
@@ -47,15 +47,12 @@ struct ControlRequest {
 std::int64_t packLink(const ensemble::Link& link);
 ensemble::Link unpackLink(std::int64_t packed);
 
-// Older programs ignore a message of an unknown kind. A Report has an encoded RequestReport.
+// A Report has an encoded RequestReport.
 enum class ControlWhat : std::int32_t { Answer = 1, View = 2, Event = 3, Report = 4 };
-
-// The `id` of a View has one bit for each optional feature of the host. Older hosts send 0.
-inline constexpr std::int64_t kSupportsFaults = 1, kSupportsJoin = 2, kRefusesShutDown = 4;
 
 struct ControlMessage {
     std::int32_t what = 0;
-    std::int64_t id = 0; // The request of an Answer, or the features of the host for a View.
+    std::int64_t id = 0; // The request of an Answer. In a View, it is 1 if the host refuses ShutDown.
     std::string text;    // of an Answer: what is wrong, or empty
     std::string body;    // a View, an Event, or what an Answer carries: a status, or `text` as a Sentence
     ZK_FIELDS(ControlMessage, what, id, text, body);
@@ -67,7 +64,6 @@ std::string encodeChange(const ensemble::LabChange& change);
 Result<ensemble::LabChange> decodeChange(std::string_view bytes);
 std::string encodeStatus(const admin::NodeStatus& status);
 Result<admin::NodeStatus> decodeStatus(std::string_view bytes);
-// control_events.cpp. Errors: Errc::Malformed, also for a kind of event that is not known here.
 std::string encodeEvent(const trace::Event& event);
 Result<trace::Event> decodeEvent(std::string_view bytes);
 

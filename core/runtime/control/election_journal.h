@@ -38,8 +38,7 @@ class ElectionJournal {
     bool hasLatest_ = false; // True if the entries include `latest_`, or a view that equals it.
 };
 
-// Decodes the result of ElectionJournal::encode(). It skips what it cannot decode, such as the events of a
-// newer version.
+// Decodes the result of ElectionJournal::encode(). It skips what it cannot decode.
 ensemble::RecentElections decodeElectionJournal(std::string_view bytes);
 
 } // namespace zk::control

@@ -25,9 +25,9 @@ FaultRequest requestFor(const ensemble::Fault& fault);
 std::optional<ensemble::Fault> faultIn(const FaultRequest& request);
 
 std::string encodeFaults(const ensemble::Faults& faults);
+// This and decodePlan() also fail if a delay is negative or longer than kLongestFaultDelay.
 Result<ensemble::Faults> decodeFaults(std::string_view bytes);
 std::string encodePlan(const ensemble::FaultPlan& plan);
-// Also fails if a delay is negative or longer than kLongestFaultDelay.
 Result<ensemble::FaultPlan> decodePlan(std::string_view bytes);
 std::string encodeQuery(const ensemble::SessionQuery& query);
 Result<ensemble::SessionQuery> decodeQuery(std::string_view bytes);

@@ -44,6 +44,7 @@ class FieldWriter {
         }
     }
     void put(const std::string& value) { out_.bytes(value); }
+    void put(std::uint16_t value) { out_.i32(value); }
     void put(double value) { out_.i64(std::bit_cast<std::int64_t>(value)); }
     void put(Duration value) { out_.i64(value.count()); }
     void put(const std::optional<std::int64_t>& value) { (*this)(value.has_value(), value.value_or(0)); }
@@ -96,6 +97,7 @@ class FieldReader : public jute::Reader {
         get(values[key]);
     }
     void get(std::string& value) { value = ustring(); }
+    void get(std::uint16_t& value) { value = static_cast<std::uint16_t>(i32()); }
     void get(double& value) { value = std::bit_cast<double>(i64()); }
     void get(Duration& value) { value = Duration(i64()); }
     void get(std::optional<std::int64_t>& value) {

@@ -27,7 +27,7 @@ class RecentLog {
     std::size_t bytes_ = 0;
 };
 
-// Skips the events that this version does not know.
+// Skips the events that it cannot decode.
 std::vector<trace::Event> decodeRecentLog(std::string_view bytes);
 
 } // namespace zk::control

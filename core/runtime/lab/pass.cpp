@@ -36,6 +36,7 @@ Result<void> writePass(storage::Disk& disk, const std::string& directory, const 
     tree.put("pid", pass.pid);
     tree.put("port", pass.port);
     tree.put("token", pass.token);
+    tree.put("controlVersion", pass.controlVersion);
     if (!pass.directory.empty()) tree.put("directory", pass.directory);
     if (pass.endsWithCommand) tree.put("endsWithCommand", true);
     if (pass.hasProcesses) tree.put("hasProcesses", true);
@@ -57,7 +58,7 @@ std::optional<Pass> readPass(storage::Disk& disk, const std::string& directory) 
                     tree.get<std::string>("token"),
                     tree.get<std::string>("directory", ""),
                     tree.get("endsWithCommand", false),
-                    tree.get("hasProcesses", false)};
+                    tree.get("hasProcesses", false), tree.get("controlVersion", Pass().controlVersion)};
     } catch (const boost::property_tree::ptree_error&) {
         return std::nullopt; // being written, or damaged
     }

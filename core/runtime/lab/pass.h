@@ -17,6 +17,7 @@ struct Pass {
     // True if the process hosts the lab only for its own work, as `viv ensemble run` does.
     bool endsWithCommand = false;
     bool hasProcesses = false; // True if each server has its own process.
+    std::int32_t controlVersion = 1; // The host's control::kControlVersion. Version 1 does not record it.
 };
 
 std::string passFile(const std::string& directory);

@@ -3,6 +3,7 @@
 #include "base/error_message.h"
 #include "base/path.h"
 #include "control/control.h"
+#include "ensemble/lab_clients.h"
 #include "host/host_signals.h"
 #include "host/process_status.h"
 #include "host/quit.h"
@@ -80,17 +81,37 @@ struct Hosted : Hosting {
 // A copy of a running lab contains the original's ensemble.json until the copy has started.
 bool isCopiedPass(storage::Disk& disk, const lab::Pass& pass, const std::string& directory,
                   const std::string& reached) {
+    // The view of another version cannot be decoded, so `reached` is unknown.
+    if (pass.controlVersion != control::kControlVersion) return storage::lockOwner(directory) != pass.pid;
+
     const auto original = lab::readPass(disk, reached);
     return original && original->token == pass.token && !lab::isSameDirectory(directory, reached);
 }
 
-Result<std::shared_ptr<control::AttachedEnsemble>> attachTo(storage::Disk& disk,
-                                                            const std::string& directory) {
+Result<std::shared_ptr<control::AttachedEnsemble>> connectTo(const lab::Pass& pass) {
+    return control::attach(pass.port, pass.token, kAttachPatience, pass.controlVersion);
+}
+
+Result<void> checkVersion(const lab::Pass& pass, const std::string& directory, AttachPurpose purpose) {
+    if (pass.controlVersion == control::kControlVersion || purpose == AttachPurpose::ShutDown) return {};
+
+    const std::string word = labWord(directory);
+    return Error{make_error_code(boost::system::errc::protocol_not_supported),
+                 Core::tr("Lab \"%1\" was started by a different version of Vivarium. Stop it, and start it "
+                          "again with this version. To stop it, run: viv ensemble down --lab %2",
+                          word, ensemble::commandWord(word))};
+}
+
+Result<std::shared_ptr<control::AttachedEnsemble>> attachTo(storage::Disk& disk, const std::string& directory,
+                                                            AttachPurpose purpose) {
     const auto pass = lab::readPass(disk, directory);
     Sentence why = Core::tr("ensemble.json is missing");
     if (pass) {
-        auto attached = control::attach(pass->port, pass->token, kAttachPatience);
-        if (attached && !isCopiedPass(disk, *pass, directory, (*attached)->view().directory)) return attached;
+        auto attached = connectTo(*pass);
+        if (attached && !isCopiedPass(disk, *pass, directory, (*attached)->view().directory)) {
+            if (const auto usable = checkVersion(*pass, directory, purpose); !usable) return usable.error();
+            return attached;
+        }
         why = attached ? Core::tr("ensemble.json belongs to another lab") : attached.error().sentence();
     }
     return Error{storage::Errc::Locked,
@@ -127,6 +148,7 @@ Result<void> openControlPort(Hosted& hosted, Lifetime lifetime, bool hasProcesse
     lab::Pass pass{host::processId(), 0, lab::newToken()};
     pass.endsWithCommand = lifetime.endsWithCommand;
     pass.hasProcesses = hasProcesses;
+    pass.controlVersion = control::kControlVersion;
     auto control = control::ControlServer::open(*hosted.ensemble, pass.token);
     if (!control) return control.error();
     hosted.control = std::move(*control);
@@ -151,7 +173,7 @@ std::optional<lab::Pass> findRegistered(const std::string& directory) {
 void stopPredecessor(const std::string& directory) {
     const auto pass = findRegistered(directory);
     if (!pass) return;
-    if (const auto attached = control::attach(pass->port, pass->token, kAttachPatience)) {
+    if (const auto attached = connectTo(*pass)) {
         (void)askAndWait([&](const auto& done) { (*attached)->actOnAll(ensemble::Verb::Crash, done); });
         (void)shutDownLab(**attached, directory, kAttachPatience);
     }
@@ -274,7 +296,9 @@ Result<OpenedLab> openAmong(const lab::SavedLabs& others, const ensemble::LabOpt
                          : others.placeOf(options.directory, options.name);
     if (!directory) return directory.error();
     if (options.attachOnly) {
-        if (auto attached = attachLab(*directory)) return OpenedLab{*attached, *attached};
+        const auto attached = attachLab(*directory);
+        if (attached) return OpenedLab{*attached, *attached};
+        if (isOtherVersion(attached.error())) return attached.error();
         auto stopped = readStoppedLab(*directory);
         if (!stopped) return stopped.error();
         return OpenedLab{std::move(*stopped), nullptr};
@@ -294,7 +318,7 @@ Result<OpenedLab> openAmong(const lab::SavedLabs& others, const ensemble::LabOpt
         auto lock = disk->lock(*directory);
         if (lock) return host(*directory, std::move(*lock), top, options, others, lifetime, makeMember);
         if (lock.error().code != storage::Errc::Locked) return lock.error();
-        auto attached = attachTo(*disk, *directory);
+        auto attached = attachTo(*disk, *directory, AttachPurpose::Use);
         if (!attached) return attached.error();
         if (auto secured = checkAttachable(*disk, *directory, options); !secured) return secured.error();
         return OpenedLab{*attached, *attached};
@@ -397,17 +421,25 @@ Result<ensemble::Stage::Opened> openReal(const ensemble::SimulationOptions& like
     return ensemble::Stage::Opened{std::move(opened->ensemble), false, net::makeDialer()};
 }
 
-Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& wanted) {
+Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& wanted, AttachPurpose purpose) {
     const auto disk = storage::privateDisk();
     const auto directory = lab::SavedLabs(net::portIsFree).placeOf(wanted);
     if (!directory) return directory.error();
     return soon([&]() -> Result<std::shared_ptr<control::AttachedEnsemble>> {
         if (lab::isKnownToExist(*disk, lab::passFile(*directory)) && storage::lockOwner(*directory))
-            return attachTo(*disk, *directory);
-        if (const auto pass = findRegistered(*directory))
-            if (auto attached = control::attach(pass->port, pass->token, kAttachPatience)) return attached;
-        return notRunningError(wanted);
+            return attachTo(*disk, *directory, purpose);
+
+        const auto pass = findRegistered(*directory);
+        if (!pass) return notRunningError(wanted);
+        auto attached = connectTo(*pass);
+        if (!attached) return notRunningError(wanted);
+        if (const auto usable = checkVersion(*pass, *directory, purpose); !usable) return usable.error();
+        return attached;
     });
+}
+
+bool isOtherVersion(const Error& error) {
+    return error.code == boost::system::errc::protocol_not_supported;
 }
 
 bool joinLab(control::AttachedEnsemble& running, const std::string& directory) {

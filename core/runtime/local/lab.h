@@ -52,9 +52,16 @@ Result<OpenedLab> openLab(const ensemble::LabOptions& options, std::function<voi
 // Real servers in place of simulated ones, with the same election: in memory, on free ports, not yet started.
 Result<ensemble::Stage::Opened> openReal(const ensemble::SimulationOptions& like);
 
+// A lab that another version of Vivarium runs can only be shut down.
+enum class AttachPurpose { Use, ShutDown };
+
 // Only attaches. It also finds a lab whose directory has been deleted. It fails with notRunningError() if
-// no process hosts the lab, and with storage::Errc::Locked if that process cannot be reached.
-Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& directory);
+// no process hosts the lab, and with storage::Errc::Locked if that process cannot be reached. See also
+// isOtherVersion().
+Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& directory,
+                                                             AttachPurpose purpose = AttachPurpose::Use);
+// Returns true if attachLab() or openLab() has failed because another version of Vivarium runs the lab.
+bool isOtherVersion(const Error& error);
 // Waits until the process that hosts the lab in `directory` has started it, and keeps `viv ensemble run` from
 // stopping it while `running` exists. Returns false if that process has closed the lab instead, in which case
 // the caller may open it again.

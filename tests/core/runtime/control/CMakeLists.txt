@@ -1,1 +1,1 @@
-zk_test(control SOURCES control_events_test.cpp control_test.cpp DEPENDS local)
+zk_test(control SOURCES control_records_test.cpp control_test.cpp DEPENDS local)

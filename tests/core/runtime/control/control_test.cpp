@@ -5,7 +5,7 @@
 #include "base/bytes.h"
 #include "control/control.h"
 #include "control/election_journal.h"
-#include "control/fault_records.h"
+#include "host/process_status.h"
 #include "lab/pass.h"
 #include "net/loop_thread.h"
 
@@ -29,6 +29,12 @@ class ScriptedHost : StreamUser {
     // Sets the view that later connections receive.
     void call(const std::string& name) {
         run([&] { name_ = name; });
+    }
+    // Returns all bytes that it has received, in hexadecimal.
+    std::string input() {
+        std::string hex;
+        run([&] { hex = toHex(in_); });
+        return hex;
     }
     void hangUp() {
         run([this] { stream_.reset(); });
@@ -61,7 +67,8 @@ class ScriptedHost : StreamUser {
                 [](const Sentence&) {});
         });
     }
-    void received(std::string_view) override { // A hello, or a request that gets no response.
+    void received(std::string_view bytes) override { // A hello, or a request that gets no response.
+        in_ += bytes;
         ensemble::EnsembleView view;
         view.name = name_;
         view.servers.emplace_back().state = ServerState::Standalone;
@@ -71,7 +78,7 @@ class ScriptedHost : StreamUser {
     }
     void lost(const Sentence&) override { stream_.reset(); }
 
-    std::string out_, name_ = "first";
+    std::string in_, out_, name_ = "first";
     std::unique_ptr<Listener> listener_;
     std::unique_ptr<Stream> stream_;
     std::uint16_t port_ = 0;
@@ -125,58 +132,32 @@ TEST(Control, TheJournalOfElectionsIsBoundedAndStartsWithAView) {
     EXPECT_TRUE(decodeElectionJournal(bytes.substr(0, 10)).views.empty());
 }
 
-TEST(Control, FaultsAreRefusedIfTheHostIsAnOlderVersion) {
-    ScriptedHost host; // Like a version without faults, it announces no features.
-    const auto attached = attach(host.port(), "token", kPatience);
-    ASSERT_TRUE(attached.has_value()) << attached.error().message();
-    const std::string problem = outcome([&](auto done) { (*attached)->faultInjector()->clear(done); });
-    EXPECT_NE(problem.find("started by an older version"), std::string::npos) << problem;
-}
+TEST(Control, ALabOfAnotherVersionCanOnlyBeShutDown) {
+    Directory directory;
+    const std::string place = directory / "lab";
+    const auto disk = storage::privateDisk();
+    ASSERT_TRUE(disk->makeDirectories(place));
+    const auto lock = disk->lock(place);
+    ScriptedHost other;
+    ASSERT_TRUE(lab::writePass(
+        *disk, place,
+        {.pid = host::processId(), .port = other.port(), .token = "t", .controlVersion = 1000}));
 
-using ensemble::FaultKind;
+    ensemble::LabOptions onlyAttach = options(directory, 1);
+    onlyAttach.attachOnly = true;
+    EXPECT_TRUE(isOtherVersion(attachLab(place).error()));
+    EXPECT_TRUE(isOtherVersion(openLab(options(directory, 1)).error()));
+    EXPECT_TRUE(isOtherVersion(openLab(onlyAttach).error()));
 
-ensemble::Faults oneFaultOfEachKind() {
-    return {{FaultKind::Stall, -5},
-            {FaultKind::Delay, -5, 1ms, 2ms},
-            {FaultKind::LoseReply, -5},
-            {FaultKind::SlowDisk, 1, 3ms},
-            {FaultKind::DelayLink, 2, 4ms, {}, 1}};
-}
-
-TEST(Control, FaultsFollowThePartOfTheViewThatOlderVersionsRead) {
-    ensemble::EnsembleView view;
-    view.cuts = {{1, 2}};
-    const std::string before = encodeView(view);
-    view.faults = oneFaultOfEachKind();
-    EXPECT_TRUE(encodeView(view).starts_with(before));
-    EXPECT_EQ(decodeView(encodeView(view))->faults, view.faults);
-    EXPECT_TRUE(decodeView(before)->faults.empty());
-}
-
-// A lab that was started before an upgrade sends these layouts, also to the server processes that it starts.
-TEST(Control, FaultsAndPlansOfTheReleasedVersionAreRead) {
-    const std::string session = "00000001fffffffffffffffb00000000000f424000000000001e84800101";
-    const std::string faults = *fromHex(session + "00000000000000000000000001000000000000000100000000002dc6c0"
-                                                  "000000010000000000000002000000000000000100000000003d0900");
-    EXPECT_EQ(*decodeFaults(faults), oneFaultOfEachKind());
-    EXPECT_TRUE(encodeFaults(oneFaultOfEachKind()).starts_with(faults));
-
-    const std::string plan = *fromHex(
-        session + "00000000000000070100000000002dc6c00000000000000001000000000000000200000000003d0900");
-    ensemble::FaultPlan expected{oneFaultOfEachKind().ofSession(-5), {{-5, {7, true}}}};
-    expected.faults.set({FaultKind::SlowDisk, ensemble::kThisServer, 3ms});
-    expected.faults.set({FaultKind::DelayLink, 2, 4ms, {}, ensemble::kThisServer});
-    EXPECT_EQ(*decodePlan(plan), expected);
-    EXPECT_TRUE(encodePlan(expected).starts_with(plan));
-    EXPECT_EQ(decodeQuery(*fromHex("0000000000000001"))->action, FaultKind::Disconnect);
-    EXPECT_EQ(decodeQuery(*fromHex("0000000000000002"))->action, FaultKind::Expire);
-}
-
-TEST(Control, AFaultOfALaterVersionIsIgnored) {
-    const std::vector<FaultRequest> others{{1000, 1, 0, true, 5, 0, {}}, requestFor({FaultKind::Stall, 7})};
-    const std::string noReleasedFaults(3 * sizeof(std::int32_t), '\0');
-    EXPECT_EQ(*decodeFaults(noReleasedFaults + jute::encode(others)),
-              (ensemble::Faults{{FaultKind::Stall, 7}}));
+    // Every version must send these bytes: the handshake, the request to crash all servers, and ShutDown.
+    const std::string hello = "00000009000003e80000000174";
+    const std::string crash = "0000001900000000000000010000000200000002000000000000000000";
+    const std::string shutDown = "0000001900000000000000020000000600000000000000000000000000";
+    const auto attached = attachLab(place, AttachPurpose::ShutDown).value();
+    attached->actOnAll(Verb::Crash, [](const Sentence&) {});
+    attached->shutDown([](const Sentence&) {});
+    EXPECT_TRUE(eventually([&] { return other.input().ends_with(hello + crash + shutDown); }))
+        << other.input();
 }
 
 std::string framed(const auto& record) {

@@ -2,7 +2,6 @@
 #include "saved_labs.h"
 #include "tests/core/runtime/local/labs.h"
 
-#include "control/control_records.h"
 #include "host/config_file.h"
 #include "lab/secured.h"
 
@@ -145,16 +144,10 @@ TEST_F(SecuredLab, AnAttachedProcessGetsTheCredentials) {
     const auto ensemble = start("a");
     const auto attached = attachLab(*labs.directoryOf("a"));
     ASSERT_TRUE(attached.has_value()) << attached.error().message();
-    ensemble::EnsembleView view = ensemble->view();
+    const ensemble::EnsembleView view = ensemble->view();
     EXPECT_EQ((*attached)->view().clientTls, view.clientTls);
     EXPECT_EQ((*attached)->view().clientSasl, view.clientSasl);
     EXPECT_EQ((*attached)->view().credentialsDirectory, view.credentialsDirectory);
-    // An older program reads the start of the record, and ignores the rest.
-    const std::string whole = control::encodeView(view);
-    ClientAccess().addTo(view);
-    view.setup = {};
-    EXPECT_TRUE(whole.starts_with(control::encodeView(view)));
-    EXPECT_EQ(*control::decodeView(control::encodeView(view)), view);
 }
 
 TEST_F(SecuredLab, AFeatureThatAnExistingLabLacksIsRefused) {

@@ -61,23 +61,7 @@ TEST(Links, StayCutWhenAServerStartsAnewAlsoFromAnotherProcess) {
     EXPECT_TRUE(isUp(*lab->ensemble, 2));
 }
 
-// Versions without support for cut links can still read the view, and refuse requests to cut a link.
-TEST(Links, AreNoneToOlderPrograms) {
-    ensemble::EnsembleView view;
-    view.name = "lab";
-    view.servers.emplace_back().sid = 1;
-    const std::string before = encodeView(view);
-    view.cuts = {{1, 2}, {2, 1}};
-    EXPECT_TRUE(encodeView(view).starts_with(before));
-    EXPECT_EQ(decodeView(encodeView(view))->cuts, view.cuts);
-    EXPECT_TRUE(decodeView(before)->cuts.empty());
-    view.servers[0].weight = 3;
-    view.servers[0].group = 2;
-    view.servers[0].silence = std::chrono::seconds(10);
-    EXPECT_TRUE(encodeView(view).starts_with(before));
-    EXPECT_EQ(decodeView(encodeView(view))->servers, view.servers);
-    EXPECT_EQ(unpackLink(packLink({3, 99})), (ensemble::Link{3, 99}));
-
+TEST(Links, TheControlPortRefusesAnUnknownRequest) {
     Directory directory;
     const auto lab = openLab(options(directory, 1));
     const auto pass = lab::readPass(*storage::systemDisk(), directory / "lab");
@@ -85,7 +69,7 @@ TEST(Links, AreNoneToOlderPrograms) {
     Raw newer(pass->port);
     std::string asked;
     appendFrame(asked, ControlHello{kControlVersion, pass->token});
-    appendFrame(asked, ControlRequest{1, 1000, 0, 0, false}); // A request from a future version.
+    appendFrame(asked, ControlRequest{1, 1000, 0, 0, false});
     newer.send(asked);
     EXPECT_TRUE(newer.waitFor([](const std::string& in) {
         return in.find("a different version of Vivarium") != std::string::npos;
