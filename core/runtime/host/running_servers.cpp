@@ -77,9 +77,7 @@ std::vector<RunningServer> runningServers() {
         if (entry->path().extension() != ".json") continue; // The file is still being written.
         auto server = readRegistration(entry->path());
         if (!server) continue;
-        // Earlier versions lock only the data directory.
-        if (storage::lockOwner(lockDirectoryOf(entry->path()).string()) == server->process ||
-            storage::lockOwner(server->dataDir) == server->process)
+        if (storage::lockOwner(lockDirectoryOf(entry->path()).string()) == server->process)
             running.push_back(std::move(*server));
         else
             dead.push_back(entry->path());
