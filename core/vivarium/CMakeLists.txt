@@ -1,6 +1,6 @@
 # The core as a library for C++ programs. Its public headers are those in include/vivarium, and no others.
 zk_module(vivarium
-  SOURCES acl.cpp client.cpp client_session.cpp ensemble.cpp ensemble_settings_map.cpp faults.cpp
+  SOURCES acl.cpp client.cpp client_session.cpp ensemble.cpp faults.cpp
           counter.cpp double_barrier.cpp lock.cpp presence.cpp queue.cpp recipe_host.cpp watched.cpp
   DEPENDS local
   EXTERNAL Threads::Threads)

@@ -5,7 +5,7 @@
 
 "installed" uses the output of `cmake --install BUILD --component library`. "fetched" uses FetchContent with a temporary Git
 repository that holds the current files of SOURCE. The program, its CMakeLists.txt and the expected output all come from
-the page. "installed" also builds the page's other programs, and released_api.cpp, as C++17, and the latter also as C++20.
+the page. "installed" also builds the page's other programs as C++17.
 """
 import os
 import pathlib
@@ -73,15 +73,6 @@ def programs_of(page):
     return found
 
 
-def check_all_types_are_tested(source: pathlib.Path, program: str) -> None:
-    """Exits if no static assertion of the program names one of the public types."""
-    headers = "".join(file.read_text(encoding="utf-8") for file in (source / "core/vivarium/include/vivarium").glob("*.h"))
-    declared = set(re.findall(r"^(?:struct|class|enum class|using) (\w+)", headers, re.M))
-    tested = set(re.findall(r"\w+", " ".join(re.findall(r"static_assert\(.*?;", program, re.S))))
-    if missing := declared - tested:
-        sys.exit(f"released_api.cpp does not check the properties of: {', '.join(sorted(missing))}")
-
-
 def main():
     way, source, build = sys.argv[1], pathlib.Path(sys.argv[2]), pathlib.Path(sys.argv[3])
     page = manual_page(source, "library.md")
@@ -96,16 +87,12 @@ def main():
         else:
             text = installed
             options = [*install(build, folder), "-DCMAKE_CXX_STANDARD=17", "-DCMAKE_NO_SYSTEM_FROM_IMPORTED=ON"]
-            released = (source / "tests/library/released_api.cpp").read_text(encoding="utf-8")
-            check_all_types_are_tested(source, released)
-            others += [(released, "/a /b 2\n")] * 2
             for number, (code, output) in enumerate(others):
                 name = f"program{number}"
                 files[f"{name}.cpp"], expected[name] = code, output
                 text += (f"add_executable({name} {name}.cpp)\n"
                          f"target_link_libraries({name} PRIVATE Vivarium::vivarium)\n"
                          f"target_compile_options({name} PRIVATE -Wall -Wextra -Wpedantic -Wshadow -Werror)\n")
-            text += f"target_compile_features(program{len(others) - 1} PRIVATE cxx_std_20)\n"
         programs = build_project(folder, {**files, "CMakeLists.txt": text}, options, expected)
         for name, wanted in expected.items():
             actual = run(programs / name)

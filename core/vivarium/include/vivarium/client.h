@@ -10,7 +10,6 @@
 #pragma once
 
 #include <vivarium/acl.h>
-#include <vivarium/bindings.h>
 #include <vivarium/error.h>
 
 #include <chrono>
@@ -66,8 +65,6 @@ struct Create {
     std::string data = {};
     CreateMode mode = CreateMode::Persistent;
     Acl acl = openAcl();
-
-    static constexpr auto boundMembers() { return std::tuple(&Create::path, &Create::data, &Create::mode); }
 };
 struct Set {
     std::string path;
@@ -141,11 +138,6 @@ struct ClientOptions {
     // If set, every connection uses TLS; the client never falls back to plaintext. Call tls.emplace() to
     // enable TLS with the defaults.
     std::optional<TlsOptions> tls = {};
-
-    static constexpr auto boundMembers() {
-        return std::tuple(&ClientOptions::sessionTimeout, &ClientOptions::patience,
-                          &ClientOptions::expiresByItself);
-    }
 };
 
 class Client {
@@ -216,6 +208,3 @@ class Client {
 };
 
 } // namespace vivarium
-
-ZK_BIND_MEMBERS(vivarium::Create);
-ZK_BIND_MEMBERS(vivarium::ClientOptions);

@@ -6,7 +6,6 @@
 #pragma once
 
 #include <vivarium/client.h>
-#include <vivarium/ensemble_settings_map.h>
 #include <vivarium/error.h>
 #include <vivarium/faults.h>
 
@@ -39,13 +38,7 @@ struct EnsembleOptions {
     // Keys of zoo.cfg and their values, for all servers, such as {{"extendedTypesEnabled", "true"}}. The keys
     // for ports, addresses, directories and the list of servers cannot be set. A tickTime here overrides the
     // member above.
-    EnsembleSettingsMap settings = {};
-
-    static constexpr auto boundMembers() {
-        using Self = EnsembleOptions;
-        return std::tuple(&Self::servers, &Self::observers, &Self::tickTime, &Self::clientPort,
-                          &Self::patience);
-    }
+    std::map<std::string, std::string> settings = {};
 };
 
 class Ensemble {
@@ -139,5 +132,3 @@ class Ensemble {
 };
 
 } // namespace vivarium
-
-ZK_BIND_MEMBERS(vivarium::EnsembleOptions);
