@@ -55,7 +55,7 @@ class Completion(unittest.TestCase):
 
     def check(self, shell):
         for action in (["up", "--detach", "--servers", "1", "--client-port", "0"], ["down"]):
-            subprocess.run([VIV, "lab", *action, "--name", "my lab"], env=self.environment, check=True, capture_output=True, timeout=120)
+            subprocess.run([VIV, "lab", *action, "--lab", "my lab"], env=self.environment, check=True, capture_output=True, timeout=120)
         self.start(shell)
 
         for seed in seed_range(20):

@@ -25,15 +25,15 @@ class Life(LabCase):
         return printed
 
     def test_reset_and_rm_delete_only_what_the_lab_has_written(self):
-        self.up("--name", "bystander", "--servers", "1")
+        self.up("--lab", "bystander", "--servers", "1")
         self.viv("shell", "--lab", "bystander", "create", "/kept")
         for seed in seed_range(4):
             with self.subTest(seed=seed):
                 choose, name = random.Random(seed), f"lab{seed}"
-                self.up("--name", name, "--servers", choose.choice((1, 3)))
+                self.up("--lab", name, "--servers", choose.choice((1, 3)))
                 self.viv("shell", "--lab", name, "create", "/data")
                 directory = pathlib.Path(next(lab["directory"] for lab in self.running() if lab["name"] == name))
-                lab = choose.choice((("--name", name), ("--dir", directory)))
+                lab = choose.choice((("--lab", name), ("--dir", directory)))
                 folders = directory, directory / "server1", directory / "server1/data/version-2"
                 own = {folder / choose.choice(("notes.txt", "log.txt", "zoo.cfg.mine")) for folder in folders}
                 for file in own:
@@ -47,7 +47,7 @@ class Life(LabCase):
                     self.ensemble("down", *lab)
                 self.assertIn(str(directory), self.ensemble("reset", "--yes", *lab).stderr)
                 if seed % 2:
-                    self.up("--name", name)
+                    self.up("--lab", name)
                 self.assertEqual(self.znodes(name), "[zookeeper]")
 
                 self.ensemble("rm", "--yes", *lab)
@@ -57,9 +57,9 @@ class Life(LabCase):
 
     def test_a_slip_deletes_nothing(self):
         self.up("--servers", "1")
-        self.ensemble("rm", "--yes", "--name", "", status=2)
+        self.ensemble("rm", "--yes", "--lab", "", status=2)
         self.ensemble("rm", "--yes", "shop", status=2)
-        self.assertIn("no lab", self.ensemble("rm", "--yes", "--name", "typo", status=1).stderr)
+        self.assertIn("no lab", self.ensemble("rm", "--yes", "--lab", "typo", status=1).stderr)
         self.assertIn("no lab", self.ensemble("rm", "--yes", "--dir", ".", status=1).stderr)
         (self.home / "own/server1").mkdir(parents=True)
         own = {"ensemble.json": '{"hosts": []}', "server1/zoo.cfg": "dataDir=data\nclientPort=1\n"}
@@ -75,36 +75,36 @@ class Life(LabCase):
         self.assertEqual(self.running(), [])
 
     def test_a_clone_runs_beside_its_original(self):
-        self.up("--name", "shop", "--sasl")
+        self.up("--lab", "shop", "--sasl")
         self.viv("shell", "--lab", "shop", "create", "/a")
-        self.assertIn("viv ensemble down --lab shop", self.ensemble("clone", "copy", "--name", "shop", status=1).stderr)
-        self.ensemble("down", "--name", "shop")
-        self.ensemble("clone", "copy", "--name", "shop", "--client-port", "0")
-        self.assertIn("zxid -", self.ensemble("add-server", "--name", "copy").stdout)
+        self.assertIn("viv ensemble down --lab shop", self.ensemble("clone", "copy", "--lab", "shop", status=1).stderr)
+        self.ensemble("down", "--lab", "shop")
+        self.ensemble("clone", "copy", "--lab", "shop", "--client-port", "0")
+        self.assertIn("zxid -", self.ensemble("add-server", "--lab", "copy").stdout)
 
         for name in "shop", "copy":
-            self.up("--name", name)
+            self.up("--lab", name)
         self.viv("shell", "--lab", "copy", "create", "/b")
         self.assertEqual([self.znodes("shop"), self.znodes("copy")], ["[a, zookeeper]", "[a, b, zookeeper]"])
         self.assertIn("3 of 3 voters", self.viv("health", "--lab", "shop", "--interval", "0.1").stdout)
 
     def test_all_servers_stop_and_start_and_the_log_follows(self):
-        self.up("--name", "shop")
+        self.up("--lab", "shop")
         self.assertIn("--lab shop", self.ensemble("status", status=1).stderr)
         self.viv("shell", "--lab", "typo", "ls", "/", status=3)
-        with subprocess.Popen([VIV, "lab", "logs", "-f", "--name", "shop"], stdout=subprocess.PIPE, text=True,
+        with subprocess.Popen([VIV, "lab", "logs", "-f", "--lab", "shop"], stdout=subprocess.PIPE, text=True,
                               env=self.environment) as following:
             following.stdout.readline()
-            self.ensemble("stop", "all", "--name", "shop")
-            self.assertIn("start all --lab shop", self.ensemble("up", "--detach", "--name", "shop", status=1).stderr)
-            self.ensemble("start", "all", "--wait", "--name", "shop")
-            self.ensemble("restart", "all", "--wait", "--name", "shop")
-            self.ensemble("down", "--name", "shop")
+            self.ensemble("stop", "all", "--lab", "shop")
+            self.assertIn("start all --lab shop", self.ensemble("up", "--detach", "--lab", "shop", status=1).stderr)
+            self.ensemble("start", "all", "--wait", "--lab", "shop")
+            self.ensemble("restart", "all", "--wait", "--lab", "shop")
+            self.ensemble("down", "--lab", "shop")
             self.assertIn("epoch 3", following.stdout.read())
-        self.assertIn("epoch 3", self.ensemble("logs", "--name", "shop").stdout)
+        self.assertIn("epoch 3", self.ensemble("logs", "--lab", "shop").stdout)
 
     def test_run_reports_that_it_created_a_lab(self):
-        run = "run", "--name", "typo", "--servers", "1", "true"
+        run = "run", "--lab", "typo", "--servers", "1", "true"
         self.assertIn("viv ensemble rm --lab typo", self.ensemble(*run).stderr)
         self.assertEqual(self.ensemble(*run).stderr, "")
 
@@ -112,15 +112,15 @@ class Life(LabCase):
         def offered(*words):
             return [line.split("\t")[0] for line in self.viv("complete", "--", *words).stdout.splitlines()]
 
-        self.up("--name", "shop", "--servers", "2")
-        self.assertEqual(offered("lab", "rm", "--name", ""), ["shop"])
+        self.up("--lab", "shop", "--servers", "2")
+        self.assertEqual(offered("lab", "rm", "--lab", ""), ["shop"])
         self.assertEqual(offered("shell", "--lab", "s"), ["shop"])
-        self.assertEqual(offered("ensemble", "start", "--name", "shop", ""), ["1", "2", "all"])
-        self.assertEqual(offered("ensemble", "cut", "--name=shop", "1", "l"), ["leader"])
+        self.assertEqual(offered("ensemble", "start", "--lab", "shop", ""), ["1", "2", "all"])
+        self.assertEqual(offered("ensemble", "cut", "--lab=shop", "1", "l"), ["leader"])
 
-        self.assertIn("\x1b[32mLEADING", self.in_terminal("lab", "status", "--name", "shop"))
-        plain = self.in_terminal("lab", "status", "--name", "shop", NO_COLOR="1")
-        self.assertEqual(plain.splitlines(), self.ensemble("status", "--name", "shop").stdout.splitlines())
+        self.assertIn("\x1b[32mLEADING", self.in_terminal("lab", "status", "--lab", "shop"))
+        plain = self.in_terminal("lab", "status", "--lab", "shop", NO_COLOR="1")
+        self.assertEqual(plain.splitlines(), self.ensemble("status", "--lab", "shop").stdout.splitlines())
 
 
 if __name__ == "__main__":

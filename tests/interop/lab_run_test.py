@@ -51,7 +51,7 @@ class Wrapper(RunCase):
         self.assertIn(str(taken), log)
 
     def test_options_end_at_the_command(self):
-        for options in (), ("--memory",), ("--servers=1", "--name", "run"):
+        for options in (), ("--memory",), ("--servers=1", "--lab", "run"):
             for words in ("--dir", "tests"), ("a", "--", "--help"), ("[a,b]", "", "status", "-h"), ("++", "shell", "[]"):
                 self.assertEqual(self.ensemble("run", *options, "printf", "<%s>", *words).stdout, "".join(f"<{w}>" for w in words))
         self.assertIn("--fault", self.ensemble("run", "--fault", "each", "--", "true", status=2).stderr)
@@ -82,10 +82,10 @@ class Wrapper(RunCase):
             self.assertNotEqual(json.loads(stat)["stat"]["pzxid"], "0x0")
 
     def test_a_running_lab_is_used_and_left_running(self):
-        self.up("--name", "dev", "--servers", "1", "--set", "maxClientCnxns=0")
-        self.script("viv shell create /a", "--name", "dev", "--set", "maxClientCnxns=0", "--tick-time", "2000")
-        self.assertIn("snapCount", self.script("true", "--name", "dev", "--set", "snapCount=50", status=1).stderr)
-        self.script("viv shell stat /a", "--name", "dev")
+        self.up("--lab", "dev", "--servers", "1", "--set", "maxClientCnxns=0")
+        self.script("viv shell create /a", "--lab", "dev", "--set", "maxClientCnxns=0", "--tick-time", "2000")
+        self.assertIn("snapCount", self.script("true", "--lab", "dev", "--set", "snapCount=50", status=1).stderr)
+        self.script("viv shell stat /a", "--lab", "dev")
         self.assertEqual(len(self.running()), 1)
 
     def test_an_import_reports_its_changes_and_its_remedies(self):
@@ -154,7 +154,7 @@ class Search(RunCase):
                              ("mkdir once && viv shell create /a", "passed once")):
             self.assertIn(hint, self.script(script, "--faults", "each", "--path", "/a", status=1).stderr)
         self.assertIn("Not reached", self.script("true", "--inject", "expire:1:create:/a:1", status=1).stdout)
-        for options in "--faults all", "--inject x", "--json", "--faults each --name a", \
+        for options in "--faults all", "--inject x", "--json", "--faults each --dir a", \
                 "--faults each --lab a", "--faults each --jobs 2 --client-port 9000":
             self.script("true", *options.split(), status=2)
 

@@ -49,8 +49,7 @@ class Selection(LabCase):
         self.ensemble("run", "--lab", "shop", *SMALL, "viv", "shell", "create", "/a", "")
 
     def test_a_second_choice_is_refused(self):
-        for options in ("--lab", "a", "--dir", "b"), ("--lab", "a", "--name", "b"):
-            self.assertIn(options[-2], self.ensemble("down", *options, status=2).stderr)
+        self.assertIn("--dir", self.ensemble("down", "--lab", "a", "--dir", "b", status=2).stderr)
 
     def test_a_stopped_lab_and_a_mistyped_name_have_different_messages(self):
         self.ensemble("run", "--lab", "shop", *SMALL, "true")

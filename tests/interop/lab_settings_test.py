@@ -160,7 +160,7 @@ class Files(SettingsCase):
         notes = "# The load test needs this.\nmaxClientCnxns = 0\nteam=storage"
         self.append(1, notes)
 
-        for command in ["settings", ENABLE_TTL], ["add-server"], ["down"], ["run", "--name", "lab", "--tick-time", "900", "true"]:
+        for command in ["settings", ENABLE_TTL], ["add-server"], ["down"], ["run", "--lab", "lab", "--tick-time", "900", "true"]:
             self.ensemble(*command)
             self.assertIn(notes, self.config(1).read_text())
 
@@ -183,7 +183,7 @@ class Files(SettingsCase):
             self.ensemble("run", "--dir", name, "--", VIV, "shell", "stat", "/kept")
 
     def test_a_server_outside_a_lab_warns_before_it_deletes_ttl_znodes(self) -> None:
-        self.ensemble("run", "--name", "lab", "--servers", "1", ENABLE_TTL, "--", VIV, "shell", "create", "-t", "86400000", "/ttl")
+        self.ensemble("run", "--lab", "lab", "--servers", "1", ENABLE_TTL, "--", VIV, "shell", "create", "-t", "86400000", "/ttl")
         self.config(1).write_text(self.config(1).read_text().replace("extendedTypesEnabled=true", ""))
 
         log = self.home / "server.log"
@@ -195,7 +195,7 @@ class Files(SettingsCase):
         self.assertIn("set extendedTypesEnabled=true", log.read_text().partition("STANDALONE")[0])
 
     def test_without_home_labs_are_in_the_home_directory_of_the_account(self) -> None:
-        command = [VIV, "ensemble", "settings", "--name", str(uuid.uuid4())]
+        command = [VIV, "ensemble", "settings", "--lab", str(uuid.uuid4())]
         error = subprocess.run(command, env={}, capture_output=True, text=True, timeout=60).stderr
         self.assertIn(os.path.join(pwd.getpwuid(os.geteuid()).pw_dir, ".local/share/vivarium/labs"), error)
 

@@ -71,7 +71,7 @@ class Home:
 
     def prepare(self, example):
         if re.search("--(name|lab) shop", example) and not example.startswith("viv ensemble up"):
-            self.run("viv ensemble up --name shop --client-port 0 --detach")
+            self.run("viv ensemble up --lab shop --client-port 0 --detach")
             owner = self.start("viv shell --lab shop", stdin=subprocess.PIPE)
             print("create -e /leader", file=owner.stdin, flush=True)
             owner.stdout.readline()

@@ -108,11 +108,11 @@ std::vector<Candidate> valuesFor(const CLI::Option& parameter, CompletionContext
                                  const std::string& typed) {
     const std::string name = parameter.get_name();
     const bool isLabCommand = context.command->get_option_no_throw("--dir") != nullptr;
-    if (name == "--lab" || (isLabCommand && name == "--name")) return labNames();
+    if (name == "--lab") return labNames();
     if (isLabCommand && (name == "SID" || name == "FROM" || name == "TO"))
         return serverWords(parameter, context.values.contains("--lab")
                                           ? labChoiceOf(context.values["--lab"])
-                                          : LabChoice{context.values["--name"], context.values["--dir"]});
+                                          : LabChoice{{}, context.values["--dir"]});
     if (name == "--faults") return faultKinds(typed);
     if (name == "--set") return labSettings();
     if (name == "LESSON") return lessonNames();

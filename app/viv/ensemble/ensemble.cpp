@@ -342,9 +342,7 @@ void addEnsembleCommand(CLI::App& program, Action& chosen, const std::vector<std
     ensemble->footer(
         "viv lab is another name for viv ensemble. Each command works on the lab that --lab selects, or "
         "else on the one in VIV_LAB, or else on the one named \"lab\". A value that contains a slash or "
-        "starts "
-        "with a dot is a directory. \"run\" ignores VIV_LAB, and sets it for its command. --name NAME is the "
-        "same as --lab NAME.");
+        "starts with a dot is a directory. \"run\" ignores VIV_LAB, and sets it for its command.");
 }
 
 } // namespace zk::viv

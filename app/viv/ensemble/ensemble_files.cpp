@@ -151,7 +151,7 @@ int cloneLab(const EnsembleArguments& arguments) {
     if (const auto cloned = saved.clone(files.name, copy, files.directory); !cloned)
         return fail(cloned.error().message());
 
-    std::cout << fmt::format("Created lab \"{}\". To start it, run: viv ensemble up --detach --name {}\n",
+    std::cout << fmt::format("Created lab \"{}\". To start it, run: viv ensemble up --detach --lab {}\n",
                              copy.name, ensemble::commandWord(copy.name));
     return 0;
 }

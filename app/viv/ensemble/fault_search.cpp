@@ -215,7 +215,7 @@ Result<void> checkSearchOptions(const EnsembleArguments& arguments, const CLI::A
         return {};
     }
 
-    for (const char* const option : {"--lab", "--dir", "--name"})
+    for (const char* const option : {"--lab", "--dir"})
         if (parsed.count(option) > 0)
             return makeError(Sentence::data(
                 fmt::format("{} cannot be used in a fault search, because each run needs a new lab. Load "

@@ -2,7 +2,6 @@
 
 #include "viv/commands.h"
 #include "viv/ensemble/lab_addresses.h"
-#include "viv/help/formatter.h"
 
 #include "lab/saved_labs.h"
 #include "local/lab.h"
@@ -43,12 +42,7 @@ void addLabOptions(CLI::App& command, EnsembleArguments& arguments) {
                 "--lab", [&arguments](const std::string& word) { applyChoice(labChoiceOf(word), arguments); },
                 "The lab's name, or a directory such as ./lab (default: $VIV_LAB, or lab)")
             ->type_name("NAME|DIR");
-    CLI::Option* const directory =
-        command.add_option("--dir", arguments.lab.directory, "Use the lab in this directory")
-            ->excludes(either);
-    command.add_option("--name", arguments.name, "Name of a saved lab; same as --lab")
-        ->group(kUnlistedOptions)
-        ->excludes(either, directory);
+    command.add_option("--dir", arguments.lab.directory, "Use the lab in this directory")->excludes(either);
 }
 
 Result<void> resolveLab(EnsembleArguments& arguments, bool usesVariable) {

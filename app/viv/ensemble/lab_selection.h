@@ -1,4 +1,4 @@
-// How a command selects its lab: with --lab, with the older options --name and --dir, or else with VIV_LAB.
+// How a command selects its lab: with --lab or --dir, or else with VIV_LAB.
 #pragma once
 
 #include "base/result.h"
@@ -19,7 +19,7 @@ LabChoice labChoiceOf(const std::string& word);
 // still a directory if that contains a lab. Fails with invalid_argument if the variable is set but empty.
 Result<LabChoice> labChoiceOfEnvironment();
 
-// Adds --lab, --dir and --name to a subcommand of viv ensemble.
+// Adds --lab and --dir to a subcommand of viv ensemble.
 void addLabOptions(CLI::App& command, EnsembleArguments& arguments);
 // Sets the directory in `arguments.lab` after parsing, and leaves it empty for the default lab. If no option
 // has selected a lab, and `usesVariable` is true, VIV_LAB does. Fails if the variable or the lab's name is

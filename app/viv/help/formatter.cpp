@@ -93,7 +93,7 @@ HelpRow rowOf(const CLI::Option& option) {
 // Only the program itself lists --help.
 std::vector<const CLI::Option*> visibleOptions(const CLI::App& command) {
     return command.get_options([&command](const CLI::Option* option) {
-        return !option->get_group().empty() && option->get_group() != kUnlistedOptions &&
+        return !option->get_group().empty() &&
                (option != command.get_help_ptr() || command.get_parent() == nullptr);
     });
 }

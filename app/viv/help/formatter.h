@@ -8,9 +8,6 @@
 
 namespace zk::viv {
 
-// The group of the options that --help omits. With an empty group, CLI11's errors would omit their names too.
-inline constexpr const char* kUnlistedOptions = "Unlisted";
-
 // Returns the words that invoke a command, such as "viv ensemble up".
 std::string fullNameOf(const CLI::App& command);
 // Returns the subcommands that --help lists.

@@ -17,9 +17,9 @@ namespace {
 
 // The names that other programs have for a command or an option.
 constexpr std::pair<std::string_view, std::string_view> kOtherNames[] = {
-    {"delete", "rm"},       {"remove", "rm"},     {"destroy", "rm"},   {"ls", "list"},     {"ps", "status"},
-    {"create", "up"},       {"new", "up"},        {"copy", "clone"},   {"cp", "clone"},    {"crash", "kill"},
-    {"partition", "split"}, {"--force", "--yes"}, {"--lab", "--name"}, {"--name", "--lab"}};
+    {"delete", "rm"},       {"remove", "rm"},     {"destroy", "rm"},  {"ls", "list"},  {"ps", "status"},
+    {"create", "up"},       {"new", "up"},        {"copy", "clone"},  {"cp", "clone"}, {"crash", "kill"},
+    {"partition", "split"}, {"--force", "--yes"}, {"--name", "--lab"}};
 
 // Each regular expression matches a message of CLI11, and is followed by its replacement.
 constexpr std::pair<const char*, const char*> kRewordings[] = {
@@ -116,8 +116,7 @@ std::string unknownWordText(const CLI::App& command, const std::string& word) {
     }
     if (!visibleSubcommands(command).empty()) return unknown("command", word, nearestCommand(command, word));
 
-    const bool selectsLab = command.get_option_no_throw("--dir") != nullptr &&
-                            command.count("--lab") + command.count("--name") == 0;
+    const bool selectsLab = command.get_option_no_throw("--dir") != nullptr && command.count("--lab") == 0;
     return fmt::format("{}: unexpected argument \"{}\".{}", fullNameOf(command), withoutControls(word),
                        selectsLab ? " To select a lab, use --lab " +
                                         ensemble::commandWord(withoutControls(word)) + "."

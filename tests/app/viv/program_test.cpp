@@ -324,26 +324,26 @@ TEST_F(Program, LabsAreWorkedWithByName) {
         return runViv(words);
     };
     EXPECT_NE(ask({"list"}).out.find("no saved labs"), std::string::npos);
-    const Ran up = ask({"up", "--name", "demo 1", "--servers", "1", "--client-port", "0", "--detach"});
+    const Ran up = ask({"up", "--lab", "demo 1", "--servers", "1", "--client-port", "0", "--detach"});
     ASSERT_EQ(up.status, 0) << up.err;
     EXPECT_TRUE(fs::exists(folder / "vivarium/labs/demo 1/server1/zoo.cfg"));
     const Ran listed = ask({"list"});
     EXPECT_TRUE(listed.out.starts_with("demo 1  voting servers: 1; observers: 0; client ports: "))
         << listed.out;
     EXPECT_NE(listed.out.find("in use by process"), std::string::npos) << listed.out;
-    EXPECT_EQ(ask({"status", "--name", "demo 1"}).status, 0);
+    EXPECT_EQ(ask({"status", "--lab", "demo 1"}).status, 0);
     EXPECT_EQ(ask({"status"}).status, 1) << "the first one is another";
-    EXPECT_EQ(ask({"down", "--name", "demo 1"}).status, 0);
+    EXPECT_EQ(ask({"down", "--lab", "demo 1"}).status, 0);
     const std::string labs = ask({"list", "--json"}).out;
     expectDocumentedFields(labs);
     const auto closed = boost::json::parse(labs);
     ASSERT_EQ(closed.as_array().size(), 1U);
     EXPECT_EQ(closed.at(0).at("name").as_string(), "demo 1");
     EXPECT_EQ(closed.at(0).at("process").as_int64(), 0);
-    const Ran bad = ask({"up", "--name", "../demo"});
+    const Ran bad = ask({"up", "--lab", "de:mo"});
     EXPECT_EQ(bad.status, 1);
     EXPECT_NE(bad.err.find("name"), std::string::npos) << bad.err;
-    EXPECT_EQ(ask({"up", "--name", "a", "--dir", "b"}).status, 2);
+    EXPECT_EQ(ask({"up", "--lab", "a", "--dir", "b"}).status, 2);
     before.empty() ? ::unsetenv("XDG_DATA_HOME") : ::setenv("XDG_DATA_HOME", before.c_str(), 1);
 }
 

@@ -71,7 +71,7 @@ class RandomLabUser {
             ASSERT_TRUE(eventually([&] {
                 return std::ranges::all_of(lab.inConsole->servers().servers(),
                                            &zk::ensemble::ServerView::serving);
-            })) << viv({"status", "--name", lab.name}).toStdString();
+            })) << viv({"status", "--lab", lab.name}).toStdString();
         }
 
         const QJsonArray listed = QJsonDocument::fromJson(viv({"list", "--json"})).array();
@@ -133,7 +133,7 @@ class RandomLabUser {
     }
     void viv(const ExpectedLab& lab, Words words) {
         note(lab, "viv " + words.front() + (words.size() > 1 ? " " + words.back() : ""));
-        words.insert(words.end(), {"--name", lab.name});
+        words.insert(words.end(), {"--lab", lab.name});
         viv(words);
     }
     void onStage(const ExpectedLab& lab, const char* operation,
@@ -160,7 +160,7 @@ class RandomLabUser {
     }
     void startProcess(ExpectedLab& lab, Words options = {}) {
         note(lab, "viv up");
-        options.insert(options.begin(), {"up", "--json", "--name", lab.name});
+        options.insert(options.begin(), {"up", "--json", "--lab", lab.name});
         lab.process = startViv(options);
         EXPECT_TRUE(lab.process->waitForReadyRead(kPatienceMs))
             << lab.process->readAllStandardError().toStdString();
@@ -283,10 +283,10 @@ class RandomLabUser {
 
     void verifyLab(ExpectedLab& lab) {
         const QJsonObject client =
-            QJsonDocument::fromJson(viv({"client-settings", "--json", "--name", lab.name})).object();
+            QJsonDocument::fromJson(viv({"client-settings", "--json", "--lab", lab.name})).object();
         zk::ensemble::LabSettings settings;
         for (const auto each :
-             QJsonDocument::fromJson(viv({"settings", "--json", "--name", lab.name}))[u"settings"].toArray())
+             QJsonDocument::fromJson(viv({"settings", "--json", "--lab", lab.name}))[u"settings"].toArray())
             settings[each.toObject()[u"key"].toString().toStdString()] =
                 each.toObject()[u"value"].toString().toStdString();
         EXPECT_EQ(settings, lab.settings);
@@ -324,7 +324,7 @@ class RandomLabUser {
         ASSERT_TRUE(attached) << attached.error().message();
         ASSERT_TRUE(eventually([&] {
             return std::ranges::all_of((*attached)->view().servers, &zk::ensemble::ServerView::serving);
-        })) << viv({"status", "--name", lab.name}).toStdString();
+        })) << viv({"status", "--lab", lab.name}).toStdString();
 
         for (const zk::Sid sid : lab.servers) {
             std::promise<std::optional<zk::admin::NodeStatus>> status;
