@@ -35,12 +35,12 @@ class Selection(LabCase):
                     self.viv("bench", "nodes", "--count", "1", *option)
                     self.assertNotEqual(word(ports[0], "srvr").split("Zxid")[1], before)
 
-    def test_the_variable_keeps_its_released_meanings(self):
+    def test_a_plain_word_never_selects_a_directory(self):
         self.up("--dir", "here", "--servers", "1")
         self.environment["VIV_LAB"] = "here"
-        self.viv("shell", "create", "/a")
+        for command in ("ensemble", "status"), ("ensemble", "status", "--lab", "here"), ("shell", "ls", "/"):
+            self.assertIn("--lab ./here", self.viv(*command, status=1).stderr)
         self.assertEqual(self.ensemble("run", *SMALL, "viv", "shell", "ls", "/").stdout, "[zookeeper]\n")
-        self.assertIn("--lab ./here", self.ensemble("status", "--lab", "here", status=1).stderr)
 
     def test_an_empty_variable_selects_nothing(self):
         self.environment["VIV_LAB"] = ""

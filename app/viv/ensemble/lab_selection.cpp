@@ -32,7 +32,7 @@ Result<LabChoice> labChoiceOfEnvironment() {
         return Error{make_error_code(boost::system::errc::invalid_argument),
                      Sentence::data(std::string(kLabVariable) +
                                     " is set, but empty. Set it to a lab's name or directory, or unset it.")};
-    return local::hasLabFiles(word) ? LabChoice{{}, word} : labChoiceOf(word);
+    return labChoiceOf(word);
 }
 
 void addLabOptions(CLI::App& command, EnsembleArguments& arguments) {

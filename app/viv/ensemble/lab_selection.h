@@ -15,8 +15,7 @@ struct LabChoice {
 
 // Interprets the value of --lab. See local::isLabDirectoryWord().
 LabChoice labChoiceOf(const std::string& word);
-// Interprets VIV_LAB in the same way. Because the variable used to hold only directories, a plain word is
-// still a directory if that contains a lab. Fails with invalid_argument if the variable is set but empty.
+// Interprets VIV_LAB in the same way. Fails with invalid_argument if the variable is set but empty.
 Result<LabChoice> labChoiceOfEnvironment();
 
 // Adds --lab and --dir to a subcommand of viv ensemble.
