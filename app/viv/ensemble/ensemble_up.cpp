@@ -52,18 +52,14 @@ std::string sizeMismatchNotice(const EnsembleArguments& arguments, const ensembl
            "different --lab.\n";
 }
 
-// Returns the name of a saved lab whose client ports have kept a new lab from the default ones, if any. A
-// stopped lab affects only other saved labs.
-std::optional<std::string> ownerOfUsualPorts(const EnsembleArguments& arguments, std::size_t count) {
-    const bool isSaved = arguments.lab.data == ensemble::LabOptions::Data::Kept &&
-                         (arguments.lab.directory.empty() || !arguments.name.empty());
+// Returns the name of a saved lab whose client ports have kept a new lab from the default ones, if any.
+std::optional<std::string> ownerOfUsualPorts(std::size_t count) {
     const auto isUsual = [count](std::size_t port) {
         return port >= lab::kClientPort && port < lab::kClientPort + count;
     };
     if (const auto labs = lab::SavedLabs(net::portIsFree).list())
         for (const ensemble::SavedLab& other : *labs)
-            if ((isSaved || other.process != 0) && std::ranges::any_of(other.clientPorts, isUsual))
-                return other.name;
+            if (std::ranges::any_of(other.clientPorts, isUsual)) return other.name;
     return std::nullopt;
 }
 
@@ -72,7 +68,7 @@ std::string movedNotice(const EnsembleArguments& arguments, const ensemble::Ense
     if (!arguments.expectsUsualPorts || view.servers.empty() ||
         view.servers.front().clientPort == lab::kClientPort)
         return {};
-    const auto owner = ownerOfUsualPorts(arguments, view.servers.size());
+    const auto owner = ownerOfUsualPorts(view.servers.size());
     return "The default client ports, starting at " + std::to_string(lab::kClientPort) +
            (owner ? ", belong to lab \"" + *owner + "\"" : ", are in use") + ", so this lab uses " +
            view.connectString + " instead. Use --client-port to choose the ports.\n";

@@ -315,12 +315,9 @@ ensemble::LabOptions SavedLabs::withPorts(ensemble::LabOptions options, const st
                                           const PortIsFree& claim) const {
     if (options.clientPort) return options;
     if (const auto there = readLayout(*disk_, directory); !there || !there->empty()) return options;
-    // Scripts rely on 2181 for a lab that is not saved by name, so only a listener makes such a lab move.
-    const bool saved = options.data == ensemble::LabOptions::Data::Kept &&
-                       (options.directory.empty() || !options.name.empty());
     const int count = options.servers + options.observers;
     options.clientPort = findFreePortRange(claim ? claim : isFree_, kClientPort, count,
-                                           saved ? savedClientPorts() : std::set<std::uint16_t>());
+                                           savedClientPorts());
     return options;
 }
 

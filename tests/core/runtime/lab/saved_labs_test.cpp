@@ -31,30 +31,19 @@ TEST_F(SavedLabsTest, WhatIsThereIsListed) {
     EXPECT_EQ(names(), std::vector<std::string>{"Übung 2"});
 }
 
-TEST_F(SavedLabsTest, OnlyAListenerMovesAnUnsavedLabFrom2181) {
+TEST_F(SavedLabsTest, NoNewLabTakesThePortsOfAStoppedOne) {
     auto saved = named("stopped", 3);
     saved.clientPort = 2181;
     ASSERT_EQ(sentence(labs.create(saved)), "");
-    bool listening = false;
-    const SavedLabs all([&](const std::string&, std::uint16_t port) { return !listening || port != 2182; },
-                        home);
+    const SavedLabs all([](const std::string&, std::uint16_t) { return true; }, home);
 
     using Data = ensemble::LabOptions::Data;
     for (const Data data : {Data::Kept, Data::Temporary, Data::Memory}) {
         ensemble::LabOptions options;
         options.data = data;
         options.directory = data == Data::Kept ? home + "/elsewhere" : "";
-        listening = false;
-        EXPECT_EQ(all.withPorts(options, home + "/elsewhere").clientPort, 2181);
-        listening = true;
         EXPECT_EQ(all.withPorts(options, home + "/elsewhere").clientPort, 2281);
     }
-
-    listening = false;
-    auto second = named("second", 3);
-    second.clientPort.reset();
-    second.directory = *all.directoryOf("second");
-    EXPECT_EQ(all.withPorts(second, second.directory).clientPort, 2281);
 }
 
 TEST_F(SavedLabsTest, ANewOneHasItsPortsFrom2181OnAndKeepsThem) {
