@@ -1,7 +1,6 @@
 #include "recording/file.h"
 
 #include "base/text_file.h"
-#include "ensemble/election_scene.h"
 #include "recording/event_json.h"
 #include "storage/compression.h"
 #include "storage/disk.h"
@@ -120,22 +119,6 @@ json::object lineOf(const ServerView& view) {
     return withSeat(std::move(line), view);
 }
 
-bool hasUnknownZxid(const trace::Event& event) {
-    const auto* const changed = event.as<trace::StateChanged>();
-    const auto* const finished = event.as<trace::SyncFinished>();
-    return (changed != nullptr && changed->zxid == ensemble::kUnknownZxid) ||
-           (finished != nullptr && finished->zxid == ensemble::kUnknownZxid);
-}
-
-int lowestVersionFor(const Recorded& recorded) {
-    if (!recorded.unidentified.empty() || std::ranges::any_of(recorded.events, hasUnknownZxid) ||
-        std::ranges::count(recorded.servers, ensemble::kUnknownZxid, &ServerView::zxid) > 0)
-        return 5;
-    if (!recorded.writes.empty()) return 4;
-    if (!recorded.members.empty()) return 3;
-    return std::ranges::any_of(recorded.events, &trace::Event::is<trace::Logged>) ? 2 : 1;
-}
-
 json::object headerOf(const Recorded& recorded) {
     json::array servers;
     for (const ServerView& each : recorded.servers) {
@@ -144,8 +127,7 @@ json::object headerOf(const Recorded& recorded) {
             addFields(line, Unidentified{address->second.host, address->second.port});
         servers.push_back(std::move(line));
     }
-    return {
-        {kSignature, kRecording}, {"version", lowestVersionFor(recorded)}, {"servers", std::move(servers)}};
+    return {{kSignature, kRecording}, {"version", kVersion}, {"servers", std::move(servers)}};
 }
 
 // --- Reading ---

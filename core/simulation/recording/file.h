@@ -11,9 +11,8 @@
 
 namespace zk::recording {
 
-// The newest format version. Version 2 added the Logged event, version 3 changes of the members,
-// version 4 the user's writes, and version 5 unknown IDs and zxids. A recording is written in the lowest
-// version that can hold it, so that older programs can open it.
+// The format version that is written. Version 2 added the Logged event, version 3 changes of the members,
+// version 4 the user's writes, and version 5 unknown IDs and zxids. Every version can be read.
 inline constexpr int kVersion = 5;
 inline constexpr std::size_t kMostBytes = std::size_t(512) << 20; // The limit for the uncompressed text.
 

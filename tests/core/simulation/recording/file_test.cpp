@@ -41,21 +41,19 @@ TEST(RecordingFile, HoldsEverythingThatIsRecorded) {
     expectSame(*made, sample());
 }
 
-TEST(RecordingFile, HasVersionTwoOnlyIfItContainsLoggedEvents) {
-    Recorded recorded = sample();
-    EXPECT_TRUE(write(recorded).starts_with(R"({"vivarium":"recording","version":2,)"));
-    std::erase_if(recorded.events, [](const trace::Event& event) { return event.is<trace::Logged>(); });
-    EXPECT_TRUE(write(recorded).starts_with(R"({"vivarium":"recording","version":1,)"));
-    EXPECT_EQ(sentenceFor(write(recorded)), "it was read");
+TEST(RecordingFile, EveryVersionIsRead) {
+    std::string text = write(sample());
+    const std::size_t digit = text.find(std::to_string(kVersion));
+    for (int version = 1; version <= kVersion; ++version)
+        EXPECT_EQ(sentenceFor(text.replace(digit, 1, std::to_string(version))), "it was read") << version;
 }
 
-TEST(RecordingFile, HasVersionFiveOnlyIfAnIdOrAZxidIsUnknown) {
+TEST(RecordingFile, KeepsUnknownIdsAndZxids) {
     Recorded unnamed = sample(), unread = sample();
     unnamed.unidentified[unnamed.servers.front().sid] = {"zk-a", 2182};
     unread.servers.front().zxid = Zxid(-1);
 
     for (const Recorded& recorded : {unnamed, unread}) {
-        EXPECT_TRUE(write(recorded).starts_with(R"({"vivarium":"recording","version":5,)"));
         const auto made = read(write(recorded), "class.jsonl");
         ASSERT_TRUE(made) << made.error().message();
         expectSame(*made, recorded);
@@ -83,7 +81,7 @@ TEST(RecordingFile, HasALineForEachEventInOrderOfTime) {
     small.events = {{ms(2), {12}, 2, trace::VoteSent{1, trace::ServerState::Looking, {2, Zxid(1, 5), 4, 1}}}};
     small.notes = {{ms(1), "here"}};
     EXPECT_EQ(write(small),
-              R"({"vivarium":"recording","version":1,"servers":[{"sid":2,"observer":false,"state":"STOPPED",)"
+              R"({"vivarium":"recording","version":5,"servers":[{"sid":2,"observer":false,"state":"STOPPED",)"
               R"("serving":false,"epoch":0,"zxid":"0x0"}]})"
               "\n"
               R"({"ns":1000000,"what":"Noted","text":"here"})"
@@ -192,13 +190,12 @@ TEST(RecordingFile, IsReadOrRefusedWhereverItIsCutOrChanged) {
     }
 }
 
-TEST(RecordingFile, WritesNeedVersion4) {
+TEST(RecordingFile, KeepsTheUsersWrites) {
     Recorded recorded;
     recorded.end = Instant(Duration(9));
     recorded.writes.push_back(
         {Instant(Duration(2)), 5, 0x0500'0000'0000'0001, Write::Outcome::ConnectionLost, Duration(3)});
     std::string text = write(recorded);
-    EXPECT_TRUE(text.starts_with(R"({"vivarium":"recording","version":4,)"));
     const auto again = read(text, "class.jsonl");
     ASSERT_TRUE(again) << again.error().message();
     EXPECT_EQ(again->writes, recorded.writes);
@@ -226,7 +223,6 @@ TEST(RecordingFile, ChangesOfTheMembersNeedVersion3) {
                                 {{1, {.group = 4, .silence = std::chrono::seconds(10)}},
                                  {7, {.observer = true, .weight = 2, .group = {}}}}});
     const std::string text = write(recorded);
-    EXPECT_TRUE(text.starts_with(R"({"vivarium":"recording","version":3,)"));
     const auto again = read(text, "class.jsonl");
     ASSERT_TRUE(again) << again.error().message();
     EXPECT_EQ(again->members, recorded.members);
