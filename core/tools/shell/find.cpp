@@ -50,8 +50,7 @@ void addNameTest(FindQuery& query, const std::string& glob, bool ignoresCase) {
 // Adds the test for -regex, -grep or -value.
 Result<void> addPatternTest(FindQuery& query, const std::string& option, const std::string& text,
                             bool ignoresCase) {
-    const auto matcher =
-        matching::Matcher::compile({text, option != "value", ignoresCase}, matching::Dialect::Find);
+    const auto matcher = matching::Matcher::compile({text, option != "value", ignoresCase});
     if (!matcher) return matcher.error();
 
     const values::TextTest matches = std::bind_front(&matching::Matcher::matches, *matcher);

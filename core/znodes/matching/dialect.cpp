@@ -12,10 +12,6 @@ namespace {
 
 constexpr auto kNotFound = std::string_view::npos;
 
-bool isAsciiText(std::string_view text) {
-    return std::ranges::all_of(text, [](unsigned char byte) { return byte < 0x80; });
-}
-
 // Returns the number in an escape such as \u4e00 or \xff at the start of the text.
 std::optional<std::uint32_t> numberAfter(std::string_view text, std::string_view prefix, std::size_t digits) {
     if (!text.starts_with(prefix) || text.size() < prefix.size() + digits) return {};
@@ -39,9 +35,8 @@ bool namesCarriageReturn(std::string_view expression) {
 // Copies an expression, and rewrites the escapes that PCRE2 lacks. PCRE2 rejects all other unknown escapes.
 class Translator {
   public:
-    Translator(std::string_view expression, Dialect dialect)
-        : rest_(expression), dialect_(dialect), namesCharacters_(!isAsciiText(expression)),
-          namesBytes_(!isUtf8(expression)), namesCarriageReturn_(namesCarriageReturn(expression)) {}
+    explicit Translator(std::string_view expression)
+        : rest_(expression), namesCarriageReturn_(namesCarriageReturn(expression)) {}
 
     Expression run() {
         while (!rest_.empty()) {
@@ -51,9 +46,7 @@ class Translator {
                 copyUnescaped();
         }
 
-        const bool isFind = dialect_ == Dialect::Find;
-        return {std::move(out_), isFind && namesBytes_, namesEnd_,
-                isFind && !namesBytes_ && !namesCharacters_};
+        return {.text = std::move(out_), .namesEnd = namesEnd_};
     }
 
   private:
@@ -93,16 +86,6 @@ class Translator {
         // The editor shows both line endings alike. PCRE2 needs a lookbehind to have a fixed length.
         const bool meansLineEnding = !isInSet_ && lookbehindDepth_ == 0 && !namesCarriageReturn_;
         if (rest_.starts_with("\\n") && meansLineEnding) return replace(2, R"((?:\r?\n))");
-        if (dialect_ == Dialect::Find && !isInSet_ && translateFindEscape()) return;
-
-        const bool isLargeCode =
-            rest_.starts_with("\\x{") && rest_.find('}') > std::string_view("\\x{ff").size();
-        if (isLargeCode || rest_.starts_with("\\p") || rest_.starts_with("\\P") || rest_.starts_with("\\X"))
-            namesCharacters_ = true;
-        const std::uint32_t octal =
-            rest_.size() > 3 ? parseInteger<std::uint32_t>(rest_.substr(1, 3), 8).value_or(0) : 0;
-        if (numberAfter(rest_, "\\x", 2).value_or(octal) >= 0x80 || rest_.starts_with("\\C"))
-            namesBytes_ = true;
         copy(2);
     }
 
@@ -110,7 +93,6 @@ class Translator {
     bool translateUnicodeEscape() {
         if (numberAfter(rest_, "\\u{", 4)) {
             replace(2, "\\x");
-            namesCharacters_ = true;
             return true;
         }
 
@@ -124,43 +106,20 @@ class Translator {
         char digits[8];
         char* const end = std::to_chars(std::begin(digits), std::end(digits), *code, 16).ptr;
         replace(isPair ? 12 : 6, "\\x{" + std::string(digits, end) + "}");
-        namesCharacters_ = true;
         return true;
     }
 
-    // Returns false if the escape means the same as in Perl.
-    bool translateFindEscape() {
-        static constexpr std::pair<std::string_view, std::string_view> kEscapes[] = {
-            {"\\<", "\\b(?=\\w)"},  {"\\>", "\\b(?<=\\w)"}, {"\\`", "\\A"},          {"\\'", "\\z"},
-            {"\\l", "[[:lower:]]"}, {"\\u", "[[:upper:]]"}, {"\\L", "[[:^lower:]]"}, {"\\U", "[[:^upper:]]"}};
-
-        // Nothing can follow the end of a value, so in host=\'old\' both escapes are quotation marks.
-        const bool isBeforeText = rest_.size() > 2 && rest_[2] != ')' && rest_[2] != '|';
-        if (rest_.starts_with("\\'") && isBeforeText) hasQuotationMarks_ = true;
-        if (rest_.starts_with("\\'") && hasQuotationMarks_) return false;
-        if (numberAfter(rest_, "\\U", 8)) return false; // This is Python's escape, which PCRE2 rejects.
-
-        for (const auto& [escape, translation] : kEscapes) {
-            if (!rest_.starts_with(escape)) continue;
-            replace(escape.size(), translation);
-            return true;
-        }
-        return false;
-    }
-
     std::string_view rest_;
-    const Dialect dialect_;
     std::string out_;
-    bool namesCharacters_, namesBytes_;
     const bool namesCarriageReturn_;
-    bool isInSet_ = false, hasQuotationMarks_ = false, namesEnd_ = false;
+    bool isInSet_ = false, namesEnd_ = false;
     int lookbehindDepth_ = 0; // The number of open parentheses since the start of a lookbehind.
 };
 
 } // namespace
 
-Expression translate(const Pattern& pattern, Dialect dialect) {
-    if (pattern.isRegex) return Translator(pattern.text, dialect).run();
+Expression translate(const Pattern& pattern) {
+    if (pattern.isRegex) return Translator(pattern.text).run();
     return {escapeRegex(pattern.text), !isUtf8(pattern.text)};
 }
 

@@ -1,6 +1,7 @@
 #include "matching/matcher.h"
 
 #include "base/characters.h"
+#include "matching/dialect.h"
 #include "matching/numeric_escape.h"
 
 #include <pcre2.h>
@@ -92,19 +93,6 @@ struct Matcher::Compiled {
     std::uint32_t options = 0, groups = 0;
     Owned<pcre2_code> code = {nullptr, pcre2_code_free}; // It is null for exact text.
     Owned<pcre2_match_context> quickLimits = makeMatchContext(kQuickStepsPerPosition);
-    std::unique_ptr<const Compiled> forBinary = nullptr; // If set, it is used for text that is not UTF-8.
-
-    // Returns the same expression, compiled to match bytes.
-    std::unique_ptr<const Compiled> matchingBytes() const {
-        auto bytes = std::make_unique<Compiled>(Compiled{pattern, expression, options, groups});
-        bytes->expression.matchesBytes = true;
-
-        int ignored = 0;
-        bytes->code = compileExpression(bytes->expression, options, ignored);
-        if (!bytes->code) return nullptr;
-        pcre2_jit_compile(bytes->code.get(), PCRE2_JIT_COMPLETE);
-        return bytes;
-    }
 };
 
 // Holds the state of one search through one text.
@@ -180,13 +168,13 @@ class Matcher::Scan {
     Owned<pcre2_match_context> countedLimits_ = {nullptr, pcre2_match_context_free};
 };
 
-Result<Matcher> Matcher::compile(const Pattern& pattern, Dialect dialect) {
+Result<Matcher> Matcher::compile(const Pattern& pattern) {
     const auto compiled = std::make_shared<Compiled>(Compiled{pattern});
     if (isExactText(pattern)) return Matcher(compiled);
 
     // The expression is first compiled alone, because the brackets around a whole word could hide an error.
     int error = 0;
-    compiled->expression = translate(pattern, dialect);
+    compiled->expression = translate(pattern);
     compiled->options = pattern.ignoresCase ? PCRE2_CASELESS : 0;
     compiled->code = compileExpression(compiled->expression, compiled->options, error);
     if (compiled->code && pattern.matchesWholeWord) {
@@ -197,7 +185,6 @@ Result<Matcher> Matcher::compile(const Pattern& pattern, Dialect dialect) {
 
     pcre2_pattern_info(compiled->code.get(), PCRE2_INFO_CAPTURECOUNT, &compiled->groups);
     pcre2_jit_compile(compiled->code.get(), PCRE2_JIT_COMPLETE); // If this fails, PCRE2 uses its interpreter.
-    if (compiled->expression.matchesBinaryAsBytes) compiled->forBinary = compiled->matchingBytes();
     return Matcher(compiled);
 }
 
@@ -244,7 +231,7 @@ Result<void> Matcher::forEachMatch(std::string_view text, const Visitor& visit) 
         return {};
     }
 
-    Scan scan(compiled_->forBinary && !isUtf8(text) ? *compiled_->forBinary : *compiled_, text);
+    Scan scan(*compiled_, text);
     std::vector<Range> groups;
     int result = 0;
     while ((result = scan.next()) > 0) {

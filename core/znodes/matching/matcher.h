@@ -8,7 +8,7 @@
 #pragma once
 
 #include "base/result.h"
-#include "matching/dialect.h"
+#include "matching/pattern.h"
 
 #include <functional>
 #include <memory>
@@ -21,7 +21,7 @@ namespace zk::matching {
 class Matcher {
   public:
     // Fails if the regular expression is invalid. An empty pattern matches every text.
-    static Result<Matcher> compile(const Pattern& pattern, Dialect dialect = Dialect::Perl);
+    static Result<Matcher> compile(const Pattern& pattern);
 
     // Returns a matcher that ignores each match that begins or ends inside an escape sequence such as \u9000
     // (numeric_escape.h). Replacing such a match would change a character that the user did not search for.

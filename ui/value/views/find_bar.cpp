@@ -9,6 +9,8 @@
 #include "ui/common/views/tab_order.h"
 #include "ui/value/views/code_editor.h"
 
+#include "matching/dialect.h"
+
 #include <QCheckBox>
 #include <QHBoxLayout>
 #include <QKeyEvent>

@@ -10,8 +10,8 @@ namespace zk::matching {
 namespace {
 
 // Returns the text with each match in angle brackets, or "refused".
-std::string marked(const Pattern& pattern, std::string text, Dialect dialect = Dialect::Perl) {
-    const Result<Matcher> matcher = Matcher::compile(pattern, dialect);
+std::string marked(const Pattern& pattern, std::string text) {
+    const Result<Matcher> matcher = Matcher::compile(pattern);
     if (!matcher) return "refused";
 
     const std::vector<Range> matches = matcher->findAll(text, 100).value();
@@ -32,36 +32,21 @@ TEST(Matcher, AnEscapeHasItsUsualMeaningOrIsRefused) {
         {R"([]\<]+)", "a]<b", "a«]<»b"},
         {R"([[:digit:]\<]+)", "a1<b", "a«1<»b"},
         {"^host=.*$", "a\r\nhost=b\r\n", "a\r\n«host=b»\r\n"},
+        {"^name=..$", "name=张三", "«name=张三»"},
+        {"[订单]", "\xFF认单", "\xFF认«单»"},
         {R"(\U0001F600)", "😀", "refused"},
         {R"(\ud83d)", "😀", "refused"},
         {R"(\y)", "y", "refused"}};
-    for (const Dialect dialect : {Dialect::Perl, Dialect::Find})
-        for (const auto& [expression, text, expected] : cases)
-            EXPECT_EQ(marked({expression, true}, text, dialect), expected) << expression;
+    for (const auto& [expression, text, expected] : cases)
+        EXPECT_EQ(marked({expression, true}, text), expected) << expression;
 
     EXPECT_EQ(marked({R"(\<port\>)", true}, "<port>port"), "«<port>»port");
     EXPECT_EQ(marked({R"(\u+)", true}, "A"), "refused");
 }
 
-TEST(Matcher, FindKeepsGrepsEscapesAndMatchesBytesOutsideText) {
-    const std::tuple<const char*, const char*, const char*> cases[] = {
-        {R"(\<port\>)", "port export ports", "«port» export ports"},
-        {R"(\`a|b\')", "a b\na b", "«a» b\na «b»"},
-        {R"(\u\l+)", "Port", "«Port»"},
-        {"^name=..$", "name=张三", "«name=张三»"},
-        {R"(\<\u\l+\>)", "Émile Müller", "«Émile» «Müller»"},
-        {"^.{4}$", "\xFF订", "«\xFF订»"},
-        {R"(\303\274)", "ü", "«ü»"},
-        {R"(^\xEF\xBB\xBF订单)", "\xEF\xBB\xBF订单", "«\xEF\xBB\xBF订单»"},
-        {R"(\xFF订单)", "\xFF订单", "«\xFF订单»"},
-        {"[订单]", "\xFF认单", "\xFF认«单»"}};
-    for (const auto& [expression, text, expected] : cases)
-        EXPECT_EQ(marked({expression, true}, text, Dialect::Find), expected) << expression;
-}
-
 TEST(Matcher, IgnoresTheCaseOfAllLetters) {
     for (const bool isRegex : {false, true})
-        EXPECT_EQ(marked({"münchen", isRegex, true}, "\xFFMÜNCHEN", Dialect::Find), "\xFF«MÜNCHEN»");
+        EXPECT_EQ(marked({"münchen", isRegex, true}, "\xFFMÜNCHEN"), "\xFF«MÜNCHEN»");
     EXPECT_EQ(marked({"a.(", false, true}, "Ab( A.("), "Ab( «A.(»");
 }
 
