@@ -73,7 +73,7 @@ void addSimulateCommand(CLI::App& program, Action& chosen) {
         ->add_option("--seeds", arguments->seeds,
                      "Run one simulation for each random seed in the range FIRST-LAST")
         ->capture_default_str();
-    command->add_flag("--verbose,--tell", arguments->tell,
+    command->add_flag("--verbose", arguments->tell,
                       "Print every event; applies only when a single seed is run");
     command->callback([&chosen, arguments] { chosen = [arguments] { return simulate(*arguments); }; });
 }
