@@ -28,7 +28,6 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
-#include <QShortcut>
 #include <QSpinBox>
 #include <QTabBar>
 #include <QTabWidget>
@@ -260,8 +259,6 @@ QWidget* ConnectDialog::makeGeneral(const QStringList& recent) {
     form_->addRow(QString(), readOnly_);
     form_->addRow(QString(), care_);
     form_->addRow(tr("Na&me"), name_);
-    // Alt+V is a released shortcut for this field.
-    new QShortcut(QKeySequence(Qt::ALT | Qt::Key_V), name_, name_, qOverload<>(&QWidget::setFocus));
     addTwoFields(*form_, tr("Grou&p"), group_, tr("Co&lour"), colour_);
     form_->addRow(tr("Not&es"), notes_);
     auto* column = new QVBoxLayout(page);

@@ -167,16 +167,6 @@ TEST_F(WindowDetails, AMessageCoversNothingAndMovesNothing) {
     EXPECT_EQ(window.statusBar()->height(), height);
 }
 
-TEST_F(WindowDetails, AltVMovesToTheNameOfAConnection) {
-    ConnectDialog dialog({});
-    dialog.setAttribute(Qt::WA_DeleteOnClose, false);
-    dialog.show();
-    ASSERT_TRUE(QTest::qWaitForWindowActive(&dialog));
-
-    QTest::keyClick(&dialog, Qt::Key_V, Qt::AltModifier);
-    EXPECT_EQ(dialog.focusWidget(), child<QLineEdit>(&dialog, "saveAs"));
-}
-
 TEST_F(WindowDetails, FormLabelsAreLevelWithTheirFields) {
     ConnectDialog dialog({});
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
