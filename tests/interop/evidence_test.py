@@ -112,7 +112,7 @@ class Inspect(WithALab):
                 self.assertTrue(history.returncode != 0 or latest_version in history.stdout, history)
                 check = run(data, ["check", "--json"])
                 report = json.loads(check.stdout or "{}")
-                self.assertEqual(report.get("sound", False), check.returncode == 0)
+                self.assertEqual(report.get("assessment", {}).get("outcome") == "none-found", check.returncode == 0)
                 self.assertTrue(check.returncode != 0 or report["recoverableZxid"] == last, report)
                 repair = run(data, ["check", "--json", "--repair-into", data.with_name("new")])
                 self.assertEqual(data.with_name("new").exists(), repair.returncode == 0)

@@ -18,7 +18,7 @@ class Search(LabCase):
             with self.subTest(name):
                 search = "run", "--faults", "each", "--jobs", "2", "--json", *APPS, name
                 [failure] = json.loads(self.ensemble(*search, "faulty", status=1).stdout)["failures"]
-                self.assertEqual((failure["faults"], failure["recurred"]), ([fault], True))
+                self.assertEqual((failure["faults"], failure["recurrences"] > 0), ([fault], True))
                 corrected = json.loads(self.ensemble(*search, "correct").stdout)
                 self.assertEqual(corrected["passed"], len(corrected["runs"]))
 

@@ -144,7 +144,7 @@ class Search(RunCase):
         report = json.loads(self.script(script, "--faults", "lose-reply", "--tls", "--sasl", "--keep", "--json", "--junit", "r.xml",
                                         status=1).stdout)
         [failure] = report["failures"]
-        self.assertEqual((failure["faults"], failure["recurred"]), (["lose-reply:any:create:/job-*-:1"], True))
+        self.assertEqual((failure["faults"], failure["recurrences"] > 0), (["lose-reply:any:create:/job-*-:1"], True))
         self.assertEqual(list(self.home.glob("vivarium-*")), [pathlib.Path(failure["directory"])])
         self.assertIn("| <&??\n", ElementTree.parse(self.home / "r.xml").find(".//failure").text)
         self.assertIn("0000000000; response lost", self.script(failure["repeat"], status=1, errors="replace").stdout)

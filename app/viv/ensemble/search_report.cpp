@@ -315,7 +315,6 @@ boost::json::object failureJson(const FailureGroup& group, const search::Report&
     fields["steps"] = std::move(steps);
     fields["outcome"] = example.ending.headline;
     fields["errors"] = boost::json::array(example.ending.errors.begin(), example.ending.errors.end());
-    fields["recurred"] = example.repetitions > 0 ? boost::json::value(example.recurrences > 0) : nullptr;
     fields["repetitions"] = example.repetitions;
     fields["recurrences"] = example.recurrences;
     fields["repeat"] = repeatLine(example.injection, report, repeat);

@@ -66,8 +66,6 @@ boost::json::object checkReportJson(const inspect::CheckReport& report) {
         findings.push_back(checkFindingJson(finding));
 
     boost::json::object out{
-        {"sound", exitStatus(report.verdict, kStatusProblem) == kStatusOk},
-        {"message", asPrintableUtf8(report.verdict.summary())},
         {"recoverableZxid", report.recoverable ? optionalZxidJson(report.recoverable->zxid) : nullptr},
         {"digestsCompared", report.digestsCompared},
         {"verdicts", std::move(verdicts)},

@@ -306,10 +306,8 @@ class Finder : public std::enable_shared_from_this<Finder> {
             matches.push_back(std::move(entry));
         }
 
-        boost::json::object result{{"path", task_.path},
-                                   {"matches", matches},
-                                   {"unreadable", unreadZnodes()},
-                                   {"complete", verdict.omissions().empty()}};
+        boost::json::object result{
+            {"path", task_.path}, {"matches", matches}, {"unreadable", unreadZnodes()}};
         addAssessment(result, verdict);
         return jsonLine(result);
     }

@@ -78,7 +78,7 @@ TEST_P(LabCommands, TheAdviceBringsBackALabWithADamagedServer) {
     for (const char* const server : {"server1", "server2", "server3"})
         EXPECT_NE(check.out.find(server), std::string::npos) << check.out;
     const Ran json = runViv({"inspect", "check", directory(), "--json"});
-    EXPECT_TRUE(json.out.starts_with(R"({"sound":false)")) << json.out;
+    EXPECT_NE(json.out.find(R"("assessment":{"outcome":"found")"), std::string::npos) << json.out;
     expectDocumentedFields(json.out);
 
     const Ran failed = run({"up", "--detach"});

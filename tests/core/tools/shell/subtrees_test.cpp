@@ -121,7 +121,7 @@ TEST_F(ShellSubtrees, FindReportsAnIncompleteList) {
     stopped = [] { return true; };
     const Outcome cut = type("find /app --json");
     EXPECT_EQ(cut.status, kStatusInterrupted);
-    EXPECT_EQ(boost::json::parse(cut.out).at("complete"), false);
+    EXPECT_EQ(boost::json::parse(cut.out).at_pointer("/assessment/omissions/0/id"), "stopped");
 }
 
 TEST(ShellPatterns, GlobsMatchWholeCharacters) {
