@@ -58,6 +58,10 @@ Parser::Done Parser::checkServers() {
              Core::tr(
                  "peerType=observer is ignored, because no servers are listed; this server runs standalone"));
     if (config.standalone()) return {};
+    if (config.servers.size() > kMostMembers)
+        return contradiction(serverKey(config.servers.rbegin()->first),
+                             Core::tr("the configuration lists %1 servers, but an ensemble can have at most %2 members; remove some server.N lines", config.servers.size(), kMostMembers));
+
     const auto participants =
         std::count_if(config.servers.begin(), config.servers.end(),
                       [](const auto& entry) { return entry.second.role == Role::Participant; });

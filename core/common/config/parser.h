@@ -14,6 +14,9 @@ inline constexpr const char* kPrometheusProvider =
     "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
 inline constexpr const char* kSaslProvider = "org.apache.zookeeper.server.auth.SASLAuthenticationProvider";
 
+// Every vote contains the list of members, so its length is limited.
+inline constexpr std::size_t kMostMembers = 255;
+
 // Is it a line about the members? Where there is a dynamic file, Apache's server keeps them there and nowhere
 // else.
 inline bool isOfMembers(std::string_view key) {

@@ -10,8 +10,8 @@ namespace zk::config {
 
 namespace {
 
-// These limits keep the member list small enough for a vote.
-constexpr std::size_t kMostMembers = 255, kLongestHostName = 255;
+// Together with kMostMembers, this limit keeps the member list small enough for a vote.
+constexpr std::size_t kLongestHostName = 255;
 
 Error invalidChange(const Sentence& why) {
     return {Errc::BadValue, why};

@@ -49,6 +49,15 @@ const std::string kAlone = "dataDir=/data\nclientPort=2181\n";
 const std::string kThree = kAlone + "tickTime=2000\ninitLimit=10\nsyncLimit=5\n"
                                     "server.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888\n";
 
+TEST(Parse, AnEnsembleHasAtMost255Members) {
+    std::string text = kThree;
+    for (int id = 4; id <= 255; ++id)
+        text += "server." + std::to_string(id) + "=host" + std::to_string(id) + ":2888:3888\n";
+    EXPECT_EQ(good(text).config.servers.size(), 255U);
+    refused(text + "server.256=last:2888:3888:observer\n", Errc::Contradiction,
+            {"zoo.cfg:261", "lists 256 servers", "at most 255 members"});
+}
+
 TEST(Parse, TutorialStandalone) {
     const Parsed result =
         good("# The number of milliseconds of each tick\ntickTime=2000\ndataDir=/data\nclientPort=2181\n");
