@@ -1,4 +1,4 @@
-"""Tests how the container's entry point turns variables into a configuration, without a container or a running server.
+"""Tests how the container's entry point turns variables into a configuration, without a container.
 
 The environment variable VIV names the program. tests/container/image_test.py tests the whole image.
 """
@@ -15,6 +15,7 @@ sys.path.insert(0, str(ROOT / "tests/interop"))
 from certificates import Authority  # noqa: E402
 
 PRESETS = dict(re.findall(r" (ZOO_\w+)=(\S+)", (ROOT / "installers/container/Dockerfile").read_text()))
+ENTRY_POINT = ROOT / "installers/container/docker-entrypoint.sh"
 PATH = os.path.dirname(os.environ["VIV"]) + os.pathsep + os.environ["PATH"]
 AUTHENTICATION = {"ZOO_ENABLE_AUTH": "yes", "ZOO_SERVER_USERS": "ann,bob", "ZOO_SERVER_PASSWORDS": "hunter2,swordfish"}
 
@@ -26,12 +27,15 @@ class EntryPoint(unittest.TestCase):
         self.folder = pathlib.Path(temporary.name)
         self.config = self.folder / "conf/zoo.cfg"
 
+    def execute(self, variables, *command):
+        """Runs a command with the image's variables and these."""
+        folders = {f"ZOO_{name}_DIR": str(self.folder / name.lower()) for name in ("CONF", "DATA", "DATA_LOG", "LOG")}
+        return subprocess.run(command, env={"PATH": PATH, "HOME": str(self.folder), **PRESETS, **folders, **variables},
+                              capture_output=True, text=True, cwd=self.folder, timeout=120)
+
     def check(self, variables):
         """Runs viv server check through the entry point."""
-        folders = {f"ZOO_{name}_DIR": str(self.folder / name.lower()) for name in ("CONF", "DATA", "DATA_LOG", "LOG")}
-        done = subprocess.run([ROOT / "installers/container/docker-entrypoint.sh", os.environ["VIV"], "server", "check", self.config],
-                              env={"PATH": PATH, "HOME": str(self.folder), **PRESETS, **folders, **variables},
-                              capture_output=True, text=True, cwd=self.folder, timeout=120)
+        done = self.execute(variables, ENTRY_POINT, os.environ["VIV"], "server", "check", self.config)
         self.assertNotIn("hunter2", done.stdout + done.stderr)
         return done
 
@@ -174,6 +178,21 @@ class EntryPoint(unittest.TestCase):
             self.config.write_text(text + lines)
             done = self.check({})
             self.assertEqual((done.returncode, "0.0.0.0" in done.stdout, bool(done.stderr)), (0, False, "auth" in lines), lines)
+
+    def test_the_admin_server_gives_other_addresses_only_probes_and_whitelisted_commands(self):
+        private = ["unshare", "--net", "--pid", "--fork", "--kill-child", "--map-root-user"]
+        if self.execute({}, *private, "true").returncode != 0:
+            self.skipTest("A private network needs user namespaces.")
+
+        script = """ip link set lo up && ip address add 192.0.2.1/32 dev lo && viv server start "$ZOO_CONF_DIR/zoo.cfg" >&2 || exit
+                    for url; do curl -s -o /dev/null -w '%{http_code} ' "$url"; done"""
+        for variables, refused in (({}, "dump watches srst leader"), ({"ZOO_ADMIN_SERVER_ADDRESS": "0.0.0.0"}, "dump watches srst leader"),
+                                   ({"ZOO_4LW_COMMANDS_WHITELIST": "wchc,lead"}, "monitor dump srst")):
+            expected = {f"{address}:8080/commands/{command}": "403" if address == "192.0.2.1" and command in refused.split() else "200"
+                        for address in ("127.0.0.1", "192.0.2.1")
+                        for command in ("ruok", "srvr", "monitor", "dump", "watches", "srst", "leader")}
+            done = self.execute(variables, *private, ENTRY_POINT, "sh", "-c", script, "sh", *expected)
+            self.assertEqual(dict(zip(expected, done.stdout.split())), expected, f"{variables}\n{done.stderr}")
 
     def test_confluents_id_replaces_myid_and_kafka_opts_apply(self):
         variables = {"ZOOKEEPER_SERVERS": "a:1:2;b:1:2;c:1:2", "KAFKA_OPTS": "-Dzookeeper.snapCount=77 -Dzookeeper.sasl.client=false"}

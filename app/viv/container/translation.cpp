@@ -324,7 +324,6 @@ class Translator {
             putDefault(row.key, row.preset);
         putDefault("electionPortBindRetry", "0"); // The container's own name may not resolve at once.
         putDefault("4lw.commands.whitelist", "srvr,mntr");
-        putDefault("admin.serverAddress", "0.0.0.0");
 
         std::string members;
         for (const auto& [key, value] : result_.settings)

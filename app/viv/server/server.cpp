@@ -139,7 +139,7 @@ bool awaitOwnName(const config::ServerConfig& config, ServerLog& log, host::Quit
 int serve(const ServerArguments& arguments, const config::Parsed& parsed, ServerLog& log,
           const Report& report) {
     // A terminal and a container's log show both output streams, so one copy of a warning is enough there.
-    const bool inContainer = !config::processVariable(config::kContainerVariable).empty();
+    const bool inContainer = config::runsInImage();
     const bool isLogOnScreen =
         arguments.logFile.empty() && (inContainer || (terminals().out && terminals().err));
     const auto warn = [&](const Sentence& warning) {

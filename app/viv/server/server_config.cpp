@@ -152,7 +152,7 @@ Result<config::Parsed> readConfig(const ServerArguments& arguments) {
             config::Errc::Contradiction,
             Core::tr("--jaas %1 conflicts with java.security.auth.login.config in %2. Remove one of them.",
                      arguments.jaas, *file)};
-    if (parsed && !config::processVariable(config::kContainerVariable).empty()) exposeAdminServer(*parsed);
+    if (parsed && config::runsInImage()) exposeAdminServer(*parsed);
     if (parsed) warnAboutUnusedAdminPort(*parsed);
     return parsed;
 }

@@ -199,6 +199,10 @@ std::string processVariable(const char* name) {
     return value != nullptr ? value : "";
 }
 
+bool runsInImage() {
+    return !processVariable(kContainerVariable).empty();
+}
+
 std::vector<Property> definitionsIn(std::string_view options, const std::string& origin) {
     std::vector<Property> found;
     for (const std::string& word : optionWords(options))

@@ -8,13 +8,17 @@
 namespace zk::config {
 
 // The container image sets this variable. A server then applies KAFKA_OPTS, and enables the AdminServer by
-// default. The name is also the origin of that default in Outside::definitions.
+// default, with the limits of admin/remote_access.h. The name is also the origin of that default in
+// Outside::definitions.
 inline constexpr const char* kContainerVariable = "VIV_CONTAINER";
 
 // Returns the value of an environment variable, or an empty text if it is not set.
 using Environment = std::function<std::string(const char* name)>;
 // Returns a variable of this process's environment, or an empty text if it is not set.
 std::string processVariable(const char* name);
+
+// Returns true if this process runs in the container image.
+bool runsInImage();
 
 // Returns the -D options in a list of JVM options. Quotation marks group words. `origin` is used in messages.
 std::vector<Property> definitionsIn(std::string_view options, const std::string& origin);

@@ -9,9 +9,11 @@ namespace zk::config {
 
 namespace {
 
-constexpr std::array<std::string_view, 18> kWords = {"conf", "cons", "crst", "dirs", "dump", "envi",
-                                                     "gtmk", "hash", "isro", "mntr", "ruok", "srst",
-                                                     "srvr", "stat", "stmk", "wchc", "wchp", "wchs"};
+// The four-letter words, followed by the commands that only the AdminServer has.
+constexpr std::array<std::string_view, 26> kWords = {
+    "conf", "cons", "crst", "dirs", "dump", "envi", "gtmk",        "hash",    "isro",
+    "mntr", "ruok", "srst", "srvr", "stat", "stmk", "wchc",        "wchp",    "wchs",
+    "icfg", "lead", "lsnp", "obsr", "orst", "sysp", "voting_view", "zabstate"};
 
 } // namespace
 

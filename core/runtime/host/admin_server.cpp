@@ -2,6 +2,8 @@
 
 #include "admin/commands.h"
 #include "admin/prometheus.h"
+#include "admin/remote_access.h"
+#include "config/environment.h"
 #include "net/tls.h"
 
 namespace zk::host {
@@ -115,6 +117,9 @@ void AdminServer::command(const net::HttpRequest& request, const net::HttpServer
         return answer(std::move(page));
     }
     const admin::CommandRequest asked{name, post, request.query, request.authorization, request.address};
+    if (auto refused = admin::remoteRefusal(asked, config_.whitelist); refused && config::runsInImage())
+        return answer(json(std::move(*refused)));
+
     server::Node::Commanded done = turn_.node().command(asked);
     turn_.again(); // a command may have made duties
     if (done.snapshot) return snapshot(asked, answer);
