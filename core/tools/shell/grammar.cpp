@@ -111,7 +111,7 @@ constexpr Spec kSpecs[] = {
      "[--values-only] source target",
      "Copy a znode to the target, or below it if that ends with a slash. -r copies the whole subtree, -f overwrites znodes that differ, -n (or "
      "--dry-run) only prints what would change, --values-only copies no ACLs. --delete deletes the znodes "
-     "that the source lacks, and --yes allows that at the top level. --keep-acls accepts the target's ACLs, "
+     "that the source lacks, and needs --yes if that is everything below the target, or a child of the ensemble's root. --keep-acls accepts the target's ACLs, "
      "--replace-acls writes the source's, and --prefer-acl chooses between two protected ones. --no-check "
      "allows overwriting with invalid values. "
      "--no-counters advances no sequence counters, and --all-counters also advances "
@@ -149,7 +149,7 @@ constexpr Spec kSpecs[] = {
      "Create the znodes of an export file or a folder, at their original path or at the given one, which is "
      "required if the export has another chroot. A path that ends with a slash is their parent. -f "
      "overwrites znodes that differ, -n (or --dry-run) only prints what would change. --delete deletes the "
-     "znodes that the source lacks, and --yes allows that at the top level. --keep-acls accepts the target's "
+     "znodes that the source lacks, and needs --yes if that is everything below the target, or a child of the ensemble's root. --keep-acls accepts the target's "
      "ACLs, --replace-acls writes the source's, and --prefer-acl chooses between two protected ones. "
      "--no-check allows overwriting with invalid values. --no-counters advances no sequence counters, and "
      "--all-counters also advances those of existing empty znodes.",

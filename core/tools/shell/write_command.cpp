@@ -39,6 +39,27 @@ Objection objectionToDeletions(const plan::Plan& plan) {
             "yes"};
 }
 
+// Objects if the plan deletes everything below its targets, which suggests that they are the wrong ones.
+Objection objectionToUnrelatedTarget(const WriteCommand& write, const plan::Plan& plan) {
+    const auto isDeleted = [](const plan::Row& row) {
+        return row.isApplied() && row.action == plan::Action::Delete;
+    };
+    const auto isShared = [&write](const plan::Row& row) {
+        const auto isAbove = [&row](const std::string& target) {
+            return tree::isAtOrBelow(target, row.path);
+        };
+        return row.goal == plan::Goal::Write && row.seen.presence != plan::Presence::Missing &&
+               std::ranges::none_of(write.targets, isAbove);
+    };
+    const auto deleted = std::ranges::count_if(plan.rows, isDeleted);
+    if (deleted < 2 || std::ranges::any_of(plan.rows, isShared)) return {};
+
+    return {Core::tr("The source has none of the znodes below %1, so --delete deletes %2 of them. Check the "
+                     "target. This cannot be undone.",
+                     write.targets.front(), deleted),
+            "yes"};
+}
+
 // Objects to the overwrites that a review deselects, and to a folder's invalid files, as `create` does. An
 // export or a copy may create invalid values, because they must reproduce their source.
 Objection objectionToValues(const WriteCommand& write, const plan::Plan& plan) {
@@ -125,8 +146,10 @@ void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>&
     };
     if (task.command.has("n")) return report(nullptr);
 
-    const Objection toScope = task.command.spec->verb == Verb::Replace ? objectionToWholeEnsemble(task)
-                                                                       : objectionToDeletions(*plan);
+    Objection toScope = task.command.spec->verb == Verb::Replace ? objectionToWholeEnsemble(task)
+                                                                 : objectionToDeletions(*plan);
+    if (!toScope.reason) toScope = objectionToUnrelatedTarget(*write, *plan);
+
     const auto apply = [=] { applyPlan(task, plan, nullptr, report); };
     const auto checkScope = [=] { requireConsent(task, toScope, apply); };
     const auto checkAcls = [=] { requireConsent(task, objectionToUnknownAcls(*write, *plan), checkScope); };

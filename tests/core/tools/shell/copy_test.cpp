@@ -57,6 +57,19 @@ TEST_F(ShellWrites, OverwritingNeedsAnExactTarget) {
     EXPECT_TRUE(mentions(run("import --help"), "ends with a slash"));
 }
 
+TEST_F(ShellWrites, DeletingEverythingBelowTheTargetNeedsYes) {
+    for (const char* path :
+         {"/new/schema", "/configs/a/schema", "/configs/a/old", "/configs/a/older", "/configs/b/schema"})
+        run(std::string("create -p ") + path);
+    const Values before = values("/configs");
+
+    EXPECT_TRUE(mentions(run("cp -rf --delete /new /configs", kStatusFailed), "--yes"));
+    EXPECT_EQ(values("/configs"), before);
+    run("cp -rf --delete /new /configs/a");
+    run("cp -rf --delete --yes /new /configs");
+    EXPECT_EQ(values("/configs"), values("/new"));
+}
+
 TEST_F(ShellWrites, AnUploadRefusesTheFilesThatCreateRefuses) {
     run("create /conf");
     run("create /conf/broken.xml <a><b></a> --no-check");
