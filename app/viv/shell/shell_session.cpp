@@ -242,7 +242,9 @@ shell::Outcome ShellSession::run(const shell::Command& command, bool interactive
             InterruptScope::requested() || Clock::now() >= shared_->alone + patience_ * turns;
         const bool hasNoServer = shared_->status.state == SessionState::Connecting && overdue;
         const bool givesUp = hasNoServer || (InterruptScope::requested() && !stopsByItself(command));
-        if (running->checksWrite && (givesUp || shared_->status.state == SessionState::Expired)) {
+        const bool sessionEnded = shared_->status.state == SessionState::Expired ||
+                                  shared_->status.state == SessionState::AuthFailed;
+        if (running->checksWrite && (givesUp || sessionEnded)) {
             // The write may have been applied, so the command must not report that it could not connect.
             lock.unlock();
             connection_->use([running](client::Client& client) {

@@ -91,10 +91,10 @@ class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
         const Sentence why = Core::tr("the connection was lost, and the check afterwards failed (%1). Check "
                                       "the znode before you try again.",
                                       error);
-        done_({WriteVerdict::Kind::Unknown,
-               {},
-               why,
-               isInDoubt(error) || client::is(error, jute::ErrorCode::SessionExpired)});
+        const bool sessionEnded = client::is(error, jute::ErrorCode::SessionExpired) ||
+                                  client::is(error, jute::ErrorCode::AuthFailed) ||
+                                  client::is(error, jute::ErrorCode::SessionClosedRequireSaslAuth);
+        done_({WriteVerdict::Kind::Unknown, {}, why, isInDoubt(error) || sessionEnded});
     }
 
     void reject() { done_({WriteVerdict::Kind::NotApplied}); }

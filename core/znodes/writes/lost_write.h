@@ -35,7 +35,8 @@ struct WriteVerdict {
     Kind kind = Kind::Unknown;
     std::vector<client::OpOutcome> outcomes = {}; // For Applied and StateMatches, one for each operation.
     Sentence finding = {}; // For StateMatches and Unknown, what was found and what the user should do.
-    // True if the connection was lost again or the session has expired. Repeating the check may then help.
+    // True if the connection was lost again, the session has expired, or its login was rejected. Repeating
+    // the check may then help.
     bool interrupted = false;
 };
 using OnVerdict = std::function<void(const WriteVerdict&)>;

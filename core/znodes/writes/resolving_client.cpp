@@ -77,8 +77,11 @@ void ResolvingClient::checkOldest() {
     if (unknown_.empty()) return;
     const auto checked = [this, self = shared_from_this(), check = ++check_](const WriteVerdict& verdict) {
         if (check != check_) return;
-        if (verdict.interrupted && session_->status().state == client::SessionState::Expired)
-            return; // See attach().
+
+        using enum client::SessionState;
+        const client::SessionState state = session_->status().state;
+        const bool needsNewSession = state == Expired || state == AuthFailed; // See attach().
+        if (verdict.interrupted && needsNewSession) return;
         if (verdict.interrupted && ++unknown_.front().checks < kMaxChecks) return checkOldest();
 
         Unknown ended = std::move(unknown_.front());

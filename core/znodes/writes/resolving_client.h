@@ -1,5 +1,6 @@
 // If the response to a write is lost, ResolvingClient checks the write after reconnecting (lost_write.h), and
-// only then calls the write's callback. It outlives sessions, so this also works after an expiry.
+// only then calls the write's callback. It outlives sessions, so this also works after an expiry or a
+// rejected login. The check then waits for attach() or giveUp().
 //
 // isInDoubt() is true for an error only if a write was sent and its result cannot be determined. Use this
 // client only for writes and the reads that prepare them; if such a read is lost, it fails with notApplied().

@@ -79,8 +79,10 @@ class InterruptedWriter {
             client.create("/p/s-", "other", jute::openAcl(), jute::CreateMode::PersistentSequential, ignore);
         });
     }
-    void openSession() {
-        auto next = std::make_unique<sim::SimSession>(world, clientOptions());
+    void openSession(std::optional<SaslOptions> sasl = {}) {
+        client::Options options = clientOptions();
+        options.sasl = std::move(sasl);
+        auto next = std::make_unique<sim::SimSession>(world, options);
         next->use([this](client::Client& client) { writer->attach(&client); });
         session = std::move(next);
     }
@@ -201,6 +203,34 @@ TEST(ResolvingClient, AWriteMayStillArriveIfItsSessionIsReplacedBeforeTheTimeout
 
         using enum InterruptedWriter::Outcome;
         EXPECT_EQ(run.outcome, isEarly ? Unknown : Rejected);
+    }
+}
+
+TEST(ResolvingClient, TheCheckWaitsForALoginThatSucceeds) {
+    SaslOptions rejected; // The simulated servers do not support SASL.
+    rejected.login.user = "jo";
+    rejected.login.password = "secret";
+
+    for (const std::uint64_t seed : zk::test::SeedRange(18)) {
+        Rng random(seed);
+        InterruptedWriter run(seed);
+        const int kind = int(random.below(InterruptedWriter::kEphemeralCreate));
+        if (random.chance(0.5)) run.session->cut();
+        run.write(kind);
+        run.session->cut();
+        run.world.runFor(9s);
+
+        for (auto logins = 1 + random.below(ResolvingClient::kMaxChecks + 2); logins > 0; --logins) {
+            run.openSession(rejected);
+            run.world.runFor(1s);
+            ASSERT_EQ(run.session->status().state, client::SessionState::AuthFailed);
+            ASSERT_FALSE(run.outcome);
+        }
+        run.openSession();
+        run.world.runFor(1s);
+
+        using enum InterruptedWriter::Outcome;
+        EXPECT_EQ(run.outcome, run.logged.empty() ? Rejected : Applied);
     }
 }
 
