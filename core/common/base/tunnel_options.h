@@ -13,8 +13,9 @@ namespace zk {
 // What ssh wants to know from a person while it connects.
 struct TunnelQuestion {
     enum class Kind {
-        UnknownHost, // is this its key? The answer "yes" has it written into known_hosts
-        Secret,      // a password, the passphrase of a key, a one-time code
+        UnknownHost,  // is this its key? The answer "yes" has it written into known_hosts
+        Secret,       // a password, the passphrase of a key, a one-time code
+        Confirmation, // Any other question that is answered with "yes" or refused.
     };
     Kind kind = Kind::Secret;
     std::string host;                   // "jo@jump.example"

@@ -1,6 +1,6 @@
 // The question as bytes: the token, a newline, the prompt's length in decimal, a newline, the prompt. The
 // answer: '+' and the answer, or '-' where it is refused; then the connection ends.
-// The length of a notice is preceded by '!'.
+// The length of a notice is preceded by '!', and that of a confirmation by '?'.
 #include "launch/askpass.h"
 
 #include "base/bytes.h"
@@ -43,9 +43,10 @@ std::optional<int> answerAsAskpass(int argc, char** argv) {
     socket.connect({asio::ip::address_v4::loopback(), port}, error);
     if (error) return 1;
     const char* const kind = std::getenv("SSH_ASKPASS_PROMPT");
-    const bool isNotice = kind != nullptr && std::string_view(kind) == "none";
-    const std::string question =
-        token + (isNotice ? "\n!" : "\n") + std::to_string(prompt.size()) + "\n" + prompt;
+    std::string mark;
+    if (kind != nullptr && std::string_view(kind) == "none") mark = "!";
+    if (kind != nullptr && std::string_view(kind) == "confirm") mark = "?";
+    const std::string question = token + "\n" + mark + std::to_string(prompt.size()) + "\n" + prompt;
     asio::write(socket, asio::buffer(question), error);
     std::string answer;
     asio::read(socket, asio::dynamic_buffer(answer, kPromptMax), error);
@@ -67,14 +68,15 @@ struct AskpassDesk::Visitor : net::StreamUser {
         if (in.size() > desk.token_.size() + kHeadRest + kPromptMax) return stream->close(), desk.leave(id);
         if (second == std::string::npos) return;
         std::size_t size = 0;
-        const bool isNotice = in[first + 1] == '!';
-        const auto read = std::from_chars(in.data() + first + (isNotice ? 2 : 1), in.data() + second, size);
+        const bool isNotice = in[first + 1] == '!', isConfirmation = in[first + 1] == '?';
+        const auto read = std::from_chars(in.data() + first + (isNotice || isConfirmation ? 2 : 1),
+                                          in.data() + second, size);
         const bool sound =
             in.compare(0, first, desk.token_) == 0 && read.ptr == in.data() + second && size <= kPromptMax;
         if (!sound) return stream->close(), desk.leave(id);
         if (in.size() - second - 1 < size) return;
         asked = true;
-        const Prompt prompt{id, in.substr(second + 1, size), isNotice};
+        const Prompt prompt{id, in.substr(second + 1, size), isNotice, isConfirmation};
         desk.events_.asked(prompt, [at = &desk, alive = std::weak_ptr(desk.alive_),
                                     number = id](std::optional<std::string> answer) {
             if (alive.expired()) return;

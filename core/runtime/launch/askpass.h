@@ -29,6 +29,7 @@ class AskpassDesk {
         std::uint64_t id = 0; // The first prompt of a desk has the ID 1.
         std::string text;
         bool isNotice = false; // ssh expects no answer, and ends the program when the notice is obsolete.
+        bool isConfirmation = false; // ssh has declared that it expects yes or no.
     };
     struct Events {
         std::function<void(const Prompt&, Answer)> asked;

@@ -29,14 +29,16 @@ std::string lastLine(std::string text) {
 Ending changedKey(const std::string& printed, const std::string& host) {
     const std::string now = group(printed, "(SHA256:[A-Za-z0-9+/=]+)"),
                       where = group(printed, "Offending [^ ]+ key in ([^\r\n]+)");
+    const std::string entry = group(printed, "[Hh]ost key for ([^\\s\"]+) has changed");
     return {
         Ending::Kind::ChangedKey,
         Core::tr(
             "THE HOST KEY OF %1 HAS CHANGED. The host presented %2, which does not match the saved key%3. "
             "This could be a man-in-the-middle attack, so nothing was sent. Ask the host's administrator. "
-            "Only if they confirm the change, remove the old key with ssh-keygen -R and connect again",
+            "Only if they confirm the change, remove the old key with ssh-keygen -R %4 and connect again",
             host, now.empty() ? Core::tr("a new key") : Sentence::data(now),
-            Sentence::data(where.empty() ? "" : " (" + where + ")"))};
+            Sentence::data(where.empty() ? "" : " (" + where + ")"),
+            entry.empty() ? "HOST" : "\"" + entry + "\"")};
 }
 
 // What is to be done about it.
@@ -91,6 +93,9 @@ TunnelQuestion questionOf(const std::string& prompt, const std::string& host, in
         if (!asking.empty() || !question.account.empty())
             question.host = asking.empty() ? question.account : asking;
     }
+
+    const bool asksYesOrNo = !prompt.starts_with('(') && !group(prompt, R"((\(yes/no\)[?:]) ?$)").empty();
+    if (asksYesOrNo) question.kind = TunnelQuestion::Kind::Confirmation;
     if (named.empty()) return question;
     question.kind = TunnelQuestion::Kind::UnknownHost;
     question.host = named;

@@ -104,10 +104,16 @@ class Tunnel : public SshTunnel {
         if (!final_.empty()) return found(net::noAccess(final_));
         const auto index = std::size_t(at - servers_.begin());
         if (open_) return found(ends_[index]);
+        const bool isPausing = !run_ && lastFailure_ && net::now() < startedAt_ + pause_;
+        if (isPausing) return found(net::noAccess(lastFailure_));
+
         if (!isShared() && waiting_.size() >= kWaitingMax)
             waiting_.pop_front(); // its session has given it up long ago
         waiting_.emplace_back(index, std::move(found));
-        if (!run_) start(kPortAttempts);
+        if (run_) return;
+
+        beginPause();
+        start(kPortAttempts);
     }
 
     Sentence trouble(const client::Address&) override { return std::exchange(trouble_, {}); }
@@ -122,9 +128,19 @@ class Tunnel : public SshTunnel {
     void retry() override {
         final_ = {};
         failedLogins_ = 0;
+        pause_ = {};
     }
 
   private:
+    // Begins the pause between the ssh that starts now and the next one. See Ssh::firstPause.
+    void beginPause() {
+        const Duration longest = 5 * ssh_.firstPause;
+        const bool wasStable = net::now() > startedAt_ + 3 * longest;
+        pause_ = wasStable ? ssh_.firstPause : std::clamp(2 * pause_, ssh_.firstPause, longest);
+        startedAt_ = net::now();
+        lastFailure_ = {};
+    }
+
     bool isShared() const { return troubled_ != nullptr; }
     bool hasControlSocket() const { return isShared() && net::kLocalSockets; }
     std::string controlSocket() const { return directory_ + "/c"; }
@@ -248,7 +264,10 @@ class Tunnel : public SshTunnel {
             return;
         }
 
-        const TunnelQuestion question = questionOf(prompt.text, destination(options_), version_);
+        TunnelQuestion question = questionOf(prompt.text, destination(options_), version_);
+        if (prompt.isConfirmation && question.kind == TunnelQuestion::Kind::Secret)
+            question.kind = TunnelQuestion::Kind::Confirmation;
+
         const auto reply = [this, run = runs_, id = prompt.id,
                             isSecret = question.kind == TunnelQuestion::Kind::Secret,
                             answer = std::move(answer)](const std::optional<std::string>& text) {
@@ -350,6 +369,7 @@ class Tunnel : public SshTunnel {
     void opened() {
         proxyTimer_.cancel();
         open_ = true;
+        refused_ = false; // The login did not depend on a confirmation that was declined.
         failedLogins_ = 0;
         err_.clear(); // A password that was rejected earlier is not the reason why this ssh will end.
         setTrouble({});
@@ -377,6 +397,7 @@ class Tunnel : public SshTunnel {
     }
 
     void fail(const Sentence& why) {
+        lastFailure_ = why;
         if (events_.failed) events_.failed(why, !final_.empty());
         auto waiting = std::exchange(waiting_, {});
         for (auto& [index, found] : waiting)
@@ -402,6 +423,9 @@ class Tunnel : public SshTunnel {
     int failedLogins_ = 0;          // Since the last successful login or retry().
     std::uint64_t shownPrompt_ = 0; // The ID of the notice or unanswered question, or 0.
     Sentence trouble_, final_;
+    Sentence lastFailure_; // Why the latest ssh has ended. find() reports it during the pause.
+    Instant startedAt_{};
+    Duration pause_{};
     std::deque<std::pair<std::size_t, Found>> waiting_;
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };

@@ -21,6 +21,9 @@ struct Ssh {
     // How long an ssh that connects through a jump host or a proxy may take to log in or to show its first
     // prompt. No timeout applies after that prompt.
     Duration proxyTimeout = std::chrono::seconds(30);
+    // After a failure, the next ssh starts no sooner than this after the previous one, because a host may
+    // block an address that connects too often. The pause doubles, up to five times this value.
+    Duration firstPause = std::chrono::seconds(2);
 };
 
 // If the options have a SharedTunnel, the routes use its ssh. Otherwise each route has its own.
@@ -31,7 +34,7 @@ class SshTunnel : public net::Route {
   public:
     // Adds forwards for these servers, up to kForwardsMax in all. Existing connections are not interrupted.
     virtual void forward(const std::vector<client::Address>& servers) = 0;
-    // Allows another login after a final failure.
+    // Allows another login at once, even after a final failure.
     virtual void retry() = 0;
 };
 // `troubled` receives each message that trouble() would return, and an empty one after a login.

@@ -29,6 +29,14 @@ TEST(SshWords, TheQuestionOfAnUnknownKeyHasItsFingerprint) {
               TunnelQuestion::Kind::Secret);
 }
 
+TEST(SshWords, AYesOrNoQuestionOfSshIsAConfirmation) {
+    const std::string prompt =
+        "Warning: the ED25519 host key for 'jump' differs from the key for the IP address "
+        "'10.0.0.1'\nAre you sure you want to continue connecting (yes/no)? ";
+    EXPECT_EQ(questionOf(prompt, "jump", 902).kind, TunnelQuestion::Kind::Confirmation);
+    EXPECT_EQ(questionOf("(jo@jump) " + prompt, "jump", 902).kind, TunnelQuestion::Kind::Secret);
+}
+
 TEST(SshWords, OnlySshItselfCanSayWhoseSecretIsAskedFor) {
     const struct {
         const char *prompt, *account, *keyFile, *host;

@@ -93,7 +93,7 @@ class TunnelTest : public ::testing::Test {
         std::ifstream in(sshd.knownHosts());
         return {std::istreambuf_iterator<char>(in), {}};
     }
-    Ssh ssh{"ssh", self(), {"-F", "none"}};
+    Ssh ssh{.program = "ssh", .self = self(), .arguments = {"-F", "none"}, .firstPause = 10ms};
 
     host::Directory files;
     Sshd sshd{files / "ssh"};
@@ -188,6 +188,7 @@ TEST_F(TunnelTest, AChangedKeyIsRefusedLoudlyAndNobodyIsAsked) {
     asks.tunnel->ask = answering("yes");
     dial(asks);
     expectTrouble("HAS CHANGED");
+    expectTrouble("ssh-keygen -R \"[127.0.0.1]:" + std::to_string(sshd.port()) + "\"");
     EXPECT_NE(last().lastError.english().find(sshd.fingerprint()), std::string::npos) << last().lastError;
     EXPECT_EQ(asked(), 0u);
     EXPECT_EQ(known(), before);
@@ -389,6 +390,31 @@ TEST_F(WrappedSshTest, AnUnreachableHostIsNotAFailedLogin) {
     ASSERT_TRUE(reaches(failures, kFailedLoginsMax + 1));
     ASSERT_EQ(sshd.start(), "");
     EXPECT_TRUE(connects()) << last().lastError;
+}
+
+TEST_F(WrappedSshTest, AttemptsDuringThePauseReportTheCauseAndStartNoSsh) {
+    ssh.firstPause = 1h;
+    sshd.stop();
+    dialThrough("echo >> \"$DIR/logins\"");
+    ASSERT_TRUE(host::eventually([this] { return last().failedAttempts >= 6; }, kPatience));
+    expectTrouble("was refused: start sshd");
+    EXPECT_EQ(std::filesystem::file_size(files / "logins"), 1U);
+
+    ASSERT_EQ(sshd.start(), "");
+    shared->retry();
+    EXPECT_TRUE(connects()) << last().lastError;
+}
+
+TEST_F(WrappedSshTest, DecliningAConfirmationDoesNotEndTheLogin) {
+    dialThrough("[ -e \"$DIR/asked\" ] || SSH_ASKPASS_PROMPT=confirm \"$SSH_ASKPASS\" 'Add key to agent?'");
+    ASSERT_TRUE(reaches(prompts, 1));
+    release("asked");
+    refuse();
+    ASSERT_TRUE(connects()) << last().lastError;
+
+    sshd.stop();
+    ASSERT_TRUE(reaches(failures, 1));
+    EXPECT_EQ(finalFailures, 0);
 }
 
 TEST_F(WrappedSshTest, AQuietConfigurationDoesNotHideTheCause) {
