@@ -28,6 +28,10 @@ Result<void> useKey(SSL_CTX* context, const TlsOptions& options, TlsContext::Sid
     if (store->certificates.empty() ||
         X509_check_private_key(store->certificates[0].get(), store->key.get()) != 1) {
         takeOpensslError();
+        if (!options.keyStore.keyLocation.empty())
+            return refusal(Core::tr("%1 contains no certificate that matches the private key in %2; use a "
+                                    "certificate and a key that belong together",
+                                    file, options.keyStore.keyLocation));
         return refusal(Core::tr("the key store %1 contains no certificate that matches its private key; add "
                                 "the certificate to the file, after the key",
                                 file));

@@ -113,7 +113,10 @@ Sentence alerted(int alert, TlsContext::Side side, const std::string& keyPrefix)
     case SSL_AD_UNSUPPORTED_CERTIFICATE:
     case SSL_AD_CERTIFICATE_REVOKED:
     case SSL_AD_DECRYPT_ERROR: // The peer could not verify a signature, as after a CA has changed its key.
-    case SSL_AD_CERTIFICATE_UNKNOWN: return Core::tr("the peer rejected our certificate (%1)", name);
+    case SSL_AD_CERTIFICATE_UNKNOWN:
+        return Core::tr("the peer rejected our certificate (%1); replace the certificate, or add its issuer "
+                        "to the peer's trust store",
+                        name);
     case TLS13_AD_CERTIFICATE_REQUIRED:
         return Core::tr("the peer requires a client certificate; set %1", storeKey);
     case SSL_AD_HANDSHAKE_FAILURE:

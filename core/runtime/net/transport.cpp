@@ -75,14 +75,18 @@ void Transport::received(std::string_view bytes) {
 // The next attempt reads the key and trust stores again, because the user may have replaced them.
 void Transport::handshakeFailed(TlsFault fault) {
     if (fault != TlsFault::Closed) tls_.reset();
+    certificateRejected_ = fault == TlsFault::OwnCertificate;
 }
 
 void Transport::lost(const Sentence& why) {
     const Sentence trouble = route_ && server_ ? route_->trouble(*server_) : Sentence();
+    const bool certificateRejected = std::exchange(certificateRejected_, false);
 
     // A tunnel accepts a connection before it reaches the server, so its failure is not a rejected handshake.
     if (trouble && session_->status().session == 0)
         session_->connectFailed(now(), Core::tr("%1: %2", toString(server_.value()), trouble));
+    else if (certificateRejected)
+        session_->connectFailed(now(), Core::tr("%1: %2", toString(server_.value()), why));
     else
         session_->disconnected(now(), trouble.empty() ? why : trouble);
     pump();
@@ -191,13 +195,15 @@ void Transport::sound(const client::Address& server, const client::Address& at) 
 }
 
 void Transport::dial(const client::Address& server, const client::Address& at) {
-    const auto done = [this, server, direct = at == server](Result<std::unique_ptr<Stream>> stream) {
+    const auto done = [this, server, direct = at == server,
+                       isTunnel = isLocalSocket(at.host)](Result<std::unique_ptr<Stream>> stream) {
         if (!stream) {
             // The error names the address that was dialled. With a tunnel, that is not the server's.
             if (direct)
                 session_->connectFailed(now(), stream.error().sentence());
             else
-                session_->disconnected(now(), stream.error().sentence());
+                session_->disconnected(now(), isTunnel ? Core::tr("the SSH tunnel has closed")
+                                                       : stream.error().sentence());
             return pump();
         }
         dialled(server, std::move(*stream));

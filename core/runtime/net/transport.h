@@ -74,6 +74,8 @@ class Transport : private StreamUser {
     std::unique_ptr<Sounding> sounding_;
     std::unique_ptr<SaslStepper> stepper_; // Runs the latest blocking step of the login.
     std::string out_;
+    bool certificateRejected_ =
+        false; // If true, the server has rejected the certificate and not the session.
     Timer wake_, dialLater_, closing_;
     std::function<void()> closed_, afterHandshake_;
     std::optional<Handshake> handshake_;

@@ -196,6 +196,23 @@ TEST_F(Tls, TheCertificateMustBeMadeOutToTheHost) {
     EXPECT_EQ(refusal(known), "");
 }
 
+TEST_F(Tls, ARejectedCertificateIsNotReportedAsARefusedSession) {
+    ASSERT_EQ(start(), "");
+    BlockingSession session(options(known));
+    ASSERT_TRUE(create(session, "/a", "one").has_value()) << session.status().lastError;
+
+    server.secureClient = {"127.0.0.1", host.view().secureClientPort};
+    server.tls.trustStore.location = file("stranger.pem", stranger.certificate());
+    ASSERT_EQ(outcome([&](auto done) { host.stop(done); }), "");
+    ASSERT_EQ(start(), "");
+
+    const auto error = [&] { return session.status().lastError.english(); };
+    session.runUntil([&] { return error().find("rejected our certificate") != std::string::npos; },
+                     kPatience);
+    expectIn(error(), "rejected our certificate");
+    EXPECT_EQ(error().find("did not resume"), std::string::npos) << error();
+}
+
 TEST_F(Tls, StoresMayBePkcs12OrEncryptedAndPasswordsInFiles) {
     const Certificate own = authority.issue();
     server.tls.keyStore = {file("server.p12", pkcs12(own, "secret")), "secret", "", "PKCS12"};
@@ -223,6 +240,9 @@ TEST_F(Tls, AStoreThatCannotBeUsedKeepsTheServerDownAndSaysWhy) {
     fails({file("e.pem", own.key), "", "", ""}, "contains no certificate that matches its private key");
     fails({file("f.pem", own.key + authority.issue().certificate), "", "", ""},
           "contains no certificate that matches its private key");
+    KeyStore separate{file("other.crt", authority.issue().certificate), "", "", ""};
+    separate.keyLocation = file("own.key", own.key);
+    fails(separate, "matches the private key in " + separate.keyLocation);
     fails({file("a.p12", pkcs12(own, "secret")), "", files / "no-password", ""}, "ssl.keyStore.passwordPath");
     CertificateWishes weak;
     weak.rsaBits = 1024;
