@@ -59,6 +59,19 @@ TEST_F(SlowLink, ALostRequestIsReportedAsNotSaved) {
     EXPECT_EQ(stored().at("/app/a"), "new");
 }
 
+TEST_F(SlowLink, AnEarlierFailureIsNotShownWhileTheNextSaveIsUnknown) {
+    replaceValue("/app/a", "new");
+    desktop.server().loseNextWrite(RemoteServer::Loss::Request, 1s);
+    desktop.press("Ctrl+S");
+    ASSERT_TRUE(desktop.runUntil([&] { return noticeHas("/app/a was not saved"); }));
+
+    desktop.server().loseNextWrite(RemoteServer::Loss::Response, 9s);
+    desktop.press("Ctrl+S");
+    ASSERT_TRUE(desktop.runUntil([&] { return desktop.find("unknownWrites") != nullptr; }));
+    EXPECT_FALSE(noticeHas("was not saved"));
+    EXPECT_TRUE(historyHas(1));
+}
+
 TEST_F(SlowLink, TheShellRecordsASequentialZnodeWhoseResponseWasLost) {
     desktop.runCommand("shell.focus");
     desktop.server().loseNextWrite(RemoteServer::Loss::Response, 9s);

@@ -323,6 +323,10 @@ Notice* Browser::say(const QString& sentence) {
     Notice* notice = notices_.say(sentence, session_)->until(this, &Browser::done);
     if (!session_) return notice;
     if (session_->readOnly()) notice->until(session_.data(), &Session::lockChanged);
+
+    // A later write may have succeeded although its response was lost, so done() has not been emitted yet.
+    notice->until(session_.data(), &Session::unknownWritesChanged,
+                  [session = session_.data()] { return !session->unknownWrites().empty(); });
     return notice->until(session_.data(), &Session::identified);
 }
 

@@ -10,6 +10,11 @@ zk::KeyStore storeOpenedBy(const QString& name, const Connection::Tls& tls, cons
     return store;
 }
 
+QString fileOpenedBy(const QString& name, const Connection::Tls& tls) {
+    const zk::KeyStore store = storeOpenedBy(name, tls, {});
+    return QString::fromStdString(store.keyLocation.empty() ? store.location : store.keyLocation);
+}
+
 QStringList lockedStoresOf(const Connection::Tls& tls, const Secrets& secrets,
                            zk::ensemble::Examiner* examiner) {
     QStringList names;

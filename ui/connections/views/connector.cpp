@@ -109,8 +109,8 @@ void Connector::completeSecrets(const Connection& connection, const Secrets& sec
     for (const QString& name : std::as_const(names)) {
         fields.push_back(LoginPrompt::fieldFor(name));
         if (!secrets.of(name).isEmpty())
-            reason = tr("The password of %1 is wrong. Enter it again.")
-                         .arg(fromUtf8(storeOpenedBy(name, connection.tls, secrets).location));
+            reason =
+                tr("The password of %1 is wrong. Enter it again.").arg(fileOpenedBy(name, connection.tls));
     }
 
     LoginPrompt* const prompt = login.prompt(reason, fields);
@@ -185,7 +185,7 @@ void Connector::forgetRemoved() {
 }
 
 void Connector::change(const Connection& connection, const Session& session, std::function<void()> replaced) {
-    const auto open = [this, status = session.status(), replaced = std::move(replaced)](
+    const auto open = [this, status = session.status(), tab = EditedTab{&session, std::move(replaced)}](
                           const Connection& shown, StoredSecrets stored, Secrets used) {
         if (status.authProblem == zk::client::AuthProblem::WrongPassword) {
             const QString rejected = saslPasswordOf(shown.sasl.user);
@@ -193,11 +193,8 @@ void Connector::change(const Connection& connection, const Session& session, std
             stored.secrets.byName.remove(rejected);
             stored.items.remove(rejected);
         }
-        ConnectDialog* dialog = showDialog(shown, stored, used);
+        ConnectDialog* dialog = showDialog(shown, stored, used, tab);
         if (status.state == zk::client::SessionState::AuthFailed) dialog->showLogin(status.authProblem);
-        connect(dialog, &QDialog::accepted, this, [dialog, replaced] {
-            if (!dialog->savesOnly()) replaced();
-        });
     };
 
     // A tab can have the name of a saved connection without its login, so the saved settings are edited.
@@ -222,7 +219,7 @@ ConnectDialog* Connector::ask(const Connection& connection, const QString& note)
 
 // `used` has the passwords of an open session, which fill the fields for which none is stored.
 ConnectDialog* Connector::showDialog(const Connection& connection, const StoredSecrets& stored,
-                                     const Secrets& used) {
+                                     const Secrets& used, const EditedTab& tab) {
     Secrets secrets = used;
     secrets.byName.insert(stored.secrets.byName);
 
@@ -237,8 +234,16 @@ ConnectDialog* Connector::showDialog(const Connection& connection, const StoredS
         makeLogin(dialog->connection(), dialog).shareTunnel(entered);
         return entered;
     };
-    connect(dialog, &QDialog::accepted, this,
-            [this, dialog, connection, stored] { finishDialog(*dialog, connection, stored); });
+    connect(dialog, &QDialog::accepted, this, [this, dialog, connection, stored, tab] {
+        Connection entered = dialog->connection();
+        entered.learned = connection.learned;
+        Login* const login = tab.session ? Login::of(*tab.session) : nullptr;
+        const bool mayKeepTab = login != nullptr && !dialog->savesOnly() && entered == connection;
+        if (mayKeepTab && login->retryWith(connection, dialog->secrets())) return;
+
+        finishDialog(*dialog, connection, stored);
+        if (tab.replaced && !dialog->savesOnly()) tab.replaced();
+    });
     connect(dialog, &ConnectDialog::diagnosisAsked, this, [this, dialog, options] {
         const Connection entered = dialog->connection();
         diagnose(options(), entered.name.isEmpty() ? entered.hosts : entered.name);

@@ -5,6 +5,7 @@
 #include "ensemble/deployment.h"
 #include "ensemble/examiner.h"
 #include "ui/bridge/keychain.h"
+#include "ui/bridge/session.h"
 #include "ui/connections/models/stored_secrets.h"
 
 #include <QObject>
@@ -25,7 +26,6 @@ namespace viv {
 
 class ConnectDialog;
 class Login;
-class Session;
 
 class Connector : public QObject {
     Q_OBJECT
@@ -71,7 +71,8 @@ class Connector : public QObject {
     // Returns null if the system has no keychain.
     Keychain* keychain() const { return ports_.keychain; }
     // Opens the dialog for the connection of an open tab, at the login if its authentication has failed.
-    // `replaced` is called if the user then connects, which opens another tab.
+    // `replaced` is called if the user then connects, which opens another tab. If the user only corrects a
+    // rejected SASL password, the tab reconnects instead.
     void change(const Connection& connection, const Session& session, std::function<void()> replaced);
     // Of a saved connection, which may need passwords first; and of one whose Options are known.
     void diagnose(const Connection& connection);
@@ -99,6 +100,11 @@ class Connector : public QObject {
         QString nextId; // The connection that followed it in the list.
     };
     using Then = std::function<void(const zk::client::Options&, Login&)>;
+    // The tab for which change() has opened a dialog.
+    struct EditedTab {
+        QPointer<const Session> session;
+        std::function<void()> replaced;
+    };
 
     Login& makeLogin(const Connection& connection, QObject* parent);
     void logIn(const Connection& connection, const Then& then);
@@ -106,7 +112,7 @@ class Connector : public QObject {
                          Login& login, const Then& then);
     QStringList lockedStores(const Connection& connection, const Secrets& secrets) const;
     ConnectDialog* showDialog(const Connection& connection, const StoredSecrets& stored,
-                              const Secrets& used = {});
+                              const Secrets& used = {}, const EditedTab& tab = {});
     void finishDialog(const ConnectDialog& dialog, const Connection& shown, const StoredSecrets& stored);
     void finishWithoutPasswords(const Connection& before, const Connection& saved, bool savesOnly);
     OnKeychainFailure keychainReporter();

@@ -50,6 +50,16 @@ LoginPrompt::Field sshPromptField(const zk::TunnelQuestion& question) {
     return {{}, question.keyFile.empty() ? Login::tr("Response") : Login::tr("Passphrase"), true};
 }
 
+QDialog* makeSshConfirmation(const QString& text, QWidget* parent) {
+    auto* const box = new QMessageBox(QMessageBox::Question, Login::tr("SSH tunnel"), text,
+                                      QMessageBox::Yes | QMessageBox::No, parent);
+    box->setObjectName(QStringLiteral("sshConfirmation"));
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setTextFormat(Qt::PlainText);
+    box->setDefaultButton(QMessageBox::No);
+    return box;
+}
+
 QString storePasswordRemedy() {
     return Login::tr("Enter pass&word\u2026");
 }
@@ -255,7 +265,7 @@ void Login::checkStores() {
     const QStringList locked = lockedStores();
     if (locked.isEmpty()) return session_->setAbsence({});
 
-    const QString file = fromUtf8(storeOpenedBy(locked.first(), connection_.tls, {}).location);
+    const QString file = fileOpenedBy(locked.first(), connection_.tls);
     session_->setAbsence(
         {storePasswordReason(file, session_->options(), locked.first()), storePasswordRemedy()});
     if (std::exchange(asksIfRejected_, false)) askForStorePasswords(locked);
@@ -265,7 +275,7 @@ void Login::askForStorePasswords(const QStringList& names, bool isRetry) {
     std::vector<LoginPrompt::Field> fields;
     for (const QString& name : names)
         fields.push_back(LoginPrompt::fieldFor(name));
-    const QString file = fromUtf8(storeOpenedBy(names.first(), connection_.tls, {}).location);
+    const QString file = fileOpenedBy(names.first(), connection_.tls);
 
     const QString reason = isRetry ? tr("The password of %1 is wrong. Enter it again.").arg(file)
                                    : storePasswordReason(file, session_->options(), names.first());
@@ -297,15 +307,37 @@ void Login::askForSaslPassword() {
     const QString name = saslPasswordOf(connection_.sasl.user);
     LoginPrompt* const dialog =
         prompt(tr("The server rejected the user name or the password."), {LoginPrompt::fieldFor(name)});
-    connect(dialog, &QDialog::accepted, this, [this, dialog, name] {
-        storeWhenConnected(dialog->secrets(), dialog->remembers());
-        asksIfRejected_ = true;
+    connect(dialog, &QDialog::accepted, this,
+            [this, dialog, name] { useSaslPassword(dialog->secrets().of(name), dialog->remembers()); });
+}
 
-        zk::SaslOptions sasl = session_->options().sasl.value_or(zk::SaslOptions());
-        sasl.login.password = dialog->secrets().of(name).toStdString();
-        if (sasl == session_->options().sasl) return session_->retry();
-        session_->setCredentials(session_->options().tls, sasl);
+void Login::useSaslPassword(const QString& password, bool remembers) {
+    const QString name = saslPasswordOf(connection_.sasl.user);
+    storeWhenConnected({{{name, password}}}, remembers);
+    storedSinceOpening_.byName.remove(
+        name); // The user's entry is newer, so it does not make the tab outdated.
+    asksIfRejected_ = true;
+
+    zk::SaslOptions sasl = session_->options().sasl.value_or(zk::SaslOptions());
+    sasl.login.password = password.toStdString();
+    if (sasl == session_->options().sasl) return session_->retry();
+    session_->setCredentials(session_->options().tls, sasl);
+}
+
+bool Login::retryWith(const Connection& entered, const Secrets& secrets) {
+    const bool wasRejected = session_ != nullptr &&
+                             connection_.sasl.method == Connection::Sasl::Method::Password &&
+                             session_->status().authProblem == zk::client::AuthProblem::WrongPassword;
+    if (!wasRejected || !connectsAlike(connection_, entered)) return false;
+
+    const QString name = saslPasswordOf(connection_.sasl.user);
+    const bool changesOtherSecret = std::ranges::any_of(secrets.byName.keys(), [&](const QString& each) {
+        return each != name && !usesSecret(session_->options(), each, secrets.of(each));
     });
+    if (changesOtherSecret || secrets.of(name).isEmpty()) return false;
+
+    useSaslPassword(secrets.of(name), entered.keepSecrets);
+    return true;
 }
 
 void Login::answerSsh(const zk::TunnelQuestion& question, int attempt,
@@ -360,6 +392,10 @@ void Login::askUser(const zk::TunnelQuestion& question, int attempt,
         prompt_ = new TunnelDialog(question, front());
         connect(prompt_, &QDialog::accepted, this, [once] { once("yes"); });
         prompt_->open();
+    } else if (question.kind == zk::TunnelQuestion::Kind::Confirmation) {
+        prompt_ = makeSshConfirmation(sshPromptReason(question, false, false), front());
+        connect(prompt_, &QDialog::accepted, this, [once] { once("yes"); });
+        prompt_->open();
     } else {
         const QString owner = sshSecretOwner(connection_, question);
         const bool followsCode = std::exchange(hasAskedForCode_, owner.isEmpty());
@@ -404,6 +440,7 @@ void Login::withdrawSshPrompt() {
 
 void Login::tunnelOpened() {
     retriesAtFailure_.reset();
+    hasDeclinedPrompt_ = false;
     if (session_ != nullptr) session_->setAbsence({});
 
     QMap<QString, QString> verified;

@@ -52,6 +52,9 @@ class Login : public QObject {
     // If `remembers` is true, stores these passwords when the session is next connected. In any case, they
     // replace earlier ones with the same names that are still waiting for that.
     void storeWhenConnected(const Secrets& secrets, bool remembers);
+    // If the SASL password was rejected and these settings change nothing else about the login, logs the
+    // session in again with their password and returns true.
+    bool retryWith(const Connection& entered, const Secrets& secrets);
     // Stores a digest password that has worked, and adds its user to the saved connection.
     void rememberIdentity(const QString& user, const QString& password);
 
@@ -75,6 +78,7 @@ class Login : public QObject {
     void followStatus();
     void recover();
     void askForSaslPassword();
+    void useSaslPassword(const QString& password, bool remembers);
     QStringList lockedStores() const;
     void checkStores();
     void askForStorePasswords(const QStringList& names, bool isRetry = false);

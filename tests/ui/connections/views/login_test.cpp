@@ -10,6 +10,7 @@
 #include "ui/changes/models/history_keys.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/notice_bar.h"
+#include "ui/connections/models/key_stores.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/login.h"
 #include "ui/connections/views/login_prompt.h"
@@ -21,6 +22,7 @@
 #include <QCheckBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QPointer>
 #include <QPushButton>
 #include <QTabBar>
@@ -337,6 +339,17 @@ TEST_F(SavedLogin, ManyTabsScrollInsteadOfShrinking) {
     EXPECT_TRUE(tabs->rect().contains(tabs->tabRect(tabs->currentIndex())));
 }
 
+TEST(KeyStores, TheKeyPasswordBelongsToTheFileWithTheKey) {
+    Connection::Tls tls;
+    tls.certificate = QStringLiteral("/jo.crt");
+    tls.trust = QStringLiteral("/trust.p12");
+    EXPECT_EQ(fileOpenedBy(keyPassword(), tls), tls.certificate);
+
+    tls.key = QStringLiteral("/jo.key");
+    EXPECT_EQ(fileOpenedBy(keyPassword(), tls), tls.key);
+    EXPECT_EQ(fileOpenedBy(trustStorePassword(), tls), tls.trust);
+}
+
 class SshLogin : public SavedLogin {
   protected:
     void open(const QString& keyFile = {}) {
@@ -482,6 +495,20 @@ TEST_F(SshLogin, NoticesAndQuestionsCloseWhenSshWithdrawsThem) {
     tunnel->events().withdrawn();
     EXPECT_EQ(find<QDialog>(), nullptr);
     EXPECT_EQ(console->session()->absence(), Session::Absence());
+}
+
+TEST_F(SshLogin, AConfirmationHasButtonsAndNoField) {
+    open();
+    for (const auto button : {QMessageBox::Yes, QMessageBox::No}) {
+        ask(1, "", zk::TunnelQuestion::Kind::Confirmation);
+        auto* const box = find<QMessageBox>("sshConfirmation");
+        ASSERT_NE(box, nullptr);
+        EXPECT_EQ(box->findChild<QLineEdit*>(), nullptr);
+
+        box->button(button)->click();
+        settle();
+        EXPECT_EQ(reply, button == QMessageBox::Yes ? "yes" : "(refused)");
+    }
 }
 
 TEST_F(SshLogin, ANoticeOfAnAutomaticReconnectionAppearsOnlyInTheBanner) {

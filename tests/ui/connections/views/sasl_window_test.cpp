@@ -200,6 +200,23 @@ TEST_F(SaslWindow, AWrongPasswordIsAskedForAgainAndOnlyTheKeychainStoresIt) {
     EXPECT_TRUE(keychain.secrets.isEmpty()) << "the connection no longer uses the password";
 }
 
+TEST_F(SaslWindow, CorrectingOnlyThePasswordInTheDialogReconnectsTheSameTab) {
+    startServer();
+    logIn(QStringLiteral("wrong"), "shop");
+    ASSERT_TRUE(failsWith(Problem::WrongPassword));
+    shown<LoginPrompt>()->reject();
+    const QPointer<Session> session = console->session();
+
+    press("changeLink");
+    ASSERT_TRUE(wait([this] { return shown<ConnectDialog>() != nullptr; }));
+    field<QLineEdit>("saslPassword")->setText(secret);
+    press("connect");
+    ASSERT_TRUE(connected()) << whyNot();
+    EXPECT_EQ(console->session(), session.data());
+    EXPECT_EQ(console->sessions().all().size(), 1U);
+    EXPECT_TRUE(wait([this] { return keychain.secrets.values() == QStringList{secret}; }));
+}
+
 TEST_F(SaslWindow, ReconnectRepeatsTheLoginOfTheTabAndOfItsMonitor) {
     startServer(false);
     logIn(secret);
