@@ -447,7 +447,7 @@ TEST(Rules, AClearingFindingDoesNotContradictTheMembers) {
     const std::string measured = model.finding("member-hung")->evidence.english();
     model.servers[0].state = State::Following;
     ASSERT_EQ(model.poll().findings.size(), 2u);
-    EXPECT_EQ(model.finding("member-hung")->evidence.english(), "Last observed 5.0 s ago: " + measured);
+    EXPECT_EQ(model.finding("member-hung")->evidence.english(), "Last observed 5 s ago: " + measured);
     for (const Finding& finding : model.report.findings) {
         EXPECT_TRUE(finding.clearing && finding.title.english().starts_with("No longer observed: "));
         EXPECT_TRUE(finding.evidence.english().starts_with("Last observed ")) << finding.evidence;
