@@ -149,7 +149,8 @@ def remove_the_log_directory_from_the_configuration(machine, _):
 
 def reveal_an_outdated_log_directory(machine, backup):
     machine.put_aside([machine.logs / "version-2"])
-    machine.move(backup / "logs/version-2", machine.logs / "version-2")
+    outdated = shutil.copytree(backup / "logs/version-2", machine.new_directory("copy") / "version-2")
+    machine.move(outdated, machine.logs / "version-2")
 
 
 NEED_SEPARATE_LOGS = (lose_the_log_volume, remove_the_log_directory_from_the_configuration, reveal_an_outdated_log_directory)
@@ -174,7 +175,9 @@ def stop_and_damage(site, machine, mistake, backup):
 
 
 def possible_mistakes(machine):
-    return [mistake for mistake in MISTAKES if mistake not in NEED_SEPARATE_LOGS or machine.logs != machine.data]
+    """Returns the mistakes after which a member starts. No server starts if it has a dataLogDir, but finds logs in dataDir."""
+    impossible = (*NEED_SEPARATE_LOGS, set_an_empty_log_directory) if machine.logs == machine.data else ()
+    return [mistake for mistake in MISTAKES if mistake not in impossible]
 
 
 def follow_remedy(site, machine, backup):
@@ -182,6 +185,13 @@ def follow_remedy(site, machine, backup):
     refusal = machine.output().strip().splitlines()[-1]
     remedy = refusal[refusal.index(". ") + 2:] if ". " in refusal else refusal
     site.test.assertLessEqual(len(re.sub(r"/\S+", "", remedy)), REMEDY_CHARACTERS, refusal)
+
+    if "move the file there" in remedy:
+        for log in (machine.data / "version-2").glob("log.*"):
+            machine.move(log, machine.logs / "version-2" / log.name)
+        site.start()
+        return
+
     paths = re.findall(r"/[^\s,;]*[^\s,;.]", "".join(re.findall(r"\bdelete (/.*)", remedy)))
     site.test.assertTrue(paths, f"The refusal does not explain how to accept the loss: {refusal}")
 

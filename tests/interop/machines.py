@@ -134,8 +134,9 @@ class Machine:
             for directory in self.directories().values():
                 shutil.rmtree(directory)  # The file system may give the same inode numbers to the restored files.
         else:
-            for file in self.files():
-                file.unlink()
+            for directory in self.directories().values():
+                for file in [path for path in directory.rglob("*") if path.is_file()]:
+                    file.unlink()
 
         copy = random.choice((shutil.copy, shutil.copy2))  # Only the second one keeps the modification time.
         for name, directory in self.directories().items():

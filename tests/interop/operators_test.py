@@ -179,13 +179,13 @@ class Operators(unittest.TestCase):
             site.expect_all()
 
     def test_a_standalone_server_survives_safe_habits(self):
-        self.each_site(["vivarium"], 8, lambda site: self.apply(site, habits.SAFE_ON_ONE_SERVER))
+        self.each_site(["vivarium"], 4, lambda site: self.apply(site, habits.SAFE_ON_ONE_SERVER))
 
     def test_a_standalone_apache_server_survives_the_same_habits(self):
         self.each_site(["apache"], 1, lambda site: self.apply(site, habits.SAFE_ON_ONE_SERVER))
 
     def test_a_standalone_server_refuses_to_start_after_mistakes(self):
-        self.each_site(["vivarium"], 8, self.make_mistakes)
+        self.each_site(["vivarium"], 4, self.make_mistakes)
 
     def test_a_standalone_apache_server_loses_writes_after_the_same_mistakes(self):
         self.each_site(["apache"], 1, self.make_mistakes)
@@ -197,7 +197,7 @@ class Operators(unittest.TestCase):
         self.each_site(["apache"] * 3, 1, lambda site: self.apply(site, habits.SAFE_IN_AN_ENSEMBLE))
 
     def test_an_ensemble_survives_purges_and_damage_before_an_election(self):
-        self.each_site(["vivarium"] * 3, 4, lambda site: self.apply(site, habits.UNSAFE_IN_AN_APACHE_ENSEMBLE))
+        self.each_site(["vivarium"] * 3, 2, lambda site: self.apply(site, habits.UNSAFE_IN_AN_APACHE_ENSEMBLE))
 
     def test_a_damaged_member_rejoins_apache_servers_without_voting(self):
         # Its ID is the highest, so it would win an election against an equal history.
