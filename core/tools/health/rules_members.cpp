@@ -460,8 +460,16 @@ void checkTolerance(const Situation& situation, Alarm& alarm) {
     if (voting.isBlockedByDisks()) return alarm.withdraw(kEnsemble);
     if (!voting.settled || quorum.voters < 3 || voting.rule.toleratedFailures(voting.serving) > 0) return;
 
+    // A failed tunnel or certificate is no evidence that the server has failed.
+    const auto inaccessible =
+        static_cast<std::size_t>(std::ranges::count_if(situation.members, [&](const MemberTrend& each) {
+            return each.member.noAccess && each.member.mayVote() && !situation.isOnlyUnreachable(each);
+        }));
+    VoterSet failed = voting.failed;
+    if (inaccessible > 0) failed = {failed.count - std::min(failed.count, inaccessible), {}};
+
     const VoterSet remaining =
-        voting.exact ? voting.possiblyServing() : voting.rule.allVoters().without(voting.failed);
+        voting.exact ? voting.possiblyServing() : voting.rule.allVoters().without(failed);
     if (voting.rule.toleratedFailures(remaining) > 0) return alarm.withdraw(kEnsemble);
     if (voting.rule.groups()) return raiseDependenceOnOneVoter(situation, alarm);
 

@@ -37,7 +37,7 @@ Exchange::Exchange(Access& access, client::Address server, const health::AdminTr
     }
 
     if (route_) {
-        if (access.isTarget() && admin == nullptr) repeatable_ = out_;
+        if (admin == nullptr) repeatable_ = out_;
         findRoute();
     } else if (net::needsRoute(access.connection())) {
         finish(
@@ -65,12 +65,14 @@ void Exchange::findRoute() {
     });
 }
 
-// Another connection may have ended kubectl's forward, so a four-letter word is sent once more.
+// The tunnel or kubectl's forward may have ended, so a four-letter word is sent once more. The route then
+// reports its own failure, which is not attributed to the server.
 bool Exchange::retry() {
     if (repeatable_.empty()) return false;
     timer_.at(net::now() + kTunnelReasonDelay, [this] {
         dial_.reset();
         stream_.reset();
+        response_.noAccess = false;
         out_ = std::exchange(repeatable_, {});
         timer_.at(net::now() + access_.timeout, [this] { timedOut(); });
         findRoute();
@@ -87,8 +89,11 @@ void Exchange::handshakeFailed(net::TlsFault fault) {
 // The dial and the handshake get a longer timeout than timer_, so that timedOut() reports every silence.
 void Exchange::dial(const client::Address& at, const net::ProxySettings& proxies, bool direct) {
     const Duration longer = 2 * access_.timeout;
-    const auto dialled = [this, direct, longer](Result<std::unique_ptr<net::Stream>> stream) {
+    const auto dialled = [this, direct, longer, isTunnel = net::isLocalSocket(at.host)](
+                             Result<std::unique_ptr<net::Stream>> stream) {
         if (!stream && retry()) return;
+        if (!stream && isTunnel)
+            return finish(Response::Outcome::NoTunnel, Core::tr("the SSH tunnel has closed"));
         if (!stream) return finish(Response::Outcome::Failed, stream.error().sentence());
         stream_ = std::move(*stream);
         if (direct) response_.ip = stream_->address();
@@ -130,7 +135,7 @@ void Exchange::lost(const Sentence& why) {
     timer_.at(net::now() + kTunnelReasonDelay, [this, outcome, cause] {
         const Sentence trouble = route_->trouble(server_);
         if (trouble) response_.noAccess = false; // The tunnel closed the connection, not the server.
-        if (trouble && retry()) return;
+        if ((trouble || !access_.isTarget()) && retry()) return;
         if (trouble)
             finish(Response::Outcome::Failed, trouble);
         else
@@ -141,9 +146,16 @@ void Exchange::lost(const Sentence& why) {
 void Exchange::timedOut() {
     const std::string name = client::toString(server_);
     const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(access_.timeout).count();
-    response_.connectTimedOut = dial_ && !stream_;
+    // ssh accepts a connection on this machine, even if it cannot reach the server.
+    const bool isSilentTunnel = route_ && !access_.isTarget() && !responded_;
+    response_.connectTimedOut = dial_ && (!stream_ || isSilentTunnel);
     if (!dial_)
         finish(Response::Outcome::NoTunnel, Core::tr("the tunnel is not open yet"));
+    else if (isSilentTunnel)
+        finish(Response::Outcome::TimedOut,
+               Core::tr("no response from %1 arrived through the SSH tunnel within %2 ms; either the SSH "
+                        "connection or the server has stalled",
+                        name, ms));
     else if (!stream_)
         finish(Response::Outcome::TimedOut, Core::tr("cannot connect to %1 within %2 ms", name, ms));
     else if (!responded_)

@@ -763,6 +763,23 @@ TEST(Rules, AFirewallIsNotReportedAsAFailedServer) {
     }
 }
 
+TEST(Rules, AFailedTunnelDoesNotReduceTheFailureTolerance) {
+    for (const std::size_t index : {0, 1, 2})
+        for (const bool srvrOnly : {false, true}) {
+            Model model;
+            model.srvrOnly = srvrOnly;
+            model.poll(3);
+
+            model.servers[index].state = State::Down;
+            model.servers[index].noAccess = true;
+            model.unseenFollowers = 1;
+            for (int round = 0; round < 4; ++round) {
+                model.poll();
+                EXPECT_EQ(model.finding("no-failure-tolerated"), nullptr) << index << " " << round;
+            }
+        }
+}
+
 TEST(Rules, AStandaloneMemberDoesNotDescribeTheEnsemble) {
     for (const std::size_t index : {0, 1}) {
         Model model;

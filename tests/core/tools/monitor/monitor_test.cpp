@@ -13,6 +13,9 @@
 #include "tests/core/runtime/launch/sshd.h"
 #endif
 
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+
 #include <algorithm>
 #include <atomic>
 #include <deque>
@@ -431,6 +434,29 @@ TEST_F(MonitorTest, ATunnelThatIsNotOpenIsNeverBypassed) {
     ASSERT_TRUE(reports([&] { return report.rounds > 0; }));
     EXPECT_TRUE(has(1, State::Unknown)) << "the user may still be typing the password";
     EXPECT_TRUE(server.requests().empty());
+}
+
+TEST_F(MonitorTest, AStalledOrClosedTunnelIsNotBlamedOnTheServer) {
+    struct FixedRoute : net::Route {
+        explicit FixedRoute(client::Address address) : end(std::move(address)) {}
+        void find(const client::Address&, Found found) override { found(end); }
+        Sentence trouble(const client::Address&) override { return {}; }
+        client::Address end;
+    };
+    const auto reportsThrough = [&](const client::Address& end, const std::string& words, State state) {
+        start({{"behind.invalid", 2181}}, [end](auto&&...) { return std::make_shared<FixedRoute>(end); });
+        return reports([&] { return has(1, state) && mentions(report.members[0].problem, words); });
+    };
+    options.connection.tunnel.emplace();
+    options.timeout = 500ms;
+
+    boost::asio::io_context context; // The socket listens, but nothing reads from it.
+    const boost::asio::ip::tcp::acceptor stalled(context, {boost::asio::ip::address_v4::loopback(), 0});
+    EXPECT_TRUE(reportsThrough({"127.0.0.1", stalled.local_endpoint().port()}, "through the SSH tunnel",
+                               State::NotResponding));
+    if (net::kLocalSockets) {
+        EXPECT_TRUE(reportsThrough({directory / "none", 0}, "the SSH tunnel has closed", State::Unknown));
+    }
 }
 
 TEST_F(MonitorTest, NoSpellingOfSnapshotReachesAnUnsafeVersion) {
