@@ -302,7 +302,7 @@ class Check(unittest.TestCase):
         directory = self.damaged("checksum", CASES["checksum"][0])
         done = inspect("check", directory.path, "--plan")
         self.assertEqual(done.returncode, 4)
-        for text in ("No current release of", f"{directory.log}, offset {directory.middle}", "CRC check failed",
+        for text in ("This directory has lost data", f"{directory.log}, offset {directory.middle}", "CRC check failed",
                      f"Transaction {directory.last - 2:#x} is missing", f"from {directory.last - 1:#x} to {directory.last:#x}"):
             self.assertIn(text, done.stdout)
         refused = inspect("check", directory.path, "--repair-into", directory.path / "copy")
@@ -359,11 +359,11 @@ def starts_looking(server):
 
 
 def contents(server):
-    return {path.name: path.read_bytes() for path in server.data.glob("version-2/*")}
+    return {path.name: path.read_bytes() for path in server.data.glob("version-2/*") if path.name != "lastSynced"}
 
 
 class DamagedLog(unittest.TestCase):
-    """A member whose log has lost a block refuses to start, so that it cannot spread the loss to the ensemble."""
+    """A member whose log has lost a block does not vote, so that it cannot spread the loss to the ensemble."""
 
     def write_without_server_1(self, ensemble, end):
         """Leaves the servers 2 and 3 with two epochs of writes that server 1 lacks."""
@@ -379,7 +379,7 @@ class DamagedLog(unittest.TestCase):
             for server in (ensemble[2], ensemble[3]) if epoch == 0 else ():
                 server.start()
 
-    def test_a_damaged_member_refuses_as_the_check_predicts(self):
+    def test_a_damaged_member_rejoins_as_the_check_predicts(self):
         for end in peers.Server.stop, peers.Server.kill:
             with self.subTest(end.__name__), peers.Ensemble(["vivarium"] * 3, extra="preAllocSize=64\n") as ensemble:
                 self.write_without_server_1(ensemble, end)
@@ -398,20 +398,23 @@ class DamagedLog(unittest.TestCase):
 
                     before, offset = contents(damaged), damaged.log_size()
                     check = inspect("check", "--json", damaged.data)
-                    verdicts = {each["outcome"] for each in json.loads(check.stdout)["verdicts"] if each["server"] == "vivarium"}
-                    if starts_looking(damaged):  # A snapshot has made that log unnecessary.
-                        self.assertEqual(verdicts, {"starts"}, (seed, check.stdout))
-                        damaged.stop()
+                    verdicts = [each["outcome"] for each in json.loads(check.stdout)["verdicts"] if each["server"] == "vivarium"]
+                    self.assertTrue(starts_looking(damaged), seed)
+                    damaged.stop()
+                    if "does not vote" not in damaged.log_since(offset):
+                        # A snapshot has made that log unnecessary, or the damage can be the end of a running server's backup.
+                        self.assertLessEqual(set(verdicts), {"starts", "incomplete"}, (seed, check.stdout))
                         continue
 
-                    self.assertEqual(verdicts, {"fails"}, (seed, check.stdout))
-                    self.assertIn("viv inspect check", damaged.log_since(offset))
+                    self.assertEqual(verdicts, ["fails", "rejoins"], (seed, check.stdout))
                     self.assertEqual(contents(damaged), before, seed)
 
-                for server in ensemble[1], ensemble[3]:
+                for file in [*damaged.data.glob("version-2/log.*"), *damaged.data.glob("version-2/snapshot.*")]:
+                    file.unlink()
+                for server in ensemble.servers:
                     server.start()
-                await_modes(ensemble[1], ensemble[3])
-                self.assertEqual(count_znodes(ensemble[1]), DAMAGED_ZNODES)
+                await_modes(*ensemble.servers)
+                self.assertEqual([count_znodes(server) for server in ensemble.servers], [DAMAGED_ZNODES] * 3)
 
     def test_the_remedy_keeps_all_writes_even_if_the_intact_member_starts_last(self):
         with peers.Ensemble(["vivarium"] * 3, extra="preAllocSize=64\n") as ensemble:

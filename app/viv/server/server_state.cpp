@@ -185,6 +185,10 @@ std::string whyNotServing(const config::ServerConfig& config, const admin::Condi
         return "Observing, but too far behind: the server accepts no clients until it has caught up. Check "
                "its disk and its network connection.";
     case NotServing::LeaderServesNo: return "The leader accepts no clients, because it has leaderServes=no.";
+    case NotServing::LostData:
+        return "Waiting for a leader without voting, because this server has lost data. Start the other "
+               "voters. "
+               "If they cannot form a quorum without this server, follow the remedy in its log.";
     case NotServing::HigherEpoch:
         return whyLooking(config) +
                "\nIf the other servers have kept their data, this server has stored the epoch of an election "

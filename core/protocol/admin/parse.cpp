@@ -6,9 +6,9 @@ namespace zk::admin {
 namespace {
 
 // These are in the order of NotServing.
-constexpr std::string_view kNotServingNames[] = {"looking",         "synchronising",   "waiting_for_disk",
-                                                 "higher_epoch",    "follower_behind", "observer_behind",
-                                                 "leader_serves_no"};
+constexpr std::string_view kNotServingNames[] = {"looking",          "synchronising",   "waiting_for_disk",
+                                                 "higher_epoch",     "follower_behind", "observer_behind",
+                                                 "leader_serves_no", "lost_data"};
 
 std::map<std::string, std::string> parseLines(std::string_view text, std::string_view separator) {
     std::map<std::string, std::string> values;

@@ -61,6 +61,7 @@ enum class NotServing {
     FollowerBehind, // It follows and acknowledges writes, but its data is more than syncLimit old.
     ObserverBehind,
     LeaderServesNo, // It leads, and has leaderServes=no.
+    LostData,       // It has no leader, and cannot vote because it has no data.
 };
 // Returns the name that mntr prints, such as "waiting_for_disk".
 std::string_view name(NotServing reason);

@@ -46,6 +46,8 @@ Result<std::optional<Handshake>> takeHandshake(std::string_view& stream);
 
 inline constexpr std::int32_t kMessageLimit = 524'288; // bytes of one message's payload
 inline constexpr Sid kAnonymous = INT64_MAX;
+// The zxid in the vote of a server that has no data. Such a vote does not count.
+inline constexpr Zxid kNoData{-1};
 // What a server without a vote proposes, which is to ask.
 inline constexpr std::int64_t kNobody = INT64_MIN;
 constexpr Vote nobodysVote(std::int64_t round) {

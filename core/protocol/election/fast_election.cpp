@@ -9,7 +9,6 @@ namespace zk::election {
 
 namespace {
 
-constexpr Zxid kNoData{-1}; // the zxid of a server whose data may not vote
 // Two candidates that do not reach one another, and a voter between them, could take back their decisions for
 // ever. After so many a server leaves time for the better vote to come by way of the others.
 constexpr int kMostUndone = 2;

@@ -78,7 +78,7 @@ void PolledElection::count(Instant now) {
     };
     std::map<Sid, Candidate> candidates;
     for (const auto& [sid, vote] : answers_) {
-        if (!answers_.contains(vote.leader)) continue;
+        if (!answers_.contains(vote.leader) || vote.zxid == kNoData) continue;
         Candidate& candidate = candidates[vote.leader];
         if (candidate.electors.empty() || vote.zxid > candidate.vote.zxid) candidate.vote = vote;
         candidate.electors.insert(sid);
@@ -92,7 +92,7 @@ void PolledElection::count(Instant now) {
             return std::pair(one.second.vote.zxid, one.first) <
                    std::pair(other.second.vote.zxid, other.first);
         });
-    if (isVoter()) vote_ = best == candidates.end() ? own_ : best->second.vote;
+    if (isVoter() && own_.zxid != kNoData) vote_ = best == candidates.end() ? own_ : best->second.vote;
     asked_ = 0;
     wakeAt_ = now + kPause;
 }

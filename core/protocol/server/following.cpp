@@ -22,7 +22,7 @@ constexpr Duration kRetryDelay = std::chrono::milliseconds(50), kRetryLimit = st
 Following::Following(const StateContext& context, trace::ServerState state, Sid leader, Failures failures)
     : State(context, state), leader_(leader), since_(common_.now), sink_(treeOptions(common_.config)),
       learner_(common_.now, learnerOptions(failures),
-               failures.truncations > 1 ? Zxid() : history_.lastLogged(), history_.currentEpoch(),
+               failures.truncations > 1 ? Zxid() : history_.claimedZxid(), history_.currentEpoch(),
                history_.acceptedEpoch(), sink_, common_.tracer),
       dialAt_(common_.now) {
     const config::ServerConfig& config = common_.config;

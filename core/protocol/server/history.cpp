@@ -23,7 +23,8 @@ class ViewSource : public zab::SnapshotSource {
 } // namespace
 
 TxnHistory::TxnHistory(Common& common, Recovered recovered)
-    : common_(common), currentEpoch_(recovered.currentEpoch), acceptedEpoch_(recovered.acceptedEpoch) {
+    : common_(common), currentEpoch_(recovered.currentEpoch), acceptedEpoch_(recovered.acceptedEpoch),
+      lacksData_(recovered.lastLogged == kNoData) {
     adopt(std::move(recovered));
 }
 
@@ -45,6 +46,7 @@ void TxnHistory::adopt(Recovered recovered) {
     lacksLog_ = false;
     waiting_.clear();
     sinceSnapshot_ = {recovered.replayed, 0};
+    hasOldSnapshot_ = recovered.hasLoadedSnapshot;
     lastLogged_ = lastProposed_ = recovered.lastLogged;
     common_.store.setDurable(lastLogged_);
     useTree(std::move(recovered.tree));
@@ -70,10 +72,15 @@ void TxnHistory::truncate(Zxid last) {
 void TxnHistory::save() {
     saveMembers();
     lacksLog_ = false;
-    sinceSnapshot_ = {};
+    snapshotBegun();
     common_.store.pushSnapshot(view(),
                                common_.config.digestEnabled ? std::optional(tree_->digest()) : std::nullopt);
     common_.store.push(RollLog{});
+}
+
+void TxnHistory::snapshotBegun() {
+    sinceSnapshot_ = {};
+    hasOldSnapshot_ = false;
 }
 
 void TxnHistory::useTree(std::unique_ptr<tree::DataTree> tree) {
@@ -116,6 +123,7 @@ std::unique_ptr<zab::SnapshotSource> TxnHistory::openSnapshot() {
 void TxnHistory::setCurrentEpoch(std::int64_t epoch) {
     saveMembers(); // A server that claims an epoch must know the members of that epoch.
     currentEpoch_ = epoch;
+    lacksData_ = false;
     common_.store.push(WriteCurrentEpoch{epoch});
 }
 

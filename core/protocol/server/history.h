@@ -61,8 +61,12 @@ class TxnHistory : public zab::History {
     std::shared_ptr<tree::View> view() const;
 
     // --- The log ---
-    // Returns the last zxid that is logged or queued for the log. The server votes with it.
+    // Returns the last zxid that is logged or queued for the log.
     Zxid lastLogged() const { return lastLogged_; }
+    // Returns true from a start without data until the server has a leader's history and epoch.
+    bool lacksData() const { return lacksData_; }
+    // Returns the zxid that the server votes with and reports to a leader.
+    Zxid claimedZxid() const { return lacksData_ ? kNoData : lastLogged_; }
     std::int64_t currentEpoch() const { return currentEpoch_; }
     std::int64_t acceptedEpoch() const { return acceptedEpoch_; }
     void setCurrentEpoch(std::int64_t epoch);
@@ -101,7 +105,9 @@ class TxnHistory : public zab::History {
         std::uint64_t transactions = 0, bytes = 0;
     };
     const Volume& sinceSnapshot() const { return sinceSnapshot_; }
-    void snapshotBegun() { sinceSnapshot_ = {}; }
+    // Returns true if the tree was loaded from disk, and no snapshot has been started since.
+    bool hasOldSnapshot() const { return hasOldSnapshot_; }
+    void snapshotBegun();
 
     void describe(admin::NodeStatus& status, admin::Parts parts) const;
     void resetCounts();
@@ -120,6 +126,7 @@ class TxnHistory : public zab::History {
     Zxid logBegins_, lastLogged_, lastProposed_;
     std::int64_t currentEpoch_ = 0, acceptedEpoch_ = 0;
     bool lacksLog_ = false, truncating_ = false;
+    bool lacksData_ = false, hasOldSnapshot_ = false;
     Volume sinceSnapshot_;
     Sizes proposalSizes_;
 };

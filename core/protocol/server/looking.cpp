@@ -16,7 +16,7 @@ constexpr Duration kReadOnlyDelay = std::chrono::seconds(2);
 } // namespace
 
 Looking::Looking(const StateContext& context) : State(context, trace::ServerState::Looking) {
-    if (common_.config.readOnlyMode)
+    if (common_.config.readOnlyMode && !history_.lacksData())
         readersAt_ = common_.now + std::max<Duration>(kReadOnlyDelay, common_.config.tickTime);
 }
 

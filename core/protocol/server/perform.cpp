@@ -128,7 +128,9 @@ Performed perform(storage::Store& store, const config::ServerConfig& config, std
     performed.result = performer.sync();
     if (performed.result && performer.truncated()) {
         auto recovered = recover(store, config);
-        if (recovered)
+        if (const auto& loss = store.loss())
+            performed.result = *loss; // The leader has been promised a history, so only a restart can rejoin.
+        else if (recovered)
             performed.recovered = std::make_unique<Recovered>(std::move(*recovered));
         else
             performed.result = recovered.error();

@@ -2,6 +2,7 @@
 
 #include "server/digest_trail.h"
 #include "server/store_queue.h"
+#include "storage/data_loss.h"
 #include "storage/txn_log.h"
 #include "tree/txn_digest.h"
 
@@ -10,8 +11,6 @@
 namespace zk::server {
 
 namespace {
-
-constexpr Zxid kNoData{-1}; // what a server logged last whose data must not count in an election
 
 // The first snapshot of a server that has none.
 Result<void> writeFirstSnapshot(storage::Store& store, tree::DataTree& tree, bool withDigest) {
@@ -162,13 +161,13 @@ Result<void> readEpochs(storage::Store& store, const config::ServerConfig& confi
     if (ofLog > recovered.currentEpoch)
         return Error{storage::Errc::Corrupt,
                      Core::tr("the current epoch (%1) is older than the last logged transaction (%2); the "
-                              "currentEpoch file does not match the transaction log",
-                              recovered.currentEpoch, hex(recovered.lastLogged))};
+                              "currentEpoch file does not match the transaction log; %3",
+                              recovered.currentEpoch, hex(recovered.lastLogged), storage::damageRemedy())};
     if (recovered.acceptedEpoch < recovered.currentEpoch)
         return Error{storage::Errc::Corrupt,
                      Core::tr("the accepted epoch (%1) is less than the current epoch (%2); the "
-                              "acceptedEpoch and currentEpoch files are inconsistent",
-                              recovered.acceptedEpoch, recovered.currentEpoch)};
+                              "acceptedEpoch and currentEpoch files are inconsistent; %3",
+                              recovered.acceptedEpoch, recovered.currentEpoch, storage::damageRemedy())};
     return {};
 }
 
@@ -184,8 +183,8 @@ Result<void> beginEmpty(storage::Store& store, const config::ServerConfig& confi
         return Error{storage::Errc::Missing,
                      Core::tr("found transaction logs up to zxid %1, but no valid snapshot. If the data "
                               "comes from ZooKeeper 3.4, start once with snapshot.trust.empty=true. "
-                              "Otherwise run viv inspect check to see how to recover",
-                              hex(*lastLogged))};
+                              "Otherwise %2",
+                              hex(*lastLogged), storage::damageRemedy())};
     }
     if (config.dbAutocreate || initialize)
         return writeFirstSnapshot(store, *recovered.tree, config.digestEnabled);
@@ -204,6 +203,58 @@ Result<void> beginEmpty(storage::Store& store, const config::ServerConfig& confi
     return {};
 }
 
+// The arguments of recover() that affect how the tree is loaded.
+struct LoadOptions {
+    std::function<Instant()> clock;
+    tree::StartJob startJob;
+    bool initialize = false;
+};
+
+Result<void> loadTree(storage::Store& store, const config::ServerConfig& config, const LoadOptions& options,
+                      Recovered& recovered) {
+    const auto instant = [&options] { return options.clock ? options.clock() : Instant(); };
+    const Instant begun = instant();
+    TreeTaker taker(treeOptions(config), options.startJob);
+    const auto snapshot = store.newestSnapshot(taker);
+    if (!snapshot) return snapshot.error();
+    if (*snapshot)
+        recovered.tree = taker.finish((*snapshot)->zxid);
+    else if (auto begins = beginEmpty(store, config, options.initialize, recovered); !begins)
+        return begins;
+    recovered.hasLoadedSnapshot = snapshot->has_value();
+    recovered.logBegins = recovered.tree->lastZxid();
+
+    const Instant loaded = instant();
+    if (auto replayed = replayLog(store, *snapshot, recovered, config); !replayed) return replayed;
+    recovered.snapshotTime = loaded - begun;
+    recovered.replayTime = instant() - loaded;
+    if (recovered.lastLogged != kNoData) recovered.lastLogged = recovered.tree->lastZxid();
+    if (*snapshot || recovered.replayed == 0) return {};
+
+    recovered.warnings.push_back(
+        Core::tr("no snapshot was found, so the data was recovered from the transaction log alone; you "
+                 "can now remove snapshot.trust.empty"));
+    return writeFirstSnapshot(store, *recovered.tree, config.digestEnabled);
+}
+
+// Returns the state of a member that has lost data. It keeps its promise to accept no older leader, but its
+// current epoch no longer describes its history.
+Result<Recovered> recoverWithoutData(storage::Store& store, const config::ServerConfig& config,
+                                     std::optional<SavedMembers> savedMembers, const Error& loss) {
+    const auto accepted = store.acceptedEpoch();
+    if (!accepted) return accepted.error();
+
+    Recovered recovered;
+    recovered.tree = std::make_unique<tree::DataTree>(treeOptions(config));
+    recovered.lastLogged = kNoData;
+    recovered.acceptedEpoch = accepted->value_or(0);
+    recovered.savedMembers = std::move(savedMembers);
+    recovered.warnings = store.takeWarnings();
+    recovered.warnings.push_back(loss.sentence());
+    recovered.warnings.push_back(storage::describeRejoin());
+    return recovered;
+}
+
 } // namespace
 
 std::string membersIn(const tree::DataTree& tree) {
@@ -213,8 +264,6 @@ std::string membersIn(const tree::DataTree& tree) {
 
 Result<Recovered> recover(storage::Store& store, const config::ServerConfig& config,
                           const std::function<Instant()>& clock, const tree::StartJob& startJob) {
-    const auto instant = [&clock] { return clock ? clock() : Instant(); };
-    const Instant begun = instant();
     Recovered recovered;
     const auto initialize = store.takeInitialize();
     if (!initialize) return initialize.error();
@@ -223,27 +272,16 @@ Result<Recovered> recover(storage::Store& store, const config::ServerConfig& con
         if (!saved) return saved.error();
         recovered.savedMembers = std::move(*saved);
     }
-    TreeTaker taker(treeOptions(config), startJob);
-    const auto snapshot = store.newestSnapshot(taker);
-    if (!snapshot) return snapshot.error();
-    if (*snapshot) {
-        recovered.tree = taker.finish((*snapshot)->zxid);
-    } else if (auto begins = beginEmpty(store, config, *initialize, recovered); !begins) {
-        return begins.error();
+
+    if (const auto loaded = loadTree(store, config, {clock, startJob, *initialize}, recovered); !loaded) {
+        const Error& failure = loaded.error();
+        const bool isLoss = failure.code == storage::Errc::Corrupt || failure.code == storage::Errc::Missing;
+        if (!isLoss || config.standalone()) return failure;
+
+        store.declareLoss(failure);
+        return recoverWithoutData(store, config, std::move(recovered.savedMembers), failure);
     }
-    recovered.logBegins = recovered.tree->lastZxid();
-    const Instant loaded = instant();
-    if (auto replayed = replayLog(store, *snapshot, recovered, config); !replayed) return replayed.error();
-    recovered.snapshotTime = loaded - begun;
-    recovered.replayTime = instant() - loaded;
-    if (recovered.lastLogged != kNoData) recovered.lastLogged = recovered.tree->lastZxid();
-    if (!*snapshot && recovered.replayed > 0) {
-        if (auto written = writeFirstSnapshot(store, *recovered.tree, config.digestEnabled); !written)
-            return written.error();
-        recovered.warnings.push_back(
-            Core::tr("no snapshot was found, so the data was recovered from the transaction log alone; you "
-                     "can now remove snapshot.trust.empty"));
-    }
+
     if (auto epochs = readEpochs(store, config, recovered); !epochs) return epochs.error();
     for (Sentence& warning : store.takeWarnings())
         recovered.warnings.push_back(std::move(warning));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "config/config.h"
+#include "election/election.h"
 #include "server/committed_log.h"
 #include "server/saved_members.h"
 #include "storage/store.h"
@@ -14,6 +15,8 @@
 
 namespace zk::server {
 
+using election::kNoData;
+
 struct Recovered {
     std::unique_ptr<tree::DataTree> tree; // with every logged transaction applied
     Zxid logBegins;                       // the snapshot's, which the log was played behind
@@ -25,6 +28,7 @@ struct Recovered {
     std::string members, proposedMembers;
     std::optional<SavedMembers> savedMembers; // Set if this server has seen the members change.
     std::uint64_t replayed = 0;            // transactions since the snapshot
+    bool hasLoadedSnapshot = false;
     Duration snapshotTime{}, replayTime{}; // what reading them took; 0 without a clock
     std::vector<Sentence> warnings;
 };
@@ -42,6 +46,9 @@ inline tree::TreeOptions treeOptions(const config::ServerConfig& config) {
 // for the epochs its QuorumPeer.loadDataBase. Errors: the store's; storage::Errc::Corrupt for epochs that
 // contradict the log. `clock` is the driver's clock, if it has one. `startJob` lets the function load the
 // snapshot on several threads.
+//
+// If the data of a member is lost or damaged, the result has an empty tree and kNoData, and a warning gives
+// the cause (see storage/data_loss.h).
 Result<Recovered> recover(storage::Store& store, const config::ServerConfig& config,
                           const std::function<Instant()>& clock = {}, const tree::StartJob& startJob = {});
 

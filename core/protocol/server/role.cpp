@@ -124,7 +124,7 @@ void Role::lookForLeader(Sentence why, std::optional<Sid> successor) {
 
 void Role::startElection() {
     propagateMembers();
-    if (!abstention_) election_->start(common_.now, history_.lastLogged(), history_.currentEpoch());
+    if (!abstention_) election_->start(common_.now, history_.claimedZxid(), history_.currentEpoch());
 }
 
 // This also waits for a truncation, during which the last zxid is unknown.
@@ -188,6 +188,9 @@ void Role::serve() {
     // With leaderServes=no, a leader accepts no clients.
     if (!leads || common_.config.leaderServes) context_.clients.serve(Service::Everybody);
     common_.tracer.tell(trace::Serving{history_.currentEpoch()});
+
+    // Before now, the tree may have contained transactions that were never committed.
+    if (state_->logs()) context_.snapshots.beginFirstIfDue();
 }
 
 // The next leader learns this server's epoch only if this server is among the first to connect, so it must
@@ -227,6 +230,7 @@ admin::NotServing Role::whyNotServing(bool diskStuck) const {
     }
     if (diskStuck) return NotServing::WaitingForDisk;
     if (rejectedLeader_) return NotServing::HigherEpoch;
+    if (isLooking() && history_.lacksData()) return NotServing::LostData;
     return isLooking() ? NotServing::Looking : NotServing::Synchronising;
 }
 
@@ -269,11 +273,10 @@ bool Role::checkDiskResult(Performed& performed) {
 }
 
 void Role::snapshotStored(Performed performed) {
-    // Nothing depends on a snapshot that an operator has requested, so only the request fails.
+    // Nothing depends on a snapshot that an operator or the start has requested, so only the request fails.
     const bool failsRequest = !performed.result && context_.snapshots.isRequested();
     if (failsRequest) {
-        performed.warnings.push_back(
-            Core::tr("cannot write the requested snapshot: %1", performed.result.error()));
+        performed.warnings.push_back(Core::tr("cannot write a snapshot: %1", performed.result.error()));
         performed.result = Result<void>();
     }
 

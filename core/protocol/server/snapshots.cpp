@@ -28,11 +28,18 @@ void Snapshots::chooseThreshold() {
 }
 
 void Snapshots::beginIfDue() {
+    beginFirstIfDue();
+
     const TxnHistory::Volume& since = history_.sinceSnapshot();
     if (view_ || inBackground_ > 0 ||
         (since.transactions < threshold_.transactions && since.bytes < threshold_.bytes))
         return;
     begin();
+}
+
+void Snapshots::beginFirstIfDue() {
+    const bool isDue = history_.hasOldSnapshot() && history_.sinceSnapshot().transactions > 0;
+    if (isDue && common_.config.keepsHistory) write([](std::optional<Zxid>) {});
 }
 
 void Snapshots::write(Done done) {

@@ -24,6 +24,10 @@ class Snapshots {
 
     // Starts a snapshot if enough has been applied since the last one. Call it only while serving.
     void beginIfDue();
+    // Starts the first snapshot of this run if the tree has changed since the loaded one. Each start begins a
+    // new log, so a job that keeps the newest files would otherwise delete needed ones. Call it only while
+    // serving.
+    void beginFirstIfDue();
     // Writes a snapshot, after the one in progress if there is one. Call it only while serving.
     void write(Done done);
     // Called when the server stops serving. Cancels the snapshots that have not started yet.

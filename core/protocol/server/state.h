@@ -76,10 +76,10 @@ class State : public Requests {
     virtual void describe(admin::NodeStatus& status, admin::Parts parts) const;
     virtual void forgetObserversPackets() {}
     virtual std::size_t learnerQueueBytes() const { return 0; }
-
-  protected:
     // Returns false for an observer that keeps no transaction log.
     bool logs() const { return common_.config.syncEnabled || kind_ != trace::ServerState::Observing; }
+
+  protected:
     std::int32_t packetDataLimit() const;
     // Queues a disk operation that Zab has requested, except InstallSnapshot.
     void persist(zab::Persist& duty);

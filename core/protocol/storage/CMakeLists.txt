@@ -5,7 +5,7 @@ else()
 endif()
 zk_module(storage
   SOURCES disk.cpp disk_posix.cpp disk_windows.cpp memory_disk.cpp log_file.cpp txn_log.cpp snapshot_file.cpp epochs.cpp store.cpp
-          store_files.cpp discarded_files.cpp log_repair.cpp log_tail.cpp sync_mark.cpp compression.cpp ${of_system}
+          store_files.cpp discarded_files.cpp log_repair.cpp log_tail.cpp sync_mark.cpp data_loss.cpp compression.cpp ${of_system}
   DEPENDS jute)
 # Snapshots that Apache compressed with snappy; gzip is always there.
 if(TARGET Snappy::snappy)

@@ -95,11 +95,11 @@ Result<std::string> keepLogBytes(Disk& disk, const std::string& log, std::uint64
     return keepPart(disk, log, **source, {logHeader(), from, to});
 }
 
-Result<std::string> discardSnapshot(Disk& disk, const std::string& snapshot) {
-    auto path = unusedDiscardedPath(disk, snapshot);
+Result<std::string> discardFile(Disk& disk, const std::string& original) {
+    auto path = unusedDiscardedPath(disk, original);
     if (!path) return path;
-    if (auto done = disk.rename(snapshot, *path); !done) return done.error();
-    if (auto done = disk.syncDirectory(parentOf(snapshot)); !done) return done.error();
+    if (auto done = disk.rename(original, *path); !done) return done.error();
+    if (auto done = disk.syncDirectory(parentOf(original)); !done) return done.error();
     return path;
 }
 

@@ -22,8 +22,8 @@ std::vector<std::string> discardedLogs(Disk& disk, const std::string& directory)
 // Copies the bytes of a log between two offsets to a new log.
 Result<std::string> keepLogBytes(Disk& disk, const std::string& log, std::uint64_t from, std::uint64_t to);
 
-// Renames a snapshot, so that no server loads it.
-Result<std::string> discardSnapshot(Disk& disk, const std::string& snapshot);
+// Renames a snapshot or a log, so that no server reads it.
+Result<std::string> discardFile(Disk& disk, const std::string& original);
 
 // Copies a snapshot that the file `replacement` is about to overwrite. Returns nothing if the snapshot does
 // not exist, or if both files have the same contents.

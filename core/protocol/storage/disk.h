@@ -87,6 +87,9 @@ class Disk {
     // The names in a directory, sorted; empty where there is no such directory.
     virtual Result<std::vector<std::string>> list(const std::string& path) = 0;
     virtual Result<bool> exists(const std::string& path) = 0;
+    // Returns a number that distinguishes a file or directory from its copies, even from one that has taken
+    // its name. It survives renames, reboots and remounts. A disk whose files cannot be copied returns 0.
+    virtual Result<std::uint64_t> identify(const std::string& /*path*/) { return std::uint64_t{0}; }
     virtual Result<void> remove(const std::string& path) = 0;
     // Replaces `to` where it exists. Durable after syncDirectory.
     virtual Result<void> rename(const std::string& from, const std::string& to) = 0;

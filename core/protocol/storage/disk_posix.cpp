@@ -100,6 +100,46 @@ void copyPermissions(int descriptor, const struct stat& model) {
     (void)::fchmod(descriptor, mode);
 }
 
+// Returns 0 if the system or the file system does not record the time.
+std::uint64_t creationTimeNs([[maybe_unused]] const std::string& path,
+                             [[maybe_unused]] const struct stat& status) {
+    [[maybe_unused]] const auto nanoseconds = [](const auto& time) {
+        return static_cast<std::uint64_t>(time.tv_sec) * 1'000'000'000 +
+               static_cast<std::uint64_t>(time.tv_nsec);
+    };
+#if defined(__APPLE__)
+    return nanoseconds(status.st_birthtimespec);
+#elif defined(STATX_BTIME)
+    struct statx extended{};
+    const bool isKnown = ::statx(AT_FDCWD, path.c_str(), 0, STATX_BTIME, &extended) == 0 &&
+                         (extended.stx_mask & STATX_BTIME) != 0;
+    return isKnown ? nanoseconds(extended.stx_btime) : 0;
+#else
+    return 0;
+#endif
+}
+
+// If root runs a server in another user's directory, that user must still be able to run it afterwards. Call
+// this only for a file or directory that this process has just created.
+void giveToDirectoryOwner(int descriptor, const std::string& path) {
+    struct stat directory{};
+    if (::geteuid() != 0 || ::stat(parentOf(path).c_str(), &directory) != 0 || directory.st_uid == 0) return;
+    [[maybe_unused]] const int ignored = ::fchown(descriptor, directory.st_uid, directory.st_gid);
+}
+
+// Opens a file for writing. If it does not exist, it is created for the owner of its directory.
+Result<Descriptor> openForDirectoryOwner(DiskOperation operation, const std::string& path, int flags,
+                                         mode_t mode) {
+    auto created = openDescriptor(operation, path, O_RDWR | O_CREAT | O_EXCL, mode);
+    if (created) giveToDirectoryOwner(created->get(), path);
+    if (created || created.error().code != Errc::Exists) return created;
+    return openDescriptor(operation, path, O_RDWR | O_CREAT | flags, mode);
+}
+
+bool isVersion2(std::string_view directory) {
+    return directory.ends_with("/version-2");
+}
+
 class PosixFile : public File {
   public:
     PosixFile(Descriptor descriptor, std::string path)
@@ -208,7 +248,10 @@ class PosixDisk : public Disk {
     }
 
     Result<std::unique_ptr<File>> create(const std::string& path) override {
-        auto descriptor = openDescriptor(DiskOperation::Create, path, O_RDWR | O_CREAT | O_TRUNC, fileMode_);
+        auto descriptor =
+            isVersion2(parentOf(path))
+                ? openForDirectoryOwner(DiskOperation::Create, path, O_TRUNC, fileMode_)
+                : openDescriptor(DiskOperation::Create, path, O_RDWR | O_CREAT | O_TRUNC, fileMode_);
         if (!descriptor) return descriptor.error();
         return std::make_unique<PosixFile>(std::move(*descriptor), path);
     }
@@ -226,7 +269,10 @@ class PosixDisk : public Disk {
         auto descriptor = openDescriptor(DiskOperation::Create, path, O_RDWR | O_CREAT | O_EXCL,
                                          permissions.isPrivate || hasModel ? 0600 : fileMode_);
         if (!descriptor) return descriptor.error();
-        if (hasModel) copyPermissions(descriptor->get(), model);
+        if (hasModel)
+            copyPermissions(descriptor->get(), model);
+        else if (!permissions.isPrivate && isVersion2(parentOf(path)))
+            giveToDirectoryOwner(descriptor->get(), path);
         return std::make_unique<PosixFile>(std::move(*descriptor), path);
     }
 
@@ -255,6 +301,10 @@ class PosixDisk : public Disk {
         for (std::size_t end = path.find('/', 1);; end = path.find('/', end + 1)) {
             const std::string part = path.substr(0, end);
             if (::mkdir(part.c_str(), directoryMode_) == 0) {
+                if (isVersion2(part))
+                    if (const auto made =
+                            openDescriptor(DiskOperation::Open, part, O_RDONLY | O_DIRECTORY | O_NOFOLLOW))
+                        giveToDirectoryOwner(made->get(), part);
                 if (auto done = syncDirectory(parentOf(part)); !done) return done;
             } else if (const int code = errno; !isDirectory(part)) {
                 return systemError(DiskOperation::MakeDirectory, part, code == EEXIST ? ENOTDIR : code);
@@ -288,6 +338,16 @@ class PosixDisk : public Disk {
         return systemError(DiskOperation::Stat, path, errno);
     }
 
+    // The device number can change at a reboot. File systems reuse inode numbers at once, so the time of
+    // creation is included if it is known.
+    Result<std::uint64_t> identify(const std::string& path) override {
+        struct stat status{};
+        if (::stat(path.c_str(), &status) != 0) return systemError(DiskOperation::Stat, path, errno);
+
+        constexpr std::uint64_t kSpread = 0x9E3779B97F4A7C15;
+        return static_cast<std::uint64_t>(status.st_ino) * kSpread + creationTimeNs(path, status);
+    }
+
     Result<void> remove(const std::string& path) override {
         if (::unlink(path.c_str()) != 0) return systemError(DiskOperation::Remove, path, errno);
         return {};
@@ -309,7 +369,7 @@ class PosixDisk : public Disk {
     Result<std::unique_ptr<DirectoryLock>> lock(const std::string& directory) override {
         const std::string path = lockFile(directory);
         // Not through a link: who may write into the directory could have any file of ours overwritten.
-        auto descriptor = openDescriptor(DiskOperation::Lock, path, O_RDWR | O_CREAT | O_NOFOLLOW, 0600);
+        auto descriptor = openForDirectoryOwner(DiskOperation::Lock, path, O_NOFOLLOW, 0600);
         if (!descriptor) return descriptor.error();
         if (retrying([&] { return ::flock(descriptor->get(), LOCK_EX | LOCK_NB); }) != 0) {
             if (errno != EWOULDBLOCK) return systemError(DiskOperation::Lock, path, errno);

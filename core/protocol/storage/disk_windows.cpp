@@ -286,6 +286,17 @@ class WindowsDisk : public Disk {
         return systemError(DiskOperation::Stat, path, code);
     }
 
+    // The index of a file on NTFS includes a sequence number, so a new file does not reuse it.
+    Result<std::uint64_t> identify(const std::string& path) override {
+        const Handle handle(CreateFileW(systemName(path).c_str(), 0,
+                                        FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, nullptr,
+                                        OPEN_EXISTING, FILE_FLAG_BACKUP_SEMANTICS, nullptr));
+        BY_HANDLE_FILE_INFORMATION information{};
+        if (handle.get() == INVALID_HANDLE_VALUE || !GetFileInformationByHandle(handle.get(), &information))
+            return systemError(DiskOperation::Stat, path);
+        return (std::uint64_t{information.nFileIndexHigh} << 32) | information.nFileIndexLow;
+    }
+
     Result<void> remove(const std::string& path) override {
         const std::wstring name = systemName(path);
         if (!retryWhileBusy([&] { return DeleteFileW(name.c_str()); }))

@@ -46,49 +46,27 @@ Result<Sentence> removeUnfinishedEnd(Disk& disk, const UnfinishedLog& log) {
     return Core::tr(
         "%1 had a gap at offset %2; moved the %3 valid {record|records} after it, from zxid %4 to "
         "zxid %5, to %6. A power failure leaves such a gap in a write that was not acknowledged "
-        "yet. If there was no power failure, the disk may have lost acknowledged writes",
+        "yet, and so can a backup of a running server. Otherwise the disk may have lost acknowledged writes",
         log.path, offset, tail.records, hex(tail.first), hex(tail.last), *kept);
 }
 
-Error lostRecordsError(const StoreFiles& files, const std::vector<UnfinishedLog>& logs,
-                       const SyncMark& mark) {
-    const std::string& directory = files.logDir();
-    const Zxid synced = mark.zxid;
-    if (mark.isLost)
-        return {Errc::Corrupt,
-                Core::tr("%1 has no transaction logs, although the server has written some; check that "
-                         "dataLogDir is correct and that its volume is mounted. If the logs are lost, %2",
-                         directory, damageRemedy())};
-    if (logs.empty())
-        return {Errc::Corrupt,
-                Core::tr(
-                    "the transaction logs in %1 end before zxid %2, which the server had written to disk; %3",
-                    directory, hex(synced), damageRemedy())};
-
-    return corruptLogError(
-        logs.back().path, logs.back().scan.end,
-        Core::tr("the valid records end before zxid %1, which the server had written to disk", hex(synced)));
+Error lostRecordsError(const DataLoss& loss, const std::vector<UnfinishedLog>& logs) {
+    // Without the mark, valid records after the damage would still prevent the start.
+    const auto isDamaged = [](const UnfinishedLog& log) { return log.scan.tail.records > 0; };
+    if (const auto log = std::ranges::find_if(logs, isDamaged); log != logs.end())
+        return invalidRecordError(log->path, log->scan);
+    return {Errc::Corrupt, Core::tr("%1 %2", loss.problem, loss.remedy)};
 }
 
 } // namespace
 
 bool isLogCompanion(std::string_view name) {
-    return name == kSyncMarkName || name == kSeparateLogsName || isDiscardedName(name);
+    return name == kSyncMarkName || name == kSeparateLogsName || name == kRejoiningName ||
+           isDiscardedName(name);
 }
 
-bool lacksSyncedRecords(const HistoryEnd& end, const SyncMark& mark) {
-    if (mark.isLost) return end.snapshot && !end.record;
-    if (end.record.value_or(Zxid()) >= mark.zxid) return false;
-    if (end.isTorn) return true;
-
-    // The logs may have been deleted on purpose, in favour of a newer snapshot or together with all
-    // snapshots.
-    if (end.snapshot) return *end.snapshot < mark.zxid;
-    return end.record.has_value();
-}
-
-Result<std::optional<Zxid>> repairLogs(Disk& disk, const StoreFiles& files, const SyncMark& mark,
-                                       std::vector<Sentence>& warnings) {
+Result<std::optional<Zxid>> repairLogs(Disk& disk, const StoreFiles& files, const LossEvidence& evidence,
+                                       bool isMember, std::vector<Sentence>& warnings) {
     auto logs = files.logs();
     if (!logs) return logs.error();
     const auto snapshots = files.snapshots();
@@ -99,13 +77,14 @@ Result<std::optional<Zxid>> repairLogs(Disk& disk, const StoreFiles& files, cons
     std::vector<UnfinishedLog> unfinished; // The newest comes first.
     const TakeRecord ignore = [](Zxid, std::string_view, std::uint64_t) { return Result<void>(); };
     for (; !logs->empty() && !end.record; logs->pop_back()) {
-        auto scan = scanLog(disk, logs->back().path, ignore, &mark);
+        auto scan = scanLog(disk, logs->back().path, ignore, &evidence.marks.first);
         if (!scan) return scan.error();
         end.record = scan->last;
         end.isTorn = end.isTorn || scan->torn.has_value();
         if (scan->torn || !scan->last) unfinished.push_back({logs->back().path, std::move(*scan)});
     }
-    if (lacksSyncedRecords(end, mark)) return lostRecordsError(files, unfinished, mark);
+    if (const auto loss = findDataLoss(evidence, end, isMember)) return lostRecordsError(*loss, unfinished);
+    if (Sentence warning = describeEarlyCopy(evidence, end)) warnings.push_back(std::move(warning));
 
     for (const UnfinishedLog& log : unfinished) {
         auto warning = removeUnfinishedEnd(disk, log);

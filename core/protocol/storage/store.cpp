@@ -46,7 +46,11 @@ class DiskStore : public Store {
 
     Result<void> prepare();
 
+    const std::optional<Error>& loss() const override { return loss_; }
+    void declareLoss(Error reason) override;
+
     Result<std::optional<StoredSnapshot>> newestSnapshot(SnapshotTaker& taker) override {
+        if (loss_) return *loss_;
         return newestWhole(
             [&](const NamedFile& file) { return readSnapshot(disk_, file.path, file.zxid, taker); });
     }
@@ -66,9 +70,7 @@ class DiskStore : public Store {
     Result<void> sync() override { return broken_ ? Result<void>(*broken_) : fatal(syncLog()); }
     void rollLog() override { log_.roll(); }
     Result<void> truncate(Zxid last) override;
-    Result<void> setCurrentEpoch(std::int64_t epoch) override {
-        return setEpoch(files_.currentEpochPath(), &SyncMark::currentEpoch, epoch);
-    }
+    Result<void> setCurrentEpoch(std::int64_t epoch) override;
     Result<void> setAcceptedEpoch(std::int64_t epoch) override {
         return setEpoch(files_.acceptedEpochPath(), &SyncMark::acceptedEpoch, epoch);
     }
@@ -89,13 +91,15 @@ class DiskStore : public Store {
   private:
     Result<void> setEpoch(const std::string& path, std::int64_t SyncMark::* field, std::int64_t epoch);
     Result<void> syncLog();
-    // Makes sure that the mark does not vouch for anything after `last`, even after a power failure.
-    Result<void> lowerMark(Zxid last);
+    // Keeps the proof of a loss. Call it before any other file changes.
+    Result<void> beginRejoin();
+    // Moves away the files that could contradict a leader's snapshot with this zxid.
+    Result<void> discardLostHistory(Zxid snapshot);
 
     Result<std::optional<StoredSnapshot>>
     newestWhole(const std::function<Result<StoredSnapshot>(const NamedFile&)>& read);
     // Repairs the end of the logs, and learns the last record.
-    Result<void> findLastRecord();
+    Result<void> findLastRecord(const LossEvidence& evidence);
     // Where the record `last`, or what stands before it, ends in a log; 0: the log holds nothing up to it.
     struct Cut {
         std::uint64_t end = 0;
@@ -121,7 +125,8 @@ class DiskStore : public Store {
     StoreOptions options_;
     StoreFiles files_;
     LogWriter log_;
-    std::unique_ptr<SyncMarkFile> mark_; // It is null until prepare() has read the mark.
+    std::unique_ptr<SyncMarkWriter> mark_; // It is null until prepare() has read the marks.
+    std::optional<Error> loss_;
     Zxid written_, durable_;             // The last record that was written, and that is known to be durable.
     TimeSpan pendingTimes_;              // The times of the records after `written_`.
     std::unique_ptr<SnapshotWriter> snapshot_;
@@ -144,28 +149,37 @@ Result<void> DiskStore::prepare() {
                                              "snapshot.compression.method to gz, or remove the setting")};
     if (auto done = files_.open(options_.createDirectories); !done) return done;
 
-    const auto mark = readSyncMark(disk_, files_.snapDir(), files_.logDir());
-    if (!mark) return mark.error();
-    mark_ = std::make_unique<SyncMarkFile>(disk_, files_.snapDir(), files_.logDir(), *mark);
-    if (auto done = findLastRecord(); !done) return done;
+    const auto evidence = readLossEvidence(disk_, files_.snapDir(), files_.logDir());
+    if (!evidence) return evidence.error();
+    const SyncMarks& marks = evidence->marks;
+    mark_ = std::make_unique<SyncMarkWriter>(disk_, marks);
+
+    if (auto found = findLastRecord(*evidence); !found) {
+        if (!options_.canRejoin || found.error().code != Errc::Corrupt) return found;
+        declareLoss(found.error());
+        return {};
+    }
     if (auto done = files_.syncExisting(); !done) return done;
 
     durable_ = written_;
-    return mark->zxid > durable_ || mark->isLost ? lowerMark(durable_) : Result<void>();
+    const bool marksFit = std::max(marks.first.zxid, marks.second.zxid) <= durable_ && !marks.first.isCopy &&
+                          !marks.second.isCopy;
+    return marksFit ? Result<void>() : mark_->lower(durable_);
 }
 
-// Makes the mark exact and durable. If that fails, the previous mark remains true.
+// Makes the marks exact and durable. If that fails, the previous marks remain true.
 DiskStore::~DiskStore() {
-    if (broken_ || !mark_ || !mark_->isOpen()) return;
+    if (broken_ || loss_ || !mark_ || !mark_->isOpen()) return;
     if (durable_ != written_ && !log_.flush()) return;
 
     SyncMark mark = mark_->mark();
     mark.zxid = written_;
-    (void)mark_->writeDurably(mark);
+    mark.isFinal = true;
+    if (mark_->writeDurably(mark)) (void)mark_->updateSecond(true);
 }
 
-Result<void> DiskStore::findLastRecord() {
-    const auto last = repairLogs(disk_, files_, mark_->mark(), warnings_);
+Result<void> DiskStore::findLastRecord(const LossEvidence& evidence) {
+    const auto last = repairLogs(disk_, files_, evidence, options_.canRejoin, warnings_);
     if (!last) return last.error();
 
     lastRecord_ = *last;
@@ -173,6 +187,51 @@ Result<void> DiskStore::findLastRecord() {
     durable_ = std::min(durable_, written_);
     log_.continueAfter(written_);
     return {};
+}
+
+void DiskStore::declareLoss(Error reason) {
+    loss_ = std::move(reason);
+    lastRecord_.reset();
+    wholeSnapshot_.reset();
+    written_ = durable_ = {};
+    log_.close();
+    log_.continueAfter({});
+}
+
+Result<void> DiskStore::beginRejoin() {
+    const std::string path = rejoiningPath(files_.snapDir());
+    if (auto done = replaceFile(disk_, path, "1\n"); !done) return done;
+    return mark_->lower({});
+}
+
+Result<void> DiskStore::discardLostHistory(Zxid snapshot) {
+    declareLoss(loss_.value()); // An earlier leader may have sent a part of its history.
+    if (auto done = beginRejoin(); !done) return done;
+
+    auto files = files_.logs();
+    if (!files) return files.error();
+    const auto snapshots = files_.snapshots();
+    if (!snapshots) return snapshots.error();
+    for (const NamedFile& file : *snapshots)
+        if (file.zxid > snapshot) files->push_back(file);
+
+    for (const NamedFile& file : *files)
+        if (const auto kept = discardFile(disk_, file.path); !kept) return kept.error();
+    if (!files->empty())
+        warnings_.push_back(Core::tr("renamed %1 {file|files} to discarded.*, because the leader's snapshot "
+                                     "replaces this server's data",
+                                     files->size()));
+    return {};
+}
+
+Result<void> DiskStore::setCurrentEpoch(std::int64_t epoch) {
+    if (loss_ && !wholeSnapshot_) return *loss_;
+    if (auto done = setEpoch(files_.currentEpochPath(), &SyncMark::currentEpoch, epoch); !done || !loss_)
+        return done;
+
+    if (auto done = fatal(disk_.remove(rejoiningPath(files_.snapDir()))); !done) return done;
+    loss_.reset();
+    return fatal(disk_.syncDirectory(files_.snapDir()));
 }
 
 Result<void> DiskStore::syncLog() {
@@ -194,18 +253,16 @@ Result<void> DiskStore::syncLog() {
 Result<void> DiskStore::setEpoch(const std::string& path, std::int64_t SyncMark::* field,
                                  std::int64_t epoch) {
     if (broken_) return *broken_;
+    if (loss_ && !wholeSnapshot_)
+        if (auto done = fatal(beginRejoin()); !done) return done;
     if (auto done = fatal(writeEpoch(disk_, path, epoch)); !done) return done;
+    if (auto done = fatal(mark_->open()); !done) return done;
 
     SyncMark mark = mark_->mark();
     mark.zxid = durable_;
     mark.*field = epoch;
-    return fatal(mark_->write(mark));
-}
-
-Result<void> DiskStore::lowerMark(Zxid last) {
-    SyncMark mark = mark_->mark();
-    mark.zxid = std::min(durable_, last);
-    return mark_->writeDurably(mark);
+    if (auto done = fatal(mark_->write(mark)); !done) return done;
+    return fatal(mark_->updateSecond(false));
 }
 
 Result<std::optional<StoredSnapshot>>
@@ -302,6 +359,7 @@ Result<LogScan> DiskStore::replayLog(const std::string& path, Zxid& last, bool& 
 }
 
 Result<Zxid> DiskStore::lastLogged() {
+    if (loss_) return Zxid(-1);
     if (!snapshotsRead_) {
         const auto snapshot = newestWhole([this](const NamedFile& file) -> Result<StoredSnapshot> {
             if (const auto whole = checkSnapshot(disk_, file.path); !whole) return whole.error();
@@ -337,6 +395,7 @@ Result<void> DiskStore::append(Zxid zxid, std::string_view txn) {
     const bool wasLong = pendingTimes_.exceedsOneWrite();
     if (txn.size() >= kTxnHeader) pendingTimes_.add(txn);
     if (pendingTimes_.exceedsOneWrite() && !wasLong) {
+        if (auto done = fatal(mark_->open()); !done) return done;
         SyncMark mark = mark_->mark();
         mark.precedesLongWrite = true;
         if (auto done = fatal(mark_->writeDurably(mark)); !done) return done;
@@ -389,7 +448,7 @@ Result<void> DiskStore::truncate(Zxid last) {
                 hex(last), files_.logDir(), damageRemedy())};
     log_.close();
     snapshotsRead_ = false;
-    if (auto done = fatal(lowerMark(cut.last)); !done) return done;
+    if (auto done = fatal(mark_->lower(std::min(durable_, cut.last))); !done) return done;
     // A crash between any two steps must leave a prefix of the current history. The logs are shortened from
     // their end. The newest snapshot is moved last, because it may be a leader's snapshot that hides
     // discarded transactions in older files, or bridges a gap in the logs.
@@ -400,16 +459,22 @@ Result<void> DiskStore::truncate(Zxid last) {
             return done;
     std::ranges::reverse(newerSnapshots);
     for (const NamedFile& file : newerSnapshots) {
-        const auto kept = discardSnapshot(disk_, file.path);
+        const auto kept = discardFile(disk_, file.path);
         if (!kept) return fatal(kept.error());
         warnings_.push_back(
             Core::tr("moved %1, which is ahead of the leader's history, to %2", file.path, *kept));
     }
-    return fatal(findLastRecord());
+
+    LossEvidence evidence;
+    evidence.marks = {files_.snapDir(), files_.logDir(), mark_->mark(), {}, false};
+    return fatal(findLastRecord(evidence));
 }
 
 Result<void> DiskStore::beginSnapshot(Zxid zxid) {
     if (broken_) return *broken_;
+    if (loss_)
+        if (auto done = fatal(discardLostHistory(zxid)); !done) return done;
+
     snapshot_ = std::make_unique<SnapshotWriter>(disk_, files_.snapDir(), zxid, options_.compression);
     return snapshot_->begin();
 }

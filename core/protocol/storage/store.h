@@ -33,6 +33,8 @@ struct StoreOptions {
     std::uint64_t prefillBytes = 0;
     // No leader has ever filled it: the snapshot of an epoch's begin holds nothing that the logs do not.
     bool alone = false;
+    // True for a member of an ensemble. Store::open() then succeeds although data is lost; see Store::loss().
+    bool canRejoin = false;
 };
 
 // Takes a snapshot's body (see tree::View) as its file is read.
@@ -74,6 +76,13 @@ class Store {
     static Result<void> wipe(Disk& disk, StoreOptions options);
     virtual ~Store() = default;
 
+    // --- Lost data; see data_loss.h ---
+    // Returns the reason and the remedy if data is lost. Such a store has no transactions or snapshots to
+    // read. Its next snapshot replaces its files, and the following setCurrentEpoch() ends the loss.
+    virtual const std::optional<Error>& loss() const = 0;
+    // Treats the data as lost, because the caller has found it damaged or incomplete.
+    virtual void declareLoss(Error reason) = 0;
+
     // --- Reading, at the start and after a truncation ---
     // Reads the newest snapshot that is whole; older ones are tried where it is not (a warning each). Null:
     // there is none.
@@ -91,6 +100,7 @@ class Store {
     virtual Result<bool> readOn(LogPlace& place, std::size_t bytes,
                                 const std::function<void(Zxid, std::string_view txn)>& take) = 0;
     // The zxid of the last transaction in the logs; that of the newest snapshot where there is none.
+    // It is -1 if data is lost.
     virtual Result<Zxid> lastLogged() = 0;
     // Null where the file is missing.
     virtual Result<std::optional<std::int64_t>> currentEpoch() = 0;

@@ -82,7 +82,9 @@ Result<void> StoreFiles::syncExisting() {
     const auto logs = filesNamed(disk_, logDir_, "log");
     if (!logs) return logs.error();
     if (!logs->empty()) {
-        const auto file = disk_.open(logs->back().path);
+        // Windows syncs only a file that is open for writing, but the log may belong to another user.
+        auto file = disk_.open(logs->back().path);
+        if (!file) file = disk_.openToRead(logs->back().path);
         if (!file) return file.error();
         if (auto done = (*file)->sync(); !done) return done;
     }

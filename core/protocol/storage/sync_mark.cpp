@@ -1,37 +1,86 @@
 #include "storage/sync_mark.h"
 
+#include "base/assert.h"
 #include "base/bytes.h"
 #include "base/checksum.h"
 #include "storage/epochs.h"
 
+#include <algorithm>
 #include <array>
+#include <bit>
+#include <optional>
 #include <utility>
 
 namespace zk::storage {
 
 namespace {
 
-constexpr std::int32_t kMarkMagic = 0x56564C53, kMarkVersion = 1;
+constexpr std::int32_t kMarkMagic = 0x56564C53, kMarkVersion = 2;
 // The offsets of the fields.
 constexpr std::size_t kMarkZxid = 8, kMarkAccepted = 16, kMarkCurrent = 24, kMarkFlags = 32,
-                      kMarkChecksum = 36;
-using MarkBytes = std::array<char, 40>;
+                      kMarkGeneration = 36, kMarkPlace = 44, kMarkChecksum = 52, kMarkChecksumInVersion1 = 36;
+constexpr std::int32_t kLongWriteFlag = 1, kFinalFlag = 2, kSecondFlag = 4;
+using MarkBytes = std::array<char, 56>;
 
-std::string syncMarkPath(const std::string& logDir) {
-    return logDir + "/" + std::string(kSyncMarkName);
-}
+// The contents of a valid file. Its mark has the epochs that were stored.
+struct StoredMark {
+    SyncMark mark;
+    std::optional<std::uint64_t> place; // It is empty in version 1.
+};
 
-MarkBytes encodeMark(const SyncMark& mark) {
+Result<void> writeMark(File& file, const SyncMark& mark, std::uint64_t place) {
+    const std::int32_t flags = (mark.precedesLongWrite ? kLongWriteFlag : 0) |
+                               (mark.isFinal ? kFinalFlag : 0) | (mark.isSecond ? kSecondFlag : 0);
+
     MarkBytes bytes{};
     storeBigEndian(bytes.data(), kMarkMagic);
     storeBigEndian(bytes.data() + sizeof kMarkMagic, kMarkVersion);
     storeBigEndian(bytes.data() + kMarkZxid, mark.zxid.value);
     storeBigEndian(bytes.data() + kMarkAccepted, mark.acceptedEpoch);
     storeBigEndian(bytes.data() + kMarkCurrent, mark.currentEpoch);
-    storeBigEndian(bytes.data() + kMarkFlags, std::int32_t{mark.precedesLongWrite ? 1 : 0});
+    storeBigEndian(bytes.data() + kMarkFlags, flags);
+    storeBigEndian(bytes.data() + kMarkGeneration, mark.generation);
+    storeBigEndian(bytes.data() + kMarkPlace, place);
     storeBigEndian(bytes.data() + kMarkChecksum,
                    static_cast<std::uint32_t>(adler32(std::string_view(bytes.data(), kMarkChecksum))));
-    return bytes;
+
+    return file.write(0, std::string_view(bytes.data(), bytes.size()));
+}
+
+std::optional<StoredMark> decodeMark(std::string_view bytes) {
+    if (bytes.size() < kMarkZxid || loadBigEndian<std::int32_t>(bytes.data()) != kMarkMagic) return {};
+    const auto version = loadBigEndian<std::int32_t>(bytes.data() + sizeof kMarkMagic);
+    if (version != 1 && version != kMarkVersion) return {};
+
+    const std::size_t checksum = version == 1 ? kMarkChecksumInVersion1 : kMarkChecksum;
+    if (bytes.size() < checksum + sizeof(std::uint32_t)) return {};
+    if (loadBigEndian<std::uint32_t>(bytes.data() + checksum) != adler32(bytes.substr(0, checksum)))
+        return {};
+
+    StoredMark stored;
+    SyncMark& mark = stored.mark;
+    mark.zxid = Zxid(loadBigEndian<std::int64_t>(bytes.data() + kMarkZxid));
+    mark.acceptedEpoch = loadBigEndian<std::int64_t>(bytes.data() + kMarkAccepted);
+    mark.currentEpoch = loadBigEndian<std::int64_t>(bytes.data() + kMarkCurrent);
+
+    const auto flags = loadBigEndian<std::int32_t>(bytes.data() + kMarkFlags);
+    mark.precedesLongWrite = (flags & kLongWriteFlag) != 0;
+    mark.isFinal = (flags & kFinalFlag) != 0;
+    mark.isSecond = (flags & kSecondFlag) != 0;
+    if (version == 1) return stored;
+
+    mark.generation = loadBigEndian<std::int64_t>(bytes.data() + kMarkGeneration);
+    stored.place = loadBigEndian<std::uint64_t>(bytes.data() + kMarkPlace);
+    return stored;
+}
+
+// A hard link is the same file in another directory, and a restored file is another file in the same one.
+Result<std::uint64_t> placeOfMark(Disk& disk, const std::string& directory) {
+    const auto folder = disk.identify(directory);
+    if (!folder) return folder.error();
+    const auto file = disk.identify(syncMarkPath(directory));
+    if (!file) return file.error();
+    return std::rotl(*folder, 32) ^ *file;
 }
 
 // An invalid file counts as missing, because a standalone server starts with it.
@@ -42,94 +91,188 @@ Result<std::int64_t> epochOrNone(Disk& disk, const std::string& path) {
     return epoch.error();
 }
 
+// `mark` is the result for a missing file, and has the present epochs.
+Result<SyncMark> readMark(Disk& disk, const std::string& directory, SyncMark mark) {
+    const auto file = disk.openToRead(syncMarkPath(directory));
+    if (!file && file.error().code == Errc::Missing) return mark;
+    if (!file) return file.error();
+
+    mark.exists = true;
+    const auto bytes = (*file)->read(0, sizeof(MarkBytes));
+    if (!bytes) return bytes.error();
+    const std::optional<StoredMark> stored = decodeMark(*bytes);
+    if (!stored) return mark;
+
+    const auto place = placeOfMark(disk, directory);
+    if (!place) return place.error();
+    mark.isCopy = stored->place.value_or(*place) != *place;
+    mark.isSecond = stored->mark.isSecond;
+    mark.generation = stored->mark.generation;
+
+    // An epoch file that is missing or invalid is no evidence of a new leader.
+    const auto differs = [&](std::int64_t SyncMark::* epoch) {
+        return mark.*epoch >= 0 && mark.*epoch != stored->mark.*epoch;
+    };
+    if (differs(&SyncMark::acceptedEpoch) || differs(&SyncMark::currentEpoch)) return mark;
+
+    mark.zxid = stored->mark.zxid;
+    mark.precedesLongWrite = stored->mark.precedesLongWrite;
+    mark.isFinal = stored->mark.isFinal;
+    return mark;
+}
+
+Result<void> removeIfPresent(Disk& disk, const std::string& path) {
+    auto removed = disk.remove(path);
+    if (!removed && removed.error().code == Errc::Missing) return {};
+    return removed;
+}
+
 } // namespace
+
+std::string syncMarkPath(const std::string& directory) {
+    return directory + "/" + std::string(kSyncMarkName);
+}
 
 std::string separateLogsPath(const std::string& snapDir) {
     return snapDir + "/" + std::string(kSeparateLogsName);
 }
 
-Result<SyncMark> readSyncMark(Disk& disk, const std::string& snapDir, const std::string& logDir) {
+Result<SyncMarks> readSyncMarks(Disk& disk, const std::string& snapDir, const std::string& logDir) {
     const auto accepted = epochOrNone(disk, snapDir + "/acceptedEpoch");
     if (!accepted) return accepted.error();
     const auto current = epochOrNone(disk, snapDir + "/currentEpoch");
     if (!current) return current.error();
+    const auto hasSeparateLogsFile = disk.exists(separateLogsPath(snapDir));
+    if (!hasSeparateLogsFile) return hasSeparateLogsFile.error();
 
-    SyncMark unknown;
-    unknown.acceptedEpoch = *accepted;
-    unknown.currentEpoch = *current;
-    const auto file = disk.openToRead(syncMarkPath(logDir));
-    if (!file && file.error().code == Errc::Missing) {
-        const auto existed = disk.exists(separateLogsPath(snapDir));
-        if (!existed) return existed.error();
-        unknown.isLost = *existed;
-        return unknown;
+    SyncMark missing;
+    missing.acceptedEpoch = *accepted;
+    missing.currentEpoch = *current;
+    SyncMarks marks{snapDir, logDir, missing, missing, *hasSeparateLogsFile};
+
+    const auto withSnapshots = readMark(disk, snapDir, missing);
+    if (!withSnapshots) return withSnapshots.error();
+    if (snapDir == logDir) {
+        (withSnapshots->isSecond ? marks.second : marks.first) = *withSnapshots;
+        return marks;
     }
-    if (!file) return file.error();
 
-    unknown.exists = true;
-    const auto bytes = (*file)->read(0, sizeof(MarkBytes));
+    const auto withLogs = readMark(disk, logDir, missing);
+    if (!withLogs) return withLogs.error();
+    marks.first = *withLogs;
+    marks.second = *withSnapshots;
+    return marks;
+}
+
+Result<void> flushSyncMarks(Disk& disk, const std::string& snapDir, const std::string& logDir) {
+    const auto first = disk.open(syncMarkPath(logDir));
+    if (!first) return first.error();
+    if (auto done = (*first)->sync(); !done || snapDir == logDir) return done;
+
+    // If the server is replacing the bytes just now, another flush follows.
+    const auto bytes = (*first)->read(0, sizeof(MarkBytes));
     if (!bytes) return bytes.error();
-    if (bytes->size() < sizeof(MarkBytes)) return unknown;
+    std::optional<StoredMark> stored = decodeMark(*bytes);
+    if (!stored) return {};
 
-    SyncMark mark = unknown;
-    mark.zxid = Zxid(loadBigEndian<std::int64_t>(bytes->data() + kMarkZxid));
-    mark.precedesLongWrite = loadBigEndian<std::int32_t>(bytes->data() + kMarkFlags) != 0;
+    const auto second = disk.open(syncMarkPath(snapDir));
+    if (!second) return second.error();
+    const auto previousBytes = (*second)->read(0, sizeof(MarkBytes));
+    if (!previousBytes) return previousBytes.error();
 
-    // An epoch file that is missing or invalid is no evidence of a new leader, so any stored value matches
-    // it.
-    SyncMark stored = mark;
-    if (*accepted < 0) stored.acceptedEpoch = loadBigEndian<std::int64_t>(bytes->data() + kMarkAccepted);
-    if (*current < 0) stored.currentEpoch = loadBigEndian<std::int64_t>(bytes->data() + kMarkCurrent);
+    // A second mark that is ahead proves that the logs are outdated, and must remain.
+    const auto rank = [](const SyncMark& mark) { return std::pair(mark.generation, mark.zxid); };
+    const std::optional<StoredMark> previous = decodeMark(*previousBytes);
+    if (previous && rank(previous->mark) > rank(stored->mark)) return {};
 
-    // Encoding the mark again checks the version, the epochs and the checksum.
-    const MarkBytes expected = encodeMark(stored);
-    return *bytes == std::string_view(expected.data(), expected.size()) ? mark : unknown;
+    const auto place = placeOfMark(disk, snapDir);
+    if (!place) return place.error();
+
+    stored->mark.isSecond = true;
+    if (auto done = writeMark(**second, stored->mark, *place); !done) return done;
+    return (*second)->sync();
 }
 
-Result<void> flushSyncMark(Disk& disk, const std::string& logDir) {
-    const auto file = disk.open(syncMarkPath(logDir));
-    if (!file) return file.error();
-    return (*file)->sync();
+SyncMarkWriter::SyncMarkWriter(Disk& disk, SyncMarks stored) : disk_(disk), marks_(std::move(stored)) {}
+
+// A copy is replaced, because it may be a hard link to another server's mark. So is a file that belongs to
+// another user.
+Result<SyncMarkWriter::OpenMark> SyncMarkWriter::openIn(const std::string& directory,
+                                                        const SyncMark& stored) {
+    const std::string path = syncMarkPath(directory);
+    OpenMark opened;
+    if (stored.exists && !stored.isCopy)
+        if (auto file = disk_.open(path)) opened.file = std::move(*file);
+
+    if (opened.file == nullptr) {
+        // The rename leaves no moment without a mark, in which a torn log would count as another program's.
+        auto file = disk_.create(path + ".tmp");
+        if (!file) return file.error();
+        file->reset();
+        if (auto done = disk_.rename(path + ".tmp", path); !done) return done.error();
+        if (auto done = disk_.syncDirectory(directory); !done) return done.error();
+
+        file = disk_.open(path);
+        if (!file) return file.error();
+        opened.file = std::move(*file);
+    }
+
+    const auto place = placeOfMark(disk_, directory);
+    if (!place) return place.error();
+    opened.place = *place;
+    return opened;
 }
 
-SyncMarkFile::SyncMarkFile(Disk& disk, std::string snapDir, std::string logDir, const SyncMark& stored)
-    : disk_(disk), snapDir_(std::move(snapDir)), logDir_(std::move(logDir)), mark_(stored) {}
+Result<void> SyncMarkWriter::open() {
+    if (isOpen()) return {};
 
-Result<void> SyncMarkFile::open() {
-    if (file_) return {};
+    auto first = openIn(marks_.logDir, marks_.first);
+    if (!first) return first.error();
+    if (marks_.snapDir != marks_.logDir) {
+        auto second = openIn(marks_.snapDir, marks_.second);
+        if (!second) return second.error();
+        second_ = std::move(*second);
+    }
+    first_ = std::move(*first);
 
-    auto file = mark_.exists ? disk_.open(syncMarkPath(logDir_)) : disk_.create(syncMarkPath(logDir_));
-    if (!file) return file.error();
-    if (!mark_.exists)
-        if (auto done = disk_.syncDirectory(logDir_); !done) return done;
-    if (auto done = recordSeparateLogs(); !done) return done;
+    SyncMark& mark = marks_.first;
+    mark.exists = true;
+    mark.isCopy = mark.isFinal = mark.isSecond = false;
+    mark.generation = std::max(mark.generation, marks_.second.generation);
+    if (auto done = writeMark(*first_.file, mark, first_.place); !done) return done;
+    if (auto done = updateSecond(!marks_.second.isSecond); !done) return done;
 
-    file_ = std::move(*file);
-    mark_.exists = true;
-    mark_.isLost = false;
-    return {};
+    if (!marks_.hasSeparateLogsFile) return {};
+    return removeIfPresent(disk_, separateLogsPath(marks_.snapDir));
 }
 
-Result<void> SyncMarkFile::recordSeparateLogs() {
-    if (snapDir_ == logDir_) return {};
-
-    const auto exists = disk_.exists(separateLogsPath(snapDir_));
-    if (!exists) return exists.error();
-    return *exists ? Result<void>() : replaceFile(disk_, separateLogsPath(snapDir_), "1\n");
+Result<void> SyncMarkWriter::write(const SyncMark& mark) {
+    ZK_ASSERT(isOpen());
+    marks_.first = mark;
+    return writeMark(*first_.file, mark, first_.place);
 }
 
-Result<void> SyncMarkFile::write(const SyncMark& mark) {
+Result<void> SyncMarkWriter::writeDurably(const SyncMark& mark) {
+    if (auto done = write(mark); !done) return done;
+    return first_.file->sync();
+}
+
+Result<void> SyncMarkWriter::updateSecond(bool syncs) {
+    if (!second_.file) return {};
+
+    SyncMark mark = marks_.first;
+    mark.isSecond = true;
+    if (auto done = writeMark(*second_.file, mark, second_.place); !done || !syncs) return done;
+    return second_.file->sync();
+}
+
+Result<void> SyncMarkWriter::lower(Zxid zxid) {
+    marks_.first.zxid = zxid; // A copy must not be stored in this place with its higher zxid.
     if (auto done = open(); !done) return done;
 
-    mark_ = mark;
-    mark_.exists = true;
-    const MarkBytes bytes = encodeMark(mark_);
-    return file_->write(0, std::string_view(bytes.data(), bytes.size()));
-}
-
-Result<void> SyncMarkFile::writeDurably(const SyncMark& mark) {
-    if (auto done = write(mark); !done) return done;
-    return file_->sync();
+    ++marks_.first.generation;
+    if (auto done = writeDurably(marks_.first); !done) return done;
+    return updateSecond(true);
 }
 
 } // namespace zk::storage

@@ -108,16 +108,19 @@ Result<LogScan> LogReader::finish(LogScan scan) {
     if (!record) return record.error();
     if (record->state == LogRecord::State::BadChecksum) return badChecksum(scan.end);
     if (tail->records == 0) return torn(scan);
-    return corrupt(scan.end, Core::tr("the record is invalid, but a valid record follows at offset %1",
-                                      tail->firstOffset));
+    return invalidRecordError(log_.path(), scan);
 }
 
 bool LogReader::canBeInterrupted(const LogScan& scan) const {
     if (newest_ == nullptr || !scan.tail.fitsPowerFailure) return false;
 
-    // Without a mark, another program wrote the log. Apache ZooKeeper does not start without the header
-    // either.
-    if (scan.end == 0 && !newest_->exists) return false;
+    // Without a mark, another program wrote the log, and nothing shows that the records after the damage were
+    // unacknowledged. Apache ZooKeeper does not start without the header either.
+    const bool hasLaterRecords = scan.tail.records > 0;
+    if (!newest_->exists && (hasLaterRecords || scan.end == 0)) return false;
+
+    // A backup reads zeros before valid records if the server overtakes it, which a stopped server cannot do.
+    if (newest_->isCopy && newest_->isFinal && hasLaterRecords) return false;
     return newest_->precedesLongWrite || !scan.tail.times.exceedsOneWrite();
 }
 
@@ -197,7 +200,14 @@ Result<bool> headerShowsGap(Disk& disk, const NamedFile& log, Zxid last) {
 }
 
 Sentence damageRemedy() {
-    return Core::tr("run viv inspect check on the data directory to see what is lost and how to recover");
+    return Core::tr("replace the version-2 directories with another member's or a backup, or keep the intact "
+                    "data with viv inspect check --repair-into");
+}
+
+Error invalidRecordError(const std::string& path, const LogScan& scan) {
+    return corruptLogError(
+        path, scan.end,
+        Core::tr("the record is invalid, but a valid record follows at offset %1", scan.tail.firstOffset));
 }
 
 Error corruptLogError(const std::string& path, std::uint64_t offset, const Sentence& what) {

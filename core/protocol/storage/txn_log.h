@@ -55,6 +55,8 @@ Result<bool> headerShowsGap(Disk& disk, const NamedFile& log, Zxid last);
 // Returns the advice for a log that is damaged or incomplete.
 Sentence damageRemedy();
 Error corruptLogError(const std::string& path, std::uint64_t offset, const Sentence& what);
+// Returns the error for a log in which valid records follow an invalid one.
+Error invalidRecordError(const std::string& path, const LogScan& scan);
 
 // Reads a log from its start and calls `take` with every record: zxid, transaction, offset after the record.
 // Pass `newest` only for a log whose last write may have been interrupted.

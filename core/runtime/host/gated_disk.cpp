@@ -176,6 +176,11 @@ Result<bool> GatedDisk::exists(const std::string& path) {
     return disk_->exists(path);
 }
 
+Result<std::uint64_t> GatedDisk::identify(const std::string& path) {
+    if (*shut_) return refused();
+    return disk_->identify(path);
+}
+
 Result<void> GatedDisk::remove(const std::string& path) {
     if (*shut_) return refused();
     return disk_->remove(path);

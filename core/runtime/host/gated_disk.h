@@ -40,6 +40,7 @@ class GatedDisk : public storage::Disk {
     Result<void> makeDirectories(const std::string& path) override;
     Result<std::vector<std::string>> list(const std::string& path) override;
     Result<bool> exists(const std::string& path) override;
+    Result<std::uint64_t> identify(const std::string& path) override;
     Result<void> remove(const std::string& path) override;
     Result<void> rename(const std::string& from, const std::string& to) override;
     Result<void> syncDirectory(const std::string& path) override;

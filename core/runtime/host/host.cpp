@@ -94,7 +94,7 @@ struct Host::Impl : trace::Sink {
                     run->secureClientPort(),
                     {},
                     node.configVersion(),
-                    run->admin().problem()};
+                    run->warning()};
         } else {
             next.epoch = view.epoch;
             next.zxid = view.zxid;

@@ -32,7 +32,7 @@ struct HostView {
     Sentence problem;                   // why it could not start, or crashed
     std::uint64_t configVersion =
         0; // Of the committed members. It is 0 unless an ensemble member is running.
-    Sentence warning = {}; // Explains why a configured HTTP port is not open.
+    Sentence warning = {}; // Explains that data is lost, or why a configured HTTP port is not open.
 
     bool operator==(const HostView&) const = default;
 };

@@ -8,8 +8,8 @@
 
 namespace zk::host {
 
-MarkFlusher::MarkFlusher(net::Loop& loop, storage::Disk& disk, std::string logDir)
-    : disk_(disk), logDir_(std::move(logDir)), timer_(loop) {}
+MarkFlusher::MarkFlusher(net::Loop& loop, storage::Disk& disk, std::string snapDir, std::string logDir)
+    : disk_(disk), snapDir_(std::move(snapDir)), logDir_(std::move(logDir)), timer_(loop) {}
 
 void MarkFlusher::markChanged() {
     if (std::exchange(isScheduled_, true)) return;
@@ -22,7 +22,7 @@ void MarkFlusher::flush() {
 
     thread_.post([this] {
         // An older mark is still true, and the log's own writes report a failing disk.
-        (void)storage::flushSyncMark(disk_, logDir_);
+        (void)storage::flushSyncMarks(disk_, snapDir_, logDir_);
         isFlushing_ = false;
     });
 }

@@ -1,5 +1,5 @@
-// MarkFlusher makes the sync mark (storage/sync_mark.h) durable about a second after the log has changed, so
-// that the mark is at most that far behind after a power failure. It syncs on a thread of its own, and no
+// MarkFlusher makes the sync marks (storage/sync_mark.h) durable about a second after the log has changed, so
+// that they are at most that far behind after a power failure. It syncs on a thread of its own, and no
 // request waits for it. Use it on the loop's thread.
 #pragma once
 
@@ -14,8 +14,8 @@ namespace zk::host {
 
 class MarkFlusher {
   public:
-    // `disk` must outlive this object. `logDir` is the version-2 directory of the logs.
-    MarkFlusher(net::Loop& loop, storage::Disk& disk, std::string logDir);
+    // `disk` must outlive this object. The other two arguments are the version-2 directories.
+    MarkFlusher(net::Loop& loop, storage::Disk& disk, std::string snapDir, std::string logDir);
 
     // Schedules a flush, unless one is scheduled already.
     void markChanged();
@@ -24,7 +24,7 @@ class MarkFlusher {
     void flush();
 
     storage::Disk& disk_;
-    const std::string logDir_;
+    const std::string snapDir_, logDir_;
     net::Timer timer_;
     bool isScheduled_ = false;
     std::atomic<bool> isFlushing_ = false;

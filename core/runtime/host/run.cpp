@@ -6,6 +6,7 @@
 #include "net/clock.h"
 #include "sasl/exchange.h"
 #include "server/recovery.h"
+#include "storage/data_loss.h"
 #include "storage/store_files.h"
 
 #include <algorithm>
@@ -103,6 +104,7 @@ storage::StoreOptions storeOptions(const config::ServerConfig& config) {
     options.serializeLastProcessedZxid = config.serializeLastProcessedZxid;
     options.createDirectories = config.dataDirAutocreate;
     options.alone = config.standalone();
+    options.canRejoin = !config.standalone();
     if (config.txnLogSizeLimitKilobytes > 0)
         options.logSizeLimit = static_cast<std::uint64_t>(config.txnLogSizeLimitKilobytes) * 1024;
     options.compression = compressionOf(config);
@@ -135,9 +137,10 @@ Result<std::unique_ptr<Run>> Run::start(net::Loop& loop, config::ServerConfig co
     run->store_ = std::move(*store);
     for (Sentence& warning : run->store_->takeWarnings()) // A repair is logged even if the start fails.
         run->log(trace::Severity::Warning, std::move(warning));
-    if (run->config_.keepsHistory && options.forceSync)
-        run->markFlusher_ = std::make_unique<MarkFlusher>(loop, run->disk_,
-                                                          storage::StoreFiles(run->disk_, options).logDir());
+    if (run->config_.keepsHistory && options.forceSync) {
+        const storage::StoreFiles files(run->disk_, options);
+        run->markFlusher_ = std::make_unique<MarkFlusher>(loop, run->disk_, files.snapDir(), files.logDir());
+    }
     if (const auto opened = run->openAuditLog(); !opened) return opened.error();
     if (const auto bound = run->bind(); !bound) return bound.error();
     if (const auto recovered = run->recover(); !recovered) return recovered.error();
@@ -299,6 +302,8 @@ void Run::setMembers(const std::map<Sid, config::Server>& members) {
 Result<void> Run::recover() {
     auto recovered = server::recover(*store_, config_, net::now, startOnThread);
     if (!recovered) return recovered.error();
+    if (const auto& loss = store_->loss()) loss_ = Core::tr("%1\n%2", *loss, storage::describeRejoin());
+
     if (const auto safe = lab::checkTtlSetting(*recovered->tree, config_); !safe) {
         if (config_.protectsTtlZnodes) return safe;
         recovered->warnings.push_back(safe.error().sentence());
@@ -438,6 +443,7 @@ server::Node& Run::node() {
 }
 
 void Run::finishTurn() {
+    if (loss_ && node_->serving()) loss_ = {};
     if (!inTurn_ && !anotherTurn_) return;
     anotherTurn_ = false;
     server::Ready ready = node_->take();

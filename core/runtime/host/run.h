@@ -41,7 +41,8 @@ class Run : public Turn {
     void kill();
 
     std::uint16_t clientPort() const { return clients_->port(); }
-    const AdminServer& admin() const { return *admin_; }
+    // Returns the text for HostView::warning.
+    const Sentence& warning() const { return loss_ ? loss_ : admin_->problem(); }
     std::uint16_t secureClientPort() const { return clients_->securePort(); }
     const server::Node& peek() const { return *node_; }
     const Sentence& fault() const {
@@ -99,6 +100,7 @@ class Run : public Turn {
     std::unique_ptr<OwnPorts> ownPorts_; // Null for a standalone server.
     std::unique_ptr<server::Node> node_;
     std::unique_ptr<DiskQueue> queue_;
+    Sentence loss_; // Describes the data that was found lost at the start, until the server serves.
     std::unique_ptr<MarkFlusher> markFlusher_; // Null unless the log is synced to a real disk.
     std::unique_ptr<AdminServer> admin_;
     std::unique_ptr<ServerRegistration> sign_; // null: its data is in memory

@@ -74,10 +74,11 @@ Result<void> checkPlace(const std::vector<Server>& servers) {
 Result<std::pair<std::unique_ptr<storage::Store>, const Server*>>
 furthest(storage::Disk& disk, const std::vector<Server>& servers) {
     std::pair<std::unique_ptr<storage::Store>, const Server*> best{};
-    Zxid reached(-1);
+    Zxid reached(INT64_MIN);
     for (const Server& server : servers) {
         storage::StoreOptions options;
         options.dataDir = server.config.dataDir;
+        options.canRejoin = !server.config.standalone();
         auto store = storage::Store::open(disk, options);
         if (!store) return store.error();
         const auto last = (*store)->lastLogged();

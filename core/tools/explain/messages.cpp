@@ -366,6 +366,7 @@ const Pattern kPatterns[] = {
     {"stop that process, or use another directory", {Kind::DirectoryLocked}},
     {"restore the files from a backup or, if the server", {Kind::DataUnreadable}},
     {"run viv inspect check on the data directory", {Kind::DataUnreadable}},
+    {"replace the version-2 directories with another member's", {Kind::DataUnreadable}},
 
     // The causes of failures, and the stack frames that show a follower's progress.
     {"UnknownHostException", meaning(Kind::Detail, Failure::Unresolved)},

@@ -18,6 +18,10 @@ Sentence describeStoppedServers(ServerSet stops) {
         return Core::tr("Apache ZooKeeper before 3.9.3 does not start. Later versions and Vivarium delete "
                         "the file and start.");
     case kVivariumServers: return Core::tr("Vivarium does not start.");
+    case kVivariumStandalone: return Core::tr("Vivarium does not start as a standalone server.");
+    case (kApacheServers | kVivariumStandalone):
+        return Core::tr(
+            "Apache ZooKeeper does not start, and Vivarium does not start as a standalone server.");
     case kMemberServers: return Core::tr("No server starts as a member of an ensemble.");
     case (kMemberServers & kApacheServers):
         return Core::tr("Apache ZooKeeper does not start as a member of an ensemble.");
@@ -28,12 +32,24 @@ Sentence describeStoppedServers(ServerSet stops) {
 }
 
 Sentence describeStartupEffect(StartupEffect effect, const std::string& apacheError) {
-    Sentence loss = Core::tr("A server that starts on these files may lack some of the logged changes.");
-    if (effect.stops == 0) return loss;
-    Sentence text = describeStoppedServers(effect.stops);
-    if (!apacheError.empty())
-        text = Core::tr("%1 %2", text, Core::tr("Apache ZooKeeper logs the error “%1”.", apacheError));
-    return (effect.incomplete & ~effect.stops) != 0 ? Core::tr("%1 %2", text, loss) : text;
+    using health::rules::followedBy;
+    std::vector<Sentence> parts;
+    if (effect.stops != 0) parts.push_back(describeStoppedServers(effect.stops));
+    if (!apacheError.empty()) parts.push_back(Core::tr("Apache ZooKeeper logs the error “%1”.", apacheError));
+    if (effect.rejoins != 0)
+        parts.push_back(Core::tr("A Vivarium member does not vote until it has synchronised with a leader."));
+    if ((effect.incomplete & ~effect.stops & ~effect.rejoins) != 0)
+        parts.push_back(Core::tr("A server that starts on these files may lack some of the logged changes."));
+
+    Sentence text = parts.front();
+    for (std::size_t index = 1; index < parts.size(); ++index)
+        text = followedBy(text, parts[index]);
+    return text;
+}
+
+// Returns false for the problems that even a leader's snapshot does not solve.
+bool isLossOfData(Finding::Kind kind) {
+    return kind != Finding::Kind::Epoch && kind != Finding::Kind::Layout && kind != Finding::Kind::Unreadable;
 }
 
 Sentence describeProblems(const std::vector<StartPrediction>& predictions) {
@@ -47,6 +63,9 @@ Sentence describeProblems(const std::vector<StartPrediction>& predictions) {
 
     if (failing == predictions.size())
         return Core::tr("No current release of Apache ZooKeeper or Vivarium would start on this directory.");
+    if (count(StartPrediction::Outcome::Rejoins) > 0)
+        return Core::tr(
+            "This directory has lost data. Vivarium would serve only after synchronising with a leader.");
     if (failing > 0 && incomplete)
         return Core::tr("Some servers would not start on this directory, and others may lack data.");
     if (failing > 0) return Core::tr("Some servers would not start on this directory.");
@@ -124,7 +143,11 @@ CheckRun::CheckRun(const DataDirectory& checked, CheckOptions options, const OnP
 
 void CheckRun::add(Finding finding, StartupEffect effect) {
     if ((effect.stops & kApacheServers) == 0) finding.apacheError.clear();
-    if (effect.stops != 0 || effect.incomplete != 0) {
+    if (isLossOfData(finding.kind)) {
+        effect.rejoins = effect.stops & kVivariumMember;
+        effect.stops &= ~kVivariumMember;
+    }
+    if (effect.stops != 0 || effect.incomplete != 0 || effect.rejoins != 0) {
         finding.severity = Finding::Severity::Error;
         finding.consequence = describeStartupEffect(effect, finding.apacheError);
     }
@@ -133,6 +156,7 @@ void CheckRun::add(Finding finding, StartupEffect effect) {
         StartPrediction& prediction = report.predictions[index];
         StartPrediction::Outcome outcome = StartPrediction::Outcome::Starts;
         if ((effect.incomplete >> index & 1U) != 0) outcome = StartPrediction::Outcome::StartsIncomplete;
+        if ((effect.rejoins >> index & 1U) != 0) outcome = StartPrediction::Outcome::Rejoins;
         if ((effect.stops >> index & 1U) != 0) outcome = StartPrediction::Outcome::Fails;
         if (outcome <= prediction.outcome) continue;
         prediction.outcome = outcome;
@@ -200,7 +224,9 @@ bool logsReach(const DataDirectory& directory, Zxid zxid) {
 }
 
 std::optional<Zxid> lostSyncedZxid(const DataDirectory& directory) {
-    const Zxid synced = directory.index().syncMark.zxid;
+    const storage::SyncMarks& marks = directory.index().evidence.marks;
+    const bool secondApplies = marks.second.generation >= marks.first.generation;
+    const Zxid synced = std::max(marks.first.zxid, secondApplies ? marks.second.zxid : Zxid());
     return directory.lastZxid() < synced ? std::optional(synced) : std::nullopt;
 }
 
@@ -290,6 +316,7 @@ std::string_view name(StartPrediction::Outcome outcome) {
     switch (outcome) {
     case StartPrediction::Outcome::Starts: return "starts";
     case StartPrediction::Outcome::StartsIncomplete: return "incomplete";
+    case StartPrediction::Outcome::Rejoins: return "rejoins";
     case StartPrediction::Outcome::Fails: break;
     }
     return "fails";
@@ -317,6 +344,7 @@ Sentence describe(StartPrediction::Outcome outcome) {
     switch (outcome) {
     case StartPrediction::Outcome::Starts: return Core::tr("Starts");
     case StartPrediction::Outcome::StartsIncomplete: return Core::tr("Starts, may lack data");
+    case StartPrediction::Outcome::Rejoins: return Core::tr("Rejoins without voting");
     case StartPrediction::Outcome::Fails: break;
     }
     return Core::tr("Does not start");

@@ -60,6 +60,7 @@ struct StartPrediction {
     enum class Outcome {
         Starts,
         StartsIncomplete, // The server starts, but lacks transactions that were logged.
+        Rejoins,          // The member starts without its data, and does not vote until it has synchronised.
         Fails,
     };
     Server server = Server::Vivarium;

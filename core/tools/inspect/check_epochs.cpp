@@ -62,8 +62,12 @@ std::optional<Finding> epochObjection(const CheckRun& run, bool apache) {
     const auto invalid = [&](const std::string& file) {
         return epochFinding(folder + file, Core::tr("%1 does not contain a valid epoch.", file), "");
     };
-    if (files.current.exists && !files.current.epoch) return invalid("currentEpoch");
+    // A member that has lost data reads only its accepted epoch.
+    const bool rejoins =
+        !apache && run.report.predictions.back().outcome == StartPrediction::Outcome::Rejoins;
+    if (!rejoins && files.current.exists && !files.current.epoch) return invalid("currentEpoch");
     if (files.accepted.exists && !files.accepted.epoch) return invalid("acceptedEpoch");
+    if (rejoins) return std::nullopt;
 
     if (logged > current) {
         if (apache && files.temporary.exists && !files.temporary.epoch) return invalid("currentEpoch.tmp");

@@ -4,7 +4,7 @@
 
 #include "base/checksum.h"
 #include "inspect/txn_index.h"
-#include "storage/log_repair.h"
+#include "storage/data_loss.h"
 #include "storage/txn_log.h"
 
 #include <algorithm>
@@ -108,8 +108,7 @@ class LogChecker {
     std::size_t firstLogRead(const LoadedRange& loaded, std::size_t logCount) const;
     void followApache(std::size_t index);
     Result<void> followVivarium(std::size_t index, bool isLast);
-    void checkSyncMark(std::size_t firstRepaired);
-    void reportLostLogDirectory();
+    void checkForLoss(std::size_t firstRepaired);
     void reportGap(Position position, Zxid last, bool replayed);
     void reportRefusedRecord(Position position);
 
@@ -202,8 +201,8 @@ Result<void> LogChecker::followVivarium(std::size_t index, bool isLast) {
         return zxid > run_.vivarium.snapshot ? jute::decodeTxn(bytes, txn) : Result<void>();
     };
 
-    const auto scan =
-        storage::scanLog(*run_.disk, file.path, take, isLast ? &directory_.index().syncMark : nullptr);
+    const auto scan = storage::scanLog(*run_.disk, file.path, take,
+                                       isLast ? &directory_.index().evidence.marks.first : nullptr);
     if (!scan && isCancelled(scan.error())) return scan.error();
 
     StartupEffect& effect = effects_[log.damage.front()];
@@ -218,52 +217,54 @@ Result<void> LogChecker::followVivarium(std::size_t index, bool isLast) {
     return {};
 }
 
-// Applies the server's rule for the sync mark. `firstRepaired` is the oldest log that the server would
+// Applies the server's rule for lost data. `firstRepaired` is the oldest log that the server would
 // repair.
-void LogChecker::checkSyncMark(std::size_t firstRepaired) {
+void LogChecker::checkForLoss(std::size_t firstRepaired) {
     const Files& files = directory_.files();
+    if (files.singleFile) return;
+
     storage::HistoryEnd end;
     end.isTorn = isTorn_;
     if (vivariumEnd_ > 0) end.record = directory_.zxidAt(vivariumEnd_ - 1);
     if (!files.snapshots.empty()) end.snapshot = files.snapshots.back().zxid;
-    if (!storage::lacksSyncedRecords(end, directory_.index().syncMark)) return;
 
-    // The server does not discard the records after the damage, but refuses to start.
+    // The server does not find logs that are directly in its dataLogDir.
+    storage::LossEvidence evidence = directory_.index().evidence;
+    const bool areLogsMisplaced = files.isConfigured && files.logDirectory != files.snapshotDirectory &&
+                                  fileNameIn(files.logDirectory) != "version-2";
+    if (areLogsMisplaced) {
+        const auto seen =
+            storage::readLossEvidence(*run_.disk, files.snapshotDirectory, files.logDirectory + "/version-2");
+        if (seen) evidence = *seen;
+        end = {.record = {}, .snapshot = end.snapshot};
+    }
+
+    const std::string& file = files.logs.empty() ? files.logDirectory : files.logs.back().path;
+    const auto loss = storage::findDataLoss(evidence, end, true);
+    if (!loss) {
+        if (Sentence note = storage::describeEarlyCopy(evidence, end))
+            run_.add({.kind = Finding::Kind::Gap,
+                      .file = file,
+                      .zxid = end.record,
+                      .problem = std::move(note),
+                      .consequence = Core::tr("A server starts without the later transactions.")});
+        return;
+    }
+
+    // The server does not discard the records after the damage.
+    const ServerSet stops = storage::findDataLoss(evidence, end, false) ? kVivariumServers : kVivariumMember;
     for (std::size_t index = firstRepaired; index < logs_.size(); ++index)
         for (const std::size_t place : logs_[index].damage)
-            effects_[place].stops |= kVivariumServers;
+            effects_[place].stops |= stops;
 
-    if (directory_.index().syncMark.isLost) return reportLostLogDirectory();
-
-    const auto lost = lostSyncedZxid(directory_);
-    if (!lost) return;
-    const std::string mark = files.logDirectory + "/" + std::string(storage::kSyncMarkName);
-    run_.add(
-        {.kind = Finding::Kind::Gap,
-         .file = files.logs.empty() ? files.logDirectory : files.logs.back().path,
-         .zxid = end.record,
-         .problem = Core::tr("The files end at zxid %1, but the server had written the transactions up to "
-                             "zxid %2 to disk.",
-                             hex(directory_.lastZxid()), hex(*lost)),
-         .remedy = Core::tr("%1 %2", resynchroniseOrRepair(),
-                            Core::tr("If you have restored older files on purpose, or copied them from a "
-                                     "running server, delete %1.",
-                                     mark))},
-        {kVivariumServers, kAllServers});
-}
-
-void LogChecker::reportLostLogDirectory() {
-    const Files& files = directory_.files();
-    const Sentence find = Core::tr("Specify the server's dataLogDir, and check that its volume is mounted.");
-    const Sentence accept = Core::tr("To start on the snapshot without the later writes, delete %1.",
-                                     storage::separateLogsPath(files.snapshotDirectory));
-
+    // If valid records follow the damage, its own finding has the remedy.
+    if (vivariumEnd_ < directory_.size()) return;
     run_.add({.kind = Finding::Kind::Gap,
-              .file = files.logDirectory,
-              .problem = Core::tr("The server has written transaction logs to a separate directory, but they "
-                                  "are not among these files."),
-              .remedy = Core::tr("%1 %2", find, recoverFromOtherMembers(accept))},
-             {kVivariumServers, kAllServers});
+              .file = file,
+              .zxid = end.record,
+              .problem = loss->problem,
+              .remedy = loss->remedy},
+             {stops, kAllServers});
 }
 
 Result<void> LogChecker::checkDamage() {
@@ -275,7 +276,7 @@ Result<void> LogChecker::checkDamage() {
         if (const auto done = followVivarium(count - 1, true); !done) return done;
         if (std::min(vivariumEnd_, logs_[count - 1].end) > logs_[count - 1].first) break;
     }
-    checkSyncMark(count > 0 ? count - 1 : 0);
+    checkForLoss(count > 0 ? count - 1 : 0);
     for (std::size_t index = firstLogRead(run_.vivarium, count); index + 1 < count; ++index)
         if (const auto done = followVivarium(index, false); !done) return done;
     if (vivariumEnd_ > 0)
@@ -319,7 +320,7 @@ void LogChecker::reportGap(Position position, Zxid last, bool replayed) {
         // Apache's LearnerHandler sends a DIFF from the logs without looking for gaps, whatever their cause.
         // A standalone server stays in epoch 0, and only Vivarium leaves a valid sync mark.
         const bool mayLeadAsApache =
-            directory_.lastZxid().epoch() > 0 && directory_.index().syncMark.zxid == Zxid();
+            directory_.lastZxid().epoch() > 0 && directory_.index().evidence.marks.first.zxid == Zxid();
         if (mayLeadAsApache) finding.severity = Finding::Severity::Warning;
         finding.consequence =
             Core::tr("Servers start from a later snapshot. However, an Apache ZooKeeper leader can skip "

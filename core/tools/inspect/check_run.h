@@ -14,6 +14,7 @@ namespace zk::inspect {
 using ServerSet = unsigned;
 inline constexpr ServerSet kApache38Servers = 0b11, kApacheServers = 0b1111, kVivariumServers = 0b110000,
                            kMemberServers = 0b101010, kAllServers = 0b111111;
+inline constexpr ServerSet kVivariumStandalone = 0b010000, kVivariumMember = 0b100000;
 
 // The ID of the omission for files that are not where a server would find them. A repaired copy has them
 // there.
@@ -23,6 +24,7 @@ inline constexpr const char* kNoVersion2 = "no-version-2";
 struct StartupEffect {
     ServerSet stops = 0;
     ServerSet incomplete = 0; // These servers lack data if they start at all.
+    ServerSet rejoins = 0;    // CheckRun::add() moves a Vivarium member here if lost data would stop it.
 };
 
 // The point up to which one kind of server has loaded the directory.

@@ -472,6 +472,8 @@ void SnapshotChecker::reportDamage(std::size_t index) {
 }
 
 void SnapshotChecker::reportNoSnapshot() {
+    if (files_.empty() && directory_.files().logs.empty()) return; // checkLogs() reports the loss.
+
     // Apache ZooKeeper ignores a snapshot that does not look complete, as if it did not exist.
     bool tried = false;
     for (std::size_t index = 0; index < files_.size(); ++index) {

@@ -8,6 +8,7 @@
 #include "inspect/directory.h"
 #include "inspect/repair_marker.h"
 #include "inspect/single_file.h"
+#include "storage/data_loss.h"
 #include "storage/txn_log.h"
 
 #include <fmt/format.h>
@@ -61,6 +62,13 @@ Error noDataFilesIn(const std::string& path) {
 
 bool hasDataFiles(const Files& files) {
     return !files.snapshots.empty() || !files.logs.empty();
+}
+
+// Returns true if a directory without logs and snapshots shows that it once had some.
+bool wasEmptied(const Files& files) {
+    const auto evidence =
+        storage::readLossEvidence(*storage::systemDisk(), files.snapshotDirectory, files.logDirectory);
+    return evidence && storage::findDataLoss(*evidence, {}, true);
 }
 
 Result<std::vector<DataFile>> listDataFiles(const std::string& directory, std::string_view prefix) {
@@ -202,8 +210,24 @@ std::optional<Sid> parseServerId(std::string_view text) {
     return sid && *sid >= 0 ? sid : std::nullopt;
 }
 
-Result<ServerSettings> readServerSettings(const std::string& configFile) {
+void addServerId(const config::Property& property, std::set<Sid>& servers) {
     constexpr std::string_view kServerKey = "server.";
+    if (!property.key.starts_with(kServerKey)) return;
+    if (const auto sid = parseServerId(property.key.substr(kServerKey.size()))) servers.insert(*sid);
+}
+
+// A file that cannot be read adds nothing, because zoo.cfg may have been copied from another machine.
+void addDynamicServers(const std::string& configFile, const std::string& named, std::set<Sid>& servers) {
+    auto text = readTextFile(named, kSmallFileLimit);
+    if (!text) text = readTextFile(storage::parentOf(configFile) + "/" + fileNameIn(named), kSmallFileLimit);
+    if (!text) return;
+
+    if (const auto properties = config::readProperties(*text, named))
+        for (const config::Property& property : *properties)
+            addServerId(property, servers);
+}
+
+Result<ServerSettings> readServerSettings(const std::string& configFile) {
     const auto text = readTextFile(configFile, kSmallFileLimit);
     if (!text) return notAServerFile(configFile);
     const auto properties = config::readProperties(*text, configFile);
@@ -216,9 +240,9 @@ Result<ServerSettings> readServerSettings(const std::string& configFile) {
         if (property.key == "dataLogDir") settings.logs = property;
         if (config::withoutPrefix(property.key) == "jute.maxbuffer")
             bytes = config::decodedNumber(property.value);
-        if (property.key.starts_with(kServerKey))
-            if (const auto sid = parseServerId(property.key.substr(kServerKey.size())))
-                settings.servers.insert(*sid);
+        if (property.key == "dynamicConfigFile")
+            addDynamicServers(configFile, property.value, settings.servers);
+        addServerId(property, settings.servers);
     }
 
     if (bytes && *bytes >= 1 && *bytes <= INT32_MAX) settings.maxBuffer = static_cast<std::uint32_t>(*bytes);
@@ -435,7 +459,7 @@ Result<std::vector<Files>> findMembers(const Location& location, const OnProgres
     if (!files) return files.error();
     if (!location.logPath.empty())
         if (auto used = useLogsAt(*files, withoutFinalSlash(location.logPath)); !used) return used.error();
-    if (!hasDataFiles(*files)) return noServerIn(files->snapshotDirectory);
+    if (!hasDataFiles(*files) && !wasEmptied(*files)) return noServerIn(files->snapshotDirectory);
     identifyServer(*files);
     members.push_back(std::move(*files));
     return members;

@@ -16,7 +16,7 @@ class LogIndexer {
     }
 
     Result<void> run() {
-        readSyncMark();
+        readEvidence();
         for (log_ = 0; log_ < index_.files.logs.size(); ++log_) {
             if (const auto read = readLog(); !read) {
                 if (isCancelled(read.error()) || full_) return read;
@@ -37,19 +37,20 @@ class LogIndexer {
 
     const DataFile& file() const { return index_.files.logs[log_]; }
 
-    // The mark's zxid applies only if the files include the newest log. A running server may have started
-    // another one since they were listed.
-    void readSyncMark() {
+    // The zxids of the marks apply only if the files include the newest log. A running server may have
+    // started another one since they were listed.
+    void readEvidence() {
         const Files& files = index_.files;
-        const auto mark = storage::readSyncMark(*index_.disk, files.snapshotDirectory, files.logDirectory);
+        const auto evidence =
+            storage::readLossEvidence(*index_.disk, files.snapshotDirectory, files.logDirectory);
         const auto logs = storage::filesNamed(*index_.disk, files.logDirectory, "log");
-        if (!mark || !logs) return;
+        if (!evidence || !logs) return;
 
-        index_.syncMark = *mark;
+        index_.evidence = *evidence;
+        storage::SyncMarks& marks = index_.evidence.marks;
         const bool hasNewest =
             logs->empty() || (!files.logs.empty() && files.logs.back().zxid >= logs->back().zxid);
-        if (files.singleFile || !hasNewest) index_.syncMark.zxid = {};
-        if (files.singleFile) index_.syncMark.isLost = false;
+        if (files.singleFile || !hasNewest) marks.first.zxid = marks.second.zxid = {};
     }
 
     Result<void> report(std::uint64_t offset) {

@@ -154,7 +154,7 @@ std::vector<InaccessibleFile> inaccessibleFiles(const Files& files) {
 
     tryToOpen(files.snapshotDirectory + "/currentEpoch");
     tryToOpen(files.snapshotDirectory + "/acceptedEpoch");
-    tryToOpen(files.logDirectory + "/" + std::string(storage::kSyncMarkName));
+    tryToOpen(storage::syncMarkPath(files.logDirectory));
     return found;
 }
 

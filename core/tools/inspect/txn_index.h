@@ -5,8 +5,8 @@
 
 #include "inspect/directory.h"
 #include "inspect/txn_decoder.h"
+#include "storage/data_loss.h"
 #include "storage/log_file.h"
-#include "storage/sync_mark.h"
 
 #include <map>
 
@@ -81,7 +81,7 @@ class TxnIndex {
     std::vector<Damage> damage;
     std::size_t unlistedDamage = 0;
     std::vector<Gap> gaps;
-    storage::SyncMark syncMark; // It was read before the logs, so it is not ahead of a running server.
+    storage::LossEvidence evidence; // It was read before the logs, so it is not ahead of a running server.
     std::map<Zxid, std::string> headers; // The header of each log, by the zxid in the log's name.
 
     // Returns true if the header of a log that begins with `next` shows a missing transaction after `last`.

@@ -37,6 +37,7 @@ HealthLevel levelOfOutcome(zk::inspect::StartPrediction::Outcome outcome) {
     switch (outcome) {
     case zk::inspect::StartPrediction::Outcome::Starts: return HealthLevel::Healthy;
     case zk::inspect::StartPrediction::Outcome::StartsIncomplete: return HealthLevel::Warning;
+    case zk::inspect::StartPrediction::Outcome::Rejoins:
     case zk::inspect::StartPrediction::Outcome::Fails: break;
     }
     return HealthLevel::Critical;

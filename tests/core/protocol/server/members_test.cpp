@@ -290,7 +290,10 @@ TEST_F(Members, WhoseLogIsCutGiveUpTheSnapshotThatTheyWrite) {
     }
     EXPECT_TRUE(world.node(1)->serving());
     EXPECT_EQ(trace.count<trace::LogTruncated>(), 1U);
-    EXPECT_EQ(trace.count<trace::SnapshotTaken>(), 0U) << "of a tree that is gone";
+    for (const trace::Event& event : trace.events) {
+        const auto* const taken = event.as<trace::SnapshotTaken>();
+        EXPECT_TRUE(taken == nullptr || taken->zxid <= Zxid(1, 5)) << "of a tree that is gone";
+    }
     EXPECT_EQ(world.node(1)->tree().digest(), cut.digest());
     EXPECT_EQ(world.node(1)->tree().lastZxid(), Zxid(1, 5));
 }

@@ -255,7 +255,7 @@ TEST_F(SystemDisk, StoreLivesOnIt) {
     EXPECT_EQ(*disk_->list(path("logs/version-2")), (std::vector<std::string>{"lastSynced", "log.1"}));
     EXPECT_EQ(std::filesystem::file_size(path("logs/version-2/log.1")), 16u + (1 << 16));
     EXPECT_EQ(*disk_->list(path("data/version-2")),
-              (std::vector<std::string>{"currentEpoch", "separateLogs", "snapshot.0"}));
+              (std::vector<std::string>{"currentEpoch", "lastSynced", "snapshot.0"}));
     EXPECT_EQ(*readFile(*disk_, path("data/version-2/currentEpoch")), "3");
 }
 

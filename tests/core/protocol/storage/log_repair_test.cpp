@@ -99,7 +99,7 @@ TEST(LogRepair, DamageToSyncedRecordsIsNeverAccepted) {
         RandomHistory history(seed);
         // The server is stopped, or killed, or loses power after the mark has been flushed.
         if (seed % 3 == 1) history.disk.crash();
-        if (seed % 3 == 2) flushSyncMark(history.disk, kRepairFolder).value();
+        if (seed % 3 == 2) flushSyncMarks(history.disk, kRepairFolder, kRepairFolder).value();
         const auto afterPowerFailure = history.disk.survivors(seed);
         history.store.reset();
         history.disk.goOn();
@@ -116,8 +116,7 @@ TEST(LogRepair, DamageToSyncedRecordsIsNeverAccepted) {
 
         EXPECT_TRUE(damaged != intact);
         EXPECT_TRUE(contentsOf(disk) == damaged) << "A server that refuses to start changed the files.";
-        EXPECT_NE(found.error().message().find("viv inspect check"), std::string::npos)
-            << found.error().message();
+        EXPECT_NE(found.error().message().find("backup"), std::string::npos) << found.error().message();
     }
 }
 
@@ -176,7 +175,7 @@ class LogRepairCase : public testing::Test {
 
 TEST_F(LogRepairCase, AnUncertainGapIsReportedWithItsRecords) {
     writeHistory();
-    removeMark();
+    replaceFile(disk, kRepairFolder + "/lastSynced", "").value(); // A power failure can leave it empty.
     zeroSector(1);
     EXPECT_EQ(recoveredFrom(disk, &warnings).value(), zxids(1, 10));
     ASSERT_EQ(warnings.size(), 1U);
@@ -186,11 +185,13 @@ TEST_F(LogRepairCase, AnUncertainGapIsReportedWithItsRecords) {
         << warnings[0];
 }
 
-TEST_F(LogRepairCase, AnotherProgramsLogNeedsItsHeader) {
+TEST_F(LogRepairCase, AnotherProgramsLogMustHaveNoGap) {
     writeHistory();
     removeMark();
-    zeroSector(0);
-    EXPECT_FALSE(recoveredFrom(disk));
+    for (const std::uint64_t sector : {1U, 0U}) {
+        zeroSector(sector);
+        EXPECT_FALSE(recoveredFrom(disk));
+    }
 }
 
 TEST_F(LogRepairCase, ACleanStopProtectsALogThatWasNotSynced) {
@@ -241,16 +242,8 @@ TEST_F(LogRepairCase, AnEmptyLogDirectoryStopsTheServerUntilItsLossIsAccepted) {
     EXPECT_EQ((*Store::open(disk, options))->lastLogged().value(), Zxid(50));
 
     options.dataLogDir = "unmounted";
-    disk.remove(kRepairFolder + "/separateLogs").value();
+    disk.remove(kRepairFolder + "/lastSynced").value();
     EXPECT_TRUE(Store::open(disk, options));
-}
-
-TEST_F(LogRepairCase, TheMarkOfDeletedDataIsForgotten) {
-    writeHistory();
-    disk.remove(kRepairFolder + "/log.1").value();
-    disk.remove(kRepairFolder + "/snapshot.0").value();
-    writeSnapshot(**Store::open(disk, kRepairOptions), Zxid(0));
-    EXPECT_TRUE(recoveredFrom(*disk.survivors()));
 }
 
 TEST_F(LogRepairCase, ATruncationKeepsWhatItRemoves) {

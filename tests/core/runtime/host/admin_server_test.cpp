@@ -218,7 +218,7 @@ TEST_F(AdminServerTest, ASnapshotThatCannotBeWrittenFailsOnlyTheRequest) {
         blockSnapshots(false);
         EXPECT_EQ(statusLine(get("/commands/snapshot?streaming=false", kSuper)), "HTTP/1.1 200 OK");
     }
-    EXPECT_NE(record_.text().find("cannot write the requested snapshot"), std::string::npos);
+    EXPECT_NE(record_.text().find("cannot write a snapshot"), std::string::npos);
 }
 
 TEST_F(AdminServerTest, SnapshotMayBeTakenWithoutTheStream) {

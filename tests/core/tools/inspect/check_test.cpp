@@ -33,11 +33,12 @@ class DirectoryCheck : public testing::Test {
 
     CheckReport report(CheckOptions options = {}) const { return check(*builder.open(), options).value(); }
     RepairPlan plan() const { return planRepair(*builder.open(), report()).value(); }
-    // Returns one letter for each verdict: S if the server starts, I if it lacks data, and F if it fails.
+    // Returns one letter for each verdict: S if the server starts, I if it lacks data, R if it rejoins, and F
+    // if it fails.
     static std::string outcomes(const CheckReport& checked) {
         std::string letters;
         for (const StartPrediction& prediction : checked.predictions)
-            letters += "SIF"[static_cast<int>(prediction.outcome)];
+            letters += "SIRF"[static_cast<int>(prediction.outcome)];
         return letters;
     }
     std::uint64_t offsetOf(Zxid zxid) const {
@@ -149,7 +150,7 @@ TEST_F(DirectoryCheck, ABadChecksumStopsEveryServerAndTheRepairCutsThere) {
     const std::uint64_t offset = offsetOf({1, 8});
     builder.overwrite(middleLog, offset + 50, "?");
     const CheckReport checked = report();
-    EXPECT_EQ(outcomes(checked), "FFFFFF");
+    EXPECT_EQ(outcomes(checked), "FFFFFR");
     const Finding& finding = checked.findings.at(0);
     EXPECT_EQ(finding.file, middleLog);
     EXPECT_EQ(finding.offset, offset);
@@ -304,7 +305,7 @@ TEST_F(DirectoryCheck, DigestsRevealALogThatIsMissingBetweenEpochs) {
 TEST_F(DirectoryCheck, LogsWithoutASnapshotAreRepairedOnlyIfTheyStartAtAnEmptyTree) {
     fs::remove(snapshot);
     fs::remove(builder.snapshots() + "/snapshot.0");
-    EXPECT_EQ(outcomes(report()), "FFFFFF");
+    EXPECT_EQ(outcomes(report()), "FFFFFR");
     EXPECT_EQ(repaired().recoverable.value().znodes, 4U + 15U);
     for (const std::string& log : {oldLog, middleLog}) {
         fs::remove(log);
@@ -432,19 +433,27 @@ TEST_F(DirectoryCheck, TheCheckCanBeCancelledAtEveryStep) {
     }
 }
 
-// Returns true if Vivarium's server loads a copy of the directory.
+// Returns what Vivarium's server does with the directory. It does not distinguish incomplete data.
+StartPrediction::Outcome startServerOn(const std::string& directory, bool member) {
+    config::ServerConfig config;
+    config.dataDir = directory;
+    if (member) config.servers[1];
+    storage::StoreOptions options;
+    options.dataDir = directory;
+    options.alone = !member;
+    options.canRejoin = member;
+
+    using enum StartPrediction::Outcome;
+    const auto disk = storage::systemDisk();
+    const auto store = storage::Store::open(*disk, options);
+    if (!store || !server::recover(**store, config)) return Fails;
+    return (*store)->loss() ? Rejoins : Starts;
+}
+
 bool serverLoadsCopyOf(const std::string& original, const std::string& scratch, bool member) {
     fs::remove_all(scratch);
     fs::copy(original, scratch, fs::copy_options::recursive);
-    config::ServerConfig config;
-    config.dataDir = scratch;
-    if (member) config.servers[1];
-    storage::StoreOptions options;
-    options.dataDir = scratch;
-    options.alone = !member;
-    const auto disk = storage::systemDisk();
-    const auto store = storage::Store::open(*disk, options);
-    return store && server::recover(**store, config);
+    return startServerOn(scratch, member) == StartPrediction::Outcome::Starts;
 }
 
 TEST(DirectoryGap, NeitherTheServerNorARepairPassesALogThatIsLostAtTheEndOfAnEpoch) {
@@ -478,7 +487,7 @@ TEST(DirectoryGap, NeitherTheServerNorARepairPassesALogThatIsLostAtTheEndOfAnEpo
         const CheckReport checked = check(*member.open()).value();
         using enum StartPrediction::Outcome;
         EXPECT_EQ(checked.predictions.front().outcome, receivedSnapshot ? Starts : StartsIncomplete);
-        EXPECT_EQ(checked.predictions.back().outcome, receivedSnapshot ? Starts : Fails);
+        EXPECT_EQ(checked.predictions.back().outcome, receivedSnapshot ? Starts : Rejoins);
 
         const RepairPlan planned = planRepair(*member.open(), checked).value();
         EXPECT_EQ(planned.state.zxid, receivedSnapshot ? member.last() : intact);
@@ -529,14 +538,22 @@ TEST_F(DirectoryCheck, TheSyncMarkRevealsThatTheEndOfTheLogIsLost) {
     EXPECT_TRUE(report().findings.empty());
 
     builder.truncate(lastLog, offsetOf({2, 4}));
-    EXPECT_EQ(outcomes(report()), "IIIIFF");
+    EXPECT_EQ(outcomes(report()), "IIIIFR");
     EXPECT_EQ(plan().losses.size(), 1U);
     EXPECT_TRUE(repaired().hasOnlyNotes());
+
+    const Finding finding = report().findings.at(0);
+    const auto disk = storage::systemDisk();
+    const auto refused = storage::Store::open(*disk, {builder.path(), ""});
+    ASSERT_FALSE(refused);
+    EXPECT_EQ(refused.error().sentence().english(),
+              finding.problem.english() + " " + finding.remedy.english());
 }
 
 // Zeroes a sector of the only log, and lets a server repair it. Returns the last transaction that remains.
 Zxid repairZeroedSector(DirectoryBuilder& server, const std::string& log, std::uint64_t sector) {
     server.close();
+    server.writeSyncMark({}); // The mark is behind, as after a power failure.
     server.overwrite(log, 512 * sector, std::string(512, '\0'));
     const auto disk = storage::systemDisk();
     return storage::Store::open(*disk, {server.path(), ""}).value()->lastLogged().value();
@@ -588,12 +605,34 @@ TEST_F(DirectoryCheck, ReportsThatASeparateLogDirectoryIsMissing) {
     const auto disk = storage::systemDisk();
     storage::replaceFile(*disk, storage::separateLogsPath(builder.snapshots()), "1\n").value();
 
-    EXPECT_EQ(outcomes(report()), "IIIIFF");
+    EXPECT_EQ(outcomes(report()), "IIIIFR");
+}
+
+TEST_F(DirectoryCheck, AnEmptiedDirectoryHasVerdicts) {
+    builder.writeSyncMark(builder.last());
+    builder.close();
+    for (const std::string& file :
+         {snapshot, builder.snapshots() + "/snapshot.0", oldLog, middleLog, lastLog})
+        fs::remove(file);
+
+    EXPECT_EQ(outcomes(report()), "IIIIFR");
+}
+
+TEST_F(DirectoryCheck, AServerDoesNotFindLogsThatAreDirectlyInItsLogDirectory) {
+    builder.writeSyncMark(builder.last());
+    builder.close();
+    const std::string logs = builder.folder() + "/new", config = builder.folder() + "/zoo.cfg";
+    fs::create_directory(logs);
+    for (const std::string& log : {oldLog, middleLog, lastLog})
+        fs::rename(log, fs::path(logs) / fs::path(log).filename());
+    DirectoryBuilder::writeFile(config, "dataDir=" + builder.path() + "\ndataLogDir=" + logs + "\n");
+
+    EXPECT_EQ(outcomes(check(*DataDirectory::open(findFiles({config}).value()).value()).value()), "IIIIFR");
 }
 
 TEST_F(DirectoryCheck, AHeaderRevealsThatTheEndOfAnEpochIsLost) {
     builder.truncate(middleLog, offsetOf({1, 9}));
-    EXPECT_EQ(outcomes(report()), "IIIIFF");
+    EXPECT_EQ(outcomes(report()), "IIIIFR");
     EXPECT_EQ(plan().state.zxid, Zxid(1, 8));
 }
 
@@ -644,7 +683,7 @@ TEST_F(DirectoryCheck, TheVerdictMatchesOurServerAfterRandomDamage) {
                                          builder.snapshots() + "/currentEpoch",
                                          builder.snapshots() + "/acceptedEpoch"};
 
-    for (const unsigned seed : zk::test::SeedRange(100, 0)) {
+    for (const unsigned seed : zk::test::SeedRange(200, 0)) {
         std::mt19937 random(seed);
         fs::remove_all(builder.path());
         fs::copy(pristine, builder.path(), fs::copy_options::recursive);
@@ -670,15 +709,24 @@ TEST_F(DirectoryCheck, TheVerdictMatchesOurServerAfterRandomDamage) {
             }
         }
 
-        const CheckReport checked = report();
-        for (const StartPrediction& prediction : {checked.predictions.at(4), checked.predictions.at(5)})
-            EXPECT_EQ(prediction.outcome != StartPrediction::Outcome::Fails,
-                      serverLoadsCopyOf(builder.path(), scratch, prediction.member))
-                << prediction.reason;
+        // The mark then belongs to another place.
+        if (random() % 4 == 0) {
+            fs::rename(builder.path(), scratch);
+            fs::copy(scratch, builder.path(), fs::copy_options::recursive);
+            fs::remove_all(scratch);
+        }
 
-        if (!checked.recoverable || seed % 4 != 0) continue;
-        fs::remove_all(copy());
-        EXPECT_TRUE(repaired().hasOnlyNotes());
+        const CheckReport checked = report();
+        if (checked.recoverable && seed % 8 == 0) {
+            fs::remove_all(copy());
+            EXPECT_TRUE(repaired().hasOnlyNotes());
+        }
+
+        using enum StartPrediction::Outcome;
+        const StartPrediction& prediction = checked.predictions.at(4 + random() % 2);
+        EXPECT_EQ(prediction.outcome == StartsIncomplete ? Starts : prediction.outcome,
+                  startServerOn(builder.path(), prediction.member))
+            << prediction.reason;
     }
 }
 

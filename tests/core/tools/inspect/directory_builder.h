@@ -178,9 +178,9 @@ class DirectoryBuilder {
 
     // Writes the sync mark of a server that has synced its log up to `synced`.
     void writeSyncMark(Zxid synced) const {
-        storage::SyncMark mark = storage::readSyncMark(*disk_, snapshots(), logs()).value();
-        mark.zxid = synced;
-        storage::SyncMarkFile(*disk_, snapshots(), logs(), mark).write(mark).value();
+        storage::SyncMarkWriter(*disk_, storage::readSyncMarks(*disk_, snapshots(), logs()).value())
+            .lower(synced)
+            .value();
     }
 
     // These create and damage files.

@@ -175,6 +175,7 @@ TEST(FindFiles, ExplainsWhatIsWrong) {
     builder.writeFile(folder + "/notes.txt", "hello");
     builder.writeFile(folder + "/other.cfg", "dataDir=/no/such/directory");
     builder.writeFile(folder + "/data.zip", "PK\3\4");
+    std::filesystem::remove(builder.snapshots() + "/currentEpoch"); // It would prove that data is lost.
     const std::pair<Location, std::string> cases[] = {
         {{folder + "/missing"}, "does not exist"},
         {{builder.path(), folder + "/missing"}, "does not exist"},

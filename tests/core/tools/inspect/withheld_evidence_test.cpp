@@ -283,8 +283,13 @@ TEST(WithheldEvidence, AFolderHasTheVerdictOfItsConfiguration) {
 
         const std::string config = member.folder() + "/zoo.cfg";
         const std::string home = random() % 2 == 0 ? member.folder() : "/no/such/home";
-        member.writeFile(config, "dataDir=" + home + "/data\ndataLogDir=" + home +
-                                     "/logs\nserver.1=a:1:2\nserver.2=b:1:2\n");
+        std::string servers = "server.1=a:1:2\nserver.2=b:1:2\n";
+        if (seed % 2 == 1) {
+            member.writeFile(member.folder() + "/servers", servers);
+            servers = "dynamicConfigFile=" + home + "/servers\n";
+        }
+        member.writeFile(config,
+                         ("dataDir=" + home + "/data\ndataLogDir=" + home + "/logs\n").append(servers));
         const DirectoryBuilder elsewhere;
         const std::string copy = elsewhere.folder() + "/copy";
         std::filesystem::copy(pathOf(member.folder()), pathOf(copy),
