@@ -4,7 +4,9 @@
 // idea of the members. They count the messages that were sent, not those that the leader received.
 #include "sim/checkers.h"
 
+#include "election/election.h"
 #include "jute/txn.h"
+#include "sim/machine.h"
 
 #include <algorithm>
 #include <map>
@@ -71,11 +73,13 @@ class QuorumChecker : public Checker {
     std::map<std::int64_t, Zxid> predecessors_; // The history that each epoch continues.
 };
 
-// Checks that a quorum, including the leader, voted for it and accepted its history before it serves.
+// Checks that a quorum, including the leader, voted for it and accepted its history before it serves. A
+// server that has lost data must not vote until it has a leader's history.
 class ALeaderHasAQuorum : public QuorumChecker {
   public:
     void event(const trace::Event& event, const World& world) override {
         trackEpochs(event);
+        checkAbstention(event, world);
 
         const Sid server = event.server;
         if (const auto* const sent = event.as<trace::VoteSent>()) {
@@ -106,6 +110,18 @@ class ALeaderHasAQuorum : public QuorumChecker {
   private:
     using Term = std::pair<Sid, std::int64_t>; // A leader, and its round or epoch.
     static constexpr std::int64_t kAnyRound = -1;
+
+    void checkAbstention(const trace::Event& event, const World& world) {
+        if (event.is<trace::Serving>()) synchronised_.erase(event.server);
+        if (!world.machine(event.server).hasLostData) return;
+        if (event.is<trace::EpochAgreed>()) synchronised_.insert(event.server);
+
+        const auto* const sent = event.as<trace::VoteSent>();
+        const bool votes = sent != nullptr && sent->state == ServerState::Looking &&
+                           sent->vote.leader != election::kNobody && sent->vote.zxid != election::kNoData;
+        if (votes && !synchronised_.contains(event.server))
+            wrong("server " + std::to_string(event.server) + " voted although it had lost data");
+    }
 
     // Until a change is committed, the voters from before it are needed as well.
     bool isQuorum(const std::set<Sid>& supporters, Sid leader, Zxid change, const World& world) const {
@@ -144,6 +160,7 @@ class ALeaderHasAQuorum : public QuorumChecker {
     std::map<Term, std::set<Sid>> votes_, learners_;
     std::map<Sid, std::int64_t> rounds_; // The round of each server's last decision.
     std::map<Sid, Instant> changedAt_;   // When each server last committed a change.
+    std::set<Sid> synchronised_;         // The servers that have lost data and received a history since.
     std::set<Zxid> committed_;           // The committed changes.
 };
 

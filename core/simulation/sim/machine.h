@@ -14,6 +14,7 @@ struct World::Machine : trace::Sink {
     Machine(Sid id, World& owner) : sid(id), world(owner) {}
 
     void event(const trace::Event& event) override {
+        if (event.is<trace::Serving>()) hasLostData = false;
         if (world.listener_) world.listener_(event);
     }
     bool wantsTransactions() const override { return true; }
@@ -32,6 +33,7 @@ struct World::Machine : trace::Sink {
     std::uint64_t life = 0; // counts starts; what was under way for an earlier life is void
     bool paused = false;
     bool diskFails = false;                                 // or has failed: this server may give up
+    bool hasLostData = false; // It is true from Nemesis::deleteData() until the server serves again.
     std::chrono::milliseconds clockError{0};                // of its calendar
     std::vector<std::function<void(server::Node&)>> putOff; // while paused
     std::vector<server::StoreDuty> batch;                   // on its way to the disk

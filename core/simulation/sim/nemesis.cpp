@@ -1,7 +1,9 @@
 #include "sim/nemesis.h"
 
 #include "sim/machine.h"
+#include "storage/txn_log.h"
 
+#include <algorithm>
 #include <iterator>
 
 namespace zk::sim {
@@ -44,6 +46,7 @@ void Nemesis::act() {
         &Nemesis::failDisk,    &Nemesis::failPower,   &Nemesis::pause,         &Nemesis::partition,
         &Nemesis::partition,   &Nemesis::cutOneWay,   &Nemesis::cutOneWay,     &Nemesis::loseVotes,
         &Nemesis::changeClock, &Nemesis::dropClients, &Nemesis::changeMembers, &Nemesis::changeMembers,
+        &Nemesis::deleteData,
     };
     const Act chosen = kActs[rng_.below(std::size(kActs))];
     // A server whose clock is set back can reuse a session ID, which a RunHistory could not tell apart.
@@ -135,6 +138,39 @@ void Nemesis::failDisk() {
     if (!world_.isUp(sid)) return;
     tell("the disk of server " + std::to_string(sid) + " is about to fail");
     world_.failDisk(sid);
+}
+
+void Nemesis::deleteData() {
+    // The other voters must be able to form a quorum, so the members must not change until it has rejoined.
+    const Sid sid = victim();
+    World::Machine& machine = world_.machine(sid);
+    const auto isIntact = [&](Sid member) {
+        return !world_.machine(member).hasLostData && world_.listed(member) == machine.voters;
+    };
+    const bool canRecover = machine.voters.size() >= 3 && !machine.config.reconfigEnabled &&
+                            std::ranges::all_of(growth_.members(), isIntact);
+    const bool serves = world_.isUp(sid) && world_.node(sid)->serving() && !machine.diskFails;
+    if (!canRecover || !serves || options_.slowsDisks) return;
+
+    world_.stop(sid);
+    const std::string directory = machine.config.dataDir + "/version-2";
+    auto files = storage::filesNamed(*machine.disk, directory, "log").value();
+    const auto snapshots = storage::filesNamed(*machine.disk, directory, "snapshot").value();
+    const bool newestLogIsNeeded = !files.empty() && files.back().zxid > snapshots.back().zxid;
+    if (newestLogIsNeeded && rng_.chance(0.5)) {
+        tell("the newest log of server " + std::to_string(sid) + " is deleted");
+        files = {files.back()};
+    } else {
+        tell("all logs and snapshots of server " + std::to_string(sid) + " are deleted");
+        files.insert(files.end(), snapshots.begin(), snapshots.end());
+    }
+
+    for (const storage::NamedFile& file : files)
+        machine.disk->remove(file.path).value();
+    machine.disk->syncDirectory(directory).value();
+    machine.hasLostData = true;
+    world_.start(sid);
+    ++crashes_;
 }
 
 // Affects one disk, two disks, or all of them equally. Most delays are shorter than syncLimit.

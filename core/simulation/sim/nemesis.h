@@ -46,6 +46,8 @@ class Nemesis {
     void kill();
     void failPower();
     void failDisk();
+    // Stops a member, deletes its newest log or all its logs and snapshots, and starts it again.
+    void deleteData();
     void slowDisks();
     void setDiskDelay(Sid sid, Duration delay);
     void restart();

@@ -13,6 +13,7 @@ storage::StoreOptions storeOptions(const config::ServerConfig& config) {
     storage::StoreOptions options;
     options.dataDir = config.dataDir;
     options.preallocateBytes = config.preallocateKilobytes * 1024;
+    options.canRejoin = !config.standalone();
     return options;
 }
 
@@ -129,6 +130,11 @@ Result<void> World::boot(Sid sid) {
     if (!store) return store.error();
     auto recovered = server::recover(**store, at.config);
     if (!recovered) return recovered.error();
+
+    // A rejoin would hide a bug that makes the server's own files unusable.
+    const auto& loss = (*store)->loss();
+    if (loss && !at.hasLostData && options_.endsAtFault) return *loss;
+
     at.store = std::move(*store);
     ++at.life;
     at.paused = false;
@@ -390,11 +396,11 @@ void World::workBackground(Machine& at) {
 
     server::Performed done = server::performInBackground(*at.store, at.background.front());
     at.background.pop_front();
-    if (!done.result) at.background.clear(); // The server stops after a disk error.
 
     at.backgroundSince = at.background.empty() ? kNever : scheduler_.now();
     scheduler_.after(Duration(0), [this, &at] { awaitBackground(at); });
     at.node->snapshotStored(std::move(done));
+    if (at.node->state() == trace::ServerState::Crashed) at.background.clear();
 }
 
 void World::wake(Machine& at, Instant when) {

@@ -290,7 +290,8 @@ TEST(SceneLogsOfOtherSources, RandomFaultsKeepTheSceneAccurate) {
             if (node.state() == trace::ServerState::Crashed) return;
             EXPECT_EQ(shown.epoch, node.epoch());
             if (node.state() == trace::ServerState::Looking) {
-                EXPECT_EQ(shown.zxid, node.lastZxid());
+                // A server that has lost data reports no zxid, and has an empty tree.
+                EXPECT_EQ(shown.zxid.value_or(Zxid()), node.lastZxid());
             }
 
             for (const LogEntry& entry : shown.log.entries)
