@@ -25,6 +25,14 @@ namespace {
 // The session that asks for the server's mechanism is not authenticated, so it is left to expire.
 constexpr std::chrono::seconds kProbeSessionTimeout{5};
 
+// Returns true if the peer sent anything on this connection. `usesTls` is true if the probe did.
+bool hasReceivedData(const Probe::Outcome& seen, bool usesTls, Duration timeout) {
+    const bool endedWithoutData =
+        seen.tlsFault == net::TlsFault::Closed || seen.answered >= timeout;
+    const bool hasHandshakeData = usesTls && seen.connected && !endedWithoutData;
+    return seen.secured || seen.speaksTls() || !seen.answer.empty() || hasHandshakeData;
+}
+
 class Walk {
   public:
     Walk(net::Loop& loop, client::Options options, net::Tunnels tunnels, Duration patience,
@@ -47,11 +55,11 @@ class Walk {
                 if (!at)
                     return tell(failedTunnel(at.error().sentence())),
                            rest(Core::tr("the SSH tunnel could not be opened"));
-                Finding made = skipped(Step::Tunnel,
+                workingTunnel_ = skipped(Step::Tunnel,
                                        Core::tr("ssh is connected to %1; the local end of the tunnel is %2",
                                                 options_.tunnel->host, toString(*at)));
-                made.outcome = Outcome::Fine;
-                tell(made);
+                workingTunnel_->outcome = Outcome::Fine;
+                workingTunnel_->took = net::now() - since_;
                 nextServer();
             });
         });
@@ -101,8 +109,7 @@ class Walk {
         if (at_ == options_.connect.servers.size()) return openSession();
         begin();
         if (options_.tunnel) {
-            tell(skipped(Step::Name, isTarget_ ? Core::tr("the name belongs to a pod or a container")
-                                               : Core::tr("the SSH host resolves the name")));
+            if (isTarget_) tell(skipped(Step::Name, Core::tr("the name belongs to a pod or a container")));
             return route_->find(server(), [this](Result<client::Address> at) {
                 later([this, at = std::move(at)] {
                     if (at) return connect(at->host, at->port);
@@ -161,27 +168,65 @@ class Walk {
                                          std::move(then));
     }
 
+    // If the probe has failed, a second one finds out whether the port expects the opposite TLS setting.
     void probed(const Probe::Outcome& seen) {
+        const bool hasSucceeded = options_.tls ? seen.secured.has_value() : !seen.answer.empty();
+        if (!seen.connected || hasSucceeded) return reportProbes(seen, nullptr);
+
+        std::shared_ptr<const net::TlsContext> tls;
+        if (!options_.tls) {
+            auto made = net::TlsContext::make({}, net::TlsContext::Side::Client);
+            if (!made) return reportProbes(seen, nullptr);
+            tls = *made;
+        }
+        probe(tls, [this, seen](const Probe::Outcome& opposite) { reportProbes(seen, &opposite); });
+    }
+
+    void reportProbes(const Probe::Outcome& seen, const Probe::Outcome* opposite) {
+        if (options_.tunnel && !isTarget_ && !checkSshTunnel(seen, opposite))
+            return skipServer(Core::tr("no data arrived through the SSH tunnel"));
+
         Finding connecting = ofConnecting(seen, server(), options_.tunnel.has_value());
         connecting.took = seen.connected.value_or(net::now() - since_);
         tell(connecting);
         if (!seen.connected) return skipServer(Core::tr("the TCP connection failed"), Step::Tls);
+
         if (!options_.tls) {
             tell(skipped(Step::Tls, Core::tr("this connection does not use TLS")));
-            if (!seen.answer.empty()) return worded(seen, nullptr);
-            // Nothing came: does it speak TLS?
-            auto made = net::TlsContext::make({}, net::TlsContext::Side::Client);
-            if (!made) return worded(seen, nullptr);
-            return probe(*made, [this, seen](const Probe::Outcome& securely) { worded(seen, &securely); });
+            return worded(seen, opposite);
         }
-        if (seen.secured) {
-            secured(seen, nullptr);
-            return worded(seen, nullptr);
+        secured(seen, opposite);
+        if (!seen.secured) return skipServer(Core::tr("the TLS handshake failed"), Step::Word);
+        worded(seen, nullptr);
+    }
+
+    // ssh accepts local connections even if its link has stalled, so only data from a server proves that the
+    // tunnel works. Reports the tunnel's steps, and returns false if the probes reveal nothing about the server.
+    bool checkSshTunnel(const Probe::Outcome& seen, const Probe::Outcome* opposite) {
+        const bool usesTls = options_.tls.has_value();
+        const bool hasData =
+            hasReceivedData(seen, usesTls, patience_) || (opposite != nullptr && hasReceivedData(*opposite, !usesTls, patience_));
+        const Sentence trouble = hasData ? Sentence() : route_->trouble(server());
+
+        // A server that blocks four-letter words closes the connection without a response.
+        const bool mayBlockWords =
+            !usesTls && !trouble && !seen.silent && opposite != nullptr && opposite->connected;
+        const bool canContinue = hasData || mayBlockWords;
+
+        if (hasData && workingTunnel_) tell(std::exchange(workingTunnel_, std::nullopt).value());
+        if (!canContinue) {
+            Finding failed = failedTunnel(
+                trouble ? trouble
+                        : Core::tr("no data arrived through the SSH tunnel; either the SSH connection or the "
+                                   "server is not responding"));
+            failed.server = client::toString(server());
+            failed.advice = Core::tr("Connect to %1 with ssh in a terminal. If that works, check that the "
+                                     "server is running, and that the SSH host can reach it at this address.",
+                                     options_.tunnel->host);
+            tell(failed);
         }
-        probe(nullptr, [this, seen](const Probe::Outcome& plainly) {
-            secured(seen, &plainly);
-            skipServer(Core::tr("the TLS handshake failed"), Step::Word);
-        });
+        tell(skipped(Step::Name, Core::tr("the SSH host resolves the name")));
+        return canContinue;
     }
 
     void secured(const Probe::Outcome& seen, const Probe::Outcome* plainly) {
@@ -347,6 +392,7 @@ class Walk {
     const std::function<void()> done_;
     std::shared_ptr<net::Route> route_;
     std::size_t at_ = 0; // of the server
+    std::optional<Finding> workingTunnel_; // It is reported when data first arrives through the SSH tunnel.
     Sentence tlsWarning_;
     std::string host_; // The host that is dialled.
     std::uint16_t port_ = 0;

@@ -56,6 +56,12 @@ class Stranger : StreamUser {
     LoopThread thread_;
 };
 
+// A tunnel whose local end is the server's own address.
+struct OpenRoute : Route {
+    void find(const client::Address& server, Found found) override { found(server); }
+    Sentence trouble(const client::Address&) override { return {}; }
+};
+
 class ExaminationTest : public ::testing::Test {
   protected:
     ExaminationTest() {
@@ -121,6 +127,32 @@ class ExaminationTest : public ::testing::Test {
                                         hasty = makeExaminer(nullptr, 1s);
     std::vector<Finding> findings;
 };
+
+TEST_F(ExaminationTest, ASilentTunnelNeitherPassesNorBlamesTheServer) {
+    const Stranger stalled;
+    const auto examiner = makeExaminer([](auto&&...) { return std::make_shared<OpenRoute>(); }, 300ms);
+
+    for (client::Options options : {optionsFor({stalled.port()}), secure(stalled.port())}) {
+        options.tunnel.emplace();
+        options.tunnel->host = "jump";
+        examine(options, *examiner);
+
+        expectFailed(Step::Tunnel, "either the SSH connection or the server", "Connect to jump with ssh");
+        expectSkipped({Step::Tcp, Step::Tls, Step::Word});
+        EXPECT_EQ(std::ranges::count(findings, Outcome::Fine, &Finding::outcome), 0);
+    }
+}
+
+TEST_F(ExaminationTest, AWrongTlsSettingIsFoundThroughATunnel) {
+    start();
+    const auto examiner = makeExaminer([](auto&&...) { return std::make_shared<OpenRoute>(); }, 1s);
+    client::Options options = secure(port());
+    options.tunnel.emplace();
+    examine(options, *examiner);
+
+    EXPECT_EQ(at(Step::Tunnel).outcome, Outcome::Fine);
+    expectFailed(Step::Tls, "plaintext ZooKeeper port", "Turn TLS off");
+}
 
 TEST_F(ExaminationTest, EveryStepOfAGoodConnectionIsFineAndTimed) {
     start();
