@@ -391,9 +391,16 @@ class Tunnel : public SshTunnel {
 
         // A host may ban an address after repeated failures, and ssh does not always name their cause.
         if (!wasOpen && !failedBeforeLogin(err_)) ++failedLogins_;
-        if (refused_ || ending.isFinal() || failedLogins_ >= kFailedLoginsMax) final_ = ending.sentence;
+        if (refused_ || ending.isFinal())
+            final_ = ending.sentence;
+        else if (failedLogins_ >= kFailedLoginsMax)
+            final_ = Core::tr("%1. The login did not complete %2 times in a row, and the SSH host may block "
+                              "this machine after more failures. Check the network and your SSH login, and "
+                              "then reconnect",
+                              ending.sentence, failedLogins_);
+
         if (wasOpen) setTrouble(ending.sentence);
-        fail(ending.sentence);
+        fail(final_ ? Sentence(final_) : ending.sentence);
     }
 
     void fail(const Sentence& why) {

@@ -377,6 +377,7 @@ TEST_F(WrappedSshTest, ThreeFailedLoginsAreFinalWhateverSshPrints) {
         const auto attempts = last().failedAttempts;
         ASSERT_TRUE(host::eventually([&] { return last().failedAttempts >= attempts + 2; }, kPatience));
         EXPECT_EQ(std::filesystem::file_size(files / "logins"), std::size_t(3 * round));
+        expectTrouble("did not complete 3 times in a row");
     }
 
     std::filesystem::remove(files / "cause");
