@@ -47,6 +47,16 @@ static BytesOrWhy bytesToReadAs(const Reading& wanted, const ValueDocument& docu
     return content;
 }
 
+// Returns true if the server's value already has the contents of the edit.
+static bool isEditStored(const ValueDocument& document, const ZnodeEdit::Text& typed,
+                         const zk::Buffer& stored) {
+    if (const BytesOrWhy edited = bytesOf(document, typed); edited && edited.bytes == stored) return true;
+    if (!typed || document.reading().face != Face::Text) return false;
+
+    const ValueDocument other(stored, document.reading());
+    return other.textLockedBecause().isEmpty() && other.text() == *typed;
+}
+
 namespace {
 
 struct MergedValue {
@@ -134,7 +144,20 @@ void ZnodeEdit::receiveData(zk::client::Data read) {
     } else if (isRead() && modified() && !isSameValue(now, base_.stat)) {
         // Never replace text that the user is editing. Saving will show both versions.
         server_ = ServerState::Changed;
-        if (comparing) buildConflict(read);
+        BackgroundTask::run(
+            std::max(size(), read.bytes ? decodingCostOf(*read.bytes) : 0), this,
+            [document = document_, typed = typed_, stored = read.bytes] {
+                return isEditStored(*document, typed, stored);
+            },
+            [this, read, comparing, text = shown(), bases = generation_.bases](bool isStored) {
+                const bool isSameEdit = text == shown() && bases == generation_.bases && modified();
+                if (isStored && isSameEdit && !isWriting() && !isBusy()) {
+                    acceptTheirs(read);
+                    reload(); // The value may have changed again during the comparison.
+                } else if (comparing) {
+                    buildConflict(read);
+                }
+            });
     } else {
         if (comparing) stopMerging();
         const bool isNew = !isRead() || read.bytes != base_.bytes;

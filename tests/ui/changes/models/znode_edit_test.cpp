@@ -235,6 +235,40 @@ TEST_F(Edits, OverwriteOnlyTheVersionThatWasRead) {
     EXPECT_EQ(Journal::of(session).imageOf(0)->bytes, "theirs") << "what was replaced";
 }
 
+TEST_F(Edits, ThatTheServerAlreadyHasAreNoConflict) {
+    ZnodeEdit& edit = open("/a");
+    const QSignalSpy conflicted(&edit, &ZnodeEdit::conflicted);
+    QObject::connect(&edit, &ZnodeEdit::versionMismatch, &edit, &ZnodeEdit::compare);
+
+    for (const std::string& text : {std::string("same"), large('x')}) {
+        edit.type("different");
+        setByOther("/a", text);
+        ASSERT_TRUE(wait([&] { return edit.outdated(); }));
+
+        edit.type(text);
+        edit.save();
+        ASSERT_TRUE(wait([&] { return !edit.modified() && !edit.isBusy(); }));
+        EXPECT_EQ(*edit.shown(), text);
+        EXPECT_FALSE(edit.outdated());
+    }
+    EXPECT_TRUE(conflicted.isEmpty());
+    EXPECT_EQ(Journal::of(session).rowCount(), 0);
+}
+
+TEST_F(Edits, RecoveredAfterTheirSaveWasAppliedAreNotUnsaved) {
+    ZnodeEdit& first = open("/a");
+    first.type("mine");
+    const zk::undo::Draft draft = first.draft();
+    first.discard();
+    open("/b");
+    setByOther("/a", "mine");
+
+    edits.editOf("/a").restore(draft);
+    ASSERT_EQ(edits.unsaved(), 1);
+    EXPECT_EQ(*open("/a").shown(), "mine");
+    EXPECT_EQ(edits.unsaved(), 0);
+}
+
 TEST_F(Edits, AcceptTheOtherVersionOnRequest) {
     ZnodeEdit& edit = open("/a");
     edit.type("mine");
