@@ -100,7 +100,11 @@ Fault faultOfParser(const yaml_parser_t& parser, std::string_view text) {
     const Sentence what =
         Core::tr("The parser reports: %1.", std::string(parser.problem ? parser.problem : "?"));
     if (parser.error == YAML_READER_ERROR) return faultAt(text, parser.problem_offset, what);
-    return faultAtMark(parser.problem_mark, what, true);
+
+    // libyaml places the end of the input on a new line, which the text does not have.
+    const Fault atEnd = faultAt(text, text.find_last_not_of("\r\n") + 1, what); // npos + 1 is 0.
+    const Fault reported = faultAtMark(parser.problem_mark, what, true);
+    return reported.line > atEnd.line && reported.column == 1 ? atEnd : reported;
 }
 
 } // namespace

@@ -74,6 +74,8 @@ TEST(Xml, TellsWhereTheFaultIs) {
 TEST(Yaml, TellsWhereTheFaultIs) {
     EXPECT_EQ(placeOf("a: 1\nb:\n  - x\n  - {y: z}\n", Syntax::Yaml), kNoFault);
     EXPECT_EQ(placeOf("a: 1\nb: [1, 2\nc: 3\n", Syntax::Yaml).first, 3);
+    for (const std::string end : {"", "\n", "\r\n\r\n"})
+        EXPECT_EQ(placeOf("a: 1\nb: [1, 2" + end, Syntax::Yaml).first, 2) << "The text has no later line.";
     EXPECT_NE(placeOf("a: \"open", Syntax::Yaml), kNoFault);
     EXPECT_NE(placeOf(std::string(kDeepest + 1, '[') + std::string(kDeepest + 1, ']'), Syntax::Yaml),
               kNoFault);
