@@ -143,7 +143,7 @@ void StatusLine::refresh() {
             break;
         case SessionState::Connecting:
             colour = theme.looking;
-            state_->setText(!session_->absence().sentence.isEmpty() ? tr("no server to connect to")
+            state_->setText(!session_->absence().sentence.isEmpty() ? tr("not connected")
                             : status.loginStalled                   ? tr("logging in\u2026")
                             : status.failedAttempts == 0 && status.lastError.empty()
                                 ? tr("connecting\u2026")

@@ -544,6 +544,17 @@ TEST_F(SshLogin, APasswordThatCannotBeReadOrDeletedIsReported) {
     EXPECT_TRUE(reported.contains(u"could not be deleted: the keychain is locked"));
 }
 
+TEST_F(SshLogin, TheStatusBarDoesNotBlameTheServersWhileAPromptWaits) {
+    open();
+    ASSERT_TRUE(wait([this] { return console->session()->connected(); }));
+    dialer.loseAll("the tunnel has closed");
+    ASSERT_TRUE(wait([this] { return !console->session()->connected(); }));
+
+    ask(1);
+    const auto* const state = console->window().findChild<QLabel*>(QStringLiteral("sessionState"));
+    EXPECT_EQ(state->text(), u"not connected");
+}
+
 TEST_F(SshLogin, AfterAFinalFailureTheBannerOffersReconnect) {
     open();
     ask(1, "", zk::TunnelQuestion::Kind::UnknownHost);
