@@ -1131,10 +1131,6 @@
         <translation>%1 超过了 %2 的大小上限。请确认是否选对了文件。</translation>
     </message>
     <message>
-        <source>%1 is not a text file. Check that it is the right file.</source>
-        <translation>%1 不是文本文件。请确认是否选对了文件。</translation>
-    </message>
-    <message>
         <source>remove the quotation marks</source>
         <translation>请删除引号</translation>
     </message>
@@ -2487,10 +2483,6 @@
         <translation>与运行此实验集群的进程之间的连接已中断，正在恢复。请检查该操作是否已生效。</translation>
     </message>
     <message>
-        <source>the control port rejected the token in ensemble.json and closed the connection</source>
-        <translation>控制端口拒绝了 ensemble.json 中的令牌并关闭了连接</translation>
-    </message>
-    <message>
         <source>the process is not responding</source>
         <translation>该进程没有响应</translation>
     </message>
@@ -2505,10 +2497,6 @@
     <message>
         <source>The process that runs this lab does not support this request, because it is a different version of Vivarium.</source>
         <translation>运行此实验集群的进程是另一个版本的 Vivarium，不支持此请求。</translation>
-    </message>
-    <message>
-        <source>an event of type %1</source>
-        <translation>类型为 %1 的事件</translation>
     </message>
     <message>
         <source>An election notification contains the unknown server state %1.</source>
@@ -3135,10 +3123,6 @@
         <translation>进程没有任何输出</translation>
     </message>
     <message>
-        <source>THE HOST KEY OF %1 HAS CHANGED. The host presented %2, which does not match the saved key%3. This could be a man-in-the-middle attack, so nothing was sent. Ask the host&apos;s administrator. Only if they confirm the change, remove the old key with ssh-keygen -R and connect again</source>
-        <translation>%1 的主机密钥已改变。主机出示的是 %2，与保存的密钥%3不符。这可能是中间人攻击，因此没有发送任何内容。请联系该主机的管理员；只有对方确认更换了密钥，才用 ssh-keygen -R 删除旧密钥并重新连接</translation>
-    </message>
-    <message>
         <source>a new key</source>
         <translation>新密钥</translation>
     </message>
@@ -3533,10 +3517,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>本端的证书已过期，被对端拒绝</translation>
     </message>
     <message>
-        <source>the peer rejected our certificate (%1)</source>
-        <translation>对端拒绝了本端的证书（%1）</translation>
-    </message>
-    <message>
         <source>the TLS handshake failed: there is no common protocol version and cipher suite</source>
         <translation>TLS 握手失败：双方没有共同支持的协议版本和加密套件</translation>
     </message>
@@ -3763,18 +3743,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>transaction %1 in the log is invalid: %2</source>
         <translation>日志中的事务 %1 无效：%2</translation>
-    </message>
-    <message>
-        <source>the current epoch (%1) is older than the last logged transaction (%2); the currentEpoch file does not match the transaction log</source>
-        <translation>当前纪元（%1）早于日志中最后一个事务（%2）；currentEpoch 文件与事务日志不匹配</translation>
-    </message>
-    <message>
-        <source>the accepted epoch (%1) is less than the current epoch (%2); the acceptedEpoch and currentEpoch files are inconsistent</source>
-        <translation>已接受的纪元（%1）小于当前纪元（%2）；acceptedEpoch 与 currentEpoch 文件不一致</translation>
-    </message>
-    <message>
-        <source>found transaction logs up to zxid %1, but no valid snapshot. If the data comes from ZooKeeper 3.4, start once with snapshot.trust.empty=true. Otherwise run viv inspect check to see how to recover</source>
-        <translation>找到了截至 zxid %1 的事务日志，但没有有效的快照。如果数据来自 ZooKeeper 3.4，请用 snapshot.trust.empty=true 启动一次。否则请运行 viv inspect check 查看恢复方法</translation>
     </message>
     <message>
         <source>%1 contains no data, and db.autocreate is false. Restore the data or, for a new server, create the file %2/initialize and start the server again</source>
@@ -4125,24 +4093,8 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>%1 在偏移量 %2 处以不完整的记录结尾，这在崩溃后是正常的；已将不含有效记录的 %3 字节移到 %4</translation>
     </message>
     <message>
-        <source>%1 had a gap at offset %2; moved the %3 valid {record|records} after it, from zxid %4 to zxid %5, to %6. A power failure leaves such a gap in a write that was not acknowledged yet. If there was no power failure, the disk may have lost acknowledged writes</source>
-        <translation>%1 在偏移量 %2 处有空缺；已将其后的 %3 条有效记录（zxid %4 到 zxid %5）移到 %6。断电会在尚未确认的写入中留下这样的空缺。如果没有发生断电，磁盘可能丢失了已确认的写入</translation>
-    </message>
-    <message>
-        <source>the transaction logs in %1 end before zxid %2, which the server had written to disk; %3</source>
-        <translation>%1 中的事务日志在 zxid %2 之前就已结束，但服务器曾将该事务写入磁盘；%3</translation>
-    </message>
-    <message>
-        <source>the valid records end before zxid %1, which the server had written to disk</source>
-        <translation>有效记录在 zxid %1 之前就已结束，但服务器曾将该事务写入磁盘</translation>
-    </message>
-    <message>
         <source>moved %1 {transaction|transactions} that the leader does not have, from zxid %2 to zxid %3, out of %4 to %5</source>
         <translation>已将 Leader 没有的 %1 个事务（zxid %2 到 zxid %3）从 %4 移到 %5</translation>
-    </message>
-    <message>
-        <source>run viv inspect check on the data directory to see what is lost and how to recover</source>
-        <translation>请对数据目录运行 viv inspect check，查看丢失了什么以及如何恢复</translation>
     </message>
     <message>
         <source>%1; trying an older snapshot</source>
@@ -5065,10 +5017,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>无响应：%1。</translation>
     </message>
     <message>
-        <source>Looking for a leader: %1.</source>
-        <translation>正在寻找 Leader：%1。</translation>
-    </message>
-    <message>
         <source>The last poll failed: %1.</source>
         <translation>上次轮询失败：%1。</translation>
     </message>
@@ -5131,10 +5079,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>Server %1 is not part of the quorum</source>
         <translation>服务器 %1 没有加入法定多数</translation>
-    </message>
-    <message>
-        <source>It is running, but has not joined the leader that the others follow.</source>
-        <translation>它正在运行，但尚未加入其他服务器所跟随的 Leader。</translation>
     </message>
     <message>
         <source>One more failure will stop the ensemble</source>
@@ -5661,22 +5605,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>YAML 无效：这一行用了制表符缩进。请只用空格缩进。</translation>
     </message>
     <message>
-        <source>Invalid YAML: replace the full-width character “%1” with “%2”.</source>
-        <translation>YAML 无效：请把全角字符“%1”换成半角的“%2”。</translation>
-    </message>
-    <message>
-        <source>Invalid YAML: this line has typographic quotation marks. Use straight ones (&quot;).</source>
-        <translation>YAML 无效：这一行用了中文引号。请使用半角引号 (&quot;)。</translation>
-    </message>
-    <message>
-        <source>Invalid YAML: a quotation mark on this line is not closed.</source>
-        <translation>YAML 无效：这一行的引号没有闭合。</translation>
-    </message>
-    <message>
-        <source>Invalid YAML: the “%1” on this line has no closing “%2”.</source>
-        <translation>YAML 无效：这一行的“%1”缺少对应的“%2”。</translation>
-    </message>
-    <message>
         <source>Invalid YAML: the indentation of this line is wrong. Spaces found: %1; expected: %2.</source>
         <translation>YAML 无效：这一行的缩进有误。现有 %1 个空格，应为 %2 个。</translation>
     </message>
@@ -5697,20 +5625,12 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>YAML 无效：“%1”在这里有特殊含义。如果它是文字的一部分，请给整段文字加上引号。</translation>
     </message>
     <message>
-        <source>Invalid YAML: %1. Check the colons, quotation marks, brackets and indentation on this line and the previous one.</source>
-        <translation>YAML 无效：%1。请检查这一行和上一行的冒号、引号、括号和缩进。</translation>
-    </message>
-    <message>
         <source>The file is empty. A lesson needs the keys “title” and “steps”.</source>
         <translation>文件是空的。课程需要有“title”和“steps”两个键。</translation>
     </message>
     <message>
         <source>The file has more errors. Only the first %1 are listed.</source>
         <translation>文件中还有更多错误，这里只列出前 %1 个。</translation>
-    </message>
-    <message>
-        <source>Invalid YAML: this line is neither a “key: value” pair nor a list item that starts with “- ”. If it continues a text, indent it further.</source>
-        <translation>YAML 无效：这一行既不是“键: 值”，也不是以“- ”开头的列表项。如果它是上一段文字的延续，请增加缩进。</translation>
     </message>
     <message>
         <source>cannot log in to %1: %2</source>
@@ -7069,14 +6989,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>正在检查 %1</translation>
     </message>
     <message>
-        <source>The files end at zxid %1, but the server had written the transactions up to zxid %2 to disk.</source>
-        <translation>文件在 zxid %1 处结束，但服务器曾将直到 zxid %2 的事务写入磁盘。</translation>
-    </message>
-    <message>
-        <source>If you have restored older files on purpose, or copied them from a running server, delete %1.</source>
-        <translation>如果您是有意恢复了较早的文件，或者文件是从运行中的服务器复制的，请删除 %1。</translation>
-    </message>
-    <message>
         <source>The transactions after %1, at least up to %2, are missing or cannot be read.</source>
         <translation>%1 之后、至少到 %2 为止的事务缺失或无法读取。</translation>
     </message>
@@ -7687,10 +7599,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>/zookeeper and its descendants are skipped, because they are reserved for ZooKeeper.</source>
         <translation>/zookeeper 及其后代节点由 ZooKeeper 保留，因此会被跳过。</translation>
-    </message>
-    <message>
-        <source>This lab was started by an older version of Vivarium, which cannot list sessions or inject faults. Stop the lab, and start it again with this version.</source>
-        <translation>该实验集群由旧版本的 Vivarium 启动，旧版本无法列出会话或注入故障。请停止该实验集群，再用当前版本重新启动。</translation>
     </message>
     <message>
         <source>The lab has too many sessions to list them from another process.</source>
@@ -8501,10 +8409,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>已不再出现：%1</translation>
     </message>
     <message>
-        <source>This finding will disappear unless the condition returns.</source>
-        <translation>如果该情况不再出现，此诊断结果将会消失。</translation>
-    </message>
-    <message>
         <source>Cannot be reached: %1.</source>
         <translation>无法访问：%1。</translation>
     </message>
@@ -8527,10 +8431,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>No monitored server is serving clients</source>
         <translation>被监控的服务器都没有为客户端提供服务</translation>
-    </message>
-    <message>
-        <source>The state of the other voters is unknown. A leader with leaderServes=no responds like a server that is looking for a leader.</source>
-        <translation>其他投票成员的状态未知。设置了 leaderServes=no 的 Leader 的响应与正在寻找 Leader 的服务器相同。</translation>
     </message>
     <message>
         <source>The login was rejected</source>
@@ -8575,10 +8475,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>List each server once, under an address of its own.</source>
         <translation>每台服务器请只列出一次，并使用它自己的地址。</translation>
-    </message>
-    <message>
-        <source>%1 serves no clients; it is either LOOKING, or the leader with leaderServes=no</source>
-        <translation>%1 不为客户端提供服务；它可能处于 LOOKING 状态，也可能是设置了 leaderServes=no 的 Leader</translation>
     </message>
     <message>
         <source>The server will run without the AdminServer, because HTTPS is not available: %1</source>
@@ -9177,10 +9073,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>在 zxid %1 时，它有 %2 个节点，而 Leader 有 %3 个。</translation>
     </message>
     <message>
-        <source>%1 {session|sessions} ended (%2)</source>
-        <translation>%1 个会话已结束（%2）</translation>
-    </message>
-    <message>
         <source>%1 more {connection|connections} between servers failed in the last minute</source>
         <translation>最近一分钟内服务器之间其他失败的连接数：%1</translation>
     </message>
@@ -9645,10 +9537,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Defects known on %1: %2. Some apply only to certain configurations. Distributions often backport fixes without changing the version number.</source>
         <translation>截至 %1 的已知缺陷：%2。其中一些只影响特定配置。发行版常常会向后移植修复，而不改变版本号。</translation>
-    </message>
-    <message>
-        <source>Add %1 to four_letter_word_white_list in the keeper_server section. Keep the commands that are allowed now, because probes may need them. Restart one server at a time, and wait for it to rejoin.</source>
-        <translation>请把 %1 加入 keeper_server 部分的 four_letter_word_white_list。请保留目前已允许的命令，因为探针可能需要它们。请逐台重启服务器，并等待每台重新加入集群。</translation>
     </message>
     <message>
         <source>Digests were not checked for %1, because mntr does not count mismatches there. Different data on the servers can go unnoticed.</source>
@@ -10373,10 +10261,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 could not synchronise with %2</source>
         <translation>%1 未能与%2 同步</translation>
-    </message>
-    <message>
-        <source>Read the leader&apos;s log at this time. If each attempt fails after initLimit times tickTime, the data probably takes too long to transfer, so raise initLimit.</source>
-        <translation>请查看 Leader 在这一时刻的日志。如果每次都在 initLimit 乘以 tickTime 的时间后失败，很可能是数据传输耗时过长，请调大 initLimit。</translation>
     </message>
     <message>
         <source>%1 connected, but received no epoch from %2</source>
@@ -11519,14 +11403,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>请指定 AdminServer 端口，或把 %1 添加到 4lw.commands.whitelist。</translation>
     </message>
     <message>
-        <source>Add %1 to 4lw.commands.whitelist.</source>
-        <translation>请把 %1 添加到 4lw.commands.whitelist。</translation>
-    </message>
-    <message>
-        <source>Add %1 to four_letter_word_white_list.</source>
-        <translation>请把 %1 添加到 four_letter_word_white_list。</translation>
-    </message>
-    <message>
         <source>Missing information: %1.</source>
         <translation>缺少的信息：%1。</translation>
     </message>
@@ -11889,10 +11765,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Unless a backup was restored on purpose, stop the clients, and back up dataDir and dataLogDir of every server. Do not start a server that still has the later data, because it would discard it.</source>
         <translation>除非是有意恢复了备份，否则请停止客户端，并备份每台服务器的 dataDir 和 dataLogDir。不要启动仍有较新数据的服务器，因为它会丢弃这些数据。</translation>
-    </message>
-    <message>
-        <source>Add -Djute.maxbuffer=BYTES to SERVER_JVMFLAGS on all servers, with the same value above the logged length, and restart them. Apache ZooKeeper ignores this setting in zoo.cfg. If the server failed while loading its data, first run &quot;viv inspect check zoo.cfg&quot;, which distinguishes a large record from a damaged file. Otherwise a length of hundreds of megabytes means that another program connected to the quorum port.</source>
-        <translation>请在所有服务器的 SERVER_JVMFLAGS 中加入 -Djute.maxbuffer=BYTES，取值须相同且大于日志中的长度，然后重启它们。Apache ZooKeeper 会忽略 zoo.cfg 中的这项设置。如果服务器是在加载数据时失败的，请先运行“viv inspect check zoo.cfg”，它能区分过大的记录和损坏的文件。否则，数百 MB 的长度表示有其他程序连接到了同步端口。</translation>
     </message>
     <message>
         <source>In %1, the ID changes from %2 to %3 at a restart, so myid was probably corrected. If these are two servers, use a separate file for each.</source>
@@ -12351,10 +12223,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>移动之后，它的源节点已被删除</translation>
     </message>
     <message>
-        <source>%1 has no transaction logs, although the server has written some; check that dataLogDir is correct and that its volume is mounted. If the logs are lost, %2</source>
-        <translation>%1 中没有事务日志，但服务器曾经写入过日志；请检查 dataLogDir 是否正确，以及它所在的卷是否已挂载。如果日志已丢失，%2</translation>
-    </message>
-    <message>
         <source>Client %1 has already quit.</source>
         <translation>客户端 %1 已经退出。</translation>
     </message>
@@ -12369,18 +12237,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>The overview has room for %1 servers. Choose another view, or use fewer servers.</source>
         <translation>总览最多容纳 %1 台服务器。请改用其他视图，或减少服务器。</translation>
-    </message>
-    <message>
-        <source>Specify the server&apos;s dataLogDir, and check that its volume is mounted.</source>
-        <translation>请指定服务器的 dataLogDir，并检查它所在的卷是否已挂载。</translation>
-    </message>
-    <message>
-        <source>To start on the snapshot without the later writes, delete %1.</source>
-        <translation>要放弃之后的写入、仅凭快照启动，请删除 %1。</translation>
-    </message>
-    <message>
-        <source>The server has written transaction logs to a separate directory, but they are not among these files.</source>
-        <translation>服务器曾把事务日志写入单独的目录，但这些文件中没有日志。</translation>
     </message>
     <message>
         <source>The text is not valid Base64.</source>
@@ -12609,10 +12465,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>the parent&apos;s ACL has changed. Review the changes again.</source>
         <translation>父节点的 ACL 已更改。请重新核对这些更改。</translation>
-    </message>
-    <message>
-        <source>cannot write the requested snapshot: %1</source>
-        <translation>无法写入请求的快照：%1</translation>
     </message>
     <message>
         <source>Look for other processes or volume limits that slow down its data or audit disk. To give the transaction log its own disk, stop the server, set dataLogDir, and move the log files into the version-2 directory there. Restarting a slow leader lets another server take over, but disconnects all clients. Stop a server only while all other voters are serving.</source>
@@ -12901,10 +12753,6 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>%1共有 %2 个值未通过检查。要列出它们，请使用 -n。</translation>
     </message>
     <message>
-        <source>The source&apos;s ACL is not copied to %1 {znode|znodes}, starting with %2. To accept the destination&apos;s ACLs, add --keep-acls. To copy the source&apos;s, add --replace-acls.</source>
-        <translation>源的 ACL 不会复制到 %1 个节点，第一个是 %2。要接受目标的 ACL，请加上 --keep-acls。要复制源的 ACL，请加上 --replace-acls。</translation>
-    </message>
-    <message>
         <source>Some values fail the check, so this command needs --no-check.</source>
         <translation>部分值未通过检查，因此该命令需要 --no-check。</translation>
     </message>
@@ -13039,6 +12887,310 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>the host key of %1 is unknown and was not accepted, because StrictHostKeyChecking is set to yes: get the key from the host&apos;s administrator, and add it to known_hosts</source>
         <translation>%1 的主机密钥未知，且 StrictHostKeyChecking 设为 yes，因此未被接受：请向该主机的管理员索取密钥，并将其添加到 known_hosts</translation>
+    </message>
+    <message>
+        <source>%1 is not a text file in UTF-8. Check that it is the right file, and save it as UTF-8.</source>
+        <translation>%1 不是 UTF-8 文本文件。请确认文件无误，并将其保存为 UTF-8。</translation>
+    </message>
+    <message>
+        <source>the configuration lists %1 servers, but an ensemble can have at most %2 members; remove some server.N lines</source>
+        <translation>配置中列出了 %1 台服务器，但一个集群最多只能有 %2 个成员；请删除一些 server.N 行</translation>
+    </message>
+    <message>
+        <source>ClickHouse Keeper discards ACL entries with the scheme %1. Use only the schemes world, digest and auth.</source>
+        <translation>ClickHouse Keeper 会丢弃方案为 %1 的 ACL 条目。请只使用 world、digest 和 auth 方案。</translation>
+    </message>
+    <message>
+        <source>ClickHouse Keeper may discard world:anyone:cdrwa from an ACL that has other entries, which can lock everyone out. Remove either that entry or the others.</source>
+        <translation>如果 ACL 中还有其他条目，ClickHouse Keeper 可能丢弃 world:anyone:cdrwa，导致所有人都失去权限。请删除该条目或其他条目。</translation>
+    </message>
+    <message>
+        <source>the current epoch (%1) is older than the last logged transaction (%2); the currentEpoch file does not match the transaction log; %3</source>
+        <translation>当前纪元（%1）早于日志中最后一个事务（%2）；currentEpoch 文件与事务日志不匹配；%3</translation>
+    </message>
+    <message>
+        <source>the accepted epoch (%1) is less than the current epoch (%2); the acceptedEpoch and currentEpoch files are inconsistent; %3</source>
+        <translation>已接受的纪元（%1）小于当前纪元（%2）；acceptedEpoch 与 currentEpoch 文件不一致；%3</translation>
+    </message>
+    <message>
+        <source>found transaction logs up to zxid %1, but no valid snapshot. If the data comes from ZooKeeper 3.4, start once with snapshot.trust.empty=true. Otherwise %2</source>
+        <translation>找到了截至 zxid %1 的事务日志，但没有有效的快照。如果数据来自 ZooKeeper 3.4，请用 snapshot.trust.empty=true 启动一次。否则%2</translation>
+    </message>
+    <message>
+        <source>cannot write a snapshot: %1</source>
+        <translation>无法写入快照：%1</translation>
+    </message>
+    <message>
+        <source>%1 has no transaction logs, although the server has written some.</source>
+        <translation>服务器写过事务日志，但 %1 中没有任何事务日志。</translation>
+    </message>
+    <message>
+        <source>The valid transactions in %1 end before zxid %2, which the server had written to disk.</source>
+        <translation>服务器已将 zxid %2 写入磁盘，但 %1 中的有效事务在此之前就结束了。</translation>
+    </message>
+    <message>
+        <source>%1 has no snapshot, although the server has taken part in epoch %2.</source>
+        <translation>服务器参与过纪元 %2，但 %1 中没有快照。</translation>
+    </message>
+    <message>
+        <source>The server lost data earlier, and has not finished synchronising %1 with a leader.</source>
+        <translation>服务器此前丢失了数据，%1 尚未完成与 Leader 的同步。</translation>
+    </message>
+    <message>
+        <source>Check dataLogDir and its volume, or replace the version-2 directories with another member&apos;s or a backup. To accept the loss if no server has the data, delete %1.</source>
+        <translation>请检查 dataLogDir 及其所在的卷，或用其他成员的 version-2 目录或备份替换这些目录。如果所有服务器都没有这些数据，可删除 %1 以接受数据丢失。</translation>
+    </message>
+    <message>
+        <source>These files are a copy that ends at zxid %1, and the original had reached zxid %2. This is normal for a backup of a running server.</source>
+        <translation>这些文件是截至 zxid %1 的副本，而原目录已写到 zxid %2。对于运行中服务器的备份，这是正常现象。</translation>
+    </message>
+    <message>
+        <source>This member does not vote or serve clients until it has synchronised with a leader. It needs no repair if the other voters can form a quorum without it.</source>
+        <translation>该成员在与 Leader 同步之前不会投票，也不会为客户端提供服务。如果其他投票成员不依靠它也能构成法定人数，则无需修复。</translation>
+    </message>
+    <message>
+        <source>%1 had a gap at offset %2; moved the %3 valid {record|records} after it, from zxid %4 to zxid %5, to %6. A power failure leaves such a gap in a write that was not acknowledged yet, and so can a backup of a running server. Otherwise the disk may have lost acknowledged writes</source>
+        <translation>%1 在偏移量 %2 处有空缺；已将其后的 %3 条有效记录（zxid %4 到 zxid %5）移到 %6。断电会在尚未确认的写入中留下这样的空缺，备份运行中的服务器也可能如此。如果都不是，磁盘可能丢失了已确认的写入</translation>
+    </message>
+    <message>
+        <source>renamed %1 {file|files} to discarded.*, because the leader&apos;s snapshot replaces this server&apos;s data</source>
+        <translation>Leader 的快照将取代本服务器的数据，因此已把 %1 个文件重命名为 discarded.*</translation>
+    </message>
+    <message>
+        <source>replace the version-2 directories with another member&apos;s or a backup, or keep the intact data with viv inspect check --repair-into</source>
+        <translation>请用其他成员的 version-2 目录或备份替换这些目录，或用 viv inspect check --repair-into 保留完好的数据</translation>
+    </message>
+    <message>
+        <source>the control port rejected the token or this version of Vivarium</source>
+        <translation>控制端口拒绝了令牌或此版本的 Vivarium</translation>
+    </message>
+    <message>
+        <source>THE HOST KEY OF %1 HAS CHANGED. The host presented %2, which does not match the saved key%3. This could be a man-in-the-middle attack, so nothing was sent. Ask the host&apos;s administrator. Only if they confirm the change, remove the old key with ssh-keygen -R %4 and connect again</source>
+        <translation>%1 的主机密钥已改变。主机出示的是 %2，与保存的密钥%3不符。这可能是中间人攻击，因此没有发送任何内容。请联系该主机的管理员；只有对方确认更换了密钥，才用 ssh-keygen -R %4 删除旧密钥并重新连接</translation>
+    </message>
+    <message>
+        <source>%1. The login did not complete %2 times in a row, and the SSH host may block this machine after more failures. Check the network and your SSH login, and then reconnect</source>
+        <translation>%1。登录已连续 %2 次未完成，继续失败可能导致 SSH 主机封禁本机。请检查网络和 SSH 登录信息，然后重新连接</translation>
+    </message>
+    <message>
+        <source>Lab &quot;%1&quot; was started by a different version of Vivarium. Stop it, and start it again with this version. To stop it, run: viv ensemble down --lab %2</source>
+        <translation>实验集群“%1”是由其他版本的 Vivarium 启动的。请先停止它，再用此版本重新启动。要停止它，请运行：viv ensemble down --lab %2</translation>
+    </message>
+    <message>
+        <source>%1 contains no certificate that matches the private key in %2; use a certificate and a key that belong together</source>
+        <translation>%1 中没有与 %2 中的私钥匹配的证书；请使用配套的证书和私钥</translation>
+    </message>
+    <message>
+        <source>the peer rejected our certificate (%1); replace the certificate, or add its issuer to the peer&apos;s trust store</source>
+        <translation>对端拒绝了本端的证书（%1）；请更换证书，或把其签发者加入对端的信任库</translation>
+    </message>
+    <message>
+        <source>the password is wrong; its file starts with a byte order mark, so save it without one</source>
+        <translation>密码错误；密码文件以字节顺序标记（BOM）开头，请去掉该标记后保存</translation>
+    </message>
+    <message>
+        <source>the SSH tunnel has closed</source>
+        <translation>SSH 隧道已关闭</translation>
+    </message>
+    <message>
+        <source>Invalid YAML in column %1: %2. Check the colons and the indentation of this line and the previous one.</source>
+        <translation>第 %1 列的 YAML 无效：%2。请检查本行和上一行的冒号和缩进。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML in column %1: %2 (%3 that starts on line %4). Check the colons, quotation marks, brackets and indentation from that line on.</source>
+        <translation>第 %1 列的 YAML 无效：%2（%3，始于第 %4 行）。请检查从该行起的冒号、引号、括号和缩进。</translation>
+    </message>
+    <message>
+        <source>no data arrived through the SSH tunnel</source>
+        <translation>未通过 SSH 隧道收到任何数据</translation>
+    </message>
+    <message>
+        <source>no data arrived through the SSH tunnel; either the SSH connection or the server is not responding</source>
+        <translation>未通过 SSH 隧道收到任何数据；SSH 连接或服务器没有响应</translation>
+    </message>
+    <message>
+        <source>Connect to %1 with ssh in a terminal. If that works, check that the server is running, and that the SSH host can reach it at this address.</source>
+        <translation>请在终端中用 ssh 连接 %1。如果能连接，请检查服务器是否在运行，以及 SSH 主机能否通过此地址访问它。</translation>
+    </message>
+    <message>
+        <source>Read the leader&apos;s log at this time. If each attempt fails after initLimit times tickTime, check the network between the two servers, also with large packets, and their disks. Raising initLimit helps only if the transfer is slow but makes progress.</source>
+        <translation>请查看 Leader 在这一时刻的日志。如果每次都在 initLimit 乘以 tickTime 的时间后失败，请检查两台服务器之间的网络（包括大数据包能否通过）和它们的磁盘。只有传输缓慢但仍在推进时，调大 initLimit 才有用。</translation>
+    </message>
+    <message>
+        <source>Add -Djute.maxbuffer=BYTES to SERVER_JVMFLAGS on all servers, with the same value above the logged length, and restart them. Apache ZooKeeper ignores this setting in zoo.cfg. If the server failed while loading its data, first run &quot;viv inspect check zoo.cfg&quot;, which distinguishes a large record from a damaged file. Otherwise a length of hundreds of megabytes means that another program connected to the quorum port. The log does not show what the record contains. It can be a large value or multi, or the end of a session with thousands of ephemeral znodes, which recurs whenever such a session ends.</source>
+        <translation>请在所有服务器的 SERVER_JVMFLAGS 中加入 -Djute.maxbuffer=BYTES，取值须相同且大于日志中的长度，然后重启它们。Apache ZooKeeper 会忽略 zoo.cfg 中的这项设置。如果服务器是在加载数据时失败的，请先运行“viv inspect check zoo.cfg”，它能区分过大的记录和损坏的文件。否则，数百 MB 的长度表示有其他程序连接到了同步端口。日志无法说明该记录的内容。它可能是很大的值或 multi，也可能是某个拥有数千个临时节点的会话的结束；若是后者，每当这类会话结束，问题都会重现。</translation>
+    </message>
+    <message>
+        <source>%1 expired %2 sessions at %3</source>
+        <translation>%1 在 %3 使 %2 个会话过期</translation>
+    </message>
+    <message>
+        <source>%1 tried to expire %2 sessions at %3</source>
+        <translation>%1 在 %3 尝试使 %2 个会话过期</translation>
+    </message>
+    <message>
+        <source>%1 expired %2 sessions from %3 to %4</source>
+        <translation>%1 在 %3 至 %4 期间使 %2 个会话过期</translation>
+    </message>
+    <message>
+        <source>%1 tried to expire %2 sessions from %3 to %4</source>
+        <translation>%1 在 %3 至 %4 期间尝试使 %2 个会话过期</translation>
+    </message>
+    <message>
+        <source>It received no heartbeat from them within their timeouts, so their ephemeral znodes were deleted.</source>
+        <translation>它在超时时间内未收到这些会话的心跳，因此它们的临时节点已被删除。</translation>
+    </message>
+    <message>
+        <source>Check whether their clients were killed or paused, or lost their network connection at that time.</source>
+        <translation>请检查这些客户端当时是否被终止、发生停顿或失去了网络连接。</translation>
+    </message>
+    <message>
+        <source>Data has probably been lost: the zxid of server %1 decreased from %2 to %3 while it was not monitored</source>
+        <translation>数据很可能已丢失：在未被监控期间，服务器 %1 的 zxid 从 %2 降到了 %3</translation>
+    </message>
+    <message>
+        <source>Last observed %1 ago: %2</source>
+        <translation>最后一次观察到是在 %1 之前：%2</translation>
+    </message>
+    <message>
+        <source>With the configured groups and weights, the failure of a single voter can end the quorum.</source>
+        <translation>按照配置的分组和权重，单个投票成员发生故障就可能失去法定人数。</translation>
+    </message>
+    <message>
+        <source>Start any missing voters. Before you restart a server, change the group.N and weight.N settings so that the quorum does not depend on a single server.</source>
+        <translation>请启动缺失的投票成员。重启服务器之前，请修改 group.N 和 weight.N 设置，使法定人数不依赖于任何单台服务器。</translation>
+    </message>
+    <message>
+        <source>Not serving: %1.</source>
+        <translation>未提供服务：%1。</translation>
+    </message>
+    <message>
+        <source>The state of the other voters is unknown. A leader with leaderServes=no responds like a server that has not joined a quorum.</source>
+        <translation>其他投票成员的状态未知。设置了 leaderServes=no 的 Leader，其响应与尚未加入集群的服务器相同。</translation>
+    </message>
+    <message>
+        <source>It is running, but it is not serving while other servers are.</source>
+        <translation>它正在运行，但没有提供服务，而其他服务器正在提供服务。</translation>
+    </message>
+    <message>
+        <source>not serving</source>
+        <translation>未提供服务</translation>
+    </message>
+    <message>
+        <source>%1 {session has ended, and was|sessions have ended, and were} last seen at this time (%2)</source>
+        <translation>%1 个会话已结束，最后一次出现是在此时（%2）</translation>
+    </message>
+    <message>
+        <source>%1 sessions have ended, and were last seen between this time and %2 later (%3)</source>
+        <translation>%1 个会话已结束，最后一次出现是在此时至其后 %2 之间（%3）</translation>
+    </message>
+    <message>
+        <source>Add %1 to %2 in the %3 section. Keep the commands that are allowed now, because probes may need them. Restart one server at a time, and wait for it to rejoin.</source>
+        <translation>请把 %1 添加到 %3 部分的 %2 中。请保留现在允许的命令，因为探针可能需要它们。请逐台重启服务器，并等待其重新加入集群。</translation>
+    </message>
+    <message>
+        <source>Add %1 to %2.</source>
+        <translation>请把 %1 添加到 %2 中。</translation>
+    </message>
+    <message>
+        <source>%1 serves no clients; either it has not joined the quorum, or it is the leader with leaderServes=no</source>
+        <translation>%1 不为客户端提供服务；它可能尚未加入集群，也可能是设置了 leaderServes=no 的 Leader</translation>
+    </message>
+    <message>
+        <source>Vivarium does not start as a standalone server.</source>
+        <translation>Vivarium 无法以单机模式启动。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper does not start, and Vivarium does not start as a standalone server.</source>
+        <translation>Apache ZooKeeper 无法启动，Vivarium 无法以单机模式启动。</translation>
+    </message>
+    <message>
+        <source>A Vivarium member does not vote until it has synchronised with a leader.</source>
+        <translation>Vivarium 集群成员在与 Leader 同步之前不会投票。</translation>
+    </message>
+    <message>
+        <source>This directory has lost data. Vivarium would serve only after synchronising with a leader.</source>
+        <translation>该目录丢失了数据。Vivarium 只有在与 Leader 同步之后才会提供服务。</translation>
+    </message>
+    <message>
+        <source>Rejoins without voting</source>
+        <translation>重新加入，暂不投票</translation>
+    </message>
+    <message>
+        <source>A server starts without the later transactions.</source>
+        <translation>服务器能启动，但不包含之后的事务。</translation>
+    </message>
+    <message>
+        <source>No write was timed on %1, because the zxid shows none for opening a session.</source>
+        <translation>没有在 %1 上测量任何写入的耗时，因为从 zxid 来看，建立会话没有产生写入。</translation>
+    </message>
+    <message>
+        <source>No sizes were checked, because the chroot does not exist.</source>
+        <translation>未检查任何节点的大小，因为 chroot 不存在。</translation>
+    </message>
+    <message>
+        <source>Correct the chroot.</source>
+        <translation>请更正 chroot。</translation>
+    </message>
+    <message>
+        <source>Sizes were checked in only %1 {znode|znodes}, and not in %2 protected {subtree|subtrees}.</source>
+        <translation>只检查了 %1 个节点的大小，未检查 %2 个受保护的子树。</translation>
+    </message>
+    <message>
+        <source>Check the credentials. To check only the servers, run viv health with --no-survey.</source>
+        <translation>请检查凭据。如果只想检查服务器，请在运行 viv health 时加上 --no-survey。</translation>
+    </message>
+    <message>
+        <source>no response from %1 arrived through the SSH tunnel within %2 ms; either the SSH connection or the server has stalled</source>
+        <translation>%2 毫秒内没有通过 SSH 隧道收到 %1 的响应；SSH 连接或服务器已停滞</translation>
+    </message>
+    <message>
+        <source>With -f or --delete, the target must be exact, but %1 ends with a slash. Write either %2 or %3.</source>
+        <translation>使用 -f 或 --delete 时必须给出确切的目标，但 %1 以斜杠结尾。请写成 %2 或 %3。</translation>
+    </message>
+    <message>
+        <source>The source has none of the znodes below %1, so --delete deletes %2 of them. Check the target. This cannot be undone.</source>
+        <translation>源中没有 %1 之下的任何节点，因此 --delete 将删除其中的 %2 个。请检查目标。此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>The source has only values, so %1 new {znode takes|znodes take} the parent&apos;s ACL, starting with %2. That may give more clients access than the original ACLs did.</source>
+        <translation>源中只有值，因此从 %2 起的 %1 个新节点将使用父节点的 ACL。能访问它们的客户端可能比原来的 ACL 所允许的更多。</translation>
+    </message>
+    <message>
+        <source>The source&apos;s ACL is not copied to %1 {znode|znodes}, starting with %2. To accept the destination&apos;s ACLs, add %3. To copy the source&apos;s, add --replace-acls.</source>
+        <translation>源的 ACL 未复制到从 %2 起的 %1 个节点。要接受目标的 ACL，请添加 %3。要复制源的 ACL，请添加 --replace-acls。</translation>
+    </message>
+    <message>
+        <source>The new znodes take their parent&apos;s ACL, so this command needs --keep-acls.</source>
+        <translation>新节点将使用父节点的 ACL，因此该命令需要 --keep-acls。</translation>
+    </message>
+    <message>
+        <source>a folder can be uploaded only with up to %1 levels.</source>
+        <translation>可上传的文件夹最多只能有 %1 层。</translation>
+    </message>
+    <message>
+        <source>the file would exceed the 1 GiB that an import can read. Export the subtree in parts</source>
+        <translation>文件将超过导入所能读取的 1 GiB。请分批导出该子树</translation>
+    </message>
+    <message>
+        <source>%1 sequence {counter is|counters are} not copied, because ClickHouse Keeper does not report counters: %2. If an application creates sequential znodes there, their numbers may repeat.</source>
+        <translation>ClickHouse Keeper 不报告计数器，因此有 %1 个顺序计数器未复制：%2。如果应用在那里创建顺序节点，序号可能重复。</translation>
+    </message>
+    <message>
+        <source>ClickHouse Keeper does not report sequence counters.</source>
+        <translation>ClickHouse Keeper 不报告顺序计数器。</translation>
+    </message>
+    <message>
+        <source>ClickHouse Keeper may discard some entries of its ACL</source>
+        <translation>ClickHouse Keeper 可能丢弃它的部分 ACL 条目</translation>
+    </message>
+    <message>
+        <source>%1 sequence {counter was|counters were} not compared, because ClickHouse Keeper does not report counters.</source>
+        <translation>ClickHouse Keeper 不报告计数器，因此有 %1 个顺序计数器未比较。</translation>
+    </message>
+    <message>
+        <source>The sequence counters are not exported, because ClickHouse Keeper does not report them. After an import, the numbers of sequential znodes may repeat.</source>
+        <translation>ClickHouse Keeper 不报告顺序计数器，因此未导出计数器。导入后，顺序节点的序号可能重复。</translation>
     </message>
 </context>
 <context>
@@ -13344,6 +13496,10 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>NO ACCESS</source>
         <translation>访问受阻</translation>
+    </message>
+    <message>
+        <source>NOT SERVING</source>
+        <translation>未提供服务</translation>
     </message>
 </context>
 <context>
@@ -21582,6 +21738,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>Press the Up and Down keys to choose an election, and Enter to replay it.</source>
         <translation>按上、下方向键选择一次选举，按 Enter 键回放。</translation>
     </message>
+    <message>
+        <source>not serving</source>
+        <translation>未提供服务</translation>
+    </message>
 </context>
 <context>
     <name>viv::HistoryTab</name>
@@ -29623,10 +29783,6 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>connected to %1</source>
         <translation>已连接到 %1</translation>
-    </message>
-    <message>
-        <source>no server to connect to</source>
-        <translation>没有可连接的服务器</translation>
     </message>
     <message>
         <source>connecting…</source>
