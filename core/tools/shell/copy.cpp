@@ -130,8 +130,10 @@ void runImport(const Task& task) {
         const auto target = arguments.size() > 1 ? targetArgument(task, arguments[1], named) : place;
         if (!target) return;
 
+        formats::keepOnlyTarget(file.branch, *target, task.client.status().chroot);
+        const std::string root = subtrees::commonParent(file.branch.roots);
         file.branch.lacksCounters = file.importWarning == formats::missingCountersWarning();
-        copyTo(task, std::move(file.branch), place, *target,
+        copyTo(task, std::move(file.branch), root, *target,
                formats::joinWarnings(file.warning, file.importWarning));
     });
 }

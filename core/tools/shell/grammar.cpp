@@ -128,7 +128,7 @@ constexpr Spec kSpecs[] = {
      "d=int s h S", 0, 1, true},
     {Verb::Export, "export",
      "[-f] [-n] [-format text|json|folder] [--delete] [--no-counters] [--values-only] path [file]",
-     "Write a subtree to a file or folder, or print it. Ephemeral znodes are skipped. -f replaces existing files, -n (or --dry-run) writes "
+     "Write a subtree to a file or folder, or print it. Ephemeral znodes are skipped, and a folder has no ACLs. -f replaces existing files, -n (or --dry-run) writes "
      "nothing, -format overrides the format that the file name implies, --values-only exports no ACLs. "
      "--no-counters exports no sequence counters. --delete deletes a folder's files that have no znode.",
      "f n format=text delete no-counters values-only", 1, 2, true},
@@ -147,7 +147,7 @@ constexpr Spec kSpecs[] = {
      "[--no-counters|--all-counters] "
      "file|folder [path]",
      "Create the znodes of an export file or a folder, at their original path or at the given one, which is "
-     "required if the export has another chroot. A path that ends with a slash is their parent. -f "
+     "required if the export has another chroot. If an export contains that path, only that part is imported. A path that ends with a slash is the parent. -f "
      "overwrites znodes that differ, -n (or --dry-run) only prints what would change. --delete deletes the "
      "znodes that the source lacks, and needs --yes if that is everything below the target, or a child of the ensemble's root. --keep-acls accepts the target's "
      "ACLs, --replace-acls writes the source's, and --prefer-acl chooses between two protected ones. "

@@ -1,5 +1,6 @@
 #include "shell/write_command.h"
 
+#include "plan/access.h"
 #include "plan/executor.h"
 #include "plan/messages.h"
 #include "shell/consent.h"
@@ -79,10 +80,13 @@ Objection objectionToValues(const WriteCommand& write, const plan::Plan& plan) {
     return {Core::tr("%1 In total, %2 values fail the check. To list them, use -n.", problem, count)};
 }
 
-// Objects if znodes are created whose ACLs were left behind, because those may have been stricter.
-Objection objectionToUnknownAcls(const WriteCommand& write, const plan::Plan& plan) {
-    if (!write.source.valuesOnly || write.source.isFolder || plan.choices.acls == plan::AclRule::PreferParent)
-        return {};
+// Objects if znodes are created whose ACLs were left behind, because those may have been stricter. A folder
+// never has ACLs, so it needs consent only where ACLs are in use.
+Objection objectionToUnknownAcls(const Task& task, const WriteCommand& write, const plan::Plan& plan) {
+    if (!write.source.valuesOnly || plan.choices.acls == plan::AclRule::PreferParent) return {};
+    const bool usesAcls =
+        !task.environment.identities.empty() || !std::ranges::all_of(*plan.acls, plan::isOpen);
+    if (write.source.isFolder && !usesAcls) return {};
 
     const auto isCreated = [](const plan::Row& row) {
         return row.isApplied() && row.action == plan::Action::Create;
@@ -128,7 +132,7 @@ Outcome checkedOutcome(const Task& task, const WriteCommand& write, const plan::
 
     if (!task.command.has("no-check") && objectionToValues(write, plan).reason)
         fail(Core::tr("Some values fail the check, so this command needs --no-check."));
-    if (!task.command.has("keep-acls") && objectionToUnknownAcls(write, plan).reason)
+    if (!task.command.has("keep-acls") && objectionToUnknownAcls(task, write, plan).reason)
         fail(Core::tr("The new znodes take their parent's ACL, so this command needs --keep-acls."));
     return outcome;
 }
@@ -152,7 +156,9 @@ void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>&
 
     const auto apply = [=] { applyPlan(task, plan, nullptr, report); };
     const auto checkScope = [=] { requireConsent(task, toScope, apply); };
-    const auto checkAcls = [=] { requireConsent(task, objectionToUnknownAcls(*write, *plan), checkScope); };
+    const auto checkAcls = [=] {
+        requireConsent(task, objectionToUnknownAcls(task, *write, *plan), checkScope);
+    };
     requireConsent(task, objectionToValues(*write, *plan), checkAcls);
 }
 

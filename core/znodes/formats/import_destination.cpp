@@ -3,6 +3,8 @@
 #include "base/error_message.h"
 #include "tree/path.h"
 
+#include <algorithm>
+
 namespace zk::formats {
 
 Result<std::string> defaultDestination(const subtrees::SubtreeContents& source, const std::string& chroot) {
@@ -33,6 +35,15 @@ Result<std::string> defaultDestination(const subtrees::SubtreeContents& source, 
                  "%2. To restore the znodes at their original location, name the destination "
                  "path %3.",
                  from, to, suggestion));
+}
+
+void keepOnlyTarget(subtrees::SubtreeContents& source, const std::string& target, const std::string& chroot) {
+    if (source.chroot != chroot || std::ranges::count(source.znodes, target, &acts::Image::path) == 0) return;
+
+    const auto isOutside = [&target](const auto& each) { return !tree::isAtOrBelow(each.path, target); };
+    std::erase_if(source.znodes, isOutside);
+    std::erase_if(source.omissions, isOutside);
+    source.roots = {target};
 }
 
 } // namespace zk::formats

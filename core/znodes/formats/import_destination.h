@@ -1,4 +1,4 @@
-// Chooses where an import writes if the user names no destination. The function may be called on any thread.
+// Chooses what an import writes, and where. The functions may be called on any thread.
 #pragma once
 
 #include "subtrees/subtree_contents.h"
@@ -10,5 +10,9 @@ namespace zk::formats {
 // source has no recorded chroot and the path starts with the connection's. The error names the destinations
 // that the user may mean.
 Result<std::string> defaultDestination(const subtrees::SubtreeContents& source, const std::string& chroot);
+
+// If `target` is a descendant that the source has stored with this chroot, reduces the source to that
+// subtree, so that a part of a backup is restored at its place. Otherwise leaves the source unchanged.
+void keepOnlyTarget(subtrees::SubtreeContents& source, const std::string& target, const std::string& chroot);
 
 } // namespace zk::formats

@@ -45,6 +45,33 @@ TEST_F(ShellWrites, ValuesWithoutTheirAclsAreCreatedOnlyWithConsent) {
     }
 }
 
+TEST_F(ShellWrites, AnUploadNeedsConsentWhereAclsAreInUse) {
+    run("addauth digest alice:password");
+    run("create /config public world:anyone:r,auth::cdrwa");
+    run("create /config/users secret auth::cdrwa");
+    run("export -format folder /config @/folder");
+    run("delete /config/users");
+
+    EXPECT_TRUE(mentions(run("import @/folder /config", kStatusFailed), "--keep-acls"));
+    EXPECT_EQ(find("/config/users"), nullptr);
+    run("import --keep-acls @/folder /config");
+}
+
+TEST_F(ShellWrites, ImportAndDiffSelectTheSamePartOfABackup) {
+    for (const char* path : {"/app/brokers/1", "/app/config/brokers/1", "/app/config/users/ann"})
+        run(std::string("create -p ") + path + " old");
+    run("export /app @/backup");
+    const Values original = values("/app");
+
+    for (const std::string part : {"/app/config", "/app/config/users", "/app"}) {
+        run("set /app/config/users/ann new");
+        run("diff " + part + " file:@/backup", kStatusFailed);
+        run("import -f --delete @/backup " + part);
+        run("diff " + part + " file:@/backup");
+        EXPECT_EQ(values("/app"), original) << part;
+    }
+}
+
 TEST_F(ShellWrites, OverwritingNeedsAnExactTarget) {
     run("create /staging new");
     run("create /live old");
