@@ -12,7 +12,7 @@ std::unique_ptr<Disk> dataDisk();
 
 // Removes the permissions of other users from the version-2 directory inside `directory`, which protects the
 // files that Apache ZooKeeper or an earlier release wrote. It does nothing if that directory is missing or
-// belongs to another user. This function blocks.
-void restrictExistingData(const std::string& directory);
+// belongs to another user. Returns true if it has removed a permission. This function blocks.
+bool restrictExistingData(const std::string& directory);
 
 } // namespace zk::storage

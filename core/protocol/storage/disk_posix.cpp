@@ -369,13 +369,13 @@ class PosixDisk : public Disk {
     Result<std::unique_ptr<DirectoryLock>> lock(const std::string& directory) override {
         const std::string path = lockFile(directory);
         // Not through a link: who may write into the directory could have any file of ours overwritten.
-        auto descriptor = openForDirectoryOwner(DiskOperation::Lock, path, O_NOFOLLOW, 0600);
+        auto descriptor = openForDirectoryOwner(DiskOperation::Lock, path, O_NOFOLLOW, fileMode_ & 0640);
         if (!descriptor) return descriptor.error();
         if (retrying([&] { return ::flock(descriptor->get(), LOCK_EX | LOCK_NB); }) != 0) {
             if (errno != EWOULDBLOCK) return systemError(DiskOperation::Lock, path, errno);
             return heldByAnother(directory, descriptor->get());
         }
-        (void)::fchmod(descriptor->get(), 0600); // whoever can open it can hold it
+        (void)::fchmod(descriptor->get(), fileMode_ & 0640); // whoever can open it can hold it
         const std::string owner = std::to_string(::getpid()) + "\n";
         if (::ftruncate(descriptor->get(), 0) != 0 ||
             ::pwrite(descriptor->get(), owner.data(), owner.size(), 0) != static_cast<ssize_t>(owner.size()))
@@ -419,10 +419,14 @@ std::unique_ptr<Disk> dataDisk() {
     return std::make_unique<PosixDisk>(0640, 0750);
 }
 
-void restrictExistingData(const std::string& directory) {
+bool restrictExistingData(const std::string& directory) {
     namespace fs = std::filesystem;
-    std::error_code ignored; // New files are protected by their own mode.
-    fs::permissions(directory + "/version-2", fs::perms::others_all, fs::perm_options::remove, ignored);
+    const fs::path data = directory + "/version-2";
+    std::error_code error; // New files are protected by their own mode.
+    if ((fs::status(data, error).permissions() & fs::perms::others_all) == fs::perms::none) return false;
+
+    fs::permissions(data, fs::perms::others_all, fs::perm_options::remove, error);
+    return !error;
 }
 
 std::optional<long> lockOwner(const std::string& directory) {

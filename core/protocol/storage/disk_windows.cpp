@@ -370,7 +370,9 @@ std::unique_ptr<Disk> dataDisk() {
     return systemDisk();
 }
 
-void restrictExistingData(const std::string& /*directory*/) {}
+bool restrictExistingData(const std::string& /*directory*/) {
+    return false;
+}
 
 std::optional<long> lockOwner(const std::string& directory) {
     // Who may open it for writing finds it free.

@@ -201,13 +201,13 @@ TEST_F(SystemDisk, ReplacingKeepsTheOwnerAndRefusesAnotherUsersLink) {
     EXPECT_EQ(*readFile(*disk_, path("ours")), "old");
 }
 
-// Whoever can open the file can hold the lock, and keep the server from starting.
-TEST_F(SystemDisk, OnlyItsOwnerCanOpenALock) {
+// Whoever can open the file can hold the lock, and keep the server from starting. A backup needs the group.
+TEST_F(SystemDisk, OnlyItsOwnerAndGroupCanOpenALock) {
     std::ofstream(path("vivarium.lock")).close();
     ASSERT_EQ(::chmod(path("vivarium.lock").c_str(), 0644), 0);
     const auto lock = disk_->lock(root_.string());
     ASSERT_TRUE(lock);
-    EXPECT_EQ(modeOf(path("vivarium.lock")), 0600U);
+    EXPECT_EQ(modeOf(path("vivarium.lock")), 0640U);
 }
 
 TEST_F(SystemDisk, WhatAPrivateOneMakesIsThisUsersAlone) {
