@@ -8,6 +8,7 @@
 #include "storage/disk.h"
 #include "storage/disk_error.h"
 #include "storage/full_sync_posix.h"
+#include "storage/sync_mark.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -206,10 +207,31 @@ class PosixFile : public File {
     }
 #endif
 
+  protected:
+    int descriptor() const { return descriptor_.get(); }
+
   private:
     Descriptor descriptor_;
     std::string path_;
     DirectAppender direct_;
+};
+
+// A purge job that keeps the newest files must not keep the sync mark instead of a snapshot, so the mark is
+// dated ten years back. Its time still changes, because rsync would otherwise not restore it.
+class SyncMarkFile : public PosixFile {
+  public:
+    using PosixFile::PosixFile;
+
+    Result<void> write(std::uint64_t offset, std::string_view bytes) override {
+        if (auto done = PosixFile::write(offset, bytes); !done) return done;
+
+        constexpr time_t kTenYears = time_t{10} * 365 * 24 * 60 * 60;
+        timespec times[2] = {{0, UTIME_OMIT}, {}};
+        ::clock_gettime(CLOCK_REALTIME, &times[1]);
+        times[1].tv_sec -= kTenYears;
+        (void)::futimens(descriptor(), times); // The mark is valid with any time.
+        return {};
+    }
 };
 
 std::string lockFile(const std::string& directory) {
@@ -238,6 +260,7 @@ class PosixDisk : public Disk {
     Result<std::unique_ptr<File>> open(const std::string& path) override {
         auto descriptor = openDescriptor(DiskOperation::Open, path, O_RDWR);
         if (!descriptor) return descriptor.error();
+        if (path == syncMarkPath(parentOf(path))) return std::make_unique<SyncMarkFile>(std::move(*descriptor), path);
         return std::make_unique<PosixFile>(std::move(*descriptor), path);
     }
 

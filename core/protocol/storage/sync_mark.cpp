@@ -223,6 +223,17 @@ Result<SyncMarkWriter::OpenMark> SyncMarkWriter::openIn(const std::string& direc
     return opened;
 }
 
+Result<void> SyncMarkWriter::recreateIfDeleted(OpenMark& mark, const std::string& directory) {
+    const auto exists = disk_.exists(syncMarkPath(directory));
+    if (!exists) return exists.error();
+    if (*exists) return {};
+
+    auto created = openIn(directory, {});
+    if (!created) return created.error();
+    mark = std::move(*created);
+    return {};
+}
+
 Result<void> SyncMarkWriter::open() {
     if (isOpen()) return {};
 
@@ -253,12 +264,14 @@ Result<void> SyncMarkWriter::write(const SyncMark& mark) {
 }
 
 Result<void> SyncMarkWriter::writeDurably(const SyncMark& mark) {
+    if (auto done = recreateIfDeleted(first_, marks_.logDir); !done) return done;
     if (auto done = write(mark); !done) return done;
     return first_.file->sync();
 }
 
 Result<void> SyncMarkWriter::updateSecond(bool syncs) {
     if (!second_.file) return {};
+    if (auto done = recreateIfDeleted(second_, marks_.snapDir); !done) return done;
 
     SyncMark mark = marks_.first;
     mark.isSecond = true;

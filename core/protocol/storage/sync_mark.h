@@ -98,6 +98,8 @@ class SyncMarkWriter {
         std::uint64_t place = 0;
     };
     Result<OpenMark> openIn(const std::string& directory, const SyncMark& stored);
+    // A purge job may delete a mark, which looks like an old file.
+    Result<void> recreateIfDeleted(OpenMark& mark, const std::string& directory);
 
     Disk& disk_;
     SyncMarks marks_;

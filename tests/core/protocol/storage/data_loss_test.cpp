@@ -179,6 +179,27 @@ TEST(DataLoss, ALossIsRefusedUntilTheNamedFilesAreDeleted) {
     }
 }
 
+#ifndef _WIN32
+TEST(DataLoss, APurgeJobDeletesAMarkBeforeAnyDataAndTheMarkReturns) {
+    for (const unsigned seed : zk::test::SeedRange(8)) {
+        OperatedServer server(seed, seed % 2 == 0);
+        for (const std::string& directory : {server.snapDir(), server.logDir()})
+            for (const auto& entry : fs::directory_iterator(pathOf(directory)))
+                if (entry.path().filename() != kSyncMarkName) {
+                    EXPECT_GT(entry.last_write_time(), fs::last_write_time(pathOf(syncMarkPath(directory))));
+                }
+
+        for (const std::string& directory : {server.snapDir(), server.logDir()})
+            fs::remove(pathOf(syncMarkPath(directory)));
+        server.write();
+        server.store.reset();
+
+        server.removeAll(server.logDir(), "log");
+        EXPECT_FALSE(Store::open(*server.disk, server.options));
+    }
+}
+#endif
+
 TEST(DataLoss, TheOriginalLogsUnderAnUnmountedVolumeAreOutdated) {
     OperatedServer server(1, true);
     server.store.reset();
