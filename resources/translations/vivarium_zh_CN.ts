@@ -13192,6 +13192,18 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <source>The sequence counters are not exported, because ClickHouse Keeper does not report them. After an import, the numbers of sequential znodes may repeat.</source>
         <translation>ClickHouse Keeper 不报告顺序计数器，因此未导出计数器。导入后，顺序节点的序号可能重复。</translation>
     </message>
+    <message>
+        <source>it has none of the subtree&apos;s files, so --delete would delete %1 other files. Check the folder&apos;s name, or add --yes.</source>
+        <translation>其中没有该子树的任何文件，因此 --delete 将删除 %1 个其他文件。请检查文件夹名称，或添加 --yes。</translation>
+    </message>
+    <message>
+        <source>Data that may be outdated does not replace a backup. Export to a new name, without -f.</source>
+        <translation>可能已过时的数据不能替换备份。请导出到新的名称，并且不要使用 -f。</translation>
+    </message>
+    <message>
+        <source>Warning: The server is in read-only mode, so its data may be outdated. Connect to a server that has a quorum.</source>
+        <translation>警告：服务器处于只读模式，其数据可能已过时。请连接到拥有法定人数的服务器。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>

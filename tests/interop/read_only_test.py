@@ -39,6 +39,12 @@ class ReadOnly(unittest.TestCase):
         self.assertIn("value", self.shell(server, "-r", "get", "/a").stdout)
         self.assertEqual(self.shell(server, "get", "/a").returncode, 3, "who may write is sent away")
 
+        backup = server.config.with_name("backup.txt")
+        self.assertEqual(self.shell(server, "-r", "export", "/a", backup).returncode, 5, "the data may be outdated")
+        backup.write_text("a newer backup")
+        self.assertEqual(self.shell(server, "-r", "export", "-f", "/a", backup).returncode, 1)
+        self.assertEqual(backup.read_text(), "a newer backup")
+
     def test_our_shell_on_our_server(self):
         self.check_ours("vivarium")
 

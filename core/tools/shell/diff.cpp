@@ -99,7 +99,11 @@ void compareOperands(const Task& task, DiffOperands operands, const Finish& repo
         queries::CompareSide& side = operands[index].side;
         const queries::CompareSide& other = operands[1 - index].side;
         const bool isExport = side.file && !side.file->isFolder;
-        if (isExport && other.client && tree::isAtOrBelow(other.root, side.root)) side.root = other.root;
+        if (!isExport || other.client == nullptr) continue;
+
+        const std::string chroot = other.client->status().chroot;
+        const bool hasSamePaths = side.file->chroot.value_or(chroot) == chroot;
+        if (hasSamePaths && tree::isAtOrBelow(other.root, side.root)) side.root = other.root;
     }
     queries::compareSubtrees(operands[0].side, operands[1].side, task.stopped,
                              [task, operands, report](const Result<queries::CompareResult>& result) {

@@ -1,4 +1,5 @@
 // export: writes a subtree to a file, a folder or standard output.
+#include "base/error_message.h"
 #include "base/path.h"
 #include "formats/folder.h"
 #include "shell/subtrees.h"
@@ -143,9 +144,26 @@ std::vector<std::string> znodesToReplace(const Task& task, const subtrees::Subtr
     return preview ? preview->replacedZnodes(source.znodes.front().path) : std::vector<std::string>();
 }
 
+// Fails if --delete would empty a folder that has none of the subtree's files, which suggests a wrong name.
+Result<void> checkFolderIsRelated(const Task& task, const subtrees::SubtreeContents& source,
+                                  const std::string& folder) {
+    if (!task.command.has("delete") || task.command.has("yes")) return {};
+
+    formats::FolderOptions options{true, allowEveryFile, task.stopped};
+    options.mayDelete = allowEveryFile;
+    const auto preview = formats::writeFolder(folder, source, options);
+    if (!preview || preview->unchanged + preview->replaced.size() > 0 || preview->deleted.size() < 2)
+        return {};
+    return makeError(Core::tr("it has none of the subtree's files, so --delete would delete %1 other files. "
+                              "Check the folder's name, or add --yes.",
+                              preview->deleted.size()));
+}
+
 // Adds the znodes that the folder cannot hold to the omissions of `source`.
 Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& source, const std::string& folder,
                                const subtrees::PathSet& publicZnodes) {
+    if (const auto related = checkFolderIsRelated(task, source, folder); !related) return related.error();
+
     const bool dryRun = task.command.has("n"), replaces = task.command.has("f");
     bool differs = false;
     const auto mayReplace = [&](const std::string&, const std::string&) {
@@ -259,6 +277,11 @@ void runExport(const Task& given) {
         return readAndExport(task, {});
     }
     if (!mayUseFiles(task)) return;
+    if (task.client.status().readOnlyServer && (command.has("f") || command.has("delete")))
+        return task.fail(
+            "Refused",
+            Core::tr(
+                "Data that may be outdated does not replace a backup. Export to a new name, without -f."));
     if (command.arguments[1].empty()) return task.fail("File", Core::tr("The file name is empty."));
     const std::string file = pathText(fileArgument(command.arguments[1]));
     if (format == "folder") {

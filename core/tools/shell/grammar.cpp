@@ -127,11 +127,11 @@ constexpr Spec kSpecs[] = {
      "the total, -h prints KiB and MiB, -S sorts by size.",
      "d=int s h S", 0, 1, true},
     {Verb::Export, "export",
-     "[-f] [-n] [-format text|json|folder] [--delete] [--no-counters] [--values-only] path [file]",
+     "[-f] [-n] [-format text|json|folder] [--delete [--yes]] [--no-counters] [--values-only] path [file]",
      "Write a subtree to a file or folder, or print it. Ephemeral znodes are skipped, and a folder has no ACLs. -f replaces existing files, -n (or --dry-run) writes "
      "nothing, -format overrides the format that the file name implies, --values-only exports no ACLs. "
-     "--no-counters exports no sequence counters. --delete deletes a folder's files that have no znode.",
-     "f n format=text delete no-counters values-only", 1, 2, true},
+     "--no-counters exports no sequence counters. --delete deletes a folder's files that have no znode, and needs --yes if that is all of them.",
+     "f n format=text delete yes no-counters values-only", 1, 2, true},
     {Verb::Find, "find",
      "[path] [-name glob] [-iname glob] [-regex re] [-value text] [-grep re] [-i] [-ephemeral] [-owner "
      "session] [-size n] [-children n] [-mindepth n] [-maxdepth n] [-ls]",
@@ -150,7 +150,7 @@ constexpr Spec kSpecs[] = {
      "required if the export has another chroot. If an export contains that path, only that part is imported. A path that ends with a slash is the parent. -f "
      "overwrites znodes that differ, -n (or --dry-run) only prints what would change. --delete deletes the "
      "znodes that the source lacks, and needs --yes if that is everything below the target, or a child of the ensemble's root. --keep-acls accepts the target's "
-     "ACLs, --replace-acls writes the source's, and --prefer-acl chooses between two protected ones. "
+     "ACLs (for a promotion), --replace-acls writes the source's (for a restore), and --prefer-acl chooses between two protected ones. "
      "--no-check allows overwriting with invalid values. --no-counters advances no sequence counters, and "
      "--all-counters also advances those of existing empty znodes.",
      "f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters", 1, 2, false},

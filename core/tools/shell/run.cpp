@@ -268,7 +268,14 @@ void Task::sync() const {
 void Runner::run(const Command& command, Finish finish) const {
     const auto warnings = std::make_shared<std::string>();
     if (command.notice) *warnings = command.notice.english() + "\n";
-    finish = [warnings, report = std::move(finish)](Outcome outcome) {
+
+    // Such a server may have missed any number of writes, so no result about a subtree is complete.
+    const bool mayBeOutdated = isSubtreeCommand(command.spec->verb) && client.status().readOnlyServer;
+    if (mayBeOutdated)
+        *warnings += Core::tr("Warning: The server is in read-only mode, so its data may be outdated. Connect to a server that has a quorum.").english() + "\n";
+
+    finish = [warnings, mayBeOutdated, report = std::move(finish)](Outcome outcome) {
+        if (mayBeOutdated && outcome.status == kStatusOk) outcome.status = kStatusCannotTell;
         outcome.err.insert(0, *warnings);
         report(std::move(outcome));
     };

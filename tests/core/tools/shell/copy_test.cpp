@@ -70,6 +70,9 @@ TEST_F(ShellWrites, ImportAndDiffSelectTheSamePartOfABackup) {
         run("diff " + part + " file:@/backup");
         EXPECT_EQ(values("/app"), original) << part;
     }
+
+    EXPECT_EQ(runOn(*connect("/app"), "export / @/chroot").status, kStatusOk);
+    run("diff /app file:@/chroot");
 }
 
 TEST_F(ShellWrites, OverwritingNeedsAnExactTarget) {
@@ -95,6 +98,17 @@ TEST_F(ShellWrites, DeletingEverythingBelowTheTargetNeedsYes) {
     run("cp -rf --delete /new /configs/a");
     run("cp -rf --delete --yes /new /configs");
     EXPECT_EQ(values("/configs"), values("/new"));
+}
+
+TEST_F(ShellWrites, EmptyingAnUnrelatedFolderNeedsYes) {
+    run("create -p /conf/a value");
+    writeFile("backups/README.md", "text");
+    writeFile("backups/monday.json", "{}");
+
+    EXPECT_TRUE(mentions(run("export -f --delete -format folder /conf @/backups", kStatusFailed), "--yes"));
+    EXPECT_TRUE(std::filesystem::exists(directory / "backups/monday.json"));
+    run("export -f --delete --yes -format folder /conf @/backups");
+    EXPECT_FALSE(std::filesystem::exists(directory / "backups/monday.json"));
 }
 
 TEST_F(ShellWrites, AnUploadRefusesTheFilesThatCreateRefuses) {
