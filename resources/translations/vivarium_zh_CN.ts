@@ -2207,10 +2207,6 @@
         <translation>%1 设置了 %2，但 viv 不应用该来源的设置；请将该设置写入 %3，或将其删除</translation>
     </message>
     <message>
-        <source>the line contains a zero byte</source>
-        <translation>此行含有零字节</translation>
-    </message>
-    <message>
         <source>\u must be followed by four hexadecimal digits; for a literal backslash, use \\</source>
         <translation>\u 后面必须是四位十六进制数字；要表示反斜杠本身，请写 \\</translation>
     </message>
@@ -13203,6 +13199,14 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>Warning: The server is in read-only mode, so its data may be outdated. Connect to a server that has a quorum.</source>
         <translation>警告：服务器处于只读模式，其数据可能已过时。请连接到拥有法定人数的服务器。</translation>
+    </message>
+    <message>
+        <source>the line contains a zero byte; if the file is text, save it as UTF-8</source>
+        <translation>该行包含零字节；如果这是文本文件，请将其保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>%1 Without -n, the command needs --yes.</source>
+        <translation>%1 不带 -n 时，该命令需要 --yes。</translation>
     </message>
 </context>
 <context>

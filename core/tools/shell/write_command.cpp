@@ -118,6 +118,13 @@ Sentence unwrittenAclsMessage(const Command& command, const plan::Plan& plan) {
                     hasNewReaders ? "--prefer-acl parent" : "--keep-acls");
 }
 
+Objection objectionToScope(const Task& task, const WriteCommand& write, const plan::Plan& plan) {
+    if (task.command.spec->verb == Verb::Replace) return objectionToWholeEnsemble(task);
+
+    const Objection toTopLevel = objectionToDeletions(plan);
+    return toTopLevel.reason ? toTopLevel : objectionToUnrelatedTarget(write, plan);
+}
+
 // `executor` is null for a dry run, which fails if the real run would.
 Outcome checkedOutcome(const Task& task, const WriteCommand& write, const plan::Plan& plan,
                        const plan::Executor* executor) {
@@ -134,6 +141,9 @@ Outcome checkedOutcome(const Task& task, const WriteCommand& write, const plan::
         fail(Core::tr("Some values fail the check, so this command needs --no-check."));
     if (!task.command.has("keep-acls") && objectionToUnknownAcls(task, write, plan).reason)
         fail(Core::tr("The new znodes take their parent's ACL, so this command needs --keep-acls."));
+    if (const Objection toScope = objectionToScope(task, write, plan);
+        toScope.reason && !task.command.has("yes"))
+        outcome.err += Core::tr("%1 Without -n, the command needs --yes.", toScope.reason).english() + "\n";
     return outcome;
 }
 
@@ -150,12 +160,8 @@ void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>&
     };
     if (task.command.has("n")) return report(nullptr);
 
-    Objection toScope = task.command.spec->verb == Verb::Replace ? objectionToWholeEnsemble(task)
-                                                                 : objectionToDeletions(*plan);
-    if (!toScope.reason) toScope = objectionToUnrelatedTarget(*write, *plan);
-
     const auto apply = [=] { applyPlan(task, plan, nullptr, report); };
-    const auto checkScope = [=] { requireConsent(task, toScope, apply); };
+    const auto checkScope = [=] { requireConsent(task, objectionToScope(task, *write, *plan), apply); };
     const auto checkAcls = [=] {
         requireConsent(task, objectionToUnknownAcls(task, *write, *plan), checkScope);
     };

@@ -116,7 +116,7 @@ TEST(ShellExport, AFolderHoldsEveryNameAndNoneOfTheUsersFiles) {
 
         for (int round = 0; round < 4; ++round) {
             createAwkwardZnodes(shell, random);
-            shell.run("export -f --delete -format folder /app @/conf");
+            shell.run("export -f --delete --yes -format folder /app @/conf");
             shell.run("import @/conf /copy");
             ASSERT_EQ(shell.values("/copy"), shell.values("/app"));
             shell.run("diff /copy file:@/conf");
