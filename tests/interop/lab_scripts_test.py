@@ -38,8 +38,9 @@ class Selection(LabCase):
     def test_a_plain_word_never_selects_a_directory(self):
         self.up("--dir", "here", "--servers", "1")
         self.environment["VIV_LAB"] = "here"
-        for command in ("ensemble", "status"), ("ensemble", "status", "--lab", "here"), ("shell", "ls", "/"):
+        for command in ("ensemble", "status"), ("ensemble", "status", "--lab", "here"):
             self.assertIn("--lab ./here", self.viv(*command, status=1).stderr)
+        self.assertIn("--lab ./here", self.viv("shell", "ls", "/", status=3).stderr)
         self.assertEqual(self.ensemble("run", *SMALL, "viv", "shell", "ls", "/").stdout, "[zookeeper]\n")
 
     def test_an_empty_variable_selects_nothing(self):

@@ -394,7 +394,7 @@ class CommandLine(unittest.TestCase):
         self.assertFails(1, "broken.yaml:4:", "--export-lesson", FOLDER / "broken.yaml", *output)
         self.assertFails(1, "“nothing” is neither a file nor a built-in lesson", "--export-lesson", "nothing", *output)
         self.assertFails(2, "requires --output", "--export-lesson", "three-together")
-        self.assertFails(2, "requires a directory", "--export-course", "")
+        self.assertFails(2, "is empty", "--export-course", "")
         self.assertFails(2, "--ensemble cannot be used", "--export-course", FOLDER / "unused", "--ensemble", "3")
 
 

@@ -135,6 +135,8 @@ Parser::Done Parser::findSelf() {
                 path, file_, config.servers.begin()->first)};
 
     const std::string decoded = decodeText(*text);
+    if (decoded.find('\0') != std::string::npos) return Error{Errc::BadValue, notTextError(path).sentence()};
+
     std::string_view lines = trimmed(decoded);
     const std::string_view plain = trimmed(takeLine(lines)); // Apache ZooKeeper reads only one line.
     const auto sid = wholeNumber(plain);

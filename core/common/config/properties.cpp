@@ -97,7 +97,7 @@ class PropertiesReader {
     Result<std::string> unescape(std::string_view text, int at) const {
         std::string out;
         for (std::size_t index = 0; index < text.size(); ++index) {
-            if (text[index] == '\0') return unreadable(at, Core::tr("the line contains a zero byte"));
+            if (text[index] == '\0') return unreadable(at, Core::tr("the line contains a zero byte; if the file is text, save it as UTF-8"));
             if (text[index] != '\\') {
                 out.push_back(text[index]);
                 continue;

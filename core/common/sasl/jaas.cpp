@@ -120,7 +120,7 @@ Result<std::vector<JaasSection>> parseJaas(std::string_view bytes, const std::st
                                            const JaasProperties& properties) {
     if (bytes.size() > kJaasLimit) return tooLargeError(file, kJaasLimit);
     const std::string text = decodeText(bytes);
-    if (text.find('\0') != std::string::npos) return notTextError(file);
+    if (text.find('\0') != std::string::npos) return Error{Errc::Malformed, notTextError(file).sentence()};
     auto entries = parseJaasSyntax(text, file);
     if (!entries) return entries.error();
     std::vector<JaasSection> sections;

@@ -75,7 +75,8 @@ class FolderReader {
         const bool isListed = listed.contains(file);
         const std::string name = isListed ? listed.at(file) : file;
         const std::string path = tree::join(branch_.znodes[parent].path, name);
-        if (!checkImportLimits(branch_.znodes.size() + branch_.omissions.size() + 1, path))
+        const bool isZnode = file != kFolderValueFile;
+        if (isZnode && !checkImportLimits(branch_.znodes.size() + branch_.omissions.size() + 1, path))
             return makeError(
                 Core::tr("The folder has more than %1 files or %2 levels. Choose a smaller folder.",
                          kMaxImportZnodes, kMaxImportDepth));

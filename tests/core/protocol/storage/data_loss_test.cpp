@@ -191,7 +191,7 @@ TEST(DataLoss, APurgeJobDeletesAMarkBeforeAnyDataAndTheMarkReturns) {
 
         for (const std::string& directory : {server.snapDir(), server.logDir()})
             fs::remove(pathOf(syncMarkPath(directory)));
-        server.write();
+        appendAll(*server.store, server.last + 1, server.last + 2);
         server.store.reset();
 
         server.removeAll(server.logDir(), "log");

@@ -144,7 +144,7 @@ TEST_F(Jks, ThePasswordMayBeInAFile) {
     written("password", "\xEF\xBB\xBF" + several().password);
     expectError(store, "ssl.keyStore", "byte order mark");
     written("password", "\xFF\xFE" + several().password);
-    expectError(store, "ssl.keyStore", "save it as UTF-8");
+    EXPECT_NE(readStore(store, "ssl.keyStore").error().message().find("save it as UTF-8"), std::string::npos);
 }
 
 TEST_F(Jks, TheContentOverridesTheTypeAndTheExtension) {

@@ -128,7 +128,7 @@ TEST(Reader, SaysWhereATextIsNoYaml) {
               (Faults{"2: Invalid YAML: ： is a full-width character; replace it with :."}));
     for (const char* text : {"title:\u00a0T\nservers: 2\n", "servers: 2\ntitle:\u00a0T\nsteps: []\n"})
         EXPECT_NE(faultsOf(text).at(0).find("no-break space"), std::string::npos) << faultsOf(text).at(0);
-    EXPECT_NE(faultsOf(with("[1, 2]", "[1, 2")).at(0).find("starts on line 10)"), std::string::npos);
+    EXPECT_TRUE(faultsOf(with("[1, 2]", "[1, 2")).at(0).starts_with("10: Invalid YAML"));
 
     EXPECT_EQ(faultsOf("title: \xC4\xE3\xBA\xC3\n"),
               (Faults{"0: The file is not valid UTF-8 text. Save it as UTF-8."}));
