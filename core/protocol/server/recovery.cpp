@@ -153,7 +153,7 @@ Result<void> readEpochs(storage::Store& store, const config::ServerConfig& confi
     if (ofLog > recovered.currentEpoch && ofLog <= recovered.acceptedEpoch) {
         if (auto written = store.setCurrentEpoch(ofLog); !written) return written;
         recovered.warnings.push_back(
-            Core::tr("a crash left the current epoch (%2) older than the last logged transaction (%1); the "
+            Core::tr("a crash or a backup left the current epoch (%2) older than the last logged transaction (%1); the "
                      "current epoch has been corrected to %3",
                      hex(recovered.lastLogged), recovered.currentEpoch, ofLog));
         recovered.currentEpoch = ofLog;
@@ -197,7 +197,7 @@ Result<void> beginEmpty(storage::Store& store, const config::ServerConfig& confi
     recovered.warnings.push_back(
         Core::tr("%1 contains no data, and db.autocreate is false, so this server will not vote until it has "
                  "synchronised with a leader. If the whole ensemble is new, create the file %2/initialize "
-                 "and restart the server",
+                 "and restart the server. Otherwise, if no leader is elected, copy the version-2 directories of a member that has the data. Only if none has it, restore the same backup on every member",
                  config.dataDir, directory));
     recovered.lastLogged = kNoData;
     return {};

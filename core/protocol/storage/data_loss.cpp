@@ -36,6 +36,13 @@ bool mayBeAheadOfSnapshots(const SyncMark& mark, const HistoryEnd& end) {
     return mark.zxid > lastStored(end) || (mark.isSecond && !mark.isFinal);
 }
 
+// A backup of a running server may read the logs long before the second mark, even in an earlier epoch. A
+// stopped server has two equal marks, so a final one that is ahead of the other proves a loss in a copy too.
+bool secondMarkApplies(const SyncMarks& marks) {
+    if (marks.second.generation < marks.first.generation) return false;
+    return !marks.second.isCopy || (marks.second.isFinal && marks.second.zxid > marks.first.zxid);
+}
+
 std::vector<LossProof> proofsOfLoss(const LossEvidence& evidence, const HistoryEnd& end, bool isMember) {
     const SyncMarks& marks = evidence.marks;
     const auto missingLogs = [&] {
@@ -51,10 +58,9 @@ std::vector<LossProof> proofsOfLoss(const LossEvidence& evidence, const HistoryE
     if (!marks.first.isCopy && endsBefore(end, marks.first.zxid))
         proofs.push_back({syncMarkPath(marks.logDir), missingRecords(marks.first)});
 
-    const bool secondApplies = !marks.second.isCopy && marks.second.generation >= marks.first.generation;
     if (lacksLogDirectory(marks, end) && mayBeAheadOfSnapshots(marks.second, end))
         proofs.push_back({syncMarkPath(marks.snapDir), missingLogs()});
-    else if (secondApplies && endsBefore(end, marks.second.zxid))
+    else if (secondMarkApplies(marks) && endsBefore(end, marks.second.zxid))
         proofs.push_back({syncMarkPath(marks.snapDir), missingRecords(marks.second)});
 
     if (marks.hasSeparateLogsFile && lacksLogDirectory(marks, end))
@@ -107,17 +113,22 @@ std::optional<DataLoss> findDataLoss(const LossEvidence& evidence, const History
     return DataLoss{
         proofs.front().problem,
         Core::tr("Check dataLogDir and its volume, or replace the version-2 directories with another "
-                 "member's or a backup. To accept the loss if no server has the data, delete %1.",
+                 "member's. Only if no server has the data, restore the same backup on every server or, to "
+                 "accept the loss, delete %1.",
                  files)};
 }
 
 Sentence describeEarlyCopy(const LossEvidence& evidence, const HistoryEnd& end) {
-    const SyncMark& mark = evidence.marks.first;
-    if (!mark.isCopy || mark.zxid <= lastStored(end)) return {};
+    const SyncMarks& marks = evidence.marks;
+    Zxid reached = marks.first.isCopy ? marks.first.zxid : Zxid();
+    if (marks.second.isCopy && marks.second.generation >= marks.first.generation)
+        reached = std::max(reached, marks.second.zxid);
+    if (reached <= lastStored(end)) return {};
+
     return Core::tr(
-        "These files are a copy that ends at zxid %1, and the original had reached zxid %2. This is "
-        "normal for a backup of a running server.",
-        hex(lastStored(end)), hex(mark.zxid));
+        "These files are a copy that ends at zxid %1, and the original had reached zxid %2. Either "
+        "the server wrote the rest during the backup, or the copy is incomplete.",
+        hex(lastStored(end)), hex(reached));
 }
 
 Sentence describeRejoin() {

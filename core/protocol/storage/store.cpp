@@ -91,6 +91,9 @@ class DiskStore : public Store {
   private:
     Result<void> setEpoch(const std::string& path, std::int64_t SyncMark::* field, std::int64_t epoch);
     Result<void> syncLog();
+    // A backup that spans an election may have read acceptedEpoch before the files of the new epoch. Each of
+    // those shows that the member had accepted that epoch. `mark` has the values of the epoch files.
+    Result<void> raiseCopiedEpoch(const SyncMark& mark);
     // Keeps the proof of a loss. Call it before any other file changes.
     Result<void> beginRejoin();
     // Moves away the files that could contradict a leader's snapshot with this zxid.
@@ -164,7 +167,22 @@ Result<void> DiskStore::prepare() {
     durable_ = written_;
     const bool marksFit = std::max(marks.first.zxid, marks.second.zxid) <= durable_ && !marks.first.isCopy &&
                           !marks.second.isCopy;
-    return marksFit ? Result<void>() : mark_->lower(durable_);
+    if (marksFit) return {};
+
+    if (auto done = mark_->lower(durable_); !done) return done;
+    return marks.first.isCopy && options_.canRejoin ? raiseCopiedEpoch(marks.first) : Result<void>();
+}
+
+Result<void> DiskStore::raiseCopiedEpoch(const SyncMark& mark) {
+    const auto snapshots = files_.snapshots();
+    if (!snapshots) return snapshots.error();
+
+    const Zxid last = snapshots->empty() ? written_ : std::max(written_, snapshots->back().zxid);
+    const std::int64_t epoch = std::max<std::int64_t>(last.epoch(), mark.currentEpoch);
+    if (mark.acceptedEpoch < 0 || mark.acceptedEpoch >= epoch) return {};
+
+    warnings_.push_back(Core::tr("raised the accepted epoch from %1 to %2, because these files are a copy and others among them have that epoch", mark.acceptedEpoch, epoch));
+    return setAcceptedEpoch(epoch);
 }
 
 // Makes the marks exact and durable. If that fails, the previous marks remain true.

@@ -200,8 +200,8 @@ Result<bool> headerShowsGap(Disk& disk, const NamedFile& log, Zxid last) {
 }
 
 Sentence damageRemedy() {
-    return Core::tr("replace the version-2 directories with another member's or a backup, or keep the intact "
-                    "data with viv inspect check --repair-into");
+    return Core::tr("replace the version-2 directories with another member's or, only if none has the data, "
+                    "restore one backup on all members or run viv inspect check --repair-into");
 }
 
 Error invalidRecordError(const std::string& path, const LogScan& scan) {

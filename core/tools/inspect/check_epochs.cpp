@@ -2,6 +2,7 @@
 #include "base/parse.h"
 #include "base/path.h"
 #include "inspect/check_run.h"
+#include "inspect/txn_index.h"
 
 #include "server/saved_members.h"
 #include "storage/epochs.h"
@@ -57,7 +58,11 @@ std::optional<Finding> epochObjection(const CheckRun& run, bool apache) {
     const Zxid last = apache ? run.apache.last : run.vivarium.last;
     const std::int64_t logged = std::max<std::int64_t>(last.epoch(), 0);
     std::int64_t current = files.current.epoch.value_or(logged);
-    const std::int64_t accepted = files.accepted.epoch.value_or(logged);
+    std::int64_t accepted = files.accepted.epoch.value_or(logged);
+
+    // Vivarium allows for a backup that spans an election.
+    if (!apache && files.accepted.exists && run.directory.index().evidence.marks.first.isCopy)
+        accepted = std::max({accepted, current, logged});
 
     const auto invalid = [&](const std::string& file) {
         return epochFinding(folder + file, Core::tr("%1 does not contain a valid epoch.", file), "");

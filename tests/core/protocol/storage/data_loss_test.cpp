@@ -200,6 +200,25 @@ TEST(DataLoss, APurgeJobDeletesAMarkBeforeAnyDataAndTheMarkReturns) {
 }
 #endif
 
+TEST(DataLoss, OlderLogsAreALossInACopyOfAStoppedServersDataDirectory) {
+    for (const unsigned seed : zk::test::SeedRange(12)) {
+        OperatedServer server(seed, true);
+        server.backUp(false);
+        if (seed % 2 == 0) server.store->setAcceptedEpoch(1).value();
+        server.write();
+        server.store.reset();
+
+        server.restore("logs", server.rng.chance(0.5));
+        fs::copy(pathOf(server.options.dataDir), server.root / "moved", fs::copy_options::recursive);
+        server.options.dataDir = (server.root / "moved").generic_string();
+
+        const auto refused = Store::open(*server.disk, server.options);
+        ASSERT_FALSE(refused);
+        acceptLoss(*server.disk, refused.error().sentence().english());
+        EXPECT_TRUE(Store::open(*server.disk, server.options));
+    }
+}
+
 TEST(DataLoss, TheOriginalLogsUnderAnUnmountedVolumeAreOutdated) {
     OperatedServer server(1, true);
     server.store.reset();
