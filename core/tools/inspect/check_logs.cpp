@@ -91,6 +91,16 @@ Finding findingOfDamage(const Damage& damage, const DataDirectory& directory) {
     return finding;
 }
 
+// The files cannot show whether a copy lacks only the writes that were made during the backup.
+Verdict::Omission copyEndsEarly(Sentence reason, const DataDirectory& directory, Position end) {
+    Verdict::Omission omission{"copy-ends-early", std::move(reason)};
+    if (end > 0)
+        omission.remedy = Core::tr("The last usable transaction in the logs is from %1. If the server logged "
+                                   "a later one before the backup began, copy the files again.",
+                                   isoTime(directory.timeAt(end - 1)));
+    return omission;
+}
+
 class LogChecker {
   public:
     explicit LogChecker(CheckRun& run);
@@ -109,6 +119,10 @@ class LogChecker {
     void followApache(std::size_t index);
     Result<void> followVivarium(std::size_t index, bool isLast);
     void checkForLoss(std::size_t firstRepaired);
+    // Returns true if a backup that the server overtook explains the damage after `vivariumEnd_`, and no
+    // server fails on it.
+    bool canBeGapOfBackup() const;
+    void reportGapOfBackup();
     void reportGap(Position position, Zxid last, bool replayed);
     void reportRefusedRecord(Position position);
 
@@ -119,6 +133,7 @@ class LogChecker {
     std::vector<const char*> apacheErrors_;
     Position vivariumEnd_; // Vivarium discards the transactions from here on as a torn tail.
     bool isTorn_ = false;  // True if Vivarium finds invalid bytes after that position.
+    bool hasGapOfBackup_ = false;
 };
 
 LogChecker::LogChecker(CheckRun& run)
@@ -242,12 +257,11 @@ void LogChecker::checkForLoss(std::size_t firstRepaired) {
     const std::string& file = files.logs.empty() ? files.logDirectory : files.logs.back().path;
     const auto loss = storage::findDataLoss(evidence, end, true);
     if (!loss) {
-        if (Sentence note = storage::describeEarlyCopy(evidence, end))
-            run_.add({.kind = Finding::Kind::Gap,
-                      .file = file,
-                      .zxid = end.record,
-                      .problem = std::move(note),
-                      .consequence = Core::tr("A server starts without the later transactions.")});
+        hasGapOfBackup_ = canBeGapOfBackup();
+        if (hasGapOfBackup_) return reportGapOfBackup();
+
+        if (Sentence reason = storage::describeEarlyCopy(evidence, end))
+            run_.report.verdict.omit(copyEndsEarly(std::move(reason), directory_, vivariumEnd_));
         return;
     }
 
@@ -267,6 +281,25 @@ void LogChecker::checkForLoss(std::size_t firstRepaired) {
              {stops, kAllServers});
 }
 
+bool LogChecker::canBeGapOfBackup() const {
+    const storage::SyncMark& mark = directory_.index().evidence.marks.first;
+    if (!mark.isCopy || mark.isFinal || vivariumEnd_ == directory_.size()) return false;
+    return std::ranges::all_of(effects_, [](const StartupEffect& effect) { return effect.stops == 0; });
+}
+
+void LogChecker::reportGapOfBackup() {
+    const Sentence reason =
+        Core::tr("The newest log of this copy has a gap, and servers ignore the transactions after it. "
+                 "Either the server wrote them during the backup, or the copy is damaged.");
+    run_.report.verdict.omit(copyEndsEarly(reason, directory_, vivariumEnd_));
+
+    for (StartPrediction& prediction : run_.report.predictions) {
+        if (prediction.outcome != StartPrediction::Outcome::Starts) continue;
+        prediction.outcome = StartPrediction::Outcome::StartsIncomplete;
+        prediction.reason = reason;
+    }
+}
+
 Result<void> LogChecker::checkDamage() {
     for (std::size_t index = firstLogRead(run_.apache, logs_.size()); index < logs_.size(); ++index)
         followApache(index);
@@ -284,6 +317,8 @@ Result<void> LogChecker::checkDamage() {
 
     for (std::size_t index = 0; index < effects_.size(); ++index) {
         const Damage& damage = directory_.damage()[index];
+        if (hasGapOfBackup_ && damage.log >= directory_.placeOf(vivariumEnd_).log) continue;
+
         StartupEffect effect = effects_[index];
         if (mayHideTransactions(directory_, damage, run_.vivarium.snapshot.value_or(Zxid())))
             effect.incomplete = kAllServers;
@@ -382,7 +417,8 @@ Result<void> LogChecker::checkRecords() {
     const std::uint64_t limit = run_.apacheLimit();
 
     std::optional<Zxid> last;
-    for (Position position = 0; position < directory_.size(); ++position) {
+    const Position end = hasGapOfBackup_ ? vivariumEnd_ : directory_.size();
+    for (Position position = 0; position < end; ++position) {
         if (position % 65536 == 0 && run_.progress && !run_.progress({stage, position, directory_.size()}))
             return cancelled();
 

@@ -608,6 +608,72 @@ TEST_F(DirectoryCheck, ReportsThatASeparateLogDirectoryIsMissing) {
     EXPECT_EQ(outcomes(report()), "IIIIFR");
 }
 
+// Returns the report on a copy of a data directory.
+CheckReport checkBackup(const std::string& path) {
+    return check(*DataDirectory::open(findFiles({path}).value()).value()).value();
+}
+
+TEST(CheckedBackup, IsSoundOnlyIfItReachesTheLastSyncedTransaction) {
+    for (const unsigned seed : zk::test::SeedRange(16)) {
+        std::mt19937 random(seed);
+        DirectoryBuilder server;
+        server.create("/first");
+        server.snapshot();
+        for (int index = 0; index < 30; ++index)
+            server.create("/n" + std::to_string(index), std::string(300, 'x'));
+        server.writeSyncMark(server.last());
+
+        const std::string backup = server.folder() + "/backup";
+        fs::copy(server.path(), backup, fs::copy_options::recursive);
+        ASSERT_TRUE(checkBackup(backup).verdict.isClean());
+
+        // The log is missing, has no end, or has a gap where the server overtook the backup.
+        const std::string log = backup + "/version-2/log.100000002";
+        const std::uint64_t offset = server.open()->placeOf(2 + random() % 20).offset;
+        if (seed % 3 == 0)
+            fs::remove(log);
+        else
+            server.overwrite(log, offset, std::string(seed % 3 == 1 ? fs::file_size(log) : 1024, '\0'));
+
+        const CheckReport checked = checkBackup(backup);
+        EXPECT_EQ(checked.verdict.outcome(), Verdict::Outcome::CannotTell);
+        EXPECT_TRUE(checked.verdict.hasOmission("copy-ends-early"));
+    }
+}
+
+TEST(CheckedBackup, StartsWhicheverFilesWereCopiedBeforeAnElection) {
+    const std::vector<std::string> names{"acceptedEpoch", "currentEpoch", "lastSynced", "log.100000001"};
+    for (unsigned early = 0; early < 1U << names.size(); ++early) {
+        SCOPED_TRACE(early);
+        DirectoryBuilder server;
+        const std::string backup = server.folder() + "/backup";
+        fs::create_directories(backup + "/version-2");
+
+        server.create("/before");
+        server.writeSyncMark(server.last());
+        for (std::size_t index = 0; index < names.size(); ++index)
+            if ((early >> index & 1U) != 0)
+                fs::copy(server.snapshots() + "/" + names[index], backup + "/version-2");
+
+        server.newEpoch();
+        server.create("/after");
+        server.writeSyncMark(server.last());
+        fs::copy(server.path(), backup, fs::copy_options::recursive | fs::copy_options::skip_existing);
+        EXPECT_EQ(checkBackup(backup).predictions.back().outcome, StartPrediction::Outcome::Starts);
+
+        config::ServerConfig config;
+        config.servers[1] = config.servers[2] = config.servers[3] = {};
+        storage::StoreOptions options{backup, ""};
+        options.canRejoin = true;
+        const auto disk = storage::systemDisk();
+        const auto store = storage::Store::open(*disk, options).value();
+        const auto recovered = server::recover(*store, config);
+        ASSERT_TRUE(recovered) << recovered.error().message();
+        EXPECT_NE(recovered->tree->find("/before"), nullptr);
+        EXPECT_GE(store->acceptedEpoch().value(), recovered->lastLogged.epoch());
+    }
+}
+
 TEST_F(DirectoryCheck, AnEmptiedDirectoryHasVerdicts) {
     builder.writeSyncMark(builder.last());
     builder.close();
