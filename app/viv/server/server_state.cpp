@@ -167,6 +167,9 @@ std::string whyLooking(const config::ServerConfig& config) {
     if (plain) text += ", quorum " + std::to_string(voters / 2 + 1);
     text += missing.empty() ? "." : "." + missing + "." + failures;
 
+    if (hasQuorum)
+        text += "\nA reachable server does not vote if it has lost data. Its own status reports that.";
+
     if (!registered.reason.empty()) return text + lastReasonText(registered.reason);
     return hasQuorum ? text + "\nIf this lasts, run \"viv explain\" on the logs of all servers." : text;
 }

@@ -37,7 +37,8 @@ Sentence words(const Started&) {
     return Core::tr("started");
 }
 Sentence words(const StateChanged& changed) {
-    const Sentence what =
+    const bool lacksData = changed.zxid == Zxid(-1);
+    const Sentence what = lacksData ? Core::tr("%1 without data, epoch %2", name(changed.state), changed.epoch) :
         Core::tr("%1 at zxid %2, epoch %3", name(changed.state), hex(changed.zxid), changed.epoch);
     return changed.why ? Core::tr("%1: %2", what, changed.why) : what;
 }
