@@ -3745,10 +3745,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>%1 中没有数据，且 db.autocreate 为 false。请恢复数据；如果是新服务器，请创建文件 %2/initialize 后重新启动</translation>
     </message>
     <message>
-        <source>%1 contains no data, and db.autocreate is false, so this server will not vote until it has synchronised with a leader. If the whole ensemble is new, create the file %2/initialize and restart the server</source>
-        <translation>%1 中没有数据，且 db.autocreate 为 false，因此本服务器与 Leader 同步之后才会投票。如果整个集群都是新建的，请创建文件 %2/initialize 后重启服务器</translation>
-    </message>
-    <message>
         <source>no snapshot was found, so the data was recovered from the transaction log alone; you can now remove snapshot.trust.empty</source>
         <translation>未找到快照，已仅凭事务日志恢复数据；现在可以删除 snapshot.trust.empty</translation>
     </message>
@@ -4587,10 +4583,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>ssh cannot listen on local port %1. If your SSH configuration for %2 has a LocalForward line with this port, stop the other ssh process that uses the port, or use a Host block without that line</source>
         <translation>ssh 无法监听本机端口 %1。如果 SSH 配置中 %2 的 LocalForward 行使用此端口，请结束占用该端口的另一个 ssh 进程，或改用不含该行的 Host 配置</translation>
-    </message>
-    <message>
-        <source>a crash left the current epoch (%2) older than the last logged transaction (%1); the current epoch has been corrected to %3</source>
-        <translation>由于发生过崩溃，日志中最后一个事务（%1）比当前纪元（%2）新；当前纪元已更新为 %3</translation>
     </message>
     <message>
         <source>%1 is in use by %2; stop that process, or use another directory</source>
@@ -12933,14 +12925,6 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>服务器此前丢失了数据，%1 尚未完成与 Leader 的同步。</translation>
     </message>
     <message>
-        <source>Check dataLogDir and its volume, or replace the version-2 directories with another member&apos;s or a backup. To accept the loss if no server has the data, delete %1.</source>
-        <translation>请检查 dataLogDir 及其所在的卷，或用其他成员的 version-2 目录或备份替换这些目录。如果所有服务器都没有这些数据，可删除 %1 以接受数据丢失。</translation>
-    </message>
-    <message>
-        <source>These files are a copy that ends at zxid %1, and the original had reached zxid %2. This is normal for a backup of a running server.</source>
-        <translation>这些文件是截至 zxid %1 的副本，而原目录已写到 zxid %2。对于运行中服务器的备份，这是正常现象。</translation>
-    </message>
-    <message>
         <source>This member does not vote or serve clients until it has synchronised with a leader. It needs no repair if the other voters can form a quorum without it.</source>
         <translation>该成员在与 Leader 同步之前不会投票，也不会为客户端提供服务。如果其他投票成员不依靠它也能构成法定人数，则无需修复。</translation>
     </message>
@@ -12951,10 +12935,6 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>renamed %1 {file|files} to discarded.*, because the leader&apos;s snapshot replaces this server&apos;s data</source>
         <translation>Leader 的快照将取代本服务器的数据，因此已把 %1 个文件重命名为 discarded.*</translation>
-    </message>
-    <message>
-        <source>replace the version-2 directories with another member&apos;s or a backup, or keep the intact data with viv inspect check --repair-into</source>
-        <translation>请用其他成员的 version-2 目录或备份替换这些目录，或用 viv inspect check --repair-into 保留完好的数据</translation>
     </message>
     <message>
         <source>the control port rejected the token or this version of Vivarium</source>
@@ -13113,10 +13093,6 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>重新加入，暂不投票</translation>
     </message>
     <message>
-        <source>A server starts without the later transactions.</source>
-        <translation>服务器能启动，但不包含之后的事务。</translation>
-    </message>
-    <message>
         <source>No write was timed on %1, because the zxid shows none for opening a session.</source>
         <translation>没有在 %1 上测量任何写入的耗时，因为从 zxid 来看，建立会话没有产生写入。</translation>
     </message>
@@ -13207,6 +13183,42 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>%1 Without -n, the command needs --yes.</source>
         <translation>%1 不带 -n 时，该命令需要 --yes。</translation>
+    </message>
+    <message>
+        <source>%1 without data, epoch %2</source>
+        <translation>%1，没有数据，纪元 %2</translation>
+    </message>
+    <message>
+        <source>a crash or a backup left the current epoch (%2) older than the last logged transaction (%1); the current epoch has been corrected to %3</source>
+        <translation>由于崩溃或备份，日志中最后一个事务（%1）比当前纪元（%2）新；当前纪元已更新为 %3</translation>
+    </message>
+    <message>
+        <source>%1 contains no data, and db.autocreate is false, so this server will not vote until it has synchronised with a leader. If the whole ensemble is new, create the file %2/initialize and restart the server. Otherwise, if no leader is elected, copy the version-2 directories of a member that has the data. Only if none has it, restore the same backup on every member</source>
+        <translation>%1 中没有数据，且 db.autocreate 为 false，因此本服务器与 Leader 同步之后才会投票。如果整个集群都是新建的，请创建文件 %2/initialize 后重启服务器。否则，如果选不出 Leader，请复制有数据的成员的 version-2 目录。只有所有成员都没有数据时，才在每个成员上恢复同一个备份</translation>
+    </message>
+    <message>
+        <source>Check dataLogDir and its volume, or replace the version-2 directories with another member&apos;s. Only if no server has the data, restore the same backup on every server or, to accept the loss, delete %1.</source>
+        <translation>请检查 dataLogDir 及其所在的卷，或用其他成员的 version-2 目录替换这些目录。只有所有服务器都没有这些数据时，才在每台服务器上恢复同一个备份，或删除 %1 以接受数据丢失。</translation>
+    </message>
+    <message>
+        <source>These files are a copy that ends at zxid %1, and the original had reached zxid %2. Either the server wrote the rest during the backup, or the copy is incomplete.</source>
+        <translation>这些文件是截至 zxid %1 的副本，而原目录已写到 zxid %2。其余事务可能是服务器在备份期间写入的，也可能是副本不完整。</translation>
+    </message>
+    <message>
+        <source>raised the accepted epoch from %1 to %2, because these files are a copy and others among them have that epoch</source>
+        <translation>已将接受的纪元从 %1 提高到 %2，因为这些文件是副本，且其中的其他文件已属于该纪元</translation>
+    </message>
+    <message>
+        <source>replace the version-2 directories with another member&apos;s or, only if none has the data, restore one backup on all members or run viv inspect check --repair-into</source>
+        <translation>请用其他成员的 version-2 目录替换这些目录；只有所有成员都没有这些数据时，才在所有成员上恢复同一个备份，或运行 viv inspect check --repair-into</translation>
+    </message>
+    <message>
+        <source>The last usable transaction in the logs is from %1. If the server logged a later one before the backup began, copy the files again.</source>
+        <translation>日志中最后一个可用事务的时间是 %1。如果服务器在备份开始前还记录过更晚的事务，请重新复制这些文件。</translation>
+    </message>
+    <message>
+        <source>The newest log of this copy has a gap, and servers ignore the transactions after it. Either the server wrote them during the backup, or the copy is damaged.</source>
+        <translation>此副本的最新日志中有空缺，服务器会忽略空缺之后的事务。这些事务可能是服务器在备份期间写入的，也可能是副本已损坏。</translation>
     </message>
 </context>
 <context>
