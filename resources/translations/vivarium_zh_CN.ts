@@ -13169,10 +13169,6 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>其中没有该子树的任何文件，因此 --delete 将删除 %1 个其他文件。请检查文件夹名称，或添加 --yes。</translation>
     </message>
     <message>
-        <source>Data that may be outdated does not replace a backup. Export to a new name, without -f.</source>
-        <translation>可能已过时的数据不能替换备份。请导出到新的名称，并且不要使用 -f。</translation>
-    </message>
-    <message>
         <source>Warning: The server is in read-only mode, so its data may be outdated. Connect to a server that has a quorum.</source>
         <translation>警告：服务器处于只读模式，其数据可能已过时。请连接到拥有法定人数的服务器。</translation>
     </message>
@@ -13219,6 +13215,18 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>The newest log of this copy has a gap, and servers ignore the transactions after it. Either the server wrote them during the backup, or the copy is damaged.</source>
         <translation>此副本的最新日志中有空缺，服务器会忽略空缺之后的事务。这些事务可能是服务器在备份期间写入的，也可能是副本已损坏。</translation>
+    </message>
+    <message>
+        <source>The server is in read-only mode, so its data may be outdated and must not replace a backup. Omit -r to use a server with a quorum, or export to a new name without -f.</source>
+        <translation>服务器处于只读模式，其数据可能已过时，不能用来替换备份。请去掉 -r 以使用拥有法定人数的服务器，或者不带 -f 导出到新的名称。</translation>
+    </message>
+    <message>
+        <source>This would write the whole export of %1 to its descendant %2. To restore only a part, give a path that the export contains, and use the export&apos;s chroot.</source>
+        <translation>这会把 %1 的整个导出内容写入它的后代节点 %2。如果只想恢复一部分，请给出导出文件中包含的路径，并使用导出时的 chroot。</translation>
+    </message>
+    <message>
+        <source>%1 This command needs --no-check.</source>
+        <translation>%1 该命令需要 --no-check。</translation>
     </message>
 </context>
 <context>

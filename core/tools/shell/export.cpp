@@ -248,6 +248,12 @@ void readAndExport(const Task& task, const std::string& file) {
     readSubtree(task, task.path, true, [task, file](subtrees::SubtreeContents read) {
         if (const auto allowed = formats::checkFolderDeletion(read); !allowed && task.command.has("delete"))
             return task.fail("Refused", allowed.error().sentence());
+        if (task.client.status().readOnlyServer && (task.command.has("f") || task.command.has("delete")))
+            return task.fail(
+                "Refused",
+                Core::tr(
+                    "The server is in read-only mode, so its data may be outdated and must not replace a "
+                    "backup. Omit -r to use a server with a quorum, or export to a new name without -f."));
         if (task.command.has("no-counters")) subtrees::forgetCounters(read.znodes);
 
         const auto source = std::make_shared<subtrees::SubtreeContents>(std::move(read));
@@ -277,11 +283,6 @@ void runExport(const Task& given) {
         return readAndExport(task, {});
     }
     if (!mayUseFiles(task)) return;
-    if (task.client.status().readOnlyServer && (command.has("f") || command.has("delete")))
-        return task.fail(
-            "Refused",
-            Core::tr(
-                "Data that may be outdated does not replace a backup. Export to a new name, without -f."));
     if (command.arguments[1].empty()) return task.fail("File", Core::tr("The file name is empty."));
     const std::string file = pathText(fileArgument(command.arguments[1]));
     if (format == "folder") {

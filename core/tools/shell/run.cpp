@@ -269,13 +269,13 @@ void Runner::run(const Command& command, Finish finish) const {
     const auto warnings = std::make_shared<std::string>();
     if (command.notice) *warnings = command.notice.english() + "\n";
 
-    // Such a server may have missed any number of writes, so no result about a subtree is complete.
-    const bool mayBeOutdated = isSubtreeCommand(command.spec->verb) && client.status().readOnlyServer;
-    if (mayBeOutdated)
-        *warnings += Core::tr("Warning: The server is in read-only mode, so its data may be outdated. Connect to a server that has a quorum.").english() + "\n";
+    finish = [warnings, &session = client, verb = command.spec->verb, report = std::move(finish)](Outcome outcome) {
+        // Such a server may have missed any number of writes, so no result about a subtree is complete.
+        if (outcome.status == kStatusOk && isSubtreeCommand(verb) && session.status().readOnlyServer) {
+            outcome.status = kStatusCannotTell;
+            outcome.err += Core::tr("Warning: The server is in read-only mode, so its data may be outdated. Connect to a server that has a quorum.").english() + "\n";
+        }
 
-    finish = [warnings, mayBeOutdated, report = std::move(finish)](Outcome outcome) {
-        if (mayBeOutdated && outcome.status == kStatusOk) outcome.status = kStatusCannotTell;
         outcome.err.insert(0, *warnings);
         report(std::move(outcome));
     };

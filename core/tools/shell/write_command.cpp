@@ -61,6 +61,37 @@ Objection objectionToUnrelatedTarget(const WriteCommand& write, const plan::Plan
             "yes"};
 }
 
+// Objects if an export is imported below its own root. The user probably meant a part that the export lacks.
+Objection objectionToNesting(const WriteCommand& write, const plan::Plan& plan) {
+    if (write.command.spec->verb != Verb::Import || write.source.isFolder || write.targets.empty()) return {};
+
+    const auto absolute = [](const std::string& chroot, const std::vector<std::string>& paths) {
+        return subtrees::movedFrom("/", {subtrees::commonParent(paths)}, chroot.empty() ? "/" : chroot)
+            .front();
+    };
+    const std::string root = absolute(write.source.chroot.value_or(plan.chroot), write.source.roots);
+    const std::string target = absolute(plan.chroot, write.targets);
+    if (target == root || !tree::isAtOrBelow(target, root)) return {};
+
+    return {Core::tr("This would write the whole export of %1 to its descendant %2. To restore only a part, "
+                     "give a path that the export contains, and use the export's chroot.",
+                     root, target),
+            "yes"};
+}
+
+// Objects to a replaced ACL that takes away the admin permission, as setAcl does.
+Objection objectionToLockout(const plan::Plan& plan) {
+    const auto locksOut = [&plan](const plan::Row& row) {
+        const bool replacesAcl = row.isApplied() && row.action == plan::Action::Change && row.setsAcl();
+        return replacesAcl && !plan.access.mayHave(row.acl, jute::kPermAdmin);
+    };
+    const auto first = std::ranges::find_if(plan.rows, locksOut);
+    if (first == plan.rows.end()) return {};
+    return {Core::tr("The new ACL of %1 does not give this session the admin permission, so you "
+                     "could not change or undo it.",
+                     first->path)};
+}
+
 // Objects to the overwrites that a review deselects, and to a folder's invalid files, as `create` does. An
 // export or a copy may create invalid values, because they must reproduce their source.
 Objection objectionToValues(const WriteCommand& write, const plan::Plan& plan) {
@@ -121,8 +152,10 @@ Sentence unwrittenAclsMessage(const Command& command, const plan::Plan& plan) {
 Objection objectionToScope(const Task& task, const WriteCommand& write, const plan::Plan& plan) {
     if (task.command.spec->verb == Verb::Replace) return objectionToWholeEnsemble(task);
 
-    const Objection toTopLevel = objectionToDeletions(plan);
-    return toTopLevel.reason ? toTopLevel : objectionToUnrelatedTarget(write, plan);
+    for (const Objection& each : {objectionToNesting(write, plan), objectionToDeletions(plan),
+                                  objectionToUnrelatedTarget(write, plan)})
+        if (each.reason) return each;
+    return {};
 }
 
 // `executor` is null for a dry run, which fails if the real run would.
@@ -139,12 +172,23 @@ Outcome checkedOutcome(const Task& task, const WriteCommand& write, const plan::
 
     if (!task.command.has("no-check") && objectionToValues(write, plan).reason)
         fail(Core::tr("Some values fail the check, so this command needs --no-check."));
+    if (const Sentence reason = objectionToLockout(plan).reason; reason && !task.command.has("no-check"))
+        fail(Core::tr("%1 This command needs --no-check.", reason));
     if (!task.command.has("keep-acls") && objectionToUnknownAcls(task, write, plan).reason)
         fail(Core::tr("The new znodes take their parent's ACL, so this command needs --keep-acls."));
     if (const Objection toScope = objectionToScope(task, write, plan);
         toScope.reason && !task.command.has("yes"))
         outcome.err += Core::tr("%1 Without -n, the command needs --yes.", toScope.reason).english() + "\n";
     return outcome;
+}
+
+void requireEachConsent(const Task& task, std::vector<Objection> objections,
+                        const std::function<void()>& write) {
+    if (objections.empty()) return write();
+
+    const Objection first = std::move(objections.front());
+    objections.erase(objections.begin());
+    requireConsent(task, first, [=] { requireEachConsent(task, objections, write); });
 }
 
 void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>& write,
@@ -160,12 +204,10 @@ void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>&
     };
     if (task.command.has("n")) return report(nullptr);
 
-    const auto apply = [=] { applyPlan(task, plan, nullptr, report); };
-    const auto checkScope = [=] { requireConsent(task, objectionToScope(task, *write, *plan), apply); };
-    const auto checkAcls = [=] {
-        requireConsent(task, objectionToUnknownAcls(task, *write, *plan), checkScope);
-    };
-    requireConsent(task, objectionToValues(*write, *plan), checkAcls);
+    requireEachConsent(task,
+                       {objectionToScope(task, *write, *plan), objectionToValues(*write, *plan),
+                        objectionToLockout(*plan), objectionToUnknownAcls(task, *write, *plan)},
+                       [=] { applyPlan(task, plan, nullptr, report); });
 }
 
 } // namespace

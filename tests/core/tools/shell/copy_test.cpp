@@ -75,6 +75,35 @@ TEST_F(ShellWrites, ImportAndDiffSelectTheSamePartOfABackup) {
     run("diff /app file:@/chroot");
 }
 
+TEST_F(ShellWrites, APartThatTheBackupLacksIsNotReplacedWithTheWholeBackup) {
+    run("create -p /config/payment/url old");
+    run("export /config @/config");
+    run("export / @/all");
+    run("create -p /config/newer/url new");
+    const Values before = values("/config");
+
+    for (const std::string file : {"@/config", "@/all"})
+        for (const char* target : {" /config/newer", " /config/paymnet", " /config/payment/url/below"})
+            EXPECT_TRUE(mentions(run("import -f --delete " + file + target, kStatusFailed), "--yes"));
+    EXPECT_EQ(values("/config"), before);
+    run("import --yes @/config /config/copy");
+}
+
+TEST_F(ShellWrites, ReplacingAclsRefusesTheLockoutThatSetAclRefuses) {
+    asOther("create /staging new world:anyone:r,auth::cdrwa");
+    asOther("export /staging @/staging");
+    run("addauth digest alice:password");
+    run("create /production old auth::cdrwa");
+    const auto protection = aclOf("/production");
+
+    for (const std::string options : {"-n ", ""})
+        EXPECT_TRUE(
+            mentions(run("import -f --replace-acls " + options + "@/staging /production", kStatusFailed),
+                     "--no-check"));
+    EXPECT_EQ(aclOf("/production"), protection);
+    run("import -f --replace-acls --no-check @/staging /production");
+}
+
 TEST_F(ShellWrites, OverwritingNeedsAnExactTarget) {
     run("create /staging new");
     run("create /live old");
