@@ -282,7 +282,7 @@ TEST_F(ShellWrites, OmittedQuotasAreReported) {
     run("create /shop");
     run("setquota -n 5 /shop");
     EXPECT_TRUE(mentions(run("export / @/all"), "Znodes with a quota: /shop."));
-    for (const char* line : {"import @/all /backup", "cp -rn /shop /copy", "cp -r /shop /copy"})
+    for (const char* line : {"import --yes @/all /backup", "cp -rn /shop /copy", "cp -r /shop /copy"})
         EXPECT_TRUE(mentions(run(line, kStatusCannotTell), "Znodes with a quota: /shop."));
 
     run("cp -rf /shop /copy"); // An existing znode keeps its own limits.

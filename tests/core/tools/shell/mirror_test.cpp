@@ -269,7 +269,7 @@ TEST_F(ShellWrites, ASourceBelowTheTargetIsSpared) {
 
     run("export / @/all");
     run("create -p /backup/zookeeper");
-    EXPECT_TRUE(mentions(run("import -f --delete @/all /backup"), "Kept /backup/zookeeper:"));
+    EXPECT_TRUE(mentions(run("import -f --delete --yes @/all /backup"), "Kept /backup/zookeeper:"));
 }
 
 TEST_F(ShellWrites, APastedExportStillSparesItsOmissions) {
