@@ -114,6 +114,7 @@ class Tracker::Impl {
             situation.sessions.addSample(trend.member.address, sample, situation.hidesClients()));
 
         const State before = trend.member.state;
+        const bool hadNoAccess = trend.member.noAccess;
         // If a member did not report its watches before, they must not count as an increase.
         constexpr double kManyWatches = 1000;
         if (!trend.metric("watch_count") && sample.metric("watch_count") >= kManyWatches)
@@ -122,7 +123,7 @@ class Tracker::Impl {
 
         situation.countVotes();
         for (MemberTrend& each : situation.members)
-            noteStateChange(each);
+            noteStateChange(each, &each == &trend ? hadNoAccess : each.member.noAccess);
 
         const std::optional<Timing> timing = situation.longestTiming();
         if (before != trend.member.state || !situation.voting.quorum.exists ||
@@ -217,8 +218,13 @@ class Tracker::Impl {
             record({time, Event::Kind::Started, Severity::Info, Core::tr("Monitoring started")});
     }
 
-    void noteStateChange(MemberTrend& trend) {
+    // `hadNoAccess` is the member's Sample::noAccess before the current sample was added.
+    void noteStateChange(MemberTrend& trend, bool hadNoAccess) {
         const Member member = situation.describe(trend);
+        // The leader's return makes the state of the others unknown until their own polls succeed.
+        const bool isStillInaccessible = hadNoAccess && member.noAccess && trend.reportedState == State::Down;
+        if (isStillInaccessible) return;
+
         const State before = std::exchange(trend.reportedState, member.state);
         if (trend.polls <= 1 || before == member.state || member.shared) return;
 
@@ -226,7 +232,7 @@ class Tracker::Impl {
                 isServing(member.state) ? Severity::Info : Severity::Warning,
                 Core::tr("Server %1: %2 (was %3)", rules::shortName(member),
                          rules::stateText(member.state, member.noAccess),
-                         rules::stateText(before, member.noAccess))});
+                         rules::stateText(before, hadNoAccess))});
     }
 
     // An election shows as a higher epoch. Keeper's zxids have no epoch, so there it shows as another leader.

@@ -147,6 +147,29 @@ TEST(Tracker, AnElectionIsRecordedOnceWithItsLeaderAndEpoch) {
     EXPECT_EQ(model.report.rounds, 5u);
 }
 
+TEST(Tracker, AServerThatWasOnlyInaccessibleIsNotReportedAsDown) {
+    for (const std::size_t leader : {0, 1, 2}) {
+        ModelledEnsemble model;
+        model.elect(leader);
+        model.poll(3);
+        const auto running = model.servers;
+        for (ModelledEnsemble::Server& server : model.servers) {
+            server.state = State::Down;
+            server.noAccess = true;
+        }
+        model.poll(3);
+
+        model.events.clear();
+        model.servers = running;
+        model.poll(2);
+
+        const EventTexts texts = model.eventTexts(Event::Kind::StateChanged);
+        EXPECT_EQ(texts.size(), 3U) << leader;
+        for (const std::string& text : texts)
+            EXPECT_TRUE(text.ends_with("ING (was inaccessible)")) << text;
+    }
+}
+
 TEST(Tracker, ElectionsAreSeenWithoutTheLeaderAndWithoutEpochs) {
     ModelledEnsemble follower, keeper;
     follower.monitor({0}, 3);
