@@ -240,11 +240,44 @@ QString rootsText(const std::vector<std::string>& roots) {
     return roots.size() == 1 ? first : Journal::tr("%1 and %2 more").arg(first, countText(roots.size() - 1));
 }
 
+// Decodes and elides each long path in the text. A label cannot wrap one, and would widen the window.
+static QString withShortPaths(const QString& text) {
+    constexpr qsizetype kHead = 80, kTail = 20; // in characters
+    QStringList words = text.split(u' ');
+    for (QString& word : words) {
+        if (word.size() > kHead + kTail) word = displayedName(word.toStdString());
+        if (word.size() > kHead + kTail) word = word.left(kHead) + u'\u2026' + word.right(kTail);
+    }
+    return words.join(u' ');
+}
+
+QString interruptionText(const Operation& operation, const QString& where) {
+    const QString brief = withShortPaths(where);
+    if (operation.isOneRequest())
+        return Journal::tr("The connection was closed before the server had confirmed a change to %1.")
+            .arg(brief);
+    if (operation.origin.kind == zk::undo::Origin::Kind::Replace)
+        return Journal::tr("The replacement of text in %1 was interrupted.").arg(brief);
+
+    switch (operation.kind) {
+    case Operation::Kind::Delete: return Journal::tr("The deletion of %1 was interrupted.").arg(brief);
+    case Operation::Kind::Import: return Journal::tr("The import to %1 was interrupted.").arg(brief);
+    case Operation::Kind::Copy: return Journal::tr("The copy to %1 was interrupted.").arg(brief);
+    case Operation::Kind::Move: return Journal::tr("The move to %1 was interrupted.").arg(brief);
+    case Operation::Kind::DeleteSource:
+        return Journal::tr("The move of %1 was interrupted while the source was being deleted.").arg(brief);
+    case Operation::Kind::SetAcl: return Journal::tr("The ACL change of %1 was interrupted.").arg(brief);
+    case Operation::Kind::SetQuota:
+    case Operation::Kind::CreateSequential: break; // Each of these is one request.
+    }
+    return {};
+}
+
 QString pathsText(const std::vector<std::string>& paths) {
     constexpr std::size_t kListed = 3;
     QStringList first;
     for (std::size_t at = 0; at < std::min(paths.size(), kListed); ++at)
-        first += displayedName(paths[at], false);
+        first += withShortPaths(displayedName(paths[at], false));
     return paths.size() <= kListed
                ? listed(first)
                : Journal::tr("%1 and %2 more").arg(listed(first), countText(paths.size() - kListed));

@@ -358,25 +358,4 @@ void Journal::finishInterruptedLog() {
     lookForInterruption();
 }
 
-QString interruptionText(const Operation& operation, const QString& where) {
-    if (operation.isOneRequest())
-        return Journal::tr("The connection was closed before the server had confirmed a change to %1.")
-            .arg(where);
-    if (operation.origin.kind == zk::undo::Origin::Kind::Replace)
-        return Journal::tr("The replacement of text in %1 was interrupted.").arg(where);
-
-    switch (operation.kind) {
-    case Operation::Kind::Delete: return Journal::tr("The deletion of %1 was interrupted.").arg(where);
-    case Operation::Kind::Import: return Journal::tr("The import to %1 was interrupted.").arg(where);
-    case Operation::Kind::Copy: return Journal::tr("The copy to %1 was interrupted.").arg(where);
-    case Operation::Kind::Move: return Journal::tr("The move to %1 was interrupted.").arg(where);
-    case Operation::Kind::DeleteSource:
-        return Journal::tr("The move of %1 was interrupted while the source was being deleted.").arg(where);
-    case Operation::Kind::SetAcl: return Journal::tr("The ACL change of %1 was interrupted.").arg(where);
-    case Operation::Kind::SetQuota:
-    case Operation::Kind::CreateSequential: break; // Each of these is one request.
-    }
-    return {};
-}
-
 } // namespace viv

@@ -284,6 +284,17 @@ TEST_F(StoredHistory, UnreadableZnodesAreRecoveredAfterAuthentication) {
     EXPECT_FALSE(exists("/in"));
 }
 
+TEST(InterruptionText, ALongPathIsDecodedAndElided) {
+    const std::string path = "/providers/dubbo%3A%2F%2F10.9.9.9%3A20880%2F" + std::string(500, 'x') + "end";
+    const Operation deletion{.kind = Operation::Kind::Delete, .roots = {path, "/other"}};
+
+    for (const QString& text : {interruptionText(deletion, rootsText(deletion.roots)), pathsText({path})}) {
+        EXPECT_TRUE(text.contains(u"/providers/dubbo://10.9.9.9:20880/")) << text.toStdString();
+        EXPECT_TRUE(text.contains(u"xend")) << text.toStdString();
+        EXPECT_LT(text.size(), 200);
+    }
+}
+
 TEST_F(StoredHistory, AnInterruptedMoveIsFinished) {
     interruptMove();
     click("finishOperation");
