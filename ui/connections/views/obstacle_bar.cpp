@@ -3,7 +3,9 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/banner.h"
 #include "ui/common/views/buttons.h"
+#include "ui/connections/views/link_strip.h"
 #include "ui/connections/views/lock_button.h"
+#include "ui/connections/views/login.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -44,8 +46,13 @@ void ObstacleBar::refresh() {
     text_->setText(session_->describe(obstacle->text()));
     setAccessibleName(text_->text());
     unlock_->setSession(obstacle->kind == Obstacle::Kind::Locked ? session_.data() : nullptr);
-    remedy_->setText(withoutItsKey(obstacle->remedy)); // The dialog may use the same access key.
-    remedy_->setVisible(!obstacle->remedy.isEmpty());
+
+    // A modal dialog blocks the window's own button for a rejected password.
+    const bool needsPassword = session_->status().authProblem == zk::client::AuthProblem::WrongPassword &&
+                               Login::of(*session_) != nullptr;
+    const QString remedy = needsPassword ? viv::LinkStrip::tr("Enter pass&word\u2026") : obstacle->remedy;
+    remedy_->setText(withoutItsKey(remedy)); // The dialog may use the same access key.
+    remedy_->setVisible(!remedy.isEmpty());
     show();
 }
 

@@ -14,6 +14,7 @@
 #include "ui/connections/views/authenticate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/login_prompt.h"
+#include "ui/connections/views/obstacle_bar.h"
 #include "ui/connections/views/sasl_page.h"
 #include "ui/labs/views/client_settings_dialog.h"
 #include "ui/labs/views/lab_dialog.h"
@@ -234,6 +235,26 @@ TEST_F(SaslWindow, ReconnectRepeatsTheLoginOfTheTabAndOfItsMonitor) {
     EXPECT_EQ(textOf("linkState"), "");
     EXPECT_TRUE(go("/zookeeper"));
     EXPECT_TRUE(wait([this] { return !monitorHasNoSession(); }));
+}
+
+TEST_F(SaslWindow, TheBannerOfADialogOffersToEnterARejectedPassword) {
+    startServer();
+    logIn(QStringLiteral("wrong"), "shop");
+    ASSERT_TRUE(failsWith(Problem::WrongPassword));
+    shown<LoginPrompt>()->reject();
+
+    QWidget dialog;
+    auto* const banner = new ObstacleBar(&dialog);
+    banner->setSession(console->session());
+    auto* const remedy = banner->findChild<QPushButton*>(QStringLiteral("obstacleRemedy"));
+    ASSERT_FALSE(remedy->isHidden());
+    EXPECT_EQ(remedy->text().toStdString(), "Enter password\u2026");
+
+    remedy->click();
+    visible<QLineEdit>("secret")->setText(secret);
+    press("accept");
+    ASSERT_TRUE(connected()) << whyNot();
+    EXPECT_TRUE(wait([&] { return banner->isHidden(); }));
 }
 
 TEST_F(SaslWindow, OperateShowsARejectedLoginAndItsRemedy) {
