@@ -134,7 +134,10 @@ void LinkStrip::refresh() {
     const QString since = wasConnected_
                               ? tr("Disconnected for %1.").arg(spanText(status.disconnectedFor))
                               : tr("Unable to connect for %1.").arg(spanText(status.disconnectedFor));
-    QString whole = since + QLatin1Char(' ') + untilTheNext(status);
+    // The client's attempts share one tunnel, so their number would overstate the SSH logins.
+    const QString next =
+        session_->options().tunnel ? tr("Connecting through the SSH tunnel.") : untilTheNext(status);
+    QString whole = since + QLatin1Char(' ') + next;
     const auto timeout = session_->options().sessionTimeout;
     if (wasConnected_)
         whole += QLatin1Char(' ') +

@@ -147,6 +147,8 @@ void StatusLine::refresh() {
                             : status.loginStalled                   ? tr("logging in\u2026")
                             : status.failedAttempts == 0 && status.lastError.empty()
                                 ? tr("connecting\u2026")
+                            : session_->options().tunnel
+                                ? tr("disconnected for %1").arg(spanText(status.disconnectedFor))
                                 : tr("disconnected for %1 (attempt %2)")
                                       .arg(spanText(status.disconnectedFor))
                                       .arg(status.failedAttempts + 1));

@@ -51,6 +51,21 @@ TEST_F(FakeLink, ALostOneSaysSinceWhenWhomItTriesAndWhy) {
     EXPECT_TRUE(wait([this] { return strip()->sentence().isEmpty(); }));
 }
 
+using TunnelledLink = FakeWindow;
+
+TEST_F(TunnelledLink, AttemptsAreNotCounted) {
+    zk::client::Options options;
+    options.connect = *zk::client::parseConnectString("127.0.0.1:2181");
+    options.tunnel.emplace();
+    console->connectTo(options, {});
+    ASSERT_TRUE(connected());
+
+    dialer.loseAll("the tunnel was closed");
+    ASSERT_TRUE(says(*console, "Disconnected for 12 s. Connecting through the SSH tunnel."));
+    for (const QLabel* label : console->window().findChildren<QLabel*>())
+        EXPECT_FALSE(label->text().contains(u"(attempt")) << label->text().toStdString();
+}
+
 TEST_F(FakeLink, AnExpiredSessionSaysWhatWasLost) {
     dialer.expireAll({"/locks/a", "/locks/b", "/c", "/d", "/e", "/f"});
     ASSERT_TRUE(says(*console, "has expired"));
