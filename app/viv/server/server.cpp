@@ -67,6 +67,13 @@ std::string logFileOf(const ServerArguments& arguments, const config::ServerConf
     return wholePath(arguments.logFile.empty() ? config.dataDir + "/viv-server.log" : arguments.logFile);
 }
 
+// In a backup made of hard links, the existing file is also that of the original server.
+void writePidFile(const std::string& file) {
+    std::error_code ignored;
+    if (std::filesystem::hard_link_count(pathOf(file), ignored) > 1) std::filesystem::remove(pathOf(file), ignored);
+    std::ofstream(file) << host::processId() << "\n";
+}
+
 std::optional<long> processIn(const std::string& pidFile) {
     std::ifstream file(pidFile);
     long process = 0;
@@ -247,7 +254,7 @@ int serveInBackground(const ServerArguments& arguments, const config::Parsed& pa
     bool hasStarted = false;
     const int status = serve(arguments, parsed, **log, [&](const StartOutcome& outcome) {
         hasStarted = outcome.problem.empty();
-        if (hasStarted) std::ofstream(file) << host::processId() << "\n";
+        if (hasStarted) writePidFile(file);
         report(outcome);
     });
 

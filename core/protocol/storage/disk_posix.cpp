@@ -245,6 +245,22 @@ std::string ownerIn(int descriptor) {
     return {text, got > 0 ? std::strcspn(text, "\n") : 0};
 }
 
+// Returns the second line of the directory's lock file, which is the directory's inode number.
+std::string placeOfLock(const std::string& directory) {
+    struct stat status{};
+    return ::stat(directory.c_str(), &status) == 0 ? std::to_string(status.st_ino) + "\n" : "";
+}
+
+// Returns true if the file is a hard link to the lock of another directory, as in a backup made by cp -al.
+bool isLockOfAnother(const std::string& directory, int descriptor) {
+    struct stat status{};
+    if (::fstat(descriptor, &status) != 0 || status.st_nlink < 2) return false;
+
+    char text[64] = {};
+    const char* const newline = ::pread(descriptor, text, sizeof text - 1, 0) > 0 ? std::strchr(text, '\n') : nullptr;
+    return newline != nullptr && newline[1] != '\0' && newline + 1 != placeOfLock(directory);
+}
+
 class PosixLock : public DirectoryLock {
   public:
     explicit PosixLock(Descriptor descriptor) : descriptor_(std::move(descriptor)) {}
@@ -396,10 +412,11 @@ class PosixDisk : public Disk {
         if (!descriptor) return descriptor.error();
         if (retrying([&] { return ::flock(descriptor->get(), LOCK_EX | LOCK_NB); }) != 0) {
             if (errno != EWOULDBLOCK) return systemError(DiskOperation::Lock, path, errno);
+            if (isLockOfAnother(directory, descriptor->get()) && ::unlink(path.c_str()) == 0) return lock(directory);
             return heldByAnother(directory, descriptor->get());
         }
         (void)::fchmod(descriptor->get(), fileMode_ & 0640); // whoever can open it can hold it
-        const std::string owner = std::to_string(::getpid()) + "\n";
+        const std::string owner = std::to_string(::getpid()) + "\n" + placeOfLock(directory);
         if (::ftruncate(descriptor->get(), 0) != 0 ||
             ::pwrite(descriptor->get(), owner.data(), owner.size(), 0) != static_cast<ssize_t>(owner.size()))
             return systemError(DiskOperation::Write, path, errno);
@@ -454,7 +471,7 @@ bool restrictExistingData(const std::string& directory) {
 
 std::optional<long> lockOwner(const std::string& directory) {
     const auto descriptor = openDescriptor(DiskOperation::Read, lockFile(directory), O_RDONLY | O_NOFOLLOW);
-    if (!descriptor) return std::nullopt;
+    if (!descriptor || isLockOfAnother(directory, descriptor->get())) return std::nullopt;
     // Who gets it finds it free, and gives it back at once.
     if (retrying([&] { return ::flock(descriptor->get(), LOCK_SH | LOCK_NB); }) == 0) return std::nullopt;
     const long owner = std::atol(ownerIn(descriptor->get()).c_str());

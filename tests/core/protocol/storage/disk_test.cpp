@@ -201,6 +201,17 @@ TEST_F(SystemDisk, ReplacingKeepsTheOwnerAndRefusesAnotherUsersLink) {
     EXPECT_EQ(*readFile(*disk_, path("ours")), "old");
 }
 
+TEST_F(SystemDisk, AHardLinkedBackupHasItsOwnLock) {
+    const auto live = disk_->lock(root_.string());
+    std::filesystem::create_directory(path("backup"));
+    std::filesystem::create_hard_link(path("vivarium.lock"), path("backup/vivarium.lock"));
+
+    EXPECT_EQ(lockOwner(path("backup")), std::nullopt);
+    EXPECT_FALSE(disk_->lock(root_.string()));
+    EXPECT_TRUE(disk_->lock(path("backup")));
+    EXPECT_EQ(lockOwner(root_.string()), ::getpid());
+}
+
 // Whoever can open the file can hold the lock, and keep the server from starting. A backup needs the group.
 TEST_F(SystemDisk, OnlyItsOwnerAndGroupCanOpenALock) {
     std::ofstream(path("vivarium.lock")).close();
