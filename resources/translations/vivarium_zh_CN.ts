@@ -13117,10 +13117,6 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>%2 毫秒内没有通过 SSH 隧道收到 %1 的响应；SSH 连接或服务器已停滞</translation>
     </message>
     <message>
-        <source>With -f or --delete, the target must be exact, but %1 ends with a slash. Write either %2 or %3.</source>
-        <translation>使用 -f 或 --delete 时必须给出确切的目标，但 %1 以斜杠结尾。请写成 %2 或 %3。</translation>
-    </message>
-    <message>
         <source>The source has none of the znodes below %1, so --delete deletes %2 of them. Check the target. This cannot be undone.</source>
         <translation>源中没有 %1 之下的任何节点，因此 --delete 将删除其中的 %2 个。请检查目标。此操作无法撤销。</translation>
     </message>
@@ -13227,6 +13223,10 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>%1 This command needs --no-check.</source>
         <translation>%1 该命令需要 --no-check。</translation>
+    </message>
+    <message>
+        <source>With -f or --delete, the target must be exact, but %1 ends with a slash. Remove the slash, or add the copy&apos;s name.</source>
+        <translation>使用 -f 或 --delete 时必须给出确切的目标，但 %1 以斜杠结尾。请去掉斜杠，或加上副本的名称。</translation>
     </message>
 </context>
 <context>
@@ -23442,6 +23442,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>Waiting for the SASL login: %1</source>
         <translation>正在等待 SASL 登录：%1</translation>
     </message>
+    <message>
+        <source>Connecting through the SSH tunnel.</source>
+        <translation>正在通过 SSH 隧道连接。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ListenField</name>
@@ -29877,6 +29881,10 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>context: %1</source>
         <translation>上下文：%1</translation>
+    </message>
+    <message>
+        <source>disconnected for %1</source>
+        <translation>已断开 %1</translation>
     </message>
 </context>
 <context>

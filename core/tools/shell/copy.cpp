@@ -82,15 +82,15 @@ std::optional<std::string> targetArgument(const Task& task, const std::string& a
     if (argument == "/.") return "/";
 
     auto target = znodeArgument(task, argument);
-    if (!target || !argument.ends_with('/') || source == "/") return target;
+    if (!target || !argument.ends_with('/')) return target;
 
-    const std::string child = tree::join(*target, tree::nameOf(source));
     const bool replaces = task.command.has("f") || task.command.has("delete");
-    if (!replaces || *target == "/") return child;
+    if (!replaces || *target == "/")
+        return source == "/" ? *target : tree::join(*target, tree::nameOf(source));
 
-    task.misuse(Core::tr(
-        "With -f or --delete, the target must be exact, but %1 ends with a slash. Write either %2 or %3.",
-        argument, *target, child));
+    task.misuse(Core::tr("With -f or --delete, the target must be exact, but %1 ends with a slash. Remove "
+                         "the slash, or add the copy's name.",
+                         argument));
     return std::nullopt;
 }
 
@@ -127,13 +127,12 @@ void runImport(const Task& task) {
         const std::string place = subtrees::commonParent(file.branch.roots);
         // As in cp(1), "folder/." means the folder's contents, so its name is not appended to the target.
         const std::string named = arguments[0].ends_with("/.") ? "/" : place;
-        const auto target = arguments.size() > 1 ? targetArgument(task, arguments[1], named) : place;
-        if (!target) return;
+        const std::string target = arguments.size() > 1 ? *targetArgument(task, arguments[1], named) : place;
 
-        formats::keepOnlyTarget(file.branch, *target, task.client.status().chroot);
+        formats::keepOnlyTarget(file.branch, target, task.client.status().chroot);
         const std::string root = subtrees::commonParent(file.branch.roots);
         file.branch.lacksCounters = file.importWarning == formats::missingCountersWarning();
-        copyTo(task, std::move(file.branch), root, *target,
+        copyTo(task, std::move(file.branch), root, target,
                formats::joinWarnings(file.warning, file.importWarning));
     });
 }

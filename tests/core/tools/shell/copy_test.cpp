@@ -108,10 +108,11 @@ TEST_F(ShellWrites, OverwritingNeedsAnExactTarget) {
     run("create /staging new");
     run("create /live old");
     run("export /staging @/export");
+    run("export / @/all");
 
-    for (const char* command :
-         {"cp -f /staging /live/", "cp -r --delete /staging /live/", "import -f @/export /live/"})
-        EXPECT_TRUE(mentions(run(command, kStatusUsage), "either /live or /live/staging"));
+    for (const char* command : {"cp -f /staging /live/", "cp -r --delete /staging /live/",
+                                "import -f @/export /live/", "import -f @/all /live/"})
+        EXPECT_TRUE(mentions(run(command, kStatusUsage), "ends with a slash"));
     EXPECT_EQ(values("/live"), (Values{{"", "old"}}));
     EXPECT_TRUE(mentions(run("import --help"), "ends with a slash"));
 }
