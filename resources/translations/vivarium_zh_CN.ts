@@ -13121,16 +13121,8 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>源中没有 %1 之下的任何节点，因此 --delete 将删除其中的 %2 个。请检查目标。此操作无法撤销。</translation>
     </message>
     <message>
-        <source>The source has only values, so %1 new {znode takes|znodes take} the parent&apos;s ACL, starting with %2. That may give more clients access than the original ACLs did.</source>
-        <translation>源中只有值，因此从 %2 起的 %1 个新节点将使用父节点的 ACL。能访问它们的客户端可能比原来的 ACL 所允许的更多。</translation>
-    </message>
-    <message>
         <source>The source&apos;s ACL is not copied to %1 {znode|znodes}, starting with %2. To accept the destination&apos;s ACLs, add %3. To copy the source&apos;s, add --replace-acls.</source>
         <translation>源的 ACL 未复制到从 %2 起的 %1 个节点。要接受目标的 ACL，请添加 %3。要复制源的 ACL，请添加 --replace-acls。</translation>
-    </message>
-    <message>
-        <source>The new znodes take their parent&apos;s ACL, so this command needs --keep-acls.</source>
-        <translation>新节点将使用父节点的 ACL，因此该命令需要 --keep-acls。</translation>
     </message>
     <message>
         <source>a folder can be uploaded only with up to %1 levels.</source>
@@ -13227,6 +13219,18 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>With -f or --delete, the target must be exact, but %1 ends with a slash. Remove the slash, or add the copy&apos;s name.</source>
         <translation>使用 -f 或 --delete 时必须给出确切的目标，但 %1 以斜杠结尾。请去掉斜杠，或加上副本的名称。</translation>
+    </message>
+    <message>
+        <source>%1 does not exist. Import it instead of %2, so that it gets its ACL back.</source>
+        <translation>%1 不存在。请导入它而不是 %2，这样它才能恢复自己的 ACL。</translation>
+    </message>
+    <message>
+        <source>The source has no ACLs, so the destination&apos;s ACLs apply to %1 {value|values}, starting with %2. That may give more clients access than the original ACLs did.</source>
+        <translation>源中没有 ACL，因此从 %2 起的 %1 个值将使用目标的 ACL。能访问它们的客户端可能比原来的 ACL 所允许的更多。</translation>
+    </message>
+    <message>
+        <source>The source has no ACLs, so this command needs --keep-acls.</source>
+        <translation>源中没有 ACL，因此该命令需要 --keep-acls。</translation>
     </message>
 </context>
 <context>

@@ -94,6 +94,19 @@ std::optional<std::string> targetArgument(const Task& task, const std::string& a
     return std::nullopt;
 }
 
+// A part of an export needs its parent, which would otherwise be created without its value and ACL.
+void requireParent(const Task& task, const std::string& target, const std::function<void()>& copy) {
+    const std::string parent(tree::parentOf(target));
+    task.client.exists(parent, nullptr, [=](const Result<std::optional<jute::Stat>>& stat) {
+        if (!stat && !client::is(stat.error(), jute::ErrorCode::NoAuth))
+            return failAt(task, parent, stat.error());
+        if (!stat || *stat) return copy();
+        task.fail("Refused",
+                  Core::tr("%1 does not exist. Import it instead of %2, so that it gets its ACL back.",
+                           parent, target));
+    });
+}
+
 } // namespace
 
 void runCp(const Task& given) {
@@ -130,10 +143,16 @@ void runImport(const Task& task) {
         const std::string target = arguments.size() > 1 ? *targetArgument(task, arguments[1], named) : place;
 
         formats::keepOnlyTarget(file.branch, target, task.client.status().chroot);
-        const std::string root = subtrees::commonParent(file.branch.roots);
         file.branch.lacksCounters = file.importWarning == formats::missingCountersWarning();
-        copyTo(task, std::move(file.branch), root, target,
-               formats::joinWarnings(file.warning, file.importWarning));
+
+        const std::string root = subtrees::commonParent(file.branch.roots);
+        const auto copy = [task, root, target,
+                           read = std::make_shared<formats::SubtreeFile>(std::move(file))] {
+            copyTo(task, std::move(read->branch), root, target,
+                   formats::joinWarnings(read->warning, read->importWarning));
+        };
+        if (root == place) return copy();
+        requireParent(task, target, copy);
     });
 }
 

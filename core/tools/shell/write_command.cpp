@@ -111,7 +111,7 @@ Objection objectionToValues(const WriteCommand& write, const plan::Plan& plan) {
     return {Core::tr("%1 In total, %2 values fail the check. To list them, use -n.", problem, count)};
 }
 
-// Objects if znodes are created whose ACLs were left behind, because those may have been stricter. A folder
+// Objects if values are written whose ACLs were left behind, because those may have been stricter. A folder
 // never has ACLs, so it needs consent only where ACLs are in use.
 Objection objectionToUnknownAcls(const Task& task, const WriteCommand& write, const plan::Plan& plan) {
     if (!write.source.valuesOnly || plan.choices.acls == plan::AclRule::PreferParent) return {};
@@ -119,14 +119,14 @@ Objection objectionToUnknownAcls(const Task& task, const WriteCommand& write, co
         !task.environment.identities.empty() || !std::ranges::all_of(*plan.acls, plan::isOpen);
     if (write.source.isFolder && !usesAcls) return {};
 
-    const auto isCreated = [](const plan::Row& row) {
-        return row.isApplied() && row.action == plan::Action::Create;
+    const auto isWritten = [](const plan::Row& row) {
+        return row.isApplied() && row.action != plan::Action::Delete;
     };
-    const auto first = std::ranges::find_if(plan.rows, isCreated);
+    const auto first = std::ranges::find_if(plan.rows, isWritten);
     if (first == plan.rows.end()) return {};
-    return {Core::tr("The source has only values, so %1 new {znode takes|znodes take} the parent's ACL, "
-                     "starting with %2. That may give more clients access than the original ACLs did.",
-                     std::ranges::count_if(plan.rows, isCreated), first->path),
+    return {Core::tr("The source has no ACLs, so the destination's ACLs apply to %1 {value|values}, starting "
+                     "with %2. That may give more clients access than the original ACLs did.",
+                     std::ranges::count_if(plan.rows, isWritten), first->path),
             "keep-acls"};
 }
 
@@ -175,7 +175,7 @@ Outcome checkedOutcome(const Task& task, const WriteCommand& write, const plan::
     if (const Sentence reason = objectionToLockout(plan).reason; reason && !task.command.has("no-check"))
         fail(Core::tr("%1 This command needs --no-check.", reason));
     if (!task.command.has("keep-acls") && objectionToUnknownAcls(task, write, plan).reason)
-        fail(Core::tr("The new znodes take their parent's ACL, so this command needs --keep-acls."));
+        fail(Core::tr("The source has no ACLs, so this command needs --keep-acls."));
     if (const Objection toScope = objectionToScope(task, write, plan);
         toScope.reason && !task.command.has("yes"))
         outcome.err += Core::tr("%1 Without -n, the command needs --yes.", toScope.reason).english() + "\n";

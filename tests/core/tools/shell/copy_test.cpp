@@ -29,7 +29,7 @@ TEST_F(ShellWrites, ACopyFailsUntilAnOptionChoosesBetweenTheAcls) {
     EXPECT_EQ(aclOf("/shop"), jute::openAcl());
 }
 
-TEST_F(ShellWrites, ValuesWithoutTheirAclsAreCreatedOnlyWithConsent) {
+TEST_F(ShellWrites, ValuesWithoutTheirAclsAreWrittenOnlyWithConsent) {
     run("addauth digest alice:password");
     run("create /shop secret auth::cdrwa");
     run("export --values-only /shop @/values");
@@ -41,6 +41,10 @@ TEST_F(ShellWrites, ValuesWithoutTheirAclsAreCreatedOnlyWithConsent) {
 
         run(command + " --keep-acls");
         EXPECT_EQ(values("/copy"), values("/shop"));
+
+        run("set /copy public");
+        EXPECT_TRUE(mentions(run(command + " -f", kStatusFailed), "--keep-acls"));
+        EXPECT_EQ(values("/copy"), (Values{{"", "public"}}));
         run("delete /copy");
     }
 }
@@ -87,6 +91,10 @@ TEST_F(ShellWrites, APartThatTheBackupLacksIsNotReplacedWithTheWholeBackup) {
             EXPECT_TRUE(mentions(run("import -f --delete " + file + target, kStatusFailed), "--yes"));
     EXPECT_EQ(values("/config"), before);
     run("import --yes @/config /config/copy");
+
+    run("deleteall /config");
+    EXPECT_TRUE(mentions(run("import @/all /config/payment", kStatusFailed), "/config does not exist"));
+    EXPECT_EQ(find("/config"), nullptr);
 }
 
 TEST_F(ShellWrites, ReplacingAclsRefusesTheLockoutThatSetAclRefuses) {

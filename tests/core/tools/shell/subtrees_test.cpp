@@ -269,7 +269,7 @@ TEST_F(ShellSubtrees, ValuesOnlyWorksWithHiddenAclsAndNeverChangesAnAcl) {
         EXPECT_NE(type("import -n " + file(name)).err.find("omits 2 znodes"), std::string::npos);
         EXPECT_EQ(type("export -f --values-only /app " + file(name)).status, kStatusOk);
         client.znodes["/app/config"].data = "changed";
-        EXPECT_TRUE(type("import -f " + file(name)).out.starts_with("Overwrote /app/config\n"));
+        EXPECT_TRUE(type("import -f --keep-acls " + file(name)).out.starts_with("Overwrote /app/config\n"));
         EXPECT_EQ(client.znodes["/app/config"].acl, hidden);
     }
     EXPECT_NE(type("cp -r --values-only --keep-acls /app /copy").err.find("everyone full access"),
