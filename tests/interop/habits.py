@@ -10,6 +10,7 @@ import peers
 from machines import KINDS, zxid_of
 
 REMEDY_CHARACTERS = 3 * 100  # Three lines of a terminal, not counting paths.
+NO_SNAPSHOT = "contains no snapshot"
 ELECTION_SECONDS = 1.5  # The time that two members get to elect a leader wrongly. A slow machine can only hide that fault.
 
 
@@ -283,6 +284,23 @@ def purge_all_members_after_rolling_restarts(site, _):
         site.write()
     for machine in site.machines:
         machine.purge_by_count()
+    site.restart()
+
+
+def purge_running_servers_by_age(site, _):
+    """The servers have been idle for so long that the job deletes every snapshot and log. Standalone servers have this habit too."""
+    for _ in range(2):
+        site.expect_all()
+        warnings = {machine: machine.output().count(NO_SNAPSHOT) for machine in site.machines}
+        for machine in site.machines:
+            machine.let_ten_days_pass()
+            machine.purge_by_age()
+
+        for machine, before in warnings.items():
+            peers.wait_for(f"a warning from {machine}", lambda: machine.output().count(NO_SNAPSHOT) > before, 30)
+            peers.wait_for(f"a new snapshot on {machine}", lambda: machine.history("snapshot"), 30)
+        if site.random.random() < 0.5:
+            site.write()
     site.restart()
 
 

@@ -199,6 +199,10 @@ class Operators(unittest.TestCase):
     def test_an_ensemble_survives_purges_and_damage_before_an_election(self):
         self.each_site(["vivarium"] * 3, 2, lambda site: self.apply(site, habits.UNSAFE_IN_AN_APACHE_ENSEMBLE))
 
+    def test_running_servers_replace_their_deleted_snapshots(self):
+        for size in 1, 3:
+            self.each_site(["vivarium"] * size, 2, lambda site: self.apply(site, [habits.purge_running_servers_by_age]))
+
     def test_a_damaged_member_rejoins_apache_servers_without_voting(self):
         # Its ID is the highest, so it would win an election against an equal history.
         self.each_site(["apache", "apache", "vivarium"], 1,

@@ -14,6 +14,7 @@
 
 #include "config/environment.h"
 #include "examine/queries.h"
+#include "host/data_access.h"
 #include "host/host.h"
 #include "host/host_signals.h"
 #include "host/process_status.h"
@@ -32,6 +33,7 @@
 #include <fstream>
 #include <iostream>
 #include <optional>
+#include <set>
 #include <thread>
 #include <vector>
 
@@ -293,6 +295,8 @@ int startServer(const ServerArguments& arguments) {
                     ". Check that its directory exists and is writable.");
     const std::string logFile = logFileOf(arguments, config);
     const std::vector<std::string> discarded = discardedLogsOf(config);
+    for (const std::string& directory : std::set{config.dataDir, config.dataLogDir})
+        if (const Sentence warning = host::dataAccessWarning(directory)) printWarning(warning);
     const auto process = runInBackground(
         [&](const Report& report) { return serveInBackground(arguments, *parsed, logFile, report); });
     printWarning(hostNameWarning(config)); // A lookup starts a thread, which must not precede the fork.

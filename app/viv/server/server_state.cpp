@@ -10,6 +10,7 @@
 #include "examine/queries.h"
 #include "explain/explain.h"
 #include "host/config_file.h"
+#include "host/data_access.h"
 #include "host/running_servers.h"
 #include "sasl/exchange.h"
 #include "storage/disk.h"
@@ -23,6 +24,7 @@
 #include <chrono>
 #include <filesystem>
 #include <iostream>
+#include <set>
 
 namespace zk::viv {
 
@@ -321,6 +323,9 @@ int checkConfig(const ServerArguments& arguments) {
     std::cout << config::write(config) << std::flush;
 
     if (Sentence warning = hostNameWarning(config)) parsed->warnings.push_back(std::move(warning));
+    for (const std::string& directory : std::set{config.dataDir, config.dataLogDir})
+        if (Sentence warning = host::dataAccessWarning(directory))
+            parsed->warnings.push_back(std::move(warning));
     for (const Sentence& warning : parsed->warnings)
         std::cerr << "warning: " << warning.english() << "\n";
 

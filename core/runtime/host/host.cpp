@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "host/run.h"
+#include "host/snapshot_watch.h"
 #include "net/clock.h"
 
 #include <algorithm>
@@ -125,7 +126,10 @@ struct Host::Impl : trace::Sink {
             tracer.log(trace::Severity::Warning, std::move(warning));
         auto started = [&]() -> Result<std::unique_ptr<Run>> {
             try {
-                return Run::start(loop, std::move(parsed->config), disk(), *this);
+                auto begun = Run::start(loop, parsed->config, disk(), *this);
+                if (begun && parsed->config.keepsHistory)
+                    snapshotWatch = std::make_unique<SnapshotWatch>(loop, **begun, parsed->config.dataDir);
+                return begun;
             } catch (const std::exception& fault) { // For example, there is no descriptor or thread left.
                 return Error{storage::Errc::Io,
                              Core::tr("Server %1 could not be started: %2", sid, fault.what())};
@@ -177,6 +181,7 @@ struct Host::Impl : trace::Sink {
 
     void end(ServerState state, Sentence why) {
         paused = false;
+        snapshotWatch.reset();
         run.reset();
         down = state;
         problem = std::move(why);
@@ -239,6 +244,7 @@ struct Host::Impl : trace::Sink {
 
     // The host's thread only:
     std::unique_ptr<Run> run;
+    std::unique_ptr<SnapshotWatch> snapshotWatch; // Null unless `run` has its data on a disk.
     CutPeers cuts;
     ensemble::FaultPlan faults;
     ensemble::ReportSink reportSink;

@@ -130,10 +130,17 @@ TEST_F(ServerProcess, OtherUsersCannotReadItsData) {
     for (const fs::path& directory : {logs, logs / "version-2"})
         fs::permissions(directory, fs::perms(0755));
 
+    const auto warns = [&logs](const Ran& command) {
+        return command.err.find(logs.string() + "/version-2 unreadable") != std::string::npos;
+    };
     const mode_t former = ::umask(0);
-    const Ran ran = start(standalone("data", "dataLogDir=" + logs.string() + "\n"));
+    const std::string config = standalone("data", "dataLogDir=" + logs.string() + "\n");
+    EXPECT_TRUE(warns(runViv({"server", "check", config})));
+    const Ran ran = start(config);
     ::umask(former);
     ASSERT_EQ(ran.status, 0) << ran.err;
+    EXPECT_TRUE(warns(ran)) << ran.err;
+    EXPECT_FALSE(warns(runViv({"server", "check", config})));
     ASSERT_EQ(runViv({"shell", "--server", "127.0.0.1:" + std::to_string(port), "set", "/", "x"}).status, 0);
 
     EXPECT_EQ(fs::status(logs).permissions(), fs::perms(0755));
