@@ -1,9 +1,11 @@
 #include "storage/log_repair.h"
 
+#include "base/path.h"
 #include "storage/discarded_files.h"
 #include "storage/log_tail.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 
 namespace zk::storage {
@@ -16,12 +18,28 @@ struct UnfinishedLog {
     LogScan scan;
 };
 
+// Returns true if the file has another name on the system's disk, as in a backup made by cp -al.
+bool hasOtherLinks(const std::string& path) {
+    std::error_code error;
+    const auto links = std::filesystem::hard_link_count(pathOf(path), error);
+    return !error && links > 1;
+}
+
+// Durably replaces a log with a copy of the records before `offset`. Its other links keep all records.
+Result<void> replaceWithPrefix(Disk& disk, const std::string& path, std::uint64_t offset) {
+    const auto prefix = keepLogBytes(disk, path, kLogHeader, offset);
+    if (!prefix) return prefix.error();
+    if (auto done = disk.rename(*prefix, path); !done) return done;
+    return disk.syncDirectory(parentOf(path));
+}
+
 // Durably cuts a log at `offset`, or deletes it if no record would remain.
 Result<void> shortenLog(Disk& disk, const std::string& path, std::uint64_t offset) {
     if (offset <= kLogHeader) {
         if (auto done = disk.remove(path); !done) return done;
         return disk.syncDirectory(parentOf(path));
     }
+    if (hasOtherLinks(path)) return replaceWithPrefix(disk, path, offset);
 
     const auto file = disk.open(path);
     if (!file) return file.error();

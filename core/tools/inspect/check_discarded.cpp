@@ -63,8 +63,9 @@ void reportDiscardedLog(CheckRun& run, const DiscardedLog& log) {
              log.problem});
         break;
     case DiscardedLog::Cause::Leader:
-        finding.consequence = Core::tr("The server removed them because its leader did not have them. They "
-                                       "were never acknowledged, unless that leader had lost data.");
+        finding.consequence = Core::tr("The server set them aside when it synchronised with a leader. The "
+                                       "files do not show whether the leader had them, so they may still be "
+                                       "part of the tree.");
         run.add(std::move(finding));
         break;
     case DiscardedLog::Cause::Gap:

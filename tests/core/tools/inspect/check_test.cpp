@@ -5,6 +5,7 @@
 #include "base/text_file.h"
 #include "inspect/check_defects.h"
 #include "server/recovery.h"
+#include "storage/discarded_files.h"
 #include "tests/core/tools/inspect/directory_builder.h"
 #include "tests/seeds.h"
 
@@ -594,8 +595,33 @@ TEST_F(DirectoryCheck, TransactionsThatALeaderDiscardedAreANote) {
     storage::Store::open(*disk, {builder.path(), ""}).value()->truncate({2, 3}).value();
 
     const CheckReport checked = report();
-    EXPECT_EQ(checked.findings.size(), 1U);
+    ASSERT_EQ(checked.findings.size(), 1U);
     EXPECT_TRUE(checked.verdict.isClean());
+
+    // A member that rejoins with a snapshot leaves such a file too, with acknowledged transactions.
+    const std::string consequence = checked.findings.front().consequence.english();
+    EXPECT_NE(consequence.find("may still be part of the tree"), std::string::npos) << consequence;
+    EXPECT_EQ(consequence.find("acknowledged"), std::string::npos) << consequence;
+}
+
+TEST_F(DirectoryCheck, ALeaderDiscardsNothingFromABackupOfHardLinks) {
+    builder.close();
+    const auto disk = storage::systemDisk();
+    const std::string backup = builder.path() + "/backup";
+    fs::copy(builder.logs(), backup, fs::copy_options::recursive | fs::copy_options::create_hard_links);
+    const auto lastLoggedIn = [](const std::string& path) {
+        const auto directory = DataDirectory::open(findFiles({path}).value(), {}).value();
+        return directory->zxidAt(directory->size() - 1);
+    };
+    const Zxid last = lastLoggedIn(backup);
+    ASSERT_GT(last, Zxid(2, 3));
+
+    storage::Store::open(*disk, {builder.path(), ""}).value()->truncate({2, 3}).value();
+
+    EXPECT_EQ(lastLoggedIn(backup), last);
+    EXPECT_EQ(lastLoggedIn(builder.path()), Zxid(2, 3));
+    EXPECT_EQ(storage::discardedLogs(*disk, builder.logs()).size(), 1U);
+    EXPECT_TRUE(report().verdict.isClean());
 }
 
 TEST_F(DirectoryCheck, ReportsThatASeparateLogDirectoryIsMissing) {
