@@ -131,8 +131,8 @@ Parser::Done Parser::findSelf() {
         return Error{
             Errc::Missing,
             Core::tr(
-                "%1 is missing; create it with this server's id from the server.N lines in %2, such as %3",
-                path, file_, config.servers.begin()->first)};
+                "%1 is missing; create it with this server's id, which is the N of its server.N line in %2",
+                path, file_)};
 
     const std::string decoded = decodeText(*text);
     if (decoded.find('\0') != std::string::npos) return Error{Errc::BadValue, notTextError(path).sentence()};

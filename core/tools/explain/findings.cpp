@@ -373,9 +373,10 @@ class Examination {
                       "%1 had no leader before a gap in its log, and no later line shows that it recovered",
                       server_.subject),
             lastQuoted(server_.status().state || !isStuck_ ? Kind::NoVotes : Kind::NotServing));
-        finding.evidence = heard.empty()
-                               ? Core::tr("The log shows no vote from another server during this time.")
-                               : Core::tr("It received votes from these servers: %1.", joinWith(heard, ", "));
+        finding.evidence =
+            heard.empty()
+                ? Core::tr("The log shows no vote from another server during this time.")
+                : Core::tr("It received election messages from these servers: %1.", joinWith(heard, ", "));
         finding.remedy = Core::tr("Add the logs of all servers, from their last start. Check that a majority "
                                   "is running, and that all have the same server.N lines.");
     }

@@ -86,10 +86,13 @@ std::optional<Verdict::Omission> missingLogs(const Files& files) {
 
 std::optional<Verdict::Omission> missingSnapshots(const Files& files) {
     if (!files.snapshots.empty()) return std::nullopt;
+
+    const bool isDataDir = files.myid || files.isConfigured;
     return Verdict::Omission{
-        "no-snapshots", Core::tr("No snapshots were found for %1.", files.name),
-        Core::tr("If this is a dataLogDir, choose the server's dataDir, and specify this "
-                 "one as the log directory (--log-dir).")};
+        "no-snapshots", Core::tr("No snapshots were found in %1.", files.snapshotDirectory),
+        isDataDir ? Core::tr("Add the server's snapshots from a backup, or use the files of another member.")
+                  : Core::tr("If this is a dataLogDir, choose the server's dataDir, and specify this "
+                             "one as the log directory (--log-dir).")};
 }
 
 Verdict::Omission logsEndingBefore(Zxid reached) {
