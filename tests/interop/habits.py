@@ -287,6 +287,21 @@ def purge_all_members_after_rolling_restarts(site, _):
     site.restart()
 
 
+def purge_only_the_logs_of_running_servers(site, _):
+    """The snapshots remain, but the job deletes every log, including the one that the server has open."""
+    site.write()
+    site.expect_all()
+    time.sleep(3)  # The server looks for its logs every two seconds, and must have seen one.
+    for machine in site.machines:
+        for log in machine.history("log"):
+            log.unlink()
+
+    for machine in site.machines:
+        peers.wait_for(f"a warning from {machine}", lambda: "no longer contains a transaction log" in machine.output(), 30)
+    site.write()
+    site.restart()
+
+
 def purge_running_servers_by_age(site, _):
     """The servers have been idle for so long that the job deletes every snapshot and log. Standalone servers have this habit too."""
     for _ in range(2):

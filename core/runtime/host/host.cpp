@@ -128,7 +128,7 @@ struct Host::Impl : trace::Sink {
             try {
                 auto begun = Run::start(loop, parsed->config, disk(), *this);
                 if (begun && parsed->config.keepsHistory)
-                    snapshotWatch = std::make_unique<SnapshotWatch>(loop, **begun, parsed->config.dataDir);
+                    snapshotWatch = std::make_unique<SnapshotWatch>(loop, **begun, parsed->config.dataDir, parsed->config.dataLogDir);
                 return begun;
             } catch (const std::exception& fault) { // For example, there is no descriptor or thread left.
                 return Error{storage::Errc::Io,

@@ -1,8 +1,10 @@
-// SnapshotWatch makes a serving server write a new snapshot if all its snapshots have been deleted, as by a
-// job that purges files by age. Without a snapshot, the server could not start again. It lists the directory
-// every two seconds on a thread of its own, and no request waits for it. Use it on the loop's thread.
+// SnapshotWatch makes a serving server write a new snapshot if all its snapshots or all its logs have been
+// deleted, as by a job that purges files by age. A restart would otherwise lose data. It lists the
+// directories every two seconds on a thread of its own, and no request waits for it. Use it on the loop's
+// thread.
 #pragma once
 
+#include "base/sentence.h"
 #include "host/file_thread.h"
 #include "net/clock.h"
 #include "net/sockets.h"
@@ -10,6 +12,7 @@
 
 #include <memory>
 #include <string>
+#include <string_view>
 
 namespace zk::host {
 
@@ -17,19 +20,22 @@ class Run;
 
 class SnapshotWatch {
   public:
-    // `loop` and `run` must outlive this object. `dataDir` is on the system's disk.
-    SnapshotWatch(net::Loop& loop, Run& run, const std::string& dataDir);
+    // `loop` and `run` must outlive this object. The directories are on the system's disk, and `dataLogDir`
+    // may be empty.
+    SnapshotWatch(net::Loop& loop, Run& run, const std::string& dataDir, const std::string& dataLogDir);
 
   private:
     void checkAfter(Duration wait);
     void check();
-    // Runs on `thread_`. Returns false if the directory is missing or cannot be listed.
-    bool lacksSnapshot() const;
-    void replaceSnapshot();
+    // These two run on `thread_`. A directory that is missing or cannot be listed does not count as emptied.
+    bool lacksFiles(const std::string& directory, std::string_view kind) const;
+    Sentence findDeletion();
+    void replaceSnapshot(const Sentence& warning);
 
     net::Loop& loop_;
     Run& run_;
-    const std::string snapDir_;
+    const std::string snapDir_, logDir_;
+    bool hadLogs_ = false; // Only `thread_` uses it.
     const std::unique_ptr<storage::Disk> disk_ = storage::systemDisk();
     const std::shared_ptr<bool> alive_ = std::make_shared<bool>(); // Callbacks can outlive this object.
     net::Timer timer_;
