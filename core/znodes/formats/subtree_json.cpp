@@ -119,8 +119,8 @@ class JsonExportParser : public ExportParser {
 
         read_.version = wholeNumberOf(*version).value();
         if (auto supported = checkSubtreeFileVersion(read_.version); !supported) return supported;
-        const auto known =
-            checkKeys(object, {kJsonVersion, "znodes", "chroot", "valuesOnly", "counters", "omitted"});
+        const auto known = checkKeys(
+            object, {kJsonVersion, "znodes", "chroot", "valuesOnly", "counters", "omitted", "quotas"});
         if (!known) return makeError(Core::tr("In the top-level object: %1", known.error()));
         for (const char* key : {"valuesOnly", "counters"})
             if (object.contains(key) && !object.at(key).is_bool())
@@ -139,6 +139,7 @@ class JsonExportParser : public ExportParser {
     bool filter(std::span<const JsonStream::Parent> parents, const json::value& value) {
         if (parents.size() != 2 || !parents[1].value.is_array()) return true;
         if (parents[0].key == "omitted") noteOmission(value);
+        if (parents[0].key == "quotas" && value.is_string()) read_.quotas.emplace_back(value.get_string());
         if (parents[0].key != "znodes" || read_.problem) return false;
         acts::Image& znode = read_.entries.emplace_back();
         if (const auto parsed = readEntry(value, znode); !parsed)

@@ -149,6 +149,9 @@ void writeJsonForm(const subtrees::SubtreeContents& branch, const TextSink& add)
     if (branch.valuesOnly) add("\"valuesOnly\": true, ");
     add("\"counters\": " + exportedJson(recordsCounters(branch)) + ", ");
     add("\"omitted\": " + exportedJson(omissionsJson(branch.omissions)) + ", ");
+    if (!branch.quotas.empty())
+        add("\"quotas\": " + exportedJson(boost::json::array(branch.quotas.begin(), branch.quotas.end())) +
+            ", ");
 
     add("\"znodes\": [");
     const char* separator = "\n";

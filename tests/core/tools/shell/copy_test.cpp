@@ -291,7 +291,9 @@ TEST_F(ShellWrites, OmittedQuotasAreReported) {
     run("create /shop");
     run("setquota -n 5 /shop");
     EXPECT_TRUE(mentions(run("export / @/all"), "Znodes with a quota: /shop."));
-    for (const char* line : {"import --yes @/all /backup", "cp -rn /shop /copy", "cp -r /shop /copy"})
+    run("export /shop @/shop.json");
+    for (const char* line : {"import --yes @/all /backup", "import @/shop.json /restored",
+                             "cp -rn /shop /copy", "cp -r /shop /copy"})
         EXPECT_TRUE(mentions(run(line, kStatusCannotTell), "Znodes with a quota: /shop."));
 
     run("cp -rf /shop /copy"); // An existing znode keeps its own limits.
