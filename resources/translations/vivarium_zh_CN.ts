@@ -2147,10 +2147,6 @@
         <translation>%1：Apache ZooKeeper 会将此路径读作 %2。该目录中有数据，因此服务器使用该目录</translation>
     </message>
     <message>
-        <source>%1 is missing; create it with this server&apos;s id from the server.N lines in %2, such as %3</source>
-        <translation>缺少 %1；请创建该文件，并写入此服务器在 %2 的 server.N 行中的 id，例如 %3</translation>
-    </message>
-    <message>
         <source>%1 must contain only this server&apos;s id, an integer of 0 or greater</source>
         <translation>%1 只能包含此服务器的 id，即不小于 0 的整数</translation>
     </message>
@@ -10607,10 +10603,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>日志中没有这段时间内来自其他服务器的选票。</translation>
     </message>
     <message>
-        <source>It received votes from these servers: %1.</source>
-        <translation>它收到了这些服务器的选票：%1。</translation>
-    </message>
-    <message>
         <source>Add the logs of all servers, from their last start. Check that a majority is running, and that all have the same server.N lines.</source>
         <translation>请添加所有服务器自上次启动以来的日志。检查是否有过半数的服务器在运行，以及它们的 server.N 行是否一致。</translation>
     </message>
@@ -11421,10 +11413,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>To check another server, choose its directory.</source>
         <translation>要检查其他服务器，请选择它的目录。</translation>
-    </message>
-    <message>
-        <source>No snapshots were found for %1.</source>
-        <translation>未找到 %1 的快照。</translation>
     </message>
     <message>
         <source>If this is a dataLogDir, choose the server&apos;s dataDir, and specify this one as the log directory (--log-dir).</source>
@@ -12475,10 +12463,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>无法读取 %1，其中可能含有丢失的事务。</translation>
     </message>
     <message>
-        <source>The server removed them because its leader did not have them. They were never acknowledged, unless that leader had lost data.</source>
-        <translation>服务器移除了这些事务，因为它的 Leader 没有这些事务。除非该 Leader 丢失过数据，否则它们从未被确认。</translation>
-    </message>
-    <message>
         <source>The server removed these transactions because they followed a gap in its log. Unless a power failure caused the gap, they may have been acknowledged. Read them with viv inspect log, repeat any writes that the tree lacks, and then move the file out of the directory.</source>
         <translation>服务器移除了这些事务，因为它们位于日志中的缺口之后。除非缺口由断电造成，否则它们可能已被确认。请用 viv inspect log 读取它们，重做树中缺少的写入，然后把该文件移出目录。</translation>
     </message>
@@ -13231,6 +13215,42 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>The source has no ACLs, so this command needs --keep-acls.</source>
         <translation>源中没有 ACL，因此该命令需要 --keep-acls。</translation>
+    </message>
+    <message>
+        <source>%1 is missing; create it with this server&apos;s id, which is the N of its server.N line in %2</source>
+        <translation>缺少 %1；请创建该文件，并写入此服务器的 id，即它在 %2 的 server.N 行中的 N</translation>
+    </message>
+    <message>
+        <source>starting the server makes %1 unreadable for other users; add backup users to its group</source>
+        <translation>启动服务器后，其他用户将无法读取 %1；请把备份用户加入该目录的组</translation>
+    </message>
+    <message>
+        <source>%1 contains no snapshot, and the server needs one to restart; writing a new one. If a job deletes old files, make it keep the newest snapshot</source>
+        <translation>%1 中没有快照，而服务器重启时需要快照；正在写入新快照。如果有任务会删除旧文件，请让它保留最新的快照</translation>
+    </message>
+    <message>
+        <source>%1 no longer contains a transaction log; writing a snapshot. If a job deletes old files, make it keep the newest log</source>
+        <translation>%1 中已没有事务日志；正在写入快照。如果有任务删除旧文件，请让它保留最新的日志</translation>
+    </message>
+    <message>
+        <source>It received election messages from these servers: %1.</source>
+        <translation>它收到了这些服务器的选举消息：%1。</translation>
+    </message>
+    <message>
+        <source>No server has responded, so first check whether this port requires TLS: a TLS port can ignore a plain request. Otherwise, check the machine for a paused process or a blocked disk.</source>
+        <translation>没有任何服务器作出响应，因此请先确认该端口是否要求 TLS：TLS 端口可能会忽略明文请求。否则，请检查机器上是否有进程暂停或磁盘阻塞。</translation>
+    </message>
+    <message>
+        <source>The server set them aside when it synchronised with a leader. The files do not show whether the leader had them, so they may still be part of the tree.</source>
+        <translation>服务器在与 Leader 同步时移走了这些事务。从文件中无法判断 Leader 是否有这些事务，因此它们可能仍包含在数据树中。</translation>
+    </message>
+    <message>
+        <source>No snapshots were found in %1.</source>
+        <translation>在 %1 中未找到快照。</translation>
+    </message>
+    <message>
+        <source>Add the server&apos;s snapshots from a backup, or use the files of another member.</source>
+        <translation>请从备份中补上该服务器的快照，或使用其他成员的文件。</translation>
     </message>
 </context>
 <context>

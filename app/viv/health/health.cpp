@@ -128,7 +128,7 @@ int checkStatus(const health::Report& report) {
             std::cerr << "No server is reachable: " << withoutControls(denied->problem.english()) << ".\n";
         else
             std::cerr << "No server is reachable. Check the addresses in --server, and that the servers are "
-                         "running.\n";
+                         "running. If they require TLS, add --trust or --tls.\n";
         return kStatusNoConnection;
     }
 

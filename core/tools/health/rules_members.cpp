@@ -392,6 +392,8 @@ void checkDown(const Situation& situation, Alarm& alarm) {
 }
 
 void checkHung(const Situation& situation, Alarm& alarm) {
+    const bool noneHasResponded = std::ranges::all_of(
+        situation.members, [](const MemberTrend& each) { return each.readings.empty() && each.fails(); });
     for (const MemberTrend& each : situation.members) {
         if (each.member.state != State::NotResponding || situation.isOnlyUnreachable(each)) {
             if (each.fails()) alarm.withdraw(subjectOf(each));
@@ -404,6 +406,10 @@ void checkHung(const Situation& situation, Alarm& alarm) {
             finding.remedy =
                 Core::tr("Check from another machine whether the server is running, and check its "
                          "address and the firewall.");
+        else if (noneHasResponded)
+            finding.remedy = Core::tr("No server has responded, so first check whether this port requires "
+                                      "TLS: a TLS port can ignore a plain request. Otherwise, check the "
+                                      "machine for a paused process or a blocked disk.");
         if (!situation.isCountedByLeader(each)) continue;
 
         // A firewall is far likelier than a machine that has failed within the last few seconds.

@@ -763,6 +763,20 @@ TEST(Rules, AFirewallIsNotReportedAsAFailedServer) {
     }
 }
 
+TEST(Rules, ServersThatHaveNeverRespondedMayRequireTls) {
+    for (const bool haveResponded : {false, true}) {
+        Model model;
+        if (haveResponded) model.poll(3);
+        for (auto& server : model.servers)
+            server.state = State::NotResponding;
+        model.poll(3);
+
+        ASSERT_TRUE(model.finding("member-hung"));
+        const std::string remedy = model.finding("member-hung")->remedy.english();
+        EXPECT_EQ(remedy.find("TLS") == std::string::npos, haveResponded) << remedy;
+    }
+}
+
 TEST(Rules, AFailedTunnelDoesNotReduceTheFailureTolerance) {
     for (const std::size_t index : {0, 1, 2})
         for (const bool srvrOnly : {false, true}) {
