@@ -226,9 +226,10 @@ class SyncMarkFile : public PosixFile {
         if (auto done = PosixFile::write(offset, bytes); !done) return done;
 
         constexpr time_t kTenYears = time_t{10} * 365 * 24 * 60 * 60;
-        timespec times[2] = {{0, UTIME_OMIT}, {}};
-        ::clock_gettime(CLOCK_REALTIME, &times[1]);
-        times[1].tv_sec -= kTenYears;
+        struct stat status{};
+        if (::fstat(descriptor(), &status) != 0) return {};
+
+        const timespec times[2] = {{0, UTIME_OMIT}, {status.st_mtime - kTenYears, 0}};
         (void)::futimens(descriptor(), times); // The mark is valid with any time.
         return {};
     }
