@@ -326,6 +326,14 @@ bool Situation::areWritesStalled() const {
     const std::optional<Timing> request = longestTiming();
     if (!request || request->isComplete || request->took < kShortestWait) return false;
 
+    // A follower that is behind may only have lost its link, while the others commit.
+    const auto isBehind = [&](const MemberTrend& each) {
+        const auto& latest = reference()->member;
+        return each.member.address == request->server && latest.state == State::Leading && each.member.zxid &&
+               each.member.zxid < latest.zxid;
+    };
+    if (std::ranges::any_of(members, isBehind)) return false;
+
     const auto hadSameZxid = [&latest = reference()->before(0)](const Reading& each) {
         return each.at <= latest.at - kShortestWait && each.zxid && each.zxid == latest.zxid;
     };

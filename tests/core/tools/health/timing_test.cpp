@@ -202,6 +202,18 @@ TEST(Timings, AStallNeedsWaitingRequestsAndNoCommits) {
     }
 }
 
+TEST(Timings, ARequestThatWaitsOnALaggingFollowerIsNoStallOfTheQuorum) {
+    ModelledEnsemble model;
+    model.srvrOnly = true;
+    model.writesPerSecond = 0;
+    model.outstanding = 1;
+    model.servers[0].behind = 3;
+    model.eachRound = [&] { model.tracker.addTiming(timingOf(TimedRequest::Sync, 4000, false), false); };
+
+    EXPECT_TRUE(model.poll(3).quorum.exists);
+    EXPECT_FALSE(model.report.findings.empty());
+}
+
 TEST(Timings, AFrozenLeaderIsNamedInsteadOfADisk) {
     ModelledEnsemble model;
     model.srvrOnly = true;
