@@ -135,7 +135,8 @@ class FolderReader {
             for (const std::string_view name : {line, trimmed(line)}) {
                 if (name.empty()) continue;
                 const std::string path = tree::join(parent, name);
-                if (!tree::isValidPath(path) || !checkImportLimits(branch_.omissions.size() + 1, path))
+                if (!tree::isValidPath(path) ||
+                    !checkImportLimits(branch_.omissions.size() + 1, tree::parentOf(path)))
                     return damagedListError(file);
                 if (undownloaded_.insert(relativeName(path)).second)
                     branch_.omissions.push_back(
