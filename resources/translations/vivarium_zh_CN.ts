@@ -13252,6 +13252,10 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <source>Add the server&apos;s snapshots from a backup, or use the files of another member.</source>
         <translation>请从备份中补上该服务器的快照，或使用其他成员的文件。</translation>
     </message>
+    <message>
+        <source>%1 is protected, but its missing parent would be open to everyone. Create %2 with its ACL first.</source>
+        <translation>%1 受保护，但它缺少的父节点将对所有人开放。请先创建 %2 并设置其 ACL。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>

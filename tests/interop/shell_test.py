@@ -3,6 +3,7 @@ import base64
 import hashlib
 import json
 import re
+import signal
 import socket
 import subprocess
 import unittest
@@ -144,6 +145,19 @@ class OnApache(unittest.TestCase):
                              capture_output=True, timeout=60, cwd=self.ensemble.folder)
         self.assertEqual(ran.returncode, status, ran.stdout + ran.stderr)
         return ran.stdout
+
+    def test_a_terminated_import_stops_as_an_interrupted_one_does(self):
+        with peers.Ensemble(["vivarium"]) as self.ensemble:
+            for number in signal.SIGTERM, signal.SIGHUP:
+                file = self.ensemble.folder / "queue.txt"
+                file.write_text(f"vivarium-branch 3\n/queue{number}\n  counter 9000000\n")
+                with subprocess.Popen([peers.VIV, "shell", "-server", self.ensemble.connect_string(), "import", file], text=True,
+                                      stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                                      preexec_fn=lambda: signal.signal(number, signal.SIG_DFL)) as running:
+                    peers.wait_for("the import to begin", lambda: f"queue{number}" in self.shell("ls", "/"))
+                    running.send_signal(number)
+                    printed = running.communicate(timeout=60)[0]
+                self.assertEqual((running.returncode, "Created: " in printed), (130, True), printed)
 
     def test_server_and_subtree_commands(self):
         with peers.Ensemble(["apache", "apache"]) as self.ensemble:

@@ -31,6 +31,22 @@ void onInterrupt(int number) {
     std::signal(number, SIG_DFL);
 }
 
+// While this object exists, a signal stops the command as Ctrl-C does, so that the command can remove its
+// temporary ACL entries and report what it has written. An ignored signal stays ignored.
+class InterruptingSignal {
+  public:
+    explicit InterruptingSignal(int number) : number_(number), previous_(std::signal(number, onInterrupt)) {
+        if (previous_ == SIG_IGN) std::signal(number, SIG_IGN);
+    }
+    ~InterruptingSignal() { std::signal(number_, previous_); }
+    InterruptingSignal(const InterruptingSignal&) = delete;
+    InterruptingSignal& operator=(const InterruptingSignal&) = delete;
+
+  private:
+    int number_;
+    void (*previous_)(int);
+};
+
 // Scripts use create, delete and conditional writes to find out which of several clients came first.
 writes::Evidence evidenceFor(const shell::Command& command) {
     const shell::Verb verb = command.spec->verb;
@@ -231,7 +247,17 @@ shell::Outcome ShellSession::run(const shell::Command& command, bool interactive
     const shell::Verb verb = command.spec->verb;
     const bool json = json_ || command.has("json");
     std::optional<InterruptScope> interrupts;
-    if (interactive || shell::isSubtreeCommand(verb)) interrupts.emplace();
+    const bool appliesPlan = verb == shell::Verb::Cp || verb == shell::Verb::Import || verb == shell::Verb::Replace || (verb == shell::Verb::SetAcl && command.has("R"));
+    if (interactive || appliesPlan || shell::isSubtreeCommand(verb)) interrupts.emplace();
+
+    std::optional<InterruptingSignal> termination, hangUp;
+    if (!interactive && appliesPlan) {
+        termination.emplace(SIGTERM);
+#ifdef SIGHUP
+        hangUp.emplace(SIGHUP);
+#endif
+    }
+
     const auto running = start(command, json);
     std::unique_lock lock(shared_->mutex);
     while (!running->outcome) {
@@ -255,10 +281,7 @@ shell::Outcome ShellSession::run(const shell::Command& command, bool interactive
             if (running->outcome) break;
         } else if (givesUp && !running->work) {
             lock.unlock();
-            using enum shell::Verb;
-            const bool appliesPlan =
-                verb == Cp || verb == Import || verb == Replace || (verb == SetAcl && command.has("R"));
-            return abandon(running, appliesPlan || (verb == DeleteAll && InterruptScope::requested()), json);
+            return abandon(running, appliesPlan || (verb == shell::Verb::DeleteAll && InterruptScope::requested()), json);
         }
         advance(*running, lock);
     }

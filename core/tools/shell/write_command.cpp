@@ -79,6 +79,25 @@ Objection objectionToNesting(const WriteCommand& write, const plan::Plan& plan) 
             "yes"};
 }
 
+// Objects if an import creates an open ancestor of a protected subtree, which anyone could then delete.
+Objection objectionToOpenAncestor(const WriteCommand& write, const plan::Plan& plan) {
+    if (write.command.spec->verb != Verb::Import) return {};
+
+    for (const std::string& target : write.targets) {
+        const plan::Row* const root = findRow(plan, target);
+        const plan::Row* const parent =
+            target == "/" ? nullptr : findRow(plan, std::string(tree::parentOf(target)));
+        const bool isProtected = root != nullptr && root->acl != nullptr && !plan::isOpen(*root->acl);
+        const bool isNew = parent != nullptr && parent->isApplied() && parent->action == plan::Action::Create;
+        if (isProtected && isNew && plan::isOpen(*parent->acl))
+            return {Core::tr("%1 is protected, but its missing parent would be open to everyone. Create %2 "
+                             "with its ACL first.",
+                             target, parent->path),
+                    "yes"};
+    }
+    return {};
+}
+
 // Objects to a replaced ACL that takes away the admin permission, as setAcl does.
 Objection objectionToLockout(const plan::Plan& plan) {
     const auto locksOut = [&plan](const plan::Row& row) {
@@ -152,8 +171,8 @@ Sentence unwrittenAclsMessage(const Command& command, const plan::Plan& plan) {
 Objection objectionToScope(const Task& task, const WriteCommand& write, const plan::Plan& plan) {
     if (task.command.spec->verb == Verb::Replace) return objectionToWholeEnsemble(task);
 
-    for (const Objection& each : {objectionToNesting(write, plan), objectionToDeletions(plan),
-                                  objectionToUnrelatedTarget(write, plan)})
+    for (const Objection& each : {objectionToNesting(write, plan), objectionToOpenAncestor(write, plan),
+                                  objectionToDeletions(plan), objectionToUnrelatedTarget(write, plan)})
         if (each.reason) return each;
     return {};
 }

@@ -97,6 +97,19 @@ TEST_F(ShellWrites, APartThatTheBackupLacksIsNotReplacedWithTheWholeBackup) {
     EXPECT_EQ(find("/config"), nullptr);
 }
 
+TEST_F(ShellWrites, AProtectedSubtreeIsNotRestoredBelowANewOpenParent) {
+    run("addauth digest alice:password");
+    run("create /ha parent auth::cdrwa");
+    run("create /ha/ns1 value");
+    run("export /ha/ns1 @/ns1");
+    run("deleteall /ha");
+
+    EXPECT_TRUE(mentions(run("import @/ns1", kStatusFailed), "Create /ha with its ACL first"));
+    EXPECT_EQ(find("/ha"), nullptr);
+    run("create /ha parent auth::cdrwa");
+    run("import @/ns1");
+}
+
 TEST_F(ShellWrites, ReplacingAclsRefusesTheLockoutThatSetAclRefuses) {
     asOther("create /staging new world:anyone:r,auth::cdrwa");
     asOther("export /staging @/staging");
