@@ -148,6 +148,7 @@ class OnApache(unittest.TestCase):
 
     def test_a_terminated_import_stops_as_an_interrupted_one_does(self):
         with peers.Ensemble(["vivarium"]) as self.ensemble:
+            self.ensemble.start()
             for number in signal.SIGTERM, signal.SIGHUP:
                 file = self.ensemble.folder / "queue.txt"
                 file.write_text(f"vivarium-branch 3\n/queue{number}\n  counter 9000000\n")

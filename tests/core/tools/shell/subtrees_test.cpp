@@ -246,7 +246,7 @@ TEST_F(ShellSubtrees, AFolderIsDownloadedEditedAndUploaded) {
     std::ofstream(folder / "conf/config/big", std::ios::binary) << "a\r\n";
     EXPECT_NE(type(download).err.find("use -f"), std::string::npos);
     fs::remove(folder / "conf/zknode.data");
-    EXPECT_TRUE(type("import -f " + file("conf") + " /app")
+    EXPECT_TRUE(type("import -f --keep-acls " + file("conf") + " /app")
                     .out.starts_with("Overwrote /app/config/big\nCreated: 0,"));
     EXPECT_EQ(client.znodes["/app"].data, "top") << "a folder without zknode.data keeps the existing value";
     EXPECT_EQ(client.znodes["/app/config"].acl, restricted);
