@@ -9751,10 +9751,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>法定人数：已满足，但服务器列表不一致</translation>
     </message>
     <message>
-        <source>%1 may be incomplete: %2 {znode was|znodes were} deleted from it shortly before this moment.</source>
-        <translation>%1 可能不完整：在此时刻之前不久，其中有 %2 个节点被删除。</translation>
-    </message>
-    <message>
         <source>Deleted %1 {znode|znodes} below the root (/).</source>
         <translation>已删除根节点（/）下的 %1 个节点。</translation>
     </message>
@@ -13255,6 +13251,14 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>%1 is protected, but its missing parent would be open to everyone. Create %2 with its ACL first.</source>
         <translation>%1 受保护，但它缺少的父节点将对所有人开放。请先创建 %2 并设置其 ACL。</translation>
+    </message>
+    <message>
+        <source>%1 may be incomplete: %2 {znode was|znodes were} deleted from it in the ten minutes before this moment. If that was intended, no action is needed.</source>
+        <translation>%1 可能不完整：在该时刻之前的十分钟内，其中有 %2 个节点被删除。如果这是有意为之，则无需处理。</translation>
+    </message>
+    <message>
+        <source>Skipped %1 {descendant|descendants} with a stricter ACL.</source>
+        <translation>已跳过 %1 个 ACL 更严格的后代节点。</translation>
     </message>
 </context>
 <context>

@@ -145,9 +145,9 @@ Result<std::optional<FullerTree>> findFullerTree(const PastTree& past, const std
 }
 
 Sentence missingZnodesWarning(const FullerTree& fuller, const std::string& path) {
-    return Core::tr(
-        "%1 may be incomplete: %2 {znode was|znodes were} deleted from it shortly before this moment.", path,
-        fuller.missing);
+    return Core::tr("%1 may be incomplete: %2 {znode was|znodes were} deleted from it in the ten minutes "
+                    "before this moment. If that was intended, no action is needed.",
+                    path, fuller.missing);
 }
 
 } // namespace zk::inspect

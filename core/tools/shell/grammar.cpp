@@ -150,7 +150,7 @@ constexpr Spec kSpecs[] = {
      "required if the export has another chroot. If an export contains that path, only that part is imported. A path that ends with a slash is the parent. -f "
      "overwrites znodes that differ, -n (or --dry-run) only prints what would change. --delete deletes the "
      "znodes that the source lacks, and needs --yes if that is everything below the target, or a child of the ensemble's root. --keep-acls accepts the target's "
-     "ACLs (for a promotion), --replace-acls writes the source's (for a restore), and --prefer-acl chooses between two protected ones. "
+     "ACLs, --replace-acls writes the source's (for a restore), and --prefer-acl chooses between two protected ones (parent, for a promotion). "
      "--no-check allows overwriting with invalid values. --no-counters advances no sequence counters, and "
      "--all-counters also advances those of existing empty znodes.",
      "f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters", 1, 2, false},

@@ -93,6 +93,13 @@ Outcome aclOutcome(const Task& task, const plan::Executor& executor, const plan:
         Outcome outcome =
             done(stats, {{"path", task.path}, {"changed", changed}, {"missed", paths}}, task.json);
 
+        const auto kept = std::ranges::count_if(executor.plan().rows, [](const plan::Row& row) {
+            return row.caution == plan::Caution::StricterAcl && !row.selected;
+        });
+        if (kept > 0)
+            outcome.err +=
+                Core::tr("Skipped %1 {descendant|descendants} with a stricter ACL.", kept).english() + "\n";
+
         const Verdict verdict = verdictOfCheck(checked);
         if (!verdict.isClean()) outcome.err += verdict.summary().english() + "\n";
         if (!followsZkCli(task)) outcome.status = exitStatus(verdict, kStatusFailed);

@@ -183,9 +183,15 @@ void readExportFile(const Task& task, const std::string& name,
 std::string skippedText(const subtrees::SubtreeContents& source) {
     std::string text;
     if (source.ephemerals > 0) text += fmt::format("Ephemeral znodes skipped: {}.\n", source.ephemerals);
+
+    constexpr std::size_t kMostListed = 50;
+    std::size_t omitted = 0;
     for (const subtrees::Omission& omission : source.omissions)
-        if (!omission.expected)
+        if (!omission.expected && ++omitted <= kMostListed)
             text += fmt::format("Omitted {}: {}\n", omission.path, omission.reason.english());
+    if (omitted > kMostListed)
+        text += fmt::format("Only the first {} of {} omissions are listed.\n", kMostListed, omitted);
+
     if (!source.unread.empty())
         text += Core::tr("Skipped %1 {znode|znodes}, because {it|they} or an ancestor could not be read.\n",
                          source.leftOut)

@@ -114,7 +114,7 @@ TEST(ShellConsent, ARecursiveAclOfTheRootNeedsYes) {
 TEST(ShellConsent, ARecursiveAclCanKeepStricterAcls) {
     ShellWithTree shell;
     const auto stricter = shell.aclOf("/t/private");
-    shell.run("setAcl -R --keep-acls /t world:anyone:cdra");
+    EXPECT_TRUE(mentions(shell.run("setAcl -R --keep-acls /t world:anyone:cdra"), "Skipped 1 descendant"));
     EXPECT_EQ(shell.aclOf("/t/private"), stricter);
     EXPECT_NE(shell.aclOf("/t/db"), jute::openAcl());
 }
