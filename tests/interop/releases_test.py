@@ -99,7 +99,7 @@ class Releases(unittest.TestCase):
         folder.mkdir(exist_ok=True)
         for name, value in FILES.items():
             (folder / name).write_text(value)
-        self.shell(server, f"import files {root}", f"cp -r {root} {root}-copy", f"set {root}-copy/key1 other",
+        self.shell(server, f"import --no-counters files {root}", f"cp -r {root} {root}-copy", f"set {root}-copy/key1 other",
                    f"set {root}-copy/key2 other", f"cp -r -f {root} {root}-copy", f"setAcl -R {root}-copy world:anyone:cdra",
                    f"setquota -n 999 {root}", f"delquota {root}", f"deleteall {root}", f"setquota -n 999 {root}-copy")
 
