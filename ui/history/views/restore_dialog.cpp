@@ -114,11 +114,11 @@ void RestoreDialog::addMissingZnodesRow() {
     earlier_ = new QPushButton(tr("Show the &earlier tree"), this);
     earlier_->setObjectName(QStringLiteral("showEarlierTree"));
     earlier_->setAutoDefault(false);
+    earlier_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
 
-    auto* row = new QHBoxLayout;
-    row->addWidget(missing_, 1);
-    row->addWidget(earlier_);
-    form().addRow(row);
+    // In a nested layout, the form would not give the wrapped text the height that it needs.
+    form().addRow(missing_);
+    form().addRow(earlier_);
     missing_->hide();
     earlier_->hide();
 }
