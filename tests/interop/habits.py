@@ -10,7 +10,6 @@ import peers
 from machines import KINDS, zxid_of
 
 REMEDY_CHARACTERS = 3 * 100  # Three lines of a terminal, not counting paths.
-NO_SNAPSHOT = "contains no snapshot"
 ELECTION_SECONDS = 1.5  # The time that two members get to elect a leader wrongly. A slow machine can only hide that fault.
 
 
@@ -287,33 +286,42 @@ def purge_all_members_after_rolling_restarts(site, _):
     site.restart()
 
 
+def wait_for_replacements(site, warning, count=1):
+    """Waits until each running server has files to restart from, and has printed the warning `count` times since its start."""
+    zxid = max(machine.zxid() for machine in site.machines)
+
+    def can_restart(machine):
+        snapshots = machine.history("snapshot")
+        return snapshots and (machine.history("log") or zxid_of(snapshots[-1]) >= zxid)
+
+    for machine in site.machines:
+        peers.wait_for(f"a new snapshot on {machine}", lambda: can_restart(machine), 60)
+        if "snapCount" not in site.extra:  # Otherwise a routine snapshot can replace the files before the server misses them.
+            peers.wait_for(f"a warning from {machine}", lambda: machine.output().count(warning) >= count, 60)
+
+
 def purge_only_the_logs_of_running_servers(site, _):
     """The snapshots remain, but the job deletes every log, including the one that the server has open."""
     site.write()
     site.expect_all()
-    time.sleep(3)  # The server looks for its logs every two seconds, and must have seen one.
     for machine in site.machines:
         for log in machine.history("log"):
             log.unlink()
 
-    for machine in site.machines:
-        peers.wait_for(f"a warning from {machine}", lambda: "no longer contains a transaction log" in machine.output(), 30)
+    wait_for_replacements(site, "no longer contains a transaction log")
     site.write()
     site.restart()
 
 
 def purge_running_servers_by_age(site, _):
     """The servers have been idle for so long that the job deletes every snapshot and log. Standalone servers have this habit too."""
-    for _ in range(2):
+    for purges in 1, 2:
         site.expect_all()
-        warnings = {machine: machine.output().count(NO_SNAPSHOT) for machine in site.machines}
         for machine in site.machines:
             machine.let_ten_days_pass()
             machine.purge_by_age()
 
-        for machine, before in warnings.items():
-            peers.wait_for(f"a warning from {machine}", lambda: machine.output().count(NO_SNAPSHOT) > before, 30)
-            peers.wait_for(f"a new snapshot on {machine}", lambda: machine.history("snapshot"), 30)
+        wait_for_replacements(site, "contains no snapshot", purges)
         if site.random.random() < 0.5:
             site.write()
     site.restart()

@@ -1,4 +1,5 @@
 """The files of one real server, and the things that an operator does to them with ordinary tools. See operators_test.py."""
+import contextlib
 import itertools
 import json
 import os
@@ -73,6 +74,10 @@ class Machine:
 
     def serves(self):
         return "Mode: " in peers.word(self.server.client_port, "srvr", POLL_SECONDS)
+
+    def zxid(self):
+        """Returns the last zxid that the running server has applied."""
+        return int(re.search("Zxid: 0x([0-9a-f]+)", peers.word(self.server.client_port, "srvr", 60))[1], 16)
 
     def output(self):
         """Returns what the server has printed since its last start."""
@@ -168,8 +173,9 @@ class Machine:
 
     def let_ten_days_pass(self):
         for file in self.files():
-            modified = file.stat().st_mtime - 10 * DAY_SECONDS
-            os.utime(file, (modified, modified))
+            with contextlib.suppress(FileNotFoundError):  # A running server renames its temporary files.
+                modified = file.stat().st_mtime - 10 * DAY_SECONDS
+                os.utime(file, (modified, modified))
 
     def recent(self, kind):
         return [file for file in self.history(kind) if file.stat().st_mtime > time.time() - 7 * DAY_SECONDS]

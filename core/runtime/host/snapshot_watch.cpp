@@ -1,11 +1,12 @@
 #include "host/snapshot_watch.h"
 
 #include "host/run.h"
+#include "storage/sync_mark.h"
 #include "storage/txn_log.h"
 
+#include <algorithm>
 #include <chrono>
 #include <optional>
-#include <utility>
 
 namespace zk::host {
 
@@ -41,23 +42,22 @@ void SnapshotWatch::check() {
     });
 }
 
-bool SnapshotWatch::lacksFiles(const std::string& directory, std::string_view kind) const {
-    const auto files = storage::filesNamed(*disk_, directory, kind);
-    if (!files || !files->empty()) return false;
+Sentence SnapshotWatch::findDeletion() const {
+    // The marks are read first, so that every transaction that they name was in a file before the listing.
+    const auto marks = storage::readSyncMarks(*disk_, snapDir_, logDir_);
+    const auto logs = storage::filesNamed(*disk_, logDir_, "log");
+    const auto snapshots = storage::filesNamed(*disk_, snapDir_, "snapshot");
+    const auto hasSnapDir = disk_->exists(snapDir_), hasLogDir = disk_->exists(logDir_);
+    const bool isReadable =
+        marks && logs && snapshots && hasSnapDir && *hasSnapDir && hasLogDir && *hasLogDir;
+    if (!isReadable) return {};
 
-    const auto exists = disk_->exists(directory);
-    return exists && *exists;
-}
-
-// Returns the warning to log, or nothing if the files exist.
-Sentence SnapshotWatch::findDeletion() {
-    const bool lacksLogs = lacksFiles(logDir_, "log"), hadLogs = std::exchange(hadLogs_, !lacksLogs);
-    if (lacksFiles(snapDir_, "snapshot"))
+    if (snapshots->empty())
         return Core::tr(
             "%1 contains no snapshot, and the server needs one to restart; writing a new one. If a "
             "job deletes old files, make it keep the newest snapshot",
             snapDir_);
-    if (hadLogs && lacksLogs)
+    if (logs->empty() && snapshots->back().zxid < std::max(marks->first.zxid, marks->second.zxid))
         return Core::tr("%1 no longer contains a transaction log; writing a snapshot. If a job deletes old "
                         "files, make it keep the newest log",
                         logDir_);

@@ -12,7 +12,6 @@
 
 #include <memory>
 #include <string>
-#include <string_view>
 
 namespace zk::host {
 
@@ -27,15 +26,14 @@ class SnapshotWatch {
   private:
     void checkAfter(Duration wait);
     void check();
-    // These two run on `thread_`. A directory that is missing or cannot be listed does not count as emptied.
-    bool lacksFiles(const std::string& directory, std::string_view kind) const;
-    Sentence findDeletion();
+    // Returns the warning to log, or nothing if a restart would find the files that it needs. It runs on
+    // `thread_`. A directory that is missing or cannot be listed does not count as emptied.
+    Sentence findDeletion() const;
     void replaceSnapshot(const Sentence& warning);
 
     net::Loop& loop_;
     Run& run_;
     const std::string snapDir_, logDir_;
-    bool hadLogs_ = false; // Only `thread_` uses it.
     const std::unique_ptr<storage::Disk> disk_ = storage::systemDisk();
     const std::shared_ptr<bool> alive_ = std::make_shared<bool>(); // Callbacks can outlive this object.
     net::Timer timer_;
