@@ -1,5 +1,6 @@
 #include "values/encoding_change.h"
 
+#include "base/characters.h"
 #include "formats/packing.h"
 #include "formats/znode_text.h"
 
@@ -32,11 +33,21 @@ std::string_view trailerOf(const std::string& bytes) {
     return std::string_view(bytes).substr(bytes.size() - unknownTrailerBytes(bytes, packing));
 }
 
+bool isAsciiOnly(std::string_view bytes) {
+    return std::ranges::all_of(bytes, [](unsigned char byte) { return byte < 0x80; });
+}
+
+// Returns true if both values seem to be text that is not ASCII, but only the first is UTF-8. This needs no
+// codec, because text in another encoding is almost never valid UTF-8.
+bool isOnlyFirstUtf8(const Content& first, const Content& second) {
+    return first.isText && !isAsciiOnly(first.bytes) && mayBeTextInUnknownEncoding(second) &&
+           !isUtf8(second.bytes);
+}
+
 // GBK and ISO 8859-1 include ASCII, so removing the last other character does not change the encoding.
 bool keepsEncodingAsAscii(const Unpacked& before, const Unpacked& after) {
     const bool isAscii =
-        after.content.isText && after.byteOrderMark.empty() &&
-        std::ranges::all_of(after.content.bytes, [](unsigned char byte) { return byte < 0x80; });
+        after.content.isText && after.byteOrderMark.empty() && isAsciiOnly(after.content.bytes);
     return isAscii && before.packing == after.packing && mayBeTextInUnknownEncoding(before.content);
 }
 
@@ -59,6 +70,12 @@ Sentence encodingChange(const std::string& path, const std::string& before, cons
     const Sentence oldForm = storedFormOf(path, before, decode), newForm = storedFormOf(path, after, decode);
     if (oldForm && newForm && oldForm != newForm && !keepsEncodingAsAscii(unpack(before), unpack(after)))
         return Core::tr("The encoding changes from %1 to %2.", oldForm, newForm);
+
+    const Content oldContent = unpack(before).content, newContent = unpack(after).content;
+    if (isOnlyFirstUtf8(oldContent, newContent))
+        return Core::tr("The current value is UTF-8 text, but the new one is not.");
+    if (isOnlyFirstUtf8(newContent, oldContent))
+        return Core::tr("The new value is UTF-8 text, but the current one is not.");
 
     const bool hasUnknownEncoding = !oldForm && contentOf(path, before, {}).problem;
     if (hasUnknownEncoding && formats::isPlainText(after))

@@ -90,6 +90,16 @@ TEST(ValueValidity, ReportsAChangeOfTheEncoding) {
     EXPECT_FALSE(warns("/a", "", "a=\xD6\xD0", readsGbk));
 }
 
+TEST(ValueValidity, ReportsAChangeOfAnEncodingThatHasNoName) {
+    const Decode asInTheShell = [](const std::string&, const std::string&) { return Content{"a=中", true}; };
+    for (const Decode& decode : {Decode(), asInTheShell}) {
+        EXPECT_TRUE(warns("/a", "a=中", "a=\xD6\xD0", decode));
+        EXPECT_TRUE(warns("/a", "a=\xD6\xD0", "a=中", decode));
+        EXPECT_FALSE(warns("/a", "b=\xD6\xD0", "a=\xD6\xD0", decode));
+        EXPECT_FALSE(warns("/a", "a=\xD6\xD0", "a=1", decode));
+    }
+}
+
 TEST(ValueValidity, ReportsThatCompressionIsAddedOrRemoved) {
     for (const formats::Packing packing : formats::packings()) {
         const bool isCompressed = packing != formats::Packing::None;
