@@ -100,6 +100,12 @@ class Tls(unittest.TestCase):
         health = subprocess.run([VIV, "health", "-server", f"127.0.0.1:{port}", "--interval", "0.25", "--trust", self.stranger.certificate],
                                 capture_output=True, text=True, timeout=60)
         self.assertIn(" NO_ACCESS ", health.stdout)
+        self.assertIn("--trust", health.stdout)
+        self.assertNotIn("ssl.trustStore", health.stdout + health.stderr)
+        for command in (["ls", "/"], ["srvr"]):
+            untrusted = subprocess.run([VIV, "shell", "-server", f"127.0.0.1:{port}", "--tls", *command], capture_output=True, text=True,
+                                       timeout=60)
+            self.assertIn("set --trust to", untrusted.stderr)
         unknown = self.shell(port, "ls", "/", configuration=self.configuration(ssl_keyStore_location=self.stranger.issue("unknown")))
         self.assertEqual(unknown.returncode, 3, unknown)
         self.assertIn("rejected our certificate", unknown.stderr)

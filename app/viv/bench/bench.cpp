@@ -80,7 +80,8 @@ int runBench(const BenchArguments& arguments) {
     options.tls = std::move(settings->tls);
     options.sasl = std::move(settings->sasl);
     load::Load load(options);
-    if (const auto opened = load.open(); !opened) return fail(opened.error().message());
+    if (const auto opened = load.open(); !opened)
+        return fail(withTlsOptionNames(opened.error().sentence(), arguments.tls).english());
     if (arguments.warmUp > 0)
         if (const auto warm = load.run(seconds(arguments.warmUp)); !warm) return fail(warm.error().message());
     std::vector<BenchRound> rounds;

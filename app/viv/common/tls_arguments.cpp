@@ -52,9 +52,8 @@ void addTlsOptions(CLI::App& command, TlsArguments& to) {
 Result<config::ClientSettings> clientSettingsOf(const TlsArguments& arguments, const std::string& jaasFile) {
     const auto text = arguments.file.empty() ? std::string() : readTextFile(arguments.file, kSmallFileLimit);
     if (!text) return Error{Errc::Malformed, Core::tr("--client-configuration: %1", text.error())};
-    const bool byFlag = arguments.tls || !arguments.trust.empty() || !arguments.own.empty();
     auto settings =
-        config::readClientSettings(*text, arguments.file, config::clientEnvironment(), byFlag, jaasFile);
+        config::readClientSettings(*text, arguments.file, config::clientEnvironment(), arguments.enablesTls(), jaasFile);
     if (!settings) return settings.error();
     for (const Sentence& warning : settings->warnings)
         printWarning(warning);
@@ -75,6 +74,17 @@ Result<void> checkTlsFiles(const TlsArguments& arguments, const std::optional<Tl
     if (const auto usable = checkStoreOption("--trust", arguments.trust, trustOnly); !usable) return usable;
     if (const auto usable = checkStoreOption("--cert", arguments.own, keyOnly); !usable) return usable;
     return context.error();
+}
+
+Sentence withTlsOptionNames(const Sentence& message, const TlsArguments& arguments) {
+    if (!arguments.enablesTls() || message.isData()) return message;
+    if (message.text() == "ssl.trustStore.location") return Sentence::data("--trust");
+    if (message.text() == "ssl.keyStore.location") return Sentence::data("--cert");
+
+    std::vector<Sentence> values;
+    for (const Sentence& value : message.values())
+        values.push_back(withTlsOptionNames(value, arguments));
+    return Sentence::phrase(std::string(message.text()), std::move(values));
 }
 
 } // namespace zk::viv

@@ -17,6 +17,9 @@ namespace zk::viv {
 struct TlsArguments {
     std::string file, trust, own;
     bool tls = false;
+
+    // Returns true if a flag enables TLS, whatever the properties are.
+    bool enablesTls() const { return tls || !trust.empty() || !own.empty(); }
 };
 
 void addTlsOptions(CLI::App& command, TlsArguments& to);
@@ -28,5 +31,8 @@ Result<config::ClientSettings> clientSettingsOf(const TlsArguments& arguments, c
 // Fails if the file of --trust or --cert cannot be used. The error names the option that the user typed.
 // A warning about the trust store goes to standard error.
 Result<void> checkTlsFiles(const TlsArguments& arguments, const std::optional<TlsOptions>& options);
+
+// Returns the message with --trust and --cert in place of Java's properties, if a flag has enabled TLS.
+Sentence withTlsOptionNames(const Sentence& message, const TlsArguments& arguments);
 
 } // namespace zk::viv

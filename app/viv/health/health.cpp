@@ -142,6 +142,14 @@ bool saveHtmlReport(const std::string& file, const health::HtmlReportInput& inpu
     return saved.has_value();
 }
 
+health::Report reportWithOptionNames(health::Report report, const TlsArguments& tls) {
+    for (health::Member& member : report.members)
+        member.problem = withTlsOptionNames(member.problem, tls);
+    for (health::Finding& finding : report.findings)
+        finding.evidence = withTlsOptionNames(finding.evidence, tls);
+    return report;
+}
+
 int runHealth(const HealthArguments& arguments, const ensemble::AddressFilter& mayDial) {
     auto options = monitorOptionsOf(arguments);
     if (!options) {
@@ -179,19 +187,19 @@ int runHealth(const HealthArguments& arguments, const ensemble::AddressFilter& m
     while (const SharedReport report = queue.take()) {
         // The time that kubectl takes to open its forwards does not count.
         if (isTarget && report->rounds == 0) started = std::chrono::steady_clock::now();
-        page.report = *report;
+        page.report = reportWithOptionNames(*report, arguments.tls);
         page.events.insert(page.events.begin(), report->events.rbegin(), report->events.rend());
         page.events.resize(std::min(page.events.size(), kReportedEvents));
 
         if (!arguments.watch && !endsCheck(*report, *options, std::chrono::steady_clock::now() - started))
             continue;
-        std::cout << (arguments.json ? healthJson(*report)
-                                     : (printed ? "\n" : "") + healthText(*report, arguments.isVerbose))
+        std::cout << (arguments.json ? healthJson(page.report)
+                                     : (printed ? "\n" : "") + healthText(page.report, arguments.isVerbose))
                   << std::flush;
         if (!std::cout) return kStatusFailed; // main() prints the error.
         // The first report is saved even with --watch, so that an unwritable file is noticed at once.
         if (!std::exchange(printed, true) && !save()) return kStatusFailed;
-        if (!arguments.watch) return checkStatus(*report);
+        if (!arguments.watch) return checkStatus(page.report);
     }
     return !printed || save() ? kStatusOk : kStatusFailed;
 }

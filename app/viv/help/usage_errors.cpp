@@ -6,6 +6,7 @@
 #include "config/protection.h"
 #include "ensemble/lab_clients.h"
 #include "matching/replacer.h"
+#include "shell/grammar.h"
 
 #include <fmt/format.h>
 
@@ -58,6 +59,9 @@ std::optional<std::string> nearestOption(const CLI::App& command, const std::str
 std::optional<std::string> nearestCommand(const CLI::App& command, const std::string& word) {
     std::vector<std::string> names;
     std::optional<std::string> nested;
+    if (subcommandNamed(command, "shell") != nullptr && shell::findSpec(word) != nullptr)
+        nested = "shell " + word;
+
     for (const CLI::App* const subcommand : visibleSubcommands(command)) {
         names.push_back(subcommand->get_name());
         if (subcommandNamed(*subcommand, word) != nullptr &&

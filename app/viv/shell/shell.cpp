@@ -131,11 +131,13 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
     // The session runs kubectl twice, and each run may start a login plug-in that is as slow as before.
     const auto patience = shell::kConnectPatience + 3 * std::chrono::floor<std::chrono::seconds>(lookupTime);
     ShellLoop loop(dialer, *options, arguments.json, printer, patience,
-                   [&dialer, tls = options->tls](const client::ConnectString& connect) {
-                       return whyNoServer(connect, tls, dialer.filterFor(connect));
+                   [&, tls = options->tls](const client::ConnectString& connect, const Sentence& lastError) {
+                       const Sentence cause = whyNoServer(connect, tls, dialer.filterFor(connect));
+                       return withTlsOptionNames(cause ? cause : lastError, arguments.tls);
                    });
     loop.setMonitors([] { return monitor::makeService(launch::makeContainerTunnels()); });
     loop.setMonitorFilter([&dialer](const auto& connect) { return dialer.filterFor(connect); });
+    loop.setRewording([&arguments](const Sentence& problem) { return withTlsOptionNames(problem, arguments.tls); });
     loop.setPinTarget([](const auto& target) { return launch::makeFinder()->pinned(target, {}); });
     loop.setCodecs(launch::consoleDecoder(), launch::consoleEncoder());
     if (terminals().out) loop.setHelpWidth(helpWidth());
@@ -188,7 +190,7 @@ void addShellCommand(CLI::App& program, Action& chosen, const ensemble::AddressF
         "3    cannot connect to a server\n  5    the result is incomplete, because some data could not be "
         "examined\n  127  unknown command\n  130  the command was interrupted\n"
         "diff exits with 0 if the subtrees are equal, 1 if they differ, and 2 if it fails.\n"
-        "find, diff, du and summary exit with 5 if they could not read everything.");
+        "export, find, diff, du and summary exit with 5 if they could not read everything.");
     shell->prefix_command();
     shell->callback([arguments, shell, &chosen, &mayDial] {
         // The shell reports a mistyped option as an unknown command.

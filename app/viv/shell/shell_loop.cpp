@@ -223,7 +223,8 @@ int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
 shell::Outcome ShellLoop::askServers(const shell::Command& command) {
     const auto parsed = shell::serverRequest(command, json_, options_.readOnly);
     if (const auto* const refusal = std::get_if<shell::Outcome>(&parsed)) return *refusal;
-    const auto& request = std::get<shell::ServerRequest>(parsed);
+    auto request = std::get<shell::ServerRequest>(parsed);
+    request.reword = reword_;
     if (command.spec->verb == shell::Verb::Admin && !request.command.adminPort)
         return shell::misunderstood(
             {shell::GrammarErrc::Usage,

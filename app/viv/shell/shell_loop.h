@@ -75,6 +75,8 @@ class ShellLoop {
     using PinTarget = std::function<client::Target(const client::Target&)>;
     void setPinTarget(PinTarget pin) { pinTarget_ = std::move(pin); }
 
+    // Sets shell::ServerRequest::reword.
+    void setRewording(std::function<Sentence(const Sentence&)> reword) { reword_ = std::move(reword); }
     // See shell::Interpreter::setHelpWidth().
     void setHelpWidth(std::size_t columns) { interpreter_.setHelpWidth(columns); }
 
@@ -101,6 +103,7 @@ class ShellLoop {
     Printer& printer_;
     const std::chrono::milliseconds patience_;
     const ShellSession::Explain explain_;
+    std::function<Sentence(const Sentence&)> reword_;
     shell::Interpreter interpreter_;
     std::unique_ptr<ShellSession> session_; // null: closed
     MakeMonitors makeMonitors_;

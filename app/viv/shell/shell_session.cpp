@@ -31,22 +31,6 @@ void onInterrupt(int number) {
     std::signal(number, SIG_DFL);
 }
 
-// While this object exists, a signal stops the command as Ctrl-C does, so that the command can remove its
-// temporary ACL entries and report what it has written. An ignored signal stays ignored.
-class InterruptingSignal {
-  public:
-    explicit InterruptingSignal(int number) : number_(number), previous_(std::signal(number, onInterrupt)) {
-        if (previous_ == SIG_IGN) std::signal(number, SIG_IGN);
-    }
-    ~InterruptingSignal() { std::signal(number_, previous_); }
-    InterruptingSignal(const InterruptingSignal&) = delete;
-    InterruptingSignal& operator=(const InterruptingSignal&) = delete;
-
-  private:
-    int number_;
-    void (*previous_)(int);
-};
-
 // Scripts use create, delete and conditional writes to find out which of several clients came first.
 writes::Evidence evidenceFor(const shell::Command& command) {
     const shell::Verb verb = command.spec->verb;
@@ -83,12 +67,16 @@ void runResolvingWrite(const shell::Runner& runner, const std::shared_ptr<writes
 
 } // namespace
 
-InterruptScope::InterruptScope() : previous_(std::signal(SIGINT, onInterrupt)) {
-    if (previous_ == SIG_IGN) std::signal(SIGINT, SIG_IGN); // A background job keeps ignoring the signal.
+InterruptingSignal::InterruptingSignal(int number) : number_(number), previous_(std::signal(number, onInterrupt)) {
+    if (previous_ == SIG_IGN) std::signal(number, SIG_IGN);
+}
+
+InterruptingSignal::~InterruptingSignal() {
+    std::signal(number_, previous_);
 }
 
 InterruptScope::~InterruptScope() {
-    std::signal(SIGINT, previous_);
+    interrupt_.reset(); // Otherwise a late signal could set the flag again.
     interruptFlag() = false;
 }
 
@@ -237,7 +225,7 @@ shell::Outcome ShellSession::abandon(const std::shared_ptr<Running>& running, bo
     if (why.empty())
         why = Core::tr("the server did not respond. Check that this is ZooKeeper's client port, and "
                        "whether it requires TLS.");
-    if (Sentence cause = explain_ ? explain_(connect_) : Sentence(); cause) why = std::move(cause);
+    if (explain_) why = explain_(connect_, why);
     if (!report) return shell::notConnected(connect_, why, json);
     return {kStatusNoConnection, report->out,
             report->err + shell::notConnected(connect_, why, false).err};

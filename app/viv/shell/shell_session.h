@@ -5,33 +5,45 @@
 #include "ensemble/ensemble.h"
 #include "shell/run.h"
 
+#include <csignal>
 #include <mutex>
+#include <optional>
 
 namespace zk::viv {
+
+// While this object exists, the signal sets the flag of InterruptScope, so that a command can remove its
+// temporary ACL entries and report what it has written. An ignored signal, as in a background job, stays ignored.
+class InterruptingSignal {
+  public:
+    explicit InterruptingSignal(int number);
+    ~InterruptingSignal();
+    InterruptingSignal(const InterruptingSignal&) = delete;
+    InterruptingSignal& operator=(const InterruptingSignal&) = delete;
+
+  private:
+    int number_;
+    void (*previous_)(int);
+};
 
 // While this object exists, the first Ctrl-C sets a flag instead of ending the process. A second one ends the
 // process as usual. Only one may exist at a time.
 class InterruptScope {
   public:
-    InterruptScope();
     ~InterruptScope();
-    InterruptScope(const InterruptScope&) = delete;
-    InterruptScope& operator=(const InterruptScope&) = delete;
 
     // Returns true if Ctrl-C was pressed in the current scope. May be called on any thread.
     static bool requested();
 
   private:
-    void (*previous_)(int);
+    std::optional<InterruptingSignal> interrupt_{std::in_place, SIGINT};
 };
 // A signal handler cannot wake a waiting thread, so the flag is checked at this interval.
 inline constexpr std::chrono::milliseconds kInterruptPoll{50};
 
 class ShellSession {
   public:
-    // Finds out why no server gives a session, where the session itself has not been told; empty: it cannot.
-    // May take some seconds.
-    using Explain = std::function<Sentence(const client::ConnectString& connect)>;
+    // Returns why no server opens a session, which may be `lastError`. It may take some seconds.
+    using Explain = std::function<Sentence(const client::ConnectString& connect, const Sentence& lastError)>;
 
     // Told once the connection to the ensemble is lost, found again or over, as zkCli names it:
     // "Disconnected".

@@ -59,7 +59,10 @@ void sendRequest(health::Monitor& monitor, const ServerRequest& request, const F
     const auto replies = std::make_shared<std::vector<health::Reply>>();
     monitor.send(
         request.command, request.address,
-        [replies](health::Reply reply) { replies->push_back(std::move(reply)); },
+        [replies, reword = request.reword](health::Reply reply) {
+            if (reword) reply.problem = reword(reply.problem);
+            replies->push_back(std::move(reply));
+        },
         [request, replies, finish] { finish(repliesOutcome(request, std::move(*replies))); });
 }
 

@@ -16,6 +16,8 @@ struct ServerRequest {
     std::optional<client::Address> address = {};
     std::optional<Sid> id = {};
     bool json = false;
+    // If set, it adapts the problem of each reply to the program's options, on the monitor's thread.
+    std::function<Sentence(const Sentence& problem)> reword = {};
 };
 
 // Returns the request that a server command describes. Returns an error outcome instead if the arguments are

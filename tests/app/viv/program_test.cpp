@@ -311,6 +311,7 @@ TEST_F(Program, ACommandThatDoesNotExistIsNamed) {
               "viv: unknown command \"shel\". Did you mean \"shell\"?\nRun \"viv --help\" for usage.\n");
     EXPECT_TRUE(fault({"server", "strat", "zoo.cfg"})
                     .starts_with("viv server: unknown command \"strat\". Did you mean \"start\"?"));
+    EXPECT_NE(fault({"export"}).find("Did you mean \"shell export\"?"), std::string::npos);
     EXPECT_TRUE(fault({"--bogus"}).starts_with("viv: unknown option \"--bogus\".\n"));
     EXPECT_EQ(fault({"server"}), "");
     EXPECT_NE(fault({"ensemble", "kill"}).find("SID is required"), std::string::npos);
