@@ -52,8 +52,7 @@ void printImportChanges(const boost::json::object& result, const std::string& ar
         notices << "--import " << argument << ": overwrote " << stringIn(path) << "\n";
 }
 
-std::string importErrors(const boost::json::object& result, const ensemble::EnsembleView& lab,
-                         bool overwrites) {
+std::string importErrors(const boost::json::object& result, bool overwrites) {
     boost::json::array errors = arrayIn(result, "failed");
     if (result.contains("error")) errors.push_back(result);
 
@@ -77,9 +76,6 @@ std::string importErrors(const boost::json::object& result, const ensemble::Ense
 
     if (codes.contains("Unimplemented"))
         text += "For znodes with a TTL, add --set extendedTypesEnabled=true.\n";
-    if (codes.contains("InvalidAcl") && !lab.clientSasl)
-        text += "For ACLs with the scheme sasl, add --sasl.\n";
-    if (codes.contains("InvalidAcl") && !lab.clientTls) text += "For ACLs with the scheme x509, add --tls.\n";
     return text;
 }
 
@@ -119,7 +115,7 @@ Result<void> importFixture(const ensemble::EnsembleView& lab, const std::string&
     if (status == 0) return {};
 
     namespace errc = boost::system::errc;
-    const std::string causes = parsed.is_object() ? importErrors(result, lab, overwrites) : out.str();
+    const std::string causes = parsed.is_object() ? importErrors(result, overwrites) : out.str();
     return Error{make_error_code(status == kStatusInterrupted ? errc::operation_canceled : errc::io_error),
                  Sentence::data(causes + warnings.str() + "--import " + argument +
                                 " failed, so the command was not run.")};

@@ -11,9 +11,9 @@
 namespace zk::shell {
 namespace {
 
-// A read-only connection rejects the write anyway.
+// A read-only connection rejects the write anyway, unless it is to a file.
 bool isWaived(const Task& task, const std::string& option) {
-    return task.command.has(option) || task.environment.readOnly;
+    return task.command.has(option) || (task.environment.readOnly && task.command.spec->verb != Verb::Export);
 }
 
 void refuse(Task task, const Objection& objection, const Sentence& message) {
@@ -53,14 +53,12 @@ void checkLockout(const Task& task, const std::vector<jute::Acl>& acl, const std
             for (const jute::ClientInfo& info : *reported)
                 identities.push_back({info.authScheme, info.user});
         if (!values::locksOut(acl, identities)) return write();
+        if (reported) return requireConsent(task, objectionToLockout(task.path), write);
 
         const Sentence reason =
-            reported ? Core::tr("The new ACL of %1 does not give this session the admin permission, so you "
-                                "could not change or undo it.",
-                                task.path)
-                     : Core::tr("The server did not report this session's identities, so the new ACL of %1 "
-                                "may prevent you from changing or undoing it.",
-                                task.path);
+            Core::tr("The server did not report this session's identities, so the new ACL of %1 "
+                     "may prevent you from changing or undoing it.",
+                     task.path);
         requireConsent(task, {reason}, write);
     });
 }
@@ -78,10 +76,23 @@ client::Client& checkingClientOf(const Task& task) {
     return task.environment.checkingClient != nullptr ? *task.environment.checkingClient : task.client;
 }
 
-Objection objectionToWholeEnsemble(const Task& task) {
-    if (task.path != "/" || !task.client.status().chroot.empty()) return {};
+Objection objectionToWholeEnsemble(const std::string& path, const std::string& chroot) {
+    if (path != "/" || !chroot.empty()) return {};
     return {Core::tr("The path is the root (/), so this command applies to every znode of this ensemble."),
             "yes"};
+}
+
+Objection objectionToLockout(const std::string& path) {
+    return {Core::tr("The new ACL of %1 does not give this session the admin permission, so you "
+                     "could not change or undo it.",
+                     path)};
+}
+
+std::string dryRunNote(const Objection& objection, std::string_view printed) {
+    const std::string reason = objection.reason.english() + "\n";
+    const std::string remedy =
+        Core::tr("Without -n, the command needs --%1.", objection.option).english() + "\n";
+    return printed.find(reason) == std::string_view::npos ? reason + remedy : remedy;
 }
 
 void requireConsent(const Task& task, const Objection& objection, const std::function<void()>& write) {
@@ -105,6 +116,15 @@ void requireConsent(const Task& task, const Objection& objection, const std::fun
             if (isConfirmed && !scheduling::isStopped(task.stopped)) return write();
             refuse(task, objection, Core::tr("Nothing was changed."));
         });
+}
+
+void requireEachConsent(const Task& task, std::vector<Objection> objections,
+                        const std::function<void()>& write) {
+    if (objections.empty()) return write();
+
+    const Objection first = std::move(objections.front());
+    objections.erase(objections.begin());
+    requireConsent(task, first, [=] { requireEachConsent(task, objections, write); });
 }
 
 void checkNewValue(const Task& task, const Buffer& value, const std::function<void()>& write) {

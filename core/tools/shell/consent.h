@@ -21,11 +21,18 @@ bool followsZkCli(const Task& task);
 // Returns the client for reads whose results the user does not see.
 client::Client& checkingClientOf(const Task& task);
 
-// Objects if the task's path is the server's root, which an empty variable in "/$APP" produces.
-Objection objectionToWholeEnsemble(const Task& task);
+// Objects if the path is the server's root, which an empty variable in "/$APP" produces.
+Objection objectionToWholeEnsemble(const std::string& path, const std::string& chroot);
+// Returns the objection to an ACL that takes away the session's admin permission for this znode.
+Objection objectionToLockout(const std::string& path);
+// Returns the lines that a dry run prints instead of asking. They omit the reason if `printed` has it.
+std::string dryRunNote(const Objection& objection, std::string_view printed = {});
 
 // Calls `write` if there is no objection, or if the user overrules it.
 void requireConsent(const Task& task, const Objection& objection, const std::function<void()>& write);
+// Like requireConsent(), for each objection in turn.
+void requireEachConsent(const Task& task, std::vector<Objection> objections,
+                        const std::function<void()>& write);
 
 // Applies values/validity.h to the value that create or set is about to write at the task's path.
 void checkNewValue(const Task& task, const Buffer& value, const std::function<void()>& write);

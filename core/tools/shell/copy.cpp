@@ -57,7 +57,7 @@ WriteCommand copyCommand(const Command& command, subtrees::SubtreeContents sourc
 
 // Writes the source so that `place`, which is the common ancestor of its roots, becomes `target`.
 void copyTo(const Task& task, subtrees::SubtreeContents source, const std::string& place,
-            const std::string& target, const Sentence& warning) {
+            const std::string& target, const Sentence& warning, bool isPartOfExport = false) {
     if (!isOrdinaryZnode(task, target)) return;
     if (target == "/" && subtrees::reachesReserved(source, place, target) &&
         !isOrdinaryZnode(task, "/zookeeper"))
@@ -68,7 +68,8 @@ void copyTo(const Task& task, subtrees::SubtreeContents source, const std::strin
         task,
         [command = task.command, shared, targets = subtrees::movedFrom(place, shared->roots, target),
          warning] { return copyCommand(command, std::move(*shared), targets, warning); },
-        [task, warning](WriteCommand write) {
+        [task, warning, isPartOfExport](WriteCommand write) {
+            write.isPartOfExport = isPartOfExport;
             if (write.request.findsExtras && write.request.extrasProblem)
                 return task.fail("Refused", formats::joinWarnings(write.request.extrasProblem, warning));
             runWriteCommand(task, std::move(write));
@@ -92,19 +93,6 @@ std::optional<std::string> targetArgument(const Task& task, const std::string& a
                          "the slash, or add the copy's name.",
                          argument));
     return std::nullopt;
-}
-
-// A part of an export needs its parent, which would otherwise be created without its value and ACL.
-void requireParent(const Task& task, const std::string& target, const std::function<void()>& copy) {
-    const std::string parent(tree::parentOf(target));
-    task.client.exists(parent, nullptr, [=](const Result<std::optional<jute::Stat>>& stat) {
-        if (!stat && !client::is(stat.error(), jute::ErrorCode::NoAuth))
-            return failAt(task, parent, stat.error());
-        if (!stat || *stat) return copy();
-        task.fail("Refused",
-                  Core::tr("%1 does not exist. Import it instead of %2, so that it gets its ACL back.",
-                           parent, target));
-    });
 }
 
 } // namespace
@@ -146,13 +134,8 @@ void runImport(const Task& task) {
         file.branch.lacksCounters = file.importWarning == formats::missingCountersWarning();
 
         const std::string root = subtrees::commonParent(file.branch.roots);
-        const auto copy = [task, root, target,
-                           read = std::make_shared<formats::SubtreeFile>(std::move(file))] {
-            copyTo(task, std::move(read->branch), root, target,
-                   formats::joinWarnings(read->warning, read->importWarning));
-        };
-        if (root == place) return copy();
-        requireParent(task, target, copy);
+        copyTo(task, std::move(file.branch), root, target,
+               formats::joinWarnings(file.warning, file.importWarning), root != place);
     });
 }
 

@@ -16,8 +16,4 @@ values::Decode contentDecoder(const Environment& environment) {
         };
 }
 
-std::string invalidValueWarning(const std::string& path, const Sentence& problem) {
-    return Core::tr("Warning: %1: %2", path, problem).english() + "\n";
-}
-
 } // namespace zk::shell

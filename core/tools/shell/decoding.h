@@ -1,5 +1,5 @@
 // Connects the shell's environment to the functions that search and check values (the module `values`). The
-// functions may be called on any thread.
+// function may be called on any thread.
 #pragma once
 
 #include "shell/run.h"
@@ -9,8 +9,5 @@ namespace zk::shell {
 
 // Returns a decoder that uses Environment::decode, or null if that is null.
 values::Decode contentDecoder(const Environment& environment);
-
-// Returns the line that reports a result of values::checkValue().
-std::string invalidValueWarning(const std::string& path, const Sentence& problem);
 
 } // namespace zk::shell

@@ -1,7 +1,8 @@
 // export: writes a subtree to a file, a folder or standard output.
-#include "base/error_message.h"
+#include "base/exit_status.h"
 #include "base/path.h"
 #include "formats/folder.h"
+#include "shell/consent.h"
 #include "shell/subtrees.h"
 #include "shell/value_file.h"
 #include "subtrees/protection.h"
@@ -23,8 +24,13 @@ formats::ExportForm requestedForm(const Task& task, const std::string& file) {
     return json ? formats::ExportForm::Json : formats::ExportForm::Text;
 }
 
-Outcome omissionsOutcome(const subtrees::SubtreeContents& source) {
-    Outcome outcome{source.leftOut > 0 ? kStatusFailed : kStatusOk, {}, skippedText(source)};
+// Returns the status and the warnings of an export that has been written. `verdict` has any other problem.
+Outcome omissionsOutcome(const subtrees::SubtreeContents& source, Verdict verdict) {
+    const Sentence exported = Sentence::data("exported");
+    verdict.setExamined(exported, exported);
+    if (source.leftOut > 0) verdict.omit({"unreadable", Sentence::data("unreadable")});
+
+    Outcome outcome{exitStatus(verdict, kStatusFailed), {}, skippedText(source)};
     if (const Sentence warning = subtrees::omittedQuotasWarning(source))
         outcome.err += warning.english() + "\n";
     return outcome;
@@ -54,13 +60,14 @@ std::string exportSummary(const Task& task, const subtrees::SubtreeContents& sou
 
 // Like omissionsOutcome(), for the formats that record sequence counters.
 Outcome fileOutcome(const subtrees::SubtreeContents& source) {
-    Outcome outcome = omissionsOutcome(source);
     const Sentence warning = subtrees::unknownCountersWarning(source);
-    if (!warning) return outcome;
+    Verdict verdict;
+    if (warning) verdict.omit({"counters", warning});
 
-    outcome.err +=
-        warning.english() + "\nIf no application depends on the sequence numbers, use --no-counters.\n";
-    if (outcome.status == kStatusOk) outcome.status = kStatusCannotTell;
+    Outcome outcome = omissionsOutcome(source, verdict);
+    if (warning)
+        outcome.err +=
+            warning.english() + "\nIf no application depends on the sequence numbers, use --no-counters.\n";
     return outcome;
 }
 
@@ -133,37 +140,33 @@ bool allowEveryFile(const std::string& /*file*/, const std::string& /*znode*/) {
     return true;
 }
 
-// Returns the znodes whose files the command will replace. The download itself reports any error.
-std::vector<std::string> znodesToReplace(const Task& task, const subtrees::SubtreeContents& source,
-                                         const std::string& folder) {
+// Returns what -f and --delete would do to an existing folder. The download itself reports any error.
+formats::FolderReport previewDownload(const Task& task, const subtrees::SubtreeContents& source,
+                                      const std::string& folder) {
+    const bool deletes = task.command.has("delete");
+    const bool replaces = task.command.has("f") && !task.command.has("n");
     std::error_code ignored;
-    if (!task.command.has("f") || task.command.has("n") || !std::filesystem::exists(pathOf(folder), ignored))
-        return {};
-
-    const auto preview = formats::writeFolder(folder, source, {true, allowEveryFile, task.stopped});
-    return preview ? preview->replacedZnodes(source.znodes.front().path) : std::vector<std::string>();
-}
-
-// Fails if --delete would empty a folder that has none of the subtree's files, which suggests a wrong name.
-Result<void> checkFolderIsRelated(const Task& task, const subtrees::SubtreeContents& source,
-                                  const std::string& folder) {
-    if (!task.command.has("delete") || task.command.has("yes")) return {};
+    if (!(deletes || replaces) || !std::filesystem::exists(pathOf(folder), ignored)) return {};
 
     formats::FolderOptions options{true, allowEveryFile, task.stopped};
-    options.mayDelete = allowEveryFile;
-    const auto preview = formats::writeFolder(folder, source, options);
-    if (!preview || preview->unchanged + preview->replaced.size() > 0 || preview->deleted.size() < 2)
-        return {};
-    return makeError(Core::tr("it has none of the subtree's files, so --delete would delete %1 other files. "
-                              "Check the folder's name, or add --yes.",
-                              preview->deleted.size()));
+    if (deletes) options.mayDelete = allowEveryFile;
+    auto preview = formats::writeFolder(folder, source, options);
+    return preview ? std::move(*preview) : formats::FolderReport();
+}
+
+// Objects if --delete would empty a folder that has none of the subtree's files, which suggests a wrong name.
+Objection objectionToUnrelatedFolder(const std::string& folder, const formats::FolderReport& preview) {
+    if (preview.unchanged + preview.replaced.size() > 0 || preview.deleted.size() < 2) return {};
+    return {
+        Core::tr("%1 has none of the subtree's files, so --delete deletes %2 other files. Check the folder's "
+                 "name. This cannot be undone.",
+                 folder, preview.deleted.size()),
+        "yes"};
 }
 
 // Adds the znodes that the folder cannot hold to the omissions of `source`.
 Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& source, const std::string& folder,
                                const subtrees::PathSet& publicZnodes) {
-    if (const auto related = checkFolderIsRelated(task, source, folder); !related) return related.error();
-
     const bool dryRun = task.command.has("n"), replaces = task.command.has("f");
     bool differs = false;
     const auto mayReplace = [&](const std::string&, const std::string&) {
@@ -177,8 +180,10 @@ Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& sour
     if (!report) return report.error();
 
     source.omissions.insert(source.omissions.end(), report->omissions.begin(), report->omissions.end());
-    Outcome outcome = omissionsOutcome(source);
-    if (!report->omissions.empty()) outcome.status = kStatusFailed;
+    Verdict verdict;
+    if (!report->omissions.empty()) verdict.setFound(Sentence::data("incomplete"));
+
+    Outcome outcome = omissionsOutcome(source, verdict);
     if (differs && !replaces) outcome.err += "To replace the files that differ, use -f.\n";
     outcome.err += folderWarnings(task, *report);
 
@@ -236,10 +241,18 @@ void writeAndFinish(const Task& task, const SharedSource& source, const std::str
 // A download reads no ACLs, except those that decide who may read the files that it replaces.
 void downloadAndFinish(const Task& task, const SharedSource& source, const std::string& folder) {
     offload(
-        task, [=] { return znodesToReplace(task, *source, folder); },
-        [=](std::vector<std::string> paths) {
-            subtrees::findPublicZnodes(task.client, std::move(paths), [=](const subtrees::PathSet& found) {
-                writeAndFinish(task, source, folder, found);
+        task, [=] { return previewDownload(task, *source, folder); },
+        [=](const formats::FolderReport& preview) {
+            const Objection objection = objectionToUnrelatedFolder(folder, preview);
+            if (task.command.has("n")) {
+                if (objection.reason && !task.command.has("yes")) *task.warnings += dryRunNote(objection);
+                return writeAndFinish(task, source, folder);
+            }
+
+            requireConsent(task, objection, [=, paths = preview.replacedZnodes(source->znodes.front().path)] {
+                subtrees::findPublicZnodes(task.client, paths, [=](const subtrees::PathSet& found) {
+                    writeAndFinish(task, source, folder, found);
+                });
             });
         });
 }

@@ -113,7 +113,7 @@ constexpr Spec kSpecs[] = {
      "--dry-run) only prints what would change, --values-only copies no ACLs. --delete deletes the znodes "
      "that the source lacks, and needs --yes if that is everything below the target, or a child of the ensemble's root. --keep-acls accepts the target's ACLs, "
      "--replace-acls writes the source's, and --prefer-acl chooses between two protected ones. --no-check "
-     "allows overwriting with invalid values. "
+     "allows invalid values, and writes that may exceed a quota or the request limit. "
      "--no-counters advances no sequence counters, and --all-counters also advances "
      "those of existing empty znodes.",
      "r f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters values-only",
@@ -151,7 +151,7 @@ constexpr Spec kSpecs[] = {
      "overwrites znodes that differ, -n (or --dry-run) only prints what would change. --delete deletes the "
      "znodes that the source lacks, and needs --yes if that is everything below the target, or a child of the ensemble's root. --keep-acls accepts the target's "
      "ACLs, --replace-acls writes the source's (for a restore), and --prefer-acl chooses between two protected ones (parent, for a promotion). "
-     "--no-check allows overwriting with invalid values. --no-counters advances no sequence counters, and "
+     "--no-check allows invalid values (for an exact restore), and writes that may exceed a quota or the request limit. --no-counters advances no sequence counters, and "
      "--all-counters also advances those of existing empty znodes.",
      "f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters", 1, 2, false},
     {Verb::Replace, "replace", "[-n] [-i] [-regex] [--secrets] [--no-check] [--yes] path old new",

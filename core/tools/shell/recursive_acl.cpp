@@ -14,9 +14,9 @@ namespace zk::shell {
 namespace {
 
 // Objects to the rows that plan::deselectStricterAcls() has deselected.
-Objection objectionToWidening(const plan::Plan& plan) {
+Objection objectionToWidening(const Task& task, const plan::Plan& plan) {
     const auto first = std::ranges::find(plan.rows, plan::Caution::StricterAcl, &plan::Row::caution);
-    if (first == plan.rows.end()) return {};
+    if (first == plan.rows.end() || task.command.has("keep-acls")) return {};
     return {Core::tr("The new ACL widens access to %1 {descendant|descendants} with a stricter ACL than the "
                      "subtree's root, starting with %2. To skip {it|them}, add --keep-acls.",
                      std::ranges::count(plan.rows, plan::Caution::StricterAcl, &plan::Row::caution),
@@ -157,10 +157,10 @@ void runRecursiveAcl(const Task& task, const std::vector<jute::Acl>& acl) {
         if (!selectAclRows(task, *plan)) return task.fail(acts::refusal(jute::ErrorCode::BadVersion, {}));
 
         const auto selected = std::make_shared<const plan::Plan>(std::move(*plan));
-        requireConsent(task, objectionToWholeEnsemble(task), [task, selected] {
-            requireConsent(task, task.command.has("keep-acls") ? Objection() : objectionToWidening(*selected),
-                           [task, selected] { applyAcls(task, selected); });
-        });
+        requireEachConsent(
+            task,
+            {objectionToWholeEnsemble(task.path, selected->chroot), objectionToWidening(task, *selected)},
+            [task, selected] { applyAcls(task, selected); });
     });
 }
 

@@ -272,8 +272,10 @@ void Runner::run(const Command& command, Finish finish) const {
     finish = [warnings, &session = client, verb = command.spec->verb, report = std::move(finish)](Outcome outcome) {
         // Such a server may have missed any number of writes, so no result about a subtree is complete.
         if (outcome.status == kStatusOk && isSubtreeCommand(verb) && session.status().readOnlyServer) {
-            outcome.status = kStatusCannotTell;
-            outcome.err += Core::tr("Warning: The server is in read-only mode, so its data may be outdated. Connect to a server that has a quorum.").english() + "\n";
+            Verdict verdict;
+            verdict.omit({"read-only", Core::tr("Warning: The server is in read-only mode, so its data may be outdated. Connect to a server that has a quorum.")});
+            outcome.status = exitStatus(verdict, kStatusFailed);
+            outcome.err += verdict.summary().english() + "\n";
         }
 
         outcome.err.insert(0, *warnings);

@@ -24,7 +24,8 @@ struct WriteCommand {
 
     std::optional<Verdict> search = {};                   // For replace, it states what was searched.
     std::map<std::string, std::string> changedLines = {}; // For replace -n, it has the text for each path.
-    std::size_t unsearched = 0; // For replace, these znodes of `source.leftOut` could not be read.
+    std::size_t unsearched = 0;  // For replace, these znodes of `source.leftOut` could not be read.
+    bool isPartOfExport = false; // For import, it is true if the file also has the ancestors of the source.
 };
 
 // Gives the result of plan::planWrite() for a WriteCommand the selection that the command's options imply,

@@ -5,7 +5,6 @@
 #include "plan/executor.h"
 #include "plan/messages.h"
 #include "plan/temporary_identity.h"
-#include "shell/decoding.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
 #include "shell/write_command.h"
@@ -17,6 +16,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 namespace zk::shell {
 namespace {
@@ -145,6 +145,10 @@ class WriteReport {
         const bool deletes = row.action == plan::Action::Delete;
         add(failed_, (deletes ? "delete " : "write ") + row.path, error.message(),
             errorJson(error, row.path));
+
+        if (client::is(error, jute::ErrorCode::InvalidAcl) && row.sendsAcl())
+            for (const jute::Acl& entry : *row.acl)
+                rejectedSchemes_.insert(entry.id.scheme);
     }
 
     const Error* errorOf(std::size_t index) const {
@@ -223,7 +227,7 @@ class WriteReport {
         add(row.action == plan::Action::Create ? created_ : overwritten_, row.path);
         if (write_.changedLines.contains(row.path)) text_ += write_.changedLines.at(row.path);
         if (row.hasInvalidValue)
-            valueWarnings_ += invalidValueWarning(row.path, plan_.valueProblems.at(row.path));
+            valueWarnings_ += fmt::format("Warning: {}: {}\n", row.path, plan_.valueProblemOf(row).english());
         noteCaution(row);
         noteAccess(row);
     }
@@ -251,21 +255,26 @@ class WriteReport {
     }
 
     void noteAccess(const plan::Row& row) {
-        if (row.action == plan::Action::Create && plan::isOpen(*row.acl)) ++createdOpen_;
+        if (row.action == plan::Action::Create && acts::letsEveryoneRead(*row.acl)) ++createdPublic_;
         if (row.widening == plan::Widening::None) return;
 
         opened_.emplace_back(row.path);
-        accessWarnings_ += fmt::format("Warning: {} access to {}: {}.\n", dryRun_ ? "Would widen" : "Widened",
-                                       row.path, describe(row.widening).english());
+        const std::string reason = describe(row.widening).english();
+
+        // In the other cases, the destination's ACLs stay as they are, and only differ from the source's.
+        if (row.widening == plan::Widening::BeyondCurrent || row.widening == plan::Widening::BeyondParent)
+            accessWarnings_ += fmt::format("Warning: {} access to {}: {}.\n",
+                                           dryRun_ ? "Would widen" : "Widened", row.path, reason);
+        else
+            accessWarnings_ += fmt::format("Warning: {}: {}.\n", row.path, reason);
     }
 
     std::vector<Sentence> notes(bool isUnfinished) const {
         std::vector<Sentence> lines;
         // The ACLs that were left behind may have protected the values.
-        if (source_.valuesOnly && !source_.isFolder && createdOpen_ > 0)
-            lines.push_back(Core::tr("Only values are copied, so %1 new {znode gives|znodes give} everyone "
-                                     "full access.",
-                                     createdOpen_));
+        if (source_.valuesOnly && !source_.isFolder && createdPublic_ > 0)
+            lines.push_back(Core::tr("Only values are copied, so everyone can read %1 new {znode|znodes}.",
+                                     createdPublic_));
 
         if (dryRun_) std::ranges::copy(plan_.summary.details, std::back_inserter(lines));
         if (!dryRun_ && plan_.summary.mayLockOut)
@@ -273,6 +282,12 @@ class WriteReport {
                                      "deleting some of the znodes."));
         std::ranges::copy(plan_.summary.warnings, std::back_inserter(lines));
         addCounterNotes(lines);
+        for (const auto& [scheme, option] : {std::pair{"sasl", "--sasl"}, {"x509", "--tls"}})
+            if (rejectedSchemes_.contains(scheme))
+                lines.push_back(
+                    Core::tr("A server rejects ACLs with the scheme %1 unless it has enabled that scheme. "
+                             "For a lab, add %2 when you create it.",
+                             scheme, option));
         if (write_.search && !write_.search->omissions().empty()) lines.push_back(write_.search->summary());
         if (write_.search && write_.search->hasOmission(values::kSecretsOmission))
             lines.push_back(write_.search->remedy());
@@ -364,8 +379,9 @@ class WriteReport {
     Group created_{"Created", "Would create"}, overwritten_{"Overwrote", "Would overwrite"};
     Group deleted_{"Deleted", "Would delete"}, kept_{"Kept", "Would keep"}, skipped_{"Skipped", "Would skip"};
     Group failed_{"Failed to", "Would fail to"}, unknown_{"No response for", "Cannot predict the result for"};
-    std::size_t unchanged_ = 0, remaining_ = 0, vanished_ = 0, createdOpen_ = 0;
+    std::size_t unchanged_ = 0, remaining_ = 0, vanished_ = 0, createdPublic_ = 0;
     boost::json::array opened_, lowCounters_;
+    std::set<std::string> rejectedSchemes_; // The schemes in the ACLs that the server has rejected.
     std::string text_, accessWarnings_, valueWarnings_;
     bool keepsUnreadable_ = false; // True if --delete has spared a znode that it cannot read.
     bool needsForce_ = false;      // True if a znode was skipped that -f would overwrite.

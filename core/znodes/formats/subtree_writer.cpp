@@ -200,6 +200,10 @@ std::uint64_t writeSubtree(const subtrees::SubtreeContents& branch, ExportForm f
 }
 
 Result<void> checkExportTarget(const std::string& file, const subtrees::SubtreeContents& branch) {
+    if (lowered(file).ends_with(".gz"))
+        return makeError(
+            Core::tr("exports are not compressed. Choose a name without .gz, and then run gzip"));
+
     const bool isComplete =
         branch.leftOut == 0 && std::ranges::all_of(branch.omissions, &subtrees::Omission::expected);
     std::error_code missing;

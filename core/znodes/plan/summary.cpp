@@ -2,20 +2,12 @@
 #include "plan/evaluation.h"
 
 #include "plan/counters.h"
-#include "tree/path.h"
-#include "writes/request_limit.h"
+#include "plan/server_limits.h"
 
 #include <algorithm>
 
 namespace zk::plan {
 namespace {
-
-// Returns the size of the row's value after its action.
-std::int64_t bytesAfter(const Row& row) {
-    if (row.action == Action::Delete) return 0;
-    if (row.goal == Goal::SetAcl) return row.seen.bytes;
-    return row.value() ? static_cast<std::int64_t>(row.value()->size()) : 0;
-}
 
 // Returns true if the znode has a value, and keeps it because the source specifies none.
 bool keepsUncomparedValue(const Row& row) {
@@ -44,53 +36,11 @@ void countRow(Summary& summary, const Row& row) {
     if (row.goal != Goal::SetAcl) summary.undoBytes += static_cast<std::size_t>(row.seen.bytes);
 }
 
-// Apache counts only the writes that it has applied, so writes that are in flight can exceed a hard limit.
-void checkQuota(Plan& plan, const std::string& path, const subtrees::Quota& quota) {
-    if (quota.limits.hardCount < 0 && quota.limits.hardBytes < 0) return;
-
-    // Deletions do not make room, because they are applied last.
-    std::int64_t znodes = 0, bytes = 0;
-    for (const Row& row : plan.rows) {
-        if (!row.isApplied() || row.action == Action::Delete || !tree::isAtOrBelow(row.path, path)) continue;
-        znodes += row.seen.presence == Presence::Missing;
-        bytes += bytesAfter(row) - row.seen.bytes;
-    }
-
-    // A subtree that is already over its quota gets a warning only if the plan adds to it.
-    const auto exceeds = [](std::int64_t used, std::int64_t added, std::int64_t limit) {
-        return limit >= 0 && added > 0 && used + added > limit;
-    };
-    const bool exceedsCount = exceeds(quota.count, znodes, quota.limits.hardCount);
-    const bool exceedsBytes = exceeds(quota.bytes, bytes, quota.limits.hardBytes);
-    if (exceedsCount || exceedsBytes) plan.summary.mayExceedLimit = true;
-
-    if (exceedsCount)
-        plan.summary.warnings.push_back(
-            Core::tr("%1 would have %2 znodes, but its hard quota is %3. If the servers enforce quotas, some "
-                     "writes will fail, and others may exceed the quota. Raise the quota first.",
-                     path, quota.count + znodes, quota.limits.hardCount));
-    else if (exceedsBytes)
-        plan.summary.warnings.push_back(
-            Core::tr("%1 would have %2 bytes, but its hard quota is %3. If the servers enforce quotas, some "
-                     "writes will fail, and others may exceed the quota. Raise the quota first.",
-                     path, quota.bytes + bytes, quota.limits.hardBytes));
-}
-
-// An oversized value is not a Risk, because the servers may have a higher limit.
-void noteOversizedValues(Plan& plan) {
-    constexpr std::size_t kListed = 3;
-    std::size_t count = 0;
-    for (const Row& row : plan.rows) {
-        if (!row.isApplied() || row.goal != Goal::Write) continue;
-        const auto bytes = static_cast<std::size_t>(bytesAfter(row));
-        if (writes::exceedsDefaultLimit(row.path, bytes) && ++count <= kListed)
-            plan.summary.details.push_back(
-                Core::tr("Writing %1 will probably fail: %2", row.path, writes::oversizedValueText(bytes)));
-    }
-
-    if (count > 0) plan.summary.mayExceedLimit = true;
-    if (count > kListed)
-        plan.summary.details.push_back(Core::tr("Values that exceed this limit: %1.", count));
+void noteLimits(Plan& plan) {
+    const std::vector<Sentence> quotas = quotaWarnings(plan), values = oversizedValueWarnings(plan);
+    std::ranges::copy(quotas, std::back_inserter(plan.summary.warnings));
+    std::ranges::copy(values, std::back_inserter(plan.summary.details));
+    plan.summary.mayExceedLimit = !quotas.empty() || !values.empty();
 }
 
 void noteAcls(Plan& plan) {
@@ -163,13 +113,11 @@ void summarise(Plan& plan) {
         countRow(plan.summary, row);
     if (plan.isForFolder) return;
 
-    for (const auto& [path, quota] : plan.quotas)
-        checkQuota(plan, path, quota);
+    noteLimits(plan);
     noteDeletedEphemerals(plan);
     noteUnlistedChildren(plan);
     noteKeptValues(plan);
     noteAcls(plan);
-    noteOversizedValues(plan);
     plan.summary.lostCounters = lostCountersWarning(plan);
 }
 

@@ -157,20 +157,96 @@ TEST_F(ShellWrites, EmptyingAnUnrelatedFolderNeedsYes) {
     writeFile("backups/monday.json", "{}");
 
     EXPECT_TRUE(mentions(run("export -f --delete -format folder /conf @/backups", kStatusFailed), "--yes"));
+    EXPECT_TRUE(mentions(run("export -n --delete -format folder /conf @/backups"), "needs --yes"));
+
+    // A read-only connection does not protect files.
+    int questions = 0;
+    environment.readOnly = true;
+    environment.confirm = [&questions](const std::string&) {
+        ++questions;
+        return false;
+    };
+    run("export -f --delete -format folder /conf @/backups", kStatusFailed);
+    EXPECT_EQ(questions, 1);
     EXPECT_TRUE(std::filesystem::exists(directory / "backups/monday.json"));
+
     run("export -f --delete --yes -format folder /conf @/backups");
     EXPECT_FALSE(std::filesystem::exists(directory / "backups/monday.json"));
 }
 
-TEST_F(ShellWrites, AnUploadRefusesTheFilesThatCreateRefuses) {
+TEST_F(ShellWrites, EverySourceNeedsConsentForTheValuesThatCreateRefuses) {
     run("create /conf");
     run("create /conf/broken.xml <a><b></a> --no-check");
     run("export -format folder /conf @/folder");
-    run("cp -r /conf /copy");
+    run("export /conf @/backup");
 
-    EXPECT_TRUE(mentions(run("import @/folder /uploaded", kStatusFailed), "--no-check"));
-    run("stat /uploaded", kStatusFailed);
-    run("import --no-check @/folder /uploaded");
+    for (const std::string command :
+         {"import @/folder /copy", "import @/backup /copy", "cp -r /conf /copy"}) {
+        const std::string refusal = run(command, kStatusFailed);
+        EXPECT_TRUE(mentions(refusal, "unless it is a backup"));
+        EXPECT_TRUE(mentions(refusal, "add --no-check."));
+        EXPECT_EQ(find("/copy"), nullptr);
+
+        run(command + " --no-check");
+        EXPECT_EQ(values("/copy"), values("/conf"));
+        run("deleteall /copy");
+    }
+}
+
+TEST_F(ShellWrites, ASecretWithoutItsAclIsNotPublished) {
+    run("addauth digest alice:password");
+    run("create /production x world:anyone:r,auth::cdrwa");
+    run("create /private x auth::cdrwa");
+    run("create /staging x auth::cdrwa");
+
+    for (const std::string secret : {"db password=hunter2", "db.password hunter2"}) {
+        run("create /staging/" + secret);
+        run("export -f --values-only /staging @/values");
+        run("export -f --delete -format folder /staging @/folder");
+        for (const std::string source : {" @/values", " @/folder"}) {
+            for (const char* command : {"import --keep-acls", "import --prefer-acl parent"})
+                EXPECT_TRUE(
+                    mentions(run(command + source + " /production", kStatusFailed), "everyone could read"));
+            EXPECT_EQ(values("/production").size(), 1U);
+            run("import --keep-acls" + source + " /private");
+        }
+        run("delete /staging/" + secret.substr(0, secret.find(' ')));
+    }
+
+    run("create /staging/unrecognised hunter2");
+    EXPECT_TRUE(mentions(run("cp -r --values-only --keep-acls /staging /production"),
+                         "everyone can read 1 new znode"));
+}
+
+TEST_F(ShellWrites, AnImportThatMayExceedALimitWritesNothing) {
+    run("create -p /app/old value");
+    run("setquota -N 3 /app");
+    writeFile("count/a", "1");
+    writeFile("count/b", "2");
+    writeFile("size/a", "1");
+    writeFile("size/b", std::string(1 << 20, 'x'));
+    const Values before = values("/app");
+
+    for (const auto& [source, cause] : {std::pair{"@/count /app", "/app would have 4 znodes"},
+                                        {"--delete @/count /app", "they are applied last"},
+                                        {"@/size /new", "jute.maxbuffer"}}) {
+        for (const std::string command : {"import -n ", "import "}) {
+            const std::string refusal = run(command + source, kStatusFailed);
+            EXPECT_TRUE(mentions(refusal, cause));
+            EXPECT_TRUE(mentions(refusal, "--no-check"));
+        }
+        EXPECT_EQ(values("/app"), before);
+        EXPECT_EQ(find("/new"), nullptr);
+    }
+
+    writeFile("count/c", "3");
+    EXPECT_TRUE(mentions(run("import --delete @/count /app", kStatusFailed), "/app would have 4 znodes"));
+    run("import --no-check @/count /app"); // This server does not enforce quotas.
+}
+
+TEST_F(ShellWrites, ARejectedSaslAclNamesItsCause) {
+    writeFile("backup", "vivarium-branch 1\n/a\n  acl sasl:bob:cdrwa\n");
+    EXPECT_TRUE(mentions(run("import --replace-acls @/backup", kStatusFailed), "the scheme sasl"));
 }
 
 TEST_F(ShellWrites, KeepAclsWritesNothingUntilAConflictIsResolved) {
@@ -212,7 +288,12 @@ TEST_F(ShellWrites, KeepAclsGivesAValueNewReadersOnlyOnRequest) {
     run("create /b old auth::cdrwa,ip:10.0.0.1:r");
     EXPECT_TRUE(mentions(run("cp -f --keep-acls /a /b", kStatusFailed), "--prefer-acl parent"));
     EXPECT_EQ(values("/b").at(""), "old");
-    EXPECT_TRUE(mentions(run("cp -f --prefer-acl parent /a /b"), "Widened access to /b"));
+
+    for (const std::string target : {"/b", "/b/new"}) {
+        const std::string output = run("cp -f --prefer-acl parent /a " + target);
+        EXPECT_TRUE(mentions(output, "Warning: " + target + ": "));
+        EXPECT_FALSE(mentions(output, "Widened")) << "No ACL has changed.";
+    }
 }
 
 TEST_F(ShellWrites, ExportsKeepSequenceCounters) {
@@ -338,12 +419,12 @@ TEST_F(ShellWrites, CreateDecodesBase64AndKeepsAnExistingZnode) {
 TEST_F(ShellWrites, ANewChrootTakesItsParentsAclLikeAnyOtherZnode) {
     writeFile("pay/password", "secret");
     run("create /config x world:anyone:cdra");
-    run("import --keep-acls @/pay /config/plain");
+    run("import --keep-acls --no-check @/pay /config/plain");
     const std::string expected = run("getAcl /config/plain/password");
     ASSERT_NE(expected, run("getAcl /"));
 
     session = connect("/config/new");
-    run("import -f --keep-acls @/pay/. /");
+    run("import -f --keep-acls --no-check @/pay/. /");
     EXPECT_EQ(run("getAcl /"), expected);
     EXPECT_EQ(run("getAcl /password"), expected);
 }

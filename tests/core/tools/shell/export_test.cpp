@@ -77,8 +77,15 @@ TEST_F(ShellWrites, AnIncompleteExportNeverReplacesABackup) {
         EXPECT_EQ(readBytes(file, kMiB).value(), good);
     }
 
-    run("export /app @/partial", kStatusFailed);
+    for (const char* line : {"export /app", "export /app @/partial", "export -format folder /app @/folder"})
+        run(line, kStatusCannotTell);
     EXPECT_TRUE(hasFile("partial"));
+}
+
+TEST_F(ShellWrites, AnExportIsNotWrittenUnderTheNameOfACompressedFile) {
+    run("create /app");
+    EXPECT_TRUE(mentions(run("export /app @/backup.json.gz", kStatusFailed), "not compressed"));
+    EXPECT_FALSE(hasFile("backup.json.gz"));
 }
 
 TEST_F(ShellWrites, AnImportKeepsTheFurtherEntriesOfAnOpenAcl) {

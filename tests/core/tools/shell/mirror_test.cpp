@@ -94,7 +94,7 @@ TEST(ShellMirror, AnImportExitsWithZeroOnlyIfItsExportDid) {
 TEST_F(ShellWrites, WhatADownloadCouldNotReadIsNeitherMissingNorDeleted) {
     for (const std::string znode : {"/app x", "/app/a x", "/app/a/b x", "/app/a/secret x auth::cdrwa"})
         asOther("create " + znode);
-    run("export /app @/conf -format folder", kStatusFailed);
+    run("export /app @/conf -format folder", kStatusCannotTell);
     run("addauth digest other:password");
 
     EXPECT_TRUE(
@@ -245,9 +245,9 @@ TEST_F(ShellWrites, ADownloadSparesWhatItSkipsOrDoesNotOwn) {
     writeFile("app/old/a", "stale");
     std::filesystem::create_directory_symlink(directory / "outside", directory / "app/link");
 
-    const std::string listed = run("export -f -format folder /app @/app", kStatusFailed);
+    const std::string listed = run("export -f -format folder /app @/app", kStatusCannotTell);
     EXPECT_TRUE(mentions(listed, "No znode exists for old/\n"));
-    EXPECT_TRUE(run("export --delete -format folder /app @/app", kStatusFailed)
+    EXPECT_TRUE(run("export --delete -format folder /app @/app", kStatusCannotTell)
                     .starts_with("Deleted old/a\nExported"));
     for (const char* file : spared)
         EXPECT_TRUE(hasFile(file)) << file;

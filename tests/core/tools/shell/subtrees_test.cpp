@@ -263,7 +263,7 @@ TEST_F(ShellSubtrees, ValuesOnlyWorksWithHiddenAclsAndNeverChangesAnAcl) {
     for (const char* line : {"export /app", "export /app/config", "cp /app/config /x"})
         EXPECT_NE(type(line).err.find("--values-only"), std::string::npos) << line;
     for (const char* name : {"a.txt", "a.json"}) {
-        EXPECT_EQ(type("export /app " + file(name)).status, kStatusFailed);
+        EXPECT_EQ(type("export /app " + file(name)).status, kStatusCannotTell);
         for (const char* omitted : {"/app/config/big", "/app/lock-1"})
             EXPECT_NE(contents(name).find(omitted), std::string::npos);
         EXPECT_NE(type("import -n " + file(name)).err.find("omits 2 znodes"), std::string::npos);
@@ -272,7 +272,7 @@ TEST_F(ShellSubtrees, ValuesOnlyWorksWithHiddenAclsAndNeverChangesAnAcl) {
         EXPECT_TRUE(type("import -f --keep-acls " + file(name)).out.starts_with("Overwrote /app/config\n"));
         EXPECT_EQ(client.znodes["/app/config"].acl, hidden);
     }
-    EXPECT_NE(type("cp -r --values-only --keep-acls /app /copy").err.find("everyone full access"),
+    EXPECT_NE(type("cp -r --values-only --keep-acls /app /copy").err.find("everyone can read"),
               std::string::npos);
     EXPECT_EQ(client.znodes["/copy/config"].data, client.znodes["/app/config"].data);
 }
@@ -329,7 +329,7 @@ TEST_F(ShellSubtrees, ExportProtectsExistingFiles) {
     EXPECT_EQ(type("export /app " + file("missing/a")).status, kStatusFailed);
     EXPECT_NE(type("export /app " + file("new/")).err.find("use -format folder"), std::string::npos);
     client.refusals["/app/config"] = jute::ErrorCode::NoAuth;
-    EXPECT_EQ(type("export /app").status, kStatusFailed) << "an incomplete backup is a failure";
+    EXPECT_EQ(type("export /app").status, kStatusCannotTell) << "an incomplete backup is not a success";
 }
 
 #ifndef _WIN32
