@@ -9883,10 +9883,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 是临时节点。要更改它的值，请使用 set。</translation>
     </message>
     <message>
-        <source>Only values are copied, so %1 new {znode gives|znodes give} everyone full access.</source>
-        <translation>由于只复制值，%1 个新节点允许所有人完全访问。</translation>
-    </message>
-    <message>
         <source>To overwrite the znodes that differ, use -f.</source>
         <translation>要覆盖有差异的节点，请使用 -f。</translation>
     </message>
@@ -10069,14 +10065,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>the server hides part of its ACL from this connection, so the change could not be undone later. Authenticate as a user with the admin permission, or do not keep a copy for undo.</source>
         <translation>服务器对此连接隐藏了其部分 ACL，因此以后无法撤销更改。请以具有管理权限的用户认证，或不保留用于撤销的副本。</translation>
-    </message>
-    <message>
-        <source>%1 would have %2 znodes, but its hard quota is %3. If the servers enforce quotas, some writes will fail, and others may exceed the quota. Raise the quota first.</source>
-        <translation>%1 将有 %2 个节点，但其硬配额为 %3。如果服务器强制执行配额，部分写入会失败，其他写入可能超出配额。请先提高配额。</translation>
-    </message>
-    <message>
-        <source>%1 would have %2 bytes, but its hard quota is %3. If the servers enforce quotas, some writes will fail, and others may exceed the quota. Raise the quota first.</source>
-        <translation>%1 将有 %2 字节，但其硬配额为 %3。如果服务器强制执行配额，部分写入会失败，其他写入可能超出配额。请先提高配额。</translation>
     </message>
     <message>
         <source>This connection will not be able to read %1 {znode|znodes} afterwards, because of {its|their} new ACL.</source>
@@ -10733,10 +10721,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Warning: The new ACLs may prevent this session from reading or deleting some of the znodes.</source>
         <translation>警告：新的 ACL 可能使此会话无法读取或删除部分节点。</translation>
-    </message>
-    <message>
-        <source>Warning: %1: %2</source>
-        <translation>警告：%1：%2</translation>
     </message>
     <message>
         <source>The rest was not searched, because the connection was lost.</source>
@@ -12717,14 +12701,6 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>%1：%2。</translation>
     </message>
     <message>
-        <source>%1 In total, %2 values fail the check. To list them, use -n.</source>
-        <translation>%1共有 %2 个值未通过检查。要列出它们，请使用 -n。</translation>
-    </message>
-    <message>
-        <source>Some values fail the check, so this command needs --no-check.</source>
-        <translation>部分值未通过检查，因此该命令需要 --no-check。</translation>
-    </message>
-    <message>
         <source>In a new session, first run: addauth digest %1</source>
         <translation>如果使用新的会话，请先运行：addauth digest %1</translation>
     </message>
@@ -13133,20 +13109,12 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>ClickHouse Keeper 不报告顺序计数器，因此未导出计数器。导入后，顺序节点的序号可能重复。</translation>
     </message>
     <message>
-        <source>it has none of the subtree&apos;s files, so --delete would delete %1 other files. Check the folder&apos;s name, or add --yes.</source>
-        <translation>其中没有该子树的任何文件，因此 --delete 将删除 %1 个其他文件。请检查文件夹名称，或添加 --yes。</translation>
-    </message>
-    <message>
         <source>Warning: The server is in read-only mode, so its data may be outdated. Connect to a server that has a quorum.</source>
         <translation>警告：服务器处于只读模式，其数据可能已过时。请连接到拥有法定人数的服务器。</translation>
     </message>
     <message>
         <source>the line contains a zero byte; if the file is text, save it as UTF-8</source>
         <translation>该行包含零字节；如果这是文本文件，请将其保存为 UTF-8</translation>
-    </message>
-    <message>
-        <source>%1 Without -n, the command needs --yes.</source>
-        <translation>%1 不带 -n 时，该命令需要 --yes。</translation>
     </message>
     <message>
         <source>%1 without data, epoch %2</source>
@@ -13193,24 +13161,12 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>这会把 %1 的整个导出内容写入它的后代节点 %2。如果只想恢复一部分，请给出导出文件中包含的路径，并使用导出时的 chroot。</translation>
     </message>
     <message>
-        <source>%1 This command needs --no-check.</source>
-        <translation>%1 该命令需要 --no-check。</translation>
-    </message>
-    <message>
         <source>With -f or --delete, the target must be exact, but %1 ends with a slash. Remove the slash, or add the copy&apos;s name.</source>
         <translation>使用 -f 或 --delete 时必须给出确切的目标，但 %1 以斜杠结尾。请去掉斜杠，或加上副本的名称。</translation>
     </message>
     <message>
-        <source>%1 does not exist. Import it instead of %2, so that it gets its ACL back.</source>
-        <translation>%1 不存在。请导入它而不是 %2，这样它才能恢复自己的 ACL。</translation>
-    </message>
-    <message>
         <source>The source has no ACLs, so the destination&apos;s ACLs apply to %1 {value|values}, starting with %2. That may give more clients access than the original ACLs did.</source>
         <translation>源中没有 ACL，因此从 %2 起的 %1 个值将使用目标的 ACL。能访问它们的客户端可能比原来的 ACL 所允许的更多。</translation>
-    </message>
-    <message>
-        <source>The source has no ACLs, so this command needs --keep-acls.</source>
-        <translation>源中没有 ACL，因此该命令需要 --keep-acls。</translation>
     </message>
     <message>
         <source>%1 is missing; create it with this server&apos;s id, which is the N of its server.N line in %2</source>
@@ -13249,16 +13205,72 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>请从备份中补上该服务器的快照，或使用其他成员的文件。</translation>
     </message>
     <message>
-        <source>%1 is protected, but its missing parent would be open to everyone. Create %2 with its ACL first.</source>
-        <translation>%1 受保护，但它缺少的父节点将对所有人开放。请先创建 %2 并设置其 ACL。</translation>
-    </message>
-    <message>
         <source>%1 may be incomplete: %2 {znode was|znodes were} deleted from it in the ten minutes before this moment. If that was intended, no action is needed.</source>
         <translation>%1 可能不完整：在该时刻之前的十分钟内，其中有 %2 个节点被删除。如果这是有意为之，则无需处理。</translation>
     </message>
     <message>
         <source>Skipped %1 {descendant|descendants} with a stricter ACL.</source>
         <translation>已跳过 %1 个 ACL 更严格的后代节点。</translation>
+    </message>
+    <message>
+        <source>%1 does not exist, and would inherit an ACL that may not protect %2. Create %1 with its ACL first, or import it too.</source>
+        <translation>%1 不存在，它将继承的 ACL 可能无法保护 %2。请先创建 %1 并设置其 ACL，或将它一并导入。</translation>
+    </message>
+    <message>
+        <source>%1 In total, %2 values fail the check, and -n lists them.</source>
+        <translation>%1共有 %2 个值未通过检查，可用 -n 列出。</translation>
+    </message>
+    <message>
+        <source>%1 Correct the source, unless it is a backup that you want to restore exactly.</source>
+        <translation>%1除非这是您要原样恢复的备份，否则请更正源数据。</translation>
+    </message>
+    <message>
+        <source>%1 seems to contain a secret, but everyone could read it, because the source has no ACLs. Create it with its ACL first.</source>
+        <translation>%1 似乎含有敏感信息，但由于源没有 ACL，所有人都将能读取它。请先创建它并设置其 ACL。</translation>
+    </message>
+    <message>
+        <source>Without -n, the command needs --%1.</source>
+        <translation>不带 -n 时，该命令需要 --%1。</translation>
+    </message>
+    <message>
+        <source>Only values are copied, so everyone can read %1 new {znode|znodes}.</source>
+        <translation>由于只复制值，所有人都能读取 %1 个新节点。</translation>
+    </message>
+    <message>
+        <source>A server rejects ACLs with the scheme %1 unless it has enabled that scheme. For a lab, add %2 when you create it.</source>
+        <translation>服务器未启用 %1 方案时，会拒绝使用该方案的 ACL。对于实验集群，请在创建时加上 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has none of the subtree&apos;s files, so --delete deletes %2 other files. Check the folder&apos;s name. This cannot be undone.</source>
+        <translation>%1 中没有该子树的任何文件，因此 --delete 会删除 %2 个其他文件。请检查文件夹名称。此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>%1 would have %2 znodes, but its hard quota is %3.</source>
+        <translation>%1 将有 %2 个节点，但其硬配额为 %3。</translation>
+    </message>
+    <message>
+        <source>%1 would have %2 bytes, but its hard quota is %3.</source>
+        <translation>%1 将有 %2 字节，但其硬配额为 %3。</translation>
+    </message>
+    <message>
+        <source>%1 If the servers enforce quotas, some writes will fail, and others may exceed the quota. Raise the quota first.</source>
+        <translation>%1如果服务器强制执行配额，部分写入会失败，其他写入可能超出配额。请先提高配额。</translation>
+    </message>
+    <message>
+        <source>%1 The deletions would make room, but they are applied last. If the servers enforce quotas, some writes will fail. Raise the quota, or delete those znodes first.</source>
+        <translation>%1删除操作可以腾出空间，但它们最后才执行。如果服务器强制执行配额，部分写入会失败。请提高配额，或先删除那些节点。</translation>
+    </message>
+    <message>
+        <source>exports are not compressed. Choose a name without .gz, and then run gzip</source>
+        <translation>导出文件不压缩。请选择不带 .gz 的名称，然后运行 gzip</translation>
+    </message>
+    <message>
+        <source>The current value is UTF-8 text, but the new one is not.</source>
+        <translation>当前值是 UTF-8 文本，但新值不是。</translation>
+    </message>
+    <message>
+        <source>The new value is UTF-8 text, but the current one is not.</source>
+        <translation>新值是 UTF-8 文本，但当前值不是。</translation>
     </message>
 </context>
 <context>
