@@ -195,6 +195,14 @@ void checkQuorum(const Situation& situation, Alarm& alarm) {
                                 : Core::tr("The ensemble accepts no writes, unless servers that cannot "
                                            "be reached from this machine still form a quorum.");
     Finding& finding = alarm.raise(kEnsemble, title, followedBy(effect, describeFailures(situation)));
+
+    std::vector<std::string> withoutData;
+    for (const MemberTrend& each : situation.members)
+        if (each.notServing == admin::NotServing::LostData) withoutData.push_back(fullName(each.member));
+    if (!withoutData.empty())
+        finding.remedy = Core::tr("These servers have lost data, and do not vote: %1. If the other voters "
+                                  "cannot form a quorum without them, follow the remedy in their logs.",
+                                  listText(withoutData));
     if (hasUnreachable)
         finding.remedy = followedBy(
             Core::tr("If the unreachable voters are stopped, start them with their existing data."),

@@ -18,6 +18,7 @@ class ModelledEnsemble {
         std::int64_t behind = 0;   // The server lags by this many transactions.
         bool dropsPackets = false; // If the state is NotResponding, no connection can be opened.
         bool noAccess = false;     // If the state is Down, the cause is a tunnel or a certificate.
+        std::optional<admin::NotServing> notServing = {}; // The reason that a Vivarium server reports.
         double extraZnodes = 0, fsyncMs = 2;
         Duration delay{}; // The server is polled this long after the start of a round.
         decltype(Sample::metrics) metrics{{"watch_count", 100},
@@ -150,6 +151,7 @@ class ModelledEnsemble {
         sample.at = now + server.delay;
         sample.time = wallTime();
         sample.state = server.state;
+        sample.notServing = server.notServing;
         if (server.state == State::Down) sample.problem = Sentence::data("connection refused");
         sample.noAccess = server.state == State::Down && server.noAccess;
         sample.connectTimedOut = server.state == State::NotResponding && server.dropsPackets;
