@@ -301,6 +301,7 @@ const Pattern kPatterns[] = {
     {"vote sent to server {peer}: no candidate, round {round}", voteForNobody(Kind::VoteSent)},
     {"vote from server {peer} ({peerState}): no candidate, round {round}", voteForNobody(Kind::VoteReceived)},
     {"election decided: leader {leader}, zxid {zxid}, epoch {epoch}, round {round}", {Kind::Decided}},
+    {"log truncated after zxid {zxid}", meaning(Kind::Synchronising, Stage::Truncating)},
     {"serving clients in epoch {epoch}", {Kind::Serving}},
     {"connected, session 0x", {Kind::SessionOpened}},
     {"expired: its timeout is", {Kind::SessionExpired}},

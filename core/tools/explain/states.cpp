@@ -154,7 +154,10 @@ class StateTracker {
         case Kind::LearnerCompared: takeLearner(entry); break;
         case Kind::VoteSent:
         case Kind::VoteReceived: takeVote(entry); break;
-        case Kind::Decided: decision_ = entry.vote.leader; break;
+        case Kind::Decided:
+            decision_ = entry.vote.leader;
+            logsPhases_ = true; // Only Vivarium logs a decision.
+            break;
         case Kind::EpochAdopted: takeEpoch(entry.vote.peerEpoch); break;
         case Kind::Synchronising: takeSynchronisation(entry, index); break;
         case Kind::Established:

@@ -108,6 +108,7 @@ const std::pair<std::string, std::string> kLoggedCauses[] = {
                         "directory to see what is lost and how to recover"},
     {"rollback-failed", "Not able to truncate the log 0x100000007"},
     {"log-rolled-back", "Truncating log to get in sync with the leader 0x100000007"},
+    {"log-rolled-back", "log truncated after zxid 0x100000007"},
     {"sessions-expiring", "Expiring session 0x100, timeout of 6000ms exceeded"},
     {"sessions-expiring", "session 0x100 expired: its timeout is 6000 ms, and its last contact was 7012 ms "
                           "ago; it had 1 ephemeral znode"},
