@@ -12563,6 +12563,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>请过几秒再检查，并确认这些服务器允许 srvr 命令。</translation>
     </message>
     <message>
+        <source>Check dataLogDir and its volume. If the server has not logged a write yet, open only its newest snapshot.</source>
+        <translation>请检查 dataLogDir 及其所在的卷。如果服务器尚未记录任何写入，请只打开它最新的快照。</translation>
+    </message>
+    <message>
         <source>Open the server&apos;s zoo.cfg, or specify its dataLogDir as the log directory (--log-dir on the command line). If the server has not logged a write yet, open only its newest snapshot.</source>
         <translation>请打开服务器的 zoo.cfg，或把它的 dataLogDir 指定为日志目录（命令行中用 --log-dir）。如果服务器尚未记录任何写入，请只打开它最新的快照。</translation>
     </message>
@@ -12993,6 +12997,10 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>请启动缺失的投票成员。重启服务器之前，请修改 group.N 和 weight.N 设置，使法定人数不依赖于任何单台服务器。</translation>
     </message>
     <message>
+        <source>These servers have lost data, and do not vote: %1. If the other voters cannot form a quorum without them, follow the remedy in their logs.</source>
+        <translation>以下服务器已丢失数据，不参与投票：%1。如果没有它们，其他投票成员无法构成法定人数，请按它们日志中的建议处理。</translation>
+    </message>
+    <message>
         <source>Not serving: %1.</source>
         <translation>未提供服务：%1。</translation>
     </message>
@@ -13173,8 +13181,8 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>缺少 %1；请创建该文件，并写入此服务器的 id，即它在 %2 的 server.N 行中的 N</translation>
     </message>
     <message>
-        <source>starting the server makes %1 unreadable for other users; add backup users to its group</source>
-        <translation>启动服务器后，其他用户将无法读取 %1；请把备份用户加入该目录的组</translation>
+        <source>starting the server makes %1 unreadable for other users; add backup users to the primary group of the server&apos;s user</source>
+        <translation>启动服务器后，其他用户将无法读取 %1；请把备份用户加入服务器用户的主组</translation>
     </message>
     <message>
         <source>%1 contains no snapshot, and the server needs one to restart; writing a new one. If a job deletes old files, make it keep the newest snapshot</source>

@@ -36,13 +36,6 @@ bool mayBeAheadOfSnapshots(const SyncMark& mark, const HistoryEnd& end) {
     return mark.zxid > lastStored(end) || (mark.isSecond && !mark.isFinal);
 }
 
-// A backup of a running server may read the logs long before the second mark, even in an earlier epoch. A
-// stopped server has two equal marks, so a final one that is ahead of the other proves a loss in a copy too.
-bool secondMarkApplies(const SyncMarks& marks) {
-    if (marks.second.generation < marks.first.generation) return false;
-    return !marks.second.isCopy || (marks.second.isFinal && marks.second.zxid > marks.first.zxid);
-}
-
 std::vector<LossProof> proofsOfLoss(const LossEvidence& evidence, const HistoryEnd& end, bool isMember) {
     const SyncMarks& marks = evidence.marks;
     const auto missingLogs = [&] {
@@ -55,12 +48,12 @@ std::vector<LossProof> proofsOfLoss(const LossEvidence& evidence, const HistoryE
     };
 
     std::vector<LossProof> proofs;
-    if (!marks.first.isCopy && endsBefore(end, marks.first.zxid))
+    if (marks.first.isProof() && endsBefore(end, marks.first.zxid))
         proofs.push_back({syncMarkPath(marks.logDir), missingRecords(marks.first)});
 
     if (lacksLogDirectory(marks, end) && mayBeAheadOfSnapshots(marks.second, end))
         proofs.push_back({syncMarkPath(marks.snapDir), missingLogs()});
-    else if (secondMarkApplies(marks) && endsBefore(end, marks.second.zxid))
+    else if (marks.second.isProof() && endsBefore(end, marks.secondZxid()))
         proofs.push_back({syncMarkPath(marks.snapDir), missingRecords(marks.second)});
 
     if (marks.hasSeparateLogsFile && lacksLogDirectory(marks, end))
@@ -119,10 +112,7 @@ std::optional<DataLoss> findDataLoss(const LossEvidence& evidence, const History
 }
 
 Sentence describeEarlyCopy(const LossEvidence& evidence, const HistoryEnd& end) {
-    const SyncMarks& marks = evidence.marks;
-    Zxid reached = marks.first.isCopy ? marks.first.zxid : Zxid();
-    if (marks.second.isCopy && marks.second.generation >= marks.first.generation)
-        reached = std::max(reached, marks.second.zxid);
+    const Zxid reached = evidence.marks.lastZxid();
     if (reached <= lastStored(end)) return {};
 
     return Core::tr(

@@ -235,6 +235,13 @@ class SyncMarkFile : public PosixFile {
     }
 };
 
+std::unique_ptr<File> writableFile(Descriptor descriptor, const std::string& path) {
+    const std::string mark = syncMarkPath(parentOf(path));
+    if (path == mark || path == mark + ".tmp")
+        return std::make_unique<SyncMarkFile>(std::move(descriptor), path);
+    return std::make_unique<PosixFile>(std::move(descriptor), path);
+}
+
 std::string lockFile(const std::string& directory) {
     return directory + "/vivarium.lock";
 }
@@ -277,8 +284,7 @@ class PosixDisk : public Disk {
     Result<std::unique_ptr<File>> open(const std::string& path) override {
         auto descriptor = openDescriptor(DiskOperation::Open, path, O_RDWR);
         if (!descriptor) return descriptor.error();
-        if (path == syncMarkPath(parentOf(path))) return std::make_unique<SyncMarkFile>(std::move(*descriptor), path);
-        return std::make_unique<PosixFile>(std::move(*descriptor), path);
+        return writableFile(std::move(*descriptor), path);
     }
 
     Result<std::unique_ptr<File>> openToRead(const std::string& path) override {
@@ -293,7 +299,7 @@ class PosixDisk : public Disk {
                 ? openForDirectoryOwner(DiskOperation::Create, path, O_TRUNC, fileMode_)
                 : openDescriptor(DiskOperation::Create, path, O_RDWR | O_CREAT | O_TRUNC, fileMode_);
         if (!descriptor) return descriptor.error();
-        return std::make_unique<PosixFile>(std::move(*descriptor), path);
+        return writableFile(std::move(*descriptor), path);
     }
 
     Result<std::unique_ptr<File>> createPrivate(const std::string& path) override {

@@ -165,12 +165,11 @@ Result<void> DiskStore::prepare() {
     if (auto done = files_.syncExisting(); !done) return done;
 
     durable_ = written_;
-    const bool marksFit = std::max(marks.first.zxid, marks.second.zxid) <= durable_ && !marks.first.isCopy &&
-                          !marks.second.isCopy;
+    const bool marksFit = std::max(marks.first.zxid, marks.second.zxid) <= durable_ && !marks.hasCopy();
     if (marksFit) return {};
 
     if (auto done = mark_->lower(durable_); !done) return done;
-    return marks.first.isCopy && options_.canRejoin ? raiseCopiedEpoch(marks.first) : Result<void>();
+    return marks.hasCopy() && options_.canRejoin ? raiseCopiedEpoch(marks.first) : Result<void>();
 }
 
 Result<void> DiskStore::raiseCopiedEpoch(const SyncMark& mark) {
@@ -190,10 +189,7 @@ DiskStore::~DiskStore() {
     if (broken_ || loss_ || !mark_ || !mark_->isOpen()) return;
     if (durable_ != written_ && !log_.flush()) return;
 
-    SyncMark mark = mark_->mark();
-    mark.zxid = written_;
-    mark.isFinal = true;
-    if (mark_->writeDurably(mark)) (void)mark_->updateSecond(true);
+    (void)mark_->finish(written_);
 }
 
 Result<void> DiskStore::findLastRecord(const LossEvidence& evidence) {

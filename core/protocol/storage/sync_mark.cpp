@@ -75,10 +75,10 @@ std::optional<StoredMark> decodeMark(std::string_view bytes) {
 }
 
 // A hard link is the same file in another directory, and a restored file is another file in the same one.
-Result<std::uint64_t> placeOfMark(Disk& disk, const std::string& directory) {
+Result<std::uint64_t> placeOfMark(Disk& disk, const std::string& directory, const char* suffix = "") {
     const auto folder = disk.identify(directory);
     if (!folder) return folder.error();
-    const auto file = disk.identify(syncMarkPath(directory));
+    const auto file = disk.identify(syncMarkPath(directory) + suffix);
     if (!file) return file.error();
     return std::rotl(*folder, 32) ^ *file;
 }
@@ -135,6 +135,15 @@ std::string syncMarkPath(const std::string& directory) {
 
 std::string separateLogsPath(const std::string& snapDir) {
     return snapDir + "/" + std::string(kSeparateLogsName);
+}
+
+// A copy of the first mark may come from another server, whose generations mean nothing here.
+Zxid SyncMarks::secondZxid() const {
+    return !first.isCopy && second.generation < first.generation ? Zxid() : second.zxid;
+}
+
+Zxid SyncMarks::lastZxid() const {
+    return std::max(first.zxid, secondZxid());
 }
 
 Result<SyncMarks> readSyncMarks(Disk& disk, const std::string& snapDir, const std::string& logDir) {
@@ -195,6 +204,25 @@ Result<void> flushSyncMarks(Disk& disk, const std::string& snapDir, const std::s
 
 SyncMarkWriter::SyncMarkWriter(Disk& disk, SyncMarks stored) : disk_(disk), marks_(std::move(stored)) {}
 
+// Creates an empty file, unless `mark` is final. The rename leaves no moment without a mark, in which a torn
+// log would count as another program's.
+Result<void> SyncMarkWriter::replaceIn(const std::string& directory, const SyncMark& mark) {
+    const std::string path = syncMarkPath(directory);
+    auto file = disk_.create(path + ".tmp");
+    if (!file) return file.error();
+
+    if (mark.isFinal) {
+        const auto place = placeOfMark(disk_, directory, ".tmp");
+        if (!place) return place.error();
+        if (auto done = writeMark(**file, mark, *place); !done) return done;
+        if (auto done = (*file)->sync(); !done) return done;
+    }
+
+    file->reset();
+    if (auto done = disk_.rename(path + ".tmp", path); !done) return done;
+    return disk_.syncDirectory(directory);
+}
+
 // A copy is replaced, because it may be a hard link to another server's mark. So is a file that belongs to
 // another user.
 Result<SyncMarkWriter::OpenMark> SyncMarkWriter::openIn(const std::string& directory,
@@ -205,14 +233,9 @@ Result<SyncMarkWriter::OpenMark> SyncMarkWriter::openIn(const std::string& direc
         if (auto file = disk_.open(path)) opened.file = std::move(*file);
 
     if (opened.file == nullptr) {
-        // The rename leaves no moment without a mark, in which a torn log would count as another program's.
-        auto file = disk_.create(path + ".tmp");
-        if (!file) return file.error();
-        file->reset();
-        if (auto done = disk_.rename(path + ".tmp", path); !done) return done.error();
-        if (auto done = disk_.syncDirectory(directory); !done) return done.error();
+        if (auto done = replaceIn(directory, {}); !done) return done.error();
 
-        file = disk_.open(path);
+        auto file = disk_.open(path);
         if (!file) return file.error();
         opened.file = std::move(*file);
     }
@@ -286,6 +309,19 @@ Result<void> SyncMarkWriter::lower(Zxid zxid) {
     ++marks_.first.generation;
     if (auto done = writeDurably(marks_.first); !done) return done;
     return updateSecond(true);
+}
+
+Result<void> SyncMarkWriter::finish(Zxid zxid) {
+    first_ = {};
+    second_ = {};
+
+    SyncMark mark = marks_.first;
+    mark.zxid = zxid;
+    mark.isFinal = true;
+    if (auto done = replaceIn(marks_.logDir, mark); !done || marks_.snapDir == marks_.logDir) return done;
+
+    mark.isSecond = true;
+    return replaceIn(marks_.snapDir, mark);
 }
 
 } // namespace zk::storage

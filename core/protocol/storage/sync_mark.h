@@ -6,7 +6,8 @@
 // ahead of the log, it is exact after a stop or a kill, and it may be behind after a power failure.
 //
 // That is true only in the place where the mark was written, because a backup may read the log first. The
-// mark therefore contains the identities of its file and its directory (Disk::identify()).
+// mark therefore contains the identities of its file and its directory (Disk::identify()). The mark of a
+// stopped server is true in a copy too, because nothing changed while that copy was made.
 //
 // Apache ZooKeeper and older releases ignore the file. They can shorten the log only for a new leader, which
 // changes an epoch file, so the mark is outdated if one of those files has another epoch than the mark.
@@ -44,9 +45,12 @@ struct SyncMark {
     bool precedesLongWrite = false;
     bool isFinal = false;  // True if the server wrote the mark when it stopped.
     bool isSecond = false; // True if the server wrote its logs to another directory.
-    // It increases whenever the mark is lowered, which invalidates a second mark of an earlier generation.
+    // It increases whenever the mark is lowered; see SyncMarks::secondZxid().
     std::int64_t generation = 0;
     std::int64_t acceptedEpoch = -1, currentEpoch = -1; // These are the present values of the epoch files.
+
+    // Returns true if the files next to this mark have lost data unless they reach its zxid.
+    bool isProof() const { return !isCopy || isFinal; }
 
     bool operator==(const SyncMark&) const = default;
 };
@@ -59,6 +63,13 @@ struct SyncMarks {
     // mark that has remained there since dataLogDir was set.
     SyncMark second;
     bool hasSeparateLogsFile = false;
+
+    // Returns true if either directory is a copy.
+    bool hasCopy() const { return first.isCopy || second.isCopy; }
+    // Returns the zxid of the second mark, or 0 if the server has lowered its marks since it wrote that one.
+    Zxid secondZxid() const;
+    // Returns the last zxid that either mark names.
+    Zxid lastZxid() const;
 };
 
 // Returns the path of the mark in a version-2 directory.
@@ -91,12 +102,16 @@ class SyncMarkWriter {
     Result<void> updateSecond(bool syncs);
     // Durably replaces both marks with a new generation that vouches only for the records up to `zxid`.
     Result<void> lower(Zxid zxid);
+    // Durably replaces both marks with final ones, and closes the files. The marks are new files, because a
+    // backup of hard links shares the old ones, and may lack later logs.
+    Result<void> finish(Zxid zxid);
 
   private:
     struct OpenMark {
         std::unique_ptr<File> file;
         std::uint64_t place = 0;
     };
+    Result<void> replaceIn(const std::string& directory, const SyncMark& mark);
     Result<OpenMark> openIn(const std::string& directory, const SyncMark& stored);
     // A purge job may delete a mark, which looks like an old file.
     Result<void> recreateIfDeleted(OpenMark& mark, const std::string& directory);

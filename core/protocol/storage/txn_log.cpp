@@ -118,9 +118,6 @@ bool LogReader::canBeInterrupted(const LogScan& scan) const {
     // unacknowledged. Apache ZooKeeper does not start without the header either.
     const bool hasLaterRecords = scan.tail.records > 0;
     if (!newest_->exists && (hasLaterRecords || scan.end == 0)) return false;
-
-    // A backup reads zeros before valid records if the server overtakes it, which a stopped server cannot do.
-    if (newest_->isCopy && newest_->isFinal && hasLaterRecords) return false;
     return newest_->precedesLongWrite || !scan.tail.times.exceedsOneWrite();
 }
 

@@ -12,7 +12,8 @@ Sentence dataAccessWarning(const std::string& directory) {
 
     const bool canChangeMode = ::geteuid() == 0 || ::geteuid() == status.st_uid;
     if (!canChangeMode || (status.st_mode & S_IRWXO) == 0) return {};
-    return Core::tr("starting the server makes %1 unreadable for other users; add backup users to its group",
+    return Core::tr("starting the server makes %1 unreadable for other users; add backup users to the "
+                    "primary group of the server's user",
                     data);
 }
 

@@ -4,7 +4,6 @@
 #include "storage/sync_mark.h"
 #include "storage/txn_log.h"
 
-#include <algorithm>
 #include <chrono>
 #include <optional>
 
@@ -57,7 +56,7 @@ Sentence SnapshotWatch::findDeletion() const {
             "%1 contains no snapshot, and the server needs one to restart; writing a new one. If a "
             "job deletes old files, make it keep the newest snapshot",
             snapDir_);
-    if (logs->empty() && snapshots->back().zxid < std::max(marks->first.zxid, marks->second.zxid))
+    if (logs->empty() && snapshots->back().zxid < marks->lastZxid())
         return Core::tr("%1 no longer contains a transaction log; writing a snapshot. If a job deletes old "
                         "files, make it keep the newest log",
                         logDir_);

@@ -224,9 +224,7 @@ bool logsReach(const DataDirectory& directory, Zxid zxid) {
 }
 
 std::optional<Zxid> lostSyncedZxid(const DataDirectory& directory) {
-    const storage::SyncMarks& marks = directory.index().evidence.marks;
-    const bool secondApplies = marks.second.generation >= marks.first.generation;
-    const Zxid synced = std::max(marks.first.zxid, secondApplies ? marks.second.zxid : Zxid());
+    const Zxid synced = directory.index().evidence.marks.lastZxid();
     return directory.lastZxid() < synced ? std::optional(synced) : std::nullopt;
 }
 

@@ -61,7 +61,7 @@ std::optional<Finding> epochObjection(const CheckRun& run, bool apache) {
     std::int64_t accepted = files.accepted.epoch.value_or(logged);
 
     // Vivarium allows for a backup that spans an election.
-    if (!apache && files.accepted.exists && run.directory.index().evidence.marks.first.isCopy)
+    if (!apache && files.accepted.exists && run.directory.index().evidence.marks.hasCopy())
         accepted = std::max({accepted, current, logged});
 
     const auto invalid = [&](const std::string& file) {

@@ -283,7 +283,7 @@ void LogChecker::checkForLoss(std::size_t firstRepaired) {
 
 bool LogChecker::canBeGapOfBackup() const {
     const storage::SyncMark& mark = directory_.index().evidence.marks.first;
-    if (!mark.isCopy || mark.isFinal || vivariumEnd_ == directory_.size()) return false;
+    if (mark.isProof() || vivariumEnd_ == directory_.size()) return false;
     return std::ranges::all_of(effects_, [](const StartupEffect& effect) { return effect.stops == 0; });
 }
 

@@ -75,13 +75,20 @@ void omitLaterLogs(const DataDirectory& directory, const NeededZxids& needed, Ve
 
 std::optional<Verdict::Omission> missingLogs(const Files& files) {
     if (!files.logs.empty() || files.isRepairedCopy) return std::nullopt;
+
+    const Sentence findLogs =
+        files.isConfigured
+            ? Core::tr("Check dataLogDir and its volume. If the server has not logged a write yet, open only "
+                       "its newest snapshot.")
+            : Core::tr(
+                  "Open the server's zoo.cfg, or specify its dataLogDir as the log directory (--log-dir on "
+                  "the "
+                  "command line). If the server has not logged a write yet, open only its newest snapshot.");
     return Verdict::Omission{
         kNoLogs,
         Core::tr("No transaction logs were found for %1, so changes after its last snapshot are unknown.",
                  files.name),
-        Core::tr(
-            "Open the server's zoo.cfg, or specify its dataLogDir as the log directory (--log-dir on the "
-            "command line). If the server has not logged a write yet, open only its newest snapshot.")};
+        findLogs};
 }
 
 std::optional<Verdict::Omission> missingSnapshots(const Files& files) {

@@ -219,6 +219,41 @@ TEST(DataLoss, OlderLogsAreALossInACopyOfAStoppedServersDataDirectory) {
     }
 }
 
+TEST(DataLoss, AnIncompleteCopyOfAStoppedServerIsALoss) {
+    for (const unsigned seed : zk::test::SeedRange(12)) {
+        OperatedServer server(seed, seed % 2 == 0);
+        server.store.reset();
+        server.backUp(seed % 3 == 0);
+        server.restore("data", false);
+        if (seed % 2 == 0) server.restore("logs", false);
+        server.disk->remove(filesNamed(*server.disk, server.logDir(), "log")->back().path).value();
+
+        const auto refused = Store::open(*server.disk, server.options);
+        ASSERT_FALSE(refused);
+        acceptLoss(*server.disk, refused.error().sentence().english());
+        EXPECT_TRUE(Store::open(*server.disk, server.options));
+    }
+}
+
+TEST(DataLoss, OlderLogsOfAnotherServerAreALossHoweverOftenItHasMoved) {
+    for (const unsigned seed : zk::test::SeedRange(12)) {
+        OperatedServer server(seed, true), other(seed, true); // Both have the same history.
+        for (std::uint64_t moves = seed % 3; moves > 0; --moves) {
+            other.store.reset();
+            other.backUp(false);
+            other.restore("logs", false);
+            fs::remove_all(other.root / "backup");
+            other.store = Store::open(*other.disk, other.options).value();
+        }
+        server.write();
+        server.store.reset();
+
+        fs::remove_all(pathOf(server.logDir()));
+        fs::copy(pathOf(other.logDir()), pathOf(server.logDir()));
+        EXPECT_FALSE(Store::open(*server.disk, server.options));
+    }
+}
+
 TEST(DataLoss, TheOriginalLogsUnderAnUnmountedVolumeAreOutdated) {
     OperatedServer server(1, true);
     server.store.reset();
