@@ -104,6 +104,9 @@ class Wrapper(RunCase):
         self.script("viv shell create /private '' ip:127.0.0.1:cdrwa", "--dir", "lab")
         self.assertNotIn("anyone", self.script("viv shell getAcl /private/key", "--dir", "lab", "--import", "open").stdout)
 
+        (self.home / "protected").write_text("vivarium-branch 1\n/key\n  acl ip:127.0.0.1:cdrwa\n")
+        self.assertIn("127.0.0.1", self.script("viv shell getAcl /new/key", "--import", "protected=/new/key").stdout)
+
         for lines, status, hint in (("/a\n  ttl 1000", 1, "extendedTypesEnabled"), ("/a\n  acl sasl:bob:r", 1, "--sasl"),
                                     ("/a | blue", 0, "Line 2"), ("/a = blue", 0, "Line 2"), ("a", 1, "Line 2")):
             (self.home / "fixture").write_text(f"vivarium-branch 1\n{lines}\n")

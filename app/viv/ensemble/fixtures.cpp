@@ -92,6 +92,7 @@ Result<void> importFixture(const ensemble::EnsembleView& lab, const std::string&
     options.sasl = lab.clientSasl;
 
     std::vector<std::string> words = importWords(argument);
+    words.emplace_back("--yes"); // A fixture may name any target, and its missing parents are created.
     words.emplace_back(overwrites ? "--replace-acls" : "--keep-acls");
     if (overwrites) words.emplace_back("-f");
 
