@@ -85,8 +85,11 @@ Outcome aclOutcome(const Task& task, const plan::Executor& executor, const plan:
     if (errors.empty() && executor.hasSucceeded()) {
         std::string stats;
         if (changes != nullptr)
-            for (const acts::Image& znode : changes->images)
-                stats += statText(znode.stat);
+            for (const plan::Step& step : changes->steps) {
+                jute::Stat stat = step.before.value().stat;
+                stat.aversion = step.after.value().aversion;
+                stats += statText(stat);
+            }
 
         const std::vector<std::string> missed = checked ? checked->paths : std::vector<std::string>();
         const boost::json::array paths(missed.begin(), missed.end());

@@ -98,11 +98,7 @@ FolderRecord recordAfterDownload(const FolderRecord& before, const subtrees::Sub
 }
 
 FolderRecord recordAfterUpload(const FolderRecord& before, const plan::Executor& upload,
-                               const acts::Images& undo) {
-    std::map<std::string_view, writes::Revision> written;
-    for (const acts::Image& image : undo)
-        written[image.path] = writes::revisionOf(image.stat);
-
+                               const writes::Revisions& written) {
     FolderRecord record;
     for (std::size_t index = 0; index < upload.plan().rows.size(); ++index) {
         const plan::Row& row = upload.plan().rows[index];

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "formats/folder.h"
+#include "writes/overwrite.h"
 
 #include <map>
 
@@ -43,9 +44,9 @@ void markServerChanges(plan::Plan& plan, const FolderRecord& record);
 // Returns the record after writeFolder() has written `source` with this report.
 FolderRecord recordAfterDownload(const FolderRecord& before, const subtrees::SubtreeContents& source,
                                  const FolderReport& report);
-// Returns the record after an upload that has ended. `undo` has the images of its UndoRecord, if it had one.
+// Returns the record after an upload that has ended. `written` has the revisions that its UndoRecord reports.
 FolderRecord recordAfterUpload(const FolderRecord& before, const plan::Executor& upload,
-                               const acts::Images& undo = {});
+                               const writes::Revisions& written = {});
 
 // Returns the record after the upload of these znodes has been undone. The files that the user wrote count as
 // edits again. The undo itself is a change on the server, so the next upload does not select these znodes.

@@ -87,11 +87,11 @@ void findMissedAcls(client::Client& client, std::shared_ptr<const Plan> applied,
 // would grant more than that one. Somebody has protected such a znode deliberately.
 void deselectStricterAcls(Plan& plan);
 
-// Plans to give each znode its previous state; see reversalOf() in undo_record.h. A znode that has changed
+// Plans to give each znode its previous state; see reversalOf() in step.h. A znode that has changed
 // again since gets Caution::Changed.
 void planUndo(client::Client& client, SharedWanted previous, PlanningOptions options, OnPlan done);
 
-// Plans what remains of an interrupted operation; see intentsOf() in undo_record.h.
+// Plans what remains of an interrupted operation; see intentOf() in undo_record.h.
 void planIntents(client::Client& client, SharedWanted intents, PlanningOptions options, OnPlan done);
 
 // A create, setData or delete operation, and the znode as the user saw it, unless it is to be created.

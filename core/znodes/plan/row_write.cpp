@@ -35,7 +35,6 @@ client::CreateOp creationOf(const Row& row) {
 void RowWrite::run(client::Client& client, client::Callback<Outcome> done) {
     client_ = &client;
     done_ = std::move(done);
-    before_.path = row_.path;
 
     // The client would refuse the ACL too, but only after the value that it should protect was written.
     if (row_.risk == Risk::AclNotStored)
@@ -49,11 +48,11 @@ void RowWrite::run(client::Client& client, client::Callback<Outcome> done) {
 
 writes::Revision RowWrite::revision() const {
     if (!hasWritten_) return row_.seen.revision;
-    return before_.deleted ? writes::Revision() : writes::revisionOf(before_.stat);
+    return attempt_.deletes ? writes::Revision() : current_;
 }
 
 void RowWrite::create() {
-    if (!prepareUndo()) return;
+    if (!prepareUndo({})) return;
 
     client::CreateOp op = creationOf(row_);
     if (row_.method == Method::TemporaryAcl) op.acl.push_back(temporaryEntry());
@@ -71,13 +70,13 @@ void RowWrite::resumeCreation() {
     client_->getAcl(row_.path, [this](const Result<client::AclAndStat>& now) {
         if (!now) return fail(now.error());
         if (writes::revisionOf(now->stat) != row_.seen.revision) return end(Outcome::Changed);
-        if (prepareUndo()) created(now->stat);
+        if (prepareUndo({})) created(now->stat);
     });
 }
 
 void RowWrite::created(const Stat& stat) {
-    before_.stat = stat;
-    recordUndo();
+    current_ = writes::revisionOf(stat);
+    recordStep();
     hasTemporaryAcl_ = row_.method != Method::Direct;
     end(hasTemporaryAcl_ ? Outcome::Unfinished : Outcome::Applied);
 }
@@ -85,7 +84,7 @@ void RowWrite::created(const Stat& stat) {
 void RowWrite::finishCreation() {
     client_->getAcl(row_.path, [this](const Result<client::AclAndStat>& now) {
         if (!now) return fail(now.error());
-        if (now->stat.czxid != before_.stat.czxid || now->stat.aversion != before_.stat.aversion)
+        if (now->stat.czxid != current_.czxid || now->stat.aversion != current_.aversion)
             return end(Outcome::Changed);
 
         if (row_.method == Method::Resume) return setValue();
@@ -94,18 +93,20 @@ void RowWrite::finishCreation() {
 }
 
 // All deletions of a plan send the same kinds of request, so no parent overtakes its children.
-void RowWrite::readThen(Step step) {
+void RowWrite::readThen(Write write) {
     if (undo_ != nullptr && row_.goal != Goal::SetAcl)
-        return acts::readImage(*client_, row_.path,
-                               [this, step](Result<Image> now) { check(std::move(now), step); });
+        return acts::readImage(*client_, row_.path, [this, write](Result<Image> now) {
+            if (!now) return check(now.error(), write);
+            check(stateOf(std::move(*now)), write);
+        });
 
-    client_->getAcl(row_.path, [this, step](const Result<client::AclAndStat>& now) {
-        if (!now) return check(now.error(), step);
-        check(Image{row_.path, {}, now->acl, now->stat}, step);
+    client_->getAcl(row_.path, [this, write](const Result<client::AclAndStat>& now) {
+        if (!now) return check(now.error(), write);
+        check(State{{}, now->acl, now->stat}, write);
     });
 }
 
-void RowWrite::check(Result<Image> now, Step step) {
+void RowWrite::check(Result<State> now, Write write) {
     if (scheduling::isStopped(stopped_)) return end(acts::withheldWrite());
 
     const bool wasUnreadable = row_.seen.presence == Presence::Unreadable && row_.seen.acl == nullptr;
@@ -116,19 +117,21 @@ void RowWrite::check(Result<Image> now, Step step) {
                               Core::tr("this connection is not allowed to read it, so the change could not "
                                        "be undone later. Authenticate as another user, or do not keep a "
                                        "copy for undo.")));
-        if (wasUnreadable) return (this->*step)();
+        if (wasUnreadable) return (this->*write)();
     }
     if (!now) return fail(now.error());
 
+    previousAcl_ = now->acl.value();
+    current_ = now->revision();
+
     // The revision of an unreadable znode is unknown, but it must have changed if it can be read now.
     const bool isReadable =
-        (undo_ != nullptr && row_.goal != Goal::SetAcl) || acts::letsEveryoneRead(now->acl);
-    const bool hasChanged =
-        wasUnreadable ? isReadable : !matches(plan_.expectationOf(row_), writes::revisionOf(now->stat));
+        (undo_ != nullptr && row_.goal != Goal::SetAcl) || acts::letsEveryoneRead(previousAcl_);
+    const bool hasChanged = wasUnreadable ? isReadable : !matches(plan_.expectationOf(row_), current_);
 
     // Even if the user accepts changes, a value is not written for readers whom the user has not seen.
     const bool hasNewReaders = row_.seen.valueDiffers && row_.seen.acl != nullptr &&
-                               grantsMore(now->acl, *row_.seen.acl, jute::kPermRead);
+                               grantsMore(previousAcl_, *row_.seen.acl, jute::kPermRead);
     const bool acceptsChange = plan_.choices.evenIfChanged && !hasNewReaders;
     if (hasChanged && !acceptsChange) return end(Outcome::Changed);
     if (hasOutrunItsCopy(row_, now->stat)) return end(Outcome::Changed);
@@ -136,22 +139,20 @@ void RowWrite::check(Result<Image> now, Step step) {
 
     // An ACL with hidden digests cannot be written back, so the promised undo would lock its users out.
     const bool losesAcl = row_.setsAcl() || (row_.action == Action::Delete && !plan_.isUndo);
-    if (undo_ != nullptr && losesAcl && acts::hidesAcl(*now))
+    if (undo_ != nullptr && losesAcl && acts::hidesDigests(previousAcl_))
         return end(
             acts::refusal(ErrorCode::NoAuth,
                           Core::tr("the server hides part of its ACL from this connection, so the change "
                                    "could not be undone later. Authenticate as a user with the admin "
                                    "permission, or do not keep a copy for undo.")));
 
-    before_ = std::move(*now);
-    before_.deleted = row_.action == Action::Delete;
-    if (prepareUndo()) (this->*step)();
+    if (prepareUndo(std::move(*now))) (this->*write)();
 }
 
 void RowWrite::remove() {
-    client_->remove(row_.path, condition(before_.stat.version), [this](const Result<void>& result) {
+    client_->remove(row_.path, condition(current_.version), [this](const Result<void>& result) {
         // A write whose response was lost may have been applied, so it needs an undo record too.
-        if (result || isInDoubt(result.error())) recordUndo();
+        if (result || isInDoubt(result.error())) recordStep();
         if (!result) return fail(result.error());
         end(Outcome::Applied);
     });
@@ -168,7 +169,7 @@ void RowWrite::change() {
 void RowWrite::setTemporaryAcl() {
     Acl acl = *row_.acl;
     for (jute::Acl& entry : acl)
-        if (!tree::permits(before_.acl, jute::kPermRead, {entry.id})) entry.perms &= ~jute::kPermRead;
+        if (!tree::permits(previousAcl_, jute::kPermRead, {entry.id})) entry.perms &= ~jute::kPermRead;
     acl.push_back(temporaryEntry());
 
     setAcl(acl, [this] {
@@ -180,18 +181,19 @@ void RowWrite::setTemporaryAcl() {
 void RowWrite::setValue() {
     const auto written = [this](const Result<Stat>& stat) {
         // An unconditional write shows only by the new version that it has overwritten another change.
-        if (stat && stat->version - 1 != before_.stat.version) foundChange_ = true;
+        if (stat && stat->version - 1 != current_.version) foundChange_ = true;
         if (stat || isInDoubt(stat.error())) {
-            before_.stat.version = stat ? stat->version : before_.stat.version + 1;
-            recordUndo();
+            current_.version = stat ? stat->version : current_.version + 1;
+            recordStep();
         }
         if (stat) return setFinalAcl();
         if (!hasTemporaryAcl_ || isInDoubt(stat.error())) return fail(stat.error());
 
         // The temporary entry must not outlast a rejected value.
-        setAcl(before_.isAbsent() ? *row_.acl : before_.acl, [this, error = stat.error()] { fail(error); });
+        setAcl(row_.action == Action::Create ? *row_.acl : previousAcl_,
+               [this, error = stat.error()] { fail(error); });
     };
-    client_->setData(row_.path, row_.value(), condition(before_.stat.version), written);
+    client_->setData(row_.path, row_.value(), condition(current_.version), written);
 }
 
 void RowWrite::setFinalAcl() {
@@ -200,11 +202,11 @@ void RowWrite::setFinalAcl() {
 }
 
 void RowWrite::setAcl(const Acl& acl, std::function<void()> then) {
-    client_->setAcl(row_.path, acl, before_.stat.aversion,
+    client_->setAcl(row_.path, acl, current_.aversion,
                     [this, then = std::move(then)](const Result<Stat>& stat) {
                         if (stat || isInDoubt(stat.error())) {
-                            ++before_.stat.aversion;
-                            recordUndo();
+                            ++current_.aversion;
+                            recordStep();
                         }
                         if (!stat) return fail(stat.error());
                         then();
@@ -218,21 +220,25 @@ std::int32_t RowWrite::condition(std::int32_t version) const {
 }
 
 // Returns false if the row has ended, because its state cannot be kept.
-bool RowWrite::prepareUndo() {
+bool RowWrite::prepareUndo(std::optional<State> before) {
+    const Parts parts = row_.goal == Goal::SetAcl ? Parts::Acl : Parts::ValueAndAcl;
+    attempt_ = {row_.path, parts, std::move(before), row_.action == Action::Delete};
     if (undo_ == nullptr) return true;
-    const Result<void> prepared = undo_->prepare(before_);
+
+    const Result<void> prepared = undo_->prepare(attempt_);
     if (!prepared) end(prepared.error());
     return prepared.has_value();
 }
 
-void RowWrite::recordUndo() {
+void RowWrite::recordStep() {
     hasWritten_ = true;
     if (undo_ == nullptr) return;
-    if (!undoIndex_) {
-        undoIndex_ = undo_->images.size();
-        undo_->images.push_back({before_.path, std::move(before_.bytes), before_.acl, {}, before_.deleted});
+
+    if (!stepIndex_) {
+        stepIndex_ = undo_->steps.size();
+        undo_->steps.push_back({row_.path, attempt_.parts, std::exchange(attempt_.before, {})});
     }
-    undo_->images[*undoIndex_].stat = before_.stat;
+    if (!attempt_.deletes) undo_->steps[*stepIndex_].after = current_;
 }
 
 // Ends the row after a request for its existing znode has failed.

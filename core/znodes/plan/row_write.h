@@ -1,4 +1,4 @@
-// A RowWrite sends the requests for one row of a plan, and records the znode's previous state for undo.
+// A RowWrite sends the requests for one row of a plan, and records its Step for undo.
 //
 // Servers compare only versions, and the version of a recreated znode restarts at 0. An existing znode is
 // therefore read first, and then written with the version that was read. The server cannot detect a new ACL,
@@ -35,15 +35,15 @@ class RowWrite {
     writes::Revision revision() const;
 
   private:
-    using Step = void (RowWrite::*)();
+    using Write = void (RowWrite::*)();
 
     void create();
     void resumeCreation();
     void created(const jute::Stat& stat);
     void finishCreation();
 
-    void readThen(Step step);
-    void check(Result<acts::Image> now, Step step);
+    void readThen(Write write);
+    void check(Result<State> now, Write write);
     void remove();
     void change();
     void setTemporaryAcl();
@@ -52,8 +52,8 @@ class RowWrite {
     void setAcl(const Acl& acl, std::function<void()> then);
 
     std::int32_t condition(std::int32_t version) const;
-    bool prepareUndo();
-    void recordUndo();
+    bool prepareUndo(std::optional<State> before);
+    void recordStep();
     void fail(const Error& error);
     void end(Result<Outcome> result);
 
@@ -63,8 +63,10 @@ class RowWrite {
     const scheduling::Stopped& stopped_;
     client::Client* client_ = nullptr;
     client::Callback<Outcome> done_;
-    acts::Image before_;                   // The previous state, with the stat after the latest write.
-    std::optional<std::size_t> undoIndex_; // The position of that state in the undo record.
+    Attempt attempt_; // Its previous state moves to the undo record with the first write.
+    std::optional<std::size_t> stepIndex_; // The position of the row's step in the undo record.
+    Acl previousAcl_;                      // The ACL of an existing znode before the first write.
+    writes::Revision current_;             // The revision that was read, and then that of the latest write.
     bool hasTemporaryAcl_ = false, foundChange_ = false, hasWritten_ = false;
 };
 

@@ -3,6 +3,7 @@
 
 #include "plan/counters.h"
 #include "plan/server_limits.h"
+#include "plan/step.h"
 
 #include <algorithm>
 
@@ -32,7 +33,7 @@ void countRow(Summary& summary, const Row& row) {
     summary.temporaryAcls += row.method == Method::TemporaryAcl;
 
     const std::size_t entries = row.seen.acl != nullptr ? row.seen.acl->size() : 1;
-    summary.undoBytes += sizeof(acts::Image) + row.path.size() + entries * sizeof(jute::Acl);
+    summary.undoBytes += sizeof(Step) + row.path.size() + entries * sizeof(jute::Acl);
     if (row.goal != Goal::SetAcl) summary.undoBytes += static_cast<std::size_t>(row.seen.bytes);
 }
 

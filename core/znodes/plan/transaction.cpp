@@ -22,17 +22,17 @@ client::Op operationFor(const Plan& plan, std::size_t index) {
 }
 
 // A transaction can write one path repeatedly, as when it deletes a znode and creates it again. The result
-// has the first state of each path, and its last stat.
-acts::Images mergedByPath(acts::Images steps) {
-    std::ranges::stable_sort(steps, tree::inTreeOrder, &acts::Image::path);
+// has the first state of each path, and its last revision.
+Steps mergedByPath(Steps steps) {
+    std::ranges::stable_sort(steps, tree::inTreeOrder, &Step::path);
 
-    acts::Images merged;
-    for (acts::Image& step : steps) {
+    Steps merged;
+    for (Step& step : steps) {
         if (merged.empty() || merged.back().path != step.path) {
             merged.push_back(std::move(step));
         } else {
-            merged.back().stat = step.stat;
-            merged.back().deleted = step.deleted;
+            merged.back().after = step.after;
+            if (step.parts == Parts::ValueAndAcl) merged.back().parts = step.parts;
         }
     }
     return merged;
@@ -55,7 +55,7 @@ struct Commit {
     std::shared_ptr<const Plan> plan;
     std::vector<std::size_t> rows = {};
     std::vector<client::Op> ops = {};
-    acts::Images before = {};
+    std::vector<Attempt> attempts = {};
     RowResults results = {};
     std::set<std::size_t> changed = {};
     bool canBeUndone = true;
@@ -63,7 +63,10 @@ struct Commit {
     void add(std::size_t index) {
         rows.push_back(index);
         ops.push_back(operationFor(*plan, index));
-        before.push_back({plan->rows[index].path, {}, {}, {}});
+
+        const Row& row = plan->rows[index];
+        const Parts parts = row.action == Action::Change ? Parts::Value : Parts::ValueAndAcl;
+        attempts.push_back({.path = row.path, .parts = parts, .deletes = row.action == Action::Delete});
     }
 
     // The server compares only versions, so it would not notice a znode that was recreated.
@@ -80,7 +83,7 @@ struct Commit {
             changed.insert(rows[position]);
             if (!plan->choices.evenIfChanged) results.emplace(rows[position], Outcome::Changed);
         }
-        before[position] = std::move(*now);
+        attempts[position].before = stateOf(std::move(*now));
     }
 
     // The parent of a creation that inherits its ACL may have been protected during the review.
@@ -107,11 +110,7 @@ struct Commit {
 
         for (std::size_t position = 0; position < rows.size(); ++position) {
             const auto* create = std::get_if<client::CreateOp>(&ops[position]);
-            if (create != nullptr && jute::isSequential(create->mode)) continue;
-
-            acts::Image image = before[position];
-            image.deleted = plan->rows[rows[position]].action == Action::Delete;
-            beforeChange(image);
+            if (create == nullptr || !jute::isSequential(create->mode)) beforeChange(attempts[position]);
         }
     }
 
@@ -129,15 +128,15 @@ struct Commit {
         }
         if (!results.empty()) return;
 
+        Steps steps;
         for (std::size_t position = 0; position < rows.size(); ++position) {
             const Action action = plan->rows[rows[position]].action;
-            acts::Image& image = before[position];
-            image.deleted = action == Action::Delete;
-            if (action == Action::Create) image.path = (*outcomes)[position].path;
-            if (!image.deleted) image.stat = (*outcomes)[position].stat;
+            Step& step = steps.emplace_back(stepOf(std::move(attempts[position]), {}));
+            if (action == Action::Create) step.path = (*outcomes)[position].path;
+            if (action != Action::Delete) step.after = writes::revisionOf((*outcomes)[position].stat);
             results.emplace(rows[position], Outcome::Applied);
         }
-        if (undo != nullptr && canBeUndone) undo->images = mergedByPath(std::move(before));
+        if (undo != nullptr && canBeUndone) undo->steps = mergedByPath(std::move(steps));
     }
 };
 

@@ -16,8 +16,8 @@ using OnCommitted = std::function<void(const RowResults& results, const std::set
 void decideAtomicity(Plan& plan);
 
 // Call this on the client's thread. If the transaction is rejected, the results contain only the rows that
-// caused this. After a commit, `undo` has one image for each path, which is the actual one for a sequential
-// znode. It has no images if a previous state could not be read, because a part must not be undone alone.
+// caused this. After a commit, `undo` has one step for each path, which is the actual one for a sequential
+// znode. It has no steps if a previous state could not be read, because a part must not be undone alone.
 void commitTransaction(client::Client& client, std::shared_ptr<const Plan> plan,
                        std::shared_ptr<UndoRecord> undo, OnCommitted done);
 

@@ -1,6 +1,5 @@
 // The inputs of a plan. A Wanted describes what should become of one znode, and the state in which that znode
-// is expected. Exports, undo records and operation logs store an acts::Image instead, and each of them has
-// one conversion. Everything here is a plain value, and may be used on any thread.
+// is expected. Everything here is a plain value, and may be used on any thread.
 #pragma once
 
 #include "acts/image.h"
@@ -73,7 +72,7 @@ struct Wanted {
 using WantedZnodes = std::vector<Wanted>;
 using SharedWanted = std::shared_ptr<const WantedZnodes>;
 
-// Converts znodes that were read from a server, a file or a log to writes at the same paths, in the same
+// Converts znodes that were read from a server or a file to writes at the same paths, in the same
 // order. Equal ACLs share their memory.
 WantedZnodes writesOf(acts::Images images);
 

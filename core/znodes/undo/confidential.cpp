@@ -33,6 +33,16 @@ bool mayHaveSecret(const std::string& path, const std::string& value) {
     return hasSecret(content.bytes) || hasSecretInBase64(std::move(content.bytes));
 }
 
+bool isConfidentialState(const std::string& path, const std::optional<plan::State>& state) {
+    if (!state) return hasSecret(path);
+    return isConfidential(path, state->value.value_or(Buffer()), state->acl.value_or(plan::Acl()));
+}
+
+bool isConfidentialIntent(const plan::Wanted& intent) {
+    return isConfidential(intent.path, intent.value.value_or(Buffer()),
+                          intent.acl ? *intent.acl : plan::Acl());
+}
+
 } // namespace
 
 bool hasSecret(std::string_view text) {
@@ -49,22 +59,33 @@ bool isConfidential(const acts::Image& image) {
     return isConfidential(image.path, image.bytes, image.acl);
 }
 
-bool isConfidential(const acts::Images& images) {
-    return std::ranges::any_of(images, [](const acts::Image& image) { return isConfidential(image); });
+bool isConfidential(const plan::Steps& steps) {
+    return std::ranges::any_of(
+        steps, [](const plan::Step& step) { return isConfidentialState(step.path, step.before); });
 }
 
-void findConfidential(client::Client& client, std::vector<std::string> paths, StoredPart part,
+bool isConfidential(const LogRecord& record) {
+    if (const auto* attempt = std::get_if<plan::Attempt>(&record))
+        return isConfidentialState(attempt->path, attempt->before);
+    if (const auto* intents = std::get_if<Intents>(&record))
+        return std::ranges::any_of(intents->znodes, isConfidentialIntent);
+
+    const auto* subtree = std::get_if<SubtreeAcl>(&record);
+    return subtree != nullptr && std::ranges::any_of(subtree->acl, hasCredential);
+}
+
+void findConfidential(client::Client& client, std::vector<std::string> paths, plan::Parts parts,
                       scheduling::Stopped stopped, client::Callback<bool> done) {
     const auto found = std::make_shared<bool>(false);
-    const auto examine = [found, part](scheduling::BulkClient& bulk, const std::string& path,
-                                       const client::Callback<void>& next) {
+    const auto examine = [found, parts](scheduling::BulkClient& bulk, const std::string& path,
+                                        const client::Callback<void>& next) {
         const auto classify = [found, next](const Result<acts::Image>& image) {
             if (!image && client::is(image.error(), jute::ErrorCode::ConnectionLoss))
                 return next(image.error());
             *found = *found || (image && isConfidential(*image));
             next({});
         };
-        if (part == StoredPart::ValueAndAcl) return subtrees::readImageOfUnknownSize(bulk, path, classify);
+        if (parts != plan::Parts::Acl) return subtrees::readImageOfUnknownSize(bulk, path, classify);
 
         bulk.getAcl(path, [path, classify](const Result<client::AclAndStat>& read) {
             if (!read) return classify(read.error());

@@ -17,7 +17,11 @@ std::string encodeDrafts(const std::vector<Draft>& drafts) {
     out.i32(static_cast<std::int32_t>(drafts.size()));
     for (const Draft& draft : drafts) {
         out.i32(static_cast<std::int32_t>(draft.kind));
-        writeImage(out, draft.base);
+        out.bytes(draft.base.path);
+        jute::write(out, draft.base.bytes);
+        jute::write(out, draft.base.acl);
+        jute::write(out, draft.base.stat);
+        out.boolean(false); // This byte is unused.
         out.bytes(draft.wanted.path);
         jute::write(out, draft.wanted.data);
         jute::write(out, draft.wanted.acl);
@@ -35,7 +39,11 @@ std::vector<Draft> decodeDrafts(std::string_view bytes) {
     for (std::int32_t count = in.i32(); count > 0; --count) {
         Draft& draft = drafts.emplace_back();
         draft.kind = static_cast<Draft::Kind>(in.i32());
-        draft.base = readStoredImage(in);
+        draft.base.path = in.ustring();
+        jute::read(in, draft.base.bytes);
+        jute::read(in, draft.base.acl);
+        jute::read(in, draft.base.stat);
+        (void)in.boolean();
         draft.wanted.path = in.ustring();
         jute::read(in, draft.wanted.data);
         jute::read(in, draft.wanted.acl);
@@ -161,9 +169,9 @@ Result<void> DraftStore::saveWithoutKey(const std::vector<Draft>& drafts) {
 
     std::erase_if(inherited_, std::not_fn(isWithheld));
     stored.insert(stored.end(), inherited_.begin(), inherited_.end());
-    Result<void> saved = inherited_.empty()
-                             ? save(stored)
-                             : replaceEarlierRecordFile(folder_ + kDraftsName, encodeDrafts(stored));
+    Result<void> saved = inherited_.empty() ? save(stored)
+                                            : replaceRecordFile(folder_ + kDraftsName, encodeDrafts(stored),
+                                                                Secrecy::Inherited, *history_.keys());
     const auto isUnchanged = [](const Draft& one, const Draft& other) {
         return encodeDrafts({one}) == encodeDrafts({other});
     };

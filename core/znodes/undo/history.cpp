@@ -6,6 +6,7 @@
 #include "base/path.h"
 #include "undo/confidential.h"
 #include "undo/record_file.h"
+#include "undo/records.h"
 
 #include <algorithm>
 #include <charconv>
@@ -15,86 +16,6 @@ namespace zk::undo {
 
 namespace {
 
-void writeMark(jute::Writer& out, const Change::Mark& mark) {
-    out.i64(mark.czxid.value);
-    out.i32(mark.version);
-}
-
-Change::Mark readMark(jute::Reader& in) {
-    return {Zxid(in.i64()), in.i32()};
-}
-
-std::optional<subtrees::QuotaLimits> readLimits(jute::Reader& in) {
-    const auto text = in.buffer();
-    return text ? std::optional(subtrees::parseQuota(*text)) : std::nullopt;
-}
-
-std::string encodeChange(const Change& change) {
-    std::string bytes;
-    jute::Writer out(bytes);
-    out.i32(static_cast<std::int32_t>(change.kind));
-    out.i32(static_cast<std::int32_t>(change.stage == Change::Stage::InProgress ? Change::Stage::Done
-                                                                                : change.stage));
-    out.i64(change.atMs);
-    jute::write(out, change.roots);
-    out.i64(static_cast<std::int64_t>(change.count));
-    writeMark(out, change.left);
-    writeMark(out, change.stoodOn);
-    for (const auto& limits : {change.quotaBefore, change.quotaAfter})
-        jute::write(out, limits ? Buffer(subtrees::toText(*limits)) : Buffer());
-    out.bytes(change.movedTo);
-    out.bytes(change.copy);
-    out.boolean(change.reverts);
-
-    if (change.before)
-        writeImages(out, *change.before);
-    else
-        out.i32(0);
-
-    writeOrigin(out, change.before ? change.origin : withoutReplacedText(change.origin));
-    out.i32(static_cast<std::int32_t>(change.originalRevisions.size()));
-    for (const auto& [path, revision] : change.originalRevisions) {
-        out.bytes(path);
-        writeRevision(out, revision);
-    }
-    out.i64(static_cast<std::int64_t>(change.unknown));
-    return bytes;
-}
-
-std::optional<Change> decodeChange(std::string_view bytes) {
-    jute::Reader in(bytes);
-    Change change;
-    const std::int32_t kind = in.i32(), stage = in.i32();
-    change.atMs = in.i64();
-    jute::read(in, change.roots);
-    change.count = static_cast<std::size_t>(in.i64());
-    change.left = readMark(in);
-    change.stoodOn = readMark(in);
-    change.quotaBefore = readLimits(in);
-    change.quotaAfter = readLimits(in);
-    change.movedTo = in.ustring();
-    change.copy = in.ustring();
-    change.reverts = in.boolean();
-    if (acts::Images images = readStoredImages(in); !images.empty())
-        change.before = std::make_shared<acts::Images>(std::move(images));
-
-    // The records of earlier releases end here.
-    change.origin = readOrigin(in);
-    for (std::int32_t left = in.left() == 0 ? 0 : in.count(); left > 0 && in.ok(); --left) {
-        const std::string path(in.ustring());
-        change.originalRevisions[path] = readRevision(in);
-    }
-    if (in.left() > 0) change.unknown = static_cast<std::size_t>(in.i64());
-
-    const bool knownKind = kind >= 0 && kind <= static_cast<int>(Change::Kind::Write);
-    const bool knownStage = stage >= 0 && stage <= static_cast<int>(Change::Stage::Partial);
-    if (!in.ok() || change.roots.empty() || !knownKind || !knownStage) return {};
-
-    change.kind = static_cast<Change::Kind>(kind);
-    change.stage = static_cast<Change::Stage>(stage);
-    return change;
-}
-
 std::optional<Change> readChange(const std::string& path, const KeyRing& keys) {
     const auto records = readRecords(path, keys, 1);
     return records && !records->empty() ? decodeChange(records->front()) : std::nullopt;
@@ -103,7 +24,7 @@ std::optional<Change> readChange(const std::string& path, const KeyRing& keys) {
 Secrecy secrecyOf(const Change& change) {
     const bool namesSecret = std::ranges::any_of(change.roots, hasSecret) || hasSecret(change.movedTo) ||
                              hasSecret(change.origin.source);
-    return confidentialIf(namesSecret || (change.before && isConfidential(*change.before)));
+    return confidentialIf(namesSecret || (change.steps && isConfidential(*change.steps)));
 }
 
 std::vector<std::string> namesIn(const std::string& folder) {
@@ -180,12 +101,12 @@ Result<void> ChangeHistory::save(const Change& change) const {
                       record = encodeChange(change);
     Result<void> saved = replaceRecordFile(path, record, secrecyOf(change), *keys_);
     if (saved || saved.error().code != KeyErrc::Missing) return saved;
-    if (change.predatesEncryption) return replaceEarlierRecordFile(path, record);
+    if (change.predatesEncryption) return replaceRecordFile(path, record, Secrecy::Inherited, *keys_);
 
     // The next session then lists the change, and does not mistake an older one for the latest.
     Change summary = change;
-    summary.before.reset();
-    summary.originalRevisions.clear();
+    summary.steps.reset();
+    summary.links.clear();
     (void)replaceRecordFile(path, encodeChange(summary), secrecyOf(summary), *keys_);
     return saved;
 }
@@ -198,8 +119,8 @@ void ChangeHistory::encryptEarlierChanges() const {
     }
 }
 
-void ChangeHistory::remove(const Change& change) const {
-    (void)storage::systemDisk()->remove(folder_ + "/" + change.name + std::string(kChangeSuffix));
+void ChangeHistory::remove(const std::string& name) const {
+    (void)storage::systemDisk()->remove(folder_ + "/" + name + std::string(kChangeSuffix));
 }
 
 void ChangeHistory::erase() const {

@@ -2,6 +2,7 @@
 
 #include "base/checksum.h"
 #include "base/text_file.h"
+#include "undo/earlier_formats.h"
 
 #include <atomic>
 #include <cstdio>
@@ -12,10 +13,9 @@ namespace zk::undo {
 namespace {
 
 constexpr std::string_view kFileMagic = "VIVUNDO\n";
-constexpr std::int32_t kEarlierVersion = 1;
 constexpr std::size_t kFileHeaderBytes = kFileMagic.size() + sizeof kFileVersion, kFrameBytes = 8;
 // The first byte of a record's contents.
-constexpr std::string_view kClearMarker("\0", 1), kEncryptedMarker = "\1";
+constexpr std::string_view kClearMarker("\0", 1), kEncryptedMarker = "\1", kInheritedMarker = "\2";
 
 std::string fileHeader(std::int32_t version = kFileVersion) {
     std::string header(kFileMagic);
@@ -34,6 +34,7 @@ std::string framedRecord(std::string_view marker, std::string_view contents) {
 
 Result<std::string> storedRecord(std::string_view record, Secrecy secrecy, const KeyRing& keys) {
     if (secrecy == Secrecy::Public) return framedRecord(kClearMarker, record);
+    if (secrecy == Secrecy::Inherited) return framedRecord(kInheritedMarker, record);
 
     const Result<std::string> encrypted = keys.encrypt(record);
     if (!encrypted) return encrypted.error();
@@ -42,15 +43,11 @@ Result<std::string> storedRecord(std::string_view record, Secrecy secrecy, const
 
 Result<std::string> restoredRecord(std::string contents, const KeyRing& keys) {
     if (contents.starts_with(kEncryptedMarker)) return keys.decrypt(std::string_view(contents).substr(1));
-    if (!contents.starts_with(kClearMarker)) return Error{Errc::Malformed, {}};
+    if (!contents.starts_with(kClearMarker) && !contents.starts_with(kInheritedMarker))
+        return Error{Errc::Malformed, {}};
 
     contents.erase(0, 1);
     return contents;
-}
-
-Result<void> replaceWithoutSync(const std::string& path, std::string_view bytes) {
-    return storage::replaceFile(*storage::privateDisk(), path, bytes,
-                                {.permissions = {.isPrivate = true}, .syncs = false});
 }
 
 } // namespace
@@ -78,11 +75,8 @@ Result<void> replaceRecordFile(const std::string& path, std::string_view record,
                                const KeyRing& keys) {
     const Result<std::string> stored = storedRecord(record, secrecy, keys);
     if (!stored) return stored.error();
-    return replaceWithoutSync(path, fileHeader() + *stored);
-}
-
-Result<void> replaceEarlierRecordFile(const std::string& path, std::string_view record) {
-    return replaceWithoutSync(path, fileHeader(kEarlierVersion) + framedRecord({}, record));
+    return storage::replaceFile(*storage::privateDisk(), path, fileHeader() + *stored,
+                                {.permissions = {.isPrivate = true}, .syncs = false});
 }
 
 Result<void> encryptRecordFile(const std::string& path, std::span<const std::string> records,
@@ -107,7 +101,7 @@ Result<std::vector<std::string>> readRecords(const std::string& path, const KeyR
     std::uint64_t offset = kFileHeaderBytes;
     const auto header = (*file)->read(0, offset);
     if (!header) return header.error();
-    const bool isEarlier = *header == fileHeader(kEarlierVersion);
+    const bool hasMarkers = *header != fileHeader(1), isEarlier = !hasMarkers || *header == fileHeader(2);
     if (!isEarlier && *header != fileHeader())
         return Error{Errc::Malformed, Core::tr("%1 is not an undo file of format version %2. It may have "
                                                "been written by a newer version of Vivarium.",
@@ -126,11 +120,13 @@ Result<std::vector<std::string>> readRecords(const std::string& path, const KeyR
         if (adler32(*record) != loadBigEndian<std::uint32_t>(frame->data() + 4)) break;
         offset += kFrameBytes + length;
 
-        if (!isEarlier) record = restoredRecord(std::move(*record), keys);
+        if (hasMarkers) record = restoredRecord(std::move(*record), keys);
         if (!record && record.error().code == KeyErrc::Missing) return record.error();
         if (!record) break;
         records.push_back(std::move(*record));
     }
+
+    if (isEarlier) return convertEarlierRecords(path, std::move(records));
     return records;
 }
 
@@ -142,64 +138,12 @@ bool lacksKey(const std::string& path, const KeyRing& keys) {
 bool predatesEncryption(const std::string& path) {
     const auto file = storage::systemDisk()->openToRead(path);
     if (!file) return false;
-    const auto header = (*file)->read(0, kFileHeaderBytes);
-    return header && *header == fileHeader(kEarlierVersion);
-}
 
-void writeImage(jute::Writer& out, const acts::Image& image) {
-    out.bytes(image.path);
-    jute::write(out, image.bytes);
-    jute::write(out, image.acl);
-    jute::write(out, image.stat);
-    out.boolean(image.deleted);
-}
-
-acts::Image readStoredImage(jute::Reader& in) {
-    acts::Image image;
-    jute::read(in, image.path);
-    jute::read(in, image.bytes);
-    jute::read(in, image.acl);
-    jute::read(in, image.stat);
-    image.deleted = in.boolean();
-    return image;
-}
-
-void writeImages(jute::Writer& out, const acts::Images& images) {
-    out.i32(static_cast<std::int32_t>(images.size()));
-    for (const acts::Image& image : images)
-        writeImage(out, image);
-}
-
-acts::Images readStoredImages(jute::Reader& in) {
-    acts::Images images;
-    for (std::int32_t left = in.count(); left > 0 && in.ok(); --left)
-        images.push_back(readStoredImage(in));
-    return images;
-}
-
-void writeRevision(jute::Writer& out, const writes::Revision& revision) {
-    out.i64(revision.czxid.value);
-    out.i32(revision.version);
-    out.i32(revision.aversion);
-}
-
-writes::Revision readRevision(jute::Reader& in) {
-    return {Zxid(in.i64()), in.i32(), in.i32()};
-}
-
-void writeOrigin(jute::Writer& out, const Origin& origin) {
-    out.i32(static_cast<std::int32_t>(origin.kind));
-    out.bytes(origin.source);
-}
-
-Origin readOrigin(jute::Reader& in) {
-    if (in.left() == 0) return {};
-    return {static_cast<Origin::Kind>(in.i32()), std::string(in.ustring())};
-}
-
-Origin withoutReplacedText(Origin origin) {
-    if (origin.kind == Origin::Kind::Replace) origin.source.clear();
-    return origin;
+    constexpr std::size_t kMarkerOffset = kFileHeaderBytes + kFrameBytes;
+    const auto start = (*file)->read(0, kMarkerOffset + 1);
+    if (!start || !start->starts_with(kFileMagic)) return false;
+    return start->starts_with(fileHeader(1)) ||
+           (start->size() > kMarkerOffset && start->ends_with(kInheritedMarker));
 }
 
 std::vector<std::string> entriesOf(const std::string& folder, std::string_view suffix) {
@@ -215,6 +159,12 @@ std::string uniqueName(std::int64_t atMs) {
     static std::atomic<unsigned> count = 0;
     char name[64];
     std::snprintf(name, sizeof name, "%015lld-%08x-%08x", static_cast<long long>(atMs), kProcess, count++);
+    return name;
+}
+
+std::string recoveredName(std::int64_t atMs) {
+    char name[64];
+    std::snprintf(name, sizeof name, "%015lld-recovered", static_cast<long long>(atMs));
     return name;
 }
 

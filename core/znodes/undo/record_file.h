@@ -1,16 +1,15 @@
 // The file format of the undo history and of operation logs.
 //
 // A file starts with the eight bytes "VIVUNDO\n" and a version number. Records follow, each with its length
-// and the Adler-32 of its contents. Numbers are 32 bits and big-endian, and the contents are in ZooKeeper's
-// jute encoding. A record that is cut short or damaged ends the file. Only the owner can read a file.
+// and the Adler-32 of its contents. Numbers are 32 bits and big-endian. A record that is cut short or damaged
+// ends the file. Only the owner can read a file.
 //
-// In version 2, the contents start with a byte that is 1 if the rest is encrypted (undo/key_ring.h), and 0 if
-// it is not. Version 1 has no such byte, and stores confidential records in clear text too.
+// The contents start with a byte that has the record's Secrecy, except in version 1, which stores everything
+// in clear text. undo/key_ring.h describes an encrypted record, and undo/records.h the rest of the contents.
 //
 // All calls block. Use each object on one thread at a time.
 #pragma once
 
-#include "acts/image.h"
 #include "jute/archive.h"
 #include "storage/disk.h"
 #include "undo/history.h"
@@ -19,13 +18,17 @@
 
 namespace zk::undo {
 
-inline constexpr std::int32_t kFileVersion = 2;
+inline constexpr std::int32_t kFileVersion = 3;
 inline constexpr std::uint64_t kLargestFile = std::uint64_t{1} << 30; // The limit is in bytes.
 
-// Determines how a record is stored. undo/confidential.h has the rule.
+// Determines how a record is stored. undo/confidential.h has the rule. The values are part of the file
+// format.
 enum class Secrecy {
     Public,       // It is stored in clear text.
     Confidential, // It is encrypted. Without a key, nothing is written, and the error is KeyErrc::Missing.
+    // It is confidential, but stored in clear text. This is only for data that an earlier release has already
+    // stored in that way, and that would otherwise be lost for lack of a key.
+    Inherited,
 };
 inline Secrecy confidentialIf(bool condition) {
     return condition ? Secrecy::Confidential : Secrecy::Public;
@@ -53,37 +56,20 @@ class RecordWriter {
 // Atomically replaces a file with one that contains only this record. The file is not synced.
 Result<void> replaceRecordFile(const std::string& path, std::string_view record, Secrecy secrecy,
                                const KeyRing& keys);
-// Like replaceRecordFile(), but writes version 1. It is only for confidential data that an earlier release
-// has already stored in clear text, and that would otherwise be lost for lack of a key.
-Result<void> replaceEarlierRecordFile(const std::string& path, std::string_view record);
 // Atomically and durably replaces a file. The records are encrypted, except for a non-empty `publicRecord`,
 // which precedes them. Without a key, the file is left as it is.
 Result<void> encryptRecordFile(const std::string& path, std::span<const std::string> records,
                                const KeyRing& keys, std::string_view publicRecord = {});
 
-// Returns a file's intact records, up to `most`. Fails if the file cannot be read, is too large or has
-// another format or version. Fails with KeyErrc::Missing if one of these records cannot be decrypted yet.
+// Returns a file's intact records, up to `most`, in the current format. Fails if the file cannot be read, is
+// too large, or has another format or a newer version. Fails with KeyErrc::Missing if one of these records
+// cannot be decrypted yet.
 Result<std::vector<std::string>> readRecords(const std::string& path, const KeyRing& keys,
                                              std::size_t most = SIZE_MAX);
 // Returns true if reading the whole file fails with KeyErrc::Missing.
 bool lacksKey(const std::string& path, const KeyRing& keys);
-// Returns true if the file has version 1.
+// Returns true if the file may have confidential records in clear text.
 bool predatesEncryption(const std::string& path);
-
-// These encode and decode the images of znodes. After malformed input, the reader's ok() is false.
-void writeImage(jute::Writer& out, const acts::Image& image);
-acts::Image readStoredImage(jute::Reader& in);
-void writeImages(jute::Writer& out, const acts::Images& images);
-acts::Images readStoredImages(jute::Reader& in);
-// A revision consists of the czxid, the version and the ACL version.
-void writeRevision(jute::Writer& out, const writes::Revision& revision);
-writes::Revision readRevision(jute::Reader& in);
-// An origin consists of its kind and its source. It is unknown if the record has ended, as those of earlier
-// releases do.
-void writeOrigin(jute::Writer& out, const Origin& origin);
-Origin readOrigin(jute::Reader& in);
-// Returns the origin without the texts of a replacement, which are parts of values.
-Origin withoutReplacedText(Origin origin);
 
 // Returns the sorted paths of the entries in `folder` whose names have this suffix.
 std::vector<std::string> entriesOf(const std::string& folder, std::string_view suffix);
@@ -91,5 +77,8 @@ std::vector<std::string> entriesOf(const std::string& folder, std::string_view s
 // Returns a file name that is unique across processes, and that sorts by the time, which is in milliseconds
 // since 1970.
 std::string uniqueName(std::int64_t atMs);
+// Returns the name of the change that is recovered from an operation with this time. It sorts in the same
+// way.
+std::string recoveredName(std::int64_t atMs);
 
 } // namespace zk::undo

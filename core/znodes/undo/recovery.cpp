@@ -1,6 +1,5 @@
 #include "undo/recovery.h"
 
-#include "plan/undo_record.h"
 #include "subtrees/quota.h"
 #include "subtrees/subtree_reading.h"
 
@@ -12,26 +11,32 @@ namespace zk::undo {
 namespace {
 
 using acts::Image;
-using Kind = Operation::Kind;
+using plan::Attempt;
+using plan::Wanted;
 
-// Returns true if the znode is in a state that the planned creation passes through.
-bool wasCreated(const Image& now, const Image& planned) {
-    if (plan::isUnfinished(planned.bytes, planned.acl,
+plan::Acl aclOf(const Wanted& intent) {
+    return intent.acl ? *intent.acl : plan::Acl();
+}
+
+// Returns true if the znode is in a state that the intended creation passes through.
+bool wasCreated(const Image& now, const Wanted& intent) {
+    const Buffer value = intent.value.value_or(Buffer());
+    if (plan::isUnfinished(value, aclOf(intent),
                            {writes::revisionOf(now.stat), &now.acl, now.stat.dataLength}))
         return true;
 
     // A value that was withheld is written after the creation, together with the final ACL.
-    return now.stat.version <= std::min(now.stat.aversion, 1) && now.bytes == planned.bytes;
+    return now.stat.version <= std::min(now.stat.aversion, 1) && now.bytes == value;
 }
 
-// Returns true if the planned overwrite, or its first steps, explain every change of the znode.
-bool wasOverwritten(const Image& was, const Image& now, const Image& planned) {
-    const int values = now.stat.version - was.stat.version, acls = now.stat.aversion - was.stat.aversion;
+// Returns true if the intended overwrite, or its first steps, explain every change of the znode.
+bool wasOverwritten(const jute::Stat& was, const Image& now, const Wanted& intent) {
+    const int values = now.stat.version - was.version, acls = now.stat.aversion - was.aversion;
     if (values + acls <= 0) return false;
 
-    const bool explainsValue = values == 0 || (values == 1 && now.bytes == planned.bytes);
+    const bool explainsValue = values == 0 || (values == 1 && intent.value && now.bytes == *intent.value);
     // A temporary ACL may precede the final one.
-    const bool hasFinalAcl = acls <= 2 && acts::looksLikeAcl(now.acl, planned.acl);
+    const bool hasFinalAcl = acls <= 2 && acts::looksLikeAcl(now.acl, aclOf(intent));
     const bool hasTemporaryAcl = acls == 1 && now.acl.back().perms == plan::kTemporaryPermissions;
     return explainsValue && (acls == 0 || hasFinalAcl || hasTemporaryAcl);
 }
@@ -42,94 +47,91 @@ bool mayBeStoredAs(const std::vector<jute::Acl>& sent, const std::vector<jute::A
     return std::ranges::any_of(sent, isExpanded) || acts::looksLikeAcl(stored, sent);
 }
 
-// `planned` is null or a placeholder for a change of the ACL alone.
-bool wasWritten(const Image& was, const Image& now, const Image* planned) {
-    if (was.isAbsent()) return planned != nullptr && wasCreated(now, *planned);
-    if (now.stat.czxid != was.stat.czxid) return false;
-    if (planned == nullptr) return now.stat.aversion - was.stat.aversion == 1;
-    if (subtrees::isPlaceholder(*planned))
-        return now.stat.aversion - was.stat.aversion == 1 && mayBeStoredAs(planned->acl, now.acl);
-    return wasOverwritten(was, now, *planned);
+// `intent` is null if the log lacks it.
+bool wasWritten(const Attempt& attempt, const Image& now, const Wanted* intent) {
+    if (!attempt.before) return intent != nullptr && wasCreated(now, *intent);
+
+    const jute::Stat& was = attempt.before->stat;
+    if (now.stat.czxid != was.czxid) return false;
+
+    const bool hasNextAcl = now.stat.aversion == was.aversion + 1;
+    if (intent == nullptr) return attempt.parts != plan::Parts::Value && hasNextAcl;
+    if (!intent->value) return hasNextAcl && mayBeStoredAs(aclOf(*intent), now.acl);
+    if (attempt.parts == plan::Parts::Value)
+        return now.stat.version == was.version + 1 && now.bytes == *intent->value;
+    return wasOverwritten(was, now, *intent);
 }
 
-struct Comparison {
-    OperationLog::Contents contents;
-    std::unordered_map<std::string_view, const Image*> wanted, before;
-    acts::Images done;
-    std::size_t unknown = 0;
-
-    // `now` is null if the znode does not exist.
-    void add(const Image& was, const Image* now) {
-        const auto found = wanted.find(was.path);
-        const Image* const planned = found == wanted.end() ? nullptr : found->second;
-        if (was.deleted) {
-            if (now != nullptr && now->stat.czxid == was.stat.czxid) return;
-
-            // A commit can delete a znode and create it again.
-            const bool plansCreation =
-                planned != nullptr && !subtrees::isPlaceholder(*planned) && planned->stat.czxid == Zxid();
-            if (now == nullptr || !plansCreation || !wasCreated(*now, *planned)) return done.push_back(was);
-        } else if (now == nullptr || !wasWritten(was, *now, planned)) {
-            return;
-        }
-
-        done.push_back(was);
-        done.back().deleted = false;
-        done.back().stat = now->stat;
+// Returns the step that an attempt has made, if any. `now` is null if the znode does not exist.
+std::optional<plan::Step> findStep(const Attempt& attempt, const Image* now, const Wanted* intent) {
+    if (!attempt.deletes) {
+        if (now == nullptr || !wasWritten(attempt, *now, intent)) return {};
+        return stepOf(attempt, writes::revisionOf(now->stat));
     }
-};
+    if (!attempt.before || (now != nullptr && now->stat.czxid == attempt.before->stat.czxid)) return {};
 
-Change changeOf(const Operation& operation, acts::Images images) {
-    acts::sortParentsFirst(images);
-
-    Change::Kind kind = Change::Kind::Write;
-    if (operation.kind == Kind::Delete || operation.kind == Kind::DeleteSource) kind = Change::Kind::Delete;
-    if (operation.kind == Kind::SetAcl) kind = Change::Kind::Acl;
-
-    Change change{.kind = kind, .roots = operation.roots, .count = images.size(), .origin = operation.origin};
-    if (!images.empty()) change.before = std::make_shared<acts::Images>(std::move(images));
-    return change;
+    // A commit can delete a znode and create it again.
+    const bool intendsCreation = intent != nullptr && intent->goal == plan::Goal::Write;
+    const bool wasRecreated = now != nullptr && intendsCreation && wasCreated(*now, *intent);
+    return stepOf(attempt, wasRecreated ? std::optional(writes::revisionOf(now->stat)) : std::nullopt);
 }
 
-std::optional<subtrees::QuotaLimits> limitsIn(const Image& quota) {
-    return quota.bytes ? std::optional(subtrees::parseQuota(*quota.bytes)) : std::nullopt;
-}
+bool isCompleteDeletion(const Operation& operation, const OperationLog::Contents& log,
+                        const plan::Steps& steps) {
+    if (!operation.deletes() || steps.empty()) return false;
+    if (!log.intents.empty()) return steps.size() == log.intents.size();
 
-void findQuotaChange(client::Client& client, const Image& before, const Image& wanted,
-                     const client::Callback<AppliedChange>& done) {
-    const Change change{.kind = Change::Kind::Quota,
-                        .roots = {before.path},
-                        .quotaBefore = limitsIn(before),
-                        .quotaAfter = limitsIn(wanted)};
-
-    subtrees::readQuota(client, before.path, [change, done](const Result<subtrees::Quota>& now) {
-        if (!now) return done(now.error());
-
-        AppliedChange applied{change};
-        if (now->limitsIfSet() != change.quotaAfter) applied.change.count = 0;
-        done(std::move(applied));
+    return std::ranges::all_of(operation.roots, [&steps](const std::string& root) {
+        return std::ranges::count(steps, root, &plan::Step::path) > 0;
     });
 }
 
+AppliedChange appliedChangeOf(const Operation& operation, const OperationLog::Contents& log,
+                              plan::Steps steps) {
+    const bool isComplete = isCompleteDeletion(operation, log, steps);
+    Change change = changeOf(operation.origin, operation.roots, std::move(steps));
+    change.atMs = operation.atMs;
+    change.name = recoveredName(operation.atMs);
+    change.predatesEncryption = log.predatesEncryption;
+    if (operation.deletes() && operation.isMove()) change.movedTo = operation.others.front();
+    return {.change = std::move(change), .isComplete = isComplete};
+}
+
+void findQuotaChange(client::Client& client, AppliedChange applied, const QuotaChange& quota,
+                     const client::Callback<AppliedChange>& done) {
+    applied.change.quota = quota;
+    subtrees::readQuota(client, applied.change.roots.front(),
+                        [applied, quota, done](const Result<subtrees::Quota>& now) mutable {
+                            if (!now) return done(now.error());
+                            applied.change.count = now->limitsIfSet() == quota.after ? 1 : 0;
+                            done(std::move(applied));
+                        });
+}
+
+struct Comparison {
+    std::unordered_map<std::string_view, const Wanted*> intents;
+    std::unordered_map<std::string_view, const Attempt*> attempts;
+    plan::Steps steps;
+    std::size_t unknown = 0;
+};
+
 } // namespace
 
-void findAppliedChange(client::Client& client, const Operation& operation, OperationLog::Contents contents,
+void findAppliedChange(client::Client& client, const Operation& operation, const SharedLogContents& log,
                        client::Callback<AppliedChange> done) {
-    if (operation.kind == Kind::CreateSequential) return done(AppliedChange{changeOf(operation, {})});
+    if (operation.isSequential) return done(appliedChangeOf(operation, *log, {}));
 
     client.sync("/", [](const auto&) {}); // The server that responds may lag behind the leader.
-    if (operation.kind == Kind::SetQuota && !contents.announced.empty() && !contents.wanted.empty())
-        return findQuotaChange(client, contents.announced.front(), contents.wanted.front(), done);
+    if (log->quota) return findQuotaChange(client, appliedChangeOf(operation, *log, {}), *log->quota, done);
 
     const auto state = std::make_shared<Comparison>();
-    state->contents = std::move(contents);
-    for (const Image& image : state->contents.wanted)
-        state->wanted[image.path] = &image;
+    for (const Wanted& intent : log->intents)
+        state->intents[intent.path] = &intent;
 
     std::vector<std::string> paths;
-    // A retry announces a znode again. The first announcement has its original state.
-    for (const Image& image : state->contents.announced)
-        if (state->before.emplace(image.path, &image).second) paths.push_back(image.path);
+    // A retry announces a znode again. The first attempt has its original state.
+    for (const Attempt& attempt : log->attempts)
+        if (state->attempts.emplace(attempt.path, &attempt).second) paths.push_back(attempt.path);
 
     const auto compare = [state](scheduling::BulkClient& bulk, const std::string& path,
                                  const client::Callback<void>& next) {
@@ -143,36 +145,34 @@ void findAppliedChange(client::Client& client, const Operation& operation, Opera
             }
 
             if (!now && !failedWith(jute::ErrorCode::NoNode)) return next(now.error());
-            state->add(*state->before.at(path), now ? &*now : nullptr);
+
+            const Attempt& attempt = *state->attempts.at(path);
+            if (auto step = findStep(attempt, now ? &*now : nullptr, state->intents[attempt.path]))
+                state->steps.push_back(std::move(*step));
             next({});
         });
     };
 
     subtrees::forEach(client, std::move(paths), {}, compare,
-                      [state, operation, done = std::move(done)](const Result<bool>& finished) {
+                      [state, operation, log, done = std::move(done)](const Result<bool>& finished) {
                           if (!finished) return done(finished.error());
-                          done(AppliedChange{changeOf(operation, std::move(state->done)), state->unknown});
+
+                          AppliedChange applied = appliedChangeOf(operation, *log, std::move(state->steps));
+                          applied.unknown = state->unknown;
+                          done(std::move(applied));
                       });
 }
 
-void planRemainder(client::Client& client, const Operation& operation, const acts::Images& wanted,
-                   const std::vector<writes::Revision>& seen, plan::PlanningOptions options,
-                   plan::OnPlan done) {
-    plan::RecordKind kind = plan::RecordKind::Writes;
-    if (operation.kind == Kind::SetAcl) kind = plan::RecordKind::Acls;
-    if (operation.kind == Kind::Delete || operation.kind == Kind::DeleteSource)
-        kind = plan::RecordKind::Deletions;
-
-    // For a whole subtree, the logs of earlier releases have only the root with its new ACL. They have no
-    // rows for a deletion, so a deletion without rows is reviewed again as a whole.
-    if (operation.kind == Kind::Delete && wanted.empty())
-        return plan::planDeletion(client, operation.roots, std::move(options), std::move(done));
-    if (operation.kind == Kind::SetAcl && wanted.size() == 1 && !subtrees::isPlaceholder(wanted.front()))
-        return plan::planAcl(client, operation.roots, wanted.front().acl, std::move(options),
+void planRemainder(client::Client& client, const Operation& operation, const SharedLogContents& log,
+                   plan::PlanningOptions options, plan::OnPlan done) {
+    // If the log has no rows, the whole subtrees are reviewed again.
+    if (log->subtreeAcl)
+        return plan::planAcl(client, operation.roots, log->subtreeAcl->acl, std::move(options),
                              std::move(done));
+    if (operation.deletes() && !operation.isMove() && log->intents.empty())
+        return plan::planDeletion(client, operation.roots, std::move(options), std::move(done));
 
-    plan::planIntents(client, std::make_shared<const plan::WantedZnodes>(plan::intentsOf(kind, wanted, seen)),
-                      std::move(options), std::move(done));
+    plan::planIntents(client, {log, &log->intents}, std::move(options), std::move(done));
 }
 
 } // namespace zk::undo

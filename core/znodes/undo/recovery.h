@@ -7,24 +7,27 @@
 
 namespace zk::undo {
 
+using SharedLogContents = std::shared_ptr<const OperationLog::Contents>;
+
 // What an interrupted operation is known to have done.
 struct AppliedChange {
+    // Its name depends only on the operation, so a repeated check does not produce a second change.
     Change change;
     // The number of znodes that could not be read. They may have been changed too, and only the log has their
     // previous states.
     std::size_t unknown = 0;
+    bool isComplete = false; // True if the operation is a deletion, and nothing remains to be deleted.
 };
 
 // Calls `done` with the change that the operation made. Its `count` is 0 if none was found. A znode
 // that was created or overwritten counts only if it still has the contents that the operation wrote. Runs on
 // the client's thread, and writes nothing. It fails if the connection is lost.
-void findAppliedChange(client::Client& client, const Operation& operation, OperationLog::Contents contents,
+void findAppliedChange(client::Client& client, const Operation& operation, const SharedLogContents& log,
                        client::Callback<AppliedChange> done);
 
-// Plans the rows of an interrupted operation that have not been applied. `wanted` and `seen` are from its
-// log. It runs on the client's thread, and fails like the functions of plan/producers.h.
-void planRemainder(client::Client& client, const Operation& operation, const acts::Images& wanted,
-                   const std::vector<writes::Revision>& seen, plan::PlanningOptions options,
-                   plan::OnPlan done);
+// Plans the rows of an interrupted operation that have not been applied. It runs on the client's thread, and
+// fails like the functions of plan/producers.h.
+void planRemainder(client::Client& client, const Operation& operation, const SharedLogContents& log,
+                   plan::PlanningOptions options, plan::OnPlan done);
 
 } // namespace zk::undo

@@ -1,6 +1,5 @@
 #include "undo/reversal.h"
 
-#include "plan/undo_record.h"
 #include "subtrees/sequence_counter.h"
 #include "subtrees/walk.h"
 #include "tree/path.h"
@@ -11,23 +10,65 @@
 namespace zk::undo {
 
 static plan::WantedZnodes previousStatesOf(const Change& change) {
-    const std::string& path = change.roots.front();
-    const plan::Versions left{change.left.czxid, change.left.version};
+    plan::WantedZnodes previous = plan::reversalOf(*change.steps);
+    for (plan::Wanted& wanted : previous) {
+        const auto link = change.links.find(wanted.path);
+        auto* const expected = std::get_if<plan::Versions>(&wanted.expected);
+        if (link == change.links.end() || expected == nullptr) continue;
 
-    switch (change.kind) {
-    case Change::Kind::Create: return {{.path = path, .goal = plan::Goal::Delete, .expected = left}};
-    case Change::Kind::Set:
-        return plan::reversalOfEdit(change.before->front(), change.left.czxid, change.left.version);
-    case Change::Kind::Acl: return plan::reversalOf(plan::RecordKind::Acls, *change.before);
-    case Change::Kind::Delete: return plan::reversalOf(plan::RecordKind::Deletions, *change.before);
-    default: return plan::reversalOf(plan::RecordKind::Writes, *change.before);
+        // If only one part has come back in a recreated znode, the old expectation reports the conflict.
+        const auto& [value, acl] = link->second;
+        if (expected->value && expected->acl && value.czxid != acl.czxid) continue;
+
+        expected->czxid = expected->value ? value.czxid : acl.czxid;
+        if (expected->value) expected->value = value.version;
+        if (expected->acl) expected->acl = acl.aversion;
     }
+    return previous;
+}
+
+bool needsReview(const Change& change) {
+    using enum Origin::Kind;
+    const Origin::Kind kind = change.origin.kind;
+    const bool isEdit =
+        kind == SetValue || kind == SetAcl || kind == SetQuota || kind == Create || kind == Delete;
+    if (!isEdit || change.count > 1 || isRemoval(change)) return true;
+
+    // A deleted znode that once had children has a sequence counter, about which the review may have to warn.
+    const plan::Step* const step = change.onlyStep();
+    return step != nullptr && step->isDeletion() && step->before.value().stat.cversion > 0;
+}
+
+Change changeOfUndo(const Change& undone, plan::Steps undo) {
+    using enum Origin::Kind;
+    const Origin::Kind kind = undone.origin.kind;
+    const bool isSingle = undo.size() == 1 && undone.count == 1 && kind != Commit;
+    const bool onlyDeletes = !undo.empty() && std::ranges::all_of(undo, &plan::Step::isDeletion);
+
+    // After a partial deletion, the restored znodes need not include the roots that the user selected.
+    const std::vector<std::string> roots =
+        kind == Delete && !undo.empty() ? topmostPaths(undo) : undone.roots;
+
+    Origin origin;
+    if (kind == Commit || kind == SetAcl) {
+        origin = undone.origin;
+    } else if (onlyDeletes) {
+        origin.kind = Delete;
+    } else if (isSingle && undo.front().isCreation() && !isRemoval(undone)) {
+        origin.kind = Create;
+    } else if (isSingle && kind == SetValue) {
+        origin.kind = SetValue;
+        undo.front().parts = plan::Parts::Value; // The undo of an edit keeps the ACL.
+    }
+
+    Change change = changeOf(origin, roots, std::move(undo));
+    change.reverts = !undone.reverts;
+    return change;
 }
 
 void planReversal(client::Client& client, const Change& change, plan::PlanningOptions options,
                   plan::OnPlan done) {
-    // Earlier releases recorded only the roots of the znodes that an undo had restored.
-    if (change.kind == Change::Kind::Restore)
+    if (change.listsOnlyRoots)
         return plan::planDeletion(client, change.roots, std::move(options), std::move(done));
 
     const bool wasAtomic = change.origin.kind == Origin::Kind::Commit;
@@ -44,12 +85,12 @@ void planReversal(client::Client& client, const Change& change, plan::PlanningOp
 void findOnlyCopies(client::Client& source, const Change& removal, const Change& copy,
                     scheduling::Stopped stopped, client::Callback<subtrees::PathSet> done) {
     const auto copies = std::make_shared<std::map<std::string, std::string>>(); // The key is the source.
-    if (copy.before)
-        for (const acts::Image& image : *copy.before)
-            if (std::string path = sourcePathOf(removal, copy, image.path); !path.empty())
-                copies->emplace(std::move(path), image.path);
-    if (removal.before)
-        for (const acts::Image& restored : *removal.before)
+    if (copy.steps)
+        for (const plan::Step& step : *copy.steps)
+            if (std::string path = sourcePathOf(removal, copy, step.path); !path.empty())
+                copies->emplace(std::move(path), step.path);
+    if (removal.steps)
+        for (const plan::Step& restored : *removal.steps)
             copies->erase(restored.path);
 
     std::vector<std::string> paths;
@@ -78,23 +119,28 @@ void findOnlyCopies(client::Client& source, const Change& removal, const Change&
 
 std::optional<Change> withCountersOfCopy(const Change& removal, const Change& copy,
                                          const plan::Plan& reversal) {
-    if (!removal.before) return {};
+    if (!removal.steps) return {};
 
     std::map<std::string, std::int32_t> counters; // The key is the source.
     for (const plan::Row& row : reversal.rows)
         if (row.action == plan::Action::Delete && row.seen.counter > 0)
             counters.emplace(sourcePathOf(removal, copy, row.path), row.seen.counter);
 
-    const auto isLower = [&counters](const acts::Image& image) {
-        const auto used = counters.find(image.path);
-        return used != counters.end() && subtrees::counterOf(image.stat) < used->second;
+    const auto isLower = [&counters](const plan::Step& step) {
+        const auto used = counters.find(step.path);
+        return used != counters.end() && step.before && subtrees::counterOf(step.before->stat) < used->second;
     };
-    if (std::ranges::none_of(*removal.before, isLower)) return {};
+    if (std::ranges::none_of(*removal.steps, isLower)) return {};
+
+    plan::Steps steps = *removal.steps;
+    for (plan::Step& step : steps) {
+        if (!isLower(step)) continue;
+        jute::Stat& stat = step.before.value().stat;
+        stat.cversion = stat.numChildren = counters.at(step.path);
+    }
 
     Change raised = removal;
-    raised.before = std::make_shared<acts::Images>(*removal.before);
-    for (acts::Image& image : *raised.before)
-        if (isLower(image)) subtrees::recordCounter(image, counters.at(image.path));
+    raised.steps = std::make_shared<const plan::Steps>(std::move(steps));
     return raised;
 }
 

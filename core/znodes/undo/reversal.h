@@ -7,12 +7,12 @@
 
 #include "plan/producers.h"
 #include "subtrees/subtree_contents.h"
-#include "undo/history.h"
+#include "undo/change.h"
 
 namespace zk::undo {
 
-// Plans to undo a change other than that of a quota. A commit is reverted in one transaction if possible.
-// Call it on the client's thread. It fails like the functions of plan/producers.h.
+// Plans to undo a change that hasCopy(), other than that of a quota. A commit is reverted in one transaction
+// if possible. Call it on the client's thread. It fails like the functions of plan/producers.h.
 void planReversal(client::Client& client, const Change& change, plan::PlanningOptions options,
                   plan::OnPlan done);
 
@@ -24,6 +24,11 @@ void findOnlyCopies(client::Client& source, const Change& removal, const Change&
                     scheduling::Stopped stopped, client::Callback<subtrees::PathSet> done);
 
 // The remaining functions may be called on any thread.
+
+// Returns true if the user must see the plan of this change's undo, even if it has no conflict.
+bool needsReview(const Change& change);
+// Returns the change that records an undo with these steps, so that the undo can be undone too.
+Change changeOfUndo(const Change& undone, plan::Steps undo);
 
 // The destination of a move may have handed out further sequence numbers, which the restored source must not
 // repeat. Returns `removal` with those higher counters, or nothing if there are none. `reversal` is the plan

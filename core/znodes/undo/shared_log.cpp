@@ -18,48 +18,42 @@ static bool writesConfidentialData(const plan::Row& row) {
     return isConfidential(row.path, row.value(), row.acl != nullptr ? *row.acl : plan::Acl());
 }
 
+// The plan is written in parts, so that its values are not held in memory a second time.
 static Result<void> writeSelectedRows(OperationLog& log, const plan::Plan& plan) {
-    std::vector<writes::Revision> seen;
-    for (const plan::Row& each : plan.rows)
-        if (each.isApplied()) seen.push_back(each.seen.revision);
-
-    auto row = plan.rows.begin();
-    const auto nextIntent = [&] {
-        row = std::ranges::find_if(row, plan.rows.end(), &plan::Row::isApplied);
-        return plan::intentOf(*row++);
-    };
+    constexpr std::size_t kPartBytes = std::size_t{1} << 20;
     const Secrecy secrecy = confidentialIf(std::ranges::any_of(plan.rows, writesConfidentialData));
-    return log.plan(secrecy, seen.size(), nextIntent, seen);
+
+    plan::WantedZnodes part;
+    std::size_t partBytes = 0;
+    for (const plan::Row& row : plan.rows) {
+        if (!row.isApplied()) continue;
+        part.push_back(plan::intentOf(row));
+        partBytes += sizeof(plan::Wanted) + row.path.size() + (row.value() ? row.value()->size() : 0);
+        if (partBytes < kPartBytes) continue;
+
+        if (auto added = log.add(Intents{std::exchange(part, {}), false}, secrecy); !added) return added;
+        partBytes = 0;
+    }
+    return log.add(Intents{std::move(part)}, secrecy);
 }
 
 SharedLog::SharedLog(ChangeHistory history, Operation operation, std::shared_ptr<const plan::Plan> plan,
                      std::function<void(const Error&)> failed)
-    : history_(std::move(history)), operation_(std::move(operation)),
-      writePlan_([rows = std::move(plan)](OperationLog& log) { return writeSelectedRows(log, *rows); }),
+    : history_(std::move(history)), operation_(std::move(operation)), plan_(std::move(plan)),
       failed_(std::move(failed)) {}
-
-SharedLog::SharedLog(ChangeHistory history, Operation operation, const acts::Image& before,
-                     acts::Image wanted, std::function<void(const Error&)> failed)
-    : history_(std::move(history)), operation_(std::move(operation)), failed_(std::move(failed)) {
-    const std::vector<jute::Acl>& acl = wanted.acl.empty() ? before.acl : wanted.acl;
-    const Secrecy secrecy = confidentialIf(isConfidential(wanted.path, wanted.bytes, acl));
-    writePlan_ = [secrecy, image = std::move(wanted)](OperationLog& log) {
-        return log.plan(secrecy, 1, [&] { return image; });
-    };
-}
 
 void SharedLog::start() {
     const std::lock_guard lock(mutex_);
     startLocked();
 }
 
-void SharedLog::announce(const acts::Image& before) {
+void SharedLog::announce(const LogRecord& record) {
     const std::lock_guard lock(mutex_);
     startLocked();
     if (!log_) return;
 
-    if (writePlan_ && history_.keys()->has()) writePlanLocked();
-    check(log_->announce(before));
+    if (history_.keys()->has()) writePlanLocked();
+    check(log_->add(record, confidentialIf(isConfidential(record))));
 }
 
 void SharedLog::finish() {
@@ -79,8 +73,10 @@ void SharedLog::startLocked() {
 }
 
 void SharedLog::writePlanLocked() {
-    const Result<void> written = writePlan_(*log_);
-    if (written || written.error().code != KeyErrc::Missing) writePlan_ = nullptr;
+    if (!plan_) return;
+
+    const Result<void> written = writeSelectedRows(*log_, *plan_);
+    if (written || written.error().code != KeyErrc::Missing) plan_.reset();
     check(written);
 }
 

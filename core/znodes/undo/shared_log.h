@@ -13,19 +13,16 @@ namespace zk::undo {
 
 class SharedLog {
   public:
-    // The log records the selected rows of `plan`. `failed` is called once if the log cannot be written. The
-    // operation continues in that case, but it cannot be fully recovered after a crash. A missing
-    // key is not reported as a failure, because the log records what it omits.
+    // The log records the selected rows of `plan`, which may be null. `failed` is called once if the log
+    // cannot be written. The operation continues in that case, but it cannot be fully recovered after a
+    // crash. A missing key is not reported as a failure, because the log records what it omits.
     SharedLog(ChangeHistory history, Operation operation, std::shared_ptr<const plan::Plan> plan,
-              std::function<void(const Error&)> failed);
-    // Like the first constructor, for a write that changes one znode from `before` to `wanted`.
-    SharedLog(ChangeHistory history, Operation operation, const acts::Image& before, acts::Image wanted,
               std::function<void(const Error&)> failed);
 
     // Creates the log, unless that has been done.
     void start();
-    // Records a znode's state before it is changed.
-    void announce(const acts::Image& before);
+    // Appends a record, before the request that it describes is sent.
+    void announce(const LogRecord& record);
     // Deletes the log. If the object is destroyed without this call, the operation counts as interrupted.
     void finish();
 
@@ -37,7 +34,7 @@ class SharedLog {
     std::mutex mutex_;
     const ChangeHistory history_;
     const Operation operation_;
-    std::function<Result<void>(OperationLog&)> writePlan_; // It is kept while the plan lacks a key.
+    std::shared_ptr<const plan::Plan> plan_; // It is kept until it has been logged, which may need a key.
     std::function<void(const Error&)> failed_;
     std::unique_ptr<OperationLog> log_;
     bool started_ = false;

@@ -1,6 +1,7 @@
 // The window itself, its panels and menus, and what it looks like while something is wrong.
 #include "tests/ui/screens/tour.h"
 
+#include "tests/ui/support/changes.h"
 #include "ui/changes/models/journal.h"
 #include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/message_dialog.h"
@@ -163,8 +164,8 @@ void pages(Tour& tour) {
 void panels(Tour& tour) {
     ASSERT_TRUE(tour.go("/"));
     Journal& journal = Journal::of(tour.session());
-    journal.wrote(tour.word("/app/config/features"), tour.word("search=on\n"), {});
-    journal.created(tour.word("/app/config/new"), {});
+    journal.add(valueChange(tour.word("/app/config/features"), tour.word("search=on\n")));
+    journal.add(creationChange(tour.word("/app/config/new")));
     tour.window().showSearch();
     auto* search = tour.window().findChild<SearchPanel*>();
     tour.child<QLineEdit>("text", search)->setText(tour.text("lock"));

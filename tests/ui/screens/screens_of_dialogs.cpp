@@ -2,6 +2,7 @@
 // it.
 #include "tests/ui/screens/tour.h"
 
+#include "tests/ui/support/changes.h"
 #include "tests/ui/support/reviews.h"
 #include "tests/ui/support/shown_child.h"
 #include "ui/changes/models/journal.h"
@@ -239,7 +240,7 @@ void undoing(Tour& tour) {
         images.push_back({tour.word(path), tour.word("host=10.0.0.7\n"), zk::jute::openAcl(), {}});
     images[2].stat.ephemeralOwner = 7;
     Journal& journal = Journal::of(tour.session());
-    journal.deleted({tour.word("/old"), tour.word("/app")}, images.size(), images);
+    journal.add(deletionChange({tour.word("/old"), tour.word("/app")}, images));
     journal.undo(0);
     tour.look("undo", settledReview());
 }

@@ -123,15 +123,15 @@ bool Audit::wasRequested(const LoggedWrite& write) const {
 
 // The status line and the history show each change with its number of znodes.
 void Audit::checkReport(const zk::undo::Change& change) {
-    using Kind = zk::undo::Change::Kind;
+    using Kind = zk::undo::Origin::Kind;
     const std::string what = std::to_string(change.count) + " changed at " + change.roots.front();
     desktop_.note("    The history reports " + what);
 
     const auto belongs = [&](const LoggedWrite& write) {
-        if (change.kind != Kind::Write && write.after.has_value() == (change.kind == Kind::Delete))
-            return false;
-        if (change.before) return std::ranges::count(*change.before, write.path, &Image::path) > 0;
-        if (change.kind == Kind::Create) return write.path == change.roots.front();
+        const Kind kind = change.origin.kind;
+        const bool onlyWrites = kind == Kind::SetValue || kind == Kind::SetAcl || kind == Kind::Create;
+        if (write.after ? kind == Kind::Delete : onlyWrites) return false;
+        if (change.steps) return std::ranges::count(*change.steps, write.path, &zk::plan::Step::path) > 0;
         return isInAnySubtree(write.path, {change.roots.begin(), change.roots.end()});
     };
 
@@ -140,7 +140,7 @@ void Audit::checkReport(const zk::undo::Change& change) {
     for (const bool own : {true, false})
         for (auto write = server_.log.rbegin(); write != server_.log.rend(); ++write) {
             const bool mayRepeat =
-                change.origin.kind == zk::undo::Origin::Kind::Create; // It lists the parents again.
+                change.origin.kind == Kind::Create && change.count > 1; // It lists the parents again.
             const bool counts = own ? write->byConsole && (!write->reported || mayRepeat)
                                     : !write->after && server_.outages > 0;
             if (counts && found.size() < change.count && belongs(*write) && found.insert(write->path).second)

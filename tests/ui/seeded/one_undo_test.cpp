@@ -326,7 +326,9 @@ void sendSingleWrite(TwoTabUser& user, unsigned route, const std::string& path) 
 
     switch (route) {
     case 0: return user.save(path);
-    case 1: saveValue(session, seen, "7", VersionCheck::None, &session, [](const auto&) {}); return;
+    case 1:
+        saveValue(session, path, plan::stateOf(seen), "7", VersionCheck::None, &session, [](const auto&) {});
+        return;
     case 2: saveAcl(session, path, {seen.acl, seen.stat}, acl, &session, [](const auto&) {}); return;
     case 3: return inShell([path](auto& shell, auto kept) { shell.setData(path, "8", -1, [kept](auto) {}); });
     case 4:

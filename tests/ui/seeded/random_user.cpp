@@ -473,9 +473,11 @@ void RandomUser::undoEverything() {
 
         const zk::undo::Change& tried = *change.find();
         const Audit& source = audits_[change.session == &desktop_.session(0) ? 0 : 1];
-        const auto isAffected = [&](const Image& znode) { return source.isAffectedByOthers(znode.path); };
+        const auto isAffected = [&](const zk::plan::Step& step) {
+            return source.isAffectedByOthers(step.path);
+        };
         const bool lacksSource = !tried.movedTo.empty() && tried.stage != zk::undo::Change::Stage::Undone;
-        if (lacksSource && std::ranges::any_of(*tried.before, isAffected))
+        if (lacksSource && std::ranges::any_of(*tried.steps, isAffected))
             for (Audit& each : audits_)
                 each.keepsCopyAt(tried.movedTo);
     }

@@ -31,7 +31,7 @@ class UnknownResults : public SlowLink {
         return read.value();
     }
     void setQuota(const QuotaLimits& limits) {
-        writeQuota(session(), "/app", limits, quota(), &session(), [](const auto&) {});
+        saveQuota(session(), "/app", limits, quota(), &session(), [](const auto&) {});
     }
 };
 
@@ -44,7 +44,7 @@ TEST_F(UnknownResults, AQuotaChangeIsCheckedAfterARestartAndCanBeUndone) {
         for (const LostPart loss : {LostPart::Request, LostPart::Response}) {
             desktop.server().loseNextWrite(loss, 3s);
             if (removes)
-                removeQuota(session(), "/app", quota(), &session(), [](const auto&) {});
+                saveQuota(session(), "/app", {}, quota(), &session(), [](const auto&) {});
             else
                 setQuota({.count = 70});
             ASSERT_NO_FATAL_FAILURE(restartDuringOutage());

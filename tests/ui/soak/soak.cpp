@@ -10,6 +10,7 @@
 #include "tests/ui/screens/tour.h"
 
 #include "host/process_memory.h"
+#include "tests/ui/support/changes.h"
 #include "ui/changes/models/journal.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/window/views/dock.h"
@@ -48,7 +49,7 @@ void fillMemory(Tour& tour) {
     tour.console->lab()->log().append(std::vector(20000, zk::trace::Event{{}, {}, 0, line}));
     Journal& journal = Journal::of(tour.session());
     for (std::size_t entry = 0; entry < Journal::kEntries; ++entry)
-        journal.wrote("/app/config/db", std::string(100, 'x'), {});
+        journal.add(valueChange("/app/config/db", std::string(100, 'x')));
 }
 
 void browse(Tour& tour) {

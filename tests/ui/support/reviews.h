@@ -169,10 +169,14 @@ inline void commitPendingChanges(Session& session) {
     review.apply();
 }
 
-// Writes these images as the plan of an operation's log.
-inline zk::Result<void> logImages(zk::undo::OperationLog& log, const Images& images) {
-    return log.plan(zk::undo::Secrecy::Public, images.size(),
-                    [next = images.begin()]() mutable { return *next++; });
+// Logs the intent to create these znodes, or to delete them as they are.
+inline zk::Result<void> logIntents(zk::undo::OperationLog& log, const Images& znodes) {
+    zk::undo::Intents intents{plan::writesOf(znodes)};
+    for (plan::Wanted& intent : intents.znodes) {
+        intent.goal = log.operation().deletes() ? plan::Goal::Delete : plan::Goal::Write;
+        intent.expected = plan::unchangedSince(revisionOf(znodes[intent.sourceIndex].stat), intent.goal);
+    }
+    return log.add(intents, zk::undo::Secrecy::Public);
 }
 
 } // namespace viv::test

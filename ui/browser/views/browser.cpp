@@ -34,11 +34,12 @@ namespace viv {
 
 // Returns true if an undo could restore nothing, because each znode belonged to another session.
 static bool deletesOnlyForeignEphemerals(const zk::undo::Change& change, zk::SessionId session) {
-    const auto isForeign = [session](const Image& znode) {
-        return isEphemeral(znode.stat) && znode.stat.ephemeralOwner != session;
+    const auto isForeign = [session](const zk::plan::Step& step) {
+        if (!step.isDeletion()) return false;
+        const zk::jute::Stat& stat = step.before.value().stat;
+        return isEphemeral(stat) && stat.ephemeralOwner != session;
     };
-    return change.kind == Journal::Kind::Delete && change.before &&
-           std::ranges::all_of(*change.before, isForeign);
+    return change.steps && std::ranges::all_of(*change.steps, isForeign);
 }
 
 Browser::Browser(NoticeBar& notices, QWidget* parent)

@@ -290,7 +290,8 @@ void ChangesPanel::enable() {
     undo_->setEnabled(made >= 0 && why.isEmpty());
     undo_->setToolTip(why.isEmpty() ? tr("Restore the previous state, unless the znode has changed again")
                                     : why);
-    lookBack_->setEnabled(made >= 0 && Journal::of(*session_).imageOf(made) != nullptr);
+    const zk::plan::Step* const step = made < 0 ? nullptr : Journal::of(*session_).changeAt(made).onlyStep();
+    lookBack_->setEnabled(step != nullptr && step->before);
     journal_->setEmptyText(
         session_ && !Journal::of(*session_).key().empty()
             ? tr("Your changes on this connection appear here, and can be undone for %1 days.")
@@ -299,18 +300,22 @@ void ChangesPanel::enable() {
 }
 
 void ChangesPanel::lookBack() {
-    const Journal& journal = Journal::of(*session_);
     const int row = currentChange();
-    const Image* image = journal.imageOf(row);
-    if (image == nullptr) return;
-    const auto view = differenceViewer(tr("%1: previous and current value").arg(fromUtf8(image->path)), this);
-    if (journal.kindOf(row) == Journal::Kind::Acl)
-        return session_->acl(image->path, this, [view, before = aclLines(image->acl)](const auto& now) {
+    const zk::plan::Step* const step = row < 0 ? nullptr : Journal::of(*session_).changeAt(row).onlyStep();
+    if (step == nullptr || !step->before) return;
+
+    const std::string& path = step->path;
+    const zk::plan::State& state = *step->before;
+    const auto view = differenceViewer(tr("%1: previous and current value").arg(fromUtf8(path)), this);
+    if (!state.value)
+        return session_->acl(path, this, [view, before = aclLines(state.acl.value())](const auto& now) {
             view(TextChange{before, now ? aclLines(now->acl) : std::string()});
         });
-    session_->data(image->path, false, this, [this, view, open = session_, before = *image](const auto& now) {
-        if (open) decodeChange(*open, before.path, before.bytes, now ? now->bytes : zk::Buffer(), this, view);
-    });
+    session_->data(path, false, this,
+                   [this, view, open = session_, path, before = *state.value](const auto& now) {
+                       if (open)
+                           decodeChange(*open, path, before, now ? now->bytes : zk::Buffer(), this, view);
+                   });
 }
 
 } // namespace viv

@@ -77,21 +77,19 @@ void ImportReview::planFor(SubtreeContents contents, const QString& status) {
 
 void ImportReview::planUpload(SubtreeContents contents, const QString& status) {
     KnownFolders* const folders = &KnownFolders::of(*session());
-    const Operation operation{.kind = Operation::Kind::Import,
-                              .roots = request().roots,
-                              .origin = {zk::undo::Origin::Kind::Import, request().source.toStdString()}};
+    const Operation operation{{Journal::Kind::Import, request().source.toStdString()}, request().roots};
     editRequest().title = Review::tr("Upload to %1");
     editRequest().operation = operation;
     editRequest().record = [folders, operation, name = file_](Journal& journal, const RunResult& result,
-                                                              Images before) {
-        Images written;
-        for (const Image& znode : before)
-            written.push_back({znode.path, {}, {}, znode.stat});
+                                                              plan::Steps steps) {
+        Revisions written;
+        for (const plan::Step& step : steps)
+            if (step.after) written[step.path] = *step.after;
         folders->update(name, operation.roots.front(),
                         [upload = result.executor, written](const auto& record) {
                             return zk::formats::recordAfterUpload(record, *upload, written);
                         });
-        recorderOf(operation)(journal, result, std::move(before));
+        recorderOf(operation)(journal, result, std::move(steps));
     };
 
     const auto held = std::make_shared<SubtreeContents>(std::move(contents));

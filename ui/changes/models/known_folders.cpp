@@ -95,15 +95,15 @@ void KnownFolders::update(const QString& folder, const std::string& znode,
     });
 }
 
-void KnownFolders::noteUndo(const zk::undo::Change& change, const Images& undo) {
+void KnownFolders::noteUndo(const zk::undo::Change& change, const zk::plan::Steps& undo) {
     const QString folder = fromUtf8(change.origin.source);
     const std::string& root = change.roots.front();
     if (change.origin.kind != zk::undo::Origin::Kind::Import) return;
     if (std::ranges::count(links_, linkOf(folder, root)) == 0) return;
 
     PathSet undone;
-    for (const Image& znode : undo)
-        undone.insert(znode.path);
+    for (const zk::plan::Step& step : undo)
+        undone.insert(step.path);
     update(folder, root,
            [undone](const Record& record) { return zk::formats::recordAfterUndo(record, undone); });
 }

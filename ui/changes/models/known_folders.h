@@ -34,8 +34,8 @@ class KnownFolders : public QObject {
               std::function<void(Record)> done);
     // Replaces a record with the result of `change`, which runs in the background.
     void update(const QString& folder, const std::string& znode, std::function<Record(const Record&)> change);
-    // If the change was the upload of a known folder, updates that record. `undo` has the images of its undo.
-    void noteUndo(const zk::undo::Change& change, const zk::acts::Images& undo);
+    // If the change was the upload of a known folder, updates that record. `undo` has the steps of its undo.
+    void noteUndo(const zk::undo::Change& change, const zk::plan::Steps& undo);
 
   Q_SIGNALS:
     void storageFailed(const QString& sentence);

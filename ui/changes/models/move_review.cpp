@@ -20,12 +20,15 @@ MoveReview::MoveReview(Session& from, Session& to, const std::map<std::string, s
 
 // Until the deletion of the source begins, the history has an ordinary copy.
 void MoveReview::describeCopy() {
-    Operation copy{Operation::Kind::Move, request().roots, sourceRoots(), origin() == session()};
-    copy.origin = {zk::undo::Origin::Kind::Copy, request().source.toStdString()};
+    const Operation copy{{Journal::Kind::Copy, request().source.toStdString()},
+                         request().roots,
+                         sourceRoots(),
+                         origin() == session()};
     editRequest().operation = copy;
-    editRequest().record = [copy, ids = copies_](Journal& journal, const RunResult& result, Images before) {
+    editRequest().record = [copy, ids = copies_](Journal& journal, const RunResult& result,
+                                                 plan::Steps steps) {
         const int previous = journal.lastId();
-        recorderOf(copy)(journal, result, std::move(before));
+        recorderOf(copy)(journal, result, std::move(steps));
         if (journal.lastId() != previous) ids->push_back(journal.lastId());
     };
 }
@@ -131,8 +134,7 @@ void MoveReview::conclude(const RunResult& result) {
     keepUncopiedSources(*result.executor, *deletion_);
     const std::string copy = recordCopiesAs(zk::undo::Origin::Kind::Move);
 
-    const Operation operation{Operation::Kind::DeleteSource, sourceRoots(), request().roots,
-                              origin() == session()};
+    const Operation operation{{Journal::Kind::Delete}, sourceRoots(), request().roots, origin() == session()};
     watchRun(
         new PlanRun(*origin(), deletion_, {.record = recorderOf(operation, copy), .operation = operation}),
         [this, result](const RunResult& deletion) { listRemainder(result, deletion); });

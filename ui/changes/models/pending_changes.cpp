@@ -178,17 +178,16 @@ ReviewRequest PendingChanges::commitRequest() {
         if (failure) return done(*failure);
         plan::planWithCurrentAcls(client, steps, done);
     };
-    request.operation = {.kind = Operation::Kind::Import,
-                         .roots = withoutDescendants(request.roots),
-                         .origin = {zk::undo::Origin::Kind::Commit}};
-    request.record = [this](Journal&, const RunResult& result, const Images& before) {
-        record(result, before);
+    request.operation = {
+        .origin = {Journal::Kind::Commit}, .roots = withoutDescendants(request.roots), .isOneRequest = true};
+    request.record = [this](Journal&, const RunResult& result, plan::Steps made) {
+        record(result, std::move(made));
     };
     return request;
 }
 
 // The plan has a row for each change.
-void PendingChanges::record(const RunResult& result, const Images& before) {
+void PendingChanges::record(const RunResult& result, plan::Steps steps) {
     if (!result.errors.empty()) return refuse(result);
 
     std::vector<std::string> paths;
@@ -199,7 +198,7 @@ void PendingChanges::record(const RunResult& result, const Images& before) {
         remove(row);
     }
 
-    if (!paths.empty()) enter(paths, before);
+    if (!paths.empty()) enter(paths, std::move(steps));
     Q_EMIT committed(int(paths.size()));
 }
 
@@ -222,21 +221,14 @@ void PendingChanges::refuse(const RunResult& result) {
                        : tr("Nothing was written. %1").arg(problem));
 }
 
-// A commit is one change in the history. `before` is empty if a znode could not be read just before it.
-void PendingChanges::enter(const std::vector<std::string>& paths, const Images& before) {
+// A commit is one change in the history. `steps` is empty if a znode could not be read just before it.
+void PendingChanges::enter(const std::vector<std::string>& paths, plan::Steps steps) {
     Journal& journal = Journal::of(session_);
-    if (paths.size() > 1 || before.empty())
-        return journal.wroteBranch(before.empty() ? withoutDescendants(paths) : topmostPaths(before),
-                                   before.empty() ? paths.size() : before.size(), before,
-                                   {zk::undo::Origin::Kind::Commit});
+    if (steps.empty()) return journal.add({{Journal::Kind::Commit}, withoutDescendants(paths), paths.size()});
+    if (paths.size() == 1) return journal.add(zk::undo::changeOf(std::move(steps.front())));
 
-    const Image& znode = before.front();
-    if (znode.deleted)
-        journal.deleted({znode.path}, 1, before);
-    else if (znode.isAbsent())
-        journal.created(znode.path, znode.stat);
-    else
-        journal.wrote(znode.path, znode.bytes, znode.stat, znode.acl);
+    const std::vector<std::string> roots = zk::undo::topmostPaths(steps);
+    journal.add(zk::undo::changeOf({Journal::Kind::Commit}, roots, std::move(steps)));
 }
 
 std::pair<zk::Buffer, zk::Buffer> PendingChanges::values(int row) const {

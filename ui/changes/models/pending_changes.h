@@ -75,9 +75,9 @@ class PendingChanges : public TableModel {
         bool isSent = false;
     };
     void append(Pending pending);
-    void record(const RunResult& result, const Images& before);
+    void record(const RunResult& result, zk::plan::Steps steps);
     void refuse(const RunResult& result);
-    void enter(const std::vector<std::string>& paths, const Images& before);
+    void enter(const std::vector<std::string>& paths, zk::plan::Steps steps);
 
     Session& session_;
     std::vector<Pending> all_;

@@ -2,6 +2,7 @@
 
 #include "ui/bridge/progress.h"
 #include "ui/changes/models/session_models.h"
+#include "undo/reversal.h"
 
 namespace viv {
 
@@ -67,35 +68,31 @@ bool PlanRun::receive(const RunResult& now) {
 void PlanRun::finish() {
     result_.executor = executor_;
     Journal& journal = Journal::of(session_);
-    Images before = options_.undo ? std::move(options_.undo->images) : Images();
-    options_.record(journal, result_, std::move(before));
+    options_.record(journal, result_, options_.undo ? std::move(options_.undo->steps) : plan::Steps());
     Q_EMIT finished();
 
     journal.endOperation(log_);
     deleteLater();
 }
 
-// Without images, a change counts only the writes that are known to have been applied.
-static std::size_t countUnknownWrites(const RunResult& result, const Images& before) {
-    return before.empty() ? 0 : result.progress.count(plan::Outcome::Unknown);
+// Without steps, a change counts only the writes that are known to have been applied.
+static Journal::Change withCounts(Journal::Change change, const RunResult& result) {
+    if (change.steps)
+        change.unknown = result.progress.count(plan::Outcome::Unknown);
+    else
+        change.count = result.applied();
+    return change;
 }
 
 PlanRun::Recorder recorderOf(Operation operation, std::string copy) {
     return [done = std::move(operation), copy = std::move(copy)](Journal& journal, const RunResult& result,
-                                                                 Images before) {
-        const std::size_t count = before.empty() ? result.applied() : before.size();
-        if (count == 0) return;
-
-        const ChangeStatus status{.unknown = countUnknownWrites(result, before)};
-        sortParentsFirst(before);
-        switch (done.kind) {
-        case Operation::Kind::Delete: return journal.deleted(done.roots, count, std::move(before), status);
-        case Operation::Kind::SetAcl:
-            return journal.changedAcls(done.roots, count, std::move(before), status);
-        case Operation::Kind::DeleteSource:
-            return journal.movedAway(done, count, std::move(before), copy, status);
-        default: return journal.wroteBranch(done.roots, count, std::move(before), done.origin, status);
+                                                                 plan::Steps steps) {
+        Journal::Change change = withCounts(changeOf(done.origin, done.roots, std::move(steps)), result);
+        if (done.deletes() && done.isMove()) {
+            change.movedTo = done.others.front();
+            change.copy = copy;
         }
+        if (change.count > 0) journal.add(std::move(change));
     };
 }
 
@@ -110,20 +107,19 @@ bool remainsToUndo(const plan::Row& row, plan::Outcome outcome) {
 }
 
 PlanRun::Recorder undoRecorderOf(int id) {
-    return [id](Journal& journal, const RunResult& result, Images before) {
-        PathSet remaining, keptAcls;
+    return [id](Journal& journal, const RunResult& result, plan::Steps steps) {
+        const Journal::Change* const undone = journal.change(id);
+        if (undone == nullptr) return;
+
+        PathSet remaining;
         for (std::size_t index = 0; index < result.outcomes.size(); ++index) {
             const plan::Row& row = result.plan->rows[index];
             const bool hasLowCounter = result.executor->lowCounters().contains(index);
             if (hasLowCounter || remainsToUndo(row, result.outcomes[index])) remaining.insert(row.path);
-            if (row.action == plan::Action::Change && !row.setsAcl()) keptAcls.insert(row.path);
         }
 
-        const std::size_t count = before.empty() ? result.applied() : before.size();
-        const std::size_t unknown = countUnknownWrites(result, before);
-        sortParentsFirst(before);
-        if (count > 0 || remaining.empty())
-            journal.undid(id, count, std::move(before), remaining, keptAcls, unknown);
+        Journal::Change undo = withCounts(changeOfUndo(*undone, std::move(steps)), result);
+        if (undo.count > 0 || remaining.empty()) journal.addUndo(id, std::move(undo), remaining);
     };
 }
 

@@ -37,8 +37,8 @@ class PlanRun : public QObject {
     Q_OBJECT
 
   public:
-    // Adds a result to the undo history. `before` has the images of the UndoRecord, if there was one.
-    using Recorder = std::function<void(Journal& journal, const RunResult& result, Images before)>;
+    // Adds a result to the undo history. `steps` is empty if there was no UndoRecord.
+    using Recorder = std::function<void(Journal& journal, const RunResult& result, plan::Steps steps)>;
 
     struct Options {
         Recorder record;

@@ -1,7 +1,6 @@
 #include "ui/changes/models/recording_client.h"
 
 #include "plan/creation_acl.h"
-#include "subtrees/subtree_contents.h"
 #include "tree/path.h"
 #include "tree/quota.h"
 #include "ui/bridge/text.h"
@@ -27,6 +26,11 @@ namespace {
 using Recorder = RecordingClient::Recorder;
 using zk::client::Callback;
 using zk::jute::Stat;
+using zk::plan::Attempt;
+using zk::plan::Parts;
+using zk::plan::State;
+using zk::plan::Wanted;
+using Acls = std::vector<zk::jute::Acl>;
 
 // Lists a write that is about to be sent as unconfirmed, and returns the callback for its result, which also
 // deletes the log. `log` may be null.
@@ -43,13 +47,21 @@ Callback<T> unconfirmedUntilResult(const Recorder& recorder, const std::string& 
     };
 }
 
-// Logs a write to an existing znode. If `before` has no ACL, because the znode is unreadable, the write is
-// only listed as unconfirmed.
+// Logs an attempt with its intent, and returns the callback for its result.
 template <class T>
-Callback<T> loggedUntilResult(const Recorder& recorder, Operation::Kind kind, const Image& before,
-                              Image wanted, Callback<T> done) {
-    const Journal::Log log = before.isAbsent() ? nullptr : recorder.log(kind, before, std::move(wanted));
-    return unconfirmedUntilResult<T>(recorder, before.path, log, std::move(done));
+Callback<T> loggedUntilResult(const Recorder& recorder, Operation write, const Attempt& attempt,
+                              Wanted intent, Callback<T> done) {
+    write.roots = {attempt.path};
+    const Journal::Log log = recorder.log(write, {zk::undo::Intents{{std::move(intent)}}, attempt});
+    return unconfirmedUntilResult<T>(recorder, attempt.path, log, std::move(done));
+}
+
+void addChange(const Recorder& recorder, Journal::Change change) {
+    recorder.post([added = std::move(change)](Session& session) { Journal::of(session).add(added); });
+}
+
+std::shared_ptr<const Acls> sharedAcl(const std::optional<Acls>& acl) {
+    return acl ? std::make_shared<const Acls>(*acl) : nullptr;
 }
 
 bool storesQuotaLimits(const zk::client::Client& client, const std::string& path) {
@@ -67,27 +79,56 @@ void sendLoggedQuota(zk::client::Client& client, const Recorder& recorder, const
     client.getData(limitsPath, {}, [=](const zk::Result<Data>& before) {
         if (wasInterrupted(before)) return done(before.error());
 
-        const Journal::Log log =
-            recorder.log(Operation::Kind::SetQuota, {path, before ? before->bytes : zk::Buffer(), {}, {}},
-                         {path, limits, {}, {}});
+        const auto parsed = [](const zk::Buffer& text) {
+            return text ? std::optional(parseQuota(*text)) : std::nullopt;
+        };
+        const zk::undo::QuotaChange change{parsed(before ? before->bytes : zk::Buffer()), parsed(limits)};
+        const Journal::Log log = recorder.log({{Journal::Kind::SetQuota}, {path}}, {change});
         send(unconfirmedUntilResult<T>(recorder, path, log, done));
     });
 }
 
-void sendLoggedValue(zk::client::Client& client, const Recorder& recorder, const Image& before,
-                     const zk::Buffer& bytes, std::int32_t version, Callback<Stat> done) {
-    client.setData(before.path, bytes, version,
-                   loggedUntilResult<Stat>(recorder, Operation::Kind::Import, before,
-                                           {before.path, bytes, {}, {}}, std::move(done)));
+// Decides whether a write that has left the second stat is added to the undo history.
+using IsRecorded = bool (*)(const Stat& before, const Stat& after);
+
+bool always(const Stat&, const Stat&) {
+    return true;
 }
 
-void sendLoggedAcl(zk::client::Client& client, const Recorder& recorder, const Image& before,
-                   const std::vector<zk::jute::Acl>& acl, std::int32_t version, Callback<Stat> done) {
-    Image wanted = zk::subtrees::placeholderAt(before.path);
-    wanted.acl = acl;
-    client.setAcl(before.path, acl, version,
-                  loggedUntilResult<Stat>(recorder, Operation::Kind::SetAcl, before, std::move(wanted),
-                                          std::move(done)));
+bool isNextValue(const Stat& before, const Stat& after) {
+    return before.czxid == after.czxid && before.version + 1 == after.version;
+}
+
+bool isNextAcl(const Stat& before, const Stat& after) {
+    return before.czxid == after.czxid && before.aversion + 1 == after.aversion;
+}
+
+// Logs a write to a znode that has been read, and returns the callback that also adds its step to the
+// history.
+Callback<Stat> recorded(const Recorder& recorder, Journal::Kind kind, const Attempt& attempt, Wanted intent,
+                        IsRecorded isRecorded, Callback<Stat> done) {
+    auto record = [=, done = std::move(done)](const zk::Result<Stat>& after) {
+        if (after && isRecorded(attempt.before.value().stat, *after))
+            addChange(recorder,
+                      zk::undo::changeOf({kind}, {attempt.path}, {stepOf(attempt, revisionOf(*after))}));
+        done(after);
+    };
+    return loggedUntilResult<Stat>(recorder, {{kind}, {}}, attempt, std::move(intent), std::move(record));
+}
+
+// The intent has the znode's ACL, which determines whether the new value is confidential.
+Callback<Stat> recordedValue(const Recorder& recorder, const std::string& path, const State& before,
+                             const zk::Buffer& value, IsRecorded isRecorded, Callback<Stat> done) {
+    return recorded(recorder, Journal::Kind::SetValue, {path, Parts::Value, before},
+                    {.path = path, .value = value, .acl = sharedAcl(before.acl)}, isRecorded,
+                    std::move(done));
+}
+
+Callback<Stat> recordedAcl(const Recorder& recorder, const std::string& path, const AclAndStat& before,
+                           const Acls& acl, IsRecorded isRecorded, Callback<Stat> done) {
+    return recorded(recorder, Journal::Kind::SetAcl, {path, Parts::Acl, State{{}, before.acl, before.stat}},
+                    {.path = path, .goal = zk::plan::Goal::SetAcl, .acl = sharedAcl(acl)}, isRecorded,
+                    std::move(done));
 }
 
 } // namespace
@@ -95,6 +136,11 @@ void sendLoggedAcl(zk::client::Client& client, const Recorder& recorder, const I
 RecordingClient::Recorder RecordingClient::recorderOf(Session& session) {
     return {guarded(&session, [&session](const std::function<void(Session&)>& record) { record(session); }),
             Journal::of(session).writeLogger()};
+}
+
+void RecordingClient::markAsSeen(const Recorder& recorder, SeenVersions::Part part, const std::string& path,
+                                 const Stat& stat) {
+    recorder.post([=](Session& session) { SeenVersions::of(session).record(part, path, stat); });
 }
 
 RecordingClient::Done<Created> RecordingClient::noted(Done<Created> done) const {
@@ -105,7 +151,7 @@ RecordingClient::Done<Created> RecordingClient::noted(Done<Created> done) const 
                 SeenVersions::of(session).record(SeenVersions::Part::Acl, znode.path, znode.stat);
 
                 Journal& journal = Journal::of(session);
-                journal.createdBelow(*id, znode.path, znode.stat);
+                journal.addCreation({.path = znode.path, .after = revisionOf(znode.stat)}, *id);
                 *id = journal.lastId();
             });
         done(std::move(created));
@@ -113,21 +159,23 @@ RecordingClient::Done<Created> RecordingClient::noted(Done<Created> done) const 
 }
 
 void RecordingClient::createLogged(const zk::client::CreateOp& op, const Done<Created>& done) {
-    const auto send = [op, &client = client_, record = record_,
-                       finish = noted(done)](std::optional<Operation::Kind> kind) {
-        const Journal::Log log =
-            kind ? record.log(*kind, {op.path, {}, {}, {}}, {op.path, op.data, op.acl, {}}) : nullptr;
-        zk::client::create(client, op, unconfirmedUntilResult<Created>(record, op.path, log, finish));
+    const auto send = [op, &client = client_, record = record_, finish = noted(done)](bool isLogged) {
+        const Operation write{
+            .origin = {Journal::Kind::Create}, .roots = {}, .isSequential = isSequential(op.mode)};
+        const Wanted intent{.path = op.path, .value = op.data, .acl = sharedAcl(op.acl)};
+        zk::client::create(client, op,
+                           isLogged ? loggedUntilResult<Created>(record, write, {op.path}, intent, finish)
+                                    : unconfirmedUntilResult<Created>(record, op.path, nullptr, finish));
     };
 
     // An ephemeral znode does not outlast the tab's session, so the next connection has nothing to find out.
-    if (zk::jute::isEphemeral(op.mode) || isReserved(client_.status().chroot, op.path)) return send({});
-    if (zk::jute::isSequential(op.mode)) return send(Operation::Kind::CreateSequential);
+    if (zk::jute::isEphemeral(op.mode) || isReserved(client_.status().chroot, op.path)) return send(false);
+    if (zk::jute::isSequential(op.mode)) return send(true);
 
     // Recovery must not mistake a znode that already exists for the result of this write.
     client_.exists(op.path, {}, [send, done](const zk::Result<std::optional<Stat>>& before) {
         if (wasInterrupted(before)) return done(before.error());
-        send(before && !*before ? std::optional(Operation::Kind::Import) : std::nullopt);
+        send(before && !*before);
     });
 }
 
@@ -162,41 +210,40 @@ void RecordingClient::setData(std::string path, zk::Buffer data, std::int32_t ve
         return client_.setData(std::move(path), std::move(data), version, std::move(done));
 
     // The responses arrive in this order, so the ACL is known when the value arrives.
-    const auto acl = std::make_shared<Acls>();
+    const auto acl = std::make_shared<std::optional<Acls>>();
     client_.getAcl(path, [acl](const zk::Result<AclAndStat>& read) {
         if (read) *acl = read->acl;
     });
     client_.getData(path, {}, [=, &client = client_, record = record_](const zk::Result<Data>& before) {
         if (wasInterrupted(before)) return done(before.error());
+        if (!before)
+            return client.setData(path, data, version,
+                                  unconfirmedUntilResult<Stat>(record, path, nullptr, done));
 
-        const Image previous =
-            before ? Image{path, before->bytes, *acl, before->stat} : Image{path, {}, {}, {}};
-        sendLoggedValue(client, record, previous, data, version, [=](const zk::Result<Stat>& after) {
-            if (after && before && before->stat.czxid == after->czxid &&
-                before->stat.version + 1 == after->version)
-                record.post([=](Session& session) {
-                    SeenVersions::of(session).record(SeenVersions::Part::Value, path, *after);
-                    Journal::of(session).wrote(path, before->bytes, *after, *acl);
-                });
+        const auto written = [=](const zk::Result<Stat>& after) {
+            if (after && isNextValue(before->stat, *after))
+                markAsSeen(record, SeenVersions::Part::Value, path, *after);
             done(after);
-        });
+        };
+        client.setData(
+            path, data, version,
+            recordedValue(record, path, {before->bytes, *acl, before->stat}, data, isNextValue, written));
     });
 }
 
 void RecordingClient::setAcl(std::string path, Acls acl, std::int32_t version, Done<Stat> done) {
     client_.getAcl(path, [=, &client = client_, record = record_](const zk::Result<AclAndStat>& before) {
         if (wasInterrupted(before)) return done(before.error());
+        if (!before)
+            return client.setAcl(path, acl, version,
+                                 unconfirmedUntilResult<Stat>(record, path, nullptr, done));
 
-        const Image previous = before ? Image{path, {}, before->acl, before->stat} : Image{path, {}, {}, {}};
-        sendLoggedAcl(client, record, previous, acl, version, [=](const zk::Result<Stat>& after) {
-            if (after && before && before->stat.czxid == after->czxid &&
-                before->stat.aversion + 1 == after->aversion)
-                record.post([=](Session& session) {
-                    SeenVersions::of(session).record(SeenVersions::Part::Acl, path, *after);
-                    Journal::of(session).changedAcl(path, before->acl, *after);
-                });
+        const auto written = [=](const zk::Result<Stat>& after) {
+            if (after && isNextAcl(before->stat, *after))
+                markAsSeen(record, SeenVersions::Part::Acl, path, *after);
             done(after);
-        });
+        };
+        client.setAcl(path, acl, version, recordedAcl(record, path, *before, acl, isNextAcl, written));
     });
 }
 
@@ -207,18 +254,22 @@ void RecordingClient::remove(std::string path, std::int32_t version, Done<void> 
         client_, path, [=, &client = client_, record = record_](const zk::Result<Image>& before) {
             if (wasInterrupted(before)) return done(before.error());
 
+            Attempt attempt{.path = path, .deletes = true};
+            Journal::Change change{{Journal::Kind::Delete}, {path}};
+            if (before) {
+                attempt.before = zk::plan::stateOf(*before);
+                change = zk::undo::changeOf(stepOf(attempt, {}));
+            }
+
             const auto finish = [=](const zk::Result<void>& deleted) {
-                if (deleted)
-                    record.post([=](Session& session) {
-                        Journal::of(session).deleted({path}, 1, before ? Images{*before} : Images());
-                    });
+                if (deleted) addChange(record, change);
                 done(deleted);
             };
-            Image previous = before ? *before : Image{path, {}, {}, {}};
-            previous.deleted = true;
+            const Wanted intent{.path = path, .goal = zk::plan::Goal::Delete};
             client.remove(path, version,
-                          loggedUntilResult<void>(record, Operation::Kind::Delete, previous,
-                                                  zk::subtrees::placeholderAt(path), finish));
+                          before
+                              ? loggedUntilResult<void>(record, {change.origin, {}}, attempt, intent, finish)
+                              : unconfirmedUntilResult<void>(record, path, nullptr, finish));
         });
 }
 
@@ -240,14 +291,14 @@ void readBeforeDeletion(zk::client::Client& client, const std::string& path,
     });
 }
 
-WriteHandle saveValue(Session& session, Image read, zk::Buffer bytes, VersionCheck check, QObject* receiver,
-                      Session::Done<SavedValue> done) {
-    return session.write([read = std::move(read), bytes = std::move(bytes), check,
+WriteHandle saveValue(Session& session, const std::string& path, State read, zk::Buffer bytes,
+                      VersionCheck check, QObject* receiver, Session::Done<Stat> done) {
+    return session.write([path, read = std::move(read), bytes = std::move(bytes), check,
                           recorder = RecordingClient::recorderOf(session),
                           back = guarded(receiver, std::move(done))](zk::client::Client& client) {
         // Undo needs the ACL that protects the old value. No watch reports its changes, so it is read again.
-        const auto before = std::make_shared<Image>(read);
-        client.getAcl(read.path, [before](const zk::Result<AclAndStat>& now) {
+        const auto before = std::make_shared<State>(read);
+        client.getAcl(path, [before](const zk::Result<AclAndStat>& now) {
             if (!now) return;
             before->acl = now->acl;
             before->stat.aversion = now->stat.aversion;
@@ -255,36 +306,29 @@ WriteHandle saveValue(Session& session, Image read, zk::Buffer bytes, VersionChe
 
         // Undo should restore the other client's latest value, and not the one that the user has seen.
         if (check == VersionCheck::None)
-            client.getData(read.path, {}, [before](const zk::Result<Data>& now) {
+            client.getData(path, {}, [before](const zk::Result<Data>& now) {
                 if (!now) return;
-                before->bytes = now->bytes;
+                before->value = now->bytes;
                 before->stat = now->stat;
             });
 
-        const auto written = [before, back](const zk::Result<Stat>& after) {
-            if (!after) return back(zk::Result<SavedValue>(after.error()));
-            back(zk::Result<SavedValue>(SavedValue{*before, *after}));
-        };
         const std::int32_t version = check == VersionCheck::None ? -1 : read.stat.version;
-        zk::writes::checkSame(
-            client, read.path, read.stat.czxid,
-            [&client, recorder, before, bytes, version, written](const zk::Result<void>& same) {
-                if (!same) return written(same.error());
-                sendLoggedValue(client, recorder, *before, bytes, version, written);
-            });
+        zk::writes::checkSame(client, path, read.stat.czxid, [=, &client](const zk::Result<void>& same) {
+            if (!same) return back(zk::Result<Stat>(same.error()));
+            client.setData(path, bytes, version, recordedValue(recorder, path, *before, bytes, always, back));
+        });
     });
 }
 
 WriteHandle saveAcl(Session& session, const std::string& path, const AclAndStat& read,
                     std::vector<zk::jute::Acl> acl, QObject* receiver, Session::Done<Stat> done) {
-    return session.write([before = Image{path, {}, read.acl, read.stat}, acl = std::move(acl),
-                          recorder = RecordingClient::recorderOf(session),
+    return session.write([path, read, acl = std::move(acl), recorder = RecordingClient::recorderOf(session),
                           back = guarded(receiver, std::move(done))](zk::client::Client& client) {
-        zk::writes::checkSame(client, before.path, before.stat.czxid,
-                              [&client, recorder, before, acl, back](const zk::Result<void>& same) {
-                                  if (!same) return back(zk::Result<Stat>(same.error()));
-                                  sendLoggedAcl(client, recorder, before, acl, before.stat.aversion, back);
-                              });
+        zk::writes::checkSame(client, path, read.stat.czxid, [=, &client](const zk::Result<void>& same) {
+            if (!same) return back(zk::Result<Stat>(same.error()));
+            client.setAcl(path, acl, read.stat.aversion,
+                          recordedAcl(recorder, path, read, acl, always, back));
+        });
     });
 }
 
@@ -317,25 +361,19 @@ static zk::Result<void> quotaResult(const std::string& path, const zk::Result<st
                    zk::Sentence::data(sentence.arg(fromUtf8(*other)).toStdString()));
 }
 
-void writeQuota(Session& session, const std::string& path, const QuotaLimits& limits, const Quota& known,
-                QObject* receiver, Session::Done<void> done) {
+void saveQuota(Session& session, const std::string& path, const std::optional<QuotaLimits>& limits,
+               const Quota& known, QObject* receiver, Session::Done<void> done) {
     session.write([path, limits, known, recorder = RecordingClient::recorderOf(session),
                    back = guarded(receiver, std::move(done))](zk::client::Client& client) {
         const auto recording = std::make_shared<RecordingClient>(client, recorder);
-        zk::subtrees::writeQuota(*recording, path, limits, known,
+        if (!limits)
+            return zk::subtrees::removeQuota(
+                *recording, path, known, [recording, back](const zk::Result<void>& result) { back(result); });
+
+        zk::subtrees::writeQuota(*recording, path, *limits, known,
                                  [recording, path, back](const zk::Result<std::string>& other) {
                                      back(quotaResult(path, other));
                                  });
-    });
-}
-
-void removeQuota(Session& session, const std::string& path, const Quota& known, QObject* receiver,
-                 Session::Done<void> done) {
-    session.write([path, known, recorder = RecordingClient::recorderOf(session),
-                   back = guarded(receiver, std::move(done))](zk::client::Client& client) {
-        const auto recording = std::make_shared<RecordingClient>(client, recorder);
-        zk::subtrees::removeQuota(*recording, path, known,
-                                  [recording, back](const zk::Result<void>& result) { back(result); });
     });
 }
 

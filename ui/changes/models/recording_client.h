@@ -46,15 +46,14 @@ class RecordingClient : public zk::client::ForwardingClient {
 
   private:
     Client& target() const override { return client_; }
+    static void markAsSeen(const Recorder& recorder, SeenVersions::Part part, const std::string& path,
+                           const Stat& stat);
     Done<zk::client::Created> noted(Done<zk::client::Created> done) const;
     void createLogged(const zk::client::CreateOp& op, const Done<zk::client::Created>& done);
     template <class T>
     Done<T> sighted(SeenVersions::Part part, const std::string& path, Done<T> done) const {
         return [record = record_, part, path, done = std::move(done)](zk::Result<T> read) {
-            if (read)
-                record.post([=, stat = read->stat](Session& session) {
-                    SeenVersions::of(session).record(part, path, stat);
-                });
+            if (read) markAsSeen(record, part, path, read->stat);
             done(std::move(read));
         };
     }
@@ -70,18 +69,13 @@ class RecordingClient : public zk::client::ForwardingClient {
 void readBeforeDeletion(zk::client::Client& client, const std::string& path,
                         const zk::client::Callback<Image>& done);
 
-// The result of saveValue().
-struct SavedValue {
-    Image before; // The znode just before the write. Its ACL is empty if it is unknown.
-    zk::jute::Stat after;
-};
 enum class VersionCheck : std::uint8_t { Required, None };
 
-// These replace the value or the ACL of the znode that was read as `read`. They fail with BadVersion if it
-// has been modified or recreated since (writes/overwrite.h). The caller adds the change to the history. Call
-// them on the GUI thread.
-WriteHandle saveValue(Session& session, Image read, zk::Buffer bytes, VersionCheck check, QObject* receiver,
-                      Session::Done<SavedValue> done);
+// These replace the value or the ACL of the znode that was read as `read`, and add the change to the
+// history. They fail with BadVersion if the znode has been modified or recreated since (writes/overwrite.h).
+// Call them on the GUI thread.
+WriteHandle saveValue(Session& session, const std::string& path, zk::plan::State read, zk::Buffer bytes,
+                      VersionCheck check, QObject* receiver, Session::Done<zk::jute::Stat> done);
 WriteHandle saveAcl(Session& session, const std::string& path, const zk::client::AclAndStat& read,
                     std::vector<zk::jute::Acl> acl, QObject* receiver, Session::Done<zk::jute::Stat> done);
 
@@ -90,11 +84,9 @@ WriteHandle saveAcl(Session& session, const std::string& path, const zk::client:
 WriteHandle createWithParents(Session& session, zk::client::CreateOp op, QObject* receiver,
                               Session::Done<zk::client::CreatedWithParents> done);
 
-// These set or remove a quota (subtrees/quota.h). writeQuota() fails if an ancestor or a descendant has one.
-// The caller adds the change to the history. Call them on the GUI thread.
-void writeQuota(Session& session, const std::string& path, const QuotaLimits& limits, const Quota& known,
-                QObject* receiver, Session::Done<void> done);
-void removeQuota(Session& session, const std::string& path, const Quota& known, QObject* receiver,
-                 Session::Done<void> done);
+// Sets a quota (subtrees/quota.h), or removes it if `limits` is empty. Setting fails if an ancestor or a
+// descendant has one. The caller adds the change to the history. Call this on the GUI thread.
+void saveQuota(Session& session, const std::string& path, const std::optional<QuotaLimits>& limits,
+               const Quota& known, QObject* receiver, Session::Done<void> done);
 
 } // namespace viv

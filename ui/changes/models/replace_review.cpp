@@ -139,8 +139,7 @@ void ReplaceReview::planReplacement(const zk::matching::Replacer& replacer) {
 
         const zk::undo::Origin origin{zk::undo::Origin::Kind::Replace,
                                       *isSecret ? std::string() : replacementText(pattern_.text, newText_)};
-        editRequest().operation = {
-            .kind = Operation::Kind::Import, .roots = request().roots, .origin = origin};
+        editRequest().operation = Operation{origin, request().roots};
         planWith(producerOf(std::move(result->request)));
     };
     BackgroundTask::run(attempt(), replace, finished);

@@ -30,19 +30,14 @@ struct PlanningProgress {
 };
 
 Operation defaultOperationOf(const ReviewRequest& request) {
-    using OriginKind = zk::undo::Origin::Kind;
-    const auto writing = [&](Operation::Kind kind, OriginKind origin) {
-        return Operation{
-            .kind = kind, .roots = request.roots, .origin = {origin, request.source.toStdString()}};
-    };
-
+    const std::string source = request.source.toStdString();
     switch (request.kind) {
-    case Review::Kind::Delete: return {Operation::Kind::Delete, request.roots};
-    case Review::Kind::SetAcl: return {Operation::Kind::SetAcl, request.roots};
-    case Review::Kind::Copy: return writing(Operation::Kind::Copy, OriginKind::Copy);
-    case Review::Kind::Restore: return writing(Operation::Kind::Import, OriginKind::Restore);
-    case Review::Kind::Replace: return writing(Operation::Kind::Import, OriginKind::Replace);
-    default: return writing(Operation::Kind::Import, OriginKind::Import);
+    case Review::Kind::Delete: return {{Journal::Kind::Delete}, request.roots};
+    case Review::Kind::SetAcl: return {{Journal::Kind::SetAcl}, request.roots};
+    case Review::Kind::Copy: return {{Journal::Kind::Copy, source}, request.roots};
+    case Review::Kind::Restore: return {{Journal::Kind::Restore, source}, request.roots};
+    case Review::Kind::Replace: return {{Journal::Kind::Replace, source}, request.roots};
+    default: return {{Journal::Kind::Import, source}, request.roots};
     }
 }
 

@@ -41,22 +41,22 @@ ReviewRequest undoRequest(int id, const zk::undo::Change& change) {
         zk::undo::planReversal(client, change, std::move(options), std::move(done));
     };
 
-    const bool onlyCreated = change.kind == Journal::Kind::Create || change.kind == Journal::Kind::Restore ||
-                             change.origin.kind == zk::undo::Origin::Kind::Create || isRestoration(change);
-    if (change.kind == Journal::Kind::Set && change.before && change.before->front().acl.empty()) {
+    const Journal::Kind kind = change.origin.kind;
+    const plan::Step* const step = change.onlyStep();
+    if (step != nullptr && step->before && !step->before->acl) {
         request.warning = Review::tr("The history does not record the ACL that protected the previous value. "
                                      "Check who will be able to read it.");
-    } else if (change.kind == Journal::Kind::Acl) {
+    } else if (kind == Journal::Kind::SetAcl) {
         request.title = Review::tr("Restore the previous ACLs of %1");
-    } else if (change.kind == Journal::Kind::Delete) {
+    } else if (kind == Journal::Kind::Delete) {
         request.title = Review::tr("Restore %1");
         request.details += Review::tr(
             "The znodes will be recreated, so their versions and timestamps are reset. Container and TTL "
             "znodes become persistent, because servers do not report these types to clients.");
-    } else if (onlyCreated) {
+    } else if (kind == Journal::Kind::Create || change.isRestoration()) {
         request.kind = Review::Kind::UndoCreation;
         request.title = Review::tr("Undo the creation of %1");
-    } else if (change.origin.kind == zk::undo::Origin::Kind::Commit) {
+    } else if (kind == Journal::Kind::Commit) {
         request.title = Review::tr("Undo the commit to %1");
     }
     return request;
@@ -68,26 +68,23 @@ ReviewRequest remainderRequest(const Journal::Interruption& found) {
     request.operation = found.operation;
     request.completionLabel = Review::tr("Mark as finished");
     request.produce = [found](auto& client, auto options, auto done) {
-        zk::undo::planRemainder(client, found.operation, *found.plan, found.seen, std::move(options),
-                                std::move(done));
+        zk::undo::planRemainder(client, found.operation, found.log, std::move(options), std::move(done));
     };
 
-    switch (found.operation.kind) {
-    case Operation::Kind::SetQuota:
-    case Operation::Kind::CreateSequential: // A single request has no remainder.
-    case Operation::Kind::Copy: break;
-    case Operation::Kind::Import: request.kind = Review::Kind::Import; break;
-    case Operation::Kind::SetAcl: request.kind = Review::Kind::SetAcl; break;
-    case Operation::Kind::Delete: request.kind = Review::Kind::Delete; break;
-    case Operation::Kind::Move:
-        request.notes += Review::tr(
-            "The source is on another connection and will not be deleted. To delete it, repeat the move.");
-        break;
-    case Operation::Kind::DeleteSource:
+    const Operation& operation = found.operation;
+    if (operation.deletes())
         request.kind = Review::Kind::Delete;
+    else if (operation.origin.kind == Journal::Kind::SetAcl)
+        request.kind = Review::Kind::SetAcl;
+    else if (operation.origin.kind != Journal::Kind::Copy)
+        request.kind = Review::Kind::Import;
+
+    if (operation.isMove() && operation.deletes())
         request.notes += Review::tr("The destination is on another connection, so the console does not "
                                     "verify that the copy still exists.");
-    }
+    else if (operation.isMove())
+        request.notes += Review::tr(
+            "The source is on another connection and will not be deleted. To delete it, repeat the move.");
     return request;
 }
 

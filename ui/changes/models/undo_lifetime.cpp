@@ -6,7 +6,7 @@
 namespace viv {
 
 void UndoLifetime::examine(Session& session, const zk::plan::Plan& plan) {
-    using zk::undo::StoredPart;
+    using zk::plan::Parts;
     const Journal& journal = Journal::of(session);
     const bool storesUndo =
         journal.folder() != nullptr && !plan.isForFolder && plan.summary.undoBytes <= journal.budget();
@@ -17,13 +17,13 @@ void UndoLifetime::examine(Session& session, const zk::plan::Plan& plan) {
     std::vector<bool>& covered = check_->coveredRows[&plan];
     covered.resize(plan.rows.size());
     std::vector<std::string> paths;
-    StoredPart part = StoredPart::Acl;
+    Parts parts = Parts::Acl;
     for (std::size_t index = 0; index < plan.rows.size(); ++index) {
         const zk::plan::Row& row = plan.rows[index];
         if (covered[index] || !row.isApplied() || row.action == zk::plan::Action::Create) continue;
         covered[index] = true;
         paths.push_back(row.path);
-        if (row.goal != zk::plan::Goal::SetAcl) part = StoredPart::ValueAndAcl;
+        if (row.goal != zk::plan::Goal::SetAcl) parts = Parts::ValueAndAcl;
     }
     if (paths.empty()) return;
 
@@ -34,9 +34,9 @@ void UndoLifetime::examine(Session& session, const zk::plan::Plan& plan) {
         if (*found && keys) requestKey(*keys);
         Q_EMIT changed();
     });
-    session.use([paths = std::move(paths), part, isCancelled = check_->isCancelled,
+    session.use([paths = std::move(paths), parts, isCancelled = check_->isCancelled,
                  done](zk::client::Client& client) {
-        zk::undo::findConfidential(client, paths, part, [isCancelled] { return isCancelled->load(); }, done);
+        zk::undo::findConfidential(client, paths, parts, [isCancelled] { return isCancelled->load(); }, done);
     });
 }
 

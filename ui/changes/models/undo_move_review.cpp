@@ -27,7 +27,7 @@ UndoMoveReview::UndoMoveReview(const RecordedChange& removal, const RecordedChan
 }
 
 void UndoMoveReview::produce() {
-    if (removal_.find() == nullptr || copy_.find() == nullptr || !copy_.find()->before)
+    if (removal_.find() == nullptr || copy_.find() == nullptr || !copy_.find()->steps)
         return setStage(Stage::Ended, Review::tr("The connection has been closed."));
 
     reversal_.reset();
@@ -187,9 +187,9 @@ void UndoMoveReview::revertCopy() {
             source.setOrigin(source.lastId(), {zk::undo::Origin::Kind::Move, destination_.toStdString()});
 
     const auto record = [id = copy_.id, restoration, target = request().roots.front()](
-                            Journal& journal, const RunResult& result, Images before) {
+                            Journal& journal, const RunResult& result, plan::Steps steps) {
         const int previous = journal.lastId();
-        undoRecorderOf(id)(journal, result, std::move(before));
+        undoRecorderOf(id)(journal, result, std::move(steps));
         if (journal.lastId() != previous) journal.markAsRemoval(journal.lastId(), target, restoration);
     };
     watchRun(new PlanRun(*copy_.session, reversal_, {record}),

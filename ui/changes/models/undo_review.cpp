@@ -48,7 +48,7 @@ std::vector<RecordedChange> withoutUndone(std::vector<RecordedChange> changes) {
 // The copy is reverted together with the last removal that is undone.
 std::unique_ptr<Review> undoOfMove(const RecordedChange& removal, const std::vector<RecordedChange>& copies,
                                    const std::vector<Session*>& sessions) {
-    const bool revertsCopy = !copies.empty() && copies.front().find()->before &&
+    const bool revertsCopy = !copies.empty() && copies.front().find()->steps &&
                              withoutUndone(removalsOf(copies.front(), sessions)).size() == 1;
     if (revertsCopy) return std::make_unique<UndoMoveReview>(removal, copies.front());
 
@@ -93,7 +93,7 @@ zk::Result<std::unique_ptr<Review>> undoReviewOf(Session& session, int id,
                                         lacksSource ? undoOfOnlyCopy(id, change) : undoRequest(id, change));
     }
 
-    if (outstanding.front().find()->before) return undoOfMove(outstanding.front(), {chosen}, sessions);
+    if (outstanding.front().find()->steps) return undoOfMove(outstanding.front(), {chosen}, sessions);
     return translatedError(
         Review::tr(
             "The move cannot be undone, because no copy of its source was kept. To reverse it, move %1 back.")

@@ -439,15 +439,12 @@ void ZnodeEdit::setValue(const Ready& ready, WriteKind kind) {
 
     beginWrite(ready, kind);
 
-    const auto receive = [this, writing = writing_](const zk::Result<SavedValue>& result) {
-        if (writing != writing_) return; // It has been withdrawn.
-        if (!result) return onWriteResponse(result.error());
-        writing->before = result->before;
-        onWriteResponse(result->after);
+    const auto receive = [this, writing = writing_](const zk::Result<zk::jute::Stat>& result) {
+        if (writing == writing_) onWriteResponse(result); // Otherwise it has been withdrawn.
     };
+    const zk::plan::State read{base_.bytes, acl_.empty() ? std::nullopt : std::optional(acl_), base_.stat};
     const VersionCheck check = kind == WriteKind::AnyVersion ? VersionCheck::None : VersionCheck::Required;
-    writing_->handle =
-        saveValue(session_, {path_, base_.bytes, acl_, base_.stat}, ready->bytes, check, this, receive);
+    writing_->handle = saveValue(session_, path_, read, ready->bytes, check, this, receive);
     if (modified()) return;
 
     updateOrigin(); // The user returned to the stored value while the save was being prepared.
@@ -526,7 +523,6 @@ void ZnodeEdit::onWriteResponse(const zk::Result<zk::jute::Stat>& result) {
 
     SeenVersions::of(session_).record(SeenVersions::Part::Value, path_, *result);
     renewWatch();
-    if (!recreates) Journal::of(session_).wrote(path_, writing->before.bytes, *result, writing->before.acl);
     ValueHistory::of(session_).record(path_, base_.bytes, *result);
 
     if (hitNewZnode)

@@ -205,8 +205,6 @@ class ZnodeEdit : public QObject {
         WriteKind kind = WriteKind::IfUnchanged;
         bool needsReload = false; // True if a change was reported during the write.
         WriteHandle handle = {};
-        zk::acts::Image before =
-            {}; // The znode just before the write. It is set when the write has succeeded.
     };
     void receiveData(zk::client::Data read);
     void decodeBase(Job job = Job::ReplacesTyped);

@@ -48,11 +48,13 @@ void InterruptionBar::refresh() {
     if (!session_ || !Journal::of(*session_).interruption()) return hide();
 
     const Journal::Interruption& found = Journal::of(*session_).interruption().value();
-    const Operation::Kind kind = found.operation.kind;
-    // Delete and SetAcl save the previous state only if the user asks for it.
-    const bool hasNoCopy =
-        found.change == 0 && (kind == Operation::Kind::Delete || kind == Operation::Kind::SetAcl);
-    const bool isOneRequest = found.operation.isOneRequest();
+    const Operation& operation = found.operation;
+    const zk::undo::OperationLog::Omissions omitted = found.log->omitted;
+    // A deletion and a change of ACLs save the previous state only if the user asks for it.
+    const bool isCopyOptional =
+        operation.origin.kind == Journal::Kind::SetAcl || (operation.deletes() && !operation.isMove());
+    const bool hasNoCopy = found.change == 0 && isCopyOptional;
+    const bool isOneRequest = operation.isOneRequest;
     const bool leavesChoice = !isOneRequest || found.changed + found.unknown > 0;
     const bool locked = session_->readOnly(), isChecked = found.unknown == 0;
 
@@ -61,12 +63,12 @@ void InterruptionBar::refresh() {
         progress = tr("Znodes known to have changed: %1. Znodes that may have changed, but cannot be read: "
                       "%2. To check them, authenticate as a user who can read them.")
                        .arg(countText(found.changed), countText(found.unknown));
-    else if (found.omitted.any())
+    else if (omitted.any())
         progress =
             tr("Znodes known to have changed: %1. Others may have changed too, and cannot be rolled back, "
                "because secrets and protected values could not be logged without a keychain.")
                 .arg(countText(found.changed));
-    else if (kind == Operation::Kind::CreateSequential)
+    else if (operation.isSequential)
         progress =
             tr("The result is unknown, because the server chooses the name of a sequential znode. Look "
                "for the znode before you create it again.");
@@ -85,10 +87,10 @@ void InterruptionBar::refresh() {
          locked && leavesChoice ? tr("Unlock the connection to finish or roll back.") : QString()}));
     setAccessibleDescription(text_->text());
 
-    finish_->setVisible(!isOneRequest && !found.omitted.plan);
+    finish_->setVisible(!isOneRequest && !omitted.intents);
     finish_->setEnabled(!locked);
     rollBack_->setVisible(leavesChoice);
-    const bool isFullyKnown = isChecked && !found.omitted.any();
+    const bool isFullyKnown = isChecked && !omitted.any();
     rollBack_->setEnabled(!locked && !hasNoCopy && (isFullyKnown || found.change != 0));
     dismiss_->setVisible(!found.mayStillArrive);
     dismiss_->setText(isChecked ? tr("Leave as is") : tr("Discard recovery data"));

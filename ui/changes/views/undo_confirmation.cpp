@@ -23,8 +23,8 @@ struct UndoConfirmation {
 
 QString undoQuestion(Journal::Kind kind) {
     switch (kind) {
-    case Journal::Kind::Acl: return UndoConfirmation::tr("Restore the previous ACL of %1?");
-    case Journal::Kind::Quota: return UndoConfirmation::tr("Restore the previous quota of %1?");
+    case Journal::Kind::SetAcl: return UndoConfirmation::tr("Restore the previous ACL of %1?");
+    case Journal::Kind::SetQuota: return UndoConfirmation::tr("Restore the previous quota of %1?");
     case Journal::Kind::Delete: return UndoConfirmation::tr("Restore the deleted znode %1?");
     default: return UndoConfirmation::tr("Restore the previous value of %1?");
     }
@@ -40,8 +40,8 @@ void openUndoConfirmation(Session& session, int id, const TextChange& texts, QWi
     if (std::ranges::any_of(others, &QWidget::isVisible)) return;
 
     // After a partial deletion, the one znode to restore need not be the selected one.
-    const QString path = change->before ? fromUtf8(change->before->front().path) : rootsText(change->roots);
-    const QString question = undoQuestion(change->kind).arg(session.describe(path));
+    const QString path = change->steps ? fromUtf8(change->steps->front().path) : rootsText(change->roots);
+    const QString question = undoQuestion(change->origin.kind).arg(session.describe(path));
     auto* dialog = new DiffDialog(question, texts, UndoConfirmation::tr("&Undo the change"), parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     auto* heading = new QLabel(question, dialog);
@@ -85,23 +85,24 @@ void askToUndo(Session& session, int id, QWidget* parent) {
     const zk::undo::Change* change = Journal::of(session).change(id);
     if (change == nullptr) return;
 
-    if (change->kind == Journal::Kind::Quota) {
+    if (change->quota) {
         const auto text = [](const std::optional<QuotaLimits>& limits) {
             return limits ? toText(*limits) : std::string();
         };
-        return openUndoConfirmation(session, id, {text(change->quotaAfter), text(change->quotaBefore)},
+        return openUndoConfirmation(session, id, {text(change->quota->after), text(change->quota->before)},
                                     parent);
     }
 
-    if (!change->before) return;
-    const Image& before = change->before->front();
+    const zk::plan::Step* const step = change->onlyStep();
+    if (step == nullptr || !step->before) return;
+    const std::string& path = step->path;
+    const zk::plan::State& before = *step->before;
     const auto ask = [&session, id, parent](const TextChange& texts) {
         openUndoConfirmation(session, id, texts, parent);
     };
-    if (change->kind == Journal::Kind::Delete)
-        return decodeChange(session, before.path, {}, before.bytes, parent, ask);
+    if (step->isDeletion()) return decodeChange(session, path, {}, before.value.value(), parent, ask);
 
-    const auto succeeded = [open = QPointer<Session>(&session), path = before.path](const auto& read) {
+    const auto succeeded = [open = QPointer<Session>(&session), path](const auto& read) {
         if (open && !read)
             Q_EMIT Journal::of(*open).refused(
                 Journal::tr("The change was not undone. %1")
@@ -109,12 +110,12 @@ void askToUndo(Session& session, int id, QWidget* parent) {
         return open && read;
     };
 
-    if (change->kind == Journal::Kind::Acl)
-        return session.acl(before.path, parent, [ask, succeeded, before](const auto& read) {
-            if (succeeded(read)) ask(TextChange{aclLines(read->acl), aclLines(before.acl)});
+    if (!before.value)
+        return session.acl(path, parent, [ask, succeeded, before](const auto& read) {
+            if (succeeded(read)) ask(TextChange{aclLines(read->acl), aclLines(before.acl.value())});
         });
-    session.data(before.path, false, parent, [&session, parent, ask, succeeded, before](const auto& read) {
-        if (succeeded(read)) decodeChange(session, before.path, read->bytes, before.bytes, parent, ask);
+    session.data(path, false, parent, [&session, parent, ask, succeeded, path, before](const auto& read) {
+        if (succeeded(read)) decodeChange(session, path, read->bytes, before.value.value(), parent, ask);
     });
 }
 

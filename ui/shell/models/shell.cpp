@@ -398,7 +398,7 @@ void Shell::runOnQuota(const zk::shell::Command& command) {
             Journal& journal = Journal::of(*spoken_);
             readQuota(*spoken_, path, &journal, [&journal, path, before](const auto& after) {
                 if (before && after && before->limitsIfSet() != after->limitsIfSet())
-                    journal.changedQuota(path, before->limitsIfSet(), after->limitsIfSet());
+                    journal.add(zk::undo::changeOf(path, {before->limitsIfSet(), after->limitsIfSet()}));
             });
         });
     }));

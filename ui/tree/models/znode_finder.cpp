@@ -23,7 +23,8 @@ std::string caseFoldedName(std::string_view name) {
 }
 
 bool mayChangeNames(Journal::Kind kind) {
-    return kind != Journal::Kind::Set && kind != Journal::Kind::Acl && kind != Journal::Kind::Quota;
+    return kind != Journal::Kind::SetValue && kind != Journal::Kind::SetAcl &&
+           kind != Journal::Kind::SetQuota;
 }
 
 } // namespace
@@ -130,7 +131,7 @@ void ZnodeFinder::readOwnChanges() {
     std::vector<std::string> roots;
     for (int row = 0; row < journal.rowCount(); ++row) {
         const zk::undo::Change& change = journal.changeAt(row);
-        if (journal.idAt(row) > lastChange_ && change.atMs >= openedMs_ && mayChangeNames(change.kind))
+        if (journal.idAt(row) > lastChange_ && change.atMs >= openedMs_ && mayChangeNames(change.origin.kind))
             roots.insert(roots.end(), change.roots.begin(), change.roots.end());
     }
     lastChange_ = journal.lastId();

@@ -34,15 +34,18 @@ ReviewDialog* openMoveReview(NodeTree& from, NodeTree& to, std::unique_ptr<MoveR
 // user had selected.
 ReviewDialog* repeatMove(NodeTree& tree, const Journal::Interruption& found) {
     const Operation& operation = found.operation;
-    const bool writes = operation.kind == Operation::Kind::Move;
+    const bool writes = !operation.deletes();
     const std::vector<std::string>& sources = writes ? operation.others : operation.roots;
     std::map<std::string, std::string> targets;
     for (std::size_t at = 0; at < sources.size(); ++at)
         targets[sources[at]] = writes ? operation.roots[at] : operation.others[at];
 
     PathSet logged;
-    const Images moved = writes ? Images() : placedAt({sources, *found.plan, 0, {}, 0}, operation.others);
-    for (const Image& znode : writes ? *found.plan : moved)
+    Images znodes;
+    for (const plan::Wanted& intent : found.log->intents)
+        znodes.push_back({intent.path, {}, {}, {}});
+    if (!writes) znodes = placedAt({sources, std::move(znodes), 0, {}, 0}, operation.others);
+    for (const Image& znode : znodes)
         logged.insert(znode.path);
 
     auto move = std::make_unique<MoveReview>(*tree.session(), *tree.session(), targets);
@@ -105,8 +108,10 @@ void finishInterrupted(NodeTree& tree) {
         return Q_EMIT tree.done(NodeTree::tr("The operation was already complete."));
     }
 
+    const bool deletesSubtrees = operation.deletes() && !operation.isMove();
+    const bool hasRemainder = !found.log->intents.empty() || found.log->subtreeAcl || deletesSubtrees;
     const bool repeatsMove = operation.sameConnection && operation.others.size() == operation.roots.size();
-    if (!repeatsMove && found.plan->empty() && operation.kind != Operation::Kind::Delete)
+    if (!repeatsMove && !hasRemainder)
         return Q_EMIT tree.said(NodeTree::tr(
             "This operation cannot be resumed, because its data was not saved. Start it again."));
 

@@ -389,7 +389,6 @@ void AclPage::write(const AclChange& change) {
                     return onConflict();
                 return Q_EMIT said(failureSentence(OperationType::Write, change.path, result.error()));
             }
-            Journal::of(*change.session).changedAcl(change.path, change.before.acl, *result);
             written_ = shows(change);
             if (written_) latest_ = *result;
             if (written_) read_ = {change.after, *result}; // The server's version is read back later.

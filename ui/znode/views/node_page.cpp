@@ -270,21 +270,21 @@ bool NodePage::undoVisibleEdit() {
 }
 
 bool NodePage::showsResultOf(const zk::undo::Change& change) const {
-    using Kind = zk::undo::Change::Kind;
+    using Kind = zk::undo::Origin::Kind;
     if (!isVisible() || change.roots.size() != 1) return false;
 
     const std::string& changed = change.roots.front();
-    if (change.kind == Kind::Set && children_->showsAsCurrent(changed)) return true;
+    if (change.origin.kind == Kind::SetValue && children_->showsAsCurrent(changed)) return true;
 
     // In an editor, one Ctrl+Z too many must not reach the server.
     const bool isEditing = tabs_->currentWidget()->isAncestorOf(window()->focusWidget());
     if (changed != shownPath_ || isEditing) return false;
 
-    switch (change.kind) {
+    switch (change.origin.kind) {
     case Kind::Create: return true;
-    case Kind::Set: return editor_->isVisible();
-    case Kind::Acl: return acl_->isVisible();
-    case Kind::Quota: return quota_->isVisible();
+    case Kind::SetValue: return editor_->isVisible();
+    case Kind::SetAcl: return acl_->isVisible();
+    case Kind::SetQuota: return quota_->isVisible();
     default: return false;
     }
 }

@@ -238,12 +238,12 @@ void QuotaPage::apply() {
     const auto write = [this, path = path_, known = quota_, limits] {
         if (!session_ || !session_->admits(Need::Write, tr("The quota was not changed."))) return;
         apply_->setEnabled(false);
-        writeQuota(*session_, path, limits, known, this,
-                   [this, path, before = known.limitsIfSet(), limits](const auto& result) {
-                       if (!session_) return; // its tab has been closed
-                       if (result) Journal::of(*session_).changedQuota(path, before, limits);
-                       written(path, result);
-                   });
+        saveQuota(*session_, path, limits, known, this,
+                  [this, path, before = known.limitsIfSet(), limits](const auto& result) {
+                      if (!session_) return; // its tab has been closed
+                      if (result) Journal::of(*session_).add(zk::undo::changeOf(path, {before, limits}));
+                      written(path, result);
+                  });
     };
     confirmZnodeWrite(*this, *session_, path_, tr("Set the quota of this subtree?"), tr("Set quota"), write,
                       TextChange{quota_.limitsText, toText(limits)});
@@ -254,12 +254,12 @@ void QuotaPage::remove() {
     const auto write = [this, path = path_, known = quota_] {
         if (!session_) return;
         remove_->setEnabled(false);
-        removeQuota(*session_, path, known, this,
-                    [this, path, before = known.limitsIfSet()](const auto& result) {
-                        if (!session_) return;
-                        if (result) Journal::of(*session_).changedQuota(path, before, {});
-                        written(path, result);
-                    });
+        saveQuota(*session_, path, {}, known, this,
+                  [this, path, before = known.limitsIfSet()](const auto& result) {
+                      if (!session_) return;
+                      if (result) Journal::of(*session_).add(zk::undo::changeOf(path, {before, {}}));
+                      written(path, result);
+                  });
     };
     confirmZnodeWrite(*this, *session_, path_, tr("Remove the quota of this subtree?"), tr("Remove quota"),
                       write, TextChange{quota_.limitsText, {}});

@@ -55,7 +55,7 @@ TEST_F(SequenceCounters, AnUndoAdvancesOnlyTheCounterOfARestoredParent) {
 
 TEST_F(SequenceCounters, AnUndoAdvancesTheCounterOfARecreatedParent) {
     perform(plan(deleting("/app/job-0000000005")));
-    const SharedImages deleted = shared(record->images);
+    const Steps deleted = record->steps;
     perform(plan(deleting("/app")));
     create("/app");
 

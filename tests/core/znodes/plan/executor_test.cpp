@@ -100,22 +100,16 @@ TEST_F(Execution, FinishingAnInterruptedPlanSparesWhatHasChangedSince) {
                                        {"/a/b/c", "ours", {}, {}},
                                        {"/a/d", "ours", {}, {}},
                                        {"/a/e", "ours", {}, {}}}));
-    Images intents;
-    std::vector<Revision> seen;
-    for (const Row& row : original.rows) {
-        if (!row.isApplied()) continue;
-        intents.push_back(intentOf(row));
-        seen.push_back(row.seen.revision);
-    }
+    WantedZnodes intents;
+    for (const Row& row : original.rows)
+        if (row.isApplied()) intents.push_back(intentOf(row));
 
     set("/a/d", "theirs");
     create("/a/e", "theirs");
     perform(plan(deleting("/a/b/c")));
 
     perform(plan([&](client::Client& client, const OnPlan& done) {
-        planIntents(client,
-                    std::make_shared<const WantedZnodes>(intentsOf(RecordKind::Writes, intents, seen)), {},
-                    done);
+        planIntents(client, std::make_shared<const WantedZnodes>(intents), {}, done);
     }));
     EXPECT_EQ(count(Outcome::Applied), 1U);
     EXPECT_EQ(values("/a").at("/b"), "ours");

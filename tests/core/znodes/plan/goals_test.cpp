@@ -68,14 +68,11 @@ class Cell : public RemoteUser {
         return plan(writing({.znodes = wanted({placeholderAt("/parent"), placeholderAt("/parent/other")}),
                              .findsExtras = true}));
     }
-    Plan undoDeletion() { return plan(undoing(shared({source_}), RecordKind::Deletions)); }
+    Plan undoDeletion() { return plan(undoing({{.path = source_.path, .before = stateOf(source_)}})); }
 
     Plan undoEdit() {
         const Revision left = seen_ == Revision() ? revisionOf(source_.stat) : seen_;
-        const auto previous =
-            std::make_shared<const WantedZnodes>(reversalOfEdit(source_, left.czxid, left.version));
-        return plan(
-            [previous](client::Client& client, const OnPlan& done) { planUndo(client, previous, {}, done); });
+        return plan(undoing({{source_.path, Parts::Value, stateOf(source_), left}}));
     }
 
     // Applies a move, and returns true if it would then delete its source.
@@ -199,11 +196,8 @@ TEST(PlanGoals, UndoingAnEditNeverExposesTheValueOrChangesTheType) {
                         client.create("/z", "other", laterAcl, jute::CreateMode::Persistent, {});
                 });
 
-                const auto previous = std::make_shared<const WantedZnodes>(
-                    reversalOfEdit({"/z", "secret", kLocalAcl, edited}, edited.czxid, edited.version));
-                Plan planned = user.plan([&](client::Client& client, const OnPlan& done) {
-                    planUndo(client, previous, {}, done);
-                });
+                const Step edit{"/z", Parts::Value, State{"secret", kLocalAcl, edited}, revisionOf(edited)};
+                Plan planned = user.plan(undoing({edit}));
                 const Row& row = planned.rows.back();
                 const bool exposes = event != IsDeleted && laterAcl != kLocalAcl;
                 EXPECT_EQ(row.widening != Widening::None, exposes);

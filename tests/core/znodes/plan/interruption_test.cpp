@@ -68,7 +68,7 @@ void checkInterrupted(std::uint64_t seed, const std::string& operation) {
         EXPECT_EQ(changed, how == Interruption::Reconnection ? images->size() : applied);
     }
     EXPECT_EQ(user.count(Outcome::Applied), changed);
-    EXPECT_EQ(user.record->images.size(), changed);
+    EXPECT_EQ(user.record->steps.size(), changed);
     EXPECT_EQ(user.executor->errors().size() + user.progress().unverified, 0U);
 
     user.undo();
@@ -101,7 +101,7 @@ TEST(Interruptions, WritesThatAreNeverVerifiedAreCountedAsUnknown) {
             EXPECT_EQ(user.count(Outcome::Failed) + user.progress().unverified, 0U);
             EXPECT_LE(user.count(Outcome::Applied), applied);
             EXPECT_GE(user.count(Outcome::Applied) + unverified, applied);
-            EXPECT_EQ(user.record->images.size(), user.count(Outcome::Applied) + unverified);
+            EXPECT_EQ(user.record->steps.size(), user.count(Outcome::Applied) + unverified);
             unknown += unverified;
         },
         10);

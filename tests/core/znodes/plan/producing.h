@@ -34,8 +34,8 @@ inline Producer deletingExactly(const Images& znodes) {
 inline Producer settingAcl(const std::string& root, const Acl& acl) {
     return [=](client::Client& client, OnPlan done) { planAcl(client, {root}, acl, {}, std::move(done)); };
 }
-inline Producer undoing(const SharedImages& before, RecordKind kind = RecordKind::Writes) {
-    const auto previous = std::make_shared<const WantedZnodes>(reversalOf(kind, *before));
+inline Producer undoing(const Steps& steps) {
+    const auto previous = std::make_shared<const WantedZnodes>(reversalOf(steps));
     return [=](client::Client& client, OnPlan done) { planUndo(client, previous, {}, std::move(done)); };
 }
 

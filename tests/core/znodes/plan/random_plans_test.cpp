@@ -67,7 +67,7 @@ bool admitsMore(const Acl& acl, const Acl& other, std::int32_t permissions = jut
 struct AppliedPlan {
     std::shared_ptr<Executor> executor;
     Znodes before, after;
-    SharedImages record;
+    Steps record;
 };
 
 class Trial {
@@ -142,7 +142,7 @@ class Trial {
         if (moves) request.choices.acls = AclRule::Reproduce;
 
         const AppliedPlan copy = applySome(plan(writing(request)));
-        if (moves) undo(applySome(plan(deletingExactly(source.znodes))), RecordKind::Deletions);
+        if (moves) undo(applySome(plan(deletingExactly(source.znodes))));
         undo(copy);
     }
 
@@ -168,14 +168,12 @@ class Trial {
         }
 
         const AppliedPlan done = applySome(planTransaction(steps, 0));
-        EXPECT_TRUE(done.executor->hasSucceeded() || done.record->empty());
+        EXPECT_TRUE(done.executor->hasSucceeded() || done.record.empty());
         undo(done);
     }
 
-    void deleteSubtree() { undo(applySome(plan(deleting("/app"))), RecordKind::Deletions); }
-    void setAcls() {
-        undo(applySome(plan(settingAcl("/app", {{jute::kPermAll, {"ip", "127.0.0.1"}}}))), RecordKind::Acls);
-    }
+    void deleteSubtree() { undo(applySome(plan(deleting("/app")))); }
+    void setAcls() { undo(applySome(plan(settingAcl("/app", {{jute::kPermAll, {"ip", "127.0.0.1"}}})))); }
 
     void addEphemerals() {
         for (const auto& [path, image] : snapshot())
@@ -282,7 +280,7 @@ class Trial {
         }
         awaitEnd(*done.executor);
         done.after = snapshot();
-        done.record = shared(record->images);
+        done.record = record->steps;
 
         if (!disturbs && planned.transaction.empty()) expectRevisionsAreKnown(done);
         if (stopAfter == INT32_MAX) expectOnlyAnnouncedWrites(done);
@@ -397,8 +395,8 @@ class Trial {
     }
 
     // Each changed znode must be restored, unless the plan or the result of the undo explains why it is not.
-    void undo(const AppliedPlan& done, RecordKind kind = RecordKind::Writes) {
-        const AppliedPlan undone = apply(plan(undoing(done.record, kind)));
+    void undo(const AppliedPlan& done) {
+        const AppliedPlan undone = apply(plan(undoing(done.record)));
 
         PathSet explained;
         for (const AppliedPlan* each : {&done, &undone})

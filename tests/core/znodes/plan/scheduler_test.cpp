@@ -1,6 +1,7 @@
 // The scheduler on a simulated link. All times are virtual, so the results do not depend on the machine.
 #include "slow_link.h"
 #include "subtrees/delete_subtree.h"
+#include "subtrees/walk.h"
 #include "tests/seeds.h"
 
 namespace zk::plan {
@@ -131,10 +132,29 @@ TEST(Scheduling, BatchedCreatesReturnTheStatsThatTheServerHas) {
         [](std::uint64_t seed) {
             RemoteUser user(seed);
             user.createTree(1 + user.rng.below(5), 1 + user.rng.below(150), user.rng.below(2000));
-            user.perform(user.plan(user.readFor("/app", "/copy")));
+            const SharedImages copies = user.readFor("/app", "/copy");
+            std::vector<std::string> paths;
+            for (const Image& copy : *copies)
+                paths.push_back(copy.path);
 
-            ASSERT_EQ(user.record->images.size(), user.values("/app").size());
-            for (const Image& image : user.record->images) {
+            Images created;
+            const auto create = [&](BulkClient& bulk, const std::string& path,
+                                    const client::Callback<void>& next) {
+                const Buffer& value = std::ranges::find(*copies, path, &Image::path)->bytes;
+                bulk.create(path, value, jute::openAcl(), jute::CreateMode::Persistent,
+                            [&created, next](const Result<client::Created>& made) {
+                                created.push_back({made.value().path, {}, {}, made.value().stat});
+                                next({});
+                            });
+            };
+            bool hasEnded = false;
+            user.session->use([&](client::Client& client) {
+                forEach(client, paths, {}, create, [&hasEnded](const Result<bool>&) { hasEnded = true; });
+            });
+            user.until([&hasEnded] { return hasEnded; });
+
+            ASSERT_EQ(created.size(), user.values("/app").size());
+            for (const Image& image : created) {
                 jute::Stat actual;
                 user.asOther([&](client::Client& client) {
                     client.getData(image.path, {}, [&](const auto& data) { actual = data.value().stat; });
@@ -217,7 +237,7 @@ TEST(Scheduling, EachZnodeGetsItsOwnResultIfABatchFailsOrIsNotSupported) {
                 user.create("/copy" + path, expected[path] = "theirs");
             user.perform(copy);
             EXPECT_EQ(user.count(Outcome::Changed), 3U);
-            EXPECT_EQ(user.record->images.size(), expected.size() - 3);
+            EXPECT_EQ(user.record->steps.size(), expected.size() - 3);
             EXPECT_TRUE(user.values("/copy") == expected);
 
             const Plan deletion = user.plan(deleting("/copy"));

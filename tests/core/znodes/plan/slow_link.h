@@ -174,7 +174,7 @@ struct RemoteUser {
         finish();
     }
     // Undoes the last operation.
-    void undo() { perform(plan(undoing(shared(record->images)))); }
+    void undo() { perform(plan(undoing(record->steps))); }
 
     const Progress& progress() const { return executor->progress(); }
     std::size_t count(Outcome outcome) const { return progress().count(outcome); }

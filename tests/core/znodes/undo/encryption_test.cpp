@@ -4,6 +4,7 @@
 #include "base/base64.h"
 #include "base/rng.h"
 #include "formats/packing.h"
+#include "plan/producers.h"
 #include "tests/core/znodes/undo/earlier_files.h"
 #include "tests/core/znodes/undo/scratch_folder.h"
 #include "tests/seeds.h"
@@ -48,12 +49,21 @@ Sample randomSample(Rng& rng) {
     }
 }
 
+plan::Attempt attemptOn(const Image& image) {
+    plan::Attempt attempt{.path = image.path, .before = plan::State{image.bytes, {}, {}}};
+    if (!image.acl.empty()) attempt.before->acl = image.acl;
+    return attempt;
+}
+
+Image imageOf(const std::string& path, const std::optional<plan::State>& state) {
+    return {path, state.value().value.value(), state.value().acl.value_or(plan::Acl()), {}};
+}
+
 Change deletionOf(const Image& image, std::int64_t atMs = 1) {
-    return {.kind = Change::Kind::Delete,
-            .roots = {image.path},
-            .before = std::make_shared<acts::Images>(acts::Images{image}),
-            .atMs = atMs,
-            .name = uniqueName(atMs)};
+    Change change = changeOf(stepOf(attemptOn(image), {}));
+    change.atMs = atMs;
+    change.name = uniqueName(atMs);
+    return change;
 }
 
 Draft editOf(const Image& image, Draft::Kind kind = Draft::Kind::Text) {
@@ -104,9 +114,10 @@ class Encryption : public testing::Test {
                       hidden.empty() || history.keys()->has());
             drafts.push_back(editOf(image));
 
-            SharedLog log(history, {.kind = Operation::Kind::Import, .roots = {image.path}, .atMs = atMs},
-                          image, image, [](const Error& error) { ADD_FAILURE() << error.message(); });
-            log.announce(image);
+            SharedLog log(history, {.roots = {image.path}, .atMs = atMs}, nullptr,
+                          [](const Error& error) { ADD_FAILURE() << error.message(); });
+            log.announce(Intents{plan::writesOf({image})});
+            log.announce(attemptOn(image));
         }
         (void)DraftStore(history, 1).save(drafts);
     }
@@ -118,8 +129,8 @@ class Encryption : public testing::Test {
     static void expectEarlierRecords(const ChangeHistory& history) {
         const std::vector<Change> changes = history.load();
         ASSERT_EQ(changes.size(), 2U);
-        EXPECT_EQ(changes[0].before->at(0).bytes, "password=Winter2026x");
-        EXPECT_EQ(changes[1].before->at(0).bytes, "hello");
+        EXPECT_EQ(changes[0].steps->at(0).before.value().value, "password=Winter2026x");
+        EXPECT_EQ(changes[1].steps->at(0).before.value().value, "hello");
 
         const std::vector<Draft> drafts = DraftStore(history, 1).recover();
         ASSERT_EQ(drafts.size(), 2U);
@@ -127,8 +138,8 @@ class Encryption : public testing::Test {
 
         const auto log = OperationLog::takeInterrupted(history);
         ASSERT_NE(log, nullptr);
-        EXPECT_EQ(log->read().announced.at(0).bytes, "password=Spring2026z");
-        EXPECT_EQ(log->read().wanted.at(0).bytes, "password=Spring2026zSent");
+        EXPECT_EQ(log->read().attempts.at(0).before.value().value, "password=Spring2026z");
+        EXPECT_EQ(log->read().intents.at(0).value, "password=Spring2026zSent");
     }
 
     ScratchFolder home;
@@ -148,9 +159,10 @@ TEST_F(Encryption, RandomSecretsAreInNoFileAndEveryRecordReadsBack) {
         storeEverywhere(historyWith(keys), samples);
 
         const ChangeHistory history = historyWith(keys);
-        acts::Images changes, logged, drafts;
+        acts::Images changes, intended, logged, drafts;
         for (const Change& change : history.load())
-            if (change.before) changes.push_back(change.before->at(0));
+            if (change.steps)
+                changes.push_back(imageOf(change.steps->at(0).path, change.steps->at(0).before));
         for (const Draft& draft : DraftStore(history, 2).recover())
             drafts.push_back({draft.wanted.path, draft.typed, draft.base.acl, {}});
 
@@ -161,13 +173,16 @@ TEST_F(Encryption, RandomSecretsAreInNoFileAndEveryRecordReadsBack) {
         }
         while (const auto log = OperationLog::takeInterrupted(history)) {
             const OperationLog::Contents contents = log->read();
-            EXPECT_EQ(contents.announced.empty(), contents.omitted.states);
-            EXPECT_EQ(contents.wanted.empty(), contents.omitted.plan);
-            EXPECT_TRUE(std::ranges::equal(contents.wanted, contents.announced, isSameImage));
-            std::ranges::copy(contents.announced, std::back_inserter(logged));
+            EXPECT_EQ(contents.attempts.empty(), contents.omitted.attempts);
+            EXPECT_EQ(contents.intents.empty(), contents.omitted.intents);
+            for (const plan::Wanted& intent : contents.intents)
+                intended.push_back(
+                    {intent.path, intent.value.value(), intent.acl ? *intent.acl : plan::Acl(), {}});
+            for (const plan::Attempt& attempt : contents.attempts)
+                logged.push_back(imageOf(attempt.path, attempt.before));
             log->finish();
         }
-        for (const acts::Images& stored : {changes, logged, drafts})
+        for (const acts::Images& stored : {changes, intended, logged, drafts})
             EXPECT_TRUE(std::ranges::equal(stored, expected, isSameImage));
     }
 }
@@ -231,17 +246,18 @@ TEST_F(Encryption, APlanIsLoggedWhenItsKeyArrives) {
     const auto ring = ringWith({});
     const ChangeHistory history(home.path, "servers", ring);
     {
-        const Operation replacement{
-            .kind = Operation::Kind::Import, .roots = {"/db"}, .origin = {Origin::Kind::Replace, "hunter2"}};
-        SharedLog log(history, replacement, plain, secret, nullptr);
+        const Operation replacement{{Origin::Kind::Replace, "hunter2"}, {"/db"}};
+        const plan::TransactionStep write{client::SetDataOp{"/db", secret.bytes, 0}, plain};
+        SharedLog log(history, replacement, std::make_shared<plan::Plan>(plan::planTransaction({write}, 1)),
+                      nullptr);
         log.start();
         ring->add(keyIdOf(key), key);
-        log.announce(plain);
+        log.announce(attemptOn(plain));
     }
 
     const OperationLog::Contents contents = OperationLog::takeInterrupted(history)->read();
     EXPECT_FALSE(contents.omitted.any());
-    EXPECT_EQ(contents.wanted.at(0).bytes, secret.bytes);
+    EXPECT_EQ(contents.intents.at(0).value, secret.bytes);
     EXPECT_FALSE(isOnDisk("hunter2"));
 }
 

@@ -52,6 +52,9 @@ class FlakyClient : public acts::FakeClient {
         znode.stat.czxid = znode.stat.mzxid = Zxid(++zxid_);
     }
 
+    // Makes all later zxids greater than this one.
+    void continueAfter(Zxid last) { zxid_ = last.value; }
+
     client::Status status() const override {
         client::Status now;
         now.state = client::SessionState::Connected;

@@ -13,7 +13,7 @@ TEST(HistoryFiles, ArePrivateWhateverTheUmask) {
     const mode_t former = ::umask(0);
     const ChangeHistory history(home.path, "servers");
     EXPECT_TRUE(history.save({.roots = {"/a"}, .name = uniqueName(1)}));
-    EXPECT_TRUE(OperationLog::begin(history, {Operation::Kind::Delete, {"/a"}}));
+    EXPECT_TRUE(OperationLog::begin(history, {{Origin::Kind::Delete}, {"/a"}}));
     ::umask(former);
     namespace fs = std::filesystem;
     EXPECT_EQ(fs::status(home.path).permissions(), fs::perms::owner_all);
@@ -25,7 +25,7 @@ TEST(HistoryFiles, ArePrivateWhateverTheUmask) {
     EXPECT_GE(entries, 4);
 }
 
-class KilledProcess : public testing::TestWithParam<Operation::Kind> {};
+class KilledProcess : public testing::TestWithParam<Origin::Kind> {};
 
 // The fake server ends with the child, so the parent repeats the same requests to get its state. The recovery
 // uses only the files that the child wrote.

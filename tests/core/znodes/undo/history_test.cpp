@@ -1,6 +1,7 @@
 // The files of the undo history and of operation logs: their format, damage, and limits.
 #include "undo/history.h"
 
+#include "plan/producers.h"
 #include "tests/core/znodes/undo/scratch_folder.h"
 #include "undo/draft_store.h"
 #include "undo/history_copy.h"
@@ -17,8 +18,9 @@ namespace {
 class HistoryOnDisk : public testing::Test {
   protected:
     Change saved(std::int64_t atMs) {
-        Change change{.kind = Change::Kind::Delete, .roots = {"/a"}, .atMs = atMs, .name = uniqueName(atMs)};
-        change.before = std::make_shared<acts::Images>(acts::Images{{"/a", "value", jute::openAcl(), {}}});
+        Change change = changeOf({.path = "/a", .before = plan::State{"value", jute::openAcl(), {}}});
+        change.atMs = atMs;
+        change.name = uniqueName(atMs);
         EXPECT_TRUE(history.save(change));
         return change;
     }
@@ -59,15 +61,22 @@ TEST_F(HistoryOnDisk, ACopyAddsOnlyWhatTheOtherHistoryLacks) {
 }
 
 TEST_F(HistoryOnDisk, APlanThatIsWrittenInPartsIsReadAsAWhole) {
-    acts::Image image{"/a", std::string(600'000, 'x'), jute::openAcl(), {}};
-    const std::vector<writes::Revision> seen(5, {Zxid(1), 2, 3});
-    ASSERT_TRUE(OperationLog::begin(history, {.roots = {"/a"}})
-                    .value()
-                    ->plan(Secrecy::Public, 5, [&] { return image; }, seen));
+    const Buffer value = std::string(600'000, 'x');
+    const std::vector<plan::TransactionStep> writes(
+        5, {client::SetDataOp{"/a", value, 2}, {"/a", "", jute::openAcl(), {}}});
+    SharedLog(history, {.roots = {"/a"}}, std::make_shared<plan::Plan>(plan::planTransaction(writes, 1)),
+              nullptr)
+        .start();
 
-    const OperationLog::Contents contents = OperationLog::takeInterrupted(history)->read();
-    EXPECT_EQ(std::ranges::count(contents.wanted, image.bytes, &acts::Image::bytes), 5);
-    EXPECT_EQ(contents.seen, seen);
+    const auto log = OperationLog::takeInterrupted(history);
+    EXPECT_GT(readRecords(entriesOf(history.folder(), kOperationSuffix).at(0) + "/log", KeyRing())->size(),
+              3U);
+    const plan::WantedZnodes intents = log->read().intents;
+    ASSERT_EQ(intents.size(), 5U);
+    for (const plan::Wanted& intent : intents) {
+        EXPECT_TRUE(intent.value == value);
+        EXPECT_EQ(std::get<plan::Versions>(intent.expected).value, 2);
+    }
 }
 
 TEST_F(HistoryOnDisk, DraftsAreRecoveredOnlyAfterTheirOwnerHasEnded) {
@@ -132,37 +141,45 @@ TEST_F(HistoryOnDisk, RestoresEveryField) {
     jute::Stat stat;
     stat.czxid = Zxid(9);
     stat.aversion = 4;
-    const acts::Images images{
-        {"/a", std::string("\0\xff", 2), {{jute::kPermRead, {"digest", "ann:hash"}}}, stat, true},
-        {"/a/null", {}, jute::openAcl(), {}},
-        {"/a/empty", "", {}, {}}};
-    const Change change{.kind = Change::Kind::Write,
+    const plan::Acl secret{{jute::kPermRead, {"digest", "ann:hash"}}};
+    const writes::Revision after{Zxid(1), 2, 3};
+    const plan::Steps steps{
+        {"/a", plan::Parts::ValueAndAcl, plan::State{std::string("\0\xff", 2), secret, stat}},
+        {"/a/acl", plan::Parts::Acl, plan::State{{}, jute::openAcl(), {}}, after},
+        {"/a/empty", plan::Parts::Value, plan::State{"", {}, {}}, after},
+        {"/a/new", plan::Parts::ValueAndAcl, {}, after},
+        {"/a/null", plan::Parts::Value, plan::State{Buffer(), jute::openAcl(), {}}, after}};
+    const Change change{.origin = {Origin::Kind::Copy, "staging: /a"},
                         .roots = {"/a", "/数据"},
-                        .count = 3,
-                        .before = std::make_shared<acts::Images>(images),
-                        .left = {Zxid(1), 2},
-                        .stoodOn = {Zxid(3), 4},
-                        .quotaBefore = subtrees::parseQuota("count=5,bytes=-1"),
+                        .count = 5,
+                        .steps = std::make_shared<const plan::Steps>(steps),
+                        .quota = QuotaChange{subtrees::parseQuota("count=5,bytes=-1"), {}},
+                        .links = {{"/a/new", {{Zxid(7), 1, 2}, {Zxid(8), 3, 4}}}},
                         .movedTo = "/b",
                         .copy = "other",
                         .stage = Change::Stage::Partial,
                         .reverts = true,
+                        .unknown = 2,
                         .atMs = 1234,
-                        .name = uniqueName(1234)};
+                        .name = uniqueName(1234),
+                        .listsOnlyRoots = true,
+                        .estimatesRevisions = true};
 
     ASSERT_TRUE(history.save(change));
     const std::vector<Change> loaded = history.load();
     ASSERT_EQ(loaded.size(), 1U);
 
     const auto fields = [](const Change& of) {
-        return std::tie(of.kind, of.roots, of.count, of.left, of.stoodOn, of.quotaBefore, of.quotaAfter,
-                        of.movedTo, of.copy, of.stage, of.reverts, of.atMs, of.name);
+        return std::tie(of.origin.kind, of.origin.source, of.roots, of.count, of.quota.value().before,
+                        of.quota.value().after, of.links, of.movedTo, of.copy, of.stage, of.reverts,
+                        of.unknown, of.atMs, of.name, of.listsOnlyRoots, of.estimatesRevisions);
     };
     EXPECT_TRUE(fields(loaded[0]) == fields(change));
-    const auto parts = [](const acts::Image& of) {
-        return std::tie(of.path, of.bytes, of.acl, of.stat.czxid, of.stat.aversion, of.deleted);
+    const auto parts = [](const plan::Step& of) {
+        const plan::State state = of.before.value_or(plan::State());
+        return std::tuple(of.path, of.parts, of.after, of.isCreation(), state.value, state.acl, state.stat);
     };
-    EXPECT_TRUE(std::ranges::equal(*loaded[0].before, images, {}, parts, parts));
+    EXPECT_TRUE(std::ranges::equal(*loaded[0].steps, steps, {}, parts, parts));
 
     EXPECT_TRUE(ChangeHistory(home.path, "other servers").load().empty());
 }
@@ -170,8 +187,8 @@ TEST_F(HistoryOnDisk, RestoresEveryField) {
 TEST_F(HistoryOnDisk, SkipsAndKeepsAFileOfAnotherVersion) {
     const std::string path = fileOf(saved(1));
     std::string bytes = read(path);
-    ASSERT_EQ(bytes.substr(0, 12), std::string("VIVUNDO\n\0\0\0\2", 12));
-    bytes[11] = 3;
+    ASSERT_EQ(bytes.substr(0, 12), std::string("VIVUNDO\n\0\0\0\3", 12));
+    bytes[11] = 4;
     write(path, bytes);
     EXPECT_TRUE(history.load().empty());
     EXPECT_NE(readRecords(path, KeyRing()).error().message().find("newer version"), std::string::npos);
@@ -221,19 +238,18 @@ TEST_F(HistoryOnDisk, DeletesTheOldestChangesBeyondTheCountAndSizeLimits) {
 
 TEST_F(HistoryOnDisk, ALogCountsAsInterruptedOnlyWhenItsOwnerHasEnded) {
     auto log =
-        OperationLog::begin(history, {Operation::Kind::Move, {"/b"}, {"/a"}, true, "Shop", "servers", 5});
+        OperationLog::begin(history, {.roots = {"/b"}, .others = {"/a"}, .connection = "Shop", .atMs = 5});
     ASSERT_TRUE(log);
-    ASSERT_TRUE(
-        (*log)->plan(Secrecy::Public, 1, [] { return acts::Image{"/b", "value", jute::openAcl(), {}}; }));
-    ASSERT_TRUE((*log)->announce({"/b", {}, {}, {}}));
+    ASSERT_TRUE((*log)->add(Intents{{{.path = "/b", .value = "value"}}}, Secrecy::Public));
+    ASSERT_TRUE((*log)->add(plan::Attempt{"/b"}, Secrecy::Public));
     EXPECT_EQ(OperationLog::takeInterrupted(history), nullptr);
     log->reset();
     const auto taken = OperationLog::takeInterrupted(history);
     ASSERT_NE(taken, nullptr);
     EXPECT_EQ(taken->operation().others, std::vector<std::string>{"/a"});
     EXPECT_EQ(taken->operation().connection, "Shop");
-    EXPECT_EQ(taken->read().wanted.at(0).bytes, "value");
-    EXPECT_TRUE(taken->read().announced.at(0).isAbsent());
+    EXPECT_EQ(taken->read().intents.at(0).value, "value");
+    EXPECT_FALSE(taken->read().attempts.at(0).before);
     taken->finish();
     EXPECT_TRUE(OperationLog::findInterrupted(home.path).empty());
 }
@@ -242,9 +258,9 @@ TEST_F(HistoryOnDisk, ReportsAFolderThatCannotBeCreated) {
     write(home.path, "a file");
     EXPECT_FALSE(history.save({.roots = {"/a"}, .name = uniqueName(1)}));
     int failures = 0;
-    SharedLog log(history, {Operation::Kind::Delete, {"/a"}}, nullptr, [&](const Error&) { ++failures; });
+    SharedLog log(history, {{Origin::Kind::Delete}, {"/a"}}, nullptr, [&](const Error&) { ++failures; });
     log.start();
-    log.announce({"/a", {}, {}, {}});
+    log.announce(plan::Attempt{"/a"});
     EXPECT_EQ(failures, 1);
 }
 

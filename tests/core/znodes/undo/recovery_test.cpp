@@ -8,7 +8,7 @@
 namespace zk::undo {
 namespace {
 
-class EveryStep : public testing::TestWithParam<Operation::Kind> {
+class EveryStep : public testing::TestWithParam<Origin::Kind> {
   protected:
     EveryStep() {
         const ScratchFolder home;
@@ -77,32 +77,32 @@ TEST(Recovery, DoesNotClaimWhatAnotherClientWrote) {
     FlakyClient client;
     client.put("/ours", "planned");
     client.put("/theirs", "something else");
-    OperationLog::Contents contents;
+    const auto contents = std::make_shared<OperationLog::Contents>();
     for (const char* path : {"/ours", "/theirs", "/missing"}) {
-        contents.wanted.push_back({path, "planned", jute::openAcl(), {}});
-        contents.announced.push_back({path, {}, {}, {}});
+        contents->intents.push_back(plan::writesOf({{path, "planned", jute::openAcl(), {}}}).front());
+        contents->attempts.push_back({path});
     }
     std::optional<Change> done;
-    findAppliedChange(client, {Operation::Kind::Import, {"/"}}, contents,
+    findAppliedChange(client, {{Origin::Kind::Import}, {"/"}}, contents,
                       [&](const Result<AppliedChange>& found) { done = found->change; });
     ASSERT_TRUE(client.run());
-    ASSERT_TRUE(done && done->before);
-    ASSERT_EQ(done->before->size(), 1U);
-    EXPECT_EQ(done->before->front().path, "/ours");
+    ASSERT_TRUE(done && done->steps);
+    ASSERT_EQ(done->steps->size(), 1U);
+    EXPECT_EQ(done->steps->front().path, "/ours");
 }
 
 TEST(Recovery, NeverCountsAnUnreadableZnodeAsUnchanged) {
     zk::test::forEachSeed([](std::uint64_t seed) {
         std::mt19937_64 random(seed);
         FlakyClient client;
-        OperationLog::Contents contents;
+        const auto contents = std::make_shared<OperationLog::Contents>();
         std::size_t readableChanges = 0;
         for (int number = 0; number < 10; ++number) {
             const std::string path = "/" + std::to_string(number);
             client.put(path, "old");
             auto& znode = client.znodes[path];
-            contents.wanted.push_back({path, "new", {}, {}});
-            contents.announced.push_back({path, "old", znode.acl, znode.stat});
+            contents->intents.push_back({.path = path, .value = "new"});
+            contents->attempts.push_back({.path = path, .before = plan::State{"old", znode.acl, znode.stat}});
 
             if (random() % 3 == 0) client.refusals[path] = jute::ErrorCode::NoAuth;
             if (random() % 2 == 0) continue;
@@ -112,7 +112,7 @@ TEST(Recovery, NeverCountsAnUnreadableZnodeAsUnchanged) {
         }
 
         AppliedChange applied;
-        findAppliedChange(client, {Operation::Kind::Import, {"/"}}, contents,
+        findAppliedChange(client, {{Origin::Kind::Import}, {"/"}}, contents,
                           [&](const auto& found) { applied = found.value(); });
         ASSERT_TRUE(client.run());
         EXPECT_EQ(applied.change.count, readableChanges);
@@ -120,16 +120,20 @@ TEST(Recovery, NeverCountsAnUnreadableZnodeAsUnchanged) {
     });
 }
 
-TEST(Recovery, AStoredChangeKeepsItsOriginAndOriginalRevisions) {
-    const ScratchFolder home;
-    const ChangeHistory history(home.path, "servers");
-    const Change change{.roots = {"/a"},
-                        .name = "1",
-                        .origin = {Origin::Kind::Copy, "staging: /a"},
-                        .originalRevisions = {{"/a", {Zxid(7), 1, 2}}}};
-    ASSERT_TRUE(history.save(change));
-    EXPECT_EQ(history.load().at(0).origin.source, change.origin.source);
-    EXPECT_EQ(history.load().at(0).originalRevisions, change.originalRevisions);
+TEST(Recovery, DoesNotMistakeAnotherClientsAclForALostEdit) {
+    FlakyClient client;
+    client.put("/a", "old");
+    auto& znode = client.znodes["/a"];
+    const auto contents = std::make_shared<OperationLog::Contents>();
+    contents->intents.push_back({.path = "/a", .value = "new"});
+    contents->attempts.push_back({"/a", plan::Parts::Value, plan::State{"old", znode.acl, znode.stat}});
+    ++znode.stat.aversion;
+
+    AppliedChange applied;
+    findAppliedChange(client, {{Origin::Kind::SetValue}, {"/a"}}, contents,
+                      [&](const auto& found) { applied = found.value(); });
+    ASSERT_TRUE(client.run());
+    EXPECT_EQ(applied.change.count, 0U);
 }
 
 } // namespace

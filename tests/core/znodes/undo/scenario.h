@@ -12,17 +12,17 @@
 
 namespace zk::undo {
 
-inline constexpr Operation::Kind kScenarioKinds[] = {Operation::Kind::Import, Operation::Kind::Copy,
-                                                     Operation::Kind::Move, Operation::Kind::Delete};
+inline constexpr Origin::Kind kScenarioKinds[] = {Origin::Kind::Import, Origin::Kind::Copy,
+                                                  Origin::Kind::Move, Origin::Kind::Delete};
 
-inline std::string nameOfScenario(const testing::TestParamInfo<Operation::Kind>& kind) {
-    const std::vector<std::string> names{"Delete", "Import", "Copy", "Move"};
-    return names.at(static_cast<std::size_t>(kind.param));
+inline std::string nameOfScenario(const testing::TestParamInfo<Origin::Kind>& kind) {
+    const std::vector<std::string> names{"Import", "Copy", "Move", "Delete"};
+    return names.at(kind.index);
 }
 
 class Scenario {
   public:
-    using Kind = Operation::Kind;
+    using Kind = Origin::Kind;
     using Contents = std::map<std::string, std::pair<Buffer, std::vector<jute::Acl>>>;
 
     // The destination exists with another value and ACL, so that the operation also overwrites. An import
@@ -49,7 +49,8 @@ class Scenario {
     // Runs the operation, or whatever is left of it. Returns false if the process has ended.
     bool run() {
         if (kind_ != Kind::Import && !client.znodes.contains("/src")) return true;
-        if (kind_ == Kind::Delete) return perform(plan::deleting("/src"), Operation{Kind::Delete, {"/src"}});
+        if (kind_ == Kind::Delete)
+            return perform(plan::deleting("/src"), Operation{{Kind::Delete}, {"/src"}});
 
         subtrees::SubtreeContents source = file_;
         if (kind_ != Kind::Import) {
@@ -68,12 +69,12 @@ class Scenario {
         plan::WriteRequest request = plan::requestToWrite(source, {"/dst"});
         request.choices.acls = plan::AclRule::Reproduce;
         request.findsExtras = kind_ == Kind::Import;
-        if (!perform(plan::writing(request), Operation{kind_, {"/dst"}})) return false;
+        if (!perform(plan::writing(request), Operation{{kind_}, {"/dst"}})) return false;
         EXPECT_NE(client.znodes.contains("/dst/extra"), request.findsExtras);
 
         if (kind_ != Kind::Move) return true;
         return perform([&](client::Client&, const plan::OnPlan& done) { done(deletion); },
-                       Operation{Kind::DeleteSource, {"/src"}});
+                       Operation{{Kind::Delete}, {"/src"}, {"/dst"}});
     }
 
     // Adds what the interrupted operation did to the history in `home`, and continues with that history.
@@ -82,11 +83,10 @@ class Scenario {
         const auto log = OperationLog::takeInterrupted(history_);
         if (!log) return; // The process ended while it was still reading.
         interrupted_ = log->operation();
-        loggedPlan_ = plan::shared(log->read().wanted);
-        loggedRevisions_ = log->read().seen;
-        findAppliedChange(client, log->operation(), log->read(), [this](Result<AppliedChange> done) {
+        logged_ = std::make_shared<const OperationLog::Contents>(log->read());
+        findAppliedChange(client, log->operation(), logged_, [this](Result<AppliedChange> done) {
             ASSERT_TRUE(done);
-            if (done->change.before) save(std::move(done->change));
+            if (done->change.steps) save(std::move(done->change));
         });
         EXPECT_TRUE(client.run());
         log->finish();
@@ -95,10 +95,10 @@ class Scenario {
     // Finishes the operation after recover(), from its log. A move reads its source again. Without a log
     // nothing was changed, and the user starts again.
     bool finish() {
-        if (!interrupted_ || interrupted_->kind == Kind::Move) return run();
+        if (!interrupted_ || interrupted_->origin.kind == Kind::Move) return run();
         return perform(
             [this](client::Client& on, plan::OnPlan done) {
-                planRemainder(on, *interrupted_, *loggedPlan_, loggedRevisions_, {}, std::move(done));
+                planRemainder(on, *interrupted_, logged_, {}, std::move(done));
             },
             interrupted_);
     }
@@ -107,7 +107,7 @@ class Scenario {
     void rollBack() {
         const std::vector<Change> changes = history_.load();
         for (auto change = changes.rbegin(); change != changes.rend(); ++change)
-            EXPECT_TRUE(perform(plan::undoing(change->before), std::nullopt));
+            EXPECT_TRUE(perform(plan::undoing(*change->steps), std::nullopt));
     }
 
     FlakyClient client;
@@ -130,7 +130,7 @@ class Scenario {
         const auto record = std::make_shared<plan::UndoRecord>();
         SharedLog log(history_, operation.value_or(Operation()), planned,
                       [](const Error& error) { ADD_FAILURE() << error.message(); });
-        if (operation) record->beforeChange = [&log](const acts::Image& before) { log.announce(before); };
+        if (operation) record->beforeChange = [&log](const plan::Attempt& attempt) { log.announce(attempt); };
 
         if (operation) log.start();
 
@@ -139,10 +139,7 @@ class Scenario {
         if (!exchange()) return false;
         EXPECT_TRUE(executor->hasSucceeded());
 
-        if (operation && !record->images.empty())
-            save({.kind = Change::Kind::Write,
-                  .roots = {"/"},
-                  .before = std::make_shared<acts::Images>(record->images)});
+        if (operation && !record->steps.empty()) save(changeOf({}, {"/"}, record->steps));
         log.finish();
         return true;
     }
@@ -155,8 +152,7 @@ class Scenario {
     ChangeHistory history_;
     subtrees::SubtreeContents file_;
     std::optional<Operation> interrupted_; // It is set if recover() found a log.
-    plan::SharedImages loggedPlan_;
-    std::vector<writes::Revision> loggedRevisions_;
+    SharedLogContents logged_;
 };
 
 } // namespace zk::undo

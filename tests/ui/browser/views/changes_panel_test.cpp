@@ -1,6 +1,7 @@
 // Tests the layout of the Changes panel.
 #include "tests/ui/support/shop_window.h"
 
+#include "tests/ui/support/changes.h"
 #include "ui/browser/views/changes_panel.h"
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/table.h"
@@ -23,7 +24,8 @@ class ChangesPanelLayout : public ShopWindow {
     void addChange() {
         const int rows = table.model()->rowCount();
         console->session()->set("/app/b", "new", -1, console.get(), [this](const auto& stat) {
-            journal().wrote("/app/b", "a previous value that is too long for a narrow panel", *stat);
+            journal().add(
+                valueChange("/app/b", "a previous value that is too long for a narrow panel", *stat));
         });
         ASSERT_TRUE(wait([&] { return table.model()->rowCount() > rows; }));
     }

@@ -1,4 +1,5 @@
 // Comparisons in the real window. The lab's session and the second connection use different threads.
+#include "tests/ui/support/changes.h"
 #include "tests/ui/support/reviews.h"
 #include "tests/ui/support/shop_window.h"
 #include "tests/ui/support/tree_window.h"
@@ -340,7 +341,7 @@ TEST_F(CompareWindow, AZnodeThatCannotBeSelectedDoesNotMakeARunIncomplete) {
 
 TEST_F(CompareWindow, TheUndoCommandRevertsAPromotionBeforeAnOlderChangeOfTheSource) {
     connectAgain(false);
-    Journal::of(*console->session()).created("/a/config", {});
+    Journal::of(*console->session()).add(creationChange("/a/config"));
     open();
     toggleReviewRow("/b/config");
     clickInReview("write");
@@ -732,11 +733,11 @@ TEST_F(CompareRecovery, FinishingADeletionKeepsToTheSelectedZnodes) {
     {
         const auto log = zk::undo::OperationLog::begin(
             zk::undo::ChangeHistory(console->histories().folder().path(), "127.0.0.1:2181"),
-            {.kind = Operation::Kind::Delete,
+            {.origin = {Journal::Kind::Delete},
              .roots = {"/app/a"},
              .atMs = QDateTime::currentMSecsSinceEpoch()});
         ASSERT_TRUE(log);
-        ASSERT_TRUE(logImages(**log, selected));
+        ASSERT_TRUE(logIntents(**log, selected));
     }
 
     make("/app/a/later");

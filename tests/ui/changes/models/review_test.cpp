@@ -2,6 +2,7 @@
 #include "subtrees/sequence_counter.h"
 #include "tests/seeds.h"
 #include "tests/ui/bridge/app_znodes.h"
+#include "tests/ui/support/changes.h"
 #include "ui/changes/models/move_review.h"
 #include "ui/changes/models/review_text.h"
 #include "ui/changes/models/undo_review.h"
@@ -110,6 +111,24 @@ TEST_F(Reviews, ADeletionCountsEachZnodeOnceAndCanBeUndone) {
     EXPECT_EQ(tree(), before);
 }
 
+// CONTRIBUTING.md refers to this test as the smallest undoable command.
+TEST_F(Reviews, ARequestNeedsOnlyAProducerAndAnOperationToBeUndoable) {
+    const Tree before = tree();
+    const plan::WantedZnodes emptied{{.path = "/app/a", .value = ""}, {.path = "/app/b", .value = ""}};
+    ReviewRequest request = writingRequest(Review::Kind::Replace, {"/app"});
+    request.produce = producerOf({.znodes = std::make_shared<const plan::WantedZnodes>(emptied)});
+    request.operation = {.origin = {Journal::Kind::Write}, .roots = request.roots};
+
+    begin(std::move(request));
+    ASSERT_EQ(apply(), "done");
+    EXPECT_EQ(tree()["/b"].first, "");
+    EXPECT_EQ(journal().index(0, Journal::What).data().toString(), QStringLiteral("2 znodes written"));
+
+    beginUndo(1);
+    ASSERT_EQ(apply(), "done");
+    EXPECT_EQ(tree(), before);
+}
+
 TEST_F(Reviews, AMissingRootIsReported) {
     begin(deletionRequest({"/nobody"}));
     EXPECT_FALSE(review->canApply());
@@ -121,7 +140,7 @@ TEST_F(Reviews, AForcedDeletionKeepsTheLatestState) {
     giveAcl("/app/b", shared);
     choose("evenIfChanged", true);
     ASSERT_EQ(apply(), "Deleted /app/b");
-    EXPECT_EQ(journal().imageOf(0)->acl, shared);
+    EXPECT_EQ(stateBefore(journal().changeAt(0)).acl, shared);
 }
 
 TEST_F(Reviews, ARecreatedZnodeIsNotDeleted) {
@@ -278,7 +297,7 @@ TEST_F(Reviews, ARunWaitsForALostConnectionAndKeepsWhatWasInDoubt) {
     dialer.findAll();
     ASSERT_EQ(result(), "done");
     EXPECT_TRUE(tree().empty());
-    EXPECT_EQ(journal().change(1)->before->size(), 4U);
+    EXPECT_EQ(journal().change(1)->steps->size(), 4U);
 }
 
 TEST_F(Reviews, ALostWriteIsNotListedAsUnattempted) {
@@ -480,7 +499,7 @@ TEST_F(Reviews, AnUndoRemovesTheTemporaryAclOfAnEarlierAttempt) {
 TEST_F(Reviews, ADeletionFromAnEarlierReleaseRestoresItsAclOverARecreatedZnode) {
     Image deleted{"/app/b", "old", shared, {}};
     deleted.stat.czxid = zk::Zxid(1000);
-    journal().deleted({"/app/b"}, 1, {deleted});
+    journal().add(deletionChange({"/app/b"}, {deleted}));
 
     beginUndo(1);
     review->model().selectShown(true);
@@ -542,7 +561,7 @@ TEST_F(Reviews, AMoveChecksThatIdenticalCopiesStillExist) {
 }
 
 TEST_F(Reviews, ARestorationThatAnEarlierReleaseRecordedCanBeUndone) {
-    begin(undoRequest(1, {.kind = Journal::Kind::Restore, .roots = {"/app/a"}, .count = 2}));
+    begin(undoRequest(1, {.roots = {"/app/a"}, .count = 2, .reverts = true, .listsOnlyRoots = true}));
     ASSERT_EQ(apply(), "done");
     EXPECT_EQ(tree().size(), 2U);
 }

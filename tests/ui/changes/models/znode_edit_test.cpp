@@ -2,6 +2,7 @@
 #include "ui/changes/models/znode_edits.h"
 
 #include "tests/ui/support/busy_pool.h"
+#include "tests/ui/support/changes.h"
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"
 #include "ui/bridge/background_task.h"
@@ -139,7 +140,7 @@ TEST_F(MergeRetries, SaveOnceTheyWinAndRecordTheOverwrittenVersion) {
     EXPECT_FALSE(versionMismatch);
     EXPECT_FALSE(edit->modified());
     ASSERT_EQ(Journal::of(session).rowCount(), 1);
-    EXPECT_EQ(Journal::of(session).imageOf(0)->bytes, config(10, 3));
+    EXPECT_EQ(stateBefore(Journal::of(session).changeAt(0)).value, config(10, 3));
 }
 
 TEST_F(MergeRetries, StopAtACollision) {
@@ -232,7 +233,7 @@ TEST_F(Edits, OverwriteOnlyTheVersionThatWasRead) {
     ASSERT_TRUE(save(edit));
     EXPECT_EQ(bytesOf("/a"), "mine");
     EXPECT_FALSE(edit.modified());
-    EXPECT_EQ(Journal::of(session).imageOf(0)->bytes, "theirs") << "what was replaced";
+    EXPECT_EQ(stateBefore(Journal::of(session).changeAt(0)).value, "theirs") << "what was replaced";
 }
 
 TEST_F(Edits, ThatTheServerAlreadyHasAreNoConflict) {

@@ -2,6 +2,7 @@
 // seen by a second client.
 #include "tests/ui/support/lab_window.h"
 
+#include "tests/ui/support/changes.h"
 #include "tests/ui/support/reviews.h"
 #include "ui/browser/views/changes_panel.h"
 #include "ui/changes/models/pending_changes.h"
@@ -171,12 +172,12 @@ TEST_F(Changes, ArePutTogetherOnlySoFar) {
 
 TEST_F(Changes, TheJournalIsBounded) {
     for (std::size_t i = 0; i < Journal::kEntries + 5; ++i)
-        journal().created("/n", {});
+        journal().add(creationChange("/n"));
     EXPECT_EQ(std::size_t(journal().rowCount()), Journal::kEntries);
-    const std::string half(Journal::kImageBytes / 2, 'x');
-    journal().wrote("/first", half, {});
-    journal().wrote("/second", half, {});
-    EXPECT_LE(journal().imageBytes(), Journal::kImageBytes);
+    const std::string half(journal().budget() / 2, 'x');
+    journal().add(valueChange("/first", half));
+    journal().add(valueChange("/second", half));
+    EXPECT_LE(journal().changes().bytes(), journal().budget());
     journal().undo(1); // the first one's image has gone
     EXPECT_TRUE(notice().contains(QStringLiteral("No copy of the previous state")));
 }
@@ -194,7 +195,7 @@ TEST_F(Changes, ALockedConnectionTakesNone) {
     page().collect();
     page().collectDeletion();
     EXPECT_EQ(pending().rowCount(), 0);
-    journal().wrote("/config", "zero", aclOf("/config").stat);
+    journal().add(valueChange("/config", "zero", aclOf("/config").stat));
     console->window().undoChange();
     EXPECT_TRUE(notice().contains(QStringLiteral("read-only")));
     // And below the window: the client library itself.

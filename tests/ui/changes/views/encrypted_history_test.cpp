@@ -1,4 +1,5 @@
 // The window with confidential undo records and drafts, and with a keychain that works, fails or loses a key.
+#include "tests/ui/support/changes.h"
 #include "tests/ui/support/fake_keychain.h"
 #include "tests/ui/support/shop_window.h"
 #include "ui/changes/models/drafts.h"
@@ -84,7 +85,7 @@ TEST_F(EncryptedHistory, TheKeyIsRequestedForTheFirstSecretWhichSurvivesARestart
 
     restart();
     ASSERT_EQ(journal().rowCount(), 2);
-    EXPECT_EQ(journal().imageOf(0)->bytes, "password=hunter2");
+    EXPECT_EQ(stateBefore(journal().changeAt(0)).value, "password=hunter2");
     EXPECT_EQ(drafts().rowCount(), 1);
     EXPECT_EQ(keychain.secrets.size(), 1);
 }
@@ -101,7 +102,7 @@ TEST_F(EncryptedHistory, WithoutAKeychainTheReviewSaysSoAndTheRecordStaysInMemor
     tryAgain();
     EXPECT_EQ(journal().onlyCopies(), 0);
     restart();
-    EXPECT_EQ(journal().changeAt(0).before->size(), 3U);
+    EXPECT_EQ(journal().changeAt(0).steps->size(), 3U);
 }
 
 TEST_F(EncryptedHistory, ALockedKeychainKeepsItsKeyAndTheRecords) {
@@ -149,12 +150,14 @@ TEST_F(EncryptedHistory, AnInterruptionSaysWhatItsLogLacks) {
     keychain.problem = QStringLiteral("it is locked");
     {
         const auto log = zk::undo::OperationLog::begin(console->histories().folder().history(journal().key()),
-                                                       {.kind = Operation::Kind::Import,
+                                                       {.origin = {Journal::Kind::Import},
                                                         .roots = {"/app"},
                                                         .atMs = QDateTime::currentMSecsSinceEpoch()});
         Image secret{"/app/db", "password=hunter2", zk::jute::openAcl(), {}};
-        EXPECT_FALSE((*log)->plan(zk::undo::Secrecy::Confidential, 1, [&secret] { return secret; }));
-        EXPECT_FALSE((*log)->announce(secret));
+        EXPECT_FALSE(
+            (*log)->add(zk::undo::Intents{zk::plan::writesOf({secret})}, zk::undo::Secrecy::Confidential));
+        EXPECT_FALSE((*log)->add(zk::plan::Attempt{.path = secret.path, .before = zk::plan::stateOf(secret)},
+                                 zk::undo::Secrecy::Confidential));
     }
 
     restart();

@@ -5,6 +5,7 @@
 #include "formats/packing.h"
 #include "subtrees/sequence_counter.h"
 #include "tests/seeds.h"
+#include "tests/ui/support/changes.h"
 #include "tests/ui/support/reviews.h"
 #include "tree/acl.h"
 #include "ui/bridge/shell_script.h"
@@ -228,7 +229,8 @@ TEST_F(JournalWindow, RestoringAZnodeBelowASurvivingParentDoesNotAdvanceTheCount
     const auto stat = ask<std::optional<zk::jute::Stat>>(
         [](auto& client, auto done) { client.exists("/app/job-0000000004", nullptr, done); });
     ASSERT_TRUE(ask<void>([](auto& client, auto done) { client.remove("/app/job-0000000004", -1, done); }));
-    journal().deleted({"/app/job-0000000004"}, 1, {{"/app/job-0000000004", "", zk::jute::openAcl(), **stat}});
+    journal().add(
+        deletionChange({"/app/job-0000000004"}, {{"/app/job-0000000004", "", zk::jute::openAcl(), **stat}}));
     journal().undo(0);
     ASSERT_TRUE(wait([this] { return journal().rowCount() == 2; }));
     ASSERT_TRUE(go("/app"));
@@ -367,8 +369,10 @@ TEST_F(JournalWindow, LongCellsLeaveRoomForTheStatus) {
     auto* panel = console->window().findChild<ChangesPanel*>();
     console->window().showPanel(panel);
     const std::string text(200, 'x');
-    journal().wrote("/" + text, text, {}, {}, {.reverts = true});
-    journal().wroteBranch({"/a"}, 2, {}, {zk::undo::Origin::Kind::Import, text});
+    Journal::Change undo = valueChange("/" + text, text);
+    undo.reverts = true;
+    journal().add(undo);
+    journal().add({{Journal::Kind::Import, text}, {"/a"}, 2});
 
     const QTreeView& table = panel->journal();
     const QModelIndex status = table.model()->index(1, Journal::State);
@@ -382,10 +386,11 @@ TEST_F(JournalWindow, LongCellsLeaveRoomForTheStatus) {
 
 TEST_F(JournalWindow, ThePanelCopiesWholeValues) {
     const std::string value = std::string(5000, 'x') + "end";
-    journal().wrote("/app", zk::formats::packed(value, Packing::Gzip), {});
-    journal().wrote("/app/password", "hunter2", {});
-    journal().changedAcl("/app", {{kPermRead, {"ip", "10.0.0.1"}}, {kPermAll, {"ip", "10.0.0.2"}}}, {});
-    journal().deleted({"/a", "/b"}, 2, {});
+    journal().add(valueChange("/app", zk::formats::packed(value, Packing::Gzip)));
+    journal().add(valueChange("/app/password", "hunter2"));
+    const std::vector<Acl> acl{{kPermRead, {"ip", "10.0.0.1"}}, {kPermAll, {"ip", "10.0.0.2"}}};
+    journal().add(zk::undo::changeOf({"/app", plan::Parts::Acl, plan::State{{}, acl, {}}, Revision()}));
+    journal().add({{Journal::Kind::Delete}, {"/a", "/b"}, 2});
     PendingChanges::of(*console->session())
         .add(zk::client::SetDataOp{"/app", value, 0}, {"/app", {}, {}, {}});
     console->window().showPanel(console->window().findChild<ChangesPanel*>());

@@ -1,6 +1,7 @@
 // The undo history on disk, confirmations of an undo, and recovery from interrupted operations.
 #include "tests/ui/support/shop_window.h"
 
+#include "tests/ui/support/changes.h"
 #include "tests/ui/support/reviews.h"
 #include "ui/browser/views/changes_panel.h"
 #include "ui/browser/views/connection_tabs.h"
@@ -30,7 +31,7 @@ class StoredHistory : public ShopWindow {
     // Sets /app/b and records the change, as the editor does.
     void save(const char* text) {
         console->session()->set("/app/b", text, -1, console.get(), [this](const auto& stat) {
-            journal().wrote("/app/b", "value of /app/b", *stat, zk::jute::openAcl());
+            journal().add(valueChange("/app/b", "value of /app/b", *stat, zk::jute::openAcl()));
         });
         ASSERT_TRUE(wait([this] { return journal().rowCount() == 1; }));
     }
@@ -58,23 +59,23 @@ class StoredHistory : public ShopWindow {
         restartDuringDeletion();
         ASSERT_TRUE(shows("interruption", "The move of Shop: /app was interrupted"));
     }
-    void interruptImport() { interruptWrite({.kind = Operation::Kind::Import, .roots = {"/in"}}); }
+    void interruptImport() { interruptWrite({.origin = {Journal::Kind::Import}, .roots = {"/in"}}); }
     // Simulates a process that was killed after it had created the first of two znodes.
     void interruptWrite(Operation operation) {
         operation.atMs = QDateTime::currentMSecsSinceEpoch();
         const zk::undo::ChangeHistory history(console->histories().folder().path(), "127.0.0.1:2181");
         const auto log = zk::undo::OperationLog::begin(history, operation);
         ASSERT_TRUE(log);
-        ASSERT_TRUE(logImages(
+        ASSERT_TRUE(logIntents(
             **log, {{"/in", "one", zk::jute::openAcl(), {}}, {"/in/two", "two", zk::jute::openAcl(), {}}}));
-        ASSERT_TRUE((*log)->announce({"/in", {}, {}, {}}));
+        ASSERT_TRUE((*log)->add(plan::Attempt{"/in"}, zk::undo::Secrecy::Public));
         make("/in", "one");
     }
     // Simulates a move of /app to another connection that was killed after it had deleted /app/a/x.
     void interruptSourceDeletion() {
         const zk::undo::ChangeHistory history(console->histories().folder().path(), "127.0.0.1:2181");
         const auto log =
-            zk::undo::OperationLog::begin(history, {.kind = Operation::Kind::DeleteSource,
+            zk::undo::OperationLog::begin(history, {.origin = {Journal::Kind::Delete},
                                                     .roots = {"/app"},
                                                     .others = {"/elsewhere"},
                                                     .atMs = QDateTime::currentMSecsSinceEpoch()});
@@ -84,10 +85,10 @@ class StoredHistory : public ShopWindow {
             for (const std::string path : {"/app", "/app/a", "/app/a/x", "/app/b"})
                 copied.push_back({path, "value of " + path, zk::jute::openAcl(), keeper.find(path)->stat});
         });
-        ASSERT_TRUE(logImages(**log, copied));
-        zk::acts::Image deleted = copied[2];
-        deleted.deleted = true;
-        ASSERT_TRUE((*log)->announce(deleted));
+        ASSERT_TRUE(logIntents(**log, copied));
+        const plan::Attempt deleted{
+            .path = copied[2].path, .before = plan::stateOf(copied[2]), .deletes = true};
+        ASSERT_TRUE((*log)->add(deleted, zk::undo::Secrecy::Public));
         dialer.inZooKeeper([&](FakeZooKeeper& keeper) { keeper.remove(deleted.path, -1); });
     }
     bool resolves() {
@@ -124,7 +125,7 @@ TEST_F(StoredHistory, StaysWithThePreviousHostsAndANoticeLeadsToIt) {
 TEST_F(StoredHistory, AnEarlierHistoryOfSeveralRoutesOpensWholeForEach) {
     const zk::undo::ChangeHistory earlier(console->histories().folder().path(), "127.0.0.1:2181 via jump");
     const std::int64_t now = QDateTime::currentMSecsSinceEpoch();
-    ASSERT_TRUE(earlier.save({.kind = zk::undo::Change::Kind::Create,
+    ASSERT_TRUE(earlier.save({.origin = {Journal::Kind::Create},
                               .roots = {"/app/b"},
                               .atMs = now,
                               .name = zk::undo::uniqueName(now)}));
@@ -286,7 +287,7 @@ TEST_F(StoredHistory, UnreadableZnodesAreRecoveredAfterAuthentication) {
 
 TEST(InterruptionText, ALongPathIsDecodedAndElided) {
     const std::string path = "/providers/dubbo%3A%2F%2F10.9.9.9%3A20880%2F" + std::string(500, 'x') + "end";
-    const Operation deletion{.kind = Operation::Kind::Delete, .roots = {path, "/other"}};
+    const Operation deletion{.origin = {Journal::Kind::Delete}, .roots = {path, "/other"}};
 
     for (const QString& text : {interruptionText(deletion, rootsText(deletion.roots)), pathsText({path})}) {
         EXPECT_TRUE(text.contains(u"/providers/dubbo://10.9.9.9:20880/")) << text.toStdString();
@@ -305,7 +306,7 @@ TEST_F(StoredHistory, AnInterruptedMoveIsFinished) {
 }
 
 TEST_F(StoredHistory, FinishingAMoveFromAnotherConnectionCompletesOnlyTheCopy) {
-    interruptWrite({.kind = Operation::Kind::Move, .roots = {"/in"}, .others = {"/app"}});
+    interruptWrite({.origin = {Journal::Kind::Copy}, .roots = {"/in"}, .others = {"/app"}});
     connectTo(shop);
     ASSERT_TRUE(shows("interruption", "The move to Shop: /in was interrupted"));
     click("finishOperation");
@@ -382,11 +383,11 @@ TEST_F(StoredHistory, AnInterruptedAclChangeIsFinished) {
     {
         const auto log = zk::undo::OperationLog::begin(
             zk::undo::ChangeHistory(console->histories().folder().path(), "127.0.0.1:2181"),
-            {.kind = Operation::Kind::SetAcl,
+            {.origin = {Journal::Kind::SetAcl},
              .roots = {"/app"},
              .atMs = QDateTime::currentMSecsSinceEpoch()});
         ASSERT_TRUE(log);
-        ASSERT_TRUE(logImages(**log, {{"/app", {}, readable, {}}}));
+        ASSERT_TRUE((*log)->add(zk::undo::SubtreeAcl{readable}, zk::undo::Secrecy::Public));
     }
     connectTo(shop);
     click("finishOperation");

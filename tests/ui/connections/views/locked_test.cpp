@@ -9,6 +9,7 @@
 #include "tests/ui/support/tamer.h"
 
 #include "shell/grammar.h"
+#include "tests/ui/support/changes.h"
 #include "tree/path.h"
 #include "ui/browser/views/changes_panel.h"
 #include "ui/changes/models/journal.h"
@@ -57,7 +58,7 @@ class Locked : public LabWindow {
     // A change that was made before the lock, something to search for, and a bookmark: what can be done with
     // them is offered now.
     void fillPanels() {
-        Journal::of(*console->session()).wrote(kOpened, "before", aclOf(kOpened).stat);
+        Journal::of(*console->session()).add(valueChange(kOpened, "before", aclOf(kOpened).stat));
         auto& changes = *window().findChild<ChangesPanel*>();
         changes.journal().setCurrentIndex(changes.journal().model()->index(0, 0));
         window().findChild<AddressBar*>()->bookmark();

@@ -266,7 +266,7 @@ TEST_F(ShellWindow, CpAndImportArePreviewedConfirmedOnProductionAndRecordedForUn
     confirm("import " + file + " /imported", false);
     EXPECT_EQ(bytesOf("/imported/b"), "two");
     ASSERT_EQ(journal.rowCount(), 2);
-    EXPECT_EQ(journal.kindOf(0), Journal::Kind::Write);
+    EXPECT_EQ(journal.changeAt(0).origin.kind, Journal::Kind::Import);
     EXPECT_TRUE(journal.whyNot(1).isEmpty());
 
     connectAgain(true);

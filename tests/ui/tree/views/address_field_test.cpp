@@ -1,6 +1,7 @@
 // Tests finding znodes with the address bar.
 #include "tests/ui/support/keyboard_window.h"
 
+#include "tests/ui/support/changes.h"
 #include "ui/tree/models/znode_finder.h"
 #include "ui/tree/views/match_popup.h"
 #include "ui/tree/views/search_panel.h"
@@ -113,7 +114,7 @@ TEST_F(Finding, TheNamesAreListedOnceButOwnChangesAreCurrent) {
 
     focus(tree().view());
     ASSERT_TRUE(go("/zookeeper"));
-    Journal::of(*console->session()).created("/config/payment/retry", {});
+    Journal::of(*console->session()).add(creationChange("/config/payment/retry"));
     make("/config/payment/retry");
     find("retry");
     EXPECT_TRUE(lists("/config/payment/retry"));

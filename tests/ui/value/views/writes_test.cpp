@@ -3,6 +3,7 @@
 #include "tests/ui/support/conflicts.h"
 #include "tests/ui/support/lab_window.h"
 
+#include "tests/ui/support/changes.h"
 #include "tests/ui/support/reviews.h"
 #include "tree/quota.h"
 #include "ui/changes/models/pending_changes.h"
@@ -74,7 +75,8 @@ TEST_F(Writes, AValueIsNotSavedOverAZnodeMadeAnew) {
     child<QPushButton>("overwrite", dialog)->click();
     ASSERT_TRUE(wait([this] { return bytesOf("/config") == "mine" && !editor().modified(); }));
     ASSERT_EQ(journal().rowCount(), 1);
-    EXPECT_EQ(journal().imageOf(0)->bytes, "third") << "what was replaced, and not what was read at first";
+    EXPECT_EQ(stateBefore(journal().changeAt(0)).value, "third")
+        << "what was replaced, and not what was read at first";
 }
 
 TEST_F(Writes, ADraftIsNotSavedOverAZnodeMadeAnew) {

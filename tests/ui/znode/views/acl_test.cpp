@@ -555,8 +555,8 @@ TEST_F(Access, ALockedConnectionChangesNone) {
     int refused = 0;
     saveAcl(*console->session(), "/app", {{}, aclOf("/app").stat}, readOnly, console.get(),
             [&](const auto& result) { refused += !result; });
-    writeQuota(*console->session(), "/app", {1, 1, 1, 1}, {}, console.get(),
-               [&](const auto& result) { refused += !result; });
+    saveQuota(*console->session(), "/app", QuotaLimits{1, 1, 1, 1}, {}, console.get(),
+              [&](const auto& result) { refused += !result; });
     createWithParents(*console->session(), {"/p/q", std::string(), zk::jute::openAcl()}, console.get(),
                       [&](const auto& result) { refused += !result; });
     EXPECT_TRUE(wait([&] { return refused == 3; }));

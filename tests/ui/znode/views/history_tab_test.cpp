@@ -171,10 +171,10 @@ TEST_F(ValueHistoryWindow, KeepsOnlyTheNewestValuesThatWereRead) {
     zk::jute::Stat stat;
     for (; stat.version < 150; ++stat.version)
         history.record("/busy", "x", stat);
-    ASSERT_EQ(history.versionsOf("/busy").size(), ValueHistory::kMaxVersionsPerZnode);
+    ASSERT_EQ(history.versionsOf("/busy").size(), zk::undo::KnownVersions::kMaxVersionsPerZnode);
     EXPECT_EQ(history.versionsOf("/busy").back().number, 50);
 
-    history.record("/large", std::string(ValueHistory::kMaxBytes - 10, 'x'), stat);
+    history.record("/large", std::string(zk::undo::KnownVersions::kMaxBytes - 10, 'x'), stat);
     EXPECT_EQ(history.versionsOf("/busy").size(), 10U);
 }
 

@@ -1,0 +1,167 @@
+#include "undo/change_list.h"
+
+#include "tree/path.h"
+
+#include <algorithm>
+#include <unordered_map>
+
+namespace zk::undo {
+namespace {
+
+using plan::Parts;
+using plan::Step;
+using writes::Revision;
+
+// An undo has brought back the value or the ACL of the revision `from`, as the revision `to`.
+struct Relink {
+    Revision from, to;
+    bool movesValue = false, movesAcl = false;
+};
+using Relinks = std::unordered_map<std::string, Relink>; // The key is the path.
+
+Relinks relinksOf(const plan::Steps& undone, const plan::Steps& undo, const subtrees::PathSet& remaining) {
+    std::unordered_map<std::string_view, const Step*> undoOfPath;
+    for (const Step& step : undo)
+        if (step.after && !remaining.contains(step.path)) undoOfPath[step.path] = &step;
+
+    Relinks relinks;
+    for (const Step& step : undone) {
+        const auto found = undoOfPath.find(step.path);
+        if (found == undoOfPath.end() || !step.before) continue;
+
+        // If the undo has kept a later ACL, that ACL remains a conflict for the older changes.
+        const Step& reverting = *found->second;
+        relinks[step.path] = {step.before->revision(), reverting.after.value(),
+                              step.parts != Parts::Acl && reverting.hasSetValue(),
+                              step.parts != Parts::Value && reverting.hasSetAcl()};
+    }
+    return relinks;
+}
+
+Link movedLink(Link link, const Relink& relink) {
+    const Revision& from = relink.from;
+    const bool hasValue = link.value.czxid == from.czxid && link.value.version == from.version;
+    const bool hasAcl = link.acl.czxid == from.czxid && link.acl.aversion == from.aversion;
+
+    if (relink.movesValue && hasValue) link.value = relink.to;
+    if (relink.movesAcl && hasAcl) link.acl = relink.to;
+    return link;
+}
+
+// Returns true if a link of the change has moved.
+bool relink(Change& change, const Relinks& relinks) {
+    if (!change.steps) return false;
+
+    bool hasMoved = false;
+    for (const Step& step : *change.steps) {
+        const auto found = relinks.find(step.path);
+        if (found == relinks.end() || !step.after) continue;
+
+        const auto known = change.links.find(step.path);
+        const Link link = known != change.links.end() ? known->second : Link{*step.after, *step.after};
+        if (const Link moved = movedLink(link, found->second); moved != link) {
+            change.links[step.path] = moved;
+            hasMoved = true;
+        }
+    }
+    return hasMoved;
+}
+
+} // namespace
+
+const ChangeList::Entry* ChangeList::find(int id) const {
+    const auto found = std::ranges::find(entries_, id, &Entry::id);
+    return found == entries_.end() ? nullptr : &*found;
+}
+
+ChangeList::Entry* ChangeList::findNamed(const std::string& name) {
+    const auto found = std::ranges::find(entries_, name, &Entry::name);
+    return found == entries_.end() ? nullptr : &*found;
+}
+
+int ChangeList::indexOf(int id) const {
+    const auto found = std::ranges::find(entries_, id, &Entry::id);
+    return found == entries_.end() ? -1 : static_cast<int>(found - entries_.begin());
+}
+
+ChangeList::Entry ChangeList::makeEntry(Change change) {
+    Entry entry{std::move(change), ++lastId_};
+    setSteps(entry, entry.steps);
+    if (entry.bytes > budget_) setSteps(entry, nullptr); // Dropping older steps would not make room for it.
+    return entry;
+}
+
+ChangeList::Entry& ChangeList::add(Change change) {
+    return entries_.emplace_front(makeEntry(std::move(change)));
+}
+
+void ChangeList::addLoaded(std::vector<Change> changes) {
+    for (Change& change : changes)
+        entries_.emplace_back(makeEntry(std::move(change))).loaded = true;
+    std::ranges::sort(entries_, std::ranges::greater(), &Entry::name);
+}
+
+void ChangeList::remove(int id) {
+    const auto entry = std::ranges::find(entries_, id, &Entry::id);
+    bytes_ -= entry->bytes;
+    entries_.erase(entry);
+}
+
+void ChangeList::setSteps(Entry& entry, std::shared_ptr<const plan::Steps> steps) {
+    bytes_ -= std::exchange(entry.bytes, 0);
+    entry.steps = std::move(steps);
+    if (!entry.steps) return entry.links.clear();
+
+    for (const Step& step : *entry.steps)
+        entry.bytes += plan::memoryOf(step.path, step.before);
+    bytes_ += entry.bytes;
+}
+
+bool ChangeList::addSteps(Entry& entry, plan::Steps steps) {
+    if (!entry.steps) return false;
+    std::erase_if(steps, [&entry](const Step& step) {
+        return std::ranges::binary_search(*entry.steps, step.path, tree::inTreeOrder, &Step::path);
+    });
+    if (steps.empty()) return false;
+
+    entry.count += steps.size();
+    if (entry.stage == Change::Stage::Undone)
+        entry.stage = Change::Stage::Partial;
+    else
+        steps.insert(steps.end(), entry.steps->begin(), entry.steps->end());
+
+    std::ranges::sort(steps, tree::inTreeOrder, &Step::path);
+    setSteps(entry, std::make_shared<const plan::Steps>(std::move(steps)));
+    return true;
+}
+
+std::vector<int> ChangeList::applyBudget() {
+    std::vector<int> modified;
+    for (auto entry = entries_.rbegin(); entry != entries_.rend() && bytes_ > budget_; ++entry) {
+        const bool savesMemory = entry->hasPreviousStates() || (entry->steps && entry->count > 1);
+        if (!savesMemory) continue;
+
+        setSteps(*entry, nullptr);
+        modified.push_back(entry->id);
+    }
+    return modified;
+}
+
+std::vector<int> ChangeList::markUndone(Entry& undone, const plan::Steps& undo,
+                                        const subtrees::PathSet& remaining) {
+    undone.stage = remaining.empty() ? Change::Stage::Undone : Change::Stage::Partial;
+    if (!undone.steps) return {};
+
+    const Relinks relinks = relinksOf(*undone.steps, undo, remaining);
+    std::vector<int> modified;
+    for (Entry& entry : entries_)
+        if (relink(entry, relinks)) modified.push_back(entry.id);
+
+    const auto rest = std::make_shared<plan::Steps>();
+    std::ranges::copy_if(*undone.steps, std::back_inserter(*rest),
+                         [&remaining](const Step& step) { return remaining.contains(step.path); });
+    if (!rest->empty()) setSteps(undone, rest);
+    return modified;
+}
+
+} // namespace zk::undo
