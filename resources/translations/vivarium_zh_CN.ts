@@ -21994,6 +21994,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>%1 及另外 %2 个</translation>
     </message>
     <message>
+        <source>value set</source>
+        <translation>已设置值</translation>
+    </message>
+    <message>
         <source>value set, now version %1</source>
         <translation>已设置值，现为版本 %1</translation>
     </message>
