@@ -37,10 +37,6 @@ DifferenceName differenceName(queries::Difference::Kind kind) {
     return {"unreadable", "Cannot be compared"};
 }
 
-std::string absolutePath(const DiffOperand& operand, const std::string& relative) {
-    return operand.side.root == "/" && !relative.empty() ? relative : operand.side.root + relative;
-}
-
 Outcome diffOutcome(const DiffOperands& operands, const queries::CompareResult& result, bool json) {
     using Kind = queries::Difference::Kind;
     const Verdict verdict = result.verdict();
@@ -51,7 +47,7 @@ Outcome diffOutcome(const DiffOperands& operands, const queries::CompareResult& 
     for (const queries::Difference& difference : result.differences) {
         const DifferenceName name = differenceName(difference.kind);
         const DiffOperand& operand = operands[difference.kind == Kind::OnlyRight ? 1 : 0];
-        const std::string path = absolutePath(operand, difference.path);
+        const std::string path = operand.side.pathOf(difference.path);
         const std::string problem = difference.problem.english();
         if (json)
             differences.push_back(
@@ -99,13 +95,13 @@ void compareOperands(const Task& task, DiffOperands operands, const Finish& repo
         queries::CompareSide& side = operands[index].side;
         const queries::CompareSide& other = operands[1 - index].side;
         const bool isExport = side.file && !side.file->isFolder;
-        if (!isExport || other.client == nullptr) continue;
+        if (!isExport || other.file) continue;
 
-        const std::string chroot = other.client->status().chroot;
+        const std::string chroot = task.client.status().chroot;
         const bool hasSamePaths = side.file->chroot.value_or(chroot) == chroot;
         if (hasSamePaths && tree::isAtOrBelow(other.root, side.root)) side.root = other.root;
     }
-    queries::compareSubtrees(operands[0].side, operands[1].side, task.stopped,
+    queries::compareSubtrees(task.client, {operands[0].side, operands[1].side}, task.stopped,
                              [task, operands, report](const Result<queries::CompareResult>& result) {
                                  if (!result) return failAt(task, operands[0].side.root, result.error());
                                  report(diffOutcome(operands, *result, task.json));
@@ -119,7 +115,7 @@ void openZnodeOperand(const Task& task, const std::string& argument,
     task.client.exists(
         *root, nullptr, [task, path = *root, then](const Result<std::optional<jute::Stat>>& stat) {
             if (!stat) return failAt(task, path, stat.error());
-            if (*stat) return then({path, {path, &task.client}});
+            if (*stat) return then({path, {path}});
             Task located = task;
             located.path = path;
             located.fail("NoNode",
@@ -142,7 +138,7 @@ void openOperand(const Task& task, const std::string& argument,
 
     readExportFile(task, name, [name, then](formats::SubtreeFile file) {
         const auto source = std::make_shared<const subtrees::SubtreeContents>(std::move(file.branch));
-        then({name, {subtrees::commonParent(source->roots), nullptr, source}, file.warning});
+        then({name, {subtrees::commonParent(source->roots), source}, file.warning});
     });
 }
 

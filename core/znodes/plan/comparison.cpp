@@ -1,6 +1,7 @@
 #include "plan/comparison.h"
 
 #include "acts/hidden_digests.h"
+#include "queries/compare_counts.h"
 
 namespace zk::plan {
 namespace {
@@ -44,16 +45,7 @@ Verdict verdictOf(const Plan& comparison) {
     for (const subtrees::Omission& omission : comparison.omissions)
         ++(omission.expected ? counts.excluded : counts.incomplete);
 
-    Verdict verdict;
-    if (counts.differing > 0)
-        verdict.setFound(Core::tr("%1 {znode differs|znodes differ}.", counts.differing));
-    verdict.setExamined(Core::tr("The two subtrees have the same znodes, values and ACLs."),
-                        Core::tr("No differences were found in what was compared."));
-
-    if (counts.incomplete > 0)
-        verdict.omit({"unreadable",
-                      Core::tr("%1 {znode|znodes} could not be fully compared.", counts.incomplete),
-                      Core::tr("If an ACL denies access, authenticate and compare again.")});
+    Verdict verdict = queries::CompareCounts{counts.differing, counts.incomplete}.verdict();
     if (comparison.extrasProblem) verdict.omit({"extras", comparison.extrasProblem});
 
     const auto narrow = [&verdict](const char* id, std::size_t count, Sentence reason) {

@@ -2,6 +2,7 @@
 
 #include "acts/hidden_digests.h"
 #include "acts/znode_kind.h"
+#include "client/dialect_rules.h"
 #include "subtrees/sequence_counter.h"
 #include "tree/path.h"
 
@@ -12,20 +13,87 @@
 namespace zk::queries {
 namespace {
 
-using ReplyStatus = ZnodeReply::Status;
+using ReadStatus = ComparedZnode::Status;
 
-bool isUnreadable(const ZnodeReply& reply) {
-    return reply.status == ReplyStatus::Denied || reply.status == ReplyStatus::TooLarge;
-}
+// A path, with what has been read of it on each side.
+struct ComparedPath {
+    std::string path;       // Relative to the roots.
+    PerSide<bool> mayExist; // False if the parent's list of children shows that the znode is missing.
+    PerSide<ComparedZnode> znode = {};
+    int awaited = 0; // The number of reads in progress.
+    std::optional<Difference> difference = {};
+    std::optional<WhichSide> higherCounter = {}; // The side whose sequence counter is known to be higher.
+    bool isListed = false;
+    PerSide<std::size_t> offset = {}; // The position of the next name in ComparedZnode::children.
 
-Sentence whyUnreadable(WhichSide side, ReplyStatus status) {
-    if (status == ReplyStatus::TooLarge)
+    bool foundOnBoth() const {
+        return znode.left.status == ReadStatus::Present && znode.right.status == ReadStatus::Present;
+    }
+    PerSide<bool> hasChildren() const {
+        return {znode.left.stat.numChildren > 0, znode.right.stat.numChildren > 0};
+    }
+    bool hasSequentialChild(WhichSide side) const {
+        return std::ranges::any_of(std::views::split(znode[side].children, '/'), [](const auto& name) {
+            return subtrees::sequenceOf(std::string_view(name.begin(), name.end())) >= 0;
+        });
+    }
+    std::string_view nextName(WhichSide side) const {
+        const std::string_view rest = std::string_view(znode[side].children).substr(offset[side]);
+        return rest.substr(0, rest.find('/'));
+    }
+
+    // Merges the two sorted lists of children, one name per call. Returns null after the last name.
+    std::shared_ptr<ComparedPath> takeChild() {
+        const PerSide<std::string_view> names{nextName(WhichSide::Left), nextName(WhichSide::Right)};
+        const std::string_view name = names.left.empty() || names.right.empty()
+                                          ? std::max(names.left, names.right)
+                                          : std::min(names.left, names.right);
+        if (name.empty()) return nullptr;
+
+        const PerSide<bool> isChild{names.left == name, names.right == name};
+        for (const WhichSide side : kBothSides)
+            if (isChild[side]) offset[side] += name.size() + 1;
+        return std::make_shared<ComparedPath>(ComparedPath{path + '/' + std::string(name), isChild});
+    }
+};
+using SharedPath = std::shared_ptr<ComparedPath>;
+
+Sentence whyUnreadable(WhichSide side, ReadStatus status) {
+    if (status == ReadStatus::TooLarge)
         return side == WhichSide::Left
                    ? Core::tr("The value or the list of children on the left is too large.")
                    : Core::tr("The value or the list of children on the right is too large.");
     return side == WhichSide::Left
                ? Core::tr("The ACL on the left denies reading. Authenticate as a user who may read it.")
                : Core::tr("The ACL on the right denies reading. Authenticate as a user who may read it.");
+}
+
+// Returns a difference if the last read has failed on one side.
+std::optional<Difference> failedRead(const ComparedPath& each) {
+    for (const WhichSide side : kBothSides) {
+        const ReadStatus status = each.znode[side].status;
+        if (status == ReadStatus::Denied || status == ReadStatus::TooLarge)
+            return Difference{each.path, Difference::Kind::Unreadable, whyUnreadable(side, status)};
+    }
+    return std::nullopt;
+}
+
+// Returns the difference between two readable znodes, or nothing if they are equal.
+std::optional<Difference> differenceOfContents(const ComparedPath& each, bool sameValue) {
+    using enum Difference::Kind;
+    const std::vector<jute::Acl>& left = each.znode.left.acl;
+    const std::vector<jute::Acl>& right = each.znode.right.acl;
+    // A zkui file has no ACLs, so only its values are compared.
+    const bool hasAcls = !left.empty() && !right.empty();
+
+    if (hasAcls && !acts::looksLikeAcl(left, right))
+        return Difference{each.path, sameValue ? Acl : ValueAndAcl};
+    if (hasAcls && acts::mayDifferInHiddenDigests(left, right))
+        return Difference{each.path, sameValue ? Unreadable : Value,
+                          Core::tr("The ACLs cannot be compared, because the server hides their password "
+                                   "digests. Authenticate as a user with the admin permission.")};
+    if (sameValue) return std::nullopt;
+    return Difference{each.path, Value};
 }
 
 // An ephemeral znode that an export has skipped counts as missing, as it does on a server.
@@ -36,488 +104,264 @@ subtrees::PathSet uncomparablePaths(const subtrees::SubtreeContents& file) {
     return paths;
 }
 
-// A path of the current batch, with what each side has reported about it.
-struct ComparedPath {
-    std::string path;          // Relative to the roots.
-    PerSide<bool> listed = {}; // False if the parent's list of children shows that the znode is missing.
-    PerSide<ZnodeReply> znode = {};
-    bool sameValue = false;
-
-    bool foundOnBoth() const {
-        return znode.left.status == ReplyStatus::Present && znode.right.status == ReplyStatus::Present;
-    }
-    // Returns the side whose sequence counter is known to be higher.
-    std::optional<WhichSide> higherCounter() const {
-        const auto &left = znode.left.counter, &right = znode.right.counter;
-        if (!foundOnBoth() || !left || !right || left == right) return {};
-
-        // A counter that is not known is an upper bound, which can only prove that the other one is higher.
-        const WhichSide higher = left > right ? WhichSide::Left : WhichSide::Right;
-        return hasKnownCounter(higher) ? std::optional(higher) : std::nullopt;
-    }
-    bool hasKnownCounter(WhichSide side) const {
-        return subtrees::isCounterKnown(znode[side].stat, *znode[side].dialect);
-    }
-    bool needsValues() const {
-        return foundOnBoth() && znode.left.stat.dataLength == znode.right.stat.dataLength;
-    }
-};
-
-// Returns the difference between two readable znodes, or null if they are equal.
-std::optional<Difference> differenceOfContents(const ComparedPath& each) {
-    using enum Difference::Kind;
-    const std::vector<jute::Acl>& left = each.znode.left.acl;
-    const std::vector<jute::Acl>& right = each.znode.right.acl;
-    // A zkui file has no ACLs, so only its values are compared.
-    const bool hasAcls = !left.empty() && !right.empty();
-
-    if (hasAcls && !acts::looksLikeAcl(left, right))
-        return Difference{each.path, each.sameValue ? Acl : ValueAndAcl};
-    if (hasAcls && acts::mayDifferInHiddenDigests(left, right))
-        return Difference{each.path, each.sameValue ? Unreadable : Value,
-                          Core::tr("The ACLs cannot be compared, because the server hides their password "
-                                   "digests. Authenticate as a user with the admin permission.")};
-    if (each.sameValue) return std::nullopt;
-    return Difference{each.path, Value};
-}
-
-std::optional<Difference> differenceAt(const ComparedPath& each) {
-    for (const WhichSide side : kBothSides)
-        if (isUnreadable(each.znode[side]))
-            return Difference{each.path, Difference::Kind::Unreadable,
-                              whyUnreadable(side, each.znode[side].status)};
-    if (each.foundOnBoth()) return differenceOfContents(each);
-    for (const WhichSide side : kBothSides)
-        if (const ZnodeReply& znode = each.znode[side];
-            znode.status == ReplyStatus::Present &&
-            each.znode[otherSide(side)].status == ReplyStatus::Missing)
-            return Difference{each.path, onlyOn(side)};
-    return std::nullopt; // The znode is missing on both sides, or an export file only implies it.
-}
-
-// A znode whose children remain to be compared.
-struct ComparedParent {
-    std::string path;
-    bool differs = false;                        // True if it has been counted as a difference.
-    bool isIncomplete = false;                   // True if it has been counted as unreadable.
-    PerSide<std::size_t> expected = {};          // The numbers of children according to the stats.
-    std::optional<WhichSide> higherCounter = {}; // It matters only if that side has sequential children.
-    bool listed = false;
-    PerSide<std::string> children = {}; // See ZnodeReply::children.
-    PerSide<std::size_t> offset = {};   // The position of the next name in `children`.
-
-    std::string_view nextName(WhichSide side) const {
-        const std::string_view rest = std::string_view(children[side]).substr(offset[side]);
-        return rest.substr(0, rest.find('/'));
-    }
-    bool hasSequentialChild(WhichSide side) const {
-        return std::ranges::any_of(std::views::split(children[side], '/'), [](const auto& name) {
-            return subtrees::sequenceOf(std::string_view(name.begin(), name.end())) >= 0;
-        });
-    }
-    // Merges the two sorted lists, one name per call. Returns null after the last name.
-    std::optional<ComparedPath> takeChild() {
-        const PerSide<std::string_view> names{nextName(WhichSide::Left), nextName(WhichSide::Right)};
-        const std::string_view name = names.left.empty() || names.right.empty()
-                                          ? std::max(names.left, names.right)
-                                          : std::min(names.left, names.right);
-        if (name.empty()) return std::nullopt;
-        ComparedPath child{path + '/' + std::string(name), {names.left == name, names.right == name}};
-        for (const WhichSide side : kBothSides)
-            if (child.listed[side]) offset[side] += name.size() + 1;
-        return child;
-    }
-};
-
 struct DifferenceOrder {
     bool operator()(const Difference& left, const Difference& right) const {
         return tree::inTreeOrder(left.path, right.path);
     }
 };
 
-// A state machine. Each step may send a batch to each side, and names the step that follows the replies.
-class SubtreeComparison : public std::enable_shared_from_this<SubtreeComparison> {
+// The job owns this object, and outlives the callbacks of its requests.
+class SubtreeComparison {
   public:
-    SubtreeComparison(CompareScope scope, PerSide<SideReader> readers, CompareOptions options,
-                      client::Callback<CompareResult> done)
-        : scope_(std::move(scope)), readers_(std::move(readers)), options_(std::move(options)),
-          done_(std::move(done)) {
-        batch_.push_back({"", {true, true}});
+    SubtreeComparison(PerSide<CompareSide> sides, std::string chroot)
+        : sides_(std::move(sides)), chroot_(std::move(chroot)) {
         for (const WhichSide side : kBothSides)
-            if (scope_.files[side]) noteOmissionsOf(*scope_.files[side], side);
+            if (sides_[side].file) noteOmissionsOf(*sides_[side].file, side);
     }
 
-    // Runs steps until one has to wait. If a reader replies at once, the loop continues instead of recursing.
-    void run() {
-        if (std::exchange(running_, true)) return;
-        while (done_ && awaited_ == 0) {
-            if (scheduling::isStopped(options_.stopped))
-                finish(subtrees::stoppedError(Core::tr("the comparison is incomplete")));
-            else
-                (this->*next_)();
+    // Starts the next step. It takes the children of the deepest parent first, so that few lists of children
+    // are in memory.
+    bool next(scheduling::BulkClient& client) {
+        if (client_ == nullptr) {
+            client_ = &client;
+            readAcls(std::make_shared<ComparedPath>(ComparedPath{"", {true, true}}));
+            return true;
         }
-        running_ = false;
+        if (error_ || listing_ > 0 || parents_.empty()) return false;
+
+        if (!parents_.back()->isListed)
+            listParents();
+        else if (const SharedPath child = parents_.back()->takeChild())
+            readAcls(child);
+        else
+            parents_.pop_back();
+        return true;
+    }
+
+    Result<CompareResult> takeResult() {
+        if (error_) return *error_;
+        if (result_.compared == 0)
+            return acts::refusal(jute::ErrorCode::NoNode,
+                                 result_.ephemerals > 0
+                                     ? Core::tr("Ephemeral znodes are not compared. Choose other paths.")
+                                     : Core::tr("Neither %1 nor %2 exists. Check both paths.",
+                                                sides_.left.root, sides_.right.root));
+
+        result_.differences.reserve(differences_.size());
+        while (!differences_.empty())
+            result_.differences.push_back(std::move(differences_.extract(differences_.begin()).value()));
+        return std::move(result_);
     }
 
   private:
-    using Step = void (SubtreeComparison::*)();
+    using Step = void (SubtreeComparison::*)(const SharedPath&);
 
     void noteOmissionsOf(const subtrees::SubtreeContents& file, WhichSide side) {
         omitted_[side] = uncomparablePaths(file);
         const auto isCompared = [&](const std::string& path) {
-            return tree::isAtOrBelow(path, scope_.roots[side]);
+            return tree::isAtOrBelow(path, sides_[side].root);
         };
         if (file.isFolder ? file.leftOut > 0 : std::ranges::any_of(omitted_[side], isCompared))
-            counts_.fileIsPartial = true;
+            result_.fileIsPartial = true;
     }
 
-    // Counts what is known about a znode, and what its comparison has left out.
-    void countEvidence(const ComparedPath& each, const std::optional<Difference>& difference) {
-        const ZnodeReply &left = each.znode.left, &right = each.znode.right;
-        if (difference && difference->kind != Difference::Kind::Unreadable) ++counts_.confirmed;
-        if (difference && difference->problem) ++counts_.unreadable;
-        if (each.foundOnBoth() && (left.acl.empty() || right.acl.empty())) ++counts_.withoutAcl;
-        if (!difference && !each.foundOnBoth()) ++counts_.implied;
+    // Reads one part of a znode on the given sides, and then runs the step `then`.
+    void read(const SharedPath& each, PerSide<bool> sides, ComparedZnode::Part part, Step then) {
+        const client::Callback<void> ended = [this, each, then](const Result<void>& result) {
+            if (!result && !error_) error_ = result.error();
+            if (--each->awaited == 0 && !error_) (this->*then)(each);
+        };
 
-        const bool knowsCounters =
-            each.hasKnownCounter(WhichSide::Left) && each.hasKnownCounter(WhichSide::Right);
-        if (each.foundOnBoth() && !knowsCounters && !each.higherCounter()) ++counts_.unknownCounters;
+        each->awaited = 1 + int{sides.left} + int{sides.right};
+        for (const WhichSide side : kBothSides)
+            if (sides[side]) sides_[side].read(*client_, each->path, part, each->znode[side], ended);
+        ended({});
     }
 
-    void countDifferentCounter(const std::string& path, WhichSide higher) {
-        const WhichSide copy = scope_.files.right && !scope_.files.left ? WhichSide::Left : WhichSide::Right;
-        if (higher == copy)
-            ++counts_.higherCounters;
-        else if (++counts_.lowerCounters == 1)
-            counts_.firstLowerCounter = scope_.pathOn(copy, path);
+    // Returns true if a path counts as missing on this side.
+    bool excludes(WhichSide side, std::string_view relative) const {
+        const CompareSide &own = sides_[side], &other = sides_[otherSide(side)];
+        const auto isInside = [&, path = own.pathOf(relative)](std::string_view subtree) {
+            return tree::isAtOrBelow(path, subtree) && !tree::isAtOrBelow(own.root, subtree);
+        };
+        const bool isServerRoot = !own.file && chroot_.empty();
+        return (isServerRoot && isInside("/zookeeper")) || (own.file == other.file && isInside(other.root));
     }
 
-    // Starts a batch for one side. `index` identifies the path or parent that a query belongs to.
-    void add(WhichSide side, std::size_t index, const std::string& path, ZnodeQuery::Property property,
-             std::int32_t valueBytes = -1) {
-        queries_[side].push_back({scope_.pathOn(side, path), property, valueBytes});
-        owners_[side].push_back(index);
+    void readAcls(const SharedPath& each) {
+        for (const WhichSide side : kBothSides)
+            if (excludes(side, each->path)) each->mayExist[side] = false;
+        read(each, each->mayExist, ComparedZnode::Part::Acl, &SubtreeComparison::readValues);
     }
 
-    void send(Step next) {
-        next_ = next;
+    void readValues(const SharedPath& each) {
         for (const WhichSide side : kBothSides) {
-            if (queries_[side].empty() || !done_) continue;
-            ++awaited_;
-            readers_[side](std::exchange(queries_[side], {}),
-                           [self = shared_from_this(), side](Result<ZnodeReplies> replies) {
-                               if (!replies) return self->finish(replies.error());
-                               self->replies_[side] = std::move(*replies);
-                               --self->awaited_;
-                               self->run();
-                           });
-        }
-    }
+            // The session may have connected only for the first request.
+            if (each->path.empty() && !sides_[side].file) dialects_[side] = client_->status().dialect;
+            if (!acts::isEphemeral(each->znode[side].stat)) continue;
 
-    // Calls `use` with each reply of one side and the index that was given to add().
-    template <class Use>
-    void receive(WhichSide side, const Use& use) {
-        ZnodeReplies replies = std::exchange(replies_[side], {});
-        const std::vector<std::size_t> owners = std::exchange(owners_[side], {});
-        for (std::size_t at = 0; at < owners.size(); ++at)
-            use(owners[at], replies[at]);
-    }
-
-    void readAcls() {
-        for (std::size_t index = 0; index < batch_.size(); ++index)
-            for (const WhichSide side : kBothSides)
-                if (const ComparedPath& each = batch_[index];
-                    each.listed[side] && !scope_.excludes(side, scope_.pathOn(side, each.path)))
-                    add(side, index, each.path, ZnodeQuery::Property::Acl);
-        send(&SubtreeComparison::takeAcls);
-    }
-
-    void takeAcls() {
-        for (const WhichSide side : kBothSides)
-            receive(side, [&](std::size_t index, ZnodeReply& reply) {
-                if (acts::isEphemeral(reply.stat))
-                    ++counts_.ephemerals;
-                else
-                    batch_[index].znode[side] = std::move(reply);
-            });
-        nextValue_ = 0;
-        next_ = &SubtreeComparison::readValues;
-    }
-
-    void readValues() {
-        for (std::size_t bytes = 0; nextValue_ < batch_.size() && bytes < kCompareBatchBytes; ++nextValue_) {
-            const ComparedPath& each = batch_[nextValue_];
-            if (!each.needsValues()) continue;
-            bytes += static_cast<std::size_t>(each.znode.left.stat.dataLength);
-            for (const WhichSide side : kBothSides)
-                add(side, nextValue_, each.path, ZnodeQuery::Property::Value,
-                    each.znode.left.stat.dataLength);
-        }
-        send(queries_.left.empty() ? &SubtreeComparison::finishBatch : &SubtreeComparison::takeValues);
-    }
-
-    void takeValues() {
-        const bool hasFolder = std::ranges::any_of(kBothSides, [this](WhichSide side) {
-            return scope_.files[side] && scope_.files[side]->isFolder;
-        });
-        for (std::size_t at = 0; at < owners_.left.size(); ++at) {
-            const Buffer &left = replies_.left[at].value, &right = replies_.right[at].value;
-            const bool ignoresNull = hasFolder || !replies_.left[at].dialect->storesNullValues ||
-                                     !replies_.right[at].dialect->storesNullValues;
-            batch_[owners_.left[at]].sameValue =
-                ignoresNull ? left.value_or("") == right.value_or("") : left == right;
+            ++result_.ephemerals;
+            each->znode[side] = {};
         }
 
-        for (const WhichSide side : kBothSides)
-            receive(side, [&](std::size_t index, const ZnodeReply& reply) {
-                batch_[index].znode[side].status = reply.status;
-            });
-        next_ = &SubtreeComparison::readValues;
+        const bool mayBeEqual = each->foundOnBoth() && hasSameLength(*each);
+        read(each, {mayBeEqual, mayBeEqual}, ComparedZnode::Part::Value, &SubtreeComparison::compare);
     }
 
-    void finishBatch() {
-        for (const ComparedPath& each : std::exchange(batch_, {})) {
-            const ZnodeReply &left = each.znode.left, &right = each.znode.right;
-            if (left.status == ReplyStatus::Missing && right.status == ReplyStatus::Missing) continue;
+    void compare(const SharedPath& each) {
+        auto& [left, right] = each->znode;
+        if (left.status == ReadStatus::Missing && right.status == ReadStatus::Missing) return;
 
-            ++counts_.compared;
-            std::optional<Difference> difference = differenceAt(each);
-            for (const WhichSide side : kBothSides)
-                if (difference && difference->kind == onlyOn(otherSide(side)) &&
-                    subtrees::containsAncestor(omitted_[side], scope_.pathOn(side, each.path)))
-                    difference =
-                        Difference{each.path, Difference::Kind::Unreadable,
-                                   Core::tr("It was skipped when the file or folder was written or read.")};
+        each->difference = differenceAt(*each);
+        left.value = right.value = {};
 
-            countEvidence(each, difference);
-            const bool differs = difference.has_value();
-            const bool isIncomplete = differs && difference->problem;
-            if (differs) {
-                difference->compared = {writes::revisionOf(left.stat), writes::revisionOf(right.stat)};
-                record(std::move(*difference), true);
-            }
+        ++result_.compared;
+        if (each->difference && each->difference->kind != Difference::Kind::Unreadable) ++result_.confirmed;
+        if (!each->difference && !each->foundOnBoth()) ++result_.implied;
+        if (each->foundOnBoth() && (left.acl.empty() || right.acl.empty())) ++result_.withoutAcl;
+        if (each->foundOnBoth()) compareCounters(*each);
 
-            // If one side denies reading, it is unknown which children exist there.
-            if (left.status == ReplyStatus::Denied || right.status == ReplyStatus::Denied) continue;
-            const PerSide<std::size_t> children{static_cast<std::size_t>(left.stat.numChildren),
-                                                static_cast<std::size_t>(right.stat.numChildren)};
-            const std::optional<WhichSide> higher = each.higherCounter();
-            if (higher && children[*higher] == 0) countDifferentCounter(each.path, *higher);
-            if (children.left > 0 || children.right > 0)
-                parents_.push_back({each.path, differs, isIncomplete, children, higher});
-        }
-
-        if (options_.progressed) options_.progressed(counts_);
-        next_ = &SubtreeComparison::startBatch;
+        // If one side denies reading, it is unknown which children exist there.
+        const bool isDenied = left.status == ReadStatus::Denied || right.status == ReadStatus::Denied;
+        if (!isDenied && (each->hasChildren().left || each->hasChildren().right))
+            parents_.push_back(each);
+        else
+            record(*each);
     }
 
-    // Takes the children of the deepest parents first, so that few lists of children are in memory.
-    void startBatch() {
-        while (!parents_.empty() && parents_.back().listed && batch_.size() < kCompareBatchZnodes) {
-            if (std::optional<ComparedPath> child = parents_.back().takeChild())
-                batch_.push_back(std::move(*child));
-            else
-                parents_.pop_back();
-        }
-        if (!batch_.empty()) return readAcls();
-        if (parents_.empty()) return complete();
+    static bool hasSameLength(const ComparedPath& each) {
+        return each.znode.left.stat.dataLength == each.znode.right.stat.dataLength;
+    }
 
+    bool hasSameValue(const ComparedPath& each) const {
+        const Buffer &left = each.znode.left.value, &right = each.znode.right.value;
+        const auto looksEqualOn = [&](WhichSide side) {
+            const bool isFolder = sides_[side].file && sides_[side].file->isFolder;
+            return isFolder ? left.value_or("") == right.value_or("")
+                            : client::isSameValue(left, right, *dialects_[side]);
+        };
+        return hasSameLength(each) && std::ranges::any_of(kBothSides, looksEqualOn);
+    }
+
+    std::optional<Difference> differenceAt(const ComparedPath& each) const {
+        using enum Difference::Kind;
+        if (auto failed = failedRead(each)) return failed;
+        if (each.foundOnBoth()) return differenceOfContents(each, hasSameValue(each));
+
+        for (const WhichSide side : kBothSides) {
+            const WhichSide other = otherSide(side);
+            if (each.znode[side].status != ReadStatus::Present) continue;
+            if (each.znode[other].status != ReadStatus::Missing) continue;
+
+            if (subtrees::containsAncestor(omitted_[other], sides_[other].pathOf(each.path)))
+                return Difference{each.path, Unreadable,
+                                  Core::tr("It was skipped when the file or folder was written or read.")};
+            return Difference{each.path, side == WhichSide::Left ? OnlyLeft : OnlyRight};
+        }
+        return std::nullopt; // An export file only implies the znode.
+    }
+
+    void compareCounters(ComparedPath& each) {
+        const auto isKnown = [&](WhichSide side) {
+            return subtrees::isCounterKnown(each.znode[side].stat, *dialects_[side]);
+        };
+        const auto &left = each.znode.left.counter, &right = each.znode.right.counter;
+        const WhichSide higher = left > right ? WhichSide::Left : WhichSide::Right;
+
+        // A counter that is not known is an upper bound, which can only prove that the other one is higher.
+        if (left && right && left != right && isKnown(higher))
+            each.higherCounter = higher;
+        else if (!std::ranges::all_of(kBothSides, isKnown))
+            ++result_.unknownCounters;
+    }
+
+    void listParents() {
         std::size_t names = 0;
-        firstListed_ = parents_.size();
-        while (firstListed_ > 0 && !parents_[firstListed_ - 1].listed && names < kCompareBatchNames &&
-               parents_.size() - firstListed_ < kCompareBatchZnodes) {
-            const ComparedParent& parent = parents_[--firstListed_];
-            names += std::max(parent.expected.left, parent.expected.right);
+        for (const SharedPath& parent : std::views::reverse(parents_)) {
+            if (parent->isListed || names >= kCompareBatchNames) break;
+
+            const auto& [left, right] = parent->znode;
+            names += static_cast<std::size_t>(std::max(left.stat.numChildren, right.stat.numChildren));
+            ++listing_;
+            for (const WhichSide side : kBothSides)
+                parent->znode[side].status = ReadStatus::Missing; // Forget a failure to read the value.
+            read(parent, {parent->hasChildren().left, false}, ComparedZnode::Part::Children,
+                 &SubtreeComparison::listRight);
         }
-        list(WhichSide::Left, &SubtreeComparison::listRight);
     }
 
     // The sides are listed one after the other, because decoding a long list briefly takes much memory.
-    void listRight() { list(WhichSide::Right, &SubtreeComparison::takeChildren); }
-
-    void list(WhichSide side, Step next) {
-        for (std::size_t index = firstListed_; index < parents_.size(); ++index)
-            if (parents_[index].expected[side] > 0)
-                add(side, index, parents_[index].path, ZnodeQuery::Property::Children);
-        send(next);
+    void listRight(const SharedPath& parent) {
+        read(parent, {false, parent->hasChildren().right}, ComparedZnode::Part::Children,
+             &SubtreeComparison::finishListing);
     }
 
-    void takeChildren() {
-        for (const WhichSide side : kBothSides)
-            receive(side, [&](std::size_t index, ZnodeReply& reply) {
-                ComparedParent& parent = parents_[index];
-                if (parent.listed) return; // The other side could not be listed.
-                parent.children[side] = std::move(reply.children);
-                if (!isUnreadable(reply)) return;
-
-                record({parent.path, Difference::Kind::Unreadable, whyUnreadable(side, reply.status)},
-                       !parent.differs);
-                if (!parent.isIncomplete) ++counts_.unreadable;
-                parent.children = {};
-                parent.listed = true;
-            });
-
-        for (ComparedParent& parent : parents_ | std::views::drop(firstListed_)) {
-            parent.listed = true;
-            if (parent.higherCounter && parent.hasSequentialChild(*parent.higherCounter))
-                countDifferentCounter(parent.path, *parent.higherCounter);
+    void finishListing(const SharedPath& parent) {
+        --listing_;
+        parent->isListed = true;
+        if (auto failed = failedRead(*parent)) {
+            parent->difference = std::move(failed);
+            parent->znode.left.children = parent->znode.right.children = "";
         }
-        next_ = &SubtreeComparison::startBatch;
+        record(*parent);
     }
 
-    // If `isNew` is false, the difference replaces an earlier one with the same path.
-    void record(Difference difference, bool isNew) {
-        if (isNew)
-            ++counts_.differing;
-        else
-            differences_.erase(difference);
-        differences_.insert(differences_.end(), std::move(difference));
-        if (differences_.size() > options_.maxDifferences) differences_.erase(std::prev(differences_.end()));
+    // Adds a path to the result once everything about it has been read.
+    void record(ComparedPath& each) {
+        // A counter matters only if the znode may be used to number its children.
+        const std::optional<WhichSide> higher = each.higherCounter;
+        if (higher && (!each.hasChildren()[*higher] || each.hasSequentialChild(*higher)))
+            countDifferentCounter(each.path, *higher);
+        if (!each.difference) return;
+
+        ++result_.differing;
+        if (each.difference->problem) ++result_.unreadable;
+        differences_.insert(differences_.end(), std::move(*each.difference));
+        if (differences_.size() > kMaxDifferences) differences_.erase(std::prev(differences_.end()));
     }
 
-    void complete() {
-        if (counts_.compared == 0)
-            return finish(acts::refusal(
-                jute::ErrorCode::NoNode,
-                counts_.ephemerals > 0 ? Core::tr("Ephemeral znodes are not compared. Choose other paths.")
-                                       : Core::tr("Neither %1 nor %2 exists. Check both paths.",
-                                                  scope_.roots.left, scope_.roots.right)));
-        counts_.differences.reserve(differences_.size());
-        while (!differences_.empty())
-            counts_.differences.push_back(std::move(differences_.extract(differences_.begin()).value()));
-        finish(std::move(counts_));
+    void countDifferentCounter(const std::string& path, WhichSide higher) {
+        const WhichSide copy = sides_.right.file && !sides_.left.file ? WhichSide::Left : WhichSide::Right;
+        if (higher == copy) {
+            ++result_.higherCounters;
+            return;
+        }
+
+        std::string absolute = sides_[copy].pathOf(path);
+        if (++result_.lowerCounters == 1 || tree::inTreeOrder(absolute, result_.firstLowerCounter))
+            result_.firstLowerCounter = std::move(absolute);
     }
 
-    void finish(Result<CompareResult> result) {
-        if (done_) std::exchange(done_, nullptr)(std::move(result));
-    }
-
-    const CompareScope scope_;
+    const PerSide<CompareSide> sides_;
+    const std::string chroot_;
     PerSide<subtrees::PathSet> omitted_; // A file does not show whether these subtrees exist at its source.
-    const PerSide<SideReader> readers_;
-    const CompareOptions options_;
-    client::Callback<CompareResult> done_; // Null after the end.
+    PerSide<const jute::Dialect*> dialects_{&jute::kZooKeeperDialect, &jute::kZooKeeperDialect};
 
-    Step next_ = &SubtreeComparison::readAcls;
-    bool running_ = false;
-    int awaited_ = 0; // The number of sides that have not replied yet.
-    PerSide<ZnodeQueries> queries_;
-    PerSide<std::vector<std::size_t>> owners_;
-    PerSide<ZnodeReplies> replies_;
-
-    std::vector<ComparedPath> batch_;
-    std::size_t nextValue_ = 0;           // The first path of the batch whose values have not been read.
-    std::vector<ComparedParent> parents_; // A stack.
-    std::size_t firstListed_ = 0;         // The parents from this index on are being listed.
-    CompareResult counts_;
+    scheduling::BulkClient* client_ = nullptr; // It is null before the first step.
+    std::vector<SharedPath> parents_;          // A stack of the znodes whose children remain to be compared.
+    std::size_t listing_ = 0;                  // The number of parents that are being listed.
+    std::optional<Error> error_;
+    CompareResult result_;
     std::set<Difference, DifferenceOrder> differences_;
 };
 
-SideReader readerOfSide(const CompareSide& side) {
-    if (side.client == nullptr)
-        return [file = side.file](const ZnodeQueries& queries, const client::Callback<ZnodeReplies>& done) {
-            done(queryFile(*file, queries));
-        };
-    side.client->sync(side.root, [](const auto&) {}); // The server that responds may lag behind the leader.
-    return [&client = *side.client](ZnodeQueries queries, client::Callback<ZnodeReplies> done) {
-        queryServer(client, std::move(queries), std::move(done));
-    };
-}
-
 } // namespace
 
-Verdict CompareResult::verdict() const {
-    using enum Verdict::Omission::Effect;
-    Verdict made;
-    if (confirmed > 0) made.setFound(Core::tr("%1 {znode differs|znodes differ}.", confirmed));
-    made.setExamined(Core::tr("The two subtrees have the same znodes, values and ACLs."),
-                     Core::tr("No differences were found in what was compared."));
-
-    if (unreadable > 0)
-        made.omit({"unreadable", Core::tr("%1 {znode|znodes} could not be fully compared.", unreadable),
-                   Core::tr("If an ACL denies access, authenticate and compare again.")});
-    if (fileIsPartial)
-        made.omit({"partial-file",
-                   Core::tr("The file or folder lacks znodes that were skipped when it was written or read."),
-                   Core::tr("Compare with a complete export.")});
-    // Whether a lower counter matters depends on the applications, which a comparison cannot see.
-    if (lowerCounters > 0)
-        made.omit({"lower-counters",
-                   Core::tr("%1 sequence {counter is|counters are} lower than on the other side, starting "
-                            "with that of %2. The numbers of sequential znodes there may repeat.",
-                            lowerCounters, firstLowerCounter)});
-    if (higherCounters > 0)
-        made.omit(
-            {"other-counters",
-             Core::tr("%1 sequence {counter is|counters are} lower in the first subtree, or in the file.",
-                      higherCounters),
-             {},
-             NarrowsScope});
-    if (unknownCounters > 0)
-        made.omit(
-            {"unknown-counters",
-             Core::tr("%1 sequence {counter was|counters were} not compared, because ClickHouse Keeper does "
-                      "not report counters.",
-                      unknownCounters),
-             {},
-             NarrowsScope});
-    if (withoutAcl > 0)
-        made.omit(
-            {"no-acls",
-             Core::tr("The ACLs of %1 {znode|znodes} were not compared, because the file or folder has none.",
-                      withoutAcl),
-             {},
-             NarrowsScope});
-    if (implied > 0)
-        made.omit({"implied-parents",
-                   Core::tr("%1 {parent was|parents were} not compared, because the file has only "
-                            "{its|their} descendants.",
-                            implied),
-                   {},
-                   NarrowsScope});
-    if (ephemerals > 0)
-        made.omit({"ephemerals",
-                   Core::tr("%1 ephemeral {znode was|znodes were} skipped.", ephemerals),
-                   {},
-                   NarrowsScope});
-    return made;
-}
-
-std::string CompareScope::pathOn(WhichSide side, std::string_view relative) const {
-    return relative.empty() ? roots[side] : tree::join(roots[side], relative.substr(1));
-}
-
-bool CompareScope::excludes(WhichSide side, std::string_view path) const {
-    const auto isInside = [&](std::string_view subtree) {
-        return tree::isAtOrBelow(path, subtree) && !tree::isAtOrBelow(roots[side], subtree);
-    };
-    const bool isServerRoot = !files[side] && chroots[side].empty();
-    return (isServerRoot && isInside("/zookeeper")) || (sameTree && isInside(roots[otherSide(side)]));
-}
-
-void compareSubtrees(CompareSide left, CompareSide right, scheduling::Stopped stopped,
+void compareSubtrees(client::Client& client, PerSide<CompareSide> sides, scheduling::Stopped stopped,
                      client::Callback<CompareResult> done) {
-    const bool sameTree = left.client == right.client && left.file == right.file;
-    const auto chrootOf = [](const CompareSide& side) {
-        return side.client != nullptr ? side.client->status().chroot : std::string();
+    // The server that responds may lag behind the leader.
+    if (!sides.left.file || !sides.right.file) client.sync("/", [](const auto&) {});
+
+    const auto comparison = std::make_shared<SubtreeComparison>(std::move(sides), client.status().chroot);
+    const auto next = [comparison, stopped](scheduling::BulkClient& bulk) {
+        return !scheduling::isStopped(stopped) && comparison->next(bulk);
     };
-    compareSubtrees(
-        CompareScope{
-            {left.root, right.root}, sameTree, {chrootOf(left), chrootOf(right)}, {left.file, right.file}},
-        {readerOfSide(left), readerOfSide(right)}, CompareOptions{std::move(stopped)}, std::move(done));
-}
-
-void compareSubtrees(CompareScope scope, PerSide<SideReader> readers, CompareOptions options,
-                     client::Callback<CompareResult> done) {
-    std::make_shared<SubtreeComparison>(std::move(scope), std::move(readers), std::move(options),
-                                        std::move(done))
-        ->run();
-}
-
-std::vector<jute::Acl> normalisedAcl(std::vector<jute::Acl> acl) {
-    std::sort(acl.begin(), acl.end());
-    acl.erase(std::unique(acl.begin(), acl.end()), acl.end());
-    return acl;
+    const auto ended = [comparison, stopped, done = std::move(done)] {
+        if (scheduling::isStopped(stopped))
+            return done(subtrees::stoppedError(Core::tr("the comparison is incomplete")));
+        done(comparison->takeResult());
+    };
+    scheduling::schedule(client, {next, ended, scheduling::kLossRetries, std::move(stopped)});
 }
 
 } // namespace zk::queries

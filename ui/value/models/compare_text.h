@@ -5,7 +5,7 @@
 #include <QString>
 #include <QStringList>
 
-#include "queries/compare.h"
+#include "queries/per_side.h"
 #include "ui/bridge/acts.h"
 #include "ui/value/models/value_display.h"
 

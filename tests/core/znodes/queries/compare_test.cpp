@@ -1,4 +1,4 @@
-// The comparison of two subtrees, and the selection of what to apply.
+// The comparison of two subtrees.
 #include "queries/compare.h"
 
 #include "tests/core/znodes/undo/flaky_client.h"
@@ -51,22 +51,19 @@ class CompareSubtrees : public testing::Test {
     // Returns the differences as text, or the error message.
     std::string run(CompareSide left, CompareSide right, scheduling::Stopped stopped = {}) {
         std::optional<Result<CompareResult>> outcome;
-        compareSubtrees(std::move(left), std::move(right), std::move(stopped),
+        compareSubtrees(server, {std::move(left), std::move(right)}, std::move(stopped),
                         [&](Result<CompareResult> each) {
                             EXPECT_FALSE(outcome.has_value());
                             outcome = std::move(each);
                         });
-        for (int turn = 0; turn < 100 && !outcome; ++turn) {
-            server.run();
-            other.run();
-        }
+        server.run();
         if (!outcome) return "unfinished";
         if (!*outcome) return outcome->error().message();
         result = **outcome;
         return differencesText(result.differences);
     }
     std::string run(const std::string& left = "/a", const std::string& right = "/b") {
-        return run(CompareSide{left, &server}, CompareSide{right, &server});
+        return run(CompareSide{left}, CompareSide{right});
     }
     void addPair(const std::string& name, const Buffer& left, const Buffer& right,
                  const std::vector<jute::Acl>& leftAcl = jute::openAcl(),
@@ -75,7 +72,7 @@ class CompareSubtrees : public testing::Test {
         server.add("/b/" + name, right, rightAcl);
     }
 
-    ComparedServer server, other;
+    ComparedServer server;
     CompareResult result;
 };
 
@@ -97,16 +94,18 @@ TEST_F(CompareSubtrees, ListsEveryKindOfDifferenceInTreeOrder) {
 }
 
 TEST_F(CompareSubtrees, SkipsEphemeralsAndZooKeepersOwnZnodes) {
-    server.znodes["/"].acl = other.znodes["/"].acl = jute::openAcl();
+    server.znodes["/"].acl = jute::openAcl();
     server.add("/zookeeper/config", "members");
-    for (const char* path : {"/a", "/b", "/lock"})
-        other.add(path);
-    other.znodes["/lock"].stat.ephemeralOwner = 7;
-    other.znodes["/b"].stat.ephemeralOwner = 7;
-    EXPECT_EQ(run(CompareSide{"/", &server}, CompareSide{"/", &other}), "/b:left");
+    server.add("/lock");
+    server.znodes["/lock"].stat.ephemeralOwner = 7;
+    server.znodes["/b"].stat.ephemeralOwner = 7;
+
+    const auto file = std::make_shared<subtrees::SubtreeContents>();
+    for (const char* path : {"/", "/a", "/b"})
+        file->znodes.push_back({path, server.znodes[path].data, jute::openAcl(), {}});
+    EXPECT_EQ(run(CompareSide{"/", file}, CompareSide{"/"}), "/b:left");
     EXPECT_EQ(result.ephemerals, 2U);
-    EXPECT_EQ(run(CompareSide{"/zookeeper", &server}, CompareSide{"/zookeeper", &other}),
-              "/config:left /quota:left");
+    EXPECT_EQ(run("/zookeeper", "/none"), ":left /config:left /quota:left");
 }
 
 TEST_F(CompareSubtrees, NeverTreatsWhatItCannotReadAsEqualOrMissing) {
@@ -184,8 +183,8 @@ TEST_F(CompareSubtrees, WithheldEvidenceNeverMakesDifferentSubtreesEqual) {
                 image.acl.clear();
 
         result = {};
-        run({"/a", &server}, withheld >= Withheld::PartOfExport ? CompareSide{"/b", nullptr, file}
-                                                                : CompareSide{"/b", &server});
+        run(CompareSide{"/a"},
+            withheld >= Withheld::PartOfExport ? CompareSide{"/b", file} : CompareSide{"/b"});
         const Verdict verdict = result.verdict();
         const bool isFound = verdict.outcome() == Verdict::Outcome::Found;
         EXPECT_EQ(verdict.isClean(), fault == Fault::None && withheld == Withheld::Nothing)
@@ -214,8 +213,7 @@ TEST_F(CompareSubtrees, ComparesWithAFileThatOmitsAncestors) {
     server.add("/a/one", "2");
     server.add("/a/one-more", "1");
     server.add("/a/two");
-    EXPECT_EQ(run(CompareSide{"/a", &server},
-                  CompareSide{"/f", nullptr, std::make_shared<subtrees::SubtreeContents>(file)}),
+    EXPECT_EQ(run(CompareSide{"/a"}, CompareSide{"/f", std::make_shared<subtrees::SubtreeContents>(file)}),
               "/gap/x:right /one:value /one/y:right /two:left");
 }
 
@@ -227,9 +225,9 @@ TEST_F(CompareSubtrees, SurvivesALostConnectionAtEveryRequest) {
         ComparedServer flaky = server;
         flaky.faultAt = step;
         std::string found;
-        compareSubtrees(
-            CompareSide{"/a", &flaky}, CompareSide{"/b", &flaky}, {},
-            [&](const Result<CompareResult>& each) { found = differencesText(each->differences); });
+        compareSubtrees(flaky, {{"/a"}, {"/b"}}, {}, [&](const Result<CompareResult>& each) {
+            found = differencesText(each->differences);
+        });
         flaky.run();
         ASSERT_EQ(found, "/x/y:value") << step;
         if (!flaky.struck) break;
@@ -244,64 +242,63 @@ TEST_F(CompareSubtrees, FailsInsteadOfReturningAPartialResult) {
         EXPECT_EQ(run(), acts::FakeClient::error(code).message());
     }
     int checks = 0;
-    EXPECT_EQ(run(CompareSide{"/a", &server}, CompareSide{"/b", &server}, [&] { return ++checks > 3; }),
+    EXPECT_EQ(run(CompareSide{"/a"}, CompareSide{"/b"}, [&] { return ++checks > 3; }),
               "Stopped: the comparison is incomplete");
 }
 
-// A generated tree: the root has `parents` children, which have `leaves` children each. The values are empty,
-// but the stats claim that they are large.
-struct GeneratedTree {
-    static constexpr std::int32_t kClaimedBytes = 100'000;
-    int parents = 0, leaves = 0;
-    std::size_t mostQueries = 0, mostBytes = 0, mostNames = 0, batches = 0;
-
-    void operator()(const ZnodeQueries& queries, const client::Callback<ZnodeReplies>& done) {
-        ZnodeReplies replies(queries.size());
-        std::size_t bytes = 0, names = 0;
-        for (std::size_t at = 0; at < queries.size(); ++at) {
-            const auto depth = std::ranges::count(queries[at].path, '/');
-            ZnodeReply& reply = replies[at];
-            reply.status = ZnodeReply::Status::Present;
-            reply.stat.dataLength = kClaimedBytes;
-            reply.stat.numChildren = 0;
-            if (depth == 1) reply.stat.numChildren = parents;
-            if (depth == 2) reply.stat.numChildren = leaves;
-
-            if (queries[at].property == ZnodeQuery::Property::Value) bytes += kClaimedBytes;
-            if (queries[at].property != ZnodeQuery::Property::Children) continue;
-            for (int child = 0; child < reply.stat.numChildren; ++child, ++names)
-                reply.children += std::to_string(100'000 + child) + '/';
-        }
-
-        ++batches;
-        mostQueries = std::max(mostQueries, queries.size());
-        mostBytes = std::max(mostBytes, bytes);
-        mostNames = std::max(mostNames, names);
-        done(std::move(replies));
+// Each root has 60 children. Those of /l have 5000 leaves each, and those of /r have 3000.
+class GeneratedServer : public acts::FakeClient {
+  public:
+    void getAcl(std::string path, client::Callback<client::AclAndStat> done) override {
+        if (std::ranges::count(path, '/') > 1) --heldNames_;
+        const client::AclAndStat response{jute::openAcl(), statOf(path)};
+        responses_.emplace_back([=] { done(response); });
     }
+    void getData(std::string path, client::Watcher, client::Callback<client::Data> done) override {
+        responses_.emplace_back([=] { done(client::Data{"", statOf(path)}); });
+    }
+    void getChildren(std::string path, client::Watcher, client::Callback<client::Children> done) override {
+        client::Children children{{}, statOf(path)};
+        for (int child = 0; child < children.stat.numChildren; ++child)
+            children.names.push_back(std::to_string(1000 + child));
+
+        heldNames_ += children.names.size();
+        mostHeldNames = std::max(mostHeldNames, heldNames_);
+        responses_.emplace_back([=] { done(children); });
+    }
+    void run() {
+        for (; !responses_.empty(); responses_.pop_front())
+            responses_.front()();
+    }
+
+    std::size_t mostHeldNames = 0; // The names that had been listed, but whose znodes had not been read.
+
+  private:
+    static jute::Stat statOf(const std::string& path) {
+        const auto depth = std::ranges::count(path, '/');
+        jute::Stat stat;
+        if (depth == 1) stat.numChildren = 60;
+        if (depth == 2) stat.numChildren = path.starts_with("/l") ? 5000 : 3000;
+        return stat;
+    }
+
+    std::deque<std::function<void()>> responses_;
+    std::size_t heldNames_ = 0;
 };
 
-TEST(CompareLimits, BoundEachBatchAndTheListOfDifferences) {
-    GeneratedTree left{30, 3000}, right{30, 2990};
+TEST(CompareLimits, BoundTheNamesInMemoryAndTheListOfDifferences) {
+    GeneratedServer server;
     CompareResult result;
-    std::size_t progress = 0;
-    CompareOptions options;
-    options.progressed = [&](const CompareResult& counts) { progress = counts.compared; };
-    options.maxDifferences = 12;
-    compareSubtrees(CompareScope{{"/l", "/r"}}, {std::ref(left), std::ref(right)}, options,
-                    [&](const Result<CompareResult>& each) { result = *each; });
+    compareSubtrees(server, {{"/l"}, {"/r"}}, {},
+                    [&](Result<CompareResult> each) { result = std::move(*each); });
+    server.run();
 
-    EXPECT_EQ(result.compared, 90'031U);
-    EXPECT_EQ(progress, result.compared);
-    EXPECT_EQ(result.differing, 300U);
-    ASSERT_EQ(result.differences.size(), 12U);
-    EXPECT_EQ(result.differences.front().path, "/100000/102990");
-    EXPECT_EQ(result.differences.back().path, "/100001/102991");
-
-    EXPECT_EQ(left.mostQueries, kCompareBatchZnodes);
-    EXPECT_LT(left.mostBytes, kCompareBatchBytes + GeneratedTree::kClaimedBytes);
-    EXPECT_LT(left.mostNames, kCompareBatchNames + 3000);
-    EXPECT_LT(left.batches, result.compared / 30);
+    EXPECT_EQ(result.compared, 300'061U);
+    EXPECT_EQ(result.differing, 120'000U);
+    ASSERT_EQ(result.differences.size(), kMaxDifferences);
+    EXPECT_EQ(result.differences.front().path, "/1000/4000");
+    EXPECT_EQ(result.differences.back().path, "/1049/5999");
+    EXPECT_LT(server.mostHeldNames, 2 * kCompareBatchNames);
 }
 
 } // namespace
