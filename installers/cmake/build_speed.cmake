@@ -9,12 +9,12 @@
 # The targets that VIV_QUICK_BUILD optimises: the server, the client, and the code that loops over large trees, logs or recordings.
 set(zk_optimised_modules
   base jute trace tree storage election zab admin client server net host load
-  ensemble sim acts writes scheduling subtrees queries plan undo formats summary matching syntax values shell inspect explain recording large_models)
+  ensemble sim acts writes scheduling subtrees queries plan undo formats summary matching syntax lines values shell inspect explain recording large_models)
 
 # The sources of zk_models that loop over large trees, tables, values or recordings. They become the target zk_large_models.
 set(zk_large_models
   canvas.* causes event_axis label_space recording tree_.* past_tree_model write_timeline .*_tables? space_model
-  treemap_layout compare_text text_encoding hex_.* java_stream line_diff line_merge
+  treemap_layout compare_text text_encoding hex_.* java_stream
   review review_model review_text diagram_timeline_rows)
 
 find_program(CCACHE ccache)

@@ -3,5 +3,5 @@ zk_module(shell
           objections.cpp portable_word.cpp print.cpp quota.cpp recursive_acl.cpp replace.cpp run.cpp server_replies.cpp servers.cpp subtrees.cpp
           summary.cpp text.cpp value_file.cpp watch.cpp words.cpp write_command.cpp write_report.cpp
           columns.cpp terminal_help.cpp local_time_$<IF:$<BOOL:${WIN32}>,windows,posix>.cpp
-  DEPENDS formats health matching plan queries storage summary values
+  DEPENDS formats health lines matching plan queries storage summary values
   EXTERNAL Boost::json fmt::fmt)

@@ -1,8 +1,8 @@
 // replace: replaces text in the values of a subtree.
+#include "lines/change_listing.h"
 #include "shell/decoding.h"
 #include "shell/subtrees.h"
 #include "shell/write_command.h"
-#include "values/changed_lines.h"
 #include "values/replacement.h"
 
 namespace zk::shell {
@@ -23,7 +23,7 @@ Result<WriteCommand> replacementCommand(const Task& task, subtrees::SubtreeConte
                                                                           : values::Secrets::Keep};
     if (task.command.has("n") && !task.json)
         options.changed = [&write](const std::string& path, std::string_view before, std::string_view after) {
-            write.changedLines[path] = values::changedLines(path, before, after);
+            write.changedLines[path] = lines::listChanges(path, before, after);
         };
 
     auto replacement = replaceInSubtrees(std::move(source), replacer, options);

@@ -1,5 +1,6 @@
 #include "ui/changes/models/replace_review.h"
 
+#include "lines/line_diff.h"
 #include "queries/search_scope.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/error_text.h"
@@ -7,7 +8,6 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/review_requests.h"
 #include "ui/changes/models/znode_edits.h"
-#include "ui/value/models/line_diff.h"
 #include "ui/value/models/value_display.h"
 #include "values/replacement.h"
 

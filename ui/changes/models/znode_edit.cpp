@@ -1,6 +1,7 @@
 #include "ui/changes/models/znode_edit.h"
 
 #include "formats/json_merge.h"
+#include "lines/value_merge.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/requests.h"
 #include "ui/bridge/text.h"
@@ -10,7 +11,6 @@
 #include "ui/changes/models/seen_versions.h"
 #include "ui/changes/models/value_history.h"
 #include "ui/value/models/hex_text.h"
-#include "ui/value/models/value_merge.h"
 #include "ui/value/models/view_choices.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "ui/value/models/compare_text.h"
 
+#include "lines/line_diff.h"
 #include "ui/bridge/text.h"
 #include "ui/value/models/hex_text.h"
-#include "ui/value/models/line_diff.h"
 #include "values/encoding_change.h"
 
 #include <QCoreApplication>

@@ -1,12 +1,14 @@
-// The types of the core's syntax module, and their texts in the user's language. The functions may be called
-// on any thread.
+// Imports the core's modules `syntax` and `lines` into the console's namespace, with texts in the user's
+// language. The functions may be called on any thread.
 #pragma once
 
+#include "lines/line_diff.h"
 #include "syntax/check.h"
 #include "ui/bridge/text.h"
 
 namespace viv {
 
+using namespace zk::lines;
 using zk::syntax::Fault;
 using zk::syntax::Layout;
 using zk::syntax::longestLineOf;

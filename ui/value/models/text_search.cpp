@@ -1,6 +1,6 @@
 #include "ui/value/models/text_search.h"
 
-#include "ui/value/models/line_diff.h"
+#include "lines/line_diff.h"
 
 #include <algorithm>
 #include <cctype>

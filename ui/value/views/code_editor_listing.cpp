@@ -1,8 +1,8 @@
 // The read-only listings of CodeEditor: marked lines and words, masked secrets, and omitted lines.
 #include "ui/value/views/code_editor.h"
 
+#include "lines/line_diff.h"
 #include "ui/common/views/style.h"
-#include "ui/value/models/line_diff.h"
 #include "ui/value/views/scintilla.h"
 
 #include <QDeadlineTimer>

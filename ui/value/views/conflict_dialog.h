@@ -9,7 +9,7 @@
 #include <QStringList>
 
 #include "client/client.h"
-#include "ui/value/models/value_merge.h"
+#include "lines/value_merge.h"
 
 #include <functional>
 

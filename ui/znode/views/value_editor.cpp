@@ -5,7 +5,7 @@
 #include "ui/common/views/page_layout.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/java_stream.h"
-#include "ui/value/models/line_diff.h"
+#include "lines/line_diff.h"
 #include "ui/value/models/timestamp_text.h"
 #include "ui/value/models/value_display.h"
 #include "ui/value/models/view_choices.h"

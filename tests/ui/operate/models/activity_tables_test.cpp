@@ -1,6 +1,6 @@
+#include "lines/line_diff.h"
 #include "ui/operate/models/activity_difference.h"
 #include "ui/operate/models/activity_tables.h"
-#include "ui/value/models/line_diff.h"
 
 #include <gtest/gtest.h>
 

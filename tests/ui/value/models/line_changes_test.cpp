@@ -1,7 +1,7 @@
 // Chooses single changes between two values.
+#include "lines/line_merge.h"
 #include "tests/seeds.h"
 #include "ui/value/models/line_changes.h"
-#include "ui/value/models/line_merge.h"
 
 #include <gtest/gtest.h>
 

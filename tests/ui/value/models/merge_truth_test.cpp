@@ -1,7 +1,7 @@
 // Checks merges and comparisons of generated lists against the known identities of their entries.
+#include "lines/value_merge.h"
 #include "tests/seeds.h"
 #include "ui/value/models/line_changes.h"
-#include "ui/value/models/value_merge.h"
 
 #include <gtest/gtest.h>
 

@@ -2,13 +2,12 @@
 // The functions may be called on any thread.
 #pragma once
 
-#include "queries/compare.h"
-#include "ui/bridge/acts.h"
-#include "ui/value/models/line_outline.h"
+#include "lines/line_diff.h"
+#include "lines/line_outline.h"
 
 #include <tuple>
 
-namespace viv {
+namespace zk::lines {
 
 // A line with the lines that it encloses.
 struct KeyedBlock {
@@ -24,10 +23,10 @@ struct KeyedBlock {
 
 // Returns one block for each line, followed by one for the first document. The blocks point to each other and
 // into `lines`, so the result must not be copied. The caller sets their labels, paths and sides.
-std::vector<KeyedBlock> keyedBlocksOf(const std::vector<std::string_view>& lines, zk::syntax::Syntax syntax);
+std::vector<KeyedBlock> keyedBlocksOf(const std::vector<std::string_view>& lines, syntax::Syntax syntax);
 
 // The path of a block's parent, and the block's name and label.
 using KeyStep = std::tuple<std::size_t, std::string, std::string>;
 KeyStep keyStepOf(const KeyedBlock& block);
 
-} // namespace viv
+} // namespace zk::lines

@@ -1,4 +1,4 @@
-#include "ui/value/models/text_matching.h"
+#include "lines/text_matching.h"
 
 #include <algorithm>
 #include <map>
@@ -6,7 +6,7 @@
 #include <span>
 #include <string>
 
-namespace viv {
+namespace zk::lines {
 namespace {
 
 constexpr std::string_view kValueSeparators = " \t\"',;=<>[]{}";
@@ -184,4 +184,4 @@ PerSide<std::vector<std::size_t>> matchTexts(const PerSide<std::vector<TextBlock
     return numbers;
 }
 
-} // namespace viv
+} // namespace zk::lines

@@ -1,11 +1,11 @@
 // What two people made of the same text, brought together.
-#include "ui/value/models/line_merge.h"
+#include "lines/line_merge.h"
 
 #include "base/rng.h"
 
 #include <gtest/gtest.h>
 
-namespace viv {
+namespace zk::lines {
 namespace {
 
 std::vector<Change> between(std::string_view a, std::string_view b) {
@@ -107,4 +107,4 @@ TEST(LineMerge, AWholeSideIsAChoiceOfAllItsPieces) {
 }
 
 } // namespace
-} // namespace viv
+} // namespace zk::lines

@@ -1,16 +1,16 @@
-#include "ui/value/models/value_merge.h"
+#include "lines/value_merge.h"
 
 #include "syntax/json_text.h"
 
 #include <algorithm>
 
-namespace viv {
+namespace zk::lines {
 
-using zk::formats::JsonSide;
+using formats::JsonSide;
 
 ValueMerge::ValueMerge(std::string base, std::string mine, std::string theirs)
     : base_(std::move(base)), mine_(std::move(mine)), theirs_(std::move(theirs)),
-      json_(zk::formats::mergeJson(base_, mine_, theirs_)) {
+      json_(formats::mergeJson(base_, mine_, theirs_)) {
     if (json_)
         choices_.assign(json_->collisions.size(), JsonSide::Mine);
     else
@@ -26,16 +26,16 @@ void ValueMerge::choose(std::size_t conflict, Side side) {
         choices_[conflict] = JsonSide::Theirs;
     else
         choices_[conflict] = JsonSide::Mine;
-    json_ = zk::formats::mergeJson(base_, mine_, theirs_, choices_);
+    json_ = formats::mergeJson(base_, mine_, theirs_, choices_);
 }
 
 std::string ValueMerge::displayed(const std::string& text) const {
-    return json_ ? walkJson(text, zk::syntax::Layout::Indented).out : text;
+    return json_ ? walkJson(text, syntax::Layout::Indented).out : text;
 }
 
 std::vector<int> ValueMerge::linesChangedBy(const std::vector<JsonSide>& choices) const {
     const std::string now = displayed(json_.value().text);
-    const std::string other = displayed(zk::formats::mergeJson(base_, mine_, theirs_, choices).value().text);
+    const std::string other = displayed(formats::mergeJson(base_, mine_, theirs_, choices).value().text);
     std::vector<int> lines;
     for (const Change& change : changesBetween(linesOf(other), linesOf(now)))
         for (std::size_t line = change.bFrom; line < std::max(change.bTo, change.bFrom + 1); ++line)
@@ -64,4 +64,4 @@ int ValueMerge::lineOf(std::size_t conflict) const {
     return lines.empty() ? 0 : lines.front();
 }
 
-} // namespace viv
+} // namespace zk::lines

@@ -2,16 +2,14 @@
 // functions may be called on any thread.
 #pragma once
 
-#include "queries/compare.h"
+#include "lines/line_diff.h"
 #include "syntax/structured_text.h"
-#include "ui/bridge/acts.h"
-#include "ui/value/models/line_diff.h"
 
 #include <cstddef>
 #include <string_view>
 #include <vector>
 
-namespace viv {
+namespace zk::lines {
 
 // Key paths are represented by numbers, which are equal for two versions of one line.
 struct LineKey {
@@ -24,7 +22,7 @@ struct LineKey {
 // Returns one key for each line. Blocks that have the same name, such as the entries of a list, are
 // identified by a setting such as "id" or "name", and otherwise by matchEntries().
 PerSide<std::vector<LineKey>> lineKeysOf(const PerSide<std::vector<std::string_view>>& lines,
-                                         zk::syntax::Syntax syntax);
+                                         syntax::Syntax syntax);
 
 // Returns the changes from the left text to the right one, in order. A change replaces one line with another
 // version of it, or adds or removes a block of lines. A line that has moved to another block is removed and
@@ -33,4 +31,4 @@ PerSide<std::vector<LineKey>> lineKeysOf(const PerSide<std::vector<std::string_v
 std::vector<Change> changesByKey(const PerSide<std::vector<std::string_view>>& lines,
                                  const PerSide<std::vector<LineKey>>& keys);
 
-} // namespace viv
+} // namespace zk::lines

@@ -4,20 +4,25 @@
 // at the beginning and at the end, which is right, only coarse.
 #pragma once
 
+#include "queries/per_side.h"
 #include "summary/secrets.h"
 
 #include <string>
 #include <string_view>
 #include <vector>
 
-namespace viv {
+namespace zk::lines {
+
+using queries::kBothSides;
+using queries::PerSide;
+using queries::WhichSide;
 
 inline constexpr std::size_t kDiffedLines = 2000;
 
 // A text's lines, each with its line end; the last one may have none.
 std::vector<std::string_view> linesOf(std::string_view text);
 // Returns one masked line for each line of the revealed text.
-std::vector<std::string_view> maskedLinesOf(const zk::summary::DisplayText& text);
+std::vector<std::string_view> maskedLinesOf(const summary::DisplayText& text);
 
 // Returns the parts of `revealed` that `masked` replaces with the mask. They point into `revealed`.
 std::vector<std::string_view> maskedPartsOf(std::string_view revealed, std::string_view masked);
@@ -37,4 +42,4 @@ std::vector<std::string_view> changedWords(std::string_view line, std::string_vi
 // `other`. Both lines may include their line ends, which the result keeps after the symbols.
 std::string withVisibleSpace(std::string_view line, std::string_view other);
 
-} // namespace viv
+} // namespace zk::lines

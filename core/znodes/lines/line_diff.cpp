@@ -1,9 +1,9 @@
-#include "ui/value/models/line_diff.h"
+#include "lines/line_diff.h"
 
 #include <algorithm>
 #include <cctype>
 
-namespace viv {
+namespace zk::lines {
 namespace {
 
 using Lines = std::vector<std::string_view>;
@@ -68,14 +68,14 @@ std::vector<std::string_view> linesOf(std::string_view text) {
     return lines;
 }
 
-std::vector<std::string_view> maskedLinesOf(const zk::summary::DisplayText& text) {
+std::vector<std::string_view> maskedLinesOf(const summary::DisplayText& text) {
     Lines lines = linesOf(text.masked);
-    lines.resize(linesOf(text.revealed).size(), zk::summary::kMask);
+    lines.resize(linesOf(text.revealed).size(), summary::kMask);
     return lines;
 }
 
 std::vector<std::string_view> maskedPartsOf(std::string_view revealed, std::string_view masked) {
-    const std::string_view mask = zk::summary::kMask;
+    const std::string_view mask = summary::kMask;
     Lines parts;
     for (std::size_t start = masked.find(mask); start <= revealed.size();) {
         revealed.remove_prefix(start);
@@ -178,4 +178,4 @@ std::string withVisibleSpace(std::string_view line, std::string_view other) {
     return shown.append(line.substr(copied));
 }
 
-} // namespace viv
+} // namespace zk::lines

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace viv {
+namespace zk::lines {
 
 struct LinePlace {
     // The index of the line that opens the enclosing block, or the number of lines at the top level.
@@ -21,7 +21,7 @@ struct LinePlace {
 };
 
 // Returns one element for each line. Plain text is divided by its indentation and by "[section]" lines.
-std::vector<LinePlace> lineOutlineOf(const std::vector<std::string_view>& lines, zk::syntax::Syntax syntax);
+std::vector<LinePlace> lineOutlineOf(const std::vector<std::string_view>& lines, syntax::Syntax syntax);
 
 // Replaces each byte of the comments in a JSON text with a space, except for line feeds.
 std::string blankJsonComments(std::string_view text);
@@ -29,4 +29,4 @@ std::string blankJsonComments(std::string_view text);
 // Returns the line without the white space around it.
 std::string_view trimmedLine(std::string_view line);
 
-} // namespace viv
+} // namespace zk::lines

@@ -1,7 +1,7 @@
-#include "ui/value/models/merge_keys.h"
+#include "lines/merge_keys.h"
 
-#include "ui/value/models/line_blocks.h"
-#include "ui/value/models/text_matching.h"
+#include "lines/line_blocks.h"
+#include "lines/text_matching.h"
 
 #include <algorithm>
 #include <cctype>
@@ -9,7 +9,7 @@
 #include <set>
 #include <unordered_map>
 
-namespace viv {
+namespace zk::lines {
 namespace {
 
 constexpr std::size_t kBaseVersion = 0, kMyVersion = 1, kTheirVersion = 2;
@@ -144,7 +144,7 @@ class MergeNumbering {
 } // namespace
 
 PerVersion<MergeKeys> mergeKeysOf(const PerVersion<std::vector<std::string_view>>& lines,
-                                  zk::syntax::Syntax syntax) {
+                                  syntax::Syntax syntax) {
     PerVersion<std::vector<KeyedBlock>> blocks;
     std::map<std::size_t, BlockVersions> byDepth;
     for (std::size_t version = 0; version < lines.size(); ++version) {
@@ -177,4 +177,4 @@ PerVersion<MergeKeys> mergeKeysOf(const PerVersion<std::vector<std::string_view>
     return found;
 }
 
-} // namespace viv
+} // namespace zk::lines

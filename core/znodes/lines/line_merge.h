@@ -4,13 +4,13 @@
 // form one conflict with several pieces.
 #pragma once
 
-#include "ui/value/models/line_diff.h"
+#include "lines/line_diff.h"
 
 #include <string>
 #include <string_view>
 #include <vector>
 
-namespace viv {
+namespace zk::lines {
 
 // Where one of two texts, or both, stand otherwise than in the third. Lines [from, to) of each.
 struct MergePlace {
@@ -53,4 +53,4 @@ class LineMerge {
     std::size_t conflicts_ = 0;
 };
 
-} // namespace viv
+} // namespace zk::lines

@@ -1,7 +1,7 @@
-#include "ui/value/models/line_merge.h"
+#include "lines/line_merge.h"
 
 #include "base/assert.h"
-#include "ui/value/models/merge_keys.h"
+#include "lines/merge_keys.h"
 
 #include <algorithm>
 #include <limits>
@@ -9,7 +9,7 @@
 #include <numeric>
 #include <set>
 
-namespace viv {
+namespace zk::lines {
 namespace {
 
 using Lines = std::vector<std::string_view>;
@@ -141,7 +141,7 @@ LineMerge::LineMerge(std::string_view base, std::string_view mine, std::string_v
     };
     // Lines are compared with their blocks, so that an edit cannot move to an equal line of another block.
     const PerVersion<MergeKeys> keys =
-        mergeKeysOf({baseLines, mineLines, theirLines}, zk::syntax::syntaxOf(base, {}));
+        mergeKeysOf({baseLines, mineLines, theirLines}, syntax::syntaxOf(base, {}));
     const auto& [baseKeys, myKeys, theirKeys] = keys;
     const std::vector<MergePlace> places = withSingleInsertions(
         placesThatDiffer(changesByKey({baseLines, mineLines}, {baseKeys.keys, myKeys.keys}),
@@ -182,7 +182,7 @@ LineMerge::LineMerge(std::string_view base, std::string_view mine, std::string_v
 const MergePiece& LineMerge::conflict(std::size_t index) const {
     for (const MergePiece& piece : pieces_)
         if (piece.conflict && piece.number == index) return piece;
-    zk::brokenPromise("a conflict that there is", __FILE__, __LINE__);
+    brokenPromise("a conflict that there is", __FILE__, __LINE__);
 }
 
 void LineMerge::choose(std::size_t index, Side side) {
@@ -227,4 +227,4 @@ std::vector<int> LineMerge::conflictLines() const {
     return lines;
 }
 
-} // namespace viv
+} // namespace zk::lines

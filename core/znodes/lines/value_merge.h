@@ -3,9 +3,9 @@
 #pragma once
 
 #include "formats/json_merge.h"
-#include "ui/value/models/line_merge.h"
+#include "lines/line_merge.h"
 
-namespace viv {
+namespace zk::lines {
 
 class ValueMerge {
   public:
@@ -32,12 +32,12 @@ class ValueMerge {
     int lineOf(std::size_t conflict) const;
 
   private:
-    std::vector<int> linesChangedBy(const std::vector<zk::formats::JsonSide>& choices) const;
+    std::vector<int> linesChangedBy(const std::vector<formats::JsonSide>& choices) const;
 
     std::string base_, mine_, theirs_;
-    std::optional<zk::formats::JsonMerge> json_;
-    std::vector<zk::formats::JsonSide> choices_;
+    std::optional<formats::JsonMerge> json_;
+    std::vector<formats::JsonSide> choices_;
     std::optional<LineMerge> lines_; // Exactly one of json_ and lines_ is set.
 };
 
-} // namespace viv
+} // namespace zk::lines

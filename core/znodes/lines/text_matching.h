@@ -1,14 +1,13 @@
 // Finds the versions of the same entry in two lists. The functions may be called on any thread.
 #pragma once
 
-#include "queries/compare.h"
-#include "ui/bridge/acts.h"
+#include "lines/line_diff.h"
 
 #include <cstddef>
 #include <string_view>
 #include <vector>
 
-namespace viv {
+namespace zk::lines {
 
 using TextBlock = std::vector<std::string_view>; // The lines of one entry.
 
@@ -23,4 +22,4 @@ PerSide<std::vector<std::size_t>> matchEntries(const PerSide<std::vector<TextBlo
 // then remain on both sides, they are matched in order, unless they share no word at all.
 PerSide<std::vector<std::size_t>> matchTexts(const PerSide<std::vector<TextBlock>>& entries);
 
-} // namespace viv
+} // namespace zk::lines

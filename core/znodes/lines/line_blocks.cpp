@@ -1,22 +1,30 @@
-#include "ui/value/models/line_blocks.h"
+#include "lines/line_blocks.h"
 
-#include "ui/bridge/text.h"
-
-#include <QRegularExpression>
+#include "matching/matcher.h"
 
 #include <algorithm>
 
-namespace viv {
+namespace zk::lines {
 namespace {
 
 constexpr std::size_t kComparedLevels = 8; // Lines that are nested more deeply do not identify a block.
 
 // Returns the first identifying setting in a line, as "name=value" without quotation marks.
 std::string identifierIn(std::string_view line) {
-    static const QRegularExpression kIdentifier(QStringLiteral(
-        R"re((?<![\w./-])(id|name|key|interface)"?\s*[:=>]\s*(?|"([^"]*)"|'([^']*)'|([^,<}]+)))re"));
-    const QRegularExpressionMatch match = kIdentifier.match(fromUtf8(line));
-    return match.hasMatch() ? (match.captured(1) + u'=' + match.captured(2).trimmed()).toStdString() : "";
+    constexpr const char* kExpression =
+        R"re((?<![A-Za-z0-9_./-])(id|name|key|interface)"?\s*[:=>]\s*(?|"([^"]*)"|'([^']*)'|([^,<}]+)))re";
+    static const auto kMatcher = matching::Matcher::compile({.text = kExpression, .isRegex = true}).value();
+
+    std::string identifier;
+    const auto textOf = [line](matching::Range group) {
+        return std::string(trimmedLine(line.substr(group.begin, group.end - group.begin)));
+    };
+    // A line that takes too long to search has no identifier.
+    (void)kMatcher.forEachMatch(line, [&](std::span<const matching::Range> groups) {
+        identifier = textOf(groups[1]) + '=' + textOf(groups[2]);
+        return false;
+    });
+    return identifier;
 }
 
 // Returns true for "scheme:id permissions", which is identified by its scheme and ID.
@@ -58,7 +66,7 @@ void findIdentifiers(std::vector<KeyedBlock>& blocks, const std::vector<std::str
 
 } // namespace
 
-std::vector<KeyedBlock> keyedBlocksOf(const std::vector<std::string_view>& lines, zk::syntax::Syntax syntax) {
+std::vector<KeyedBlock> keyedBlocksOf(const std::vector<std::string_view>& lines, syntax::Syntax syntax) {
     std::vector<KeyedBlock> blocks;
     for (LinePlace& line : lineOutlineOf(lines, syntax))
         blocks.push_back({.line = std::move(line)});
@@ -93,4 +101,4 @@ KeyStep keyStepOf(const KeyedBlock& block) {
     return {block.parent != nullptr ? block.parent->path : 0, block.line.name, block.label};
 }
 
-} // namespace viv
+} // namespace zk::lines

@@ -1,11 +1,12 @@
-#include "ui/value/models/line_outline.h"
+#include "lines/line_outline.h"
 
-#include "ui/value/models/line_diff.h"
+#include "base/property_scanner.h"
+#include "lines/line_diff.h"
 
 #include <algorithm>
 #include <utility>
 
-namespace viv {
+namespace zk::lines {
 namespace {
 
 using OutlinedText = std::vector<std::string_view>;
@@ -59,23 +60,19 @@ Outline outlineByIndentation(const OutlinedText& lines, bool isYaml) {
 }
 
 Outline outlineOfProperties(const OutlinedText& lines) {
-    Outline outline;
-    std::size_t continued = lines.size(); // The setting that the next line continues.
-    for (const std::string_view line : lines) {
-        const std::string_view text = trimmedLine(line);
-        LinePlace found{.parent = continued};
-        if (continued == lines.size()) {
-            std::size_t end = 0;
-            while (end < text.size() && std::string_view("=: \t").find(text[end]) == std::string_view::npos)
-                end += text[end] == '\\' ? 2U : 1U;
-            found.isComment = text.empty() || text.starts_with('#') || text.starts_with('!');
-            if (!found.isComment) found.name = text.substr(0, end);
-        }
+    std::string text;
+    for (const std::string_view line : lines)
+        text.append(line).append(line.ends_with('\n') ? "" : "\n");
 
-        const std::size_t backslashes = text.size() - (text.find_last_not_of('\\') + 1); // npos + 1 is 0.
-        const bool continues = !found.isComment && backslashes % 2 == 1;
-        continued = continues ? std::min(continued, outline.size()) : lines.size();
-        outline.push_back(std::move(found));
+    Outline outline(lines.size(), {.parent = lines.size(), .isComment = true});
+    for (PropertyScanner scanner(text); const std::optional<PropertyEntry> entry = scanner.next();) {
+        if (entry->isComment()) continue;
+
+        outline[entry->line] = {.parent = lines.size(), .name = std::string(entry->key())};
+        const auto continuations = static_cast<std::size_t>(std::ranges::count(entry->source, '\n'));
+        for (std::size_t line = entry->line + 1; line <= entry->line + continuations && line < lines.size();
+             ++line)
+            outline[line] = {.parent = entry->line};
     }
     return outline;
 }
@@ -189,7 +186,7 @@ Outline outlineOfXml(const OutlinedText& lines) {
 
 } // namespace
 
-std::vector<LinePlace> lineOutlineOf(const std::vector<std::string_view>& lines, zk::syntax::Syntax syntax) {
+std::vector<LinePlace> lineOutlineOf(const std::vector<std::string_view>& lines, syntax::Syntax syntax) {
     using zk::syntax::Syntax;
     if (syntax == Syntax::Json) return outlineOfJson(lines);
     if (syntax == Syntax::Xml) return outlineOfXml(lines);
@@ -219,4 +216,4 @@ std::string_view trimmedLine(std::string_view line) {
     return line.substr(0, line.find_last_not_of(" \t\r\n") + 1); // npos + 1 is 0.
 }
 
-} // namespace viv
+} // namespace zk::lines

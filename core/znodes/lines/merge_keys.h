@@ -3,11 +3,11 @@
 // so an edit replaces all of it. The function may be called on any thread.
 #pragma once
 
-#include "ui/value/models/line_keys.h"
+#include "lines/line_keys.h"
 
 #include <array>
 
-namespace viv {
+namespace zk::lines {
 
 // One element for each version of a merge, in the order base, mine, theirs.
 template <class T>
@@ -22,6 +22,6 @@ struct MergeKeys {
 };
 
 PerVersion<MergeKeys> mergeKeysOf(const PerVersion<std::vector<std::string_view>>& lines,
-                                  zk::syntax::Syntax syntax);
+                                  syntax::Syntax syntax);
 
-} // namespace viv
+} // namespace zk::lines

@@ -1,7 +1,7 @@
-#include "ui/value/models/line_keys.h"
+#include "lines/line_keys.h"
 
-#include "ui/value/models/line_blocks.h"
-#include "ui/value/models/text_matching.h"
+#include "lines/line_blocks.h"
+#include "lines/text_matching.h"
 
 #include <algorithm>
 #include <map>
@@ -9,7 +9,7 @@
 #include <tuple>
 #include <utility>
 
-namespace viv {
+namespace zk::lines {
 namespace {
 
 using Namesakes = PerSide<std::vector<KeyedBlock*>>;
@@ -84,7 +84,7 @@ void appendRemovalsAndAdditions(std::vector<Change>& changes, const Change& bloc
 } // namespace
 
 PerSide<std::vector<LineKey>> lineKeysOf(const PerSide<std::vector<std::string_view>>& lines,
-                                         zk::syntax::Syntax syntax) {
+                                         syntax::Syntax syntax) {
     PerSide<std::vector<KeyedBlock>> blocks;
     std::map<std::size_t, std::vector<KeyedBlock*>> byDepth;
     for (const WhichSide side : kBothSides) {
@@ -139,4 +139,4 @@ std::vector<Change> changesByKey(const PerSide<std::vector<std::string_view>>& l
     return changes;
 }
 
-} // namespace viv
+} // namespace zk::lines
