@@ -2,6 +2,7 @@
 #include "control/control_records.h"
 #include "control/fault_records.h"
 
+#include "base/text_file.h"
 #include "tests/seeds.h"
 
 #include <gtest/gtest.h>
@@ -96,6 +97,23 @@ TEST(ControlRecords, AViewKeepsItsFields) {
         EXPECT_TRUE(decodeView(encodeView(view)).value() == view);
     }
     EXPECT_EQ(unpackLink(packLink({3, 99})), (ensemble::Link{3, 99}));
+}
+
+// A seed that no longer decodes would give the fuzzer no way into its record.
+TEST(ControlRecords, TheFuzzersSeedsHaveTheCurrentEncoding) {
+    const auto seed = [](const std::string& name) {
+        return readBytes(VIV_TESTS_DIR "/fuzz/corpus/control/" + name, kSmallFileLimit).value();
+    };
+    EXPECT_EQ(encodeEvent(decodeEvent(seed("event")).value()), seed("event"));
+    EXPECT_EQ(encodeView(decodeView(seed("view")).value()), seed("view"));
+    EXPECT_TRUE(decodeStatus(seed("status")).has_value());
+
+    const std::string frames = seed("frames");
+    for (std::size_t at = 0; at < frames.size();) {
+        const std::string body =
+            jute::decode<ControlMessage>(takeFrame(frames, at).value().value()).value().body;
+        EXPECT_TRUE(decodeView(body) || decodeStatus(body) || decodeEvent(body)) << at;
+    }
 }
 
 TEST(ControlRecords, APlanAndAQueryKeepTheirFields) {
