@@ -138,7 +138,7 @@ class LogTracker {
     }
 
     // Both the leader and the learner report the packet. The first report counts.
-    void startSync(jute::PacketType method, Sid leader, Zxid zxid, Instant at) {
+    void startSync(jute::PacketType method, Sid leader, Zxid zxid) {
         // The leader may not have noticed yet that the learner is gone.
         if (log_.sync || (server_.phase != Phase::Discovery && server_.phase != Phase::Synchronisation))
             return;
@@ -147,7 +147,6 @@ class LogTracker {
         sync.leader = leader;
         sync.zxid = zxid;
         sync.before = server_.zxid.value_or(Zxid());
-        sync.started = at;
         std::ranges::copy_if(log_.entries, std::back_inserter(sync.removed),
                              [&](const LogEntry& entry) { return isDiscarded(entry, sync); });
         log_.sync = std::move(sync);
@@ -298,7 +297,7 @@ void ElectionScene::trackLog(SceneServer& server, const trace::Event& event) {
         if (const auto learner = servers.find(sent->to);
             isSyncMethod(sent->type) && learner != servers.end()) {
             if (isTransactionZxid(sent->zxid)) tracker.extendTo(sent->zxid);
-            LogTracker(servers, learner->second).startSync(sent->type, event.server, sent->zxid, event.at);
+            LogTracker(servers, learner->second).startSync(sent->type, event.server, sent->zxid);
         } else if (const auto& sync = server.log.sync; sent->type == jute::PacketType::Ack && sync) {
             // A learner acknowledges nothing before it has logged the transactions of a DIFF.
             if (isTransactionZxid(sync->zxid)) tracker.extendTo(sync->zxid);
@@ -308,7 +307,7 @@ void ElectionScene::trackLog(SceneServer& server, const trace::Event& event) {
         // The packet that arrives overrides one that was sent on an earlier connection.
         std::optional<LogSync>& sync = server.log.sync;
         if (sync && (sync->method != started->way || sync->zxid != started->zxid)) sync.reset();
-        tracker.startSync(started->way, server.vote ? server.vote->leader : 0, started->zxid, event.at);
+        tracker.startSync(started->way, server.vote ? server.vote->leader : 0, started->zxid);
     } else if (const auto* const truncated = event.as<trace::LogTruncated>()) {
         tracker.endAt(truncated->zxid);
         tracker.markApplied(jute::PacketType::Trunc, event.at);

@@ -26,7 +26,6 @@ struct LogSync {
     Sid leader = 0;
     Zxid zxid;                // The zxid in the packet. After a TRUNC, it is the last entry that remains.
     Zxid before;              // The server's last zxid when the synchronisation started.
-    Instant started{};        // The leader sent the packet at this time.
     Instant applied = kNever; // The server applied the TRUNC, SNAP or DIFF at this time.
     std::vector<LogEntry> removed; // The entries that the server discards. They leave the log at `applied`.
     std::vector<Zxid> added;       // The server has received these entries from the leader so far.

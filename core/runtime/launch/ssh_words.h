@@ -26,7 +26,6 @@ struct Ending {
         ChangedKey,
         Authentication,
         Port,
-        Forwarding,
         Other
     };
     Kind kind = Kind::Other;

@@ -126,7 +126,6 @@ struct HttpServer::Connection : StreamUser, std::enable_shared_from_this<Connect
         if (mark != std::string_view::npos) request.query = queryOf(target.substr(mark + 1));
         if (const auto field = message.find(http::field::authorization); field != message.end())
             request.authorization = std::string(field->value());
-        request.body = message.body();
         request.address = stream->address();
         owner->handler_(request, [weak = weak_from_this()](HttpResponse response) {
             if (const auto self = weak.lock(); self && self->owner != nullptr)

@@ -25,7 +25,6 @@ struct HttpRequest {
     std::string path;                         // without the query, percent signs resolved
     std::map<std::string, std::string> query; // the first of each name
     std::optional<std::string> authorization; // the header of this name
-    std::string body;
     std::string address; // of the client, "127.0.0.1"
 };
 

@@ -125,7 +125,6 @@ Reading MemberTrend::read(const Sample& sample) {
     reading.at = sample.at;
     reading.zxid = sample.zxid;
     reading.znodes = sample.metric("znode_count");
-    reading.watches = sample.metric("watch_count");
     const auto decreased = [&](std::string_view key) {
         return sample.metric(key) && metrics.contains(key) && !increase(sample, key);
     };

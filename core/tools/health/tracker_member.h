@@ -14,7 +14,7 @@ struct Reading {
     Instant at;
     bool continues = false; // True unless the server stopped serving or restarted since the previous reading.
     std::optional<Zxid> zxid;
-    std::optional<double> znodes, watches;
+    std::optional<double> znodes;
     bool awaitsFlush = false; // True if an Apache member has begun a flush of its log, and completed none.
     // These describe the time since the previous reading.
     std::optional<double> latencyMs, syncs, fsyncMs, writesPerSecond, requestsPerSecond;

@@ -28,7 +28,6 @@ class FaultDialog : public QDialog {
     virtual void apply(LabFaults& faults) = 0;
 
     // Returns null if the lab no longer exists.
-    LabFaults* labFaults() const { return faults_; }
     QFormLayout& form() const { return *form_; }
     QPushButton& applyButton() const { return *apply_; }
     void explain(const QString& text);

@@ -94,7 +94,6 @@ QVariant LogModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
     const Line& line = lines_[shown_[std::size_t(index.row())] - firstLine_];
     if (role == SeverityRole) return int(line.severity);
-    if (role == SidRole) return qint64(line.server);
     if (role == Qt::ToolTipRole && index.column() == Text) return line.text;
     if (role != Qt::DisplayRole) return {};
     switch (index.column()) {

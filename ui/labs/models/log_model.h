@@ -17,7 +17,7 @@ class LogModel : public TableModel {
 
   public:
     enum Column { Time, Server, Text, ColumnCount };
-    enum Role { SeverityRole = Qt::UserRole, SidRole };
+    enum Role { SeverityRole = Qt::UserRole };
 
     struct Filter {
         zk::trace::Severity atLeast = zk::trace::Severity::Info;

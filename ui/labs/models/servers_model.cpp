@@ -52,10 +52,6 @@ QVariant ServersModel::data(const QModelIndex& index, int role) const {
         return tr("Server %1, %2, zxid %3")
             .arg(server.sid)
             .arg(stateWord(server.state), zxidText(server.zxid));
-    case SidRole: return qint64(server.sid);
-    case StateRole: return int(server.state);
-    case ZxidRole: return qint64(server.zxid.value);
-    case EpochRole: return qint64(server.epoch);
     default: return {};
     }
 }

@@ -18,8 +18,6 @@ class ServersModel : public QAbstractListModel {
     Q_OBJECT
 
   public:
-    enum Role { SidRole = Qt::UserRole, StateRole, ZxidRole, EpochRole };
-
     using QAbstractListModel::QAbstractListModel;
 
     void setServers(std::vector<zk::ensemble::ServerView> servers);

@@ -165,7 +165,6 @@ QVariant TreeModel::data(const QModelIndex& index, int role) const {
     case DraftRole: return !drafts_.empty() && drafts_.contains(node->path());
     case PinnedRole: return bool(node->pinned);
     case LoadingRole: return node->level && node->level->state != TreeLevel::State::Loaded;
-    case ProblemRole: return node->level ? fromUtf8(node->level->problem) : QString();
     case FilteredRole:
         return node->level && !node->level->filter.empty() ? int(node->level->rows().size()) : -1;
     default: return {};

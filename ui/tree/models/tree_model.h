@@ -43,7 +43,6 @@ class TreeModel : public QAbstractItemModel {
         MarkedRole,
         PinnedRole,
         LoadingRole,
-        ProblemRole,  // QString: why the children could not be listed
         FilteredRole, // int: how many of the children the filter shows; -1 without a filter
         // A subclass can provide a QString that replaces the number of children, and its QColor.
         NoteRole,
