@@ -12,7 +12,7 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       image: debian:12 # The tests download Apache ZooKeeper's releases from the system's Debian mirror.
-      options: --init
+      options: --init --privileged # Some tests create namespaces and mounts, and .ci/run fails if they are skipped.
     steps:
       - name: Install Git, which the linters use to list the sources
         run: |

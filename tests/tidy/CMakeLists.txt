@@ -11,7 +11,8 @@ add_test(NAME tidy.tree COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR
 add_test(NAME tidy.rules COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/tidy_test.py ${PROJECT_SOURCE_DIR})
 add_test(NAME tidy.documents COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/documents.py ${PROJECT_SOURCE_DIR})
 add_test(NAME tidy.failures COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/failures_test.py)
-set_tests_properties(tidy.tree tidy.rules tidy.documents tidy.failures PROPERTIES LABELS tidy TIMEOUT 120)
+add_test(NAME tidy.skips COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/skips_test.py)
+set_tests_properties(tidy.tree tidy.rules tidy.documents tidy.failures tidy.skips PROPERTIES LABELS tidy TIMEOUT 120)
 if(VIV_GUI) # whose build has found lupdate
   add_test(NAME tidy.translations COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/translations.py
            ${PROJECT_SOURCE_DIR} ${LUPDATE})
