@@ -46,6 +46,7 @@ endif()
 add_subdirectory(installers)
 
 if(VIV_TESTS)
+  set(CTEST_RESOURCE_SPEC_FILE ${PROJECT_SOURCE_DIR}/tests/port_ranges.json) # See tests/interop/peers.py.
   enable_testing()
   add_subdirectory(tests)
 endif()

@@ -130,7 +130,7 @@ class OnKubernetes(unittest.TestCase):
         peers.wait_for("the children to end", lambda: all(map(has_ended, running)), 30)
 
     def test_the_window_recovers_after_the_pod_of_the_leader_is_replaced(self):
-        window = self.start("window_test", "--gtest_filter=ContainersWindow.OperateShowsEveryPod*")
+        window = self.start("window_connections_test", "--gtest_filter=ContainersWindow.OperateShowsEveryPod*")
         printed = ""
         for line in window.stdout:
             printed += line

@@ -1,5 +1,5 @@
-# Interop: Apache's clients against our servers, and ensembles of both kinds. Each file is one CTest with ports
-# of its own. INTEROP_SERVERS=apache runs the same tests against Apache alone.
+# Interop: Apache's clients against our servers, and ensembles of both kinds. Each file is one CTest test, and
+# borrows a range of ports while it runs (see peers.py). INTEROP_SERVERS=apache runs the same tests against Apache alone.
 if(NOT TARGET viv)
   return()
 endif()
@@ -27,7 +27,7 @@ endif()
 
 add_test(NAME interop.fault_search COMMAND ${INTEROP_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/fault_search_test.py)
 add_test(NAME interop.hung_volume COMMAND ${INTEROP_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/hung_volume_test.py)
-set_tests_properties(interop.fault_search interop.hung_volume PROPERTIES LABELS "interop;slow" TIMEOUT 1200
+set_tests_properties(interop.fault_search interop.hung_volume PROPERTIES LABELS "interop;slow" TIMEOUT 1200 RESOURCE_GROUPS port_ranges:1
   ENVIRONMENT "VIV=$<TARGET_FILE:viv>;PYTHONDONTWRITEBYTECODE=1")
 
 zk_program(c_client SOURCES c_client.cpp EXTERNAL ${ZOOKEEPER_MT})
@@ -48,25 +48,20 @@ add_library(slow_disk MODULE slow_disk.cpp)
 set_target_properties(slow_disk PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
 set(suites secure_quorum sasl_server sasl_client secure_lab audit incidents health keeper limits inspect_tree histories configuration reconfig returning releases names kazoo tls read_only crowd kazoo_recipes recipes node c_client java_client java_shell shell data operators bad_input inspect_log mixed znodes differential inspect_check words faults summary lessons)
-if(TARGET vivarium_console)
-  list(APPEND suites console)
-  set(window_test "WINDOW_TEST=$<TARGET_FILE:window_test>;")
-endif()
-set(ports 19900)
 function(interop_test name suite)
   cmake_parse_arguments(arg "" "" "CASES;ENVIRONMENT" ${ARGN})
   add_test(NAME interop.${name} COMMAND ${INTEROP_PYTHON} -W ignore ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py ${arg_CASES})
   set_tests_properties(interop.${name} PROPERTIES LABELS "interop;slow" TIMEOUT 1200 COST 100 # the longest ones begin first
-    ENVIRONMENT "INTEROP_PORTS=${ports};${window_test}VIV=$<TARGET_FILE:viv>;C_CLIENT=$<TARGET_FILE:c_client>;C_RECIPES=$<TARGET_FILE:c_recipes>;RECIPES_CLIENT=$<TARGET_FILE:recipes_client>;NODE_FOLDER=${CMAKE_CURRENT_BINARY_DIR}/node;PYTHONDONTWRITEBYTECODE=1;${arg_ENVIRONMENT}")
-  math(EXPR ports "${ports} + 300") # PORTS in peers.py
-  if(ports GREATER 32768)
-    message(FATAL_ERROR "interop.${name} would use ports that the system assigns to outgoing connections. Reduce the range of each suite.")
-  endif()
-  set(ports ${ports} PARENT_SCOPE)
+    RESOURCE_GROUPS port_ranges:1
+    ENVIRONMENT "VIV=$<TARGET_FILE:viv>;C_CLIENT=$<TARGET_FILE:c_client>;C_RECIPES=$<TARGET_FILE:c_recipes>;RECIPES_CLIENT=$<TARGET_FILE:recipes_client>;NODE_FOLDER=${CMAKE_CURRENT_BINARY_DIR}/node;PYTHONDONTWRITEBYTECODE=1;${arg_ENVIRONMENT}")
 endfunction()
 foreach(suite IN LISTS suites)
   interop_test(${suite} ${suite})
 endforeach()
+if(TARGET vivarium_console)
+  interop_test(console console)
+  set_tests_properties(interop.console PROPERTIES TIMEOUT 2400 COST 200)
+endif()
 interop_test(recipes_on_apache recipes ENVIRONMENT INTEROP_SERVERS=apache) # our library's recipes, on servers that are not ours
 interop_test(mixed.short mixed CASES Mixed.test_ours_leads_two_of_ours) # In this case, each kind of server leads once.
 set_tests_properties(interop.kazoo interop.java_client interop.mixed.short PROPERTIES LABELS interop) # ./test runs these.

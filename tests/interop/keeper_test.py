@@ -143,14 +143,16 @@ class OnKeeper(unittest.TestCase):
         self.assertEqual((status, {member["state"] for member in report["members"]}), (4, {"NOT_SERVING"}))
         self.assertIn("no-quorum", [finding["id"] for finding in report["findings"]])
 
-    @unittest.skipUnless("WINDOW_TEST" in os.environ, "this build has no console")
+    @unittest.skipUnless(console_test.PROGRAMS, "this build has no console")
     def test_the_console_browses_and_edits(self):
         keeper = Keeper(self.backend)
-        ran = subprocess.run([console_test.PROGRAM, "--gtest_filter=" + ":".join(WINDOW_TESTS)], capture_output=True, text=True,
-                             timeout=300, env={**os.environ, "VIV_SERVER": keeper.address})
-        self.assertEqual(ran.returncode, 0, ran.stdout[-8000:])
-        for name in WINDOW_TESTS:
-            self.assertIn(f"[       OK ] {name} ", ran.stdout)
+        passed = []
+        for program in console_test.PROGRAMS:
+            ran = subprocess.run([program, "--gtest_filter=" + ":".join(WINDOW_TESTS)], capture_output=True, text=True,
+                                 timeout=300, env={**os.environ, "VIV_SERVER": keeper.address})
+            self.assertEqual(ran.returncode, 0, ran.stdout[-8000:])
+            passed += console_test.passed_tests(ran.stdout)
+        self.assertCountEqual(passed, WINDOW_TESTS)
         self.assertEqual(keeper.unknown, [])
 
 

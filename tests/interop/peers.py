@@ -43,9 +43,11 @@ def find_apache():
 JAVA_CLASSPATH, APACHE = find_apache()
 # The tests' Java programs run for seconds, so the optimising compiler costs more than it saves. Benchmarks do not use this.
 JAVA = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"]
-# Suites that run at the same time are told where each one's ports begin.
+# CTest lends each running suite a range of this many ports from tests/port_ranges.json, as "id:20300,slots:1". A suite
+# that is run in another way uses a range above those.
 PORTS = 300
-_first_port = int(os.environ.get("INTEROP_PORTS", 22000 + os.getpid() * 37 % 9000))
+_lent_range = re.match(r"id:(\d+)", os.environ.get("CTEST_RESOURCE_GROUP_0_PORT_RANGES", ""))
+_first_port = int(_lent_range[1]) if _lent_range else 25000 + os.getpid() * 37 % 7000
 _next_port = _first_port
 _claims = {}  # by which labs leave these ports alone, and these tests those of labs: core/runtime/local/held_ports.h
 

@@ -1,5 +1,5 @@
 # The tests of the console. The folders mirror ui/: bridge_test has bridge/, models_test has every FEATURE/models/, and
-# window_test has every FEATURE/views/ except the four of the classroom, which need no server and form classroom_test.
+# window_FEATURE_test has FEATURE/views/, except the four of the classroom, which need no server and form classroom_test.
 # support/ has the fakes and fixtures that they share.
 zk_glob(bridge bridge/*.cpp)
 zk_glob(models */models/*.cpp)
@@ -33,16 +33,26 @@ target_compile_definitions(classroom_test PRIVATE VIV_CHINESE_CATALOGUE="${CMAKE
 # Exported pages take their Chinese texts from the embedded catalogue.
 target_sources(classroom_test PRIVATE $<TARGET_OBJECTS:vivarium_console_resources>)
 
-zk_test(window
-  SOURCES ${views} support/lab_window.cpp ../core/runtime/launch/sshd.cpp ../core/runtime/net/certificates.cpp
-  DEPENDS examine launch monitor sim views
-  EXTERNAL vivarium_console ui_test_support
-  SLOW LabOperations.*:RandomFaults.*SimulatedServers:Locked.NothingThatTheWindowOffersChangesAnything)
-add_short_version(window LabOperations.* 1)
-add_short_version(window RandomFaults.*SimulatedServers 4)
-# Which ssh starts to ask.
-target_compile_definitions(window_test PRIVATE VIV_PROGRAM="$<TARGET_FILE:vivarium>" VIV_COMMAND="$<TARGET_FILE:viv>")
-add_dependencies(window_test vivarium viv)
+# An object library, because lab_window.cpp also selects the tests of a program that does not use its fixture.
+add_library(window_test_support OBJECT support/lab_window.cpp ../core/runtime/launch/sshd.cpp ../core/runtime/net/certificates.cpp)
+target_link_libraries(window_test_support PUBLIC zk_options ui_test_support vivarium_console zk::examine zk::launch zk::monitor zk::sim)
+target_include_directories(window_test_support PRIVATE ${PROJECT_SOURCE_DIR})
+target_compile_definitions(window_test_support INTERFACE VIV_PROGRAM="$<TARGET_FILE:vivarium>" VIV_COMMAND="$<TARGET_FILE:viv>")
+
+add_custom_target(window_tests)
+set(slow_in_labs LabOperations.*:RandomFaults.*SimulatedServers)
+set(slow_in_connections Locked.NothingThatTheWindowOffersChangesAnything)
+list(TRANSFORM views REPLACE ".*/([^/]+)/views/[^/]+$" "\\1" OUTPUT_VARIABLE features)
+list(REMOVE_DUPLICATES features)
+foreach(feature IN LISTS features)
+  zk_glob(sources ${feature}/views/*.cpp)
+  zk_test(window_${feature} SOURCES ${sources} EXTERNAL vivarium_console window_test_support ui_test_support
+    SLOW ${slow_in_${feature}})
+  add_dependencies(window_${feature}_test vivarium viv)
+  add_dependencies(window_tests window_${feature}_test)
+endforeach()
+add_short_version(window_labs LabOperations.* 1)
+add_short_version(window_labs RandomFaults.*SimulatedServers 4)
 
 # These tests replace the monotonic clock, so they have a program of their own.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")

@@ -3,14 +3,11 @@ if(NOT WIN32)
   return()
 endif()
 find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
-set(ports 16000) # Below 32768, where the ports of outgoing connections begin: there a client can connect to itself.
 function(wine_test name file)
   add_test(NAME windows.${name} COMMAND ${PYTHON} -W ignore ${file})
   # Some of these tests restart Wine's server, which would kill the programs of every test that runs at the same time.
   set_tests_properties(windows.${name} PROPERTIES LABELS windows TIMEOUT 1200 RUN_SERIAL ON ENVIRONMENT
-    "INTEROP_PORTS=${ports};INTEROP_END=SIGINT;VIV=${CMAKE_CURRENT_SOURCE_DIR}/viv;PACKAGES=${CMAKE_BINARY_DIR};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/interop;PYTHONDONTWRITEBYTECODE=1")
-  math(EXPR ports "${ports} + 400")
-  set(ports ${ports} PARENT_SCOPE)
+    "INTEROP_END=SIGINT;VIV=${CMAKE_CURRENT_SOURCE_DIR}/viv;PACKAGES=${CMAKE_BINARY_DIR};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/interop;PYTHONDONTWRITEBYTECODE=1")
 endfunction()
 # An ensemble of three with kazoo on it; each server on the other's data, Apache's on Linux and ours on Windows; servers that are
 # killed under load, and no write lost.

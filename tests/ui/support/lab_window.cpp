@@ -65,7 +65,29 @@ void empty(const std::string& server) {
     removeBelow(session, "/zookeeper/quota");
 }
 
+// If there is another server, this skips each suite that has not declared that it uses that server.
+class SuiteSelection : public testing::EmptyTestEventListener {
+  public:
+    const testing::TestSuite* selected = nullptr;
+
+  private:
+    void OnTestStart(const testing::TestInfo&) override {
+        const bool isSelected = testing::UnitTest::GetInstance()->current_test_suite() == selected;
+        if (!isSelected && !serverElsewhere().empty()) GTEST_SKIP() << "This test does not use VIV_SERVER.";
+    }
+};
+
+SuiteSelection* const suiteSelection = [] {
+    auto* const listener = new SuiteSelection; // GoogleTest deletes it.
+    testing::UnitTest::GetInstance()->listeners().Append(listener);
+    return listener;
+}();
+
 } // namespace
+
+void LabWindow::SetUpTestSuite() {
+    suiteSelection->selected = testing::UnitTest::GetInstance()->current_test_suite();
+}
 
 LabWindow::LabWindow() {
     ours.clientPort = 0;

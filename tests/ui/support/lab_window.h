@@ -3,8 +3,8 @@
 //
 // The server is one of ours, which the window starts on a free port. Where the environment names another
 // (VIV_SERVER=host:port), the window is connected to that one instead and finds it empty, whoever has written
-// it: tests/interop/console_test.py runs a selection of these tests on Apache's server. A test
-// that wants to run there asks connectString() for the server, and not the console's lab.
+// it. In that way, tests/interop/console_test.py repeats every test of this fixture on Apache's server, and
+// skips all others. A test that needs the console's lab uses OwnLabWindow or ZK_REQUIRE_OWN_LAB().
 #pragma once
 
 #include "tests/ui/support/patience.h"
@@ -30,11 +30,16 @@
 #include <QTest>
 #include <QTreeView>
 
+// Skips the current test if it would run on another server than the console's lab.
+#define ZK_REQUIRE_OWN_LAB() \
+    if (qEnvironmentVariableIsSet("VIV_SERVER")) GTEST_SKIP() << "This test needs the console's own lab."
+
 namespace viv::test {
 
 class LabWindow : public testing::Test {
   protected:
     LabWindow();
+    static void SetUpTestSuite();
     void SetUp() override;
     void TearDown() override;
 
@@ -114,6 +119,12 @@ class LabWindow : public testing::Test {
     std::unique_ptr<zk::ensemble::Stage> stage = zk::local::makeStage();
     std::unique_ptr<zk::net::BlockingSession> second;
     std::unique_ptr<Console> console;
+};
+
+// The fixture for suites about labs. They are not repeated on another server.
+class OwnLabWindow : public LabWindow {
+  protected:
+    static void SetUpTestSuite() {}
 };
 
 } // namespace viv::test

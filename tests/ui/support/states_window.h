@@ -18,7 +18,7 @@
 
 namespace viv::test {
 
-class StatesWindow : public LabWindow {
+class StatesWindow : public OwnLabWindow {
   protected:
     using Verb = zk::ensemble::Verb;
 

@@ -631,6 +631,7 @@ TEST_F(CompareWindow, AZnodeThatTheSourceSkipsIsListedOnceWithItsReason) {
 }
 
 TEST_F(CompareWindow, NamesTheConnectionThatItWaitsFor) {
+    ZK_REQUIRE_OWN_LAB();
     console->ensemble()->act(zk::ensemble::Verb::Crash, 1);
     ASSERT_TRUE(wait([this] { return !console->session()->connected(); }));
     open();

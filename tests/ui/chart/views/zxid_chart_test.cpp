@@ -13,7 +13,7 @@
 namespace viv::test {
 namespace {
 
-class LabChart : public LabWindow {
+class LabChart : public OwnLabWindow {
   protected:
     LabChart() { ours.servers = 3; }
     HistoryPlot& plot() { return child<QWidget>("zxids")->findChild<ZxidChart*>()->plot(); }

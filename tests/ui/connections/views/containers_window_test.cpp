@@ -19,7 +19,7 @@
 namespace viv::test {
 namespace {
 
-class ContainersWindow : public LabWindow {
+class ContainersWindow : public OwnLabWindow {
   protected:
     void SetUp() override {
         std::string directory = qgetenv("VIV_CLUSTER_PROGRAMS").toStdString();

@@ -92,6 +92,7 @@ class LiveLink : public LabWindow {
 
 // A server that is paused takes the question and gives no answer; then it is gone, and the question with it.
 TEST_F(LiveLink, WhatWasLostOnTheWayIsReadAgain) {
+    ZK_REQUIRE_OWN_LAB();
     connect();
     make("/a", "kept");
     ASSERT_TRUE(wait([this] { return tree().model().indexOf("/a").isValid(); }));
@@ -110,6 +111,7 @@ TEST_F(LiveLink, WhatWasLostOnTheWayIsReadAgain) {
 }
 
 TEST_F(LiveLink, AServerThatStopsAndComesBackIsSeen) {
+    ZK_REQUIRE_OWN_LAB();
     connect();
     EXPECT_TRUE(console->window()
                     .findChild<QWidget*>(QStringLiteral("statusline"))

@@ -311,6 +311,7 @@ class Locked : public LabWindow {
 };
 
 TEST_F(Locked, NothingThatTheWindowOffersChangesAnything) {
+    ZK_REQUIRE_OWN_LAB(); // It is too slow to run twice.
     expectNoChangeDuring([this] {
         tryActions();
         tryKeys();

@@ -31,7 +31,7 @@
 namespace viv::test {
 namespace {
 
-class RealConnection : public LabWindow {
+class RealConnection : public OwnLabWindow {
   protected:
     void SetUp() override {
         server.dataDir = file("data");

@@ -40,7 +40,7 @@
 namespace viv::test {
 namespace {
 
-class SaslWindow : public LabWindow {
+class SaslWindow : public OwnLabWindow {
   protected:
     using Problem = zk::client::AuthProblem;
 

@@ -55,7 +55,7 @@ QStringList faultCommandsFor(ConsoleWindow& window, const char* typed) {
     return found;
 }
 
-class FaultsWindow : public LabWindow {
+class FaultsWindow : public OwnLabWindow {
   protected:
     void SetUp() override {
         LabWindow::SetUp();

@@ -90,6 +90,7 @@ class DirectoryWindow : public LabWindow {
 };
 
 TEST_F(DirectoryWindow, TheShortcutForFindingAZnodeSearchesTheDirectory) {
+    ZK_REQUIRE_OWN_LAB();
     Q_EMIT window().ensemblePanel().menu().historyRequested();
     ASSERT_TRUE(hasTree());
     window().activateWindow();
@@ -103,6 +104,7 @@ TEST_F(DirectoryWindow, TheShortcutForFindingAZnodeSearchesTheDirectory) {
 }
 
 TEST_F(DirectoryWindow, TheShortcutSearchesTheDirectoryWhileTheSidebarHasTheFocus) {
+    ZK_REQUIRE_OWN_LAB();
     Q_EMIT window().ensemblePanel().menu().historyRequested();
     ASSERT_TRUE(hasTree());
     window().activateWindow();
@@ -115,6 +117,7 @@ TEST_F(DirectoryWindow, TheShortcutSearchesTheDirectoryWhileTheSidebarHasTheFocu
 }
 
 TEST_F(DirectoryWindow, ADeletedSubtreeIsFoundRestoredAndUndone) {
+    ZK_REQUIRE_OWN_LAB();
     make("/app");
     make("/app/config", "top");
     make("/app/config/db", "host=a", CreateMode::Persistent, restricted_);
@@ -209,6 +212,7 @@ TEST_F(DirectoryWindow, AnEphemeralZnodeIsNeverRestored) {
 }
 
 TEST_F(DirectoryWindow, ALabStartsFromAPastPoint) {
+    ZK_REQUIRE_OWN_LAB();
     console->settings().set(Choice::LabsFolder, folder.filePath(QStringLiteral("labs")));
     DirectoryBuilder files({.epoch = 7});
     files.setData("/zookeeper/config", "server.1=127.0.0.1:1:2:participant;127.0.0.1:3\nversion=700000001");
@@ -233,6 +237,7 @@ TEST_F(DirectoryWindow, ALabStartsFromAPastPoint) {
 }
 
 TEST_F(DirectoryWindow, DirectoriesAreOpenedListedReloadedAndClosed) {
+    ZK_REQUIRE_OWN_LAB();
     DirectoryBuilder files({.separateLogs = true}), dropped;
     const zk::Zxid first = files.create("/a");
     window().showWorkspace(window().operate());
@@ -391,6 +396,7 @@ TEST_F(DirectoryWindow, ClientAddressesComeFromOpenAndSavedConnections) {
 }
 
 TEST_F(DirectoryWindow, TheHistoryTabOfALabFollowsTheOpenZnode) {
+    ZK_REQUIRE_OWN_LAB();
     make("/a", "one");
     make("/b");
     ASSERT_TRUE(go("/a"));

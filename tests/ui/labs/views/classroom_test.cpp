@@ -36,7 +36,7 @@ namespace {
 
 using zk::trace::ServerState;
 
-class Classroom : public LabWindow {
+class Classroom : public OwnLabWindow {
   protected:
     Classroom() { ours.servers = 3; }
     void SetUp() override {

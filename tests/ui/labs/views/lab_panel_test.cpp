@@ -190,7 +190,7 @@ TEST_F(ManyServers, AreAllVisibleInASmallWindow) {
     EXPECT_EQ(cards().size(), 5U);
 }
 
-class LabServers : public LabWindow {
+class LabServers : public OwnLabWindow {
   protected:
     LabServers() { ours.servers = 3; }
     template <class T>

@@ -42,7 +42,7 @@
 namespace viv::test {
 namespace {
 
-class Labs : public LabWindow {
+class Labs : public OwnLabWindow {
   protected:
     void SetUp() override { openWindow(); }
     void openWindow(const QString& viv = QStringLiteral(VIV_COMMAND)) {

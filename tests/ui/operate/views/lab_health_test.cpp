@@ -9,7 +9,7 @@
 namespace viv::test {
 namespace {
 
-using LabHealth = LabWindow;
+using LabHealth = OwnLabWindow;
 
 TEST_F(LabHealth, NamesTheUsersCrashAndOffersToStartTheServer) {
     MonitorSettings settings = health().settings();

@@ -26,7 +26,7 @@
 namespace viv::test {
 namespace {
 
-class MemberWindow : public LabWindow {
+class MemberWindow : public OwnLabWindow {
   protected:
     void SetUp() override {
         ours.servers = 3;

@@ -23,7 +23,7 @@
 namespace viv::test {
 namespace {
 
-class NightCall : public LabWindow {
+class NightCall : public OwnLabWindow {
   protected:
     void SetUp() override {
         openConsole();

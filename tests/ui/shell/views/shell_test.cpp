@@ -322,6 +322,7 @@ TEST_F(ShellWindow, ADeleteNeedsATypedNumberWhereThatIsChosen) {
 }
 
 TEST_F(ShellWindow, WhatIsLeftWhileThereIsNoServerIsNotDoneLater) {
+    ZK_REQUIRE_OWN_LAB();
     console->ensemble()->act(Verb::Stop, 1);
     // The session may lose its connection before the lab reports why.
     ASSERT_TRUE(wait([this] {

@@ -60,6 +60,7 @@ class ValuesEverywhere : public LabWindow {
 };
 
 TEST_F(ValuesEverywhere, InChildrenVersionsAndCompare) {
+    ZK_REQUIRE_OWN_LAB();
     ASSERT_TRUE(go("/n"));
     EXPECT_TRUE(hasCell(page().childrenPage().findChild<Table*>(), ChildrenModel::Value, "gzip · 16909060"));
     ASSERT_TRUE(go("/n/a"));

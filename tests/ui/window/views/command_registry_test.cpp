@@ -37,7 +37,7 @@
 namespace viv::test {
 namespace {
 
-class Registry : public LabWindow {
+class Registry : public OwnLabWindow {
   protected:
     void SetUp() override {
         LabWindow::SetUp();

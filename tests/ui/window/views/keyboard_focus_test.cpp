@@ -82,6 +82,7 @@ TEST_F(KeyboardFocus, ACoveredPanelLosesTheFocusAndItsAccessKeys) {
 }
 
 TEST_F(KeyboardFocus, TabFollowsTheLayoutOfBrowse) {
+    ZK_REQUIRE_OWN_LAB();
     auto* dock = top().findChild<Dock*>(QStringLiteral("shell"));
     top().showPanel(dock->panel());
     const QWidgetList parts = {top().findChild<AddressBar*>(), &top().ensemblePanel(), &tree(), &top().page(),

@@ -489,6 +489,7 @@ TEST_F(Access, ALifetimeIsRefusedWhereTheServersHaveNone) {
 
 // No server tells clients of containers and lifetimes; its log does.
 TEST_F(Access, ContainersAndLifetimesStandInTheServersLog) {
+    ZK_REQUIRE_OWN_LAB();
     QFile file(folder.filePath(QStringLiteral("lab/server1/zoo.cfg")));
     ASSERT_TRUE(file.open(QIODevice::Append)) << file.fileName().toStdString();
     file.write("extendedTypesEnabled=true\n");

@@ -81,6 +81,7 @@ TEST_F(ChildrenList, TheArrowAppearsOnlyAboveSortedRows) {
 }
 
 TEST_F(ChildrenList, AVeryLongListIsReadOnRequestAndInTheOrderOfNames) {
+    ZK_REQUIRE_OWN_LAB(); // Emptying another server afterwards would take too long.
     table().sortByColumn(ChildrenModel::Size, Qt::DescendingOrder);
     openWith(ChildrenModel::kListedChildren + 1);
     EXPECT_EQ(rows().rowCount(), 0);
