@@ -8253,10 +8253,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>摘要不完整</translation>
     </message>
     <message>
-        <source>the preview is incomplete</source>
-        <translation>预览不完整</translation>
-    </message>
-    <message>
         <source>The server does not report this connection&apos;s identities, so the preview cannot predict every failure that an ACL may cause.</source>
         <translation>服务器不报告此连接的身份，因此预览无法预测所有可能由 ACL 引起的失败。</translation>
     </message>
