@@ -247,5 +247,18 @@ TEST(Voters, AMajorityWithoutARequiredGroupIsNoQuorum) {
     EXPECT_EQ(model.poll().quorum.summary, "No quorum");
 }
 
+TEST(Voters, TheRemedyForALostQuorumNamesTheServersThatHaveLostData) {
+    ModelledEnsemble model;
+    for (ModelledEnsemble::Server& server : model.servers)
+        server.state = State::NotServing;
+    model.servers[0].notServing = model.servers[2].notServing = admin::NotServing::LostData;
+    model.poll(2);
+
+    ASSERT_NE(model.finding("no-quorum"), nullptr);
+    const std::string remedy = model.finding("no-quorum")->remedy.english();
+    EXPECT_NE(remedy.find("do not vote: 1 (zk1:2181), 3 (zk3:2181)."), std::string::npos) << remedy;
+    EXPECT_EQ(remedy.find("Typical causes"), std::string::npos) << remedy;
+}
+
 } // namespace
 } // namespace zk::health
