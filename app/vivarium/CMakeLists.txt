@@ -24,8 +24,9 @@ add_custom_target(translations WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM 
   COMMAND ${collect_texts} ${PROJECT_SOURCE_DIR}/resources/translations/vivarium_en.ts -pluralonly)
 
 zk_glob(headers *.h)
-add_library(vivarium_console OBJECT ${headers} background_labs.cpp console.cpp console_window.cpp home.cpp lab_desk.cpp language.cpp
-            losses.cpp open_labs.cpp open_sessions.cpp previous_tabs.cpp production_check.cpp shutdown.cpp stored_histories.cpp)
+add_library(vivarium_console OBJECT ${headers} background_labs.cpp console.cpp console_window.cpp earlier_histories.cpp home.cpp
+            lab_desk.cpp language.cpp losses.cpp open_labs.cpp open_sessions.cpp previous_tabs.cpp production_check.cpp
+            shutdown.cpp stored_histories.cpp)
 set_target_properties(vivarium_console PROPERTIES AUTOMOC ON)
 zk_resources(vivarium_console ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc)
 target_include_directories(vivarium_console PUBLIC ${PROJECT_SOURCE_DIR}/app)

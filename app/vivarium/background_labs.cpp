@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/common/models/shared_file.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/labs/views/quit_dialog.h"
 #include "ui/tree/views/node_tree.h"
@@ -139,10 +140,7 @@ void BackgroundLabs::remember() {
     for (const auto& lab : console_.openLabs().all())
         if (lab->ensemble() != nullptr && lab->ensemble()->attached() && !lab->isClosed())
             left += lab->place();
-    if (left.isEmpty())
-        file_.remove(kLeft);
-    else
-        file_.setValue(kLeft, left);
+    setShared(file_, kLeft, left.isEmpty() ? QVariant() : left);
 
     QStringList places, paths;
     QString front;
@@ -154,14 +152,16 @@ void BackgroundLabs::remember() {
         if (browser->session() == console_.session()) front = places.back();
     }
     if (places.isEmpty() && !file_.contains(kTabPlaces)) return;
-    file_.setValue(kTabPlaces, places);
-    file_.setValue(kTabPaths, paths);
-    file_.setValue(kFrontTab, front);
+    changeShared(file_, [&] {
+        file_.setValue(kTabPlaces, places);
+        file_.setValue(kTabPaths, paths);
+        file_.setValue(kFrontTab, front);
+    });
 }
 
 void BackgroundLabs::restore() {
     const QStringList places = restoring_ = file_.value(kLeft).toStringList();
-    file_.remove(kLeft);
+    if (!places.isEmpty()) setShared(file_, kLeft, {});
     for (const QString& place : places)
         console_.openLabs().open(OpenLab::existingAt(place.toStdString()), OpenLab::When::OnlyIfHosted);
 }

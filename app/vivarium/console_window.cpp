@@ -1,5 +1,6 @@
 #include "vivarium/console_window.h"
 
+#include "ui/common/models/shared_file.h"
 #include "vivarium/console.h"
 
 #include "ui/browser/views/browser.h"
@@ -76,9 +77,9 @@ ConsoleWindow::~ConsoleWindow() {
 }
 
 void ConsoleWindow::saveLayout() {
-    console_.settings().file().setValue(QStringLiteral("geometry"), saveGeometry());
+    setShared(console_.settings().file(), QStringLiteral("geometry"), saveGeometry());
     if (const QByteArray docks = browse().docks().save(); !docks.isEmpty())
-        console_.settings().file().setValue(QStringLiteral("docks"), docks);
+        setShared(console_.settings().file(), QStringLiteral("docks"), docks);
 }
 
 void ConsoleWindow::addPanels() {

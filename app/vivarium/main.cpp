@@ -24,7 +24,7 @@
 #include "sim/sim_ensemble.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/system_keychain.h"
-#include "ui/common/models/settings_file.h"
+#include "ui/common/models/settings.h"
 #include "ui/common/models/theme.h"
 #include "ui/common/views/icons.h"
 #include "ui/connections/models/connection_text.h"
@@ -161,6 +161,15 @@ int runWithoutDisplay(int argc, char** argv) {
                                    "desktop session, or run an ensemble without a window: viv ensemble up"));
 }
 
+// Returns a decoder with the display choices and codec rules of this settings file.
+viv::ValueDecoder decoderOf(const QString& settingsFile) {
+    viv::Settings settings(settingsFile, viv::Settings::Access::ReadOnly);
+    const viv::ViewChoices choices(settings.file());
+    viv::BackgroundTask::waitForAll(); // The rules load their .proto files in the background.
+    QCoreApplication::processEvents();
+    return choices.decoder();
+}
+
 // Decodes values for `viv shell`. It needs no display, and only reads the settings.
 int decodeForShell(int argc, char** argv) {
     qInstallMessageHandler(
@@ -168,15 +177,12 @@ int decodeForShell(int argc, char** argv) {
     const QCoreApplication application(argc, argv);
     nameApplication();
     const QString portable = viv::homeOf(viv::programFolder(), false, {}).settingsFile;
-    QSettings settings(portable.isEmpty() ? viv::usualSettingsFile() : portable, viv::settingsFormat());
-    const viv::ViewChoices choices(settings);
-    viv::BackgroundTask::waitForAll(); // The rules load their .proto files in the background.
-    QCoreApplication::processEvents();
+    const viv::ValueDecoder decode = decoderOf(portable.isEmpty() ? viv::usualSettingsFile() : portable);
     zk::launch::serveAsDecoder(
-        [decode = choices.decoder()](const std::string& path, const std::string& bytes) {
+        [decode](const std::string& path, const std::string& bytes) {
             return viv::shellText(decode(bytes, path));
         },
-        [decode = choices.decoder()](const std::string& path, const std::string& bytes,
+        [decode](const std::string& path, const std::string& bytes,
                                      const std::string& text) {
             return viv::shellBytes(decode(bytes, path), text);
         });

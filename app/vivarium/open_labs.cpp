@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/common/models/shared_file.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/faults/models/lab_faults.h"
 #include "ui/tree/views/create_dialog.h"
@@ -45,7 +46,7 @@ QString OpenLabs::lastLab() const {
 }
 
 void OpenLabs::remember(const QString& lab) {
-    console_.settings().file().setValue(QStringLiteral("lab"), lab);
+    setShared(console_.settings().file(), QStringLiteral("lab"), lab);
     window_->browse().welcome().showLastLab(lab);
 }
 
@@ -270,11 +271,6 @@ void OpenLabs::browse(OpenLab& lab) {
     Connection connection = console_.sessions().newConnection(fromUtf8(lab.ensemble()->view().connectString));
     options.sessionTimeout = std::chrono::seconds(connection.timeoutSeconds);
     connection.name = lab.name();
-
-    // Version 0.1.0 stored the bookmarks of such a lab under the translated title of its tab.
-    if (lab.isSaved() && (lab.options().name.empty() || lab.options().name == "lab"))
-        for (const QString& former : {QStringLiteral("Local lab"), tr("Local lab")})
-            if (console_.saved().find(former) == nullptr) window_->browse().rename(former, lab.name(), {});
 
     lab.setSession(
         console_.sessions().add(std::make_unique<Session>(lab.dialer(), options, Session::Begins::WhenLed)));

@@ -3,6 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/common/models/shared_file.h"
 #include "ui/common/views/command.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/window/views/welcome.h"
@@ -62,6 +63,10 @@ void PreviousTabs::attachTo(ConsoleWindow& window) {
 
 void PreviousTabs::remember() {
     QSettings& file = console_.settings().file();
+    changeShared(file, [&] { writeTabs(file); });
+}
+
+void PreviousTabs::writeTabs(QSettings& file) {
     const auto put = [&file](const char* key, const QVariant& value) {
         file.setValue(QLatin1String(key), value);
     };
@@ -118,9 +123,7 @@ void PreviousTabs::reopenConnection(Tab& tab) {
     Connector& connector = console_.window().connector();
     for (int row = 0; row < saved.rowCount(); ++row) {
         const Connection& one = saved.at(row);
-        // An earlier version stored only the name, which has since become the connection's ID.
-        const bool isNamedAfterIt =
-            one.hosts == tab.hosts && (saved.labelOf(one) == tab.name || one.id == tab.name);
+        const bool isNamedAfterIt = one.hosts == tab.hosts && saved.labelOf(one) == tab.name;
         if (tab.id.isEmpty() ? !isNamedAfterIt : one.id != tab.id) continue;
         tab.hosts = one.hosts;
         return connector.openSaved(one.id);

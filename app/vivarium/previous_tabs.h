@@ -5,6 +5,7 @@
 #include "vivarium/console_window.h"
 
 #include <QPointer>
+#include <QSettings>
 
 namespace viv {
 
@@ -21,7 +22,7 @@ class PreviousTabs : public QObject {
   private:
     struct Tab {
         QString lab; // The value of OpenLab::place(), or empty for a connection.
-        QString id;  // The ID of the saved connection. It is empty in the tabs of an earlier version.
+        QString id;  // The ID of the saved connection. It is empty for an unsaved one.
         QString name, hosts, path;
         bool isProduction = false, isLocked = false, isFront = false;
         bool isSecured = false; // True if it used TLS, a tunnel or a login.
@@ -29,6 +30,7 @@ class PreviousTabs : public QObject {
         QPointer<Session> session;
     };
 
+    void writeTabs(QSettings& file);
     void showOffer();
     void reopen();
     void reopenConnection(Tab& tab);

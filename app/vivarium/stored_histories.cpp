@@ -5,7 +5,6 @@
 #include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/changes/models/drafts.h"
-#include "ui/changes/models/history_keys.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/notice_bar.h"
 #include "undo/history_copy.h"
@@ -13,7 +12,6 @@
 
 #include <QDir>
 #include <QFileInfo>
-#include <QRegularExpression>
 #include <QTimer>
 #include <algorithm>
 #include <utility>
@@ -28,46 +26,11 @@ static void storeChanges(Session& session, HistoryFolder& folder, const std::str
     Journal::of(session).storeIn(folder, key);
 }
 
-// Returns options that hold only the servers and the tunnel. They are empty if the hosts are invalid.
-static zk::client::Options routeOf(const Connection& connection) {
-    zk::client::Options route;
-    const auto hosts = zk::client::parseServers(connection.hosts.toStdString());
-    if (!hosts) return route;
-
-    route.connect = *hosts;
-    if (connection.tunnel.on) {
-        route.tunnel.emplace();
-        route.tunnel->host = connection.tunnel.host.toStdString();
-        route.tunnel->port = std::uint16_t(connection.tunnel.port);
-        route.tunnel->user = connection.tunnel.user.toStdString();
-    }
-    return route;
-}
-
-static std::vector<zk::client::Options> routesOf(const Connections& saved) {
-    std::vector<zk::client::Options> routes;
-    for (int row = 0; row < saved.rowCount(); ++row)
-        routes.push_back(routeOf(saved.at(row)));
-    return routes;
-}
-
 static std::vector<Connection> snapshotOf(const Connections& saved) {
     std::vector<Connection> all;
     for (int row = 0; row < saved.rowCount(); ++row)
         all.push_back(saved.at(row));
     return all;
-}
-
-static bool hasHistory(StoredHistories& histories, const std::string& key) {
-    if (key.empty()) return false;
-    if (!QDir(fromUtf8(zk::undo::ChangeHistory(histories.folder().path(), key).folder())).isEmpty())
-        return true;
-    return histories.monitored() != nullptr && !QDir(histories.monitored()->directoryOf(key)).isEmpty();
-}
-
-static HistoryKeys keysOf(Console& console, StoredHistories& histories) {
-    return {console.settings().file(),
-            [&histories](const std::string& key) { return hasHistory(histories, key); }};
 }
 
 // Shows a notice if a saved connection has been edited, and no longer leads to the history of `former`.
@@ -76,11 +39,9 @@ static HistoryKeys keysOf(Console& console, StoredHistories& histories) {
 static void reportHistoryLeftBehind(Console& console, const Connection& former) {
     const auto hasMoved = [&console, former] {
         const Connection* const now = console.saved().find(former.id);
-        return now != nullptr && routeKeyOf(routeOf(*now)) != routeKeyOf(routeOf(former));
+        return now != nullptr && now->route().key() != former.route().key();
     };
-    if (!hasMoved()) return;
-    StoredHistories& histories = console.histories();
-    if (!hasHistory(histories, keysOf(console, histories).keyOf(routeOf(former)))) return;
+    if (!hasMoved() || !console.histories().has(former.route().key())) return;
 
     const ConnectionTabs& tabs = console.window().connections();
     const auto showsOtherConnection = [&tabs, id = former.id] {
@@ -95,75 +56,26 @@ static void reportHistoryLeftBehind(Console& console, const Connection& former) 
         .offer(StoredHistories::tr(
                    "The undo and monitoring history of “%1” stays with its previous settings, "
                    "because the new ones may lead to another ensemble. To see it, connect to %2.")
-                   .arg(former.name, fromUtf8(routeKeyOf(routeOf(former)))),
+                   .arg(former.name, fromUtf8(former.route().key())),
                StoredHistories::tr("Open previous settings…"),
                [&console, unsaved] { console.window().askToConnectTo(unsaved); })
         ->until(&console.saved(), &Connections::changed, [hasMoved] { return !hasMoved(); })
         ->until(&tabs, &ConnectionTabs::currentChanged, showsOtherConnection);
 }
 
-// Adds the changes, drafts and operation logs of a shared history to the session's own. The original stays,
-// because the other routes may need it too.
-static void copySharedHistory(Console& console, Session& session, const std::string& sharedKey) {
-    const std::string key = Journal::of(session).key();
-    if (key.empty()) return;
-    if (Drafts::of(session).rowCount() > 0) {
-        console.window().notices().say(
-            StoredHistories::tr("The earlier history could replace your unsaved edits. Save or discard them, "
-                                "and reopen the connection."),
-            &session);
-        return;
-    }
-
-    const auto copied = guarded(&session, [&console, &session, key](const std::error_code& error) {
-        if (error) {
-            console.window().notices().say(
-                StoredHistories::tr(
-                    "Cannot copy the earlier history: %1. Reopen the connection to try again.")
-                    .arg(QString::fromLocal8Bit(error.message().c_str())),
-                &session);
-            return;
-        }
-        if (Journal::of(session).key() != key) return;
-
-        keysOf(console, console.histories()).markSharedCopied(session.options());
-        Drafts::of(session).stopStoring();
-        Journal::of(session).stopStoring();
-        storeChanges(session, console.histories().folder(), key);
-    });
-
-    HistoryFolder& folder = console.histories().folder();
-    const zk::undo::ChangeHistory from(folder.path(), sharedKey), to(folder.path(), key);
-    folder.post([from, to, copied] { copied(zk::undo::copyHistory(from, to)); });
-}
-
-// Offers a history that an earlier release stored for several routes. Only the user knows whose it is.
-static void offerSharedHistory(Console& console, Session& session) {
-    const HistoryKeys keys = keysOf(console, console.histories());
-    const std::string sharedKey = keys.sharedKeyOf(session.options());
-    if (sharedKey.empty() || keys.isSharedCopied(session.options())) return;
-    const zk::undo::ChangeHistory shared(console.histories().folder().path(), sharedKey);
-    if (QDir(fromUtf8(shared.folder())).isEmpty()) return;
-
-    console.window().notices().offer(
-        StoredHistories::tr("An earlier version stored one undo history, with any unsaved edits, for all "
-                            "connections to %1. It may include changes to another ensemble.")
-            .arg(fromUtf8(sharedKey)),
-        StoredHistories::tr("Open history here"),
-        [&console, sharedKey, alive = QPointer(&session)] {
-            if (alive) copySharedHistory(console, *alive, sharedKey);
-        },
-        &session);
-}
-
 StoredHistories::StoredHistories(Console& console, zk::ensemble::Dialer& dialer,
                                  zk::health::MonitorService* monitors, Keychain* keychain)
     : console_(console), dialer_(dialer), saved_(console.saved()),
-      history_(QFileInfo(console.settings().path()).absolutePath() + QStringLiteral("/history"), keychain) {
+      history_(QFileInfo(console.settings().path()).absolutePath() + QStringLiteral("/history"), keychain),
+      earlier_(console, *this) {
     if (monitors != nullptr)
         monitored_ = std::make_unique<MonitoredEnsembles>(
             *monitors, QFileInfo(console.settings().path()).absolutePath() + QStringLiteral("/health"));
-    keysOf(console_, *this).assignEarlierHistories(routesOf(saved_));
+
+    std::vector<Route> routes;
+    for (int row = 0; row < saved_.rowCount(); ++row)
+        routes.push_back(saved_.at(row).route());
+    earlier_.rename(routes);
 
     connect(&history_.keys(), &EncryptionKeys::missing, this,
             [this](const Session* session, const QString& message) {
@@ -180,6 +92,12 @@ StoredHistories::StoredHistories(Console& console, zk::ensemble::Dialer& dialer,
     });
 }
 
+bool StoredHistories::has(const std::string& key) const {
+    if (key.empty()) return false;
+    if (!QDir(fromUtf8(zk::undo::ChangeHistory(history_.path(), key).folder())).isEmpty()) return true;
+    return monitored_ && !QDir(monitored_->directoryOf(key)).isEmpty();
+}
+
 void StoredHistories::erase(const std::string& key) {
     if (monitored_) monitored_->moveHistory(key, {});
     history_.post([history = zk::undo::ChangeHistory(history_.path(), key)] { history.erase(); });
@@ -187,23 +105,22 @@ void StoredHistories::erase(const std::string& key) {
 
 // If a saved connection turns the history off, that also applies to other connections to the same servers.
 void StoredHistories::store(Session& session, const Connection& connection) {
-    HistoryKeys keys = keysOf(console_, *this);
-    keys.assignEarlierHistories({session.options()}); // The saved connections have had theirs since startup.
     // The session's target is pinned, but its history belongs to the target as the connection has it.
-    const zk::client::Options entered = routeOf(connection);
-    const std::string key =
-        keys.keyOf(zk::client::targetOf(entered.connect.servers) ? entered : session.options());
+    const Route entered = connection.route();
+    const Route route = zk::client::targetOf(entered.servers()) ? entered : Route(session.options());
+    const std::string key = route.key();
+    earlier_.rename({route}); // Those of the saved connections were renamed at startup.
 
     const Connection* own = saved_.find(connection.labelId());
     const Connection* sharing = saved_.sharingServers(connection);
     bool keeps =
         (own == nullptr ? connection : *own).keepHistory && (sharing == nullptr || sharing->keepHistory);
     for (int row = 0; row < saved_.rowCount(); ++row)
-        if (!saved_.at(row).keepHistory && keys.keyOf(routeOf(saved_.at(row))) == key) keeps = false;
+        if (!saved_.at(row).keepHistory && saved_.at(row).route().key() == key) keeps = false;
 
     if (monitored_) monitored_->put(session, dialer_, keeps ? key : std::string());
     if (keeps && Journal::of(session).key().empty()) // The notice needs the tab, which is added next.
-        QTimer::singleShot(0, &session, [this, &session] { offerSharedHistory(console_, session); });
+        QTimer::singleShot(0, &session, [this, &session] { earlier_.offerShared(session); });
     if (keeps) return storeChanges(session, history_, key);
 
     Drafts::of(session).stopStoring();
@@ -221,10 +138,9 @@ void StoredHistories::store(OpenLab& lab) {
 void StoredHistories::findClients(const std::vector<zk::SessionId>& ids,
                                   std::function<void(OpenDirectory::Clients)> done) {
     if (!monitored_) return done({});
-    const HistoryKeys keys = keysOf(console_, *this);
     std::map<std::string, QString> names;
     for (int row = 0; row < saved_.rowCount(); ++row)
-        names.emplace(keys.keyOf(routeOf(saved_.at(row))), saved_.at(row).name);
+        names.emplace(saved_.at(row).route().key(), saved_.at(row).name);
     monitored_->findClients(ids, std::move(names), std::move(done));
 }
 
@@ -246,12 +162,11 @@ void StoredHistories::applySettings() {
         if (console_.openLabs().ownerOf(browser->session()) == nullptr)
             store(*browser->session(), browser->connection());
 
-    const HistoryKeys keys = keysOf(console_, *this);
     for (int row = 0; row < saved_.rowCount(); ++row) {
         if (saved_.at(row).keepHistory) continue;
-        const zk::client::Options route = routeOf(saved_.at(row));
-        erase(keys.keyOf(route));
-        if (const std::string shared = keys.sharedKeyOf(route); !shared.empty()) erase(shared);
+        const Route route = saved_.at(row).route();
+        erase(route.key());
+        if (const std::string shared = earlier_.sharedKeyOf(route); !shared.empty()) erase(shared);
     }
 }
 
@@ -260,7 +175,7 @@ void StoredHistories::open() {
     if (monitored_) monitored_->removeUnused();
     const auto found = guarded(this, [this](const Operation& operation) {
         const QString where = tr("%1: %2").arg(fromUtf8(operation.connection), rootsText(operation.roots));
-        reportInterruption(operation.place, interruptionText(operation, where));
+        reportInterruption(earlier_.currentKeyOf(operation.place), interruptionText(operation, where));
     });
     history_.post([home = history_.path(), found] {
         zk::undo::pruneHistories(home, QDateTime::currentMSecsSinceEpoch());
@@ -287,28 +202,20 @@ void StoredHistories::reportInterruption(const std::string& key, const QString& 
 }
 
 void StoredHistories::connectByKey(const std::string& key) {
-    const HistoryKeys keys = keysOf(console_, *this);
-
     // The key of a host named "lab" looks like a lab's key, so check the saved connections first.
     for (int row = 0; row < saved_.rowCount(); ++row)
-        if (keys.keyOf(routeOf(saved_.at(row))) == key)
-            return console_.window().connector().open(saved_.at(row));
+        if (saved_.at(row).route().key() == key) return console_.window().connector().open(saved_.at(row));
 
     if (key.starts_with(kLabKeyPrefix)) {
         console_.openLabs().open(OpenLab::existingAt(key.substr(kLabKeyPrefix.size())));
         return;
     }
 
-    static const QRegularExpression kRoute(QStringLiteral(
-        R"(^(?<hosts>.*?)(?: (?:via|through (?<user>.*)@|through) ?(?<ssh>\S+)(?: port (?<port>\d+))?)?$)"));
-    const QRegularExpressionMatch route = kRoute.match(fromUtf8(keys.routeOf(key)));
-
-    Connection unsaved = saved_.recognised(console_.sessions().newConnection(route.captured(u"hosts")));
+    const Route route = Route::fromKey(key);
+    Connection unsaved = saved_.recognised(console_.sessions().newConnection(fromUtf8(route.hosts())));
     unsaved.name.clear();
-    unsaved.tunnel.host = route.captured(u"ssh");
-    unsaved.tunnel.user = route.captured(u"user");
-    unsaved.tunnel.port = route.captured(u"port").toInt();
-    unsaved.tunnel.on = !unsaved.tunnel.host.isEmpty();
+    if (const auto& ssh = route.ssh())
+        unsaved.tunnel = {true, fromUtf8(ssh->host), fromUtf8(ssh->user), {}, ssh->port};
     console_.window().askToConnectTo(unsaved);
 }
 

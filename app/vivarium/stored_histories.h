@@ -5,6 +5,7 @@
 #include "ui/changes/models/history_folder.h"
 #include "ui/operate/models/monitored_ensembles.h"
 #include "vivarium/console_window.h"
+#include "vivarium/earlier_histories.h"
 
 namespace viv {
 
@@ -28,6 +29,9 @@ class StoredHistories : public QObject {
     // Looks up the client addresses of sessions in all health histories.
     void findClients(const std::vector<zk::SessionId>& ids, std::function<void(OpenDirectory::Clients)> done);
 
+    // Returns true if an undo or health history is stored under the key.
+    bool has(const std::string& key) const;
+
     HistoryFolder& folder() { return history_; }
     MonitoredEnsembles* monitored() { return monitored_.get(); }
 
@@ -42,6 +46,7 @@ class StoredHistories : public QObject {
     Connections& saved_;
     HistoryFolder history_;
     std::unique_ptr<MonitoredEnsembles> monitored_;
+    EarlierHistories earlier_;
 };
 
 } // namespace viv

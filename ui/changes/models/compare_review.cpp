@@ -4,8 +4,8 @@
 #include "health/ownership.h"
 #include "tree/path.h"
 #include "ui/bridge/error_text.h"
+#include "ui/bridge/route.h"
 #include "ui/bridge/text.h"
-#include "ui/changes/models/history_keys.h"
 #include "ui/changes/models/import_review.h"
 
 #include <QDir>
@@ -14,7 +14,7 @@ namespace viv {
 namespace {
 
 bool reachSameTree(const Session& first, const Session& second) {
-    return routeKeyOf(first.options()) == routeKeyOf(second.options());
+    return Route(first.options()) == Route(second.options());
 }
 
 // A copy spares the children of its destination if its source has none, but a comparison must list them.

@@ -3,6 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/models/desktop.h"
 #include "ui/common/models/settings_file.h"
+#include "ui/common/models/settings_migrations.h"
 #include "ui/common/models/shared_file.h"
 
 #include <QDir>
@@ -17,45 +18,6 @@ namespace viv {
 
 namespace {
 
-const QString kVersion = QStringLiteral("schema");
-
-// --- from one schema to the next ---
-
-// A connection had one user, and has a list of them.
-void toSeveralIdentities(QSettings& file) {
-    const int count = file.beginReadArray(QStringLiteral("connections"));
-    for (int each = 0; each < count; ++each) {
-        file.setArrayIndex(each);
-        const QString only = file.value(QStringLiteral("user")).toString();
-        if (!only.isEmpty() && !file.contains(QStringLiteral("users")))
-            file.setValue(QStringLiteral("users"), QStringList(only));
-        file.remove(QStringLiteral("user"));
-    }
-    file.endArray();
-}
-
-// The connections had a schema of their own, and what can be chosen stood here and there.
-void toOneSchema(QSettings& file) {
-    const auto move = [&file](const QVariant& value, Choice to) {
-        if (value.isValid()) file.setValue(Settings::ruleOf(to).key, value);
-    };
-    move(file.value(QStringLiteral("theme")), Choice::Theme);
-    QVariantMap tree = file.value(QStringLiteral("tree")).toMap();
-    const auto& words = Settings::ruleOf(Choice::Live).words;
-    if (const QVariant live = tree.take(QStringLiteral("live")); live.isValid()) {
-        move(words.value(live.toInt(), words[1]), Choice::Live);
-        file.setValue(QStringLiteral("tree"), tree);
-    }
-    file.remove(QStringLiteral("theme"));
-    file.remove(QStringLiteral("connectionsSchema"));
-}
-
-// Schema 4 only adds keys, so there is nothing to convert.
-void toSaslLogins(QSettings&) {}
-
-// Schema 5 adds the ID of a connection. Connections derives a missing ID when it reads the list.
-void toConnectionIds(QSettings&) {}
-
 constexpr int kSettledAfterMs = 50;
 
 // Names of servers and users stand in it: nobody else on the machine reads them.
@@ -66,13 +28,6 @@ void makePrivate(const QString& path) {
     QFile file(path);
     if (!file.exists() && !file.open(QIODevice::WriteOnly | QIODevice::NewOnly)) return;
     file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
-}
-
-constexpr std::array<void (*)(QSettings&), Settings::kSchema - 1> kSteps = {toSeveralIdentities, toOneSchema,
-                                                                            toSaslLogins, toConnectionIds};
-
-int schemaOf(const QSettings& file) {
-    return std::max(1, file.value(kVersion, file.value(QStringLiteral("connectionsSchema"), 1)).toInt());
 }
 
 } // namespace
@@ -108,27 +63,46 @@ const ChoiceRule& Settings::ruleOf(Choice choice) {
     return rules()[std::size_t(choice)];
 }
 
-Settings::Settings(const QString& file, QObject* parent)
-    : QObject(parent), path_(QFileInfo(file).absoluteFilePath()) {
-    makePrivate(path_);
-    if (const SettingsFile found = readSettingsFile(path_); found.problem) {
-        // Changes are made in a temporary copy of what was understood.
-        aside_ = std::make_unique<QTemporaryDir>();
-        file_ = std::make_unique<QSettings>(aside_->filePath(QStringLiteral("settings.ini")),
-                                            QSettings::IniFormat);
-        for (auto at = found.values.cbegin(); at != found.values.cend(); ++at)
-            file_->setValue(at.key(), at.value());
+Settings::Settings(const QString& file, Access access) : path_(QFileInfo(file).absoluteFilePath()) {
+    if (access == Access::ReadOnly) {
+        useCopyOf(readSettingsFile(path_));
     } else {
-        file_ = std::make_unique<QSettings>(path_, settingsFormat());
+        makePrivate(path_);
+        reload();
     }
-    schema_ = schemaOf(*file_);
-    for (int from = schema_; from < kSchema; ++from)
-        kSteps[std::size_t(from) - 1](*file_);
-    if (file_->value(kVersion).toInt() != kSchema) file_->setValue(kVersion, kSchema);
-    if (!aside_) listen();
+
+    migrateSettings(*file_);
+    file_->sync();
+    if (!copy_) listen();
 }
 
 Settings::~Settings() = default;
+
+void Settings::reload() {
+    if (copy_) return;
+
+    const SettingsFile found = readSettingsFile(path_);
+    if (found.problem || (found.isConverted && !writeSettingsFile(path_, found.text))) return useCopyOf(found);
+
+    if (!file_) file_.emplace(path_, QSettings::IniFormat, this);
+    file_->sync();
+}
+
+// QSettings can neither discard changes nor switch to another file, so this replaces the object in place.
+void Settings::useCopyOf(const SettingsFile& found) {
+    // If the file was damaged while it was open, its last valid contents remain in effect.
+    QVariantMap lastValid;
+    if (file_ && found.problem)
+        for (const QString& key : file_->allKeys())
+            lastValid[key] = file_->value(key);
+
+    const QString copy = copy_.emplace().filePath(QStringLiteral("settings.ini"));
+    const bool isCopied = !lastValid.isEmpty() || writeSettingsFile(copy, found.text);
+    file_.emplace(copy, QSettings::IniFormat, this);
+    for (const auto& [key, value] : lastValid.asKeyValueRange())
+        file_->setValue(key, value);
+    if (found.problem || !isCopied) file_->setValue(kSettingsProblemKey, true);
+}
 
 QVariant Settings::value(Choice choice) const {
     const ChoiceRule& rule = ruleOf(choice);
@@ -136,7 +110,8 @@ QVariant Settings::value(Choice choice) const {
     if (!kept.isValid()) return rule.usual;
     if (!rule.words.isEmpty())
         return rule.words.contains(kept.toString()) ? QVariant(kept.toString()) : rule.usual;
-    if (rule.usual.typeId() == QMetaType::Bool) return kept.toBool();
+    if (rule.usual.typeId() == QMetaType::Bool)
+        return kept.toString() == u"true" || kept.toString() == u"false" ? kept.toBool() : rule.usual;
     if (rule.usual.typeId() != QMetaType::Int) return kept.toString();
     bool number = false;
     const int wanted = kept.toInt(&number);
@@ -153,9 +128,7 @@ void Settings::reset(Choice choice) {
 
 void Settings::write(Choice choice, const QVariant& value) {
     const QVariant before = this->value(choice);
-    const QString& key = ruleOf(choice).key;
-    const bool kept =
-        changeShared(*file_, [&] { value.isValid() ? file_->setValue(key, value) : file_->remove(key); });
+    const bool kept = setShared(*file_, ruleOf(choice).key, value);
     if (!known_.empty()) known_[std::size_t(choice)] = this->value(choice);
     if (this->value(choice) != before) Q_EMIT changed(choice);
     if (!kept) Q_EMIT notKept();
@@ -173,41 +146,29 @@ void Settings::listen() {
 
 void Settings::readAgain() {
     if (!watcher_.files().contains(path_)) watcher_.addPath(path_); // it was replaced by another file
-    file_->sync();
-    if (file_->contains(kSettingsProblemKey)) {
-        // Setting the keys here keeps them until the program ends. Otherwise changes that were made in the
-        // meantime would later be merged into the corrected file, and could replace its connections.
-        for (const QLatin1String key : {kSettingsProblemKey, kConnectionsIncompleteKey})
-            if (file_->contains(key)) file_->setValue(key, true);
-        for (const ChoiceRule& rule : rules())
-            file_->setValue(rule.key, known_[std::size_t(rule.choice)]);
-        Q_EMIT changedElsewhere();
-        Q_EMIT notKept();
-        return;
-    }
+    reload();
     for (const ChoiceRule& rule : rules()) {
         const QVariant now = value(rule.choice);
         if (std::exchange(known_[std::size_t(rule.choice)], now) != now) Q_EMIT changed(rule.choice);
     }
     Q_EMIT changedElsewhere();
+    if (copy_) Q_EMIT notKept();
 }
 
 QString Settings::problem() const {
     const SettingsFile found = readSettingsFile(path_);
-    if (file_->contains(kSettingsProblemKey) && !found.problem)
-        return tr("The settings file %1 has been corrected. Restart Vivarium to use it. Until then, your "
-                  "changes are not saved.")
-            .arg(QDir::toNativeSeparators(path_));
     if (found.problem)
         return oneAfterTheOther(
             {fromCore(found.problem),
              tr("The settings file will not be overwritten, so your changes are not saved. Correct the file "
                 "and restart Vivarium, or choose another directory with --settings."),
-             file_->contains(kConnectionsIncompleteKey)
-                 ? tr("Until the file is corrected, connections open read-only, because Vivarium cannot "
-                      "determine which ones are production connections.")
-                 : QString()});
-    if (!file_->isWritable())
+             tr("Until the file is corrected, connections open read-only, because Vivarium cannot "
+                "determine which ones are production connections.")});
+    if (file_->contains(kSettingsProblemKey) && file_->isWritable())
+        return tr("The settings file %1 has been corrected. Restart Vivarium to use it. Until then, your "
+                  "changes are not saved.")
+            .arg(QDir::toNativeSeparators(path_));
+    if (copy_ || !file_->isWritable())
         return tr("Cannot write the settings file %1, so your changes will not be saved. Make its directory "
                   "writable, or choose another directory with --settings.")
             .arg(QDir::toNativeSeparators(path_));
@@ -216,7 +177,7 @@ QString Settings::problem() const {
 }
 
 QString Settings::notKeptSentence() const {
-    if (file_->contains(kSettingsProblemKey)) return problem();
+    if (copy_) return problem();
     return tr("Could not write the settings file %1, so your last change will be lost when you quit. Free "
               "some disk space or make the file writable, then repeat the change.")
         .arg(QDir::toNativeSeparators(path_));

@@ -6,9 +6,9 @@
 //
 // Several windows may have the file open: what one of them changes holds in the others soon after.
 //
-// A file of an older schema is upgraded when it is opened. A file that is not understood (see
-// settings_file.h) is read as far as possible and never overwritten. Changes then last until the program
-// ends.
+// A file of an older schema is upgraded when it is opened (see settings_migrations.h). A file that is not
+// understood (see settings_file.h) is never overwritten. file() is then a temporary copy, and changes last
+// until the program ends.
 #pragma once
 
 #include <QFileSystemWatcher>
@@ -19,11 +19,13 @@
 #include <QTimer>
 #include <QVariant>
 
-#include <memory>
+#include <optional>
 #include <span>
 #include <vector>
 
 namespace viv {
+
+struct SettingsFile;
 
 enum class Choice {
     Language,       // of the window: "system", or the name of one
@@ -43,6 +45,10 @@ enum class Choice {
 // The default of Choice::LargeBranch.
 inline constexpr int kDefaultLargeChildCount = 1'000'000;
 
+// This key is set in the temporary copy of a file that is not understood. Any server may then be a production
+// server.
+inline constexpr QLatin1String kSettingsProblemKey("~problem");
+
 struct ChoiceRule {
     Choice choice;
     QString key;
@@ -55,11 +61,12 @@ class Settings : public QObject {
     Q_OBJECT
 
   public:
-    // 1 and 2 were schemas of the connections alone.
-    // 4 added SASL logins, which older versions would drop if they rewrote the file.
-    static constexpr int kSchema = 5;
+    static constexpr int kSchema = 6;
 
-    explicit Settings(const QString& file, QObject* parent = nullptr);
+    // With ReadOnly, the file is never created, converted or changed.
+    enum class Access { ReadWrite, ReadOnly };
+
+    explicit Settings(const QString& file, Access access = Access::ReadWrite);
     ~Settings() override;
 
     static std::span<const ChoiceRule> rules();
@@ -74,9 +81,14 @@ class Settings : public QObject {
     void reset(Choice choice);
     bool isUsual(Choice choice) const { return value(choice) == ruleOf(choice).usual; }
 
-    // For those who keep something of their own.
-    QSettings& file() { return *file_; }
-    const QSettings& file() const { return *file_; }
+    // Gives access to all other settings. Write them only through shared_file.h, which checks the file first.
+    QSettings& file() { return file_.value(); }
+    const QSettings& file() const { return file_.value(); }
+    // Reads the file again. It is converted if it was edited by hand, and replaced by a temporary copy if it
+    // is not understood. References to file() remain valid.
+    void reload();
+    // Returns true if file() is a temporary copy.
+    bool isTemporary() const { return copy_.has_value(); }
     // Where it all stands.
     const QString& path() const { return path_; }
     // Returns a message if the file is not fully understood or cannot be written. Reads the file again.
@@ -92,13 +104,13 @@ class Settings : public QObject {
 
   private:
     void write(Choice choice, const QVariant& value); // invalid: none, the usual one holds
+    void useCopyOf(const SettingsFile& found);
     void listen();
     void readAgain();
 
     const QString path_;
-    int schema_ = kSchema;                 // of the file as it was found
-    std::unique_ptr<QTemporaryDir> aside_; // Holds the copy of a file that must not be overwritten.
-    std::unique_ptr<QSettings> file_;
+    std::optional<QTemporaryDir> copy_; // Holds the copy of a file that must not be overwritten.
+    std::optional<QSettings> file_;     // It always has a value after construction.
     std::vector<QVariant> known_; // what each choice was when it was last told
     QFileSystemWatcher watcher_;
     QTimer settled_; // a file is replaced in several steps

@@ -1,65 +1,33 @@
 #include "ui/common/models/settings_file.h"
 
 #include "base/characters.h"
+#include "base/parse.h"
 #include "base/text_file.h"
-#include "client/client.h"
 #include "client/target.h"
-#include "ui/common/models/ini_format.h"
+#include "ui/bridge/text.h"
+#include "ui/common/models/connection.h"
 #include "ui/common/models/settings.h"
 #include "ui/common/models/shortcut_text.h"
 
 #include <QDir>
 #include <QFile>
-#include <QFileInfo>
+#include <QRegularExpression>
+#include <QSaveFile>
+#include <QStringConverter>
 
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <utility>
 
 namespace viv {
-
 namespace settings_file {
 namespace {
 
-enum class KeyType { Text, List, Number, Flag, Kind, SaslMethod };
-
-struct ConnectionKey {
-    const char* name;
-    KeyType type;
-    const char* safest = nullptr; // Replaces a value that is not understood.
-};
-constexpr ConnectionKey kConnectionKeys[] = {
-    {"id", KeyType::Text},
-    {"name", KeyType::Text},
-    {"group", KeyType::Text},
-    {"notes", KeyType::Text},
-    {"hosts", KeyType::Text},
-    {"users", KeyType::List},
-    {"user", KeyType::Text}, // Schema 1 had this instead of "users".
-    {"kind", KeyType::Kind, "production"},
-    {"colour", KeyType::Number},
-    {"timeout", KeyType::Number},
-    {"readOnly", KeyType::Flag, "true"},
-    {"keepSecrets", KeyType::Flag, "false"},
-    {"keepHistory", KeyType::Flag, "false"},
-    {"tls", KeyType::Flag, "true"},
-    {"tlsTrust", KeyType::Text},
-    {"tlsCertificate", KeyType::Text},
-    {"tlsKey", KeyType::Text},
-    {"tlsVerifyHost", KeyType::Flag, "true"},
-    {"tunnel", KeyType::Flag, "true"},
-    {"tunnelHost", KeyType::Text},
-    {"tunnelUser", KeyType::Text},
-    {"tunnelKey", KeyType::Text},
-    {"tunnelPort", KeyType::Number},
-    {"sasl", KeyType::SaslMethod, "password"},
-    {"saslUser", KeyType::Text},
-    {"saslPrincipal", KeyType::Text},
-    {"saslKeytab", KeyType::Text},
-    {"saslTicketCache", KeyType::Text},
-    {"saslService", KeyType::Text},
-    {"saslServerRealm", KeyType::Text},
-    {"saslCanonicalizeHost", KeyType::Flag, "false"},
+// A line with a key and a value. The value keeps its escape sequences, which QSettings decodes.
+struct Entry {
+    QStringList key; // The section and the parts of the key, as in {"connections", "1", "hosts"}.
+    QString value;
 };
 
 // Returns a name in lower case and without separators, so that read_only matches readOnly.
@@ -67,318 +35,319 @@ QString simplified(const QString& name) {
     return name.toLower().remove(u'_').remove(u'-').remove(u'.').remove(u' ');
 }
 
-bool isOneOf(const QString& text, std::initializer_list<const char*> words) {
-    return std::ranges::any_of(words, [&](const char* word) { return text == QLatin1String(word); });
+// Returns true for a Windows path, or a value with an unknown escape sequence. QSettings has not written it.
+bool hasLiteralBackslashes(QString value) {
+    static const QRegularExpression kDrive(QStringLiteral(R"(^"?[A-Za-z]:\\[^\\"])"));
+    static const QRegularExpression kEscape(QStringLiteral(R"(\\[abfnrtvx0-7"\\])"));
+    return value.contains(kDrive) || value.remove(kEscape).contains(u'\\');
 }
 
-bool mentions(const QString& text, std::initializer_list<const char*> words) {
-    return std::ranges::any_of(words, [&](const char* word) { return text.contains(QLatin1String(word)); });
-}
+// Returns the items of a value without their quotation marks, or nothing if one is not closed.
+std::optional<QStringList> itemsOf(QString value, bool splitsAtCommas) {
+    if (hasLiteralBackslashes(value)) value.replace(u'\\', QStringLiteral("\\\\"));
 
-// Returns a value that is a single word or number, in lower case and without a comment.
-QString wordOf(const IniEntry& entry) {
-    return entry.text.section(u'#', 0, 0).trimmed().toLower();
-}
-
-// Returns the value as the program would write it, or nothing if it is not valid for the type.
-std::optional<QVariant> valueAs(KeyType type, const IniEntry& entry) {
-    const QString word = wordOf(entry);
-    bool number = false;
-    switch (type) {
-    case KeyType::Text: return QVariant(entry.text);
-    case KeyType::List: return entry.value;
-    case KeyType::Number:
-        if (const int value = word.toInt(&number); number) return QVariant(value);
-        break;
-    case KeyType::Flag:
-        if (isOneOf(word, {"true", "yes", "on", "1"})) return QVariant(true);
-        if (isOneOf(word, {"false", "no", "off", "0"})) return QVariant(false);
-        break;
-    case KeyType::SaslMethod:
-        if (isOneOf(word, {"none", "password", "kerberos"})) return QVariant(word);
-        break;
-    case KeyType::Kind:
-        if (isOneOf(word, {"development", "test", "production"})) return QVariant(word);
-    }
-    return std::nullopt;
-}
-
-std::optional<QVariant> valueAs(const ChoiceRule& rule, const IniEntry& entry) {
-    for (const QString& word : rule.words)
-        if (simplified(word) == simplified(wordOf(entry))) return QVariant(word);
-    if (!rule.words.isEmpty()) return std::nullopt;
-
-    switch (rule.usual.typeId()) {
-    case QMetaType::Bool: return valueAs(KeyType::Flag, entry);
-    case QMetaType::Int: return valueAs(KeyType::Number, entry);
-    default: return valueAs(KeyType::Text, entry);
-    }
-}
-
-zk::Sentence invalidValue(const IniEntry& entry, KeyType type, const QStringList& words = {}) {
-    const std::string text = entry.text.left(80).toStdString();
-    if (const auto character = zk::lookAlike(text)) return *character;
-
-    const std::string key = entry.key.section(u'/', -1).toStdString();
-    if (type == KeyType::Number) return zk::Core::tr("%1 is \"%2\", but must be a whole number", key, text);
-
-    std::string valid;
-    switch (type) {
-    case KeyType::Flag: valid = "true, false"; break;
-    case KeyType::SaslMethod: valid = "none, password, kerberos"; break;
-    case KeyType::Kind: valid = "development, test, production"; break;
-    default: valid = words.join(QStringLiteral(", ")).toStdString();
-    }
-    return zk::Core::tr("%1 is \"%2\", but must be one of: %3", key, text, valid);
-}
-
-zk::Sentence unknownKey(const IniEntry& entry) {
-    return zk::Core::tr("unknown key \"%1\"", entry.key.section(u'/', -1).left(80).toStdString());
-}
-
-class Reader {
-  public:
-    explicit Reader(const QString& path) : path_(QDir::toNativeSeparators(path).toStdString()) {}
-
-    SettingsFile read() {
-        const auto text = zk::readTextFile(path_, kSettingsFileLimit);
-        if (text) readText(*text);
-        if (!text) file_.problem = text.error().sentence();
-        if (file_.problem) file_.values[kSettingsProblemKey] = true;
-        if (!text || incomplete_) file_.values[kConnectionsIncompleteKey] = true;
-        return std::move(file_);
-    }
-
-  private:
-    struct Saved {
-        int line = 0;
-        QVariantMap values;
-        QStringList forced;       // Flags that are turned on because an entry is not understood.
-        bool mayWantSasl = false; // An unknown key appears to configure SASL.
-    };
-
-    void readText(std::string_view text) {
-        const IniFile parsed = parseIni(text);
-        checkEncoding(text);
-        if (parsed.error) reportIncomplete(parsed.errorLine, parsed.error);
-
-        for (const IniEntry& entry : parsed.entries)
-            readEntry(entry);
-        for (auto& [number, saved] : connections_)
-            checkHosts(saved);
-
-        int count = 0; // Replaces the file's "connections/size", which users easily forget to update.
-        for (auto& [number, saved] : connections_)
-            store(++count, saved);
-        if (count > 0) file_.values[QStringLiteral("connections/size")] = count;
-
-        if (const int schema = file_.values.value(QStringLiteral("schema")).toInt();
-            schema > Settings::kSchema)
-            file_.problem = zk::Core::tr(
-                "%1 was written by a newer version of Vivarium (schema %2; this version supports %3).", path_,
-                schema, Settings::kSchema);
-    }
-
-    zk::Sentence located(int line, const zk::Sentence& what) const {
-        return zk::Core::tr("%1, line %2: %3.", path_, line, what);
-    }
-    void report(int line, const zk::Sentence& what) {
-        if (!file_.problem) file_.problem = located(line, what);
-    }
-    void reportIncomplete(int line, const zk::Sentence& what) {
-        report(line, what);
-        incomplete_ = true;
-    }
-    void warn(int line, const zk::Sentence& what) {
-        if (!file_.warning) file_.warning = located(line, what);
-    }
-
-    void checkEncoding(std::string_view text) {
-        for (int line = 1; !text.empty() && !file_.problem; ++line) {
-            const std::size_t end = std::min(text.find('\n'), text.size() - 1);
-            if (!zk::isUtf8(text.substr(0, end + 1)))
-                report(line, zk::Core::tr("the text is not valid UTF-8; save the file as UTF-8"));
-            text.remove_prefix(end + 1);
+    QStringList items;
+    QString item, spaces;
+    bool isQuoted = false;
+    for (qsizetype at = 0; at < value.size(); ++at) {
+        const QChar character = value[at];
+        if (character == u'"' && (isQuoted || item.isEmpty())) {
+            isQuoted = !isQuoted;
+        } else if (!isQuoted && (character == u' ' || character == u'\t')) {
+            if (!item.isEmpty()) spaces += character;
+        } else if (!isQuoted && character == u';' && (item.isEmpty() || !spaces.isEmpty())) {
+            break; // The rest is a comment.
+        } else if (!isQuoted && character == u',' && splitsAtCommas) {
+            items += std::exchange(item, {});
+            spaces.clear();
+        } else {
+            item += std::exchange(spaces, {});
+            if (character == u'"' || character == u'\\') item += u'\\';
+            item += character == u'\\' ? value[++at] : character;
         }
     }
 
-    void readEntry(const IniEntry& entry) {
-        const QStringList parts = entry.key.split(u'/');
-        const QString section = parts.size() > 1 ? simplified(parts.first()) : QString();
-        const QString name = simplified(parts.last());
-        bool numbered = false;
-        const int number = parts.size() == 3 ? parts[1].toInt(&numbered) : 0;
+    if (isQuoted) return {};
+    return items << item;
+}
 
-        if (section == u"shortcuts" && parts.size() == 2 && parts.last().contains(u'.'))
-            return readShortcut(parts.last(), entry);
+// Returns the value as one item, in which commas are ordinary characters.
+QString textOf(const Entry& entry) {
+    return itemsOf(entry.value, entry.value.startsWith(u'"')).value_or(QStringList()).join(u',');
+}
 
-        if (section == u"connections" && numbered) return readConnectionEntry(connections_[number], entry);
+// Adds quotation marks in the same cases as QSettings.
+QString quoted(const QString& item) {
+    static const QRegularExpression kSpecial(QStringLiteral("[;,=]|^ | $"));
+    return item.contains(kSpecial) ? u'"' + item + u'"' : item;
+}
+
+QString convertedList(const Entry& entry) {
+    QStringList items = itemsOf(entry.value, true).value_or(QStringList());
+    std::ranges::transform(items, items.begin(), quoted);
+    return items.join(QStringLiteral(", "));
+}
+
+zk::Error invalidValue(const Entry& entry, const QStringList& words) {
+    const std::string key = entry.key.last().toStdString(), text = textOf(entry).left(80).toStdString();
+    if (const auto character = zk::lookAlike(text)) return {zk::Errc::Malformed, *character};
+    if (words.isEmpty())
+        return {zk::Errc::Malformed, zk::Core::tr("%1 is \"%2\", but must be a whole number", key, text)};
+    return {zk::Errc::Malformed, zk::Core::tr("%1 is \"%2\", but must be one of: %3", key, text,
+                                              words.join(QStringLiteral(", ")).toStdString())};
+}
+
+// Returns the value as QSettings writes one of the same type as `example`. If there are `words`, it must be
+// one of them.
+zk::Result<QString> convertedValue(const Entry& entry, const QVariant& example,
+                                   const QStringList& words = {}) {
+    static const QStringList kTrue = QStringLiteral("true yes on 1").split(u' ');
+    static const QStringList kFalse = QStringLiteral("false no off 0").split(u' ');
+    const QString word = textOf(entry).section(u'#', 0, 0).trimmed().toLower();
+
+    switch (example.typeId()) {
+    case QMetaType::QStringList: return convertedList(entry);
+    case QMetaType::Bool:
+        if (kTrue.contains(word)) return kTrue.first();
+        if (kFalse.contains(word)) return kFalse.first();
+        return invalidValue(entry, {kTrue.first(), kFalse.first()});
+    case QMetaType::Int: {
+        bool isNumber = false;
+        if (const int number = word.toInt(&isNumber); isNumber) return QString::number(number);
+        return invalidValue(entry, {});
+    }
+    default:
+        if (words.isEmpty()) return quoted(textOf(entry));
+        for (const QString& each : words)
+            if (simplified(each) == simplified(word)) return each;
+        return invalidValue(entry, words);
+    }
+}
+
+zk::Sentence unknownKey(const Entry& entry) {
+    return zk::Core::tr("unknown key \"%1\"", entry.key.last().left(80).toStdString());
+}
+
+bool hasByteOrderMark(const QString& path) {
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) && QStringConverter::encodingForData(file.read(4)).has_value();
+}
+
+class Converter {
+  public:
+    explicit Converter(std::string path) : path_(std::move(path)) {}
+
+    SettingsFile convert(std::string_view text) {
+        for (line_ = 1; !text.empty(); ++line_)
+            readLine(zk::trimmed(zk::takeUntil(text, '\n')));
+        for (auto& [number, connection] : connections_)
+            checkHosts(connection);
+
+        QString section = QStringLiteral("General"), converted = QStringLiteral("[General]\n");
+        for (Entry entry : entries_) {
+            if (entry.key.first() == u"connections" && connections_[entry.key[1].toInt()].isInvalid) continue;
+
+            const QString next = entry.key.size() > 1 ? entry.key.takeFirst() : QStringLiteral("General");
+            if (std::exchange(section, next) != next) converted += QStringLiteral("\n[%1]\n").arg(section);
+            converted += entry.key.join(u'\\') + u'=' + entry.value + u'\n';
+        }
+        file_.text = converted.toUtf8();
+        return file_;
+    }
+
+  private:
+    struct SavedConnection {
+        int line = 0; // The line of its hosts, or else its first line.
+        QString hosts;
+        QMap<QString, QString> values; // The converted value of each key.
+        bool isInvalid = false;
+    };
+
+    void report(const zk::Sentence& what) {
+        if (!file_.problem) file_.problem = zk::Core::tr("%1, line %2: %3.", path_, line_, what);
+    }
+    void reject(SavedConnection& connection, const zk::Sentence& what) {
+        report(what);
+        connection.isInvalid = true;
+    }
+    void warn(const zk::Sentence& what) {
+        if (!file_.warning) file_.warning = zk::Core::tr("%1, line %2: %3.", path_, line_, what);
+    }
+    void add(const Entry& entry, const QStringList& key, const QString& value) {
+        if (key != entry.key || value != entry.value) file_.isConverted = true;
+        entries_.push_back({key, value});
+    }
+
+    static QStringList partsOf(const QString& key) {
+        return key.trimmed().replace(u'\\', u'/').split(u'/', Qt::SkipEmptyParts);
+    }
+
+    void readLine(std::string_view line) {
+        if (!zk::isUtf8(line)) report(zk::Core::tr("the text is not valid UTF-8; save the file as UTF-8"));
+        if (line.starts_with('#')) file_.isConverted = true; // QSettings knows only comments with ";".
+        if (line.empty() || line.starts_with(';') || line.starts_with('#')) return;
+        if (line.starts_with('[')) return readSection(fromUtf8(line));
+
+        // The key is also needed for an invalid line, because it may belong to a connection.
+        static const QRegularExpression kKeyEnd(QStringLiteral(R"([=";\[\]]|$)"));
+        const QString text = fromUtf8(line), key = text.left(text.indexOf(kKeyEnd));
+        const Entry entry{section_ + partsOf(key),
+                          fromUtf8(zk::trimmed(text.mid(key.size() + 1).toStdString()))};
+
+        zk::Sentence error;
+        if (const auto character = zk::lookAlike(key.toStdString()))
+            error = *character;
+        else if (partsOf(key).isEmpty() || !text.startsWith(key + u'='))
+            error = zk::Core::tr("expected key=value");
+        else if (!itemsOf(entry.value, true))
+            error = zk::Core::tr("a quotation mark is not closed");
+
+        // QSettings finds a key only if the first part of its name is a section.
+        if (section_.isEmpty() && entry.key.size() > 1) file_.isConverted = true;
+
+        bool isNumbered = false;
+        const int number = entry.key.value(1).toInt(&isNumbered);
+        if (isNumbered && entry.key.size() >= 3 && simplified(entry.key.first()) == u"connections")
+            return error ? reject(connections_[number], error) : readConnectionEntry(number, entry);
+        return error ? report(error) : readOtherEntry(entry);
+    }
+
+    void readSection(const QString& line) {
+        static const QRegularExpression kSection(
+            QStringLiteral(R"(^\[([^\]";]*[^\]";\s])\s*\]\s*([;#].*)?$)"));
+        const QRegularExpressionMatch match = kSection.match(line);
+        if (!match.hasMatch())
+            return report(zk::Core::tr("expected a section name in brackets, such as [connections]"));
+
+        const QString name = match.captured(1).trimmed();
+        section_ = name.compare(u"general", Qt::CaseInsensitive) == 0 ? QStringList() : partsOf(name);
+        if (line != u'[' + name + u']' || section_.size() > 1) file_.isConverted = true;
+    }
+
+    void readConnectionEntry(int number, const Entry& entry) {
+        QString name = simplified(entry.key.last());
+        if (name == u"user") name = QStringLiteral("users");
+
+        SavedConnection& connection = connections_[number];
+        if (connection.line == 0 || name == u"hosts") connection.line = line_;
+        if (name == u"hosts") connection.hosts = textOf(entry);
+
+        const auto field = std::ranges::find_if(fields_, [&name](const ConnectionField& each) {
+            return name.compare(QLatin1String(each.key), Qt::CaseInsensitive) == 0;
+        });
+        if (field == fields_.end() || entry.key.size() > 3) return reject(connection, unknownKey(entry));
+
+        const QString key = QLatin1String(field->key);
+        const auto value = convertedValue(entry, field->value(), field->words);
+        if (!value) return reject(connection, value.error().sentence());
+        if (connection.values.value(key, *value) != *value)
+            return reject(connection, zk::Core::tr("%1 is set twice for one connection", key.toStdString()));
+
+        connection.values[key] = *value;
+        add(entry, {QStringLiteral("connections"), QString::number(number), key}, *value);
+    }
+
+    void checkHosts(SavedConnection& connection) {
+        line_ = connection.line;
+        if (connection.hosts.isEmpty())
+            reject(connection, zk::Core::tr("this connection has no \"hosts\" key"));
+        else if (const auto parsed = zk::client::parseServers(connection.hosts.toStdString()); !parsed)
+            reject(connection, parsed.error().sentence());
+    }
+
+    void readOtherEntry(const Entry& entry) {
+        static const QStringList kConnectionWords =
+            QStringLiteral("hosts host readonly tls ssl tunnel sasl").split(u' ');
+        const QString section = entry.key.size() > 1 ? simplified(entry.key.first()) : QString();
+        const QString name = simplified(entry.key.last());
+
+        if (section == u"shortcuts" && entry.key.size() == 2 && entry.key.last().contains(u'.'))
+            return readShortcut(entry);
         if (section == u"connections" && name == u"size") return;
-        if (section == u"connections" ||
-            isOneOf(name, {"hosts", "host", "readonly", "tls", "ssl", "tunnel", "sasl"}))
-            return reportIncomplete(entry.line,
-                                    zk::Core::tr("connection keys must be in the [connections] section and "
-                                                 "start with the connection's number, as in %1",
-                                                 std::string_view("1\\hosts")));
+
+        // Below a version, as in "v1", a key may be the ID of a connection that is named "tls".
+        const bool looksLikeConnectionKey = kConnectionWords.contains(name) && entry.key.value(1) != u"v1";
+        if (section == u"connections" || looksLikeConnectionKey)
+            return report(zk::Core::tr("connection keys must be in the [connections] section and "
+                                       "start with the connection's number, as in %1",
+                                       std::string_view("1\\hosts")));
 
         if (section.isEmpty() && name == u"schema") return readSchema(entry);
         if (section.isEmpty() || section == u"choices")
             for (const ChoiceRule& rule : Settings::rules())
                 if (simplified(rule.key.section(u'/', -1)) == name) return readChoice(rule, entry);
 
-        if (section == u"choices" || section == u"shortcuts") warn(entry.line, unknownKey(entry));
-        file_.values[entry.key] = entry.value;
+        if (section == u"choices" || section == u"shortcuts") warn(unknownKey(entry));
+        add(entry, entry.key, convertedList(entry));
     }
 
-    void readShortcut(const QString& command, const IniEntry& entry) {
-        if (!parseShortcuts(entry.text))
-            warn(entry.line, zk::Core::tr("\"%1\" is not a valid shortcut; use a function key such as F7, or "
-                                          "a key with Ctrl or Alt, such as Ctrl+Alt+Y",
-                                          entry.text.left(80).toStdString()));
-        file_.values[QStringLiteral("shortcuts/") + command] = entry.text;
+    void readShortcut(const Entry& entry) {
+        const QString text = textOf(entry);
+        if (!parseShortcuts(QString(text).replace(QStringLiteral("\\\\"), QStringLiteral("\\"))))
+            warn(zk::Core::tr("\"%1\" is not a valid shortcut; use a function key such as F7, or "
+                              "a key with Ctrl or Alt, such as Ctrl+Alt+Y",
+                              text.left(80).toStdString()));
+        add(entry, {QStringLiteral("shortcuts"), entry.key.last()}, quoted(text));
     }
 
-    void readSchema(const IniEntry& entry) {
-        const auto schema = valueAs(KeyType::Number, entry);
-        if (!schema) return reportIncomplete(entry.line, invalidValue(entry, KeyType::Number));
-        file_.values[QStringLiteral("schema")] = *schema;
-        if (schema->toInt() > Settings::kSchema) incomplete_ = true;
+    void readSchema(const Entry& entry) {
+        const auto schema = convertedValue(entry, Settings::kSchema);
+        if (!schema) return report(schema.error().sentence());
+
+        add(entry, {QStringLiteral("schema")}, *schema);
+        if (schema->toInt() > Settings::kSchema)
+            file_.problem = zk::Core::tr(
+                "%1 was written by a newer version of Vivarium (schema %2; this version supports %3).", path_,
+                schema->toInt(), Settings::kSchema);
     }
 
-    void readChoice(const ChoiceRule& rule, const IniEntry& entry) {
-        const auto value = valueAs(rule, entry);
-        KeyType type = KeyType::Text;
-        if (rule.usual.typeId() == QMetaType::Bool)
-            type = KeyType::Flag;
-        else if (rule.words.isEmpty())
-            type = KeyType::Number;
-
-        if (!value) warn(entry.line, invalidValue(entry, type, rule.words));
-        if (value || type != KeyType::Flag) file_.values[rule.key] = value.value_or(QVariant(entry.text));
-    }
-
-    void readConnectionEntry(Saved& saved, const IniEntry& entry) {
-        const QString name = simplified(entry.key.section(u'/', -1));
-        const auto* const key = std::ranges::find_if(kConnectionKeys, [&name](const ConnectionKey& each) {
-            return name.compare(QLatin1String(each.name), Qt::CaseInsensitive) == 0;
-        });
-        if (saved.line == 0 || name == u"hosts") saved.line = entry.line;
-
-        if (key == std::end(kConnectionKeys)) {
-            report(entry.line, unknownKey(entry));
-            saved.forced += QStringLiteral("readOnly");
-            if (!valueAs(KeyType::Flag, entry).value_or(QVariant(true)).toBool()) return;
-
-            if (mentions(name, {"tls", "ssl", "secur", "encrypt", "cert", "trust"}))
-                saved.forced += QStringLiteral("tls");
-            if (mentions(name, {"tunel", "tunnel", "ssh", "jump", "bastion"}))
-                saved.forced += QStringLiteral("tunnel");
-            if (mentions(name, {"sasl", "jaas", "kerb", "krb", "gssapi", "keytab", "principal"}))
-                saved.mayWantSasl = true;
-            return;
-        }
-
-        const QString known = QLatin1String(key->name);
-        const auto value = valueAs(key->type, entry);
-        if (value && saved.values.value(known, *value) == *value) {
-            saved.values[known] = *value;
-            return;
-        }
-
-        if (value)
-            reportIncomplete(entry.line,
-                             zk::Core::tr("%1 is set twice for one connection", known.toStdString()));
-        else
-            report(entry.line, invalidValue(entry, key->type));
-        saved.forced += QStringLiteral("readOnly");
-        if (key->safest != nullptr) saved.values[known] = QString::fromLatin1(key->safest);
-    }
-
-    void checkHosts(const Saved& saved) {
-        const QString hosts = saved.values.value(QStringLiteral("hosts")).toString();
-        if (hosts.isEmpty())
-            return reportIncomplete(saved.line, zk::Core::tr("this connection has no \"hosts\" key"));
-        if (hosts.contains(QChar::ReplacementCharacter)) incomplete_ = true;
-        if (const auto parsed = zk::client::parseServers(hosts.toStdString()); !parsed)
-            reportIncomplete(saved.line, parsed.error().sentence());
-    }
-
-    void store(int number, Saved& saved) {
-        QVariantMap& values = saved.values;
-        const auto has = [&values](const char* key) {
-            return !values.value(QLatin1String(key)).toString().isEmpty();
-        };
-
-        if (!has("name")) values[QStringLiteral("name")] = values.value(QStringLiteral("hosts"));
-        if (!has("tls") && (has("tlsTrust") || has("tlsCertificate") || has("tlsKey")))
-            saved.forced += QStringLiteral("tls");
-        if (!has("tunnel") && has("tunnelHost")) saved.forced += QStringLiteral("tunnel");
-
-        const QString method = values.value(QStringLiteral("sasl")).toString();
-        const bool hasKerberosKeys = has("saslPrincipal") || has("saslKeytab") || has("saslTicketCache") ||
-                                     has("saslService") || has("saslServerRealm");
-        const bool lacksMethod = method.isEmpty() && (hasKerberosKeys || has("saslUser"));
-        const bool mayBeMisspelled = saved.mayWantSasl && (method.isEmpty() || method == u"none");
-        // A password login without a user name opens the Connect dialog, instead of connecting without SASL.
-        if (lacksMethod || mayBeMisspelled)
-            values[QStringLiteral("sasl")] =
-                hasKerberosKeys ? QStringLiteral("kerberos") : QStringLiteral("password");
-
-        if (has("user") && !values.contains(QStringLiteral("users")))
-            values[QStringLiteral("users")] = QStringList(values.value(QStringLiteral("user")).toString());
-
-        if (incomplete_) saved.forced += QStringLiteral("readOnly");
-        for (const QString& flag : saved.forced)
-            values[flag] = true;
-        for (auto at = values.cbegin(); at != values.cend(); ++at)
-            file_.values[QStringLiteral("connections/%1/").arg(number) + at.key()] = at.value();
+    void readChoice(const ChoiceRule& rule, const Entry& entry) {
+        const auto value = convertedValue(entry, rule.usual, rule.words);
+        if (!value) warn(value.error().sentence());
+        add(entry, partsOf(rule.key), value ? *value : quoted(textOf(entry)));
     }
 
     const std::string path_;
+    Connection example_;
+    const std::vector<ConnectionField> fields_ = fieldsOf(example_);
+
+    int line_ = 0; // The line that messages refer to.
+    QStringList section_;
+    std::vector<Entry> entries_; // They are already converted.
+    std::map<int, SavedConnection> connections_;
     SettingsFile file_;
-    std::map<int, Saved> connections_;
-    bool incomplete_ = false;
 };
-
-// Copies a file that is UTF-16 or UTF-32 or has a byte-order mark. Returns false if that fails.
-bool backUpIfConverted(const QString& path) {
-    QFile file(path);
-    const QByteArray start = file.open(QIODevice::ReadOnly) ? file.read(4) : QByteArray();
-    file.close();
-    if (!start.contains('\0') && !start.startsWith("\xFF\xFE") && !start.startsWith("\xFE\xFF") &&
-        !start.startsWith("\xEF\xBB\xBF"))
-        return true;
-    QString backup = path + QStringLiteral(".bak");
-    for (int number = 2; QFileInfo::exists(backup); ++number)
-        backup = path + QStringLiteral(".bak%1").arg(number);
-    return QFile::copy(path, backup);
-}
-
-// QSettings passes a QFile to the first of these functions, and a QSaveFile to the second.
-bool readForQt(QIODevice& device, QSettings::SettingsMap& values) {
-    values = readSettingsFile(static_cast<QFileDevice&>(device).fileName()).values;
-    return true;
-}
-
-bool writeForQt(QIODevice& device, const QSettings::SettingsMap& values) {
-    if (values.contains(kSettingsProblemKey)) return false;
-    const QByteArray text = formatIni(values);
-    return std::uint64_t(text.size()) <= kSettingsFileLimit &&
-           backUpIfConverted(static_cast<QFileDevice&>(device).fileName()) &&
-           device.write(text) == text.size();
-}
 
 } // namespace
 } // namespace settings_file
 
 SettingsFile readSettingsFile(const QString& path) {
-    return QFileInfo::exists(path) ? settings_file::Reader(path).read() : SettingsFile();
+    SettingsFile file;
+    if (!QFile::exists(path)) return file;
+
+    const std::string name = QDir::toNativeSeparators(path).toStdString();
+    const auto text = zk::readTextFile(name, kSettingsFileLimit);
+    if (!text) {
+        file.problem = text.error().sentence();
+        return file;
+    }
+
+    file = settings_file::Converter(name).convert(*text);
+    if (settings_file::hasByteOrderMark(path)) file.isConverted = true;
+    return file;
 }
 
-QSettings::Format settingsFormat() {
-    static const QSettings::Format kFormat =
-        QSettings::registerFormat(QStringLiteral("ini"), settings_file::readForQt, settings_file::writeForQt);
-    return kFormat;
+bool writeSettingsFile(const QString& path, const QByteArray& text) {
+    QSaveFile file(path);
+    if (!file.open(QIODevice::WriteOnly)) return false;
+
+    if (settings_file::hasByteOrderMark(path)) {
+        QString backup = path + QStringLiteral(".bak");
+        for (int number = 2; QFile::exists(backup); ++number)
+            backup = path + QStringLiteral(".bak%1").arg(number);
+        if (!QFile::copy(path, backup)) return false;
+    }
+    return file.write(text) == text.size() && file.commit();
 }
 
 } // namespace viv

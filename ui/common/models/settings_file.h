@@ -1,12 +1,14 @@
-// Reads and validates the settings file, which users may edit by hand. Keys and values are accepted in any
-// case. A value that is not understood is reported and replaced by the safest one, such as read-only.
+// Checks the settings file, which users may edit by hand, and converts it to the spelling of QSettings.
+// QSettings itself reports no line numbers, and silently misreads what people type: it splits "hosts=a,b",
+// drops the backslashes of a Windows path, and takes "readOnly=no" for true.
 //
-// A file with a problem is never overwritten. The functions block, and may be called on any thread.
+// The functions block, and may be called on any thread.
 #pragma once
 
 #include "base/sentence.h"
 
-#include <QSettings>
+#include <QByteArray>
+#include <QString>
 
 #include <cstdint>
 
@@ -15,23 +17,20 @@ namespace viv {
 // The largest settings file that is read, in bytes.
 inline constexpr std::uint64_t kSettingsFileLimit = 16 * 1024 * 1024;
 
-// These keys exist only in memory. kSettingsProblemKey is set if the file has a problem.
-// kConnectionsIncompleteKey is also set if the problem may have kept a saved connection from being read, in
-// which case any server may be a production server.
-inline constexpr QLatin1String kSettingsProblemKey("~problem"), kConnectionsIncompleteKey("~incomplete");
-
 // The contents of a settings file. The messages name the file and the line.
 struct SettingsFile {
-    QSettings::SettingsMap values; // Keys and values are spelled as the program writes them.
-    zk::Sentence problem;          // The reason why the file must not be overwritten, if there is one.
-    zk::Sentence warning;          // The first preference that is ignored, if there is one.
+    // The file as QSettings can read it. It omits invalid lines, and every connection that has one, because
+    // that line may have been meant to turn on TLS or a tunnel.
+    QByteArray text;
+    bool isConverted = false; // True if QSettings would read the file itself differently from `text`.
+    zk::Sentence problem;     // The reason why the file must not be overwritten, if there is one.
+    zk::Sentence warning;     // The first preference that is ignored, if there is one.
 };
 
 // Reads the file in any encoding that zk::readTextFile() accepts. A missing file is empty.
 SettingsFile readSettingsFile(const QString& path);
 
-// Returns a format with which QSettings reads through readSettingsFile(), and fails to write while
-// kSettingsProblemKey is set. It writes UTF-8, after making a backup of a file in another encoding.
-QSettings::Format settingsFormat();
+// Replaces the file atomically, after making a backup if it has a byte order mark. Returns false on failure.
+bool writeSettingsFile(const QString& path, const QByteArray& text);
 
 } // namespace viv

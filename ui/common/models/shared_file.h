@@ -12,7 +12,7 @@ namespace viv {
 // remains in effect only until the program exits.
 bool changeShared(QSettings& file, const std::function<void()>& change);
 
-// Retries any unwritten changes, and returns true if all settings of this process are on disk.
-bool isWritten(const QSettings& file);
+// Sets one key with changeShared(), or removes it if the value is invalid.
+bool setShared(QSettings& file, const QString& key, const QVariant& value);
 
 } // namespace viv

@@ -5,7 +5,6 @@
 #include "base/text_file.h"
 #include "config/properties.h"
 #include "ui/bridge/text.h"
-#include "ui/connections/models/connection_text.h"
 #include "ui/connections/models/secrets.h"
 
 #include <QCoreApplication>
@@ -18,9 +17,10 @@
 #include <QStringDecoder>
 
 #include <algorithm>
-#include <functional>
 #include <limits>
 #include <optional>
+#include <type_traits>
+#include <variant>
 
 namespace viv {
 namespace {
@@ -78,28 +78,27 @@ class JsonFieldReader {
         if (value.startsWith(u"~/")) value.replace(0, 1, QDir::homePath());
     }
 
-    // `words` are in the order of the enumerators.
-    template <class Enum>
-    void choice(const char* key, Enum& value, std::initializer_list<const char*> words) {
-        const QJsonValue found = take(key, QJsonValue::String);
-        if (found.isNull()) return;
-
-        const auto word = std::ranges::find_if(
-            words, [&](const char* each) { return found.toString().toLower() == QLatin1String(each); });
-        if (word == words.end()) return reject(key);
-        value = Enum(word - words.begin());
+    void read(const ConnectionField& target) {
+        const char* const key = target.json.key;
+        const auto readMember = [&]<class T>(T* member) {
+            if constexpr (std::is_enum_v<T>) {
+                QString word = target.value().toString();
+                field(key, word);
+                if (!target.words.contains(word.toLower())) return reject(key);
+                target.setValue(word.toLower());
+            } else if constexpr (std::is_same_v<T, int>) {
+                number(key, *member, target.least, target.most);
+            } else if constexpr (std::is_same_v<T, QString>) {
+                target.isPath ? path(key, *member) : field(key, *member);
+            } else {
+                field(key, *member);
+            }
+        };
+        std::visit(readMember, target.member);
     }
 
     // Returns a reader for a nested object, which is empty if the member is absent.
     JsonFieldReader object(const char* key) { return {take(key, QJsonValue::Object).toObject(), problem_}; }
-
-    // Reads a nested object whose presence turns a feature on.
-    void section(const char* key, bool& isOn, const std::function<void(JsonFieldReader&)>& fields) {
-        isOn = unread_.value(QLatin1String(key)).isObject();
-        JsonFieldReader nested = object(key);
-        fields(nested);
-        nested.rejectUnknownKeys();
-    }
 
     // A misspelled key must not silently remove a safeguard.
     void rejectUnknownKeys() {
@@ -127,91 +126,63 @@ class JsonFieldReader {
     QString& problem_;
 };
 
-// The counterpart of JsonFieldReader. It omits empty values.
-struct JsonFieldWriter {
-    void field(const char* key, const QString& value) {
-        if (!value.isEmpty()) object[QLatin1String(key)] = value;
-    }
+// Returns the fields of one object of an exported connection, such as "tls". The name of the connection's own
+// object is empty.
+std::vector<ConnectionField> exportedFieldsOf(Connection& connection, std::string_view object) {
+    std::vector<ConnectionField> fields = fieldsOf(connection);
+    std::erase_if(fields, [object](const auto& field) {
+        return field.json.key == nullptr || field.json.object != object;
+    });
+    return fields;
+}
 
-    void field(const char* key, bool value) { object[QLatin1String(key)] = value; }
-
-    void field(const char* key, const QStringList& values) {
-        if (!values.isEmpty()) object[QLatin1String(key)] = QJsonArray::fromStringList(values);
-    }
-
-    void number(const char* key, int value, int, int) {
-        if (value != 0) object[QLatin1String(key)] = value;
-    }
-
-    void path(const char* key, const QString& value) {
-        const QString home = QDir::homePath() + u'/', path = QDir::fromNativeSeparators(value);
-        field(key, path.startsWith(home) ? QStringLiteral("~/") + path.mid(home.size()) : value);
-    }
-
-    template <class Enum>
-    void choice(const char* key, Enum value, std::initializer_list<const char*> words) {
-        object[QLatin1String(key)] = QLatin1String(words.begin()[int(value)]);
-    }
-
-    void section(const char* key, bool isOn, const std::function<void(JsonFieldWriter&)>& fields) {
-        if (!isOn) return;
-
-        JsonFieldWriter nested;
-        fields(nested);
-        object[QLatin1String(key)] = nested.object;
-    }
+// Omits empty values.
+QJsonObject exportedObject(Connection connection, const char* name) {
+    const QString home = QDir::homePath() + u'/';
 
     QJsonObject object;
-};
+    for (const ConnectionField& field : exportedFieldsOf(connection, name)) {
+        QJsonValue value = QJsonValue::fromVariant(field.value());
+        if (const QString path = QDir::fromNativeSeparators(value.toString());
+            field.isPath && path.startsWith(home))
+            value = QString(QStringLiteral("~/") + path.mid(home.size()));
 
-// Defines the console's format, for both reading and writing.
-template <class Fields>
-void visitConnectionFields(Fields& fields, Connection& connection) {
-    fields.field("name", connection.name);
-    fields.field("group", connection.group);
-    fields.field("notes", connection.notes);
-    fields.field("hosts", connection.hosts);
-    fields.choice("environment", connection.kind, {"development", "test", "production"});
-    fields.field("readOnly", connection.readOnly);
-    fields.field("keepHistory", connection.keepHistory);
-    fields.number("colour", connection.colour, 0, std::numeric_limits<int>::max());
-    fields.number("timeoutSeconds", connection.timeoutSeconds, 1, kMaxTimeoutSeconds);
-    fields.field("digestUsers", connection.users);
+        const bool isEmpty = value == QString() || value == 0 || value == QJsonArray();
+        if (!isEmpty) object[QLatin1String(field.json.key)] = value;
+    }
+    return object;
+}
 
-    fields.section("tls", connection.tls.on, [&tls = connection.tls](Fields& nested) {
-        nested.path("trust", tls.trust);
-        nested.path("certificate", tls.certificate);
-        nested.path("key", tls.key);
-        nested.field("verifyHost", tls.verifyHost);
-    });
+// The objects "tls", "ssh" and "sasl" are present if their feature is turned on.
+QJsonObject exportedConnection(const Connection& connection) {
+    QJsonObject object = exportedObject(connection, "");
+    const auto add = [&](const char* name) {
+        object[QLatin1String(name)] = exportedObject(connection, name);
+    };
 
-    fields.section("ssh", connection.tunnel.on, [&tunnel = connection.tunnel](Fields& nested) {
-        nested.field("host", tunnel.host);
-        nested.number("port", tunnel.port, 0, kMaxPortNumber);
-        nested.field("user", tunnel.user);
-        nested.path("keyFile", tunnel.keyFile);
-    });
-
-    using Method = Connection::Sasl::Method;
-    bool usesSasl = connection.sasl.method != Method::None;
-    fields.section("sasl", usesSasl, [&usesSasl, &sasl = connection.sasl](Fields& nested) {
-        if (usesSasl && sasl.method == Method::None) sasl.method = Method::Password;
-        nested.choice("method", sasl.method, {"none", "password", "kerberos"});
-        nested.field("user", sasl.user);
-        nested.field("principal", sasl.principal);
-        nested.path("keytab", sasl.keyTab);
-        nested.path("ticketCache", sasl.ticketCache);
-        nested.field("service", sasl.service);
-        nested.field("serverRealm", sasl.serverRealm);
-        nested.field("canonicalizeHost", sasl.canonicalizeHost);
-    });
+    if (connection.tls.on) add("tls");
+    if (connection.tunnel.on) add("ssh");
+    if (connection.sasl.method != Connection::Sasl::Method::None) add("sasl");
+    return object;
 }
 
 FileEntry vivariumEntry(const QJsonObject& object) {
     FileEntry entry;
-    JsonFieldReader fields(object, entry.problem);
-    visitConnectionFields(fields, entry.connection);
-    fields.rejectUnknownKeys();
+    Connection& connection = entry.connection;
+    connection.tls.on = object[u"tls"].isObject();
+    connection.tunnel.on = object[u"ssh"].isObject();
+    if (object[u"sasl"].isObject()) connection.sasl.method = Connection::Sasl::Method::Password;
+
+    const auto read = [&connection](JsonFieldReader reader, const char* name) {
+        for (const ConnectionField& field : exportedFieldsOf(connection, name))
+            reader.read(field);
+        reader.rejectUnknownKeys();
+    };
+
+    JsonFieldReader reader(object, entry.problem);
+    for (const char* name : {"tls", "ssh", "sasl"})
+        read(reader.object(name), name);
+    read(reader, "");
     return entry;
 }
 
@@ -529,7 +500,7 @@ FileEntry withSshUser(FileEntry entry, const QString& user) {
     Connection::Tunnel& tunnel = entry.connection.tunnel;
     if (!tunnel.on || user.isEmpty() || user == tunnel.user) return entry;
 
-    tunnel.host = sshHostOf(entry.connection);
+    tunnel.host = tunnel.host.section(u'@', -1);
     tunnel.user = user;
     tunnel.keyFile.clear();
     entry.sshPassword.clear();
@@ -539,11 +510,8 @@ FileEntry withSshUser(FileEntry entry, const QString& user) {
 
 QByteArray exportedConnections(const std::vector<Connection>& connections) {
     QJsonArray list;
-    for (Connection connection : connections) {
-        JsonFieldWriter fields;
-        visitConnectionFields(fields, connection);
-        list += fields.object;
-    }
+    for (const Connection& connection : connections)
+        list += exportedConnection(connection);
 
     return QJsonDocument(QJsonObject{{QStringLiteral("format"), kConnectionFileFormat},
                                      {QStringLiteral("version"), kConnectionFileVersion},

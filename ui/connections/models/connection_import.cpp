@@ -1,7 +1,5 @@
 #include "ui/connections/models/connection_import.h"
 
-#include "base/address.h"
-#include "client/target.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/check_text.h"
 #include "ui/common/models/theme.h"
@@ -19,16 +17,7 @@ namespace {
 
 // Returns equal lists for connections that reach the same znodes by the same route and with the same login.
 QStringList importIdentityOf(const Connection& connection) {
-    QStringList parts;
-    if (const auto parsed = zk::client::parseServers(connection.hosts.toStdString())) {
-        for (const zk::client::Address& server : parsed->servers)
-            parts += fromUtf8(zk::hostAndPort(zk::normalisedHost(server.host), server.port));
-        parts.sort();
-        parts += fromUtf8(parsed->chroot);
-    }
-
-    parts << sshRouteOf(connection);
-
+    QStringList parts{fromUtf8(connection.route().key())};
     const Connection::Sasl& sasl = connection.sasl;
     parts << QString::number(int(connection.tls.on)) << QString::number(int(sasl.method)) << sasl.user
           << sasl.principal << connection.users;

@@ -3,6 +3,7 @@
 #include "client/target.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/commands.h"
+#include "ui/common/models/shared_file.h"
 #include "ui/connections/models/connection_text.h"
 
 #include <QDateTime>
@@ -33,7 +34,7 @@ ConnectionList::ConnectionList(Connections& saved, QSettings& settings, QObject*
 }
 
 void ConnectionList::recordUse(QSettings& settings, const QString& id) {
-    settings.setValue(kLastUsePrefix + id, QDateTime::currentMSecsSinceEpoch());
+    setShared(settings, kLastUsePrefix + id, QDateTime::currentMSecsSinceEpoch());
 }
 
 int ConnectionList::rowOf(Row::Kind kind, const QString& key) const {
@@ -107,7 +108,7 @@ void ConnectionList::setFolded(int row, bool isFolded) {
     QStringList folded = settings_.value(kFoldedGroupsKey).toStringList();
     folded.removeAll(at(row).key);
     if (isFolded) folded += at(row).key;
-    settings_.setValue(kFoldedGroupsKey, folded);
+    setShared(settings_, kFoldedGroupsKey, folded);
     refresh();
 }
 

@@ -1,7 +1,5 @@
 #include "ui/connections/models/connection_text.h"
 
-#include "ui/bridge/ssh_route.h"
-
 #include "client/target.h"
 #include "ui/bridge/text.h"
 
@@ -48,17 +46,6 @@ std::vector<Connection> connectionsNamed(const Connections& saved, const QString
         if (!found.empty()) break;
     }
     return found;
-}
-
-QString sshRouteOf(const Connection& connection) {
-    const Connection::Tunnel& tunnel = connection.tunnel;
-    if (!tunnel.on) return {};
-    return QString::fromStdString(
-        sshRouteSuffix(tunnel.host.toStdString(), tunnel.user.toStdString(), tunnel.port));
-}
-
-QString sshHostOf(const Connection& connection) {
-    return connection.tunnel.on ? connection.tunnel.host.section(u'@', -1) : QString();
 }
 
 } // namespace viv

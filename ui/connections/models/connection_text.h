@@ -18,11 +18,4 @@ QString accessSummary(const Connection& connection);
 // connection matches exactly. GUI thread only.
 std::vector<Connection> connectionsNamed(const Connections& saved, const QString& name);
 
-// Returns the connection's sshRouteSuffix(), or an empty string if it has no tunnel. Only an equal route
-// certainly leads to the same network, so use it to decide where a password or a history may be reused.
-QString sshRouteOf(const Connection& connection);
-// Returns the SSH host without a user, or an empty string if there is no tunnel. An equal host may lead to
-// the same network for any user or port, so use it to decide which connections are protected.
-QString sshHostOf(const Connection& connection);
-
 } // namespace viv

@@ -4,124 +4,16 @@
 #include "client/client.h"
 #include "client/target.h"
 #include "ui/bridge/text.h"
-#include "ui/common/models/settings_file.h"
+#include "ui/common/models/settings.h"
 #include "ui/common/models/shared_file.h"
-#include "ui/connections/models/connection_text.h"
+#include "ui/common/models/stored_connections.h"
 
-#include <QCryptographicHash>
-#include <QSet>
 #include <QUuid>
 #include <algorithm>
-#include <array>
 #include <tuple>
 
 namespace viv {
 namespace {
-
-const QString kSavedConnections = QStringLiteral("connections");
-// As the settings write them: never translated.
-const std::array<std::pair<Connection::Kind, QString>, 3> kKinds = {
-    {{Connection::Kind::Development, QStringLiteral("development")},
-     {Connection::Kind::Test, QStringLiteral("test")},
-     {Connection::Kind::Production, QStringLiteral("production")}}};
-
-bool comesBefore(const Connection& a, const Connection& b) {
-    if (const int groups = a.group.localeAwareCompare(b.group); groups != 0) return groups < 0;
-    return a.name.localeAwareCompare(b.name) < 0;
-}
-
-Connection::Sasl readSaslKeys(const QSettings& settings) {
-    using Method = Connection::Sasl::Method;
-    const auto text = [&](const char* key) { return settings.value(QLatin1String(key)).toString(); };
-    if (text("sasl").isEmpty() || text("sasl") == u"none") return {};
-    if (text("sasl") != u"kerberos") return {.method = Method::Password, .user = text("saslUser")};
-    return {.method = Method::Kerberos,
-            .principal = text("saslPrincipal"),
-            .keyTab = text("saslKeytab"),
-            .ticketCache = text("saslTicketCache"),
-            .service = text("saslService"),
-            .serverRealm = text("saslServerRealm"),
-            .canonicalizeHost = settings.value(QStringLiteral("saslCanonicalizeHost"), true).toBool()};
-}
-
-void writeSaslKeys(QSettings& settings, const Connection::Sasl& sasl) {
-    const auto put = [&](const char* key, const QVariant& value) {
-        settings.setValue(QLatin1String(key), value);
-    };
-    switch (sasl.method) {
-    case Connection::Sasl::Method::None: return;
-    case Connection::Sasl::Method::Password:
-        put("sasl", QStringLiteral("password"));
-        put("saslUser", sasl.user);
-        return;
-    case Connection::Sasl::Method::Kerberos:
-        put("sasl", QStringLiteral("kerberos"));
-        put("saslPrincipal", sasl.principal);
-        put("saslKeytab", sasl.keyTab);
-        put("saslTicketCache", sasl.ticketCache);
-        put("saslService", sasl.service);
-        put("saslServerRealm", sasl.serverRealm);
-        put("saslCanonicalizeHost", sasl.canonicalizeHost);
-    }
-}
-
-Connection read(const QSettings& settings) {
-    const auto text = [&](const char* key) { return settings.value(QLatin1String(key)).toString(); };
-    Connection one;
-    one.id = text("id");
-    one.name = text("name");
-    one.group = text("group");
-    one.notes = text("notes");
-    one.hosts = text("hosts");
-    one.users = settings.value(QStringLiteral("users")).toStringList();
-    one.kind = Connection::Kind::Production; // a kind that this version does not know is handled with care
-    for (const auto& [kind, word] : kKinds)
-        if (word == text("kind")) one.kind = kind;
-    one.colour = std::max(0, settings.value(QStringLiteral("colour")).toInt());
-    one.timeoutSeconds = std::clamp(settings.value(QStringLiteral("timeout"), 30).toInt(), 1, 3600);
-    one.readOnly =
-        settings.value(QStringLiteral("readOnly"), one.kind == Connection::Kind::Production).toBool();
-    const auto flag = [&](const char* key, bool otherwise) {
-        return settings.value(QLatin1String(key), otherwise).toBool();
-    };
-    one.keepSecrets = flag("keepSecrets", false);
-    one.keepHistory = flag("keepHistory", true);
-    one.tls = {flag("tls", false), text("tlsTrust"), text("tlsCertificate"), text("tlsKey"),
-               flag("tlsVerifyHost", true)};
-    one.tunnel = {flag("tunnel", false), text("tunnelHost"), text("tunnelUser"), text("tunnelKey"),
-                  std::clamp(settings.value(QStringLiteral("tunnelPort")).toInt(), 0, 65535)};
-    one.sasl = readSaslKeys(settings);
-    return one;
-}
-
-void write(QSettings& settings, const Connection& one) {
-    const auto put = [&](const char* key, const QVariant& value) {
-        settings.setValue(QLatin1String(key), value);
-    };
-    put("id", one.id);
-    put("name", one.name);
-    put("group", one.group);
-    put("notes", one.notes);
-    put("hosts", one.hosts);
-    put("users", one.users);
-    put("kind", kKinds[std::size_t(one.kind)].second);
-    put("colour", one.colour);
-    put("timeout", one.timeoutSeconds);
-    put("readOnly", one.readOnly);
-    put("keepSecrets", one.keepSecrets);
-    put("keepHistory", one.keepHistory);
-    put("tls", one.tls.on);
-    put("tlsTrust", one.tls.trust);
-    put("tlsCertificate", one.tls.certificate);
-    put("tlsKey", one.tls.key);
-    put("tlsVerifyHost", one.tls.verifyHost);
-    put("tunnel", one.tunnel.on);
-    put("tunnelHost", one.tunnel.host);
-    put("tunnelUser", one.tunnel.user);
-    put("tunnelKey", one.tunnel.keyFile);
-    put("tunnelPort", one.tunnel.port);
-    writeSaslKeys(settings, one.sasl);
-}
 
 // Makes each group contiguous, in the order of first appearance, after the connections without a group.
 void gatherGroups(std::vector<Connection>& all) {
@@ -131,50 +23,13 @@ void gatherGroups(std::vector<Connection>& all) {
     std::ranges::stable_sort(all, {}, [&ranks](const Connection& one) { return ranks.value(one.group); });
 }
 
-// Up to schema 4, the name identified a connection in the keychain, the bookmarks and the previous tabs. A
-// connection without an ID therefore takes its name as its ID, which keeps all of those valid, and gives the
-// same result in every console. An entry that was copied in the file gets an ID of its own.
-void completeIds(std::vector<Connection>& all) {
-    QSet<QString> taken;
-    for (Connection& one : all) {
-        if (taken.contains(one.id)) one.id.clear();
-        taken.insert(one.id);
-    }
-
-    for (Connection& one : all) {
-        if (!one.id.isEmpty()) continue;
-        one.id = one.name;
-        for (int number = 2; taken.contains(one.id); ++number)
-            one.id = one.name + u'#' + QString::number(number);
-        taken.insert(one.id);
-    }
-}
-
 std::vector<Connection> readAll(QSettings& settings) {
-    std::vector<Connection> all;
-    const int count = settings.beginReadArray(kSavedConnections);
-    for (int each = 0; each < count; ++each) {
-        settings.setArrayIndex(each);
-        Connection one = read(settings);
-        if (!one.name.isEmpty() && !one.hosts.isEmpty()) all.push_back(std::move(one));
-    }
-    settings.endArray();
-
-    const bool hasStoredOrder = std::ranges::any_of(all, [](const auto& one) { return !one.id.isEmpty(); });
-    if (!hasStoredOrder) std::ranges::stable_sort(all, comesBefore);
-    completeIds(all);
+    std::vector<Connection> all = readConnections(settings);
+    if (settings.contains(kSettingsProblemKey))
+        for (Connection& connection : all)
+            connection.readOnly = true;
     gatherGroups(all);
     return all;
-}
-
-void writeAll(QSettings& settings, const std::vector<Connection>& all) {
-    settings.remove(kSavedConnections);
-    settings.beginWriteArray(kSavedConnections, int(all.size()));
-    for (std::size_t each = 0; each < all.size(); ++each) {
-        settings.setArrayIndex(int(each));
-        write(settings, all[each]);
-    }
-    settings.endArray();
 }
 
 // Represents the connections that a damaged settings file may hide. It has no hosts.
@@ -189,96 +44,24 @@ const Connection& unreadableConnection() {
     return kUnreadable;
 }
 
-struct Place {
-    QStringList servers; // each written in one way
-    QStringList fingerprints;
-    QString sshHost; // It is empty for a direct connection.
-    std::string chroot;
-};
-
-// Returns the typed and the learned addresses. Through a tunnel, a loopback address means the SSH host.
-std::vector<zk::client::Address> knownAddressesOf(const Connection& connection) {
-    std::vector<zk::client::Address> all;
-    for (const QString& hosts : QStringList(connection.hosts) + connection.learned.addresses)
-        if (const auto parsed = zk::client::parseServers(hosts.toStdString()))
-            all.insert(all.end(), parsed->servers.begin(), parsed->servers.end());
-
-    const auto isOwn = [](const std::string& host) { return zk::isLoopback(host) || zk::isWildcard(host); };
-    for (zk::client::Address& server : all) {
-        if (connection.tunnel.on && isOwn(server.host)) server.host = sshHostOf(connection).toStdString();
-        if (isOwn(server.host)) server.host = "localhost";
-    }
-    return all;
+// Returns the route with the addresses that a tab has learned from its ensemble.
+Route knownRouteOf(const Connection& connection) {
+    return connection.route().withServers(connection.learned.addresses);
 }
 
-Place placeOf(const Connection& connection, const HostNames& names) {
-    const auto parsed = zk::client::parseServers(connection.hosts.toStdString());
-    Place place{{},
-                connection.learned.fingerprints,
-                sshHostOf(connection).toLower(),
-                parsed ? parsed->chroot : std::string()};
-    for (const zk::client::Address& server : knownAddressesOf(connection)) {
-        place.servers += fromUtf8(zk::client::toString(server)).toLower();
-        for (const QString& address : names.addressesOf(fromUtf8(server.host)))
-            place.servers += fromUtf8(zk::client::toString({address.toStdString(), server.port})).toLower();
-    }
-    return place;
-}
-
-// A Docker target without a context may lead to the ensemble of that name on any engine.
-bool isPinnedFormOf(const Place& pinned, const Place& unpinned) {
-    const QString target = unpinned.servers.value(0);
-    return target.startsWith(u"docker:") && pinned.servers.value(0).startsWith(target + u'@');
-}
-
-// Two SSH hosts may lead to different networks, in which the same address is another server. In every other
-// case, a common address counts, so that a protected ensemble stays protected on a VPN or for another user.
-bool shareServers(const Place& one, const Place& other) {
-    const auto overlap = [](const QStringList& first, const QStringList& second) {
-        return std::ranges::any_of(first, [&](const QString& each) { return second.contains(each); });
-    };
-    const bool areOtherNetworks =
-        !one.sshHost.isEmpty() && !other.sshHost.isEmpty() && one.sshHost != other.sshHost;
-    if (isPinnedFormOf(one, other) || isPinnedFormOf(other, one)) return true;
-    return overlap(one.fingerprints, other.fingerprints) ||
-           (!areOtherNetworks && overlap(one.servers, other.servers));
-}
-
-// "v1" is the version of the fingerprints' format.
-QString fingerprintsKeyOf(const QString& hosts, const QString& tunnel) {
-    const QString route = hosts + u' ' + tunnel;
-    return QStringLiteral("fingerprints/v1/") +
-           QString::fromLatin1(
-               QCryptographicHash::hash(route.toUtf8(), QCryptographicHash::Sha256).left(8).toHex());
-}
-
-// Returns the settings key for the fingerprints of a connection's route.
-QString fingerprintsKeyOf(const Connection& connection) {
-    return fingerprintsKeyOf(connection.hosts, sshRouteOf(connection));
-}
-
-// Like fingerprintsKeyOf(), but falls back to the key of earlier releases, which has only the SSH host.
-QString storedFingerprintsKeyOf(const Connection& connection, const QSettings& settings) {
-    const QString key = fingerprintsKeyOf(connection);
-    const bool isCurrent = !connection.tunnel.on || settings.contains(key);
-    return isCurrent ? key : fingerprintsKeyOf(connection.hosts, connection.tunnel.host);
+bool haveCommonFingerprint(const QStringList& first, const QStringList& second) {
+    return std::ranges::any_of(first, [&second](const QString& each) { return second.contains(each); });
 }
 
 // Returns true if fingerprints will show whether `open` reaches the ensemble of `saved`. A connection that
 // has not been checked yet is read-only until its fingerprints have been read.
 bool canCompareFingerprints(const Connection& saved, const Connection& open, const QSettings& settings) {
     const bool hasFoundNone = !open.learned.addresses.isEmpty() && open.learned.fingerprints.isEmpty();
-    return !hasFoundNone && settings.contains(storedFingerprintsKeyOf(saved, settings));
+    return !hasFoundNone && settings.contains(fingerprintsSettingOf(saved.route()));
 }
 
-// Returns the key for the fingerprints of other ensembles that the same hosts have led to.
-QString unconfirmedKeyOf(const QString& fingerprintsKey) {
-    return fingerprintsKey + QStringLiteral("-unconfirmed");
-}
-
-bool hasProtectedRoute(const std::vector<Connection>& all, const QString& key) {
-    return std::ranges::any_of(
-        all, [&](const Connection& one) { return one.isProtected() && fingerprintsKeyOf(one) == key; });
+bool hasProtectedRoute(const std::vector<Connection>& all, const Route& route) {
+    return std::ranges::any_of(all, [&](const Connection& one) { return one.isProtected() && one.route() == route; });
 }
 
 // See Connections::put().
@@ -386,22 +169,24 @@ void Connections::move(const QString& id, const QString& group, const QString& b
 void Connections::change(const std::function<void(std::vector<Connection>&)>& edit) {
     std::vector<Connection> all;
     const bool kept = changeShared(settings_, [&] {
-        all = settings_.contains(kConnectionsIncompleteKey) ? all_ : readAll(settings_);
+        all = readAll(settings_);
         edit(all);
         gatherGroups(all);
-        writeAll(settings_, all);
-        for (const Connection& former : all_)
-            if (const QString key = fingerprintsKeyOf(former); !hasProtectedRoute(all, key)) {
-                settings_.remove(key);
-                settings_.remove(unconfirmedKeyOf(key));
-            }
+        writeConnections(settings_, all);
+        for (const Connection& former : all_) {
+            const Route route = former.route();
+            if (!settings_.contains(fingerprintsSettingOf(route)) || hasProtectedRoute(all, route)) continue;
+
+            settings_.remove(fingerprintsSettingOf(route));
+            settings_.remove(unconfirmedFingerprintsSettingOf(route));
+        }
     });
     take(std::move(all));
     if (!kept) Q_EMIT notKept();
 }
 
 void Connections::readAgain() {
-    if (!settings_.contains(kConnectionsIncompleteKey)) take(readAll(settings_));
+    take(readAll(settings_));
 }
 
 void Connections::take(std::vector<Connection> all) {
@@ -444,9 +229,9 @@ Connection Connections::relabelled(Connection open) const {
     const Connection* const saved = find(open.labelId());
     if (saved == nullptr) return open;
 
-    const Place own = placeOf(open, names_), other = placeOf(*saved, names_);
-    const bool hasSameRoute = open.id.isEmpty() || sshRouteOf(open) == sshRouteOf(*saved);
-    if (shareServers(own, other) && hasSameRoute && own.chroot == other.chroot) {
+    const Route own = knownRouteOf(open), other = saved->route();
+    const bool hasSameTunnel = open.id.isEmpty() || own.hasSameTunnel(other);
+    if (own.overlaps(other, names_) && hasSameTunnel && own.chroot() == other.chroot()) {
         open.name = labelOf(*saved);
     } else {
         open.id.clear();
@@ -465,46 +250,46 @@ Care Connections::strictestCare() const {
 
 bool Connections::storeFingerprints(const Connection& open) {
     constexpr qsizetype kUnconfirmedMax = 100;
-    const QString key = fingerprintsKeyOf(open);
+    const Route route = open.route();
     const QStringList& seen = open.learned.fingerprints;
-    if (seen.isEmpty() || !hasProtectedRoute(all_, key)) return true;
+    if (seen.isEmpty() || !hasProtectedRoute(all_, route)) return true;
 
-    const QStringList stored = settings_.value(key).toStringList();
-    const auto isStored = [&stored](const QString& fingerprint) { return stored.contains(fingerprint); };
-    if (stored.isEmpty() || std::ranges::any_of(seen, isStored)) {
+    const QStringList stored = settings_.value(fingerprintsSettingOf(route)).toStringList();
+    if (stored.isEmpty() || haveCommonFingerprint(seen, stored)) {
         acceptEnsemble(open);
         return true;
     }
 
     changeShared(settings_, [&] {
-        QStringList unconfirmed = seen + settings_.value(unconfirmedKeyOf(key)).toStringList();
+        QStringList unconfirmed = seen + settings_.value(unconfirmedFingerprintsSettingOf(route)).toStringList();
         unconfirmed.removeDuplicates();
-        settings_.setValue(unconfirmedKeyOf(key), unconfirmed.mid(0, kUnconfirmedMax));
+        settings_.setValue(unconfirmedFingerprintsSettingOf(route), unconfirmed.mid(0, kUnconfirmedMax));
     });
     return false;
 }
 
 void Connections::acceptEnsemble(const Connection& open) {
-    const QString key = fingerprintsKeyOf(open);
+    const Route route = open.route();
+    const QString key = fingerprintsSettingOf(route);
     const QStringList& fingerprints = open.learned.fingerprints;
     const bool isCurrent =
-        settings_.value(key).toStringList() == fingerprints && !settings_.contains(unconfirmedKeyOf(key));
-    if (fingerprints.isEmpty() || !hasProtectedRoute(all_, key) || isCurrent) return;
+        settings_.value(key).toStringList() == fingerprints && !settings_.contains(unconfirmedFingerprintsSettingOf(route));
+    if (fingerprints.isEmpty() || !hasProtectedRoute(all_, route) || isCurrent) return;
 
     changeShared(settings_, [&] {
         settings_.setValue(key, fingerprints);
-        settings_.remove(unconfirmedKeyOf(key));
+        settings_.remove(unconfirmedFingerprintsSettingOf(route));
     });
 }
 
 void Connections::lookUp(const Connection& connection, std::function<void()> then) {
     QStringList hosts;
     const auto add = [&hosts](const Connection& of) {
-        for (const zk::client::Address& server : knownAddressesOf(of)) {
-            const QString host = fromUtf8(server.host);
+        const Route route = knownRouteOf(of), direct = route.withoutTunnel();
+        for (const zk::client::Address& server : direct.servers()) {
             // Names behind a tunnel belong to another network.
-            if (of.tunnel.on && host != sshHostOf(of)) continue;
-            if (host != u"localhost" && !zk::client::targetOf({server})) hosts += host;
+            if (route.ssh() && server.host != route.sshHost()) continue;
+            if (!zk::isLoopback(server.host) && !zk::client::targetOf({server})) hosts += fromUtf8(server.host);
         }
     };
     for (const Connection& one : all_)
@@ -515,31 +300,32 @@ void Connections::lookUp(const Connection& connection, std::function<void()> the
 }
 
 const Connection* Connections::sharingServers(const Connection& with) const {
-    const Place wanted = placeOf(with, names_);
+    const Route wanted = knownRouteOf(with);
     const Connection* found = nullptr;
     std::tuple<Connection::Kind, bool, bool> most;
     for (const Connection& one : all_) {
-        Connection known = one;
+        Route route = one.route();
+        QStringList fingerprints;
         // Published ports change, so they count only for a tab, whose check has just listed them.
         if (!with.learned.addresses.isEmpty()) {
-            const QString key = storedFingerprintsKeyOf(one, settings_);
-            known.learned = {published_.value(one.hosts),
-                             settings_.value(key).toStringList() +
-                                 settings_.value(unconfirmedKeyOf(key)).toStringList()};
+            fingerprints = settings_.value(fingerprintsSettingOf(route)).toStringList() +
+                           settings_.value(unconfirmedFingerprintsSettingOf(route)).toStringList();
+            route = route.withServers(published_.value(one.hosts));
         }
 
         // Two SSH hosts may also lead to the same network, so only fingerprints can end the protection.
-        Place place = placeOf(known, names_);
         if (one.isProtected() && one.tunnel.on && !canCompareFingerprints(one, with, settings_))
-            place.sshHost.clear();
+            route = route.withoutTunnel();
 
-        const std::tuple care(one.kind, one.readOnly, place.chroot == wanted.chroot);
-        if (!shareServers(place, wanted) || (found != nullptr && care <= most)) continue;
+        const bool isSameEnsemble =
+            route.overlaps(wanted, names_) || haveCommonFingerprint(fingerprints, with.learned.fingerprints);
+        const std::tuple care(one.kind, one.readOnly, route.chroot() == wanted.chroot());
+        if (!isSameEnsemble || (found != nullptr && care <= most)) continue;
         found = &one;
         most = care;
     }
     const bool locked = found != nullptr && found->kind == Connection::Kind::Production && found->readOnly;
-    return !locked && settings_.contains(kConnectionsIncompleteKey) ? &unreadableConnection() : found;
+    return !locked && settings_.contains(kSettingsProblemKey) ? &unreadableConnection() : found;
 }
 
 Care Connections::careOf(const Connection& with) const {
@@ -554,7 +340,7 @@ Connection Connections::recognised(Connection unsaved) const {
     unsaved.colour = known->colour;
     if (known->hosts.isEmpty()) return unsaved;
     unsaved.keepHistory = unsaved.keepHistory && known->keepHistory;
-    if (placeOf(*known, names_).chroot != placeOf(unsaved, names_).chroot) return unsaved;
+    if (known->route().chroot() != unsaved.route().chroot()) return unsaved;
     unsaved.name = known->name;
     unsaved.namedAfter = known->id;
     return unsaved;

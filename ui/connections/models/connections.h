@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/bridge/host_names.h"
+#include "ui/common/models/connection.h"
 #include "ui/common/models/theme.h"
 
 #include <QAbstractListModel>
@@ -13,77 +14,6 @@
 #include <vector>
 
 namespace viv {
-
-struct Connection {
-    enum class Kind { Development, Test, Production };
-
-    // Identifies a saved connection, and is never shown. It is empty for an unsaved connection.
-    QString id;
-    QString name, group, notes; // The name is only a label, and need not be unique.
-    QString hosts;              // a connect string, the chroot included
-    QStringList users;          // of the digest identities, in the order in which they are sent
-    Kind kind = Kind::Development;
-    int colour = 0; // an index into the theme's marks
-    int timeoutSeconds = 30;
-    bool readOnly = false;
-    bool keepSecrets = false; // its passwords, in the system's keychain
-    bool keepHistory = true;  // If false, the undo history is not written to disk.
-
-    // The files may be in PEM, PKCS12 or JKS format.
-    struct Tls {
-        bool on = false;
-        QString trust;            // empty: the authorities that the system trusts
-        QString certificate, key; // our own; the key may stand in the certificate's file
-        bool verifyHost = true;   // the certificate must be made out to the host
-        bool operator==(const Tls&) const = default;
-    };
-    Tls tls;
-    // Through the system's ssh.
-    struct Tunnel {
-        bool on = false;
-        QString host, user, keyFile; // empty: as ssh's own configuration says
-        int port = 0;
-        bool operator==(const Tunnel&) const = default;
-    };
-    Tunnel tunnel;
-    // The SASL login. Only the fields of the chosen method are used, and the password is in Secrets.
-    struct Sasl {
-        enum class Method { None, Password, Kerberos };
-        Method method = Method::None;
-        QString user = {};
-        QString principal = {};   // If it is empty, the default principal is used.
-        QString keyTab = {};      // If it is empty, the ticket cache is used.
-        QString ticketCache = {}; // If it is empty, the default cache is used.
-        QString service = {};     // The servers' service name, or a principal if it contains "/" or "@".
-        QString serverRealm = {};
-        bool canonicalizeHost = true;
-        bool operator==(const Sasl&) const = default;
-    };
-    Sasl sasl = {};
-
-    // What an open tab has learned about its ensemble (see ensemble/identity.h). It is not saved.
-    struct Learned {
-        QStringList addresses, fingerprints; // Each address has the form "host:port".
-        bool operator==(const Learned&) const = default;
-    };
-    Learned learned = {};
-    // If an unsaved connection shows the name of a saved one with the same servers, this is that one's ID.
-    QString namedAfter = {};
-
-    // Returns the ID of the saved connection whose name and bookmarks this one has, or an empty string.
-    const QString& labelId() const { return id.isEmpty() ? namedAfter : id; }
-
-    // Returns true for a production or read-only connection.
-    bool isProtected() const { return kind == Kind::Production || readOnly; }
-
-    // Takes over the environment and the lock of `other`, each only if it is stricter.
-    void raiseProtectionTo(const Connection& other) {
-        kind = std::max(kind, other.kind);
-        readOnly = readOnly || other.readOnly;
-    }
-
-    bool operator==(const Connection&) const = default;
-};
 
 // How servers are to be treated, and which of two asks for more: their kind, and whether writes are locked.
 using Care = std::pair<Connection::Kind, bool>;

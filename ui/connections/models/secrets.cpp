@@ -80,16 +80,9 @@ QStringList secretNames(const Connection& connection) {
 }
 
 QString inKeychain(const Connection& connection, const QString& name) {
-    QString machines = connection.tunnel.host;
-    if (!isOfTunnel(name)) {
-        machines = connection.hosts.section(QLatin1Char('/'), 0, 0);
-        if (connection.tunnel.on) machines += QStringLiteral(" by ") + connection.tunnel.host;
-    }
+    const QString machines =
+        isOfTunnel(name) ? connection.tunnel.host : fromUtf8(connection.route().withoutChroot().key());
     return QStringLiteral("%1 (%2)/%3").arg(connection.id, machines, name);
-}
-
-QString formerlyInKeychain(const Connection& connection, const QString& name) {
-    return connection.id + QLatin1Char('/') + name;
 }
 
 void storeDigestPassword(Keychain& keychain, const Connection& saved, const QString& user,

@@ -28,11 +28,9 @@ QString saslPasswordOf(const QString& user);
 // All that this connection may have.
 QStringList secretNames(const Connection& connection);
 bool isOfTunnel(const QString& name);
-// With the machines that it is for: what was kept for some goes to no others, whatever the connection is
-// called.
+// Returns the name of a secret's keychain item. It includes the servers and the tunnel, or the SSH host for a
+// secret of the tunnel, so that the secret is not found if the connection is changed to lead elsewhere.
 QString inKeychain(const Connection& connection, const QString& name);
-// As it was until 0.1, without the machines.
-QString formerlyInKeychain(const Connection& connection, const QString& name);
 
 // These store a password of a saved connection, which is used only if the connection has keepSecrets set. The
 // SSH password is sent only to the tunnel's own host. `done` is called on the GUI thread while `receiver`

@@ -15,27 +15,26 @@ QStringList retainedSecretNames(Connection connection) {
     return secretNames(connection);
 }
 
-void readRemainingSecrets(Keychain& keychain, StoredSecrets found, QStringList names, QObject* receiver,
-                          const std::function<void(const StoredSecrets&)>& done) {
-    if (names.isEmpty() || !found.problem.isEmpty()) return done(found);
+// Returns the name that the first version gave to an item. It does not record the hosts.
+QString itemWithoutHosts(const Connection& connection, const QString& name) {
+    return connection.id + u'/' + name;
+}
 
-    const QString name = names.takeFirst();
-    const QString current = inKeychain(found.owner, name), former = formerlyInKeychain(found.owner, name);
-    const auto take = [=, &keychain](const QString& item, const Keychain::Reading& reading) {
-        StoredSecrets next = found;
-        next.problem = reading.problem;
-        if (reading.found) {
-            next.secrets.byName[name] = reading.secret;
-            next.items[name] = item;
-            next.lacksHosts = next.lacksHosts || item == former;
-        }
-        readRemainingSecrets(keychain, next, names, receiver, done);
-    };
+// Returns the names that earlier versions gave to a secret's item, the latest first.
+QStringList earlierItemsOf(const Connection& connection, const QString& name) {
+    // This name had the hosts as they were typed, and neither the SSH user nor the SSH port.
+    QString hosts = connection.hosts.section(u'/', 0, 0);
+    if (connection.tunnel.on) hosts += QStringLiteral(" by ") + connection.tunnel.host;
+    const QString withTypedHosts = QStringLiteral("%1 (%2)/%3").arg(connection.id, hosts, name);
 
-    keychain.read(current, receiver, [=, &keychain](const Keychain::Reading& reading) {
-        if (reading.found || !reading.problem.isEmpty()) return take(current, reading);
-        keychain.read(former, receiver, [=](const Keychain::Reading& older) { take(former, older); });
-    });
+    QStringList items{itemWithoutHosts(connection, name)};
+    if (!isOfTunnel(name) && withTypedHosts != inKeychain(connection, name)) items.prepend(withTypedHosts);
+    return items;
+}
+
+// Returns every name under which a secret may be stored.
+QStringList allItemsOf(const Connection& connection, const QString& name) {
+    return QStringList(inKeychain(connection, name)) + earlierItemsOf(connection, name);
 }
 
 void eraseKeychainItem(Keychain& keychain, const QString& item, QObject* receiver,
@@ -49,15 +48,52 @@ void eraseKeychainItem(Keychain& keychain, const QString& item, QObject* receive
     });
 }
 
-// Writes the item `to`. Deletes the item `replaced`, if one is named, once the new one has been read back.
-void copyKeychainItem(Keychain& keychain, const QString& secret, const QString& to, const QString& replaced,
-                      QObject* receiver, const OnKeychainFailure& failed) {
+// Writes the item `to`, and deletes the items `replaced` once it has been read back.
+void copyKeychainItem(Keychain& keychain, const QString& secret, const QString& to,
+                      const QStringList& replaced, QObject* receiver, const OnKeychainFailure& failed) {
     keychain.write(to, secret, receiver, [=, &keychain](const QString& problem) {
         if (!problem.isEmpty()) return failed(notStoredText(problem));
         if (replaced.isEmpty()) return;
+
         keychain.read(to, receiver, [=, &keychain](const Keychain::Reading& copy) {
-            if (copy.found && copy.secret == secret) eraseKeychainItem(keychain, replaced, receiver, failed);
+            if (!copy.found || copy.secret != secret) return;
+
+            for (const QString& item : replaced)
+                if (item.compare(to, Qt::CaseInsensitive) != 0) // Windows ignores the case of a name.
+                    eraseKeychainItem(keychain, item, receiver, failed);
         });
+    });
+}
+
+// Adds the secrets `names` to `found`. For the first of them, `attempt` counts the item names that were
+// tried.
+//
+// An item with an earlier name is renamed now, and not at startup, because reading may prompt the user. If it
+// does not record its hosts, updateSecrets() renames it after the user has confirmed them.
+void readAndConvertSecrets(Keychain& keychain, const StoredSecrets& found, const QStringList& names,
+                           int attempt, QObject* receiver,
+                           const std::function<void(const StoredSecrets&)>& done) {
+    if (names.isEmpty() || !found.problem.isEmpty()) return done(found);
+
+    const QString& name = names.first();
+    const QStringList items = allItemsOf(found.owner, name);
+    const QString &current = items.first(), &item = items[attempt];
+
+    keychain.read(item, receiver, [=, &keychain](const Keychain::Reading& reading) {
+        if (!reading.found && reading.problem.isEmpty() && item != items.last())
+            return readAndConvertSecrets(keychain, found, names, attempt + 1, receiver, done);
+
+        StoredSecrets next = found;
+        next.problem = reading.problem;
+        if (reading.found) {
+            const bool lacksHosts = item == itemWithoutHosts(found.owner, name);
+            if (item != current && !lacksHosts) // If this fails, the next use tries again.
+                copyKeychainItem(keychain, reading.secret, current, {item}, receiver, [](const QString&) {});
+
+            next.secrets.byName[name] = reading.secret;
+            next.lacksHosts = next.lacksHosts || lacksHosts;
+        }
+        readAndConvertSecrets(keychain, next, names.mid(1), 0, receiver, done);
     });
 }
 
@@ -84,7 +120,7 @@ void copyTunnelSecrets(Keychain& keychain, const Connection& from, const Connect
 
 void eraseSecret(Keychain& keychain, const Connection& saved, const QString& name, QObject* receiver,
                  const OnKeychainFailure& failed) {
-    for (const QString& item : {inKeychain(saved, name), formerlyInKeychain(saved, name)})
+    for (const QString& item : allItemsOf(saved, name))
         eraseKeychainItem(keychain, item, receiver, failed);
 }
 
@@ -103,13 +139,13 @@ void readSecrets(Keychain* keychain, const Connection& connection, QObject* rece
 
     QStringList names = secretNames(connection);
     names.removeIf(isOfTunnel); // These are read when ssh asks for them.
-    readRemainingSecrets(*keychain, none, names, receiver, done);
+    readAndConvertSecrets(*keychain, none, names, 0, receiver, done);
 }
 
 void writeSecrets(Keychain& keychain, const Connection& saved, const Secrets& secrets, QObject* receiver,
                   const OnKeychainFailure& failed) {
     for (const auto& [name, secret] : secrets.byName.asKeyValueRange())
-        copyKeychainItem(keychain, secret, inKeychain(saved, name), formerlyInKeychain(saved, name), receiver,
+        copyKeychainItem(keychain, secret, inKeychain(saved, name), earlierItemsOf(saved, name), receiver,
                          failed);
 }
 
@@ -126,15 +162,17 @@ void updateSecrets(Keychain& keychain, const Connection* before, const Connectio
     }
 
     const QStringList inDialog = secretNames(after);
-    for (const auto& [name, item] : shown.items.asKeyValueRange()) {
+    for (const auto& [name, secret] : shown.secrets.byName.asKeyValueRange()) {
         if (!retained.contains(name)) continue;
-        const QString secret = shown.secrets.of(name), target = inKeychain(after, name);
-        const QString replaced = before != nullptr ? item : QString();
+
+        const QString target = inKeychain(after, name);
+        const bool mustMove = shown.lacksHosts || inKeychain(shown.owner, name) != target;
+        const QStringList replaced = before != nullptr ? allItemsOf(shown.owner, name) : QStringList();
 
         if (entered.of(name) == secret || !inDialog.contains(name)) {
-            if (item != target) copyKeychainItem(keychain, secret, target, replaced, receiver, failed);
-        } else if (before != nullptr && (entered.of(name).isEmpty() || item != target)) {
-            eraseKeychainItem(keychain, item, receiver, failed);
+            if (mustMove) copyKeychainItem(keychain, secret, target, replaced, receiver, failed);
+        } else if (before != nullptr && (entered.of(name).isEmpty() || mustMove)) {
+            eraseSecret(keychain, shown.owner, name, receiver, failed);
         }
     }
 }
@@ -162,7 +200,7 @@ void eraseSecrets(Keychain& keychain, const Connection& saved, QObject* receiver
     for (const QString& name : retainedSecretNames(saved))
         eraseSecret(keychain, saved, name, receiver, failed);
     if (saved.keepSecrets)
-        eraseKeychainItem(keychain, formerlyInKeychain(saved, QStringLiteral("ssh")), receiver, failed);
+        eraseKeychainItem(keychain, itemWithoutHosts(saved, QStringLiteral("ssh")), receiver, failed);
 }
 
 } // namespace viv

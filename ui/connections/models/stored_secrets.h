@@ -7,8 +7,6 @@
 #include "ui/bridge/keychain.h"
 #include "ui/connections/models/secrets.h"
 
-#include <QMap>
-
 #include <functional>
 
 namespace viv {
@@ -17,9 +15,8 @@ namespace viv {
 struct StoredSecrets {
     Connection owner;
     Secrets secrets;
-    QMap<QString, QString> items; // The keychain item from which each of the secrets was read.
-    QString problem;              // Why the keychain could not be read, if it could not.
-    bool lacksHosts = false;      // Version 0.1 stored one of them, without the hosts that it is for.
+    QString problem;         // Why the keychain could not be read, if it could not.
+    bool lacksHosts = false; // True if an item does not record its hosts, which the user must then confirm.
 };
 
 // Receives a message for the user about a password that could not be stored or deleted.

@@ -56,17 +56,6 @@ bool hasChroot(const QString& hosts) {
     return hosts.contains(QLatin1Char('/'));
 }
 
-// Returns true if `after` has a server that `before` lacks, or reaches its servers by another SSH route.
-bool reachesOtherHosts(const Connection& before, const Connection& after) {
-    if (sshRouteOf(before) != sshRouteOf(after)) return true;
-
-    const auto former = zk::client::parseServers(before.hosts.toStdString()),
-               current = zk::client::parseServers(after.hosts.toStdString());
-    return !former || !current || std::ranges::any_of(current->servers, [&former](const auto& server) {
-        return std::ranges::count(former->servers, server) == 0;
-    });
-}
-
 // A scroll area that takes the size of the other pages instead of asking for its own.
 class ScrollingPage : public QScrollArea {
   public:
@@ -222,7 +211,7 @@ void ConnectDialog::confirmHosts(const std::function<void()>& then) {
         const bool isSent = name != keyPassword() && name != trustStorePassword();
         return isSent && !current.of(name).isEmpty() && current.of(name) == given_.of(name);
     });
-    if (!reusesPassword || !reachesOtherHosts(givenFor_, entered)) return then();
+    if (!reusesPassword || entered.route().isWithin(givenFor_.route())) return then();
 
     const auto route = [](const Connection& one) {
         return one.tunnel.on ? tr("%1 through %2").arg(one.hosts, sshRouteText(one.tunnel)) : one.hosts;
@@ -402,10 +391,14 @@ void ConnectDialog::setConnection(const Connection& connection, const Secrets& s
         pages_->setCurrentIndex(SaslTab);
         sasl_->focusLogin();
     } else if (!secrets.suffice(connection)) {
-        pages_->setCurrentWidget(tls_);
-        tls_->passwordField()->setFocus();
+        showStorePassword(keyPassword());
     }
     judge();
+}
+
+void ConnectDialog::showStorePassword(const QString& name) {
+    pages_->setCurrentIndex(TlsTab);
+    tls_->passwordField(name)->setFocus();
 }
 
 void ConnectDialog::showLogin(zk::client::AuthProblem problem) {

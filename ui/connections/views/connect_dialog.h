@@ -49,6 +49,8 @@ class ConnectDialog : public QDialog {
     void setConnection(const Connection& connection, const Secrets& secrets = {});
     // Shows the tab on which the user can correct this problem.
     void showLogin(zk::client::AuthProblem problem);
+    // Shows the field of keyPassword() or trustStorePassword(), and gives it the focus.
+    void showStorePassword(const QString& name);
     // It is to be saved under its name, and not opened now.
     bool savesOnly() const { return savesOnly_; }
     // A sentence above the buttons: why it is asked for, say.

@@ -2,6 +2,7 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
+#include "ui/common/models/shared_file.h"
 #include "ui/common/views/file_choice.h"
 #include "ui/connections/views/connection_export_dialog.h"
 #include "ui/connections/views/connection_import_dialog.h"
@@ -120,7 +121,7 @@ void ConnectionExchange::declineOffer() {
 void ConnectionExchange::endOfferOf(const QString& path) {
     QStringList ended = settings_.value(kEndedOffersKey).toStringList();
     if (!ended.contains(path)) ended += path;
-    settings_.setValue(kEndedOffersKey, ended);
+    setShared(settings_, kEndedOffersKey, ended);
     findOffer();
 }
 

@@ -191,10 +191,11 @@ void Connector::change(const Connection& connection, const Session& session, std
             const QString rejected = saslPasswordOf(shown.sasl.user);
             used.byName.remove(rejected);
             stored.secrets.byName.remove(rejected);
-            stored.items.remove(rejected);
         }
         ConnectDialog* dialog = showDialog(shown, stored, used, tab);
-        if (status.state == zk::client::SessionState::AuthFailed) dialog->showLogin(status.authProblem);
+        if (const QStringList locked = lockedStores(shown, dialog->secrets()); !locked.isEmpty())
+            dialog->showStorePassword(locked.first());
+        else if (status.state == zk::client::SessionState::AuthFailed) dialog->showLogin(status.authProblem);
     };
 
     // A tab can have the name of a saved connection without its login, so the saved settings are edited.
@@ -205,7 +206,7 @@ void Connector::change(const Connection& connection, const Session& session, std
         return open(unsaved, {}, secretsOf(session.options()));
     }
 
-    const bool sameServers = saved->hosts == connection.hosts && saved->tunnel == connection.tunnel;
+    const bool sameServers = saved->route().isWithin(connection.route());
     readSecrets(ports_.keychain, *saved, this,
                 [open, used = sameServers ? secretsOf(session.options()) : Secrets()](
                     const StoredSecrets& stored) { open(stored.owner, stored, used); });

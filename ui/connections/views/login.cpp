@@ -82,9 +82,9 @@ bool usesSecret(const zk::client::Options& options, const QString& name, const Q
 // Ignores the label, the protection, and settings that are turned off.
 bool connectsAlike(const Connection& first, const Connection& second) {
     const auto settingsOf = [](const Connection& of) {
-        return std::tuple(of.hosts, of.users, of.timeoutSeconds, of.sasl,
+        return std::tuple(of.route(), of.users, of.timeoutSeconds, of.sasl,
                           of.tls.on ? of.tls : Connection::Tls(),
-                          of.tunnel.on ? of.tunnel : Connection::Tunnel());
+                          of.tunnel.on ? of.tunnel.keyFile : QString());
     };
     return settingsOf(first) == settingsOf(second);
 }
@@ -155,10 +155,7 @@ void Login::compareWithSaved() {
 // Returns null if the connection has been removed, or edited to lead to other hosts.
 const Connection* Login::savedConnection() const {
     const Connection* const now = saved_ != nullptr ? saved_->find(connection_.id) : nullptr;
-    const bool hasSameHosts = now != nullptr &&
-                              inKeychain(*now, keyPassword()) == inKeychain(connection_, keyPassword()) &&
-                              now->tunnel.port == connection_.tunnel.port;
-    return hasSameHosts ? now : nullptr;
+    return now != nullptr && now->route().isWithin(connection_.route()) ? now : nullptr;
 }
 
 bool Login::canRemember() const {
@@ -211,7 +208,7 @@ void Login::storeWhenConnected(const Secrets& secrets, bool remembers) {
 
 void Login::store(const Secrets& secrets) {
     if (!keepsSecrets()) return;
-    writeSecrets(*keychain_, connection_, secrets, this,
+    writeSecrets(*keychain_, *savedConnection(), secrets, this,
                  [this](const QString& message) { Q_EMIT keychainFailed(message); });
     Q_EMIT PasswordEdits::of(*saved_).stored(connection_.id, secrets);
 }

@@ -124,8 +124,8 @@ void TlsPage::into(Secrets& secrets) const {
     if (!trust_->path().isEmpty()) secrets.byName[trustStorePassword()] = trustPassword_->text();
 }
 
-QWidget* TlsPage::passwordField() const {
-    return password_;
+QWidget* TlsPage::passwordField(const QString& name) const {
+    return name == keyPassword() ? password_ : trustPassword_;
 }
 
 } // namespace viv

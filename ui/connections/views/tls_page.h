@@ -24,7 +24,8 @@ class TlsPage : public QWidget {
     void show(const Connection::Tls& tls, const Secrets& secrets);
     Connection::Tls tls() const;
     void into(Secrets& secrets) const;
-    QWidget* passwordField() const;
+    // Returns the field of keyPassword() or trustStorePassword().
+    QWidget* passwordField(const QString& name) const;
 
   Q_SIGNALS:
     void changed();

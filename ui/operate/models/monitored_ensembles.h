@@ -26,7 +26,7 @@ class MonitoredEnsembles : public QObject {
     MonitoredEnsembles(zk::health::MonitorService& service, QString home, QObject* parent = nullptr);
     ~MonitoredEnsembles() override;
 
-    // Adds the session, or changes its key. `key` identifies the ensemble's directory (see undo::historyKey).
+    // Adds the session, or changes its key. `key` identifies the ensemble's directory (see Route::key()).
     // If it is empty, nothing is written to disk. A changed key replaces the session's EnsembleHealth.
     // `dialer` is the one that opened the session. It is ignored if the session has been added before.
     void put(Session& session, zk::ensemble::Dialer& dialer, const std::string& key);

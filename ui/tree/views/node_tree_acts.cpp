@@ -309,7 +309,6 @@ QVariantMap NodeTree::look() const {
         columns += column;
     return {{QStringLiteral("columns"), columns},
             {QStringLiteral("order"), int(model_->order())},
-            {QStringLiteral("orderVersion"), 2},
             {QStringLiteral("decoded"), model_->decoded()}};
 }
 
@@ -318,10 +317,8 @@ void NodeTree::setLook(const QVariantMap& look) {
     for (const QVariant& column : look.value(QStringLiteral("columns")).toList())
         columns.push_back(column.toInt());
     view_->setColumns(columns);
-    const int order = look.value(QStringLiteral("order")).toInt();
-    // Older versions saved their default order, by name, even if the user had never selected it.
-    const bool selected = order != int(TreeOrder::Name) || look.contains(QStringLiteral("orderVersion"));
-    if (selected && order >= 0 && order <= int(TreeOrder::Children)) model_->setOrder(TreeOrder(order));
+    const int order = look.value(QStringLiteral("order"), -1).toInt();
+    if (order >= 0 && order <= int(TreeOrder::Children)) model_->setOrder(TreeOrder(order));
     model_->setDecoded(look.value(QStringLiteral("decoded"), true).toBool());
 }
 

@@ -8,7 +8,7 @@
 namespace viv {
 namespace {
 // Version 2 of the list has a key only for each property that the user chose.
-const QString kKey = QStringLiteral("views2"), kVersion1Key = QStringLiteral("views");
+const QString kKey = QStringLiteral("views2");
 
 ReadingChoice readChoice(const QSettings& settings) {
     ReadingChoice chosen;
@@ -29,22 +29,6 @@ ReadingChoice readChoice(const QSettings& settings) {
     if (face >= 0 && face <= int(Face::Java)) chosen.face = static_cast<Face>(face);
 
     if (settings.value(QStringLiteral("asStored")).toBool()) chosen.asStored = true;
-    return chosen;
-}
-
-// Version 1 stored every property, and omitted the layers without a codec. Its oldest entries have only a
-// number for the compression.
-ReadingChoice readVersion1Choice(const QSettings& settings) {
-    constexpr std::array<std::string_view, 5> kNumberedCompressions{"", "gzip", "zlib", "snappy",
-                                                                    "snappy-stream"};
-    ReadingChoice chosen = readChoice(settings);
-    auto& compression = chosen.codecs[std::size_t(zk::codecs::Layer::Compression)];
-    const std::size_t number = settings.value(QStringLiteral("packing")).toUInt();
-    if (!compression && number < kNumberedCompressions.size())
-        compression = zk::codecs::findCodec(kNumberedCompressions[number]);
-
-    for (auto& codec : chosen.codecs)
-        codec = codec.value_or(nullptr);
     return chosen;
 }
 
@@ -89,13 +73,12 @@ ViewChoices::ViewChoices(QSettings& settings)
 
 std::vector<ViewChoices::Choice> ViewChoices::readAll(QSettings& settings) {
     std::vector<Choice> all;
-    const bool isVersion1 = !settings.contains(kKey + QStringLiteral("/size"));
-    const int count = std::min(settings.beginReadArray(isVersion1 ? kVersion1Key : kKey), kChoicesKept);
+    const int count = std::min(settings.beginReadArray(kKey), kChoicesKept);
     for (int i = 0; i < count; ++i) {
         settings.setArrayIndex(i);
         Choice choice;
         choice.pattern = settings.value(QStringLiteral("pattern")).toString().toStdString();
-        choice.chosen = isVersion1 ? readVersion1Choice(settings) : readChoice(settings);
+        choice.chosen = readChoice(settings);
         if (!choice.pattern.empty() && choice.chosen != ReadingChoice()) all.push_back(std::move(choice));
     }
     settings.endArray();

@@ -8,6 +8,7 @@
 #include "ui/changes/views/mask_warning.h"
 #include "ui/common/models/name_display.h"
 #include "ui/common/models/settings.h"
+#include "ui/common/models/shared_file.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
@@ -427,7 +428,7 @@ void BrowseWorkspace::findInFocusedView() {
 }
 
 void BrowseWorkspace::saveTreeAppearance() {
-    settings_->file().setValue(QStringLiteral("tree"), tree().look());
+    setShared(settings_->file(), QStringLiteral("tree"), tree().look());
     const QSignalBlocker quiet(settings_); // The other trees keep their settings.
     settings_->set(Choice::Live, Settings::ruleOf(Choice::Live).words[int(tree().model().live())]);
 }

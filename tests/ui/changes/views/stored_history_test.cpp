@@ -1,6 +1,7 @@
 // The undo history on disk, confirmations of an undo, and recovery from interrupted operations.
 #include "tests/ui/support/shop_window.h"
 
+#include "formats/folder_records.h"
 #include "tests/ui/support/changes.h"
 #include "tests/ui/support/reviews.h"
 #include "ui/browser/views/changes_panel.h"
@@ -154,6 +155,45 @@ TEST_F(StoredHistory, AnEarlierHistoryOfSeveralRoutesOpensWholeForEach) {
         drafts.discard(drafts.at(0));
     }
     EXPECT_EQ(console->settings().problem().toStdString(), "");
+}
+
+TEST_F(StoredHistory, AnEarlierHistoryIsRenamedOnceForItsSoleRoute) {
+    const std::string home = console->histories().folder().path(), earlierKey = "127.0.0.1:2181 via jump";
+    const auto recordsOf = [&home](const std::string& key) {
+        return zk::formats::FolderStore(zk::undo::ChangeHistory(home, key).folder() + "/folders");
+    };
+    const zk::undo::ChangeHistory earlier(home, earlierKey);
+    const std::int64_t now = QDateTime::currentMSecsSinceEpoch();
+    ASSERT_TRUE(recordsOf(earlierKey).save({earlierKey, "/app", "/downloads"}, {}));
+    ASSERT_TRUE(zk::undo::OperationLog::begin(
+        earlier, {.kind = Operation::Kind::Import, .roots = {"/in"}, .place = earlierKey, .atMs = now}));
+
+    shop.tunnel = {true, QStringLiteral("jump"), {}, {}, 2201};
+    shop.id = console->saved().put(shop);
+    reopen();
+    EXPECT_FALSE(QFileInfo::exists(fromUtf8(earlier.folder())));
+    EXPECT_EQ(recordsOf(shop.route().key()).links(shop.route().key()).size(), 1U);
+
+    ASSERT_TRUE(notifies("was interrupted")) << notice().toStdString();
+    pressNoticeButton();
+    ASSERT_TRUE(connected());
+    EXPECT_EQ(journal().key(), "127.0.0.1:2181 through jump port 2201");
+}
+
+TEST_F(StoredHistory, ASharedHistoryIsNotGivenToTheLastRemainingRoute) {
+    const QString earlier = fromUtf8(
+        zk::undo::ChangeHistory(console->histories().folder().path(), "127.0.0.1:2181 via jump").folder());
+    ASSERT_TRUE(QDir().mkpath(earlier + QStringLiteral("/folders")));
+    std::vector<Connection> routes{shop, shop};
+    routes[0].tunnel = {true, QStringLiteral("jump"), {}, {}, 2201};
+    routes[1].tunnel = {true, QStringLiteral("jump"), {}, {}, 2202};
+    routes = console->saved().add(routes);
+    reopen();
+
+    console->saved().remove(routes[1].id);
+    reopen();
+    EXPECT_TRUE(QFileInfo::exists(earlier));
+    EXPECT_FALSE(console->histories().has(routes[0].route().key()));
 }
 
 TEST_F(StoredHistory, SurvivesClosingTheTabAndQuitting) {

@@ -2,8 +2,8 @@
 #include "ui/common/models/settings_file.h"
 
 #include "tests/ui/support/patience.h"
-#include "ui/common/models/ini_format.h"
 #include "ui/common/models/settings.h"
+#include "ui/common/models/shared_file.h"
 #include "ui/connections/models/connections.h"
 
 #include <gtest/gtest.h>
@@ -70,7 +70,7 @@ class EditedSettings : public testing::Test {
     std::unique_ptr<Connections> saved;
 };
 
-TEST_F(EditedSettings, TheFormatIsCompatibleWithQSettingsInBothDirections) {
+TEST_F(EditedSettings, TheConversionChangesNothingThatQSettingsWrote) {
     QByteArray bytes;
     for (int each = 0; each < 256; ++each)
         bytes.append(char(each)).append('a');
@@ -88,21 +88,80 @@ TEST_F(EditedSettings, TheFormatIsCompatibleWithQSettingsInBothDirections) {
     values[QStringLiteral("map")] = QVariantMap{{QStringLiteral("order"), 1}};
     values[QStringLiteral("a b/100% 节=")] = QStringLiteral("key");
 
-    file = folder.filePath(QStringLiteral("ours.ini"));
-    write(formatIni(values));
-    const QSettings ours(file, QSettings::IniFormat);
-    QSettings theirs(folder.filePath(QStringLiteral("theirs.ini")), QSettings::IniFormat);
-    for (auto at = values.cbegin(); at != values.cend(); ++at) {
-        EXPECT_TRUE(ours.value(at.key()) == at.value()) << at.key().toStdString();
-        theirs.setValue(at.key(), at.value());
-    }
-    theirs.sync();
-    for (const QString& path : {file, theirs.fileName()}) {
-        const SettingsFile read = readSettingsFile(path);
-        EXPECT_EQ(read.problem, zk::Sentence());
-        EXPECT_EQ(read.values.keys(), values.keys());
-        for (auto at = values.cbegin(); at != values.cend(); ++at)
-            EXPECT_TRUE(read.values.value(at.key()) == at.value()) << at.key().toStdString();
+    values[QStringLiteral("lastUse/v1/tls")] = QStringLiteral("1");
+
+    QSettings original(folder.filePath(QStringLiteral("original.ini")), QSettings::IniFormat);
+    for (const auto& [key, value] : values.asKeyValueRange())
+        original.setValue(key, value);
+    original.sync();
+    EXPECT_FALSE(readSettingsFile(original.fileName()).isConverted);
+
+    open("# This comment makes the conversion necessary.\n" + contentsOf(original.fileName()));
+    EXPECT_EQ(settings->problem().toStdString(), "");
+    EXPECT_FALSE(contentsOf(file).contains("# This"));
+    EXPECT_EQ(settings->file().allKeys().size(), values.size() + 1) << "only the schema is added";
+    for (const auto& [key, value] : values.asKeyValueRange())
+        EXPECT_TRUE(settings->file().value(key) == value) << key.toStdString();
+}
+
+TEST_F(EditedSettings, TheExampleOfTheManualIsConvertedOnce) {
+    const QByteArray manual = contentsOf(QStringLiteral(VIV_TESTS_DIR "/../resources/help/files.md"));
+    const QByteArray example = manual.mid(manual.indexOf("```ini\n") + 7);
+    open(example.left(example.indexOf("```")));
+    EXPECT_EQ(settings->problem().toStdString(), "");
+    EXPECT_EQ(settings->value(Choice::Theme), QStringLiteral("dark"));
+    ASSERT_EQ(saved->rowCount(), 1);
+    EXPECT_EQ(saved->at(0).hosts, u"zk1:2181,zk2:2181");
+    EXPECT_TRUE(isLocked("zk2:2181"));
+
+    EXPECT_TRUE(contentsOf(file).contains("hosts=\"zk1:2181,zk2:2181\""));
+    EXPECT_FALSE(readSettingsFile(file).isConverted);
+}
+
+TEST_F(EditedSettings, AnEditWhileTheFileIsOpenIsConvertedBeforeTheNextWrite) {
+    open(shop);
+    write(shop + "2\\hosts=a:2181,b:2181\n2\\tlsTrust=C:\\new\\trust.pem\n2\\keepSecrets=no\n");
+    saved->put(typed("added:2181", "added"));
+
+    ASSERT_EQ(saved->rowCount(), 3);
+    EXPECT_EQ(saved->at(1).tls.trust, u"C:\\new\\trust.pem");
+    EXPECT_FALSE(saved->at(1).keepSecrets);
+    EXPECT_TRUE(isLocked("b:2181"));
+}
+
+TEST_F(EditedSettings, ReadOnlyAccessLeavesTheFileAlone) {
+    file = folder.filePath(QStringLiteral("read-only.ini"));
+    EXPECT_TRUE(Settings(file, Settings::Access::ReadOnly).isUsual(Choice::Zoom));
+    EXPECT_FALSE(QFile::exists(file));
+
+    write("[Choices]\nZoom=120\n");
+    EXPECT_EQ(Settings(file, Settings::Access::ReadOnly).value(Choice::Zoom), 120);
+    EXPECT_EQ(contentsOf(file), "[Choices]\nZoom=120\n");
+}
+
+// Each variant lacks one character, or has one more.
+TEST_F(EditedSettings, NoTypoSilentlyMakesAProductionConnectionWritable) {
+    const QByteArray text = "[General]\nschema=6\n[connections]\n1\\name=shop\n1\\hosts=zk1:2181,zk2:2181\n"
+                            "1\\kind=production\n1\\readOnly=true\n2\\hosts=dev:2181\n2\\kind=development\n";
+    const auto check = [this](const QByteArray& variant) {
+        open(variant);
+        bool hasProduction = false;
+        for (int row = 0; row < saved->rowCount(); ++row) {
+            const Connection& one = saved->at(row);
+            if (!one.hosts.contains(u"k1") && !one.hosts.contains(u"k2")) continue;
+            hasProduction = true;
+            EXPECT_TRUE(one.readOnly) << variant.toStdString();
+        }
+
+        // A character at the start of a line can turn it into a comment, which is reported as missing hosts.
+        const bool isReported = settings->file().contains(kSettingsProblemKey);
+        EXPECT_TRUE(isReported ? isLocked("zk1:2181") : hasProduction) << variant.toStdString();
+    };
+
+    for (qsizetype at = 0; at < text.size(); ++at) {
+        check(QByteArray(text).remove(at, 1));
+        for (const char added : {'"', '\\', ';', '2'})
+            check(QByteArray(text).insert(at, added));
     }
 }
 
@@ -166,7 +225,7 @@ TEST_F(EditedSettings, AFileThatMayHideAConnectionLocksAllAndIsNotOverwritten) {
         {"[connections\n", "line 1: expected a section name"},
         {shop + "1\\hosts=zk2:2181\n", "line 8: hosts is set twice"},
         {"schema=three\n", "line 1: schema is \"three\""},
-        {"schema=6\n", "newer version"},
+        {"schema=7\n", "newer version"},
         {QByteArray(100, '\0'), "is not a text file"},
     };
 
@@ -187,31 +246,23 @@ TEST_F(EditedSettings, AGbkFileKeepsItsNamesAndItsProductionConnections) {
     const QByteArray text = shop + "1\\group=\xC9\xFA\xB2\xFA\n";
     open(text);
     EXPECT_TRUE(reports("line 8: the text is not valid UTF-8"));
+    EXPECT_NE(saved->find(QStringLiteral("shop")), nullptr);
     EXPECT_TRUE(isLocked("zk1:2181"));
-    EXPECT_FALSE(isLocked("other:2181"));
     changeAndClose();
     EXPECT_EQ(contentsOf(file), text);
 }
 
-TEST_F(EditedSettings, UnknownKeysAndValuesGetTheProtectionThatTheyMayAskFor) {
-    const struct {
-        const char* line;
-        bool tls, tunnel;
-    } cases[] = {{"1\\tls=required", true, false},   {"1\\useSSL=true", true, false},
-                 {"1\\tls: true", true, false},      {"1\\ssl=false", false, false},
-                 {"1\\tunnel=ja", false, true},      {"1\\sshHost=jump", false, true},
-                 {"1\\readOnly=ture", false, false}, {"1\\locked=true", false, false},
-                 {"1\\tlsVerifyHost=", false, false}};
-
-    for (const auto& [line, tls, tunnel] : cases) {
-        const QByteArray text = head + "1\\hosts=zk1:2181\n1\\kind=test\n" + line;
+TEST_F(EditedSettings, AConnectionWithAnInvalidLineCannotBeOpenedAndTheOthersAreLocked) {
+    for (const char* line :
+         {"1\\tls=required", "1\\useSSL=true", "1\\tls: true", "1\\ssl=false", "1\\tunnel=ja",
+          "1\\sshHost=jump", "1\\readOnly=ture", "1\\locked=true", "1\\tlsVerifyHost="}) {
+        const QByteArray text =
+            head + "1\\hosts=zk1:2181\n1\\kind=test\n" + line + "\n2\\hosts=zk2:2181\n2\\kind=test\n";
         open(text);
         EXPECT_TRUE(reports("line 6: "));
-        ASSERT_EQ(saved->rowCount(), 1);
-        const Connection one = saved->at(0);
-        EXPECT_TRUE(one.readOnly && one.tls.verifyHost) << line;
-        EXPECT_EQ(one.tls.on, tls) << line;
-        EXPECT_EQ(one.tunnel.on, tunnel) << line;
+        ASSERT_EQ(saved->rowCount(), 1) << line;
+        EXPECT_EQ(saved->at(0).hosts, u"zk2:2181");
+        EXPECT_TRUE(saved->at(0).readOnly && isLocked("zk1:2181")) << line;
 
         changeAndClose();
         EXPECT_EQ(contentsOf(file), text) << line;
@@ -219,7 +270,8 @@ TEST_F(EditedSettings, UnknownKeysAndValuesGetTheProtectionThatTheyMayAskFor) {
 }
 
 TEST_F(EditedSettings, AnInvalidPreferenceIsReportedAndKept) {
-    open("schema=4\n[choices]\ntheme=pink\n");
+    open("schema=6\n[choices]\ntheme=pink\nreview=maybe\n");
+    EXPECT_EQ(settings->value(Choice::Review), false);
     EXPECT_TRUE(reports("line 3: theme is \"pink\", but must be one of: light, dark, contrast."));
     EXPECT_FALSE(isLocked("zk1:2181"));
     changeAndClose();
@@ -235,8 +287,8 @@ TEST_F(EditedSettings, AFileThatIsDamagedWhileItIsOpenIsNotOverwritten) {
     QObject::connect(settings.get(), &Settings::notKept, [&reported] { ++reported; });
     const QByteArray damaged = head + "1\\name shop\n";
     write(damaged);
-    settings->file().setValue(QStringLiteral("lab"), 1);
-    settings->file().sync(); // The watcher has not reported the change yet.
+    EXPECT_FALSE(
+        setShared(settings->file(), QStringLiteral("lab"), 1)); // The watcher has not reported it yet.
     EXPECT_EQ(contentsOf(file), damaged);
     ASSERT_TRUE(QTest::qWaitFor([&] { return reported > 0; }, test::kPatienceMs));
     EXPECT_TRUE(settings->notKeptSentence().contains(QStringLiteral("line 4")));

@@ -93,7 +93,7 @@ TEST_F(SettingsTest, OlderSchemasAreBroughtUpToDate) {
         EXPECT_TRUE(connections.at(0).tls.verifyHost)
             << "what an older version did not know is on the safe side";
     }
-    EXPECT_TRUE(bytes().contains("schema=5"));
+    EXPECT_TRUE(bytes().contains("schema=6"));
     EXPECT_FALSE(bytes().contains("connectionsSchema"));
     {
         QSettings second(file, QSettings::IniFormat);
@@ -109,7 +109,7 @@ TEST_F(SettingsTest, OlderSchemasAreBroughtUpToDate) {
 }
 
 TEST_F(SettingsTest, ANewerSchemaIsReadAndNeverWrittenOver) {
-    write("[General]\nschema=6\nunheard=of\n\n[choices]\ntheme=dark\n\n"
+    write("[General]\nschema=7\nunheard=of\n\n[choices]\ntheme=dark\n\n"
           "[connections]\n1\\name=kept\n1\\hosts=zk:2181\nsize=1\n");
     const QByteArray before = bytes();
     {

@@ -3,7 +3,6 @@
 
 #include "tests/seeds.h"
 #include "tests/ui/support/fake_keychain.h"
-#include "ui/common/models/settings_file.h"
 #include "ui/connections/models/connection_text.h"
 #include "ui/connections/models/secrets.h"
 
@@ -233,7 +232,7 @@ TEST(ConnectionImports, ChangeNoOtherConnectionSecretOrSafeguard) {
     for (const unsigned seed : zk::test::SeedRange(12)) {
         std::mt19937 random(seed);
         const QTemporaryDir folder;
-        QSettings settings(folder.filePath(QStringLiteral("vivarium.ini")), settingsFormat());
+        QSettings settings(folder.filePath(QStringLiteral("vivarium.ini")), QSettings::IniFormat);
         Connections saved(settings);
         FakeKeychain keychain;
 
@@ -283,7 +282,7 @@ TEST(ConnectionImports, ChangeNoOtherConnectionSecretOrSafeguard) {
 
 TEST(ConnectionImports, ASecondImportAddsMissingPasswordsButReplacesNone) {
     const QTemporaryDir folder;
-    QSettings settings(folder.filePath(QStringLiteral("vivarium.ini")), settingsFormat());
+    QSettings settings(folder.filePath(QStringLiteral("vivarium.ini")), QSettings::IniFormat);
     Connections saved(settings);
     FakeKeychain keychain;
     const ConnectionFile file = parsedConnections("hosts=a\\:1\nauthScheme=digest\nauthData=jo\\:secret\n");
@@ -299,7 +298,7 @@ TEST(ConnectionImports, ASecondImportAddsMissingPasswordsButReplacesNone) {
 
 TEST(ConnectionImports, OneSshUserReplacesThoseOfTheFile) {
     const QTemporaryDir folder;
-    QSettings settings(folder.filePath(QStringLiteral("vivarium.ini")), settingsFormat());
+    QSettings settings(folder.filePath(QStringLiteral("vivarium.ini")), QSettings::IniFormat);
     Connections saved(settings);
     ConnectionFile file{
         {},
@@ -329,7 +328,7 @@ TEST(ConnectionImports, OneSshUserReplacesThoseOfTheFile) {
 
 TEST(ConnectionImports, AFileCannotUnlockSavedProductionServers) {
     const QTemporaryDir folder;
-    QSettings settings(folder.filePath(QStringLiteral("vivarium.ini")), settingsFormat());
+    QSettings settings(folder.filePath(QStringLiteral("vivarium.ini")), QSettings::IniFormat);
     Connections saved(settings);
     Connection locked =
         onlyOwnEntry(R"({"name": "kafka", "hosts": "a:1,b:2", "environment": "production"})").connection;

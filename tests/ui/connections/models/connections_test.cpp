@@ -1,5 +1,6 @@
 #include "ui/connections/models/connections.h"
 
+#include "ui/common/models/settings.h"
 #include "ui/connections/models/secrets.h"
 
 #include <gtest/gtest.h>
@@ -191,14 +192,14 @@ TEST_F(ConnectionsTest, ThoseOfAnEarlierVersionKeepTheirOrderLocksAndKeychainIte
     const QString file = folder.filePath(QStringLiteral("settings.ini"));
     writeElsewhere(file, "[connections]\n1\\name=shop\n1\\hosts=a:2181\n1\\kind=production\n"
                          "2\\name=bank\n2\\hosts=b:2181\n3\\name=shop\n3\\hosts=c:2181\nsize=3\n");
-    QSettings settings(file, QSettings::IniFormat);
-    Connections first(settings), second(settings);
+    Settings settings(file);
+    Connections first(settings.file()), second(settings.file());
     EXPECT_EQ(names(first).join(u' '), u"bank shop shop");
 
     Connection renamed = first.at(1);
     renamed.name = QStringLiteral("store");
     first.put(renamed);
-    second.remove(second.at(2).id); // This console has not yet seen the IDs in the file.
+    second.remove(second.at(2).id);
 
     first.readAgain();
     ASSERT_EQ(names(first).join(u' '), u"bank store");

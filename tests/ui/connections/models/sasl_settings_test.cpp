@@ -62,28 +62,27 @@ TEST_F(SaslSettings, AnOlderFileIsUpgradedToASchemaThatOlderVersionsDoNotOverwri
 }
 
 TEST_F(SaslSettings, AMistakeInTheFileNeverTurnsSaslOff) {
-    const struct {
-        const char* lines;
-        Method method;
-        bool isReported;
-    } cases[] = {{"1\\saslUser=jo\n", Method::Password, false},
-                 {"1\\sasl_keytab=/jo.keytab\n", Method::Kerberos, false},
-                 {"1\\SASL=Kerberos\n", Method::Kerberos, false},
-                 {"1\\sasl=none\n1\\saslUser=jo\n", Method::None, false},
-                 {"1\\sasl=kerbros\n", Method::Password, true},
-                 {"1\\sasl=none\n1\\sasl=kerberos\n", Method::Password, true},
-                 {"1\\sasl=none\n1\\jaas=/etc/jaas.conf\n", Method::Password, true},
-                 {"1\\saslPassword=hunter2\n", Method::Password, true}};
-
-    for (const auto& each : cases) {
-        SCOPED_TRACE(each.lines);
-        Settings settings(write(QByteArray("schema=4\n[connections]\n1\\hosts=zk:2181\n") + each.lines));
+    const QByteArray start = "schema=4\n[connections]\n1\\hosts=zk:2181\n";
+    for (const auto& [lines, method] : {std::pair("1\\saslUser=jo\n", Method::Password),
+                                        {"1\\sasl_keytab=/jo.keytab\n", Method::Kerberos},
+                                        {"1\\SASL=Kerberos\n", Method::Kerberos},
+                                        {"1\\sasl=none\n1\\saslUser=jo\n", Method::None}}) {
+        SCOPED_TRACE(lines);
+        Settings settings(write(start + lines));
         const Connections saved(settings.file());
         ASSERT_EQ(saved.rowCount(), 1);
-        EXPECT_EQ(saved.at(0).sasl.method, each.method);
-        EXPECT_EQ(!settings.problem().isEmpty(), each.isReported);
+        EXPECT_EQ(saved.at(0).sasl.method, method);
+        EXPECT_EQ(settings.problem().toStdString(), "");
+        EXPECT_TRUE(optionsOf(saved.at(0)));
+    }
+
+    for (const char* lines : {"1\\sasl=kerbros\n", "1\\sasl=none\n1\\sasl=kerberos\n",
+                              "1\\sasl=none\n1\\jaas=/etc/jaas.conf\n", "1\\saslPassword=hunter2\n"}) {
+        SCOPED_TRACE(lines);
+        Settings settings(write(start + lines));
+        EXPECT_EQ(Connections(settings.file()).rowCount(), 0) << "it cannot be opened without its login";
+        EXPECT_FALSE(settings.problem().isEmpty());
         EXPECT_FALSE(settings.problem().contains(QLatin1String("hunter2")));
-        EXPECT_EQ(!optionsOf(saved.at(0)), each.isReported) << "the user must complete the login first";
     }
 }
 

@@ -229,7 +229,7 @@ TEST_F(Connecting, PasswordsKeptForANameAloneAreLookedAtOnce) {
     const Connection saved = console->saved().at(0);
     for (const QString& user : saved.users) {
         const QString name = passwordOf(user);
-        keychain.secrets[formerlyInKeychain(saved, name)] = keychain.secrets.take(inKeychain(saved, name));
+        keychain.secrets[saved.id + u'/' + name] = keychain.secrets.take(inKeychain(saved, name));
     }
     openSaved();
     ASSERT_TRUE(wait([this] { return dialog() != nullptr; }));

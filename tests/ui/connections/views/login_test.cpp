@@ -7,7 +7,6 @@
 #include "ensemble/shared_tunnel.h"
 #include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
-#include "ui/changes/models/history_keys.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/models/key_stores.h"
@@ -114,6 +113,22 @@ TEST_F(SavedLogin, ThePromptNamesTheConnectionHasTheFocusAndRemembers) {
     click("accept");
     EXPECT_TRUE(wait([&] { return stored(shop) == u"typed"; }));
     EXPECT_TRUE(console->saved().find(shop.id)->keepSecrets);
+}
+
+TEST_F(SavedLogin, TheRemainingPromptGetsTheKeyboardFocus) {
+    for (const char* name : {"first", "second", "third"})
+        connector().openSaved(save(QLatin1String(name), {}).id);
+
+    for (int remaining = 3; remaining > 0; --remaining) {
+        settle();
+        auto* const prompt = qobject_cast<LoginPrompt*>(QApplication::activeModalWidget());
+        ASSERT_NE(prompt, nullptr);
+        auto* const field = prompt->findChild<QLineEdit*>();
+        ASSERT_TRUE(wait([field] { return QApplication::focusWidget() == field; })) << remaining;
+
+        field->setText(QStringLiteral("typed"));
+        prompt->accept();
+    }
 }
 
 TEST_F(SavedLogin, ThePromptShowsTheEnvironmentThatTheTabWillHave) {
@@ -269,26 +284,25 @@ TEST_F(SavedLogin, OnlyConnectionsWithTheSameRouteShareAHistory) {
     EXPECT_TRUE(keys.contains(historyOf(2201, "")));
 }
 
-TEST_F(SavedLogin, AnEarlierHistoryOpensOnlyForItsSoleRoute) {
-    const auto route = [](const char* sshHost, int port) {
-        Connection site;
-        site.hosts = QStringLiteral("zk:2181");
-        site.tunnel = {true, QLatin1String(sshHost), {}, {}, port};
-        return optionsOf(site).value();
-    };
-    const std::set<std::string> onDisk{"zk:2181 via sole", "zk:2181 via shared"};
-    HistoryKeys keys(console->settings().file(),
-                     [&](const std::string& key) { return onDisk.contains(key); });
-    keys.assignEarlierHistories({route("sole", 2201), route("shared", 0), route("shared", 2202)});
+TEST_F(SavedLogin, AnItemWithTypedHostsIsRenamedOnFirstUseAndStaysWithItsRoute) {
+    Connection site = save(QStringLiteral("site"), {});
+    site.hosts = QStringLiteral("zk2,zk1/app");
+    site.tunnel = {true, QStringLiteral("jump"), {}, {}, 2201};
+    site.keepSecrets = true;
+    console->saved().put(site);
+    keychain.secrets[site.id + QStringLiteral(" (zk2,zk1 by jump)/digest/jo")] = QStringLiteral("kept");
 
-    // Later edits and removals of connections do not reassign a history.
-    keys.assignEarlierHistories({route("sole", 2202), route("shared", 0)});
-    EXPECT_EQ(keys.keyOf(route("sole", 2201)), "zk:2181 via sole");
-    for (const auto& other :
-         {route("sole", 0), route("sole", 2202), route("shared", 0), route("shared", 2202)})
-        EXPECT_FALSE(onDisk.contains(keys.keyOf(other))) << routeKeyOf(other);
-    EXPECT_EQ(keys.sharedKeyOf(route("shared", 2202)), "zk:2181 via shared");
-    EXPECT_EQ(keys.sharedKeyOf(route("sole", 2202)), "");
+    const QStringList renamed{site.id +
+                              QStringLiteral(" (zk1:2181,zk2:2181 through jump port 2201)/digest/jo")};
+    connector().openSaved(site.id);
+    ASSERT_TRUE(wait([&] { return console->session() != nullptr && keychain.secrets.keys() == renamed; }));
+    EXPECT_EQ(secretsOf(console->session()->options()).of(passwordOf(user)), u"kept");
+
+    site.tunnel.port = 2202; // As if the file had been edited, so that no dialog has asked.
+    console->saved().put(site);
+    connector().openSaved(site.id);
+    EXPECT_NE(find<LoginPrompt>(), nullptr);
+    EXPECT_EQ(keychain.secrets.keys(), renamed);
 }
 
 TEST_F(SavedLogin, AKeychainThatStopsRespondingLosesNothing) {

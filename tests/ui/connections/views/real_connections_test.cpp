@@ -14,6 +14,7 @@
 #include "ui/connections/views/certificate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/login_prompt.h"
+#include "ui/connections/views/tls_page.h"
 #include "ui/connections/views/tunnel_dialog.h"
 #include "ui/monitoring/models/health_summary.h"
 #include "ui/znode/views/value_editor.h"
@@ -286,6 +287,13 @@ TEST_F(RealConnection, TheNewPasswordOfARenewedKeyStoreIsAskedFor) {
     ASSERT_TRUE(wait([this] { return shown<LoginPrompt>() != nullptr; }));
     shown<LoginPrompt>()->reject();
     EXPECT_TRUE(child<QLabel>("linkState")->text().contains(u"jo.p12 has changed"));
+
+    child<QPushButton>("changeLink", child<QLabel>("linkState")->parentWidget())->click();
+    ASSERT_TRUE(wait([this] { return shown<ConnectDialog>() != nullptr; }));
+    const QWidget* const field = shown<ConnectDialog>()->focusWidget();
+    EXPECT_TRUE(field->isVisible());
+    EXPECT_EQ(field, shown<ConnectDialog>()->findChild<TlsPage*>()->passwordField(keyPassword()));
+    shown<ConnectDialog>()->reject();
 
     child<QPushButton>("remedy", child<QLabel>("linkState")->parentWidget())->click();
     enter("typo");

@@ -379,7 +379,7 @@ TEST_F(DirectoryWindow, ClientAddressesComeFromOpenAndSavedConnections) {
     recorded.id = 0x42;
     recorded.host = "10.2.0.31";
     report->sessions = std::make_shared<const std::vector<zk::health::SessionInfo>>(1, recorded);
-    const std::string key = zk::undo::historyKey(*zk::client::parseConnectString("127.0.0.1:1"), {});
+    const std::string key = saved.route().key();
     HealthArchive(EnsembleHealth::archiveFileIn(console->monitored()->directoryOf(key))).record(report);
     ASSERT_TRUE(wait([&] {
         const auto& sessions = *health().report()->sessions;

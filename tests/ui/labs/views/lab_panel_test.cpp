@@ -102,6 +102,7 @@ TEST_F(LabPanel, ALabHasOneName) {
 
 TEST_F(LabPanel, BookmarksUnderItsFormerTitleAreKept) {
     Bookmarks(console->settings().file()).toggle(QStringLiteral("Local lab"), "/app");
+    console->settings().file().setValue(QStringLiteral("schema"), 3);
     reopen();
     startLab();
     EXPECT_TRUE(Bookmarks(console->settings().file()).has(QStringLiteral("lab"), "/app"));

@@ -497,7 +497,7 @@ TEST(EditedShortcuts, AreAppliedOrReported) {
         const QTemporaryDir folder;
         QFile file(folder.filePath(QStringLiteral("vivarium.ini")));
         ASSERT_TRUE(file.open(QIODevice::WriteOnly));
-        file.write(QByteArray("schema=4\n[Shortcuts]\nZnode.COPYPATH=") + typed + "\n");
+        file.write(QByteArray("[General]\nschema=6\n\n[Shortcuts]\nZnode.COPYPATH=") + typed + "\n");
         file.close();
 
         Settings settings(file.fileName());
@@ -506,7 +506,7 @@ TEST(EditedShortcuts, AreAppliedOrReported) {
         const CommandAction* command = addCommand(window, {.id = "znode.copyPath", .keys = "F2"});
         registry.commands();
         EXPECT_EQ(QKeySequence::listToString(command->shortcuts()).toStdString(), expected);
-        EXPECT_EQ(settings.problem().contains(QStringLiteral("line 3")),
+        EXPECT_EQ(settings.problem().contains(QStringLiteral("line 5")),
                   command->shortcuts() == command->defaultKeys);
 
         (void)registry.setShortcuts(*command, command->defaultKeys);

@@ -1,6 +1,5 @@
 // Tests the options of the console's program by running it in another process.
 #include "tests/ui/support/lab_window.h"
-#include "ui/common/models/settings_file.h"
 
 #include <QFileInfo>
 #include <QProcess>
@@ -57,7 +56,7 @@ TEST_F(OpenOption, ConnectsToTheSavedConnectionWithThatName) {
     Connection shop;
     shop.name = QStringLiteral("shop");
     shop.hosts = QString::fromStdString(connectString());
-    QSettings file(settings.filePath(QStringLiteral("vivarium.ini")), settingsFormat());
+    QSettings file(settings.filePath(QStringLiteral("vivarium.ini")), QSettings::IniFormat);
     Connections(file).put(shop);
     file.sync();
 
