@@ -182,8 +182,7 @@ int decodeForShell(int argc, char** argv) {
         [decode](const std::string& path, const std::string& bytes) {
             return viv::shellText(decode(bytes, path));
         },
-        [decode](const std::string& path, const std::string& bytes,
-                                     const std::string& text) {
+        [decode](const std::string& path, const std::string& bytes, const std::string& text) {
             return viv::shellBytes(decode(bytes, path), text);
         });
     return 0;

@@ -18,28 +18,28 @@ struct Connection {
     // Identifies a saved connection, and is never shown. It is empty for an unsaved connection.
     QString id;
     QString name, group, notes; // The name is only a label, and need not be unique.
-    QString hosts;              // a connect string, the chroot included
-    QStringList users;          // of the digest identities, in the order in which they are sent
+    QString hosts;              // The connect string, with the chroot.
+    QStringList users;          // The digest users, in the order in which they are sent.
     Kind kind = Kind::Development;
-    int colour = 0; // an index into the theme's marks
+    int colour = 0; // An index into the theme's marks.
     int timeoutSeconds = 30;
     bool readOnly = false;
-    bool keepSecrets = false; // its passwords, in the system's keychain
+    bool keepSecrets = false; // If true, the passwords are stored in the keychain.
     bool keepHistory = true;  // If false, the undo history is not written to disk.
 
     // The files may be in PEM, PKCS12 or JKS format.
     struct Tls {
         bool on = false;
-        QString trust;            // empty: the authorities that the system trusts
-        QString certificate, key; // our own; the key may stand in the certificate's file
-        bool verifyHost = true;   // the certificate must be made out to the host
+        QString trust;            // If it is empty, the system's authorities are trusted.
+        QString certificate, key; // The client's own. The key may be in the certificate's file.
+        bool verifyHost = true;   // The server's certificate must name its host.
         bool operator==(const Tls&) const = default;
     };
     Tls tls;
-    // Through the system's ssh.
+    // The tunnel uses the system's ssh.
     struct Tunnel {
         bool on = false;
-        QString host, user, keyFile; // empty: as ssh's own configuration says
+        QString host, user, keyFile; // If one is empty, ssh's own configuration applies.
         int port = 0;
         bool operator==(const Tunnel&) const = default;
     };
@@ -71,6 +71,7 @@ struct Connection {
     // Returns the ID of the saved connection whose name and bookmarks this one has, or an empty string.
     const QString& labelId() const { return id.isEmpty() ? namedAfter : id; }
 
+    // Parses the hosts. A tunnel that is turned off is not part of the route.
     Route route() const;
 
     // Returns true for a production or read-only connection.

@@ -82,7 +82,8 @@ void Settings::reload() {
     if (copy_) return;
 
     const SettingsFile found = readSettingsFile(path_);
-    if (found.problem || (found.isConverted && !writeSettingsFile(path_, found.text))) return useCopyOf(found);
+    if (found.problem || (found.isConverted && !writeSettingsFile(path_, found.text)))
+        return useCopyOf(found);
 
     if (!file_) file_.emplace(path_, QSettings::IniFormat, this);
     file_->sync();

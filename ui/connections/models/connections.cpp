@@ -61,7 +61,8 @@ bool canCompareFingerprints(const Connection& saved, const Connection& open, con
 }
 
 bool hasProtectedRoute(const std::vector<Connection>& all, const Route& route) {
-    return std::ranges::any_of(all, [&](const Connection& one) { return one.isProtected() && one.route() == route; });
+    return std::ranges::any_of(
+        all, [&](const Connection& one) { return one.isProtected() && one.route() == route; });
 }
 
 // See Connections::put().
@@ -261,7 +262,8 @@ bool Connections::storeFingerprints(const Connection& open) {
     }
 
     changeShared(settings_, [&] {
-        QStringList unconfirmed = seen + settings_.value(unconfirmedFingerprintsSettingOf(route)).toStringList();
+        QStringList unconfirmed =
+            seen + settings_.value(unconfirmedFingerprintsSettingOf(route)).toStringList();
         unconfirmed.removeDuplicates();
         settings_.setValue(unconfirmedFingerprintsSettingOf(route), unconfirmed.mid(0, kUnconfirmedMax));
     });
@@ -272,8 +274,8 @@ void Connections::acceptEnsemble(const Connection& open) {
     const Route route = open.route();
     const QString key = fingerprintsSettingOf(route);
     const QStringList& fingerprints = open.learned.fingerprints;
-    const bool isCurrent =
-        settings_.value(key).toStringList() == fingerprints && !settings_.contains(unconfirmedFingerprintsSettingOf(route));
+    const bool isCurrent = settings_.value(key).toStringList() == fingerprints &&
+                           !settings_.contains(unconfirmedFingerprintsSettingOf(route));
     if (fingerprints.isEmpty() || !hasProtectedRoute(all_, route) || isCurrent) return;
 
     changeShared(settings_, [&] {
@@ -289,7 +291,8 @@ void Connections::lookUp(const Connection& connection, std::function<void()> the
         for (const zk::client::Address& server : direct.servers()) {
             // Names behind a tunnel belong to another network.
             if (route.ssh() && server.host != route.sshHost()) continue;
-            if (!zk::isLoopback(server.host) && !zk::client::targetOf({server})) hosts += fromUtf8(server.host);
+            if (!zk::isLoopback(server.host) && !zk::client::targetOf({server}))
+                hosts += fromUtf8(server.host);
         }
     };
     for (const Connection& one : all_)

@@ -195,7 +195,8 @@ void Connector::change(const Connection& connection, const Session& session, std
         ConnectDialog* dialog = showDialog(shown, stored, used, tab);
         if (const QStringList locked = lockedStores(shown, dialog->secrets()); !locked.isEmpty())
             dialog->showStorePassword(locked.first());
-        else if (status.state == zk::client::SessionState::AuthFailed) dialog->showLogin(status.authProblem);
+        else if (status.state == zk::client::SessionState::AuthFailed)
+            dialog->showLogin(status.authProblem);
     };
 
     // A tab can have the name of a saved connection without its login, so the saved settings are edited.

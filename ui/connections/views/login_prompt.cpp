@@ -3,6 +3,7 @@
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 
+#include <QApplication>
 #include <QCheckBox>
 #include <QDialogButtonBox>
 #include <QFormLayout>
@@ -92,6 +93,12 @@ LoginPrompt::LoginPrompt(const Connection& connection, const QString& reason,
     };
     connect(remember_, &QCheckBox::clicked, this, focusField);
     focusField();
+
+    // Several connections may prompt at once. Qt does not activate the next prompt when this one closes.
+    const auto activateNext = [] {
+        if (QWidget* const next = QApplication::activeModalWidget()) next->activateWindow();
+    };
+    connect(this, &QDialog::finished, qApp, activateNext, Qt::QueuedConnection);
 }
 
 Secrets LoginPrompt::secrets() const {

@@ -180,6 +180,23 @@ TEST_F(StoredHistory, AnEarlierHistoryIsRenamedOnceForItsSoleRoute) {
     EXPECT_EQ(journal().key(), "127.0.0.1:2181 through jump port 2201");
 }
 
+TEST_F(StoredHistory, AHistoryIsRenamedForTheRouteThatTheReleasedVersionChose) {
+    const QString earlier = folder.filePath(QStringLiteral("history/0615c5b2ce697cc1b604129d47731255"));
+    const QSettings released(QStringLiteral(VIV_TESTS_DIR "/vectors/settings/e6f74d6f.ini"),
+                             QSettings::IniFormat);
+    for (const QString& key : released.allKeys().filter(QStringLiteral("historyRoutes/")))
+        console->settings().file().setValue(key, released.value(key));
+    ASSERT_TRUE(QDir().mkpath(earlier + QStringLiteral("/folders")));
+
+    shop.hosts = QStringLiteral("zk1,zk2");
+    shop.tunnel = {true, QStringLiteral("jump"), {}, {}, 2202};
+    console->saved().put(shop);
+    reopen();
+    EXPECT_FALSE(QFileInfo::exists(earlier));
+    EXPECT_TRUE(console->histories().has("zk1:2181,zk2:2181 through jump port 2201"));
+    EXPECT_FALSE(console->histories().has(shop.route().key()));
+}
+
 TEST_F(StoredHistory, ASharedHistoryIsNotGivenToTheLastRemainingRoute) {
     const QString earlier = fromUtf8(
         zk::undo::ChangeHistory(console->histories().folder().path(), "127.0.0.1:2181 via jump").folder());

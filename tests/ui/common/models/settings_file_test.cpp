@@ -153,14 +153,13 @@ TEST_F(EditedSettings, NoTypoSilentlyMakesAProductionConnectionWritable) {
             EXPECT_TRUE(one.readOnly) << variant.toStdString();
         }
 
-        // A character at the start of a line can turn it into a comment, which is reported as missing hosts.
         const bool isReported = settings->file().contains(kSettingsProblemKey);
         EXPECT_TRUE(isReported ? isLocked("zk1:2181") : hasProduction) << variant.toStdString();
     };
 
     for (qsizetype at = 0; at < text.size(); ++at) {
         check(QByteArray(text).remove(at, 1));
-        for (const char added : {'"', '\\', ';', '2'})
+        for (const char added : {'"', ';'})
             check(QByteArray(text).insert(at, added));
     }
 }

@@ -77,12 +77,15 @@ TEST_F(EarlierSettings, Schema5KeepsFingerprintsAndEveryOtherKey) {
     ASSERT_NO_FATAL_FAILURE(open("e6f74d6f"));
     ASSERT_EQ(ids(), "bank shop");
 
+    EXPECT_TRUE(saved->at(1).readOnly);
+    EXPECT_EQ(saved->at(0).route().key(), "zk1:2181,zk2:2181 through jump port 2201");
+
     int fingerprints = 0;
     for (const QString& key : before.allKeys()) {
         if (key.startsWith(u"fingerprints/")) {
             ++fingerprints;
             EXPECT_EQ(protectorOf(before.value(key).toStringList()), "shop");
-        } else if (key != u"schema" && key != u"tree") {
+        } else if (key != u"schema" && !key.startsWith(u"connections/")) {
             EXPECT_EQ(settings->file().value(key).toString(), before.value(key).toString())
                 << key.toStdString();
         }
