@@ -1,8 +1,6 @@
 #include "undo/history.h"
 
-#include "base/characters.h"
 #include "base/digest.h"
-#include "base/join.h"
 #include "base/path.h"
 #include "undo/confidential.h"
 #include "undo/record_file.h"
@@ -10,7 +8,6 @@
 
 #include <algorithm>
 #include <charconv>
-#include <set>
 
 namespace zk::undo {
 
@@ -54,18 +51,6 @@ void prune(const std::string& folder, std::int64_t oldestMs) {
 }
 
 } // namespace
-
-std::string historyKey(const client::ConnectString& connect, const std::string& tunnelHost) {
-    std::set<std::string> addresses;
-    for (client::Address address : connect.servers) {
-        // The key names a stored directory, so it must not change when normalisedHost() does.
-        address.host = lowered(address.host);
-        if (address.host == "localhost" || address.host == "::1") address.host = "127.0.0.1";
-        addresses.insert(client::toString(address));
-    }
-    return joinWith(addresses, ",") + connect.chroot +
-           (tunnelHost.empty() ? "" : " via " + lowered(tunnelHost));
-}
 
 ChangeHistory::ChangeHistory(const std::string& home, const std::string& key,
                              std::shared_ptr<const KeyRing> keys)

@@ -18,11 +18,6 @@ inline constexpr std::size_t kMostChanges = 1000;
 inline constexpr std::uint64_t kMostHistoryBytes = 128 * 1024 * 1024;
 inline constexpr std::chrono::days kLongestAge{30};
 
-// Returns the key of the history of these servers: the sorted addresses, the chroot, and " via " with the SSH
-// host if there is one. The order and case of the hosts, and the spelling of the loopback address, do not
-// matter.
-std::string historyKey(const client::ConnectString& connect, const std::string& tunnelHost);
-
 class ChangeHistory {
   public:
     // `home` holds the histories of all connections. `key` identifies the connection's servers.

@@ -24,7 +24,7 @@ struct Operation {
         false; // True if the server chooses the znode's name, so the result cannot be checked.
 
     std::string connection = {};       // The connection's name.
-    std::string place = {};            // The connection's historyKey().
+    std::string place = {};            // The key of the connection's history.
     std::int64_t atMs = 0;             // Milliseconds since 1970.
     std::int32_t sessionTimeoutMs = 0; // The timeout of the session that sends it.
 

@@ -264,13 +264,5 @@ TEST_F(HistoryOnDisk, ReportsAFolderThatCannotBeCreated) {
     EXPECT_EQ(failures, 1);
 }
 
-TEST(HistoryKey, IgnoresTheOrderAndSpellingOfHosts) {
-    const auto key = [](const char* hosts, const char* tunnel) {
-        return historyKey(*client::parseConnectString(hosts), tunnel);
-    };
-    EXPECT_EQ(key("B,localhost:2182/app", ""), "127.0.0.1:2182,b:2181/app");
-    EXPECT_EQ(key("127.0.0.1:2182,b:2181/app", "Jump"), "127.0.0.1:2182,b:2181/app via jump");
-}
-
 } // namespace
 } // namespace zk::undo
