@@ -166,7 +166,7 @@ TEST_F(StoredHistory, AnEarlierHistoryIsRenamedOnceForItsSoleRoute) {
     const std::int64_t now = QDateTime::currentMSecsSinceEpoch();
     ASSERT_TRUE(recordsOf(earlierKey).save({earlierKey, "/app", "/downloads"}, {}));
     ASSERT_TRUE(zk::undo::OperationLog::begin(
-        earlier, {.kind = Operation::Kind::Import, .roots = {"/in"}, .place = earlierKey, .atMs = now}));
+        earlier, {.origin = {Journal::Kind::Import}, .roots = {"/in"}, .place = earlierKey, .atMs = now}));
 
     shop.tunnel = {true, QStringLiteral("jump"), {}, {}, 2201};
     shop.id = console->saved().put(shop);
