@@ -25471,10 +25471,6 @@ Uses Qt %1.</source>
         <translation>此实验集群在另一个进程中运行，关闭此窗口后仍会继续运行。</translation>
     </message>
     <message>
-        <source>Local lab</source>
-        <translation>本地实验集群</translation>
-    </message>
-    <message>
         <source>The temporary lab of “%1” has ended. To examine a lab afterwards, use viv ensemble run --keep.</source>
         <translation>“%1”的临时实验集群已结束。要在事后查看集群，请使用 viv ensemble run --keep。</translation>
     </message>
