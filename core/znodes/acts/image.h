@@ -1,4 +1,4 @@
-// Image: a znode as it was when it was read: what undoing a change takes, and what is copied and exported.
+// Image: a znode as it was when it was read: what is copied and exported.
 #pragma once
 
 #include "client/client.h"
@@ -13,12 +13,9 @@ struct Image {
     Buffer bytes;
     std::vector<jute::Acl> acl;
     jute::Stat stat;
-    bool deleted = false; // the change that it was kept for has deleted it
     // For the root of a copied subtree, this is the sequence counter of its parent. It is -1 if unknown.
     std::int32_t parentCounter = -1;
 
-    // No znode is without an ACL: it was not there before the change.
-    bool isAbsent() const { return acl.empty(); }
     // The memory that it takes, about.
     std::size_t size() const {
         return sizeof(Image) + path.size() + (bytes ? bytes->size() : 0) + acl.size() * sizeof(jute::Acl);

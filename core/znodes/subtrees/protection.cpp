@@ -8,7 +8,7 @@ Protection protectionOf(const acts::Images& images) {
     const std::vector<jute::Acl> open = jute::openAcl();
     Protection protection;
     for (const acts::Image& image : images) {
-        if (image.isAbsent() || image.acl == open) continue;
+        if (image.acl.empty() || image.acl == open) continue;
         ++protection.restricted;
         protection.unreadable += !acts::letsEveryoneRead(image.acl);
         protection.withDigests += std::ranges::any_of(

@@ -12,7 +12,7 @@ struct Protection {
     std::size_t unreadable = 0;  // The ACL does not let world:anyone read the value.
     std::size_t withDigests = 0; // The ACL contains a password hash.
 };
-// Counts the znodes with a restricted ACL. Skips images for which isAbsent() is true.
+// Counts the znodes with a restricted ACL. Skips images that specify no ACL.
 Protection protectionOf(const acts::Images& images);
 
 } // namespace zk::subtrees

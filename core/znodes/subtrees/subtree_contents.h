@@ -47,7 +47,7 @@ Sentence omittedQuotasWarning(const SubtreeContents& contents);
 Sentence unknownCountersWarning(const SubtreeContents& contents);
 
 // Returns an image that specifies neither a value nor an ACL. Writing it creates the znode if it is missing,
-// and never changes an existing one. The mark is in the stat, so that the log of an operation preserves it.
+// and never changes an existing one.
 inline acts::Image placeholderAt(std::string path) {
     acts::Image image{std::move(path), {}, {}, {}};
     image.stat.dataLength = -1;
