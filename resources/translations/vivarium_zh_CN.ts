@@ -22066,6 +22066,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>删除 %1 的操作被中断。</translation>
     </message>
     <message>
+        <source>The change to %1 was interrupted.</source>
+        <translation>对 %1 的更改被中断。</translation>
+    </message>
+    <message>
         <source>The import to %1 was interrupted.</source>
         <translation>导入到 %1 的操作被中断。</translation>
     </message>

@@ -46,7 +46,8 @@ QString interruptionText(const Operation& operation, const QString& where) {
     case Journal::Kind::SetAcl: return Journal::tr("The ACL change of %1 was interrupted.").arg(brief);
     case Journal::Kind::Replace:
         return Journal::tr("The replacement of text in %1 was interrupted.").arg(brief);
-    default: return Journal::tr("The import to %1 was interrupted.").arg(brief);
+    case Journal::Kind::Import: return Journal::tr("The import to %1 was interrupted.").arg(brief);
+    default: return Journal::tr("The change to %1 was interrupted.").arg(brief);
     }
 }
 

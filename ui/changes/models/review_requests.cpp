@@ -76,6 +76,8 @@ ReviewRequest remainderRequest(const Journal::Interruption& found) {
         request.kind = Review::Kind::Delete;
     else if (operation.origin.kind == Journal::Kind::SetAcl)
         request.kind = Review::Kind::SetAcl;
+    else if (operation.origin.kind == Journal::Kind::Replace)
+        request.kind = Review::Kind::Replace;
     else if (operation.origin.kind != Journal::Kind::Copy)
         request.kind = Review::Kind::Import;
 

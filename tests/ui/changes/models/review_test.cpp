@@ -129,6 +129,17 @@ TEST_F(Reviews, ARequestNeedsOnlyAProducerAndAnOperationToBeUndoable) {
     EXPECT_EQ(tree(), before);
 }
 
+TEST_F(Reviews, AnInterruptedOperationKeepsItsRulesAndItsName) {
+    Journal::Interruption found;
+    found.operation = {.origin = {Journal::Kind::Replace}, .roots = {"/app"}};
+    EXPECT_EQ(remainderRequest(found).kind,
+              Review::Kind::Replace); // It never reverts another client's change.
+
+    found.operation.origin.kind = Journal::Kind::Restore;
+    EXPECT_EQ(interruptionText(found.operation, QStringLiteral("/app")),
+              QStringLiteral("The change to /app was interrupted."));
+}
+
 TEST_F(Reviews, AMissingRootIsReported) {
     begin(deletionRequest({"/nobody"}));
     EXPECT_FALSE(review->canApply());
