@@ -14,7 +14,6 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
-#include <QStringDecoder>
 
 #include <algorithm>
 #include <limits>
@@ -447,26 +446,13 @@ void applyPrettyZooProperties(ConnectionFile& file, const QString& path) {
     }
 }
 
-zk::Result<ConnectionFile> readInAnyEncoding(const QString& path) {
+zk::Result<ConnectionFile> readAndParseConnections(const QString& path) {
     const auto text = zk::readTextFile(path.toStdString(), zk::kSmallFileLimit);
     if (!text) return text.error();
 
     const QString name = QDir::toNativeSeparators(path);
     const bool mayBeJson = text->find('{') != std::string::npos;
     if (!mayBeJson || zk::isUtf8(*text)) return parseConnectionFile(*text, name);
-
-    // PrettyZoo exports in Java's default encoding, which on Windows is the system's code page.
-    QStringDecoder decoder(QStringDecoder::System);
-    const std::string local = QString(decoder(QByteArrayView(*text))).toStdString();
-    if (!decoder.hasError()) return parseConnectionFile(local, name);
-
-    // The file may come from Chinese Windows. An accented Latin letter can pass for one Chinese character.
-    static const QRegularExpression kChineseWord(QStringLiteral(R"(\p{Han}{2})"));
-    QStringDecoder chinese("GB18030", QStringDecoder::Flag::Stateless);
-    const QString guess = chinese.isValid() ? QString(chinese(QByteArrayView(*text))) : QString();
-    const bool isChinese =
-        !chinese.hasError() && !guess.contains(QChar::ReplacementCharacter) && guess.contains(kChineseWord);
-    if (isChinese) return parseConnectionFile(guess.toStdString(), name);
 
     return connectionFileError(
         ConnectionFileText::tr("%1 is not valid UTF-8. Save the file as UTF-8.").arg(name));
@@ -489,7 +475,7 @@ zk::Result<ConnectionFile> parseConnectionFile(std::string_view text, const QStr
 }
 
 zk::Result<ConnectionFile> readConnectionFile(const QString& path) {
-    auto file = readInAnyEncoding(path);
+    auto file = readAndParseConnections(path);
     if (file && file->program == u"PrettyZoo")
         applyPrettyZooProperties(*file,
                                  QFileInfo(path).dir().filePath(QStringLiteral("zookeeper.properties")));

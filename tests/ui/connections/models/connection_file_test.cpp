@@ -189,8 +189,7 @@ TEST(ConnectionFiles, AnUnusableFileIsRejectedWithItsCause) {
     }
 }
 
-#ifdef Q_OS_LINUX // Other builds of Qt may lack GB18030, or have another system encoding.
-TEST(ConnectionFiles, Gb18030IsReadButLatin1IsNotMistakenForIt) {
+TEST(ConnectionFiles, JsonInAnotherEncodingIsRefused) {
     const QTemporaryDir folder;
     const auto readWithAlias = [&folder](const QByteArray& alias) {
         QFile file(folder.filePath(QStringLiteral("export")));
@@ -200,12 +199,16 @@ TEST(ConnectionFiles, Gb18030IsReadButLatin1IsNotMistakenForIt) {
         return readConnectionFile(file.fileName());
     };
 
-    const auto chinese = readWithAlias("\xD6\xD0\xCE\xC4");
+    const auto chinese = readWithAlias("中文");
     ASSERT_TRUE(chinese);
     EXPECT_EQ(chinese->entries.at(0).connection.name, u"中文");
-    EXPECT_FALSE(readWithAlias("Z\xFCrich"));
+
+    for (const char* alias : {"\xD6\xD0\xCE\xC4", "Z\xFCrich"}) {
+        const auto refused = readWithAlias(alias);
+        ASSERT_FALSE(refused);
+        EXPECT_NE(refused.error().message().find("Save the file as UTF-8"), std::string::npos);
+    }
 }
-#endif
 
 // The few names and hosts make an entry likely to collide with a saved connection.
 ConnectionFile::Entry randomFileEntry(std::mt19937& random) {
