@@ -183,16 +183,15 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
         return 0;
     }
     if (const Sentence warning = hostNameWarning(parsed.config)) warn(warning);
-    for (const std::string& directory : {parsed.config.dataDir, parsed.config.dataLogDir})
-        if (!directory.empty() && storage::restrictExistingData(directory))
-            warn(Core::tr("%1/version-2 is no longer readable by other users; add backup users to the "
-                          "primary group of the server's user",
-                          directory));
     if (const std::string problem = askAndWait([&](const auto& done) { host.start(parsed.config, done); });
         !problem.empty()) {
         report({.problem = problem}); // The host has already logged it.
         return 1;
     }
+    for (const std::string& directory : {parsed.config.dataDir, parsed.config.dataLogDir})
+        if (!directory.empty() && storage::restrictExistingData(directory))
+            warn(Core::tr("%1/version-2 is no longer readable by other users; add backup users to its group",
+                          directory));
     log.say(trace::Severity::Info,
             "viv " VIV_VERSION " is listening for clients on port " + std::to_string(host.view().clientPort));
     log.flush();

@@ -120,12 +120,37 @@ std::uint64_t creationTimeNs([[maybe_unused]] const std::string& path,
 #endif
 }
 
+bool isVersion2(std::string_view directory) {
+    return directory.ends_with("/version-2");
+}
+
+// Returns the group of a directory that other users cannot enter, and otherwise nothing.
+std::optional<gid_t> groupOfClosedDirectory(const std::string& path) {
+    struct stat status{};
+    if (::stat(path.c_str(), &status) != 0 || (status.st_mode & S_IRWXO) != 0) return std::nullopt;
+    return status.st_gid;
+}
+
+// A closed data directory may admit a backup group to which the server does not belong. That group can read a
+// file only as "others", and the directory keeps everybody else out.
+void shareWithDirectoryGroup(int descriptor, const std::string& path) {
+    struct stat file{};
+    if (::fstat(descriptor, &file) != 0 || !S_ISREG(file.st_mode) || (file.st_mode & S_IRGRP) == 0) return;
+
+    const std::string directory = parentOf(path);
+    std::optional<gid_t> group = groupOfClosedDirectory(directory);
+    if (!group && isVersion2(directory)) group = groupOfClosedDirectory(directory + "/..");
+    if (group && *group != file.st_gid) (void)::fchmod(descriptor, (file.st_mode & 0777) | S_IROTH);
+}
+
 // If root runs a server in another user's directory, that user must still be able to run it afterwards. Call
 // this only for a file or directory that this process has just created.
 void giveToDirectoryOwner(int descriptor, const std::string& path) {
     struct stat directory{};
-    if (::geteuid() != 0 || ::stat(parentOf(path).c_str(), &directory) != 0 || directory.st_uid == 0) return;
-    [[maybe_unused]] const int ignored = ::fchown(descriptor, directory.st_uid, directory.st_gid);
+    if (::geteuid() == 0 && ::stat(parentOf(path).c_str(), &directory) == 0 && directory.st_uid != 0) {
+        [[maybe_unused]] const int ignored = ::fchown(descriptor, directory.st_uid, directory.st_gid);
+    }
+    shareWithDirectoryGroup(descriptor, path);
 }
 
 // Opens a file for writing. If it does not exist, it is created for the owner of its directory.
@@ -135,10 +160,6 @@ Result<Descriptor> openForDirectoryOwner(DiskOperation operation, const std::str
     if (created) giveToDirectoryOwner(created->get(), path);
     if (created || created.error().code != Errc::Exists) return created;
     return openDescriptor(operation, path, O_RDWR | O_CREAT | flags, mode);
-}
-
-bool isVersion2(std::string_view directory) {
-    return directory.ends_with("/version-2");
 }
 
 class PosixFile : public File {
@@ -423,6 +444,7 @@ class PosixDisk : public Disk {
             return heldByAnother(directory, descriptor->get());
         }
         (void)::fchmod(descriptor->get(), fileMode_ & 0640); // whoever can open it can hold it
+        shareWithDirectoryGroup(descriptor->get(), path);
         const std::string owner = std::to_string(::getpid()) + "\n" + placeOfLock(directory);
         if (::ftruncate(descriptor->get(), 0) != 0 ||
             ::pwrite(descriptor->get(), owner.data(), owner.size(), 0) != static_cast<ssize_t>(owner.size()))
@@ -467,6 +489,8 @@ std::unique_ptr<Disk> dataDisk() {
 }
 
 bool restrictExistingData(const std::string& directory) {
+    if (groupOfClosedDirectory(directory + "/version-2/..")) return false; // version-2 may be a link.
+
     namespace fs = std::filesystem;
     const fs::path data = directory + "/version-2";
     std::error_code error; // New files are protected by their own mode.

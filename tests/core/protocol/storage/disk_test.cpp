@@ -1,3 +1,4 @@
+#include "storage/data_disk.h"
 #include "tests/core/protocol/storage/fixture.h"
 
 #include <filesystem>
@@ -199,6 +200,26 @@ TEST_F(SystemDisk, ReplacingKeepsTheOwnerAndRefusesAnotherUsersLink) {
     ASSERT_EQ(::lchown(path("link").c_str(), 1234, 5678), 0);
     EXPECT_FALSE(replaceFile(*disk_, path("link"), "new"));
     EXPECT_EQ(*readFile(*disk_, path("ours")), "old");
+}
+
+TEST_F(SystemDisk, TheGroupOfAClosedDataDirectoryCanReadNewFiles) {
+    if (::geteuid() != 0) GTEST_SKIP() << "Only root can give a directory to another group.";
+    namespace fs = std::filesystem;
+    const mode_t mask = ::umask(022);
+
+    for (const int layout : {0, 1, 2, 3, 4, 5, 6, 7}) {
+        const std::string outer = path(std::to_string(layout)), inner = outer + "/version-2";
+        const bool isClosed = (layout & 1) != 0, hasOtherGroup = (layout & 2) != 0;
+        const std::string guard = (layout & 4) != 0 ? outer : inner;
+        fs::create_directories(inner);
+        EXPECT_EQ(::chown(guard.c_str(), 0, hasOtherGroup ? 61002 : ::getegid()), 0);
+        EXPECT_EQ(::chmod(guard.c_str(), isClosed ? 0750 : 0755), 0);
+
+        EXPECT_TRUE(dataDisk()->create(inner + "/log.1"));
+        const fs::perms others = fs::status(inner + "/log.1").permissions() & fs::perms::others_all;
+        EXPECT_EQ(others, isClosed && hasOtherGroup ? fs::perms::others_read : fs::perms::none) << layout;
+    }
+    ::umask(mask);
 }
 
 TEST_F(SystemDisk, AHardLinkedBackupHasItsOwnLock) {
