@@ -47,6 +47,7 @@ void TxnHistory::adopt(Recovered recovered) {
     waiting_.clear();
     sinceSnapshot_ = {recovered.replayed, 0};
     hasOldSnapshot_ = recovered.hasLoadedSnapshot;
+    hasRejectedTail_ = false;
     lastLogged_ = lastProposed_ = recovered.lastLogged;
     common_.store.setDurable(lastLogged_);
     useTree(std::move(recovered.tree));
@@ -58,14 +59,14 @@ void TxnHistory::install(std::unique_ptr<tree::DataTree> tree) {
     useTree(std::move(tree));
     committedLog_ = {};
     waiting_.clear();
-    const bool wasLonger = lastLogged_ > zxid;
+    const bool wasLonger = lastLogged_ > zxid || hasRejectedTail_;
     logBegins_ = lastLogged_ = lastProposed_ = zxid;
     save();
     if (wasLonger) common_.store.push(CutLog{zxid});
 }
 
 void TxnHistory::truncate(Zxid last) {
-    truncating_ = true;
+    truncating_ = hasRejectedTail_ = true;
     common_.store.push(TruncateLog{last});
 }
 
@@ -123,7 +124,7 @@ std::unique_ptr<zab::SnapshotSource> TxnHistory::openSnapshot() {
 void TxnHistory::setCurrentEpoch(std::int64_t epoch) {
     saveMembers(); // A server that claims an epoch must know the members of that epoch.
     currentEpoch_ = epoch;
-    lacksData_ = false;
+    lacksData_ = hasRejectedTail_ = false;
     common_.store.push(WriteCurrentEpoch{epoch});
 }
 

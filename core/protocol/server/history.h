@@ -127,6 +127,7 @@ class TxnHistory : public zab::History {
     std::int64_t currentEpoch_ = 0, acceptedEpoch_ = 0;
     bool lacksLog_ = false, truncating_ = false;
     bool lacksData_ = false, hasOldSnapshot_ = false;
+    bool hasRejectedTail_ = false; // True if a leader has requested a truncation that has not succeeded.
     Volume sinceSnapshot_;
     Sizes proposalSizes_;
 };

@@ -98,6 +98,10 @@ class DiskStore : public Store {
     Result<void> beginRejoin();
     // Moves away the files that could contradict a leader's snapshot with this zxid.
     Result<void> discardLostHistory(Zxid snapshot);
+    // Moves away the history that could not be truncated, once a leader's snapshot with this zxid is durable.
+    Result<void> discardUncutHistory(Zxid cut, Zxid snapshot);
+    // Renames all logs, and the snapshots with a zxid between these two, to discarded.*. Returns their number.
+    Result<std::size_t> discardFiles(Zxid after, Zxid before);
 
     Result<std::optional<StoredSnapshot>>
     newestWhole(const std::function<Result<StoredSnapshot>(const NamedFile&)>& read);
@@ -130,6 +134,7 @@ class DiskStore : public Store {
     LogWriter log_;
     std::unique_ptr<SyncMarkWriter> mark_; // It is null until prepare() has read the marks.
     std::optional<Error> loss_;
+    std::optional<Zxid> refusedCut_; // The zxid of a truncation that has failed since the current epoch began.
     Zxid written_, durable_;             // The last record that was written, and that is known to be durable.
     TimeSpan pendingTimes_;              // The times of the records after `written_`.
     std::unique_ptr<SnapshotWriter> snapshot_;
@@ -218,28 +223,45 @@ Result<void> DiskStore::beginRejoin() {
     return mark_->lower({});
 }
 
-Result<void> DiskStore::discardLostHistory(Zxid snapshot) {
-    declareLoss(loss_.value()); // An earlier leader may have sent a part of its history.
-    if (auto done = beginRejoin(); !done) return done;
-
+Result<std::size_t> DiskStore::discardFiles(Zxid after, Zxid before) {
     auto files = files_.logs();
     if (!files) return files.error();
     const auto snapshots = files_.snapshots();
     if (!snapshots) return snapshots.error();
     for (const NamedFile& file : *snapshots)
-        if (file.zxid > snapshot) files->push_back(file);
+        if (file.zxid > after && file.zxid < before) files->push_back(file);
 
     for (const NamedFile& file : *files)
         if (const auto kept = discardFile(disk_, file.path); !kept) return kept.error();
-    if (!files->empty())
+    return files->size();
+}
+
+Result<void> DiskStore::discardLostHistory(Zxid snapshot) {
+    declareLoss(loss_.value()); // An earlier leader may have sent a part of its history.
+    if (auto done = beginRejoin(); !done) return done;
+
+    const auto count = discardFiles(snapshot, Zxid(INT64_MAX));
+    if (!count) return count.error();
+    if (*count > 0)
         warnings_.push_back(Core::tr("renamed %1 {file|files} to discarded.*, because the leader's snapshot "
                                      "replaces this server's data",
-                                     files->size()));
+                                     *count));
+    return {};
+}
+
+Result<void> DiskStore::discardUncutHistory(Zxid cut, Zxid snapshot) {
+    const auto count = discardFiles(cut, snapshot);
+    if (!count) return count.error();
+
+    warnings_.push_back(Core::tr("the leader lacks this server's transactions after zxid %1; renamed %2 "
+                                 "{file|files} to discarded.*",
+                                 hex(cut), *count));
     return {};
 }
 
 Result<void> DiskStore::setCurrentEpoch(std::int64_t epoch) {
     if (loss_ && !wholeSnapshot_) return *loss_;
+    refusedCut_.reset();
     if (auto done = setEpoch(files_.currentEpochPath(), &SyncMark::currentEpoch, epoch); !done || !loss_)
         return done;
 
@@ -454,12 +476,15 @@ Result<void> DiskStore::truncate(Zxid last) {
         cut = *found;
     }
     const bool atSnapshot = !snapshots->empty() && snapshots->back().zxid == last;
-    if ((!cut.found && !atSnapshot) || (snapshots->empty() && !newerSnapshots.empty()))
+    const std::optional<Zxid> earlierCut = std::exchange(refusedCut_, {});
+    if ((!cut.found && !atSnapshot) || (snapshots->empty() && !newerSnapshots.empty())) {
+        refusedCut_ = last;
         return Error{
             Errc::Missing,
             Core::tr(
                 "cannot roll back to zxid %1: the transaction is not in %2, or no snapshot is old enough; %3",
                 hex(last), files_.logDir(), damageRemedy())};
+    }
     log_.close();
     snapshotsRead_ = false;
     if (auto done = fatal(mark_->lower(std::min(durable_, cut.last))); !done) return done;
@@ -478,6 +503,8 @@ Result<void> DiskStore::truncate(Zxid last) {
         warnings_.push_back(
             Core::tr("moved %1, which is ahead of the leader's history, to %2", file.path, *kept));
     }
+    if (atSnapshot && earlierCut && *earlierCut < last)
+        if (auto done = fatal(discardUncutHistory(*earlierCut, last)); !done) return done;
 
     LossEvidence evidence;
     evidence.marks = {files_.snapDir(), files_.logDir(), mark_->mark(), {}, false};

@@ -282,12 +282,13 @@ Result<void> SyncMarkWriter::open() {
 
 Result<void> SyncMarkWriter::write(const SyncMark& mark) {
     ZK_ASSERT(isOpen());
+    if (auto done = recreateIfDeleted(first_, marks_.logDir); !done) return done;
+
     marks_.first = mark;
     return writeMark(*first_.file, mark, first_.place);
 }
 
 Result<void> SyncMarkWriter::writeDurably(const SyncMark& mark) {
-    if (auto done = recreateIfDeleted(first_, marks_.logDir); !done) return done;
     if (auto done = write(mark); !done) return done;
     return first_.file->sync();
 }

@@ -302,6 +302,8 @@ const Pattern kPatterns[] = {
     {"vote from server {peer} ({peerState}): no candidate, round {round}", voteForNobody(Kind::VoteReceived)},
     {"election decided: leader {leader}, zxid {zxid}, epoch {epoch}, round {round}", {Kind::Decided}},
     {"log truncated after zxid {zxid}", meaning(Kind::Synchronising, Stage::Truncating)},
+    {"the leader lacks this server's transactions after zxid {zxid};",
+     meaning(Kind::Synchronising, Stage::Truncating)},
     {"serving clients in epoch {epoch}", {Kind::Serving}},
     {"connected, session 0x", {Kind::SessionOpened}},
     {"expired: its timeout is", {Kind::SessionExpired}},

@@ -5,6 +5,7 @@
 #include "base/path.h"
 #include "base/rng.h"
 #include "storage/data_loss.h"
+#include "storage/discarded_files.h"
 #include "storage/memory_disk.h"
 #include "storage/txn_log.h"
 #include "tests/core/protocol/storage/fixture.h"
@@ -192,6 +193,7 @@ TEST(DataLoss, APurgeJobDeletesAMarkBeforeAnyDataAndTheMarkReturns) {
         for (const std::string& directory : {server.snapDir(), server.logDir()})
             fs::remove(pathOf(syncMarkPath(directory)));
         appendAll(*server.store, server.last + 1, server.last + 2);
+        EXPECT_TRUE(fs::exists(pathOf(syncMarkPath(server.logDir()))));
         server.store.reset();
 
         server.removeAll(server.logDir(), "log");
@@ -267,6 +269,27 @@ TEST(DataLoss, TheOriginalLogsUnderAnUnmountedVolumeAreOutdated) {
 
     EXPECT_FALSE(Store::open(*server.disk, original));
     EXPECT_TRUE(Store::open(*server.disk, server.options));
+}
+
+TEST(DataLoss, AHistoryThatCannotBeTruncatedIsKeptWhenALeaderReplacesIt) {
+    for (const unsigned seed : zk::test::SeedRange(12)) {
+        OperatedServer server(seed, seed % 2 == 0);
+        server.write();
+        server.removeAll(server.snapDir(), "snapshot"); // A purge job has kept only the newest one.
+        writeSnapshot(*server.store, Zxid(server.last));
+        const std::size_t logs = filesNamed(*server.disk, server.logDir(), "log")->size();
+        ASSERT_FALSE(server.store->truncate(Zxid(1)));
+
+        writeSnapshot(*server.store, Zxid(2, 0));
+        server.store->truncate(Zxid(2, 0)).value();
+        EXPECT_EQ(discardedLogs(*server.disk, server.logDir()).size(), logs);
+        EXPECT_EQ(filesNamed(*server.disk, server.snapDir(), "snapshot")->size(), 1U);
+        EXPECT_EQ(server.store->takeWarnings().size(), 1U);
+
+        appendAll(*server.store, Zxid(2, 1).value, Zxid(2, 2).value);
+        server.store.reset();
+        EXPECT_EQ(Store::open(*server.disk, server.options).value()->lastLogged().value(), Zxid(2, 2));
+    }
 }
 
 TEST(DataLoss, AMarkOfVersion1StillProvesALoss) {

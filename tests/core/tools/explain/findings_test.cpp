@@ -109,6 +109,8 @@ const std::pair<std::string, std::string> kLoggedCauses[] = {
     {"rollback-failed", "Not able to truncate the log 0x100000007"},
     {"log-rolled-back", "Truncating log to get in sync with the leader 0x100000007"},
     {"log-rolled-back", "log truncated after zxid 0x100000007"},
+    {"log-rolled-back",
+     "the leader lacks this server's transactions after zxid 0x100000007; renamed 4 files to discarded.*"},
     {"sessions-expiring", "Expiring session 0x100, timeout of 6000ms exceeded"},
     {"sessions-expiring", "session 0x100 expired: its timeout is 6000 ms, and its last contact was 7012 ms "
                           "ago; it had 1 ephemeral znode"},
