@@ -7321,8 +7321,8 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>丢弃的事务总数：%1。缺失或无法读取的事务数：%2。</translation>
     </message>
     <message>
-        <source>Restart the clients that have seen a later zxid, because the server refuses their connections.</source>
-        <translation>请重启见过更晚 zxid 的客户端，否则服务器会拒绝它们的连接。</translation>
+        <source>Stop all clients before you start a server on the copy, because they may rely on locks and values that it lacks.</source>
+        <translation>在副本上启动服务器之前，请先停止所有客户端，因为它们可能依赖副本中没有的锁和值。</translation>
     </message>
     <message>
         <source>The oversized value of %1 is replaced with an empty value.</source>
@@ -11607,8 +11607,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>新值第 %1 行中的敏感信息被掩码 *** 代替了。</translation>
     </message>
     <message>
-        <source>Stop the applications that write. Check that dataDir and dataLogDir are persistent, and keep any server or backup that still has the earlier data. Clients that have seen a later zxid cannot reconnect until they restart. If the data was reset on purpose, restart the clients and the monitoring.</source>
-        <translation>请停止会写入的应用。请检查 dataDir 和 dataLogDir 是否位于持久存储上，并保留仍有原先数据的服务器或备份。见过更大 zxid 的客户端在重启之前无法重新连接。如果数据是有意重置的，请重启客户端并重新开始监控。</translation>
+        <source>Stop the applications that write. Check that dataDir and dataLogDir are persistent, and keep any server or backup that still has the earlier data. Restart the clients, because they may rely on locks and values that are lost. If the data was reset on purpose, also restart the monitoring.</source>
+        <translation>请停止会写入的应用。请检查 dataDir 和 dataLogDir 是否位于持久存储上，并保留仍有原先数据的服务器或备份。请重启客户端，因为它们可能依赖已经丢失的锁和值。如果数据是有意重置的，还请重新开始监控。</translation>
     </message>
     <message>
         <source>Data has probably been lost</source>
@@ -12889,6 +12889,10 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>%1 在偏移量 %2 处有空缺；已将其后的 %3 条有效记录（zxid %4 到 zxid %5）移到 %6。断电会在尚未确认的写入中留下这样的空缺，备份运行中的服务器也可能如此。如果都不是，磁盘可能丢失了已确认的写入</translation>
     </message>
     <message>
+        <source>the leader lacks this server&apos;s transactions after zxid %1; renamed %2 {file|files} to discarded.*</source>
+        <translation>Leader 没有本服务器在 zxid %1 之后的事务；已将 %2 个文件重命名为 discarded.*</translation>
+    </message>
+    <message>
         <source>renamed %1 {file|files} to discarded.*, because the leader&apos;s snapshot replaces this server&apos;s data</source>
         <translation>Leader 的快照将取代本服务器的数据，因此已把 %1 个文件重命名为 discarded.*</translation>
     </message>
@@ -13177,8 +13181,8 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>缺少 %1；请创建该文件，并写入此服务器的 id，即它在 %2 的 server.N 行中的 N</translation>
     </message>
     <message>
-        <source>starting the server makes %1 unreadable for other users; add backup users to the primary group of the server&apos;s user</source>
-        <translation>启动服务器后，其他用户将无法读取 %1；请把备份用户加入服务器用户的主组</translation>
+        <source>starting the server makes %1 unreadable for other users; add backup users to its group</source>
+        <translation>启动服务器后，其他用户将无法读取 %1；请把备份用户加入该目录的组</translation>
     </message>
     <message>
         <source>%1 contains no snapshot, and the server needs one to restart; writing a new one. If a job deletes old files, make it keep the newest snapshot</source>

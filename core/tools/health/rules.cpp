@@ -34,9 +34,9 @@ const std::vector<Rule> kRules{
      "stays at least until the next election or restart. A restored backup from the latest epoch goes "
      "unnoticed, but `viv explain` may find it.",
      Core::tr("Stop the applications that write. Check that dataDir and dataLogDir are persistent, and keep "
-              "any server or backup that still has the earlier data. Clients that have seen a later zxid "
-              "cannot reconnect until they restart. If the data was reset on purpose, restart the clients "
-              "and the monitoring.")},
+              "any server or backup that still has the earlier data. Restart the clients, because they may "
+              "rely on locks and values that are lost. If the data was reset on purpose, also restart the "
+              "monitoring.")},
     {"members-disagree", Severity::Critical, 2, Page::Commands, checkAgreement, "`srvr`, `mntr` for digests",
      "A server has a different znode count than the leader at the same zxid, or counts digest mismatches. "
      "Earlier mismatches are a warning until a new transaction matches.",

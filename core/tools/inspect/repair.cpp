@@ -103,8 +103,9 @@ void describeRepair(const DataDirectory& directory, RepairPlan& plan) {
                                        plan.lostReadable, plan.lostMissing));
     describeUncountedLosses(directory, plan);
     if (!plan.losses.empty())
-        plan.notes.push_back(Core::tr("Restart the clients that have seen a later zxid, because the server "
-                                      "refuses their connections."));
+        plan.notes.push_back(
+            Core::tr("Stop all clients before you start a server on the copy, because they may "
+                     "rely on locks and values that it lacks."));
 
     for (const std::string& path : plan.state.oversized)
         plan.losses.push_back(Core::tr("The oversized value of %1 is replaced with an empty value.", path));
