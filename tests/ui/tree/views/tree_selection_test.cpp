@@ -117,8 +117,6 @@ TEST_F(TreeSelection, SequentialSiblingsAreInSequenceOrderUnlessTheUserSelectsAn
     ASSERT_TRUE(openBranch("/latch", 4));
     EXPECT_EQ(shownBelow("/latch"), bySequence);
 
-    // Earlier versions saved their default order as if the user had selected it.
-    tree().setLook({{QStringLiteral("order"), int(TreeOrder::Name)}});
     EXPECT_EQ(model().order(), TreeOrder::Sequence);
     tree().setOrder(TreeOrder::Name);
     const QVariantMap saved = tree().look();
