@@ -309,6 +309,13 @@ int startServer(const ServerArguments& arguments) {
     return 0;
 }
 
+// Only the lock on the data directory shows whether a server is running.
+Result<void> checkLockIsReadable(const config::ServerConfig& config) {
+    const auto lock = storage::systemDisk()->openToRead(config.dataDir + "/vivarium.lock");
+    if (lock || lock.error().code == storage::Errc::Missing || storage::lockOwner(config.dataDir)) return {};
+    return Error{lock.error().code, Core::tr("Cannot find out whether the server is running: %1. Run this command as the server's user.", lock.error())};
+}
+
 int stopServer(const ServerArguments& arguments) {
     const auto server = findServer(arguments);
     std::error_code unknown;
@@ -321,6 +328,9 @@ int stopServer(const ServerArguments& arguments) {
     const std::string file = server ? pidFile(arguments, server->config) : arguments.config;
     const auto process = server ? runningServer(arguments, server->config) : std::nullopt;
     if (!process) {
+        if (const auto known = server ? checkLockIsReadable(server->config) : Result<void>(); !known)
+            return fail(known.error().message());
+
         std::cout << "No server to stop: " << file << " does not refer to a running server.\n";
         if (const auto owner = server ? storage::lockOwner(server->config.dataDir) : std::nullopt)
             std::cerr << "However, process " << *owner << " holds its data directory, and keeps running.\n";

@@ -126,6 +126,14 @@ TEST_F(Program, AProcessThatIsNoServerIsNotStopped) {
     EXPECT_NE(stopped.out.find("No server to stop"), std::string::npos) << stopped.out;
     EXPECT_EQ(runViv({"server", "start", file}).status, 0) << "nor does it stand in the way";
     EXPECT_EQ(runViv({"server", "stop", file}).out, "STOPPED\n");
+
+    // A link that points to itself is unreadable even for root.
+    fs::remove(folder / "data" / "vivarium.lock");
+    fs::create_symlink("vivarium.lock", folder / "data" / "vivarium.lock");
+    const Ran unknown = runViv({"server", "stop", file});
+    EXPECT_EQ(unknown.status, 1);
+    EXPECT_NE(unknown.err.find("whether the server is running"), std::string::npos) << unknown.err;
+    fs::remove(folder / "data" / "vivarium.lock");
 }
 
 TEST_F(RunningServer, AnswersStatusAndIsNotStartedTwice) {
