@@ -184,7 +184,9 @@ Result<void> flushSyncMarks(Disk& disk, const std::string& snapDir, const std::s
     std::optional<StoredMark> stored = decodeMark(*bytes);
     if (!stored) return {};
 
-    const auto second = disk.open(syncMarkPath(snapDir));
+    auto second = disk.open(syncMarkPath(snapDir));
+    const bool isDeleted = !second && second.error().code == Errc::Missing;
+    if (isDeleted) second = disk.create(syncMarkPath(snapDir));
     if (!second) return second.error();
     const auto previousBytes = (*second)->read(0, sizeof(MarkBytes));
     if (!previousBytes) return previousBytes.error();
@@ -199,7 +201,8 @@ Result<void> flushSyncMarks(Disk& disk, const std::string& snapDir, const std::s
 
     stored->mark.isSecond = true;
     if (auto done = writeMark(**second, stored->mark, *place); !done) return done;
-    return (*second)->sync();
+    if (auto done = (*second)->sync(); !done || !isDeleted) return done;
+    return disk.syncDirectory(snapDir);
 }
 
 SyncMarkWriter::SyncMarkWriter(Disk& disk, SyncMarks stored) : disk_(disk), marks_(std::move(stored)) {}
@@ -246,14 +249,14 @@ Result<SyncMarkWriter::OpenMark> SyncMarkWriter::openIn(const std::string& direc
     return opened;
 }
 
-Result<void> SyncMarkWriter::recreateIfDeleted(OpenMark& mark, const std::string& directory) {
-    const auto exists = disk_.exists(syncMarkPath(directory));
+Result<void> SyncMarkWriter::recreateIfDeleted() {
+    const auto exists = disk_.exists(syncMarkPath(marks_.logDir));
     if (!exists) return exists.error();
     if (*exists) return {};
 
-    auto created = openIn(directory, {});
+    auto created = openIn(marks_.logDir, {});
     if (!created) return created.error();
-    mark = std::move(*created);
+    first_ = std::move(*created);
     return {};
 }
 
@@ -262,11 +265,6 @@ Result<void> SyncMarkWriter::open() {
 
     auto first = openIn(marks_.logDir, marks_.first);
     if (!first) return first.error();
-    if (marks_.snapDir != marks_.logDir) {
-        auto second = openIn(marks_.snapDir, marks_.second);
-        if (!second) return second.error();
-        second_ = std::move(*second);
-    }
     first_ = std::move(*first);
 
     SyncMark& mark = marks_.first;
@@ -282,7 +280,7 @@ Result<void> SyncMarkWriter::open() {
 
 Result<void> SyncMarkWriter::write(const SyncMark& mark) {
     ZK_ASSERT(isOpen());
-    if (auto done = recreateIfDeleted(first_, marks_.logDir); !done) return done;
+    if (auto done = recreateIfDeleted(); !done) return done;
 
     marks_.first = mark;
     return writeMark(*first_.file, mark, first_.place);
@@ -294,13 +292,18 @@ Result<void> SyncMarkWriter::writeDurably(const SyncMark& mark) {
 }
 
 Result<void> SyncMarkWriter::updateSecond(bool syncs) {
-    if (!second_.file) return {};
-    if (auto done = recreateIfDeleted(second_, marks_.snapDir); !done) return done;
+    if (marks_.snapDir == marks_.logDir) return {};
+
+    // The file is not kept open, because flushSyncMarks() creates it again if it has been deleted.
+    const auto second = openIn(marks_.snapDir, marks_.second);
+    if (!second) return second.error();
+    marks_.second.exists = true;
+    marks_.second.isCopy = false;
 
     SyncMark mark = marks_.first;
     mark.isSecond = true;
-    if (auto done = writeMark(*second_.file, mark, second_.place); !done || !syncs) return done;
-    return second_.file->sync();
+    if (auto done = writeMark(*second->file, mark, second->place); !done || !syncs) return done;
+    return second->file->sync();
 }
 
 Result<void> SyncMarkWriter::lower(Zxid zxid) {
@@ -314,7 +317,6 @@ Result<void> SyncMarkWriter::lower(Zxid zxid) {
 
 Result<void> SyncMarkWriter::finish(Zxid zxid) {
     first_ = {};
-    second_ = {};
 
     SyncMark mark = marks_.first;
     mark.zxid = zxid;

@@ -114,11 +114,11 @@ class SyncMarkWriter {
     Result<void> replaceIn(const std::string& directory, const SyncMark& mark);
     Result<OpenMark> openIn(const std::string& directory, const SyncMark& stored);
     // A purge job may delete a mark, which looks like an old file.
-    Result<void> recreateIfDeleted(OpenMark& mark, const std::string& directory);
+    Result<void> recreateIfDeleted();
 
     Disk& disk_;
     SyncMarks marks_;
-    OpenMark first_, second_;
+    OpenMark first_;
 };
 
 } // namespace zk::storage

@@ -193,7 +193,10 @@ TEST(DataLoss, APurgeJobDeletesAMarkBeforeAnyDataAndTheMarkReturns) {
         for (const std::string& directory : {server.snapDir(), server.logDir()})
             fs::remove(pathOf(syncMarkPath(directory)));
         appendAll(*server.store, server.last + 1, server.last + 2);
-        EXPECT_TRUE(fs::exists(pathOf(syncMarkPath(server.logDir()))));
+        flushSyncMarks(*server.disk, server.snapDir(), server.logDir()).value();
+        const SyncMarks marks = readSyncMarks(*server.disk, server.snapDir(), server.logDir()).value();
+        EXPECT_EQ(marks.first.zxid, Zxid(server.last + 2));
+        EXPECT_EQ(marks.second.zxid, seed % 2 == 0 ? marks.first.zxid : Zxid());
         server.store.reset();
 
         server.removeAll(server.logDir(), "log");

@@ -90,7 +90,7 @@ TEST_F(StoreTest, OneSyncIsOneWriteAndOneSync) {
     appendAll(*store, 1, 1);
     const auto before = disk_.operations();
     appendAll(*store, 2, 20);
-    EXPECT_EQ(disk_.operations() - before, 3u) << "The third operation writes the sync mark.";
+    EXPECT_EQ(disk_.operations() - before, 4u) << "The other two look for the sync mark and write it.";
 }
 
 TEST_F(StoreTest, WithoutForceSyncTheSystemIsTrusted) {
