@@ -31,7 +31,7 @@ Relinks relinksOf(const plan::Steps& undone, const plan::Steps& undo, const subt
 
         // If the undo has kept a later ACL, that ACL remains a conflict for the older changes.
         const Step& reverting = *found->second;
-        relinks[step.path] = {step.before->revision(), reverting.after.value(),
+        relinks[step.path] = {step.before.value().revision(), reverting.after.value(),
                               step.parts != Parts::Acl && reverting.hasSetValue(),
                               step.parts != Parts::Value && reverting.hasSetAcl()};
     }
@@ -58,7 +58,8 @@ bool relink(Change& change, const Relinks& relinks) {
         if (found == relinks.end() || !step.after) continue;
 
         const auto known = change.links.find(step.path);
-        const Link link = known != change.links.end() ? known->second : Link{*step.after, *step.after};
+        const Link link =
+            known != change.links.end() ? known->second : Link{step.after.value(), step.after.value()};
         if (const Link moved = movedLink(link, found->second); moved != link) {
             change.links[step.path] = moved;
             hasMoved = true;
