@@ -305,8 +305,9 @@ def purge_only_the_logs_of_running_servers(site, _):
     site.write()
     site.expect_all()
     for machine in site.machines:
-        for log in machine.history("log"):
-            log.unlink()
+        marks = machine.files("lastSynced") if site.seed % 2 == 0 else []  # They look old, so a job may delete them too.
+        for file in marks + machine.history("log"):
+            file.unlink()
 
     wait_for_replacements(site, "no longer contains a transaction log")
     site.write()

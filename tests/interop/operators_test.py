@@ -200,7 +200,7 @@ class Operators(unittest.TestCase):
         self.each_site(["vivarium"] * 3, 2, lambda site: self.apply(site, habits.UNSAFE_IN_AN_APACHE_ENSEMBLE))
 
     def test_a_running_server_survives_the_deletion_of_its_open_log(self):
-        self.each_site(["vivarium"], 2, lambda site: self.apply(site, [habits.purge_only_the_logs_of_running_servers]))
+        self.each_site(["vivarium"], 3, lambda site: self.apply(site, [habits.purge_only_the_logs_of_running_servers]))
 
     def test_running_servers_replace_their_deleted_snapshots(self):
         for size in 1, 3:

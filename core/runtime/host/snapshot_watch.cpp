@@ -32,8 +32,8 @@ void SnapshotWatch::check() {
     // Until a member serves, its tree may be incomplete, or contain uncommitted changes.
     if (!run_.peek().serving()) return checkAfter(kSnapshotCheckInterval);
 
-    thread_.post([this, alive = std::weak_ptr(alive_)] {
-        loop_.post([this, alive, warning = findDeletion()] {
+    thread_.post([this, alive = std::weak_ptr(alive_), applied = run_.peek().lastZxid()] {
+        loop_.post([this, alive, warning = findDeletion(applied)] {
             if (alive.expired()) return;
             if (warning && run_.peek().serving()) return replaceSnapshot(warning);
             checkAfter(kSnapshotCheckInterval);
@@ -41,7 +41,7 @@ void SnapshotWatch::check() {
     });
 }
 
-Sentence SnapshotWatch::findDeletion() const {
+Sentence SnapshotWatch::findDeletion(Zxid applied) const {
     // The marks are read first, so that every transaction that they name was in a file before the listing.
     const auto marks = storage::readSyncMarks(*disk_, snapDir_, logDir_);
     const auto logs = storage::filesNamed(*disk_, logDir_, "log");
@@ -56,7 +56,10 @@ Sentence SnapshotWatch::findDeletion() const {
             "%1 contains no snapshot, and the server needs one to restart; writing a new one. If a "
             "job deletes old files, make it keep the newest snapshot",
             snapDir_);
-    if (logs->empty() && snapshots->back().zxid < marks->lastZxid())
+
+    // A follower may apply a transaction before it has logged it, so the tree counts only without a mark.
+    const Zxid logged = marks->first.exists ? marks->lastZxid() : applied;
+    if (logs->empty() && snapshots->back().zxid < logged)
         return Core::tr("%1 no longer contains a transaction log; writing a snapshot. If a job deletes old "
                         "files, make it keep the newest log",
                         logDir_);

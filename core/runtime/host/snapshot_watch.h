@@ -4,6 +4,7 @@
 // thread.
 #pragma once
 
+#include "base/ids.h"
 #include "base/sentence.h"
 #include "host/file_thread.h"
 #include "net/clock.h"
@@ -26,9 +27,10 @@ class SnapshotWatch {
   private:
     void checkAfter(Duration wait);
     void check();
-    // Returns the warning to log, or nothing if a restart would find the files that it needs. It runs on
-    // `thread_`. A directory that is missing or cannot be listed does not count as emptied.
-    Sentence findDeletion() const;
+    // Returns the warning to log, or nothing if a restart would find the files that it needs. `applied` is
+    // the tree's last zxid. It runs on `thread_`. A directory that is missing or cannot be listed does not
+    // count as emptied.
+    Sentence findDeletion(Zxid applied) const;
     void replaceSnapshot(const Sentence& warning);
 
     net::Loop& loop_;

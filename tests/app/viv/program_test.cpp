@@ -127,6 +127,7 @@ TEST_F(Program, AProcessThatIsNoServerIsNotStopped) {
     EXPECT_EQ(runViv({"server", "start", file}).status, 0) << "nor does it stand in the way";
     EXPECT_EQ(runViv({"server", "stop", file}).out, "STOPPED\n");
 
+#ifndef _WIN32
     // A link that points to itself is unreadable even for root.
     fs::remove(folder / "data" / "vivarium.lock");
     fs::create_symlink("vivarium.lock", folder / "data" / "vivarium.lock");
@@ -134,6 +135,7 @@ TEST_F(Program, AProcessThatIsNoServerIsNotStopped) {
     EXPECT_EQ(unknown.status, 1);
     EXPECT_NE(unknown.err.find("whether the server is running"), std::string::npos) << unknown.err;
     fs::remove(folder / "data" / "vivarium.lock");
+#endif
 }
 
 TEST_F(RunningServer, AnswersStatusAndIsNotStartedTwice) {
