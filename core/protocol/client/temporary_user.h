@@ -1,5 +1,5 @@
 // An anonymous session has no identity that other clients lack. If it must keep access to a znode for a
-// while, it authenticates as the temporary user, with a random password that is not stored.
+// while, it authenticates as the temporary user, with a random password.
 //
 // A session cannot drop an identity. An ACL that admitted only this one would lock the user out as soon as
 // the process exits, so the client rejects "auth" entries as it would for an anonymous session, unless their

@@ -27,6 +27,8 @@ struct Operation {
     std::string place = {};            // The key of the connection's history.
     std::int64_t atMs = 0;             // Milliseconds since 1970.
     std::int32_t sessionTimeoutMs = 0; // The timeout of the session that sends it.
+    // The digest credentials of its temporary ACL entries (plan/temporary_identity.h), if it uses any.
+    std::string temporaryLogin = {};
 
     bool isMove() const { return !others.empty(); }
     bool deletes() const { return origin.kind == Origin::Kind::Delete; }

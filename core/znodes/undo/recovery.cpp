@@ -121,6 +121,10 @@ void findAppliedChange(client::Client& client, const Operation& operation, const
                        client::Callback<AppliedChange> done) {
     if (operation.isSequential) return done(appliedChangeOf(operation, *log, {}));
 
+    // Only this identity can finish or roll back the znodes that still have a temporary ACL entry.
+    if (!operation.temporaryLogin.empty())
+        client.addAuth({"digest", operation.temporaryLogin}, [](const auto&) {});
+
     client.sync("/", [](const auto&) {}); // The server that responds may lag behind the leader.
     if (log->quota) return findQuotaChange(client, appliedChangeOf(operation, *log, {}), *log->quota, done);
 

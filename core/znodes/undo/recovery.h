@@ -21,7 +21,8 @@ struct AppliedChange {
 
 // Calls `done` with the change that the operation made. Its `count` is 0 if none was found. A znode
 // that was created or overwritten counts only if it still has the contents that the operation wrote. Runs on
-// the client's thread, and writes nothing. It fails if the connection is lost.
+// the client's thread, and writes nothing, but adds the operation's temporary login to the session. It fails
+// if the connection is lost.
 void findAppliedChange(client::Client& client, const Operation& operation, const SharedLogContents& log,
                        client::Callback<AppliedChange> done);
 

@@ -1,5 +1,6 @@
 #include "ui/changes/models/plan_run.h"
 
+#include "plan/temporary_identity.h"
 #include "ui/bridge/progress.h"
 #include "ui/changes/models/session_models.h"
 #include "undo/reversal.h"
@@ -12,8 +13,12 @@ PlanRun::PlanRun(Session& session, std::shared_ptr<const plan::Plan> applied, Op
                                                  [flag = stopped_] { return flag->load(); })),
       result_{std::move(applied), executor_->progress()} {
     SessionModels::of(session).adopt(*this);
-    if (options_.operation)
-        log_ = Journal::of(session).beginOperation(*options_.operation, result_.plan, options_.undo.get());
+    if (options_.operation) {
+        Operation operation = *options_.operation;
+        if (plan::usesTemporaryIdentity(*result_.plan))
+            operation.temporaryLogin = plan::temporaryIdentity().auth;
+        log_ = Journal::of(session).beginOperation(operation, result_.plan, options_.undo.get());
+    }
 
     const auto start = [executor = executor_](zk::client::Client& client) { executor->start(client); };
     if (result_.plan->summary.isAtomic)

@@ -73,6 +73,17 @@ TEST_P(EveryStep, CanBeFinishedAfterACrash) {
 
 INSTANTIATE_TEST_SUITE_P(Operations, EveryStep, testing::ValuesIn(kScenarioKinds), nameOfScenario);
 
+TEST(InterruptedCopy, TheNextProcessUsesItsTemporaryLogin) {
+    const ScratchFolder home;
+    Operation operation{{Origin::Kind::Copy}, {"/dst"}};
+    operation.temporaryLogin = "vivarium-copy:0123";
+    ASSERT_TRUE(OperationLog::begin(ChangeHistory(home.path, "servers"), operation));
+
+    Scenario scenario(Origin::Kind::Copy, home.path);
+    scenario.recover(home.path);
+    EXPECT_EQ(scenario.client.authenticated, std::vector<std::string>{"digest vivarium-copy:0123"});
+}
+
 TEST(Recovery, DoesNotClaimWhatAnotherClientWrote) {
     FlakyClient client;
     client.put("/ours", "planned");
