@@ -183,15 +183,16 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
         return 0;
     }
     if (const Sentence warning = hostNameWarning(parsed.config)) warn(warning);
+    // This comes first, because the mode of a new file depends on that of its directory.
+    for (const std::string& directory : {parsed.config.dataDir, parsed.config.dataLogDir})
+        if (!directory.empty() && storage::restrictExistingData(directory))
+            warn(Core::tr("%1/version-2 is no longer readable by other users; add backup users to its group",
+                          directory));
     if (const std::string problem = askAndWait([&](const auto& done) { host.start(parsed.config, done); });
         !problem.empty()) {
         report({.problem = problem}); // The host has already logged it.
         return 1;
     }
-    for (const std::string& directory : {parsed.config.dataDir, parsed.config.dataLogDir})
-        if (!directory.empty() && storage::restrictExistingData(directory))
-            warn(Core::tr("%1/version-2 is no longer readable by other users; add backup users to its group",
-                          directory));
     log.say(trace::Severity::Info,
             "viv " VIV_VERSION " is listening for clients on port " + std::to_string(host.view().clientPort));
     log.flush();
@@ -331,7 +332,7 @@ int stopServer(const ServerArguments& arguments) {
         if (const auto known = server ? checkLockIsReadable(server->config) : Result<void>(); !known)
             return fail(known.error().message());
 
-        std::cout << "No server to stop: " << file << " does not refer to a running server.\n";
+        std::cout << "No server to stop: " << file << " does not refer to a running Vivarium server.\n";
         if (const auto owner = server ? storage::lockOwner(server->config.dataDir) : std::nullopt)
             std::cerr << "However, process " << *owner << " holds its data directory, and keeps running.\n";
         return 0;
