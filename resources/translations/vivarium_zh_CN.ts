@@ -7189,6 +7189,10 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>“%1”不是有效的 zxid 或时间。请使用 0x100000012 这样的 zxid，或 20:14、2026-03-01T20:14:07 这样的时间。</translation>
     </message>
     <message>
+        <source>Zxid %1 is not in the server&apos;s history, but may have been discarded. To read discarded transactions, open a file such as %2.</source>
+        <translation>zxid %1 不在该服务器的历史中，但它可能已被丢弃。要读取被丢弃的事务，请打开 %2 这样的文件。</translation>
+    </message>
+    <message>
         <source>Zxid %1 is not in these files, which cover %2 to %3.</source>
         <translation>zxid %1 不在这些文件中，它们涵盖 %2 至 %3。</translation>
     </message>

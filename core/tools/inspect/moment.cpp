@@ -5,6 +5,7 @@
 #include "inspect/time_text.h"
 #include "inspect/txn_index.h"
 #include "shell/local_time.h"
+#include "storage/discarded_files.h"
 
 #include <algorithm>
 #include <ctime>
@@ -286,6 +287,20 @@ bool joinRangeEnds(RangeEnd& from, RangeEnd& to, const TimePeriod& logs) {
     return isPlausibleRange(from, to, logs);
 }
 
+// Returns a discarded log, if there is one and the history leaves the epoch of `zxid` before it reaches
+// `zxid`.
+std::optional<std::string> discardedLogFor(Zxid zxid, const DataDirectory& directory) {
+    const auto reachesIt = [zxid](Zxid later) { return later >= zxid && later.epoch() == zxid.epoch(); };
+    const Position next = directory.countUpTo(Zxid(zxid.value - 1));
+    const bool isInHistory = zxid.counter() == 0 ||
+                             (next < directory.size() && reachesIt(directory.zxidAt(next))) ||
+                             std::ranges::any_of(directory.files().snapshots, reachesIt, &DataFile::zxid);
+    if (isInHistory) return std::nullopt;
+
+    const auto logs = storage::discardedLogs(*storage::systemDisk(), directory.files().logDirectory);
+    return logs.empty() ? std::nullopt : std::optional(logs.back());
+}
+
 } // namespace
 
 Result<TypedMoment> readMoment(std::string_view text, const DataDirectory& directory) {
@@ -356,6 +371,11 @@ Result<Zxid> zxidOfMoment(const TypedMoment& moment, const DataDirectory& direct
         Zxid first = directory.size() > 0 ? directory.zxidAt(0) : directory.lastZxid();
         for (const DataFile& snapshot : directory.files().snapshots)
             first = std::min(first, snapshot.zxid);
+        if (const auto discarded = discardedLogFor(*zxid, directory))
+            return Error{outside,
+                         Core::tr("Zxid %1 is not in the server's history, but may have been discarded. To "
+                                  "read discarded transactions, open a file such as %2.",
+                                  hex(*zxid), *discarded)};
         if (*zxid >= first && *zxid <= directory.lastZxid()) return *zxid;
         return Error{outside, Core::tr("Zxid %1 is not in these files, which cover %2 to %3.", hex(*zxid),
                                        hex(first), hex(directory.lastZxid()))};

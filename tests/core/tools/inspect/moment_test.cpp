@@ -4,6 +4,7 @@
 #include "shell/print.h"
 #include "tests/core/tools/inspect/directory_builder.h"
 
+#include <fstream>
 #include <gtest/gtest.h>
 
 #include <cstdlib>
@@ -213,6 +214,21 @@ TEST_F(LocalTimes, ARangeOutsideTheLogsIsDescribedWithTheirExtent) {
         EXPECT_NE(text.find("outside the logs, which cover 2026-03-01T22:00"), std::string::npos) << text;
 }
 #endif
+
+TEST(DiscardedMoment, IsNotReplacedWithAnEarlierOne) {
+    DirectoryBuilder builder;
+    const Zxid kept = builder.create("/kept");
+    builder.newEpoch();
+    builder.roll();
+    builder.create("/later");
+    const auto directory = builder.open();
+    std::ofstream(directory->files().logDirectory + "/discarded.log.100000002.1") << "";
+
+    EXPECT_EQ(parseMoment(hex(kept), *directory).value(), kept);
+    const auto refused = parseMoment(hex(kept.next()), *directory);
+    ASSERT_FALSE(refused);
+    EXPECT_NE(refused.error().message().find("discarded.log.100000002.1"), std::string::npos);
+}
 
 } // namespace
 } // namespace zk::inspect
