@@ -195,7 +195,7 @@ QString Journal::beforeText(const Entry& entry) const {
 
     const zk::Buffer& bytes = *state->value;
     if (!bytes) return tr("null");
-    const QString size = sizeText(qint64(bytes->size()));
+    QString size = sizeText(qint64(bytes->size()));
     if (bytes->empty() || bytes->size() > kDecodedBytes ||
         decodingCostOf(*bytes) > BackgroundTask::kInlineBytes)
         return size;
