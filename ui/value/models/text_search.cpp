@@ -51,7 +51,7 @@ std::optional<TextRange> followRange(std::string_view before, std::string_view a
 
     // Each end of the range is placed relative to the last change that precedes or contains it.
     TextRange moved = range;
-    for (const auto& change : changesBetween(oldWords, newWords)) {
+    for (const auto& change : zk::lines::changesBetween(oldWords, newWords)) {
         const TextRange from{offsetOf(oldWords, change.aFrom), offsetOf(oldWords, change.aTo)};
         const TextRange to{offsetOf(newWords, change.bFrom), offsetOf(newWords, change.bTo)};
         if (range.begin >= from.begin)

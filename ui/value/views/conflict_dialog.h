@@ -78,12 +78,12 @@ class ConflictDialog : public QDialog {
     QLabel *myCount_ = nullptr, *theirCount_ = nullptr;
     QPushButton *discard_, *overwrite_, *keep_;
     QCheckBox* anyVersion_ = nullptr;
-    std::optional<ValueMerge> merge_; // of texts, once they are compared
+    std::optional<zk::lines::ValueMerge> merge_; // of texts, once they are compared
     std::vector<bool> decided_;       // of each conflict
     CodeEditor* result_ = nullptr;
     QPushButton *take_ = nullptr, *save_ = nullptr;
     const bool isAcl_;
-    std::function<Differences(const ValueMerge&)> listMerge_; // It may be called on any thread.
+    std::function<Differences(const zk::lines::ValueMerge&)> listMerge_; // It may be called on any thread.
     std::size_t textBytes_ = 0;                               // The total size of the three versions.
     int choicesMade_ = 0;                                     // It identifies an outdated listing.
     bool isRevealed_ = false;
