@@ -47,7 +47,7 @@ stop() {
   [ -e "$ZOOPIDFILE" ] || set -- "$@" --missing-ok
   output=$("$viv" server stop "$@" "$config" 2>&1) || fail "FAILED TO STOP" "$output"
   file=${output#No server to stop: }
-  file=${file% does not refer to a running server.}
+  file=${file% does not refer to a running Vivarium server.}
   if [ "$file" = "$output" ]; then
     echo STOPPED
     printf '%s\n' "$output" | sed '/^STOPPED$/d' >&2
