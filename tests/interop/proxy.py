@@ -28,6 +28,8 @@ class Proxy:
             except AssertionError:  # the dialler tries again
                 dialler.close()
                 continue
+            for one in dialler, server:
+                one.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             self.sockets += (dialler, server)
             asked, answered = bytearray(), bytearray()
             self.connections.append((asked, answered))

@@ -71,6 +71,10 @@ class Lint(unittest.TestCase):
         self.write("core/b.cpp", "int two( ){ return 2; }\n")
         self.assertFinds("core/b.cpp:1:", "clang-format")
 
+    def test_layout_of_java(self):
+        self.write("Driver.java", "class Driver{int one( ){ return 1; }}\n")
+        self.assertFinds("Driver.java:1:", "clang-format")
+
     def test_a_mistake_in_cpp_and_a_name_against_the_style(self):
         self.write("core/b.cpp", MOVED.replace("NAME", "left_over"))
         self.assertFinds("core/b.cpp:7:", "bugprone-use-after-move", "invalid case style for function 'left_over'")
@@ -194,7 +198,8 @@ class Lint(unittest.TestCase):
             self.write("fine.py", content)
             done = subprocess.run(["bash", self.root / ".ci/run"], env=self.environment, capture_output=True, text=True)
             self.assertEqual(done.returncode, status, done.stdout + done.stderr)
-            self.assertRegex(done.stdout, r"(?s)this was test --slow\n.*this was .ci/includes .*\d+ s +Linting\n.*\d+ s +Total")
+            self.assertRegex(done.stdout, r"(?s)this was test --slow\nthis was test --applications ")
+            self.assertRegex(done.stdout, r"(?s)this was .ci/includes .*\d+ s +Linting\n.*\d+ s +Total")
 
         for part, status, present, absent in (("checks", 1, ".ci/includes", "test"), ("tests", 0, "test", ".ci/includes")):
             done = subprocess.run(["bash", self.root / ".ci/run", part], env=self.environment, capture_output=True, text=True)
