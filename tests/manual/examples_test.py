@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the examples in the manual and the README.
+"""Runs the examples in the manual, the README and the protocol specification.
 
     examples_test.py SOURCE_DIR BIN_DIR [PAGE.md...]
 
@@ -92,7 +92,8 @@ def markup_errors(source, steps):
 
 
 def translation_errors(page, steps):
-    for translated in page.parent.glob(f"*/{page.name}") if page.parent.name == "help" else ():
+    pattern = {"help": f"*/{page.name}", "protocol": f"{page.stem}.*.md"}.get(page.parent.name)
+    for translated in page.parent.glob(pattern) if pattern else ():
         ours, theirs = [without_comments(step) for step in steps], steps_of(translated)
         if len(ours) != len(theirs):
             yield f"{translated.parent.name} has {len(theirs)} examples instead of {len(ours)}"
@@ -216,7 +217,7 @@ def enter_private_network():
 def main():
     enter_private_network()
     source, programs = (pathlib.Path(argument).resolve() for argument in sys.argv[1:3])
-    pages = [source / "README.md", *sorted((source / "resources/help").glob("*.md"))]
+    pages = [source / "README.md", source / "core/protocol/protocol.md", *sorted((source / "resources/help").glob("*.md"))]
     selected = [page for page in pages if page.name in sys.argv[3:] or len(sys.argv) == 3]
     failed, blocks = False, 0
     for page in selected:

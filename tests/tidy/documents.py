@@ -16,7 +16,8 @@ LINK = re.compile(r"\]\(([^)\s]+)\)")
 HEADING = re.compile(r"^#+ (.+)$", re.M)
 CITED = re.compile(r'protocol\.md,((?:(?: and)? "[^"]+")+)')
 FIGURE = re.compile(r"\d+(?:[.,]\d+)+|\d+(?= (?:ms|MB|s|%))")  # 1,655; 75 ms
-PROTOCOL = "resources/help/protocol.md"
+PAGES = ("*.md", "resources/help/**/*.md", "core/**/*.md", "tests/bench/*.md")
+PROTOCOL = "core/protocol/protocol.md"
 
 
 def without_code(text):
@@ -60,8 +61,7 @@ def frame(text):
     return re.findall(r"^#+(?= )", text, re.M), re.findall(r"`[^`]+`", "|".join(first))
 
 
-def unlike_its_original(root, page):
-    english = root / "resources/help" / page.name
+def unlike_its_original(root, page, english):
     where = f"{page.relative_to(root).as_posix()}:1"
     if not english.exists():
         yield f"{where}: there is no such page in English"
@@ -88,17 +88,20 @@ def broken_citations(root):
 
 def missing_pages(root):
     """Reports the manual pages that the code or the installers name, but that do not exist."""
+    beside_code = {page.name for page in (root / "core").rglob("*.md")}
     for file in sorted(file for folder in ("app", "core", "ui", "installers") for file in (root / folder).rglob("*") if file.is_file()):
         for name in re.findall(rb"\b[a-z][a-z-]*\.md\b", file.read_bytes()):
-            if not (root / "resources/help" / name.decode()).exists():
+            if name.decode() not in beside_code and not (root / "resources/help" / name.decode()).exists():
                 yield f"{file.relative_to(root).as_posix()}:1: the manual has no page {name.decode()}"
 
 
 def check(root):
-    pages = sorted(root.glob("*.md")) + sorted((root / "resources/help").rglob("*.md"))
+    pages = [page for pattern in PAGES for page in sorted(root.glob(pattern))]
     found = [fault for page in pages for fault in broken_links(root, page)]
     for page in sorted((root / "resources/help").glob("*/*.md")):
-        found += unlike_its_original(root, page)
+        found += unlike_its_original(root, page, root / "resources/help" / page.name)
+    for page in sorted((root / PROTOCOL).parent.glob("protocol.*.md")):
+        found += unlike_its_original(root, page, root / PROTOCOL)
     return found + [*broken_citations(root), *missing_pages(root)]
 
 

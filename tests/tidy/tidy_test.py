@@ -146,7 +146,7 @@ class PlantedInDocuments(unittest.TestCase):
     def findings(self, **changed):
         files = {"README.md": "# Top\n[a](resources/help/a.md#two-words)\n```\n[in code](nowhere)\n```\n",
                  "resources/help/a.md": "# A\n## Two words\n[site](https://example.org) [here](#a)\n",
-                 "resources/help/protocol.md": "# P\n## Headers\n",
+                 "core/protocol/protocol.md": "# P\n## Headers\n",
                  "resources/help/b.md": "# B\n| key | meaning |\n|---|---|\n| `one` | first |\n",
                  "resources/help/de/b.md": "# B\n[not translated](a.md#two-words)\n| Name | |\n|---|---|\n| `one` | |\n",
                  "core/a.h": '// Rules: protocol.md, "Headers" and\n// "Headers".\n'}
@@ -166,8 +166,12 @@ class PlantedInDocuments(unittest.TestCase):
         self.assertEqual(self.findings(README="[a](resources/help/a.md#three)\n"),
                          ["README.md:1: resources/help/a.md has no heading #three"])
 
+    def test_a_dead_link_in_a_page_beside_the_code(self):
+        self.assertEqual(self.findings(protocol="# P\n## Headers\n[a](../../resources/help/a.md#three)\n"),
+                         ["core/protocol/protocol.md:3: ../../resources/help/a.md has no heading #three"])
+
     def test_a_page_that_needs_the_sources(self):
-        self.assertIn("not a manual page", self.findings(protocol="# P\n## Headers\n[top](../../README.md)\n")[0])
+        self.assertIn("not a manual page", self.findings(b="# B\n[top](../../README.md)\n")[0])
         self.assertIn("not a manual page", self.findings(de_b="[top](../../../README.md)\n")[0])
 
     def test_a_translated_page_that_is_behind(self):

@@ -1,6 +1,6 @@
 // The table of everything that Vivarium sends to a server in order to look at it. The table decides what the
-// monitor sends automatically, what the user must confirm, and what is refused on which versions. The manual
-// page requests.md is generated from it. The functions may be called on any thread.
+// monitor sends automatically, what the user must confirm, and what is refused on which versions. The table
+// in requests.md is generated from it. The functions may be called on any thread.
 #pragma once
 
 #include "base/result.h"

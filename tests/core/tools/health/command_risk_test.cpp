@@ -1,4 +1,4 @@
-// Tests the table of requests. With VIV_REWRITE=1, the last test regenerates resources/help/requests.md.
+// Tests the table of requests. With VIV_REWRITE=1, the last test regenerates health/requests.md.
 #include "health/command_risk.h"
 
 #include "admin/commands.h"
@@ -118,7 +118,7 @@ TEST(GeneratedReference, Requests) {
                  (row.automatic ? "Automatically" : kSent[static_cast<int>(row.risk)]) + " | " +
                  std::string(row.cost) + " |\n";
     }
-    zk::test::expectGeneratedBlock("requests.md", "requests", table);
+    zk::test::expectGeneratedBlock("../../core/tools/health/requests.md", "requests", table);
 }
 
 } // namespace

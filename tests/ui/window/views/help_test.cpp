@@ -73,8 +73,8 @@ TEST_F(Help, ALinkLeadsToItsPageAndBack) {
 
 TEST_F(Help, ALinkLeadsToItsHeading) {
     HelpWindow& help = open();
-    help.view().setSource(QUrl(QStringLiteral("qrc:/help/formats.md#space-scans")));
-    EXPECT_EQ(help.view().textCursor().block().text(), QStringLiteral("Space scans"));
+    help.view().setSource(QUrl(QStringLiteral("qrc:/help/formats.md#recordings")));
+    EXPECT_EQ(help.view().textCursor().block().text(), QStringLiteral("Recordings"));
 }
 
 TEST_F(Help, ATableShowsPipesWithoutTheirEscapes) {
@@ -161,7 +161,7 @@ TEST_F(Help, BackAndANewThemeKeepTheScrollPosition) {
     const auto end = [&] {
         return qRound(help.view().document()->size().height()) - help.view().viewport()->height();
     };
-    for (const char* page : {"commands.md", "security.md", "protocol.md"}) {
+    for (const char* page : {"commands.md", "security.md", "json.md"}) {
         help.showPage(QString::fromLatin1(page));
         bar.setValue(bar.maximum());
         EXPECT_EQ(bar.value(), end()) << page;
