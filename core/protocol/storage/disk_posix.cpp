@@ -14,6 +14,7 @@
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
+#include <ctime>
 #include <filesystem>
 
 #include <dirent.h>
@@ -239,6 +240,9 @@ class PosixFile : public File {
 
 // A purge job that keeps the newest files must not keep the sync mark instead of a snapshot, so the mark is
 // dated ten years back. Its time still changes, because rsync would otherwise not restore it.
+//
+// Do not call stat() on the mark for each write. Linux 6.13 and later then use a more precise clock for all
+// files, so each sync of the log has to store a new modification time too.
 class SyncMarkFile : public PosixFile {
   public:
     using PosixFile::PosixFile;
@@ -247,10 +251,7 @@ class SyncMarkFile : public PosixFile {
         if (auto done = PosixFile::write(offset, bytes); !done) return done;
 
         constexpr time_t kTenYears = time_t{10} * 365 * 24 * 60 * 60;
-        struct stat status{};
-        if (::fstat(descriptor(), &status) != 0) return {};
-
-        const timespec times[2] = {{0, UTIME_OMIT}, {status.st_mtime - kTenYears, 0}};
+        const timespec times[2] = {{0, UTIME_OMIT}, {std::time(nullptr) - kTenYears, 0}};
         (void)::futimens(descriptor(), times); // The mark is valid with any time.
         return {};
     }
@@ -399,8 +400,7 @@ class PosixDisk : public Disk {
     }
 
     Result<bool> exists(const std::string& path) override {
-        struct stat status{};
-        if (::stat(path.c_str(), &status) == 0) return true;
+        if (::faccessat(AT_FDCWD, path.c_str(), F_OK, AT_EACCESS) == 0) return true; // See SyncMarkFile.
         if (errno == ENOENT || errno == ENOTDIR) return false;
         return systemError(DiskOperation::Stat, path, errno);
     }
