@@ -105,8 +105,8 @@ void LabsDialog::refresh() {
     delete_->setEnabled(row >= 0 && !elsewhere);
     say(row < 0     ? QString()
         : !readable ? fromCore(model_.at(row).problem)
-        : elsewhere ? tr("This lab is running in process %1. You can open or wipe it, but you cannot clone, "
-                         "rename or delete it until that process closes it.")
+        : elsewhere ? tr("This lab is running in process %1. You cannot clone, rename or delete it until "
+                         "that process closes it.")
                           .arg(model_.at(row).process)
                     : QString());
 }
