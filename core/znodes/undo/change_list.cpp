@@ -68,6 +68,16 @@ bool relink(Change& change, const Relinks& relinks) {
     return hasMoved;
 }
 
+// If another client has written between the two steps, an undo must bring back what that client wrote.
+Step combinedStep(const Step& earlier, Step later) {
+    const bool followsDirectly = later.before && later.after && earlier.after == later.before->revision();
+    if (!followsDirectly) return later;
+
+    later.before = earlier.before;
+    if (later.parts != earlier.parts) later.parts = Parts::ValueAndAcl;
+    return later;
+}
+
 } // namespace
 
 const ChangeList::Entry* ChangeList::find(int id) const {
@@ -118,21 +128,31 @@ void ChangeList::setSteps(Entry& entry, std::shared_ptr<const plan::Steps> steps
     bytes_ += entry.bytes;
 }
 
-bool ChangeList::addSteps(Entry& entry, plan::Steps steps) {
+bool ChangeList::addSteps(Entry& entry, const plan::Steps& steps) {
     if (!entry.steps) return false;
-    std::erase_if(steps, [&entry](const Step& step) {
-        return std::ranges::binary_search(*entry.steps, step.path, tree::inTreeOrder, &Step::path);
-    });
-    if (steps.empty()) return false;
 
-    entry.count += steps.size();
+    plan::Steps known = *entry.steps, added;
+    bool isModified = false;
+    for (const Step& step : steps) {
+        const auto same = std::ranges::lower_bound(known, step.path, tree::inTreeOrder, &Step::path);
+        if (same == known.end() || same->path != step.path) {
+            added.push_back(step);
+        } else if (entry.stage == Change::Stage::Done && same->after != step.after) {
+            *same = combinedStep(*same, step);
+            entry.links.erase(step.path);
+            isModified = true;
+        }
+    }
+    if (added.empty() && !isModified) return false;
+
+    entry.count += added.size();
     if (entry.stage == Change::Stage::Undone)
         entry.stage = Change::Stage::Partial;
     else
-        steps.insert(steps.end(), entry.steps->begin(), entry.steps->end());
+        std::ranges::move(known, std::back_inserter(added));
 
-    std::ranges::sort(steps, tree::inTreeOrder, &Step::path);
-    setSteps(entry, std::make_shared<const plan::Steps>(std::move(steps)));
+    std::ranges::sort(added, tree::inTreeOrder, &Step::path);
+    setSteps(entry, std::make_shared<const plan::Steps>(std::move(added)));
     return true;
 }
 

@@ -39,9 +39,9 @@ class ChangeList {
     void addLoaded(std::vector<Change> changes);
     // Removes a change, which must exist.
     void remove(int id);
-    // Adds those of the steps that a change in this list lacks, unless no copy of it is kept. Returns true if
-    // there were any.
-    bool addSteps(Entry& entry, plan::Steps steps);
+    // Adds the steps of a later check or attempt of the same operation to a change in this list, unless no
+    // copy of it is kept. The change keeps one step for each znode. Returns true if it was modified.
+    bool addSteps(Entry& entry, const plan::Steps& steps);
 
     // The memory of all steps, and its limit, in bytes.
     std::size_t bytes() const { return bytes_; }

@@ -65,7 +65,10 @@ std::unique_ptr<OperationLog> OperationLog::openInterrupted(const std::string& f
 }
 
 std::unique_ptr<OperationLog> OperationLog::takeInterrupted(const ChangeHistory& history) {
-    for (const std::string& folder : entriesOf(history.folder(), kOperationSuffix)) {
+    std::vector<std::string> folders = entriesOf(history.folder(), kOperationSuffix);
+    std::ranges::reverse(folders);
+
+    for (const std::string& folder : folders) {
         auto log = openInterrupted(folder, history.keys());
         if (log && !lacksKey(logFileIn(folder), *history.keys())) return log;
     }

@@ -18,8 +18,9 @@ class OperationLog {
   public:
     // Starts the log of a new operation.
     static Result<std::unique_ptr<OperationLog>> begin(const ChangeHistory& history, Operation operation);
-    // Locks and returns the log of the oldest operation whose process has ended, or null if there is none.
-    // It skips the logs that cannot be decrypted.
+    // Locks and returns the log of the newest operation whose process has ended, or null if there is none.
+    // An older one must not be rolled back while the newer one's changes are unknown. It skips the logs that
+    // cannot be decrypted.
     static std::unique_ptr<OperationLog> takeInterrupted(const ChangeHistory& history);
     // Returns the interrupted operations of all connections, without locking them.
     static std::vector<Operation> findInterrupted(const std::string& home);

@@ -17,7 +17,8 @@ auto fieldsOf(Is<Change> auto& of) {
 }
 auto fieldsOf(Is<Operation> auto& of) {
     return std::tie(of.origin, of.roots, of.others, of.sameConnection, of.isOneRequest, of.isSequential,
-                    of.connection, of.place, of.atMs, of.sessionTimeoutMs, of.temporaryLogin);
+                    of.connection, of.place, of.atMs, of.sessionTimeoutMs, of.temporaryLogin,
+                    of.continuedAtMs);
 }
 auto fieldsOf(Is<plan::Wanted> auto& of) {
     return std::tie(of.path, of.goal, of.value, of.acl, of.lifetime, of.counter, of.origin, of.expected);

@@ -29,7 +29,11 @@ struct Operation {
     std::int32_t sessionTimeoutMs = 0; // The timeout of the session that sends it.
     // The digest credentials of its temporary ACL entries (plan/temporary_identity.h), if it uses any.
     std::string temporaryLogin = {};
+    // If it finishes an interrupted operation, this is the `atMs` of the first attempt, and otherwise 0.
+    std::int64_t continuedAtMs = 0;
 
+    // Returns the time of the first attempt. All attempts add their steps to one change.
+    std::int64_t firstAtMs() const { return continuedAtMs != 0 ? continuedAtMs : atMs; }
     bool isMove() const { return !others.empty(); }
     bool deletes() const { return origin.kind == Origin::Kind::Delete; }
 };

@@ -76,25 +76,14 @@ std::optional<plan::Step> findStep(const Attempt& attempt, const Image* now, con
     return stepOf(attempt, wasRecreated ? std::optional(writes::revisionOf(now->stat)) : std::nullopt);
 }
 
-bool isCompleteDeletion(const Operation& operation, const OperationLog::Contents& log,
-                        const plan::Steps& steps) {
-    if (!operation.deletes() || steps.empty()) return false;
-    if (!log.intents.empty()) return steps.size() == log.intents.size();
-
-    return std::ranges::all_of(operation.roots, [&steps](const std::string& root) {
-        return std::ranges::count(steps, root, &plan::Step::path) > 0;
-    });
-}
-
 AppliedChange appliedChangeOf(const Operation& operation, const OperationLog::Contents& log,
                               plan::Steps steps) {
-    const bool isComplete = isCompleteDeletion(operation, log, steps);
     Change change = changeOf(operation.origin, operation.roots, std::move(steps));
-    change.atMs = operation.atMs;
-    change.name = recoveredName(operation.atMs);
+    change.atMs = operation.firstAtMs();
+    change.name = recoveredName(change.atMs);
     change.predatesEncryption = log.predatesEncryption;
     if (operation.deletes() && operation.isMove()) change.movedTo = operation.others.front();
-    return {.change = std::move(change), .isComplete = isComplete};
+    return {.change = std::move(change)};
 }
 
 void findQuotaChange(client::Client& client, AppliedChange applied, const QuotaChange& quota,
@@ -116,6 +105,25 @@ struct Comparison {
 };
 
 } // namespace
+
+// The source of a move is in `others`. Its description depends on the connection's name.
+bool continues(const Operation& attempt, const Operation& interrupted) {
+    if (attempt.isOneRequest || interrupted.isOneRequest) return false;
+
+    const bool hasSameSource = attempt.isMove() || attempt.origin.source == interrupted.origin.source;
+    return attempt.origin.kind == interrupted.origin.kind && attempt.roots == interrupted.roots &&
+           attempt.others == interrupted.others && hasSameSource;
+}
+
+bool isCompleteDeletion(const Operation& operation, const OperationLog::Contents& log,
+                        const plan::Steps& steps) {
+    if (!operation.deletes() || steps.empty()) return false;
+    if (!log.intents.empty()) return steps.size() == log.intents.size();
+
+    return std::ranges::all_of(operation.roots, [&steps](const std::string& root) {
+        return std::ranges::count(steps, root, &plan::Step::path) > 0;
+    });
+}
 
 void findAppliedChange(client::Client& client, const Operation& operation, const SharedLogContents& log,
                        client::Callback<AppliedChange> done) {

@@ -11,13 +11,19 @@ using SharedLogContents = std::shared_ptr<const OperationLog::Contents>;
 
 // What an interrupted operation is known to have done.
 struct AppliedChange {
-    // Its name depends only on the operation, so a repeated check does not produce a second change.
+    // Its name depends only on Operation::firstAtMs(), so neither a repeated check nor a further attempt
+    // produces a second change.
     Change change;
     // The number of znodes that could not be read. They may have been changed too, and only the log has their
     // previous states.
     std::size_t unknown = 0;
-    bool isComplete = false; // True if the operation is a deletion, and nothing remains to be deleted.
 };
+
+// Returns true if `attempt` repeats the command of an interrupted operation, and therefore continues it.
+bool continues(const Operation& attempt, const Operation& interrupted);
+// Returns true if the operation is a deletion, and nothing remains to be deleted after these steps.
+bool isCompleteDeletion(const Operation& operation, const OperationLog::Contents& log,
+                        const plan::Steps& steps);
 
 // Calls `done` with the change that the operation made. Its `count` is 0 if none was found. A znode
 // that was created or overwritten counts only if it still has the contents that the operation wrote. Runs on

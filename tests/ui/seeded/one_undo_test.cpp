@@ -265,6 +265,61 @@ TEST(OneUndo, AnInterruptedMoveOrUndoLeavesEachValueOnAServer) {
     }
 }
 
+// Kills the console after a random number of further writes, unless the operation ends first.
+void killDuringOperation(TwoTabUser& user) {
+    const std::vector<LoggedWrite>& log = user.desktop.server(Desktop::kStaging).log;
+    const std::size_t last = log.size() + 1 + user.random.below(4);
+    user.desktop.runUntil([&] { return log.size() >= last || user.review() == nullptr; });
+
+    // This process lives on, so the log stays locked until the requests of the first console have ended.
+    user.desktop.restart();
+    user.desktop.restart();
+    user.showTab(Desktop::kStaging);
+    user.desktop.runFor(3000);
+}
+
+TEST(OneUndo, AllAttemptsToFinishAnOperationAreRolledBackTogether) {
+    int repeatedInterruptions = 0;
+    for (const unsigned seed : zk::test::SeedRange(18)) {
+        TwoTabUser user(seed, 100);
+        user.showTab(Desktop::kStaging);
+        createWithParents(user.desktop.session(Desktop::kStaging),
+                          {"/x/1/2/3/4/5/6/7", "1", zk::jute::openAcl()}, &user.desktop.window(),
+                          [](const auto&) {});
+        user.desktop.runFor(5000);
+        const auto isInterrupted = [&user] {
+            return Journal::of(user.desktop.session(Desktop::kStaging)).interruption().has_value();
+        };
+        const std::string before = user.state();
+
+        NodeTree& tree = user.treeOf(Desktop::kStaging);
+        if (seed % 3 == 0)
+            tree.confirmDelete({"/x"});
+        else
+            reviewTransfer(tree, tree, {{"/x", "/moved"}}, seed % 3 == 1);
+        ASSERT_TRUE(user.confirm());
+        killDuringOperation(user);
+
+        for (auto attempts = 1 + user.random.below(6); attempts > 0 && isInterrupted(); --attempts) {
+            ASSERT_TRUE(user.desktop.click(user.desktop.find("finishOperation")));
+            if (!user.confirm()) break; // Nothing was left to do.
+
+            killDuringOperation(user);
+            repeatedInterruptions += isInterrupted();
+        }
+
+        if (isInterrupted())
+            ASSERT_TRUE(user.desktop.click(user.desktop.find("rollBackOperation")));
+        else
+            user.pressUndo();
+        ASSERT_TRUE(user.confirm());
+        user.finish();
+        EXPECT_EQ(user.state(), before) << user.desktop.steps();
+        EXPECT_FALSE(isInterrupted());
+    }
+    EXPECT_GT(repeatedInterruptions, 0);
+}
+
 // Such a move writes nothing at its destination.
 std::set<std::string> valuesOnServers(TwoTabUser& user) {
     std::set<std::string> values;

@@ -104,6 +104,9 @@ class Journal : public TableModel {
     using Log = std::shared_ptr<zk::undo::SharedLog>;
     Log beginOperation(Operation operation, std::shared_ptr<const zk::plan::Plan> plan,
                        zk::plan::UndoRecord* record);
+    // Adds the change that a bulk operation has made. If the operation continues the interrupted one, both
+    // share one change.
+    void addResult(const Operation& operation, Change change);
     // Deletes the log, after the changes that were recorded so far have been written.
     void endOperation(const Log& log);
 
@@ -142,8 +145,12 @@ class Journal : public TableModel {
     const std::optional<Interruption>& interruption() const { return interruption_; }
     // Undoes the interrupted operation, with the usual preview or confirmation.
     void rollBack();
-    // Discards the interruption of the operation that started at this time, if its result is final.
-    void resolveInterruption(std::int64_t atMs);
+    // Returns true if there is an interruption, and `operation` repeats its command.
+    bool continuesInterruption(const Operation& operation) const;
+    // Returns the id of the ordinary copy that an interrupted move to these roots has left, or 0.
+    int interruptedCopyTo(const std::vector<std::string>& roots) const;
+    // Discards the interruption, if its result is final.
+    void resolveInterruption();
     // Deletes the log of the interrupted operation, unless it may still arrive, and looks for another one.
     void discardInterruption();
 
@@ -199,7 +206,7 @@ class Journal : public TableModel {
     void lookForInterruption();
     void examineInterruption();
     void addInterruption(zk::undo::AppliedChange applied, bool senderHasEnded);
-    void addRecovered(Change done);
+    const Entry* addRecovered(Change done);
     void finishInterruptedLog();
 
     Session& session_;

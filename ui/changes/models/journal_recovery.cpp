@@ -73,7 +73,7 @@ void Journal::addInterruption(zk::undo::AppliedChange applied, bool senderHasEnd
     Change& done = applied.change;
     const Operation& operation = interruptedLog_->operation();
     const OperationLog::Omissions omitted = interruptedContents_->omitted;
-    Interruption found{operation, interruptedContents_, done.count, applied.unknown, applied.isComplete};
+    Interruption found{operation, interruptedContents_, done.count, applied.unknown};
 
     // The operating system keeps retransmitting a request after its socket has been closed. The server cannot
     // be asked whether a session exists, so this waits for twice the timeout: servers round the expiry up to
@@ -88,38 +88,74 @@ void Journal::addInterruption(zk::undo::AppliedChange applied, bool senderHasEnd
     const bool endsMove = operation.deletes() && operation.isMove();
     if (endsMove && operation.sameConnection) done.copy = nameOfCopyAt(changes_, operation.others);
 
-    const std::string undone = done.count > 0 ? done.name : done.copy;
-    if (done.count > 0) addRecovered(std::move(done));
+    if (const Entry* const copy = changes_.findNamed(done.copy)) found.change = copy->id;
+    if (const Entry* const all = addRecovered(std::move(done))) {
+        found.change = all->id;
+        found.changed = std::max(found.changed, all->count);
+        found.complete = all->steps && isCompleteDeletion(operation, *found.log, *all->steps);
+    }
 
-    if (const Entry* entry = changes_.findNamed(undone)) found.change = entry->id;
     const bool isSourceIntact = found.changed + found.unknown == 0 && !omitted.attempts;
     if (endsMove && isSourceIntact && found.change != 0)
         setOrigin(found.change, {Kind::Copy, change(found.change)->origin.source});
+
+    // The log of the first attempt describes the whole operation, and is examined after the later ones.
+    if (operation.continuedAtMs != 0 && found.isFinal() && !omitted.any()) return finishInterruptedLog();
 
     interruption_ = std::move(found);
     Q_EMIT interruptionChanged();
 }
 
-// If an earlier check has added the change, this adds the znodes that it could not read.
-void Journal::addRecovered(Change done) {
+// Returns the change of all checks and attempts so far, or null if they have changed nothing.
+const Journal::Entry* Journal::addRecovered(Change done) {
     const std::string name = done.name;
     if (Entry* const entry = changes_.findNamed(name)) {
         if (done.steps && changes_.addSteps(*entry, *done.steps)) update(entry->id);
-        return trim();
+        trim();
+    } else if (done.count > 0) {
+        addLoaded({std::move(done)});
+        if (const Entry* const added = changes_.findNamed(name)) store(*added);
     }
+    return changes_.findNamed(name);
+}
 
-    addLoaded({std::move(done)});
-    if (const Entry* const added = changes_.findNamed(name)) store(*added);
+bool Journal::continuesInterruption(const Operation& operation) const {
+    return interruption_ && zk::undo::continues(operation, interruption_->operation);
+}
+
+void Journal::addResult(const Operation& operation, Change change) {
+    if (!interruption_ || !continuesInterruption(operation)) return add(std::move(change));
+
+    change.atMs = interruption_->operation.firstAtMs();
+    change.name = zk::undo::recoveredName(change.atMs);
+    const Entry* const earlier = changes_.findNamed(change.name);
+    if (!change.steps || (earlier != nullptr && !earlier->steps)) return add(std::move(change));
+
+    const Entry* const all = addRecovered(std::move(change));
+    if (all == nullptr) return;
+
+    interruption_->change = all->id;
+    interruption_->changed = all->count;
+    Q_EMIT entered(summaryText(*all));
+    Q_EMIT interruptionChanged();
+}
+
+int Journal::interruptedCopyTo(const std::vector<std::string>& roots) const {
+    if (!interruption_ || !interruption_->operation.isMove()) return 0;
+
+    const Change* const copy = change(interruption_->change);
+    return copy != nullptr && copy->origin.kind == Kind::Copy && copy->roots == roots ? interruption_->change
+                                                                                      : 0;
 }
 
 void Journal::rollBack() {
     if (!interruption_) return;
-    if (interruption_->change == 0) return resolveInterruption(interruption_->operation.atMs);
+    if (interruption_->change == 0) return resolveInterruption();
     undo(rowOf(interruption_->change));
 }
 
-void Journal::resolveInterruption(std::int64_t atMs) {
-    if (!interruption_ || interruption_->operation.atMs != atMs) return;
+void Journal::resolveInterruption() {
+    if (!interruption_) return;
     if (!interruption_->isFinal()) return examineInterruption();
     discardInterruption();
 }

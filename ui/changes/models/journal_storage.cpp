@@ -135,6 +135,8 @@ Journal::Log Journal::beginOperation(Operation operation, std::shared_ptr<const 
                                      zk::plan::UndoRecord* record) {
     if (!folder_) return nullptr;
 
+    operation.continuedAtMs =
+        continuesInterruption(operation) ? interruption_.value().operation.firstAtMs() : 0;
     auto log = std::make_shared<zk::undo::SharedLog>(
         folder_->history(key_), stamped(std::move(operation)), std::move(plan),
         guarded(this, [this](const zk::Error& error) { reportStorageError(error); }));

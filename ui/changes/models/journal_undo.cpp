@@ -166,7 +166,7 @@ void Journal::addUndo(int id, Change undo, const PathSet& remaining) {
     const std::vector<std::string> roots = entry->roots;
     if (undo.count > 0) add(std::move(undo));
 
-    if (interruption_ && interruption_->change == id) resolveInterruption(interruption_->operation.atMs);
+    if (interruption_ && interruption_->change == id) resolveInterruption();
     Q_EMIT undone(sentence, roots);
 }
 

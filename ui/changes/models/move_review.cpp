@@ -30,6 +30,7 @@ void MoveReview::describeCopy() {
         const int previous = journal.lastId();
         recorderOf(copy)(journal, result, std::move(steps));
         if (journal.lastId() != previous) ids->push_back(journal.lastId());
+        if (const int interrupted = journal.interruptedCopyTo(copy.roots)) ids->push_back(interrupted);
     };
 }
 

@@ -76,6 +76,8 @@ void PlanRun::finish() {
     options_.record(journal, result_, options_.undo ? std::move(options_.undo->steps) : plan::Steps());
     Q_EMIT finished();
 
+    if (options_.operation && result_.hasSucceeded() && journal.continuesInterruption(*options_.operation))
+        journal.resolveInterruption();
     journal.endOperation(log_);
     deleteLater();
 }
@@ -97,7 +99,7 @@ PlanRun::Recorder recorderOf(Operation operation, std::string copy) {
             change.movedTo = done.others.front();
             change.copy = copy;
         }
-        if (change.count > 0) journal.add(std::move(change));
+        if (change.count > 0) journal.addResult(done, std::move(change));
     };
 }
 

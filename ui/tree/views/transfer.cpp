@@ -19,7 +19,7 @@ void refreshParents(NodeTree& tree, const std::vector<std::string>& roots) {
 
 namespace {
 
-ReviewDialog* openMoveReview(NodeTree& from, NodeTree& to, std::unique_ptr<MoveReview> move) {
+void openMoveReview(NodeTree& from, NodeTree& to, std::unique_ptr<MoveReview> move) {
     QObject::connect(move.get(), &Review::worked, &from,
                      [&from, roots = move->sourceRoots()] { refreshParents(from, roots); });
     QObject::connect(move.get(), &Review::worked, &to, [&to, done = move.get()] {
@@ -27,12 +27,12 @@ ReviewDialog* openMoveReview(NodeTree& from, NodeTree& to, std::unique_ptr<MoveR
         if (done->hasOnlyDeleted() && source != nullptr && source != to.session())
             Q_EMIT to.movedWithoutWriting(source);
     });
-    return openWritingReview(to, std::move(move));
+    openWritingReview(to, std::move(move));
 }
 
 // Repeating the move also checks that the destination still has the copy. The log has only the rows that the
 // user had selected.
-ReviewDialog* repeatMove(NodeTree& tree, const Journal::Interruption& found) {
+void repeatMove(NodeTree& tree, const Journal::Interruption& found) {
     const Operation& operation = found.operation;
     const bool writes = !operation.deletes();
     const std::vector<std::string>& sources = writes ? operation.others : operation.roots;
@@ -50,7 +50,7 @@ ReviewDialog* repeatMove(NodeTree& tree, const Journal::Interruption& found) {
 
     auto move = std::make_unique<MoveReview>(*tree.session(), *tree.session(), targets);
     if (!logged.empty()) move->limitTo(std::move(logged));
-    return openMoveReview(tree, tree, std::move(move));
+    openMoveReview(tree, tree, std::move(move));
 }
 
 } // namespace
@@ -102,9 +102,8 @@ void finishInterrupted(NodeTree& tree) {
     Journal* const journal = &Journal::of(*tree.session());
     const Journal::Interruption found = journal->interruption().value();
     const Operation& operation = found.operation;
-    const auto resolve = [journal, atMs = operation.atMs] { journal->resolveInterruption(atMs); };
     if (found.complete) {
-        resolve();
+        journal->resolveInterruption();
         return Q_EMIT tree.done(NodeTree::tr("The operation was already complete."));
     }
 
@@ -115,9 +114,8 @@ void finishInterrupted(NodeTree& tree) {
         return Q_EMIT tree.said(NodeTree::tr(
             "This operation cannot be resumed, because its data was not saved. Start it again."));
 
-    const ReviewDialog* dialog =
-        repeatsMove ? repeatMove(tree, found) : openReview(tree, remainderRequest(found));
-    QObject::connect(&dialog->review(), &Review::worked, journal, resolve);
+    if (repeatsMove) return repeatMove(tree, found);
+    openReview(tree, remainderRequest(found));
 }
 
 } // namespace viv

@@ -182,6 +182,8 @@ TEST_F(Encryption, RandomSecretsAreInNoFileAndEveryRecordReadsBack) {
                 logged.push_back(imageOf(attempt.path, attempt.before));
             log->finish();
         }
+        std::ranges::reverse(intended); // The newest log comes first.
+        std::ranges::reverse(logged);
         for (const acts::Images& stored : {changes, intended, logged, drafts})
             EXPECT_TRUE(std::ranges::equal(stored, expected, isSameImage));
     }

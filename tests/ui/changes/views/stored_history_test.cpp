@@ -422,7 +422,17 @@ TEST_F(StoredHistory, AnInterruptedDeletionIsOfferedUntilItIsFinished) {
     click("delete");
     EXPECT_TRUE(resolves());
     EXPECT_FALSE(exists("/app"));
-    EXPECT_EQ(files(), 2);
+    EXPECT_EQ(files(), 1) << "both attempts are one change";
+}
+
+TEST_F(StoredHistory, AFailedAttemptToFinishKeepsTheInterruption) {
+    interruptSourceDeletion();
+    connectTo(shop);
+    failDeletionOf("/app/a", zk::jute::ErrorCode::NoAuth);
+    click("finishOperation");
+    click("delete");
+    EXPECT_TRUE(shows("interruption", "Znodes changed so far: 2."));
+    EXPECT_EQ(journal().rowCount(), 1);
 }
 
 TEST_F(StoredHistory, AnInterruptedImportIsFinishedWithoutItsFile) {
