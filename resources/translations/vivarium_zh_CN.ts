@@ -22971,8 +22971,8 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>命名保存的实验集群会显示在这里，其数据在关闭后仍会保留。</translation>
     </message>
     <message>
-        <source>This lab is running in process %1. You can open or wipe it, but you cannot clone, rename or delete it until that process closes it.</source>
-        <translation>此实验集群正在进程 %1 中运行。您可以打开它或清除其数据，但在该进程关闭它之前，无法克隆、重命名或删除。</translation>
+        <source>This lab is running in process %1. You cannot clone, rename or delete it until that process closes it.</source>
+        <translation>此实验集群正在进程 %1 中运行。在该进程关闭它之前，无法克隆、重命名或删除。</translation>
     </message>
 </context>
 <context>
