@@ -113,6 +113,7 @@ bool isUnused(const CounterAdvance& advance) {
 std::optional<CounterObstacle> obstacleTo(const Plan& plan, const CounterAdvance& advance) {
     const Row& row = plan.rows[advance.row];
     if (advance.steps > subtrees::kMaxCounterSteps) return CounterObstacle::TooFar;
+    if (subtrees::countsWrites(row.path)) return {}; // Its steps involve no children.
 
     // A new znode gets a temporary ACL if its own would deny the steps.
     const bool isNew = row.action == Action::Create;

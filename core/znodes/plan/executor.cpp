@@ -7,6 +7,7 @@
 #include "scheduling/job_queue.h"
 #include "subtrees/sequence_counter.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace zk::plan {
@@ -175,8 +176,9 @@ void Executor::advance(scheduling::BulkClient& client, const CounterAdvance& cou
     const auto progressed = [this, left = std::make_shared<std::int64_t>(counter.steps)](std::int64_t steps) {
         progress_.counterSteps += std::exchange(*left, steps) - steps;
     };
-    const auto advanced = [this, index = counter.row](const Result<void>& result) {
+    const auto advanced = [this, &counter, index = counter.row](const Result<void>& result) {
         --inFlight_;
+        if (result && subtrees::countsWrites(plan_->rows[index].path)) noteAdvancedVersion(counter);
         if (result || client::is(result.error(), jute::ErrorCode::NoNode)) {
             ++progress_.advancedCounters;
             if (!plan_->summary.hasUnknownCounter(index)) lowCounters_.erase(index);
@@ -186,6 +188,16 @@ void Executor::advance(scheduling::BulkClient& client, const CounterAdvance& cou
         }
     };
     subtrees::advanceCounter(client, plan_->rows[counter.row].path, counter.target, progressed, advanced);
+}
+
+// Keeps an undo from mistaking the steps of a counter for another client's changes.
+void Executor::noteAdvancedVersion(const CounterAdvance& counter) {
+    std::int32_t& version = revisions_[counter.row].version;
+    version = std::max(version, static_cast<std::int32_t>(counter.target));
+    if (undo_ == nullptr) return;
+
+    for (Step& step : undo_->steps)
+        if (step.after && step.path == plan_->rows[counter.row].path) step.after->version = version;
 }
 
 void Executor::noteResult(std::size_t index, const Result<Outcome>& result) {

@@ -93,6 +93,7 @@ class Executor : public std::enable_shared_from_this<Executor> {
     bool belongsToPass(std::size_t index) const;
     void write(scheduling::BulkClient& client, std::size_t index);
     void advance(scheduling::BulkClient& client, const CounterAdvance& counter);
+    void noteAdvancedVersion(const CounterAdvance& counter);
     void noteResult(std::size_t index, const Result<Outcome>& result);
     void setOutcome(std::size_t index, Outcome outcome, std::optional<Error> error = {});
     void settle();

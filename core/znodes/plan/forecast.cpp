@@ -1,6 +1,7 @@
 // Predicts what the ACLs will allow, and decides how the executor works within them.
 #include "client/dialect_rules.h"
 #include "plan/evaluation.h"
+#include "subtrees/sequence_counter.h"
 
 namespace zk::plan {
 namespace {
@@ -112,10 +113,13 @@ void planTemporaryAcls(Plan& plan) {
         if (row.selected && row.action == Action::Create && row.parent != Row::kNoParent)
             require(plan.rows[row.parent], kPermCreate);
 
-    // Advancing a counter reads it, and then creates and deletes children.
-    for (const CounterAdvance& advance : plan.summary.advances)
+    // Advancing a counter reads it, and then creates and deletes children, or writes the value.
+    for (const CounterAdvance& advance : plan.summary.advances) {
+        Row& row = plan.rows[advance.row];
         for (const std::int32_t permissions : {kPermCreate, kPermDelete, kPermRead | kPermAdmin})
-            require(plan.rows[advance.row], permissions);
+            require(row, permissions);
+        if (subtrees::countsWrites(row.path)) require(row, jute::kPermWrite);
+    }
 }
 
 } // namespace zk::plan

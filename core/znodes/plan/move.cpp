@@ -34,7 +34,8 @@ bool isAlsoDestination(const Plan& copy, const Plan& deletion, const Row& source
 
 // A child that remains is reported itself, so a higher counter counts only if there is none.
 bool isModified(const SourceState& copied, const jute::Stat& now) {
-    const bool hasUsedNumbers = now.numChildren == 0 && subtrees::counterOf(now) > copied.counter;
+    const bool hasUsedNumbers =
+        now.numChildren == 0 && subtrees::counterOf(copied.path, now) > copied.counter;
     return hasUsedNumbers || writes::revisionOf(now) != copied.revision;
 }
 

@@ -69,12 +69,12 @@ bool Plan::changesValue(const Row& row, const Buffer& current) const {
     return !client::isSameValue(current, row.value(), dialect->storesNullValues ? *sourceDialect : *dialect);
 }
 
-SeenState Plan::stateOf(const jute::Stat& stat, const Acl& acl) {
+SeenState Plan::stateOf(std::string_view path, const jute::Stat& stat, const Acl& acl) {
     SeenState state{writes::revisionOf(stat),
                     intern(acl),
                     stat.dataLength,
                     stat.numChildren,
-                    static_cast<std::int32_t>(subtrees::counterOf(stat)),
+                    static_cast<std::int32_t>(subtrees::counterOf(path, stat)),
                     Presence::Present};
     state.ctime = stat.ctime;
     if (acts::isEphemeral(stat))
@@ -155,8 +155,8 @@ void deselectInvalidValues(Plan& plan) {
 
 static bool recordSeenState(Plan& plan, std::size_t index, const acts::Image* now) {
     Row& row = plan.rows[index];
-    SeenState state =
-        now != nullptr ? plan.stateOf(now->stat, now->acl) : SeenState{.presence = Presence::Missing};
+    SeenState state = now != nullptr ? plan.stateOf(row.path, now->stat, now->acl)
+                                     : SeenState{.presence = Presence::Missing};
     if (state.presence == row.seen.presence && matches(plan.expectationOf(row), state.revision)) return false;
 
     if (row.partial) {

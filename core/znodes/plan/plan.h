@@ -130,7 +130,7 @@ struct Plan {
     // Returns the plan's only copy of an ACL, or null for an empty one.
     const Acl* intern(const Acl& acl) { return acl.empty() ? nullptr : &*acls->insert(acl).first; }
     // Returns the state of an existing znode. `acl` is empty if it is unknown.
-    SeenState stateOf(const jute::Stat& stat, const Acl& acl);
+    SeenState stateOf(std::string_view path, const jute::Stat& stat, const Acl& acl);
     // Returns true if writing the row's value would change `current`, as far as both servers can distinguish.
     bool changesValue(const Row& row, const Buffer& current) const;
     // Returns why the value that a row writes is invalid. Row::hasInvalidValue must be true.

@@ -235,7 +235,7 @@ void Planner::list(const std::vector<std::string>& roots, const Row& pattern, ac
     listing.found = [this, pattern](const std::string& path, const std::optional<jute::Stat>& stat) {
         Row& row = plan_.rows.emplace_back(pattern);
         row.path = path;
-        row.seen = stat ? plan_.stateOf(*stat, {}) : SeenState{.presence = Presence::Unreadable};
+        row.seen = stat ? plan_.stateOf(row.path, *stat, {}) : SeenState{.presence = Presence::Unreadable};
         report(row);
     };
     listing.aclRead = [this](const Acl& acl) { plan_.rows.back().seen.acl = plan_.intern(acl); };
@@ -273,7 +273,7 @@ void Planner::inspect(scheduling::BulkClient& bulk, Row& row) {
 
     bulk.getAcl(row.path, [this, &bulk, &row, listed](const Result<client::AclAndStat>& read) {
         if (read)
-            row.seen = plan_.stateOf(read->stat, read->acl);
+            row.seen = plan_.stateOf(row.path, read->stat, read->acl);
         else
             noteError(row, read.error());
 

@@ -25,7 +25,7 @@ static jute::Acl temporaryEntry() {
 // Returns true if the source of a move has handed out sequence numbers that its copy would repeat.
 static bool hasOutrunItsCopy(const Row& row, const Stat& now) {
     const bool isMoved = row.goal == Goal::Delete && row.wanted != nullptr && row.wanted->copiedCounter;
-    return isMoved && subtrees::counterOf(now) > *row.wanted->copiedCounter;
+    return isMoved && subtrees::counterOf(row.path, now) > *row.wanted->copiedCounter;
 }
 
 client::CreateOp creationOf(const Row& row) {

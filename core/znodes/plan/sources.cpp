@@ -16,7 +16,7 @@ SourceStates statesOf(const acts::Images& source) {
     states.reserve(source.size());
     for (const acts::Image& znode : source)
         states.push_back({znode.path, writes::revisionOf(znode.stat),
-                          static_cast<std::int32_t>(subtrees::counterOf(znode.stat))});
+                          static_cast<std::int32_t>(subtrees::counterOf(znode.path, znode.stat))});
     return states;
 }
 

@@ -153,7 +153,7 @@ Row rowOfStep(Plan& plan, const TransactionStep& step, Wanted& wanted) {
         return row;
     }
 
-    row.seen = plan.stateOf(step.before.stat, step.before.acl);
+    row.seen = plan.stateOf(row.path, step.before.stat, step.before.acl);
     row.acl = row.seen.acl;
     if (const auto* set = std::get_if<client::SetDataOp>(&step.op)) {
         wanted.value = set->data;

@@ -32,6 +32,7 @@ WantedZnodes writesOf(acts::Images images) {
 
     for (acts::Image& image : images) {
         const auto index = static_cast<std::uint32_t>(writes.size());
+        const std::optional<std::int64_t> counter = subtrees::recordedCounter(image);
         Wanted& wanted = writes.emplace_back(
             Wanted{.path = std::move(image.path), .sourceIndex = index, .lifetime = lifetimeOf(image.stat)});
         if (!subtrees::isPlaceholder(image)) wanted.value = std::move(image.bytes);
@@ -42,8 +43,7 @@ WantedZnodes writesOf(acts::Images images) {
             wanted.acl = entry->second;
         }
 
-        if (const auto counter = subtrees::recordedCounter(image))
-            wanted.counter = static_cast<std::int32_t>(*counter);
+        if (counter) wanted.counter = static_cast<std::int32_t>(*counter);
         if (image.parentCounter >= 0) wanted.parentCounter = image.parentCounter;
         if (image.stat.czxid != Zxid()) wanted.origin = Identity{image.stat.czxid, image.stat.ctime};
     }

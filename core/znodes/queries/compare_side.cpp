@@ -11,7 +11,6 @@ namespace {
 void storeResponse(ComparedZnode& znode, client::AclAndStat response) {
     znode.stat = response.stat;
     znode.acl = std::move(response.acl);
-    znode.counter = subtrees::counterOf(response.stat);
 }
 
 void storeResponse(ComparedZnode& znode, client::Data response) {
@@ -93,10 +92,11 @@ void CompareSide::read(scheduling::BulkClient& client, std::string_view relative
         return done({});
     }
 
-    const auto received = [&znode, done](auto response) {
+    const auto received = [&znode, done, path, part](auto response) {
         if (!response) return done(storeError(znode, response.error()));
         znode.status = ComparedZnode::Status::Present;
         storeResponse(znode, std::move(*response));
+        if (part == ComparedZnode::Part::Acl) znode.counter = subtrees::counterOf(path, znode.stat);
         done({});
     };
     switch (part) {

@@ -12,31 +12,57 @@
 namespace zk::subtrees {
 namespace {
 
+constexpr std::string_view kTemporaryChild = "vivarium-counter";
+
 using StepOutcomes = Result<std::vector<client::OpOutcome>>;
 
 bool isFailedStep(const client::OpOutcome& outcome) {
     return outcome.err != jute::ErrorCode::Ok;
 }
 
+// Adds the operations of one step. `counter` is the counter before it.
+void addCounterStep(std::vector<client::Op>& ops, const std::string& path, const Buffer& value,
+                    std::int64_t counter) {
+    if (countsWrites(path)) {
+        ops.emplace_back(client::SetDataOp{path, value, static_cast<std::int32_t>(counter)});
+        return;
+    }
+
+    const std::string child = tree::join(path, kTemporaryChild);
+    ops.emplace_back(client::CreateOp{child, std::string(), jute::openAcl()});
+    ops.emplace_back(client::DeleteOp{child});
+}
+
+// Reads the znode's stat, and its value if the steps write it.
+void readCounter(client::Client& client, const std::string& path, client::Callback<client::Data> done) {
+    if (countsWrites(path)) return client.getData(path, {}, std::move(done));
+
+    // Unlike exists, getAcl returns the stat to a client that has only the admin permission.
+    client.getAcl(path, [done = std::move(done)](const Result<client::AclAndStat>& read) {
+        if (!read) return done(read.error());
+        done(client::Data{{}, read->stat});
+    });
+}
+
 // Sends at most `steps` steps, as a pipeline of small multi requests. Apache keeps its last 500 transactions
 // in memory, at about 900 bytes per step, so large ones would exhaust a small heap. `done` receives the first
 // outcome with an error, or the last outcome.
-void sendCounterSteps(client::Client& client, std::string_view parent, std::int64_t steps,
-                      const client::Callback<std::vector<client::OpOutcome>>& done) {
+void sendCounterSteps(client::Client& client, const std::string& parent, const client::Data& now,
+                      std::int64_t steps, const client::Callback<std::vector<client::OpOutcome>>& done) {
     constexpr std::size_t kMultiBytes = 5000, kBytesPerStep = 100;
     constexpr std::int64_t kMultisInFlight = 32;
-    const std::string child = tree::join(parent, "vivarium-counter");
-    const auto perMulti = static_cast<std::int64_t>(1 + kMultiBytes / (2 * child.size() + kBytesPerStep));
+    const std::size_t stepBytes =
+        2 * tree::join(parent, kTemporaryChild).size() + (now.bytes ? now.bytes->size() : 0) + kBytesPerStep;
+    const auto perMulti = static_cast<std::int64_t>(1 + kMultiBytes / stepBytes);
     const std::int64_t multis = std::min(kMultisInFlight, (steps + perMulti - 1) / perMulti);
 
     const auto pending = std::make_shared<std::int64_t>(multis);
     const auto failure = std::make_shared<std::optional<StepOutcomes>>();
+    std::int64_t counter = counterOf(parent, now.stat);
     for (std::int64_t multi = 0; multi < multis; ++multi) {
         std::vector<client::Op> ops;
-        for (std::int64_t step = 0; step < std::min(perMulti, steps - multi * perMulti); ++step) {
-            ops.emplace_back(client::CreateOp{child, std::string(), jute::openAcl()});
-            ops.emplace_back(client::DeleteOp{child});
-        }
+        for (std::int64_t step = 0; step < std::min(perMulti, steps - multi * perMulti); ++step)
+            addCounterStep(ops, parent, now.bytes, counter++);
 
         client.multi(std::move(ops), [pending, failure, done](const StepOutcomes& outcomes) {
             const bool hasFailed = !outcomes || std::ranges::any_of(*outcomes, isFailedStep);
@@ -51,15 +77,14 @@ void sendCounterSteps(client::Client& client, std::string_view parent, std::int6
 void advanceFrom(client::Client& client, const std::string& parent, std::int64_t target,
                  std::int64_t previous, const Error& cause, int losses, const OnCounterProgress& progressed,
                  const client::Callback<void>& done) {
-    // Unlike exists, getAcl returns the stat to a client that has only the admin permission.
-    client.getAcl(parent, [=, &client](const Result<client::AclAndStat>& read) {
+    readCounter(client, parent, [=, &client](const Result<client::Data>& read) {
         if (!read) return done(read.error());
-        const std::int64_t counter = counterOf(read->stat), steps = target - counter;
+        const std::int64_t counter = counterOf(parent, read->stat), steps = target - counter;
         progressed(std::max<std::int64_t>(steps, 0));
         if (steps <= 0) return done({});
         if (counter == previous) return done(cause);
 
-        sendCounterSteps(client, parent, steps, [=, &client](const auto& outcomes) {
+        sendCounterSteps(client, parent, *read, steps, [=, &client](const auto& outcomes) {
             if (!outcomes && writes::isInDoubt(outcomes.error()) && losses < scheduling::kLossRetries) {
                 client.sync(parent, [](const auto&) {}); // The new server may lag behind the leader.
                 return advanceFrom(client, parent, target, -1, {}, losses + 1, progressed, done);
@@ -88,13 +113,21 @@ std::int64_t counterOf(const jute::Stat& stat) {
     return (static_cast<std::uint32_t>(stat.cversion) + static_cast<std::uint32_t>(stat.numChildren)) / 2;
 }
 
+bool countsWrites(std::string_view path) {
+    return path.ends_with("/brokers/seqid");
+}
+
+std::int64_t counterOf(std::string_view path, const jute::Stat& stat) {
+    return countsWrites(path) ? stat.version : counterOf(stat);
+}
+
 bool isCounterKnown(const jute::Stat& stat, const jute::Dialect& dialect) {
     return dialect.cversionRevealsSequence || counterOf(stat) <= stat.numChildren;
 }
 
 std::optional<std::int64_t> recordedCounter(const acts::Image& image) {
     if (image.stat.czxid == Zxid() && image.stat.cversion <= 0 && image.stat.numChildren == 0) return {};
-    return counterOf(image.stat);
+    return counterOf(image.path, image.stat);
 }
 
 void forgetCounters(acts::Images& znodes) {
@@ -107,6 +140,7 @@ void forgetCounters(acts::Images& znodes) {
 
 void recordCounter(acts::Image& image, std::int32_t counter) {
     image.stat.cversion = image.stat.numChildren = counter;
+    if (countsWrites(image.path)) image.stat.version = counter;
 }
 
 Error counterError(const Error& cause) {

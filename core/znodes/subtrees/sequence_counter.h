@@ -3,6 +3,10 @@
 // name. When the counter reaches that number, every sequential create fails with NodeExists, because a failed
 // create does not advance the counter. No request sets a counter, so it is advanced by creating and deleting
 // a child. A plan (plan/counters.h) decides which counters are advanced, and never exceeds the source's.
+//
+// Kafka generates broker IDs from the data version of /brokers/seqid
+// (KafkaZkClient.generateBrokerSequenceId), so that version is this znode's counter. It is advanced by
+// writing the value again.
 #pragma once
 
 #include "acts/image.h"
@@ -17,6 +21,10 @@ std::int64_t sequenceOf(std::string_view path);
 // Returns the number that the next sequential child of a znode with this stat will get. Unless
 // isCounterKnown() is true, it is only an upper bound. The number of children is always a lower bound.
 std::int64_t counterOf(const jute::Stat& stat);
+// Returns true if the counter of the znode at this path is its data version.
+bool countsWrites(std::string_view path);
+// Returns the counter that a copy of the znode must reach.
+std::int64_t counterOf(std::string_view path, const jute::Stat& stat);
 // Returns true if counterOf() is exact for this stat from a server with this dialect.
 bool isCounterKnown(const jute::Stat& stat, const jute::Dialect& dialect);
 // Returns the counter that the znode had at its source, or nothing if the source did not record it.

@@ -128,7 +128,8 @@ std::optional<Change> withCountersOfCopy(const Change& removal, const Change& co
 
     const auto isLower = [&counters](const plan::Step& step) {
         const auto used = counters.find(step.path);
-        return used != counters.end() && step.before && subtrees::counterOf(step.before->stat) < used->second;
+        return used != counters.end() && step.before &&
+               subtrees::counterOf(step.path, step.before->stat) < used->second;
     };
     if (std::ranges::none_of(*removal.steps, isLower)) return {};
 
@@ -137,6 +138,7 @@ std::optional<Change> withCountersOfCopy(const Change& removal, const Change& co
         if (!isLower(step)) continue;
         jute::Stat& stat = step.before.value().stat;
         stat.cversion = stat.numChildren = counters.at(step.path);
+        if (subtrees::countsWrites(step.path)) stat.version = stat.cversion;
     }
 
     Change raised = removal;

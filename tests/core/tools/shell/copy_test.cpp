@@ -322,6 +322,23 @@ TEST_F(ShellWrites, ExportsKeepSequenceCounters) {
     run("import --no-counters @/old /accepted");
 }
 
+// Kafka writes to this znode for each new broker, and derives the broker's ID from the resulting version.
+TEST_F(ShellWrites, ExportsKeepKafkasCounterOfBrokerIds) {
+    run("create -p /kafka/brokers/seqid");
+    run("cp -r /kafka /existing");
+    for (int broker = 0; broker < 3; ++broker)
+        run("set /kafka/brokers/seqid x");
+    run("set /existing/brokers/seqid x");
+    EXPECT_TRUE(mentions(runOn(*session, "diff /kafka /existing").err, "counter is lower"));
+
+    for (const std::string name : {"a.txt", "a.json", "existing"}) {
+        run("export /kafka @/" + name);
+        run("import @/" + name + " /" + name);
+        EXPECT_EQ(find("/" + name + "/brokers/seqid")->stat().version, 3) << name;
+        EXPECT_EQ(runOn(*session, "diff /kafka /" + name).err, "");
+    }
+}
+
 // Apache keeps its last 500 transactions in memory, however large they are.
 TEST_F(ShellWrites, ACounterAdvancesInSmallTransactions) {
     writeFile("queue", "vivarium-branch 3\n/queue\n  counter 5001\n");

@@ -63,6 +63,24 @@ TEST_F(SequenceCounters, AnUndoAdvancesTheCounterOfARecreatedParent) {
     EXPECT_EQ(counter("/app"), 6);
 }
 
+TEST_F(SequenceCounters, TheVersionThatNumbersKafkasBrokersSurvivesCopiesAndUndos) {
+    for (const char* path : {"/kafka", "/kafka/brokers", "/kafka/brokers/seqid"})
+        create(path, "value");
+    for (int broker = 0; broker < 100; ++broker)
+        asOther([](client::Client& client) { client.setData("/kafka/brokers/seqid", "value", -1, {}); });
+
+    perform(plan(readFor("/kafka", "/copy")));
+    EXPECT_TRUE(executor->hasSucceeded());
+    EXPECT_EQ(find("/copy/brokers/seqid")->stat().version, 100);
+    EXPECT_EQ(values("/copy"), values("/kafka"));
+    undo();
+    EXPECT_EQ(find("/copy"), nullptr);
+
+    perform(plan(deleting("/kafka")));
+    undo();
+    EXPECT_EQ(find("/kafka/brokers/seqid")->stat().version, 100);
+}
+
 TEST_F(SequenceCounters, ByDefaultEveryCounterIsAdvancedCompletely) {
     const std::map<std::string, std::int32_t> counters{{"/app", 20}, {"/a", 5000}, {"/b", 300}};
     const Plan planned = planGenerators(counters);
