@@ -76,6 +76,16 @@ Cell contenderState(const LockNaming& naming, bool holds, bool readWrite) {
     return statusCell(holds ? Core::tr("holding") : Core::tr("waiting"), tone);
 }
 
+// Solr's contenders have no value, and are named SESSION-ID-n_. The ID is a node or a replica.
+Cell holderOf(const Row& row) {
+    const std::string_view name = tree::nameOf(row.path);
+    const std::size_t first = name.find('-', 1), last = name.rfind("-n_");
+    const bool hasSolrId =
+        last != std::string_view::npos && first < last && parseInteger(name.substr(0, first));
+    if (!hasSolrId || row.cells[2].type == Cell::Type::Text) return identityOf(row);
+    return textCell(name.substr(first + 1, last - first - 1));
+}
+
 struct LockLine {
     Table table = contenderTable();
     std::size_t vanished = 0, holders = 0, persistent = 0, ephemeral = 0;
@@ -138,7 +148,7 @@ std::optional<Summary> summariseLock(Reader& reader, const std::string& path) {
     const bool known = !doubt && !line.table.rows.empty();
     Cell holder = unknownCell();
     if (known)
-        holder = line.holders == 1 ? identityOf(line.table.rows.front())
+        holder = line.holders == 1 ? holderOf(line.table.rows.front())
                                    : statusCell(Core::tr("shared (readers: %1)", line.holders));
     summary.facts = {
         {naming.election ? Label{"leader", Core::tr("Leader")} : Label{"holder", Core::tr("Holder")}, holder},

@@ -1,5 +1,6 @@
 // Summaries of trees that real programs wrote, compared with what those programs reported. See
-// trees/README.md.
+// tests/vectors/applications/README.md.
+#include "base/join.h"
 #include "summary/cells.h"
 #include "summary_tree.h"
 
@@ -50,6 +51,73 @@ TEST(RecordedCurator, ServicesShowTheirInstances) {
     EXPECT_EQ(column(tree.at("/services"), "state"), "enabled|enabled|static");
     EXPECT_EQ(column(tree.at("/services/orders"), "payload"), "password=***|zone=east");
     EXPECT_EQ(tree.at("/").kind.id, "children");
+}
+
+TEST(RecordedCurator, ALaterReleaseAgreesAfterASessionHasExpired) {
+    SummaryTree tree;
+    const JsonObject reported = tree.load("curator-5.9");
+    EXPECT_EQ(fact(tree.at("/shop/lock"), "holder"), textAt(&reported, "holder"));
+
+    const JsonObject* const members = objectAt(&reported, "members");
+    EXPECT_EQ(textAt(objectAt(members, fact(tree.at("/shop/leader"), "leader")), "leads"), "true");
+
+    const Summary services = tree.at("/shop/services");
+    ASSERT_EQ(services.tables.at(0).rows.size(), members->size());
+    for (const Row& row : services.tables[0].rows)
+        EXPECT_EQ(shown(row.cells[4]), textAt(objectAt(members, shown(row.cells[5])), "session"));
+}
+
+TEST(RecordedKafka, MatchesTheAdminClientWhileABrokerIsDown) {
+    SummaryTree tree;
+    const JsonObject reported = tree.load("kafka");
+    const Summary summary = tree.at("/kafka");
+    EXPECT_EQ(fact(summary, "controller"), textAt(&reported, "controller"));
+    EXPECT_TRUE(summary.warnings.empty() && summary.gaps.empty());
+
+    const JsonObject* const brokers = objectAt(&reported, "brokers");
+    ASSERT_EQ(summary.tables.at(0).rows.size(), brokers->size());
+    for (const Row& row : summary.tables[0].rows)
+        EXPECT_EQ(shown(row.cells[1]), textAt(brokers, shown(row.cells[0])));
+
+    // The topic "audit" had one partition on each broker, and the five other partitions had three replicas.
+    EXPECT_EQ(fact(summary, "offline"), "1");
+    EXPECT_EQ(fact(summary, "underReplicated"), "5");
+    for (const Row& row : summary.tables.at(2).rows) {
+        const auto& partitions = reported.at("topics").at(shown(row.cells[0])).at("partitions");
+        const JsonObject& partition =
+            partitions.at(static_cast<std::size_t>(row.cells[1].number)).as_object();
+        const std::string leader = textAt(&partition, "leader");
+        EXPECT_EQ(shown(row.cells[2]), leader == "-1" ? "offline" : "under-replicated");
+        EXPECT_EQ(shown(row.cells[3]), leader == "-1" ? "-" : leader);
+        EXPECT_EQ(shown(row.cells[5]), joinWith(listAt(&partition, "inSync").value(), ", "));
+    }
+}
+
+// The three collections have a plain state, a compressed state and per-replica states.
+TEST(RecordedSolr, MatchesTheClusterStatusWhileANodeIsDown) {
+    SummaryTree tree;
+    const JsonObject reported = tree.load("solr");
+    EXPECT_EQ(fact(tree.at("/solr/overseer_elect/election"), "leader"), textAt(&reported, "overseer"));
+
+    for (const auto& [name, replicas] : {std::pair{"books", 2U}, {"orders", 4U}, {"films", 2U}}) {
+        const Summary summary = tree.at(std::string("/solr/collections/") + name);
+        EXPECT_TRUE(summary.warnings.empty() && summary.gaps.empty()) << name;
+        ASSERT_EQ(summary.tables.at(0).rows.size(), replicas) << name;
+
+        for (const Row& row : summary.tables[0].rows) {
+            const std::string shard = shown(row.cells[0]), id = shown(row.cells[1]);
+            const JsonObject& replica =
+                reported.at("collections").at(name).at("shards").at(shard).at("replicas").at(id).as_object();
+            const bool isActive = textAt(&replica, "state") == "active";
+            EXPECT_EQ(shown(row.cells[2]), isActive ? "active" : "node not live") << row.key;
+            EXPECT_EQ(shown(row.cells[3]) == "leader", textAt(&replica, "leader") == "true") << row.key;
+            if (!isActive) continue;
+
+            const Summary election =
+                tree.at(std::string("/solr/collections/") + name + "/leader_elect/" + shard + "/election");
+            EXPECT_EQ(fact(election, "leader"), id);
+        }
+    }
 }
 
 TEST(RecordedClickHouse, LagMatchesSystemReplicas) {
@@ -106,14 +174,14 @@ TEST(RecordedPatroni, RolesAndLagMatchItsRestApi) {
 
 // Damages each znode in turn, and summarises its nearest ancestors.
 TEST(RecordedTrees, SurviveAnyDamagedZnode) {
-    for (const char* name : {"curator", "clickhouse", "patroni"}) {
+    for (const char* name : {"curator", "clickhouse", "patroni", "kafka", "solr"}) {
         SummaryTree tree;
         tree.load(name);
         for (const auto& [path, original] : std::map(tree.znodes)) {
             if (path == "/" || path.find("/parts/") != std::string::npos) continue;
-            const std::string root = name == std::string("clickhouse") && path.size() > 28
-                                         ? path.substr(0, 28)
-                                         : std::string(tree::parentOf(path));
+            std::string root(tree::parentOf(path));
+            for (const char* top : {"/clickhouse/tables/01/events", "/kafka"})
+                if (root.starts_with(top)) root = top;
 
             for (const char* value :
                  {"\xff\x1b{", "[]", "-9223372036854775808", R"({"id":[],"xlog_location":-1,"optime":{}})"}) {

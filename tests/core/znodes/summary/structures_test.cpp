@@ -137,11 +137,7 @@ TEST(KafkaSummary, StopsAtTheByteLimit) {
 
 TEST(SolrSummary, AReplicaIsActiveOnlyOnALiveNode) {
     SummaryTree tree;
-    const std::string state = solrStateJson("");
-    std::string trailer(8, '\0');
-    storeBigEndian(trailer.data(), static_cast<std::int32_t>(state.size()));
-    storeBigEndian(trailer.data() + 4, static_cast<std::int32_t>(state.size()) ^ 2018370979);
-    addSolrCluster(tree, formats::packed(state, formats::Packing::Zlib) + trailer);
+    addSolrCluster(tree, solrStateJson(""));
     EXPECT_EQ(column(tree.at("/solr/collections/books"), "state"), "active|recovering|node not live");
     EXPECT_TRUE(mentions(tree.at("/solr/collections/books").warnings, "leader: shard2"));
     tree.deny("/solr/live_nodes");

@@ -30,10 +30,10 @@ class SummaryTree : public acts::FakeClient {
         znode.stat.ctime = znode.stat.mtime = 1000;
         return znode.stat;
     }
-    // Loads a tree from trees/NAME.json, and returns what the application itself reported about it.
+    // Loads tests/vectors/applications/NAME.json, and returns what the application reported about its tree.
     JsonObject load(const std::string& name) {
         std::stringstream text;
-        text << std::ifstream(VIV_TESTS_DIR "/core/znodes/summary/trees/" + name + ".json").rdbuf();
+        text << std::ifstream(VIV_TESTS_DIR "/vectors/applications/" + name + ".json").rdbuf();
         const JsonObject file = boost::json::parse(text.str()).as_object();
         for (const auto& each : file.at("znodes").as_array()) {
             const JsonObject* const znode = &each.as_object();

@@ -36,21 +36,25 @@ public class Recipes {
                 acquire.run(client, path, name);
                 return holders.get(path).add("0x" + Long.toHexString(zooKeeper(client).getSessionId()));
             })).start();
-            while (zooKeeper(client).getAllChildrenNumber(path) == before) Thread.sleep(20);
+            while (zooKeeper(client).getAllChildrenNumber(path) == before)
+                Thread.sleep(20);
             Thread.sleep(700);
         }
     }
 
     static void locks() throws Exception {
-        Acquire read = (client, path, name) -> new InterProcessReadWriteLock(client, path).readLock().acquire();
-        Acquire write = (client, path, name) -> new InterProcessReadWriteLock(client, path).writeLock().acquire();
+        Acquire read =
+            (client, path, name) -> new InterProcessReadWriteLock(client, path).readLock().acquire();
+        Acquire write =
+            (client, path, name) -> new InterProcessReadWriteLock(client, path).writeLock().acquire();
         contend("/mutex", "c a d b", (client, path, name) -> new InterProcessMutex(client, path).acquire());
         contend("/readers", "a b", read);
         contend("/readers", "c", write);
         contend("/readers", "d", read);
         contend("/writer", "b", write);
         contend("/writer", "a c", read);
-        contend("/semaphore", "a b c d", (client, path, name) -> new InterProcessSemaphoreV2(client, path, 2).acquire());
+        contend("/semaphore", "a b c d",
+                (client, path, name) -> new InterProcessSemaphoreV2(client, path, 2).acquire());
         contend("/latch", "d b a c", (client, path, name) -> {
             LeaderLatch latch = new LeaderLatch(client, path, "latch-" + name);
             latch.start();
@@ -82,10 +86,18 @@ public class Recipes {
     }
 
     static QueueBuilder<String> queueAt(String path) {
-        return QueueBuilder.builder(clients.get("a"), null, new QueueSerializer<String>() {
-            public byte[] serialize(String item) { return item.getBytes(); }
-            public String deserialize(byte[] bytes) { return new String(bytes); }
-        }, path).putInBackground(false);
+        return QueueBuilder
+            .builder(clients.get("a"), null,
+                     new QueueSerializer<String>() {
+                         public byte[] serialize(String item) {
+                             return item.getBytes();
+                         }
+                         public String deserialize(byte[] bytes) {
+                             return new String(bytes);
+                         }
+                     },
+                     path)
+            .putInBackground(false);
     }
 
     // A consumer would receive the entries of each queue in the order first, second, third.
@@ -113,8 +125,10 @@ public class Recipes {
     }
 
     static void register(String name, ServiceInstanceBuilder<String> instance) throws Exception {
-        ServiceDiscovery<String> discovery =
-            ServiceDiscoveryBuilder.builder(String.class).client(clients.get(name)).basePath("/services").build();
+        ServiceDiscovery<String> discovery = ServiceDiscoveryBuilder.builder(String.class)
+                                                 .client(clients.get(name))
+                                                 .basePath("/services")
+                                                 .build();
         discovery.start();
         discovery.registerService(instance.build());
     }
@@ -125,8 +139,11 @@ public class Recipes {
 
     public static void main(String[] arguments) throws Exception {
         for (String name : List.of("a", "b", "c", "d")) {
-            clients.put(name, CuratorFrameworkFactory.builder().connectString(arguments[0])
-                .retryPolicy(new RetryOneTime(100)).defaultData(("client-" + name).getBytes()).build());
+            clients.put(name, CuratorFrameworkFactory.builder()
+                                  .connectString(arguments[0])
+                                  .retryPolicy(new RetryOneTime(100))
+                                  .defaultData(("client-" + name).getBytes())
+                                  .build());
             clients.get(name).start();
         }
         locks();
