@@ -111,3 +111,10 @@ class Ensemble(peers.Ensemble):
 
         self.expire_owner_of(ephemeral())
         check("expiring a session")
+
+    def replace_with_vivarium(self, check):
+        """Restarts each server in turn as a Vivarium server, on the same data. `check` is called as by `apply_faults`."""
+        for server in self.servers:
+            server.kind = "vivarium"
+            self.restart(server)
+            check(f"replacing server {server.sid}")

@@ -43,6 +43,7 @@ def main():
     parser.add_argument("selections", nargs="*", metavar="NAME", help=f"{', '.join(SCRIPTS)}; the default is all of them")
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--hold", action="store_true", help="start one application, print its addresses, and leave it running")
+    mode.add_argument("--record", action="store_true", help="also save the applications' trees in tests/vectors/applications")
     mode.add_argument("--download", action="store_true", help="only download the applications and compile their drivers")
     arguments = parser.parse_args()
 
@@ -64,6 +65,8 @@ def main():
         selection = selections[0] if "." in selections[0] else f"{selections[0]}.OnVivarium"
         os.execve(sys.executable, command(selection), {**ENVIRONMENT, "VIV_HOLD": "1"})
 
+    if arguments.record:
+        ENVIRONMENT["VIV_RECORD"] = "1"
     return 0 if run_all(selections) else 1
 
 

@@ -21,6 +21,7 @@ import ensemble
 import java
 import maven
 import peers
+import recorded_tree
 
 
 class Scenario:
@@ -84,6 +85,11 @@ class Scenario:
         self.ensemble = self.start_ensemble()
         self.ensemble.shell("import", export)
         self.report("imported the tree into a new ensemble")
+
+    def record_if_requested(self, name, path, reported):
+        """With --record, saves the subtree and what the application has `reported` about it as test data."""
+        if os.environ.get("VIV_RECORD"):
+            self.ensemble.read(lambda client: recorded_tree.record(client, name, path, reported))
 
     def hold_if_requested(self, **addresses):
         """With --hold, prints the addresses, waits for SIGINT or SIGTERM, and ends the test. Call it once the application has data."""

@@ -71,7 +71,7 @@ def free_ports(count):
     return found
 
 
-def wait_for(what, condition, seconds=180):
+def wait_for(what, condition, seconds=180, interval=0.02):
     """Polls until condition() gives something true, and returns that; asks once at least."""
     deadline = time.monotonic() + seconds
     while True:
@@ -83,7 +83,7 @@ def wait_for(what, condition, seconds=180):
             last = problem
         if time.monotonic() >= deadline:
             raise AssertionError(f"{what}: not within {seconds} s; last seen: {last!r}")
-        time.sleep(0.02)  # the interval of the poll, not a wait for its outcome
+        time.sleep(interval)  # the interval of the poll, not a wait for its outcome
 
 
 def word(port, text, timeout=5):

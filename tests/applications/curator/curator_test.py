@@ -70,6 +70,7 @@ class Job(scenario.Scenario):
         self.assertEqual([name for name, session in self.sessions().items() if session != sessions[name]], [leader])
 
         before = self.work_and_pause()
+        self.record_if_requested("curator-5.9", "/shop", {"holder": before["holder"], "members": before["members"]})
         self.recipes.kill()
         self.move_to_new_ensemble("/shop")
         self.start_recipes()

@@ -1,0 +1,12 @@
+<solr>
+  <solrcloud>
+    <str name="host">127.0.0.1</str>
+    <int name="hostPort">${port}</int>
+    <str name="hostContext">solr</str>
+    <str name="zkHost">${zkHost}</str>
+    <int name="zkClientTimeout">30000</int>
+    <!-- Only the state of the largest collection is compressed. -->
+    <int name="minStateByteLenForCompression">1500</int>
+  </solrcloud>
+  <metrics enabled="false"/>
+</solr>
