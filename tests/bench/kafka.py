@@ -79,6 +79,7 @@ def time_controller_change(clients, zookeeper):
     epoch = int(zookeeper.get("/controller_epoch")[0])
     started = time.monotonic()
     zookeeper.delete("/controller")
+    peers.wait_for("an election", lambda: zookeeper.exists("/controller"), interval=0.005)
     brokers.ask(clients, "create", f"probe{epoch}", 1, 1)
     seconds = time.monotonic() - started
 
