@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
-"""compare: the system's Apache ZooKeeper and `viv server run` beside each other, on this machine.
+"""Compares `viv server run` with the newest Apache ZooKeeper, which Maven downloads, on this machine.
 
     tests/bench/compare.py [--viv build/package/bin/viv] [--dir build/bench] [--rounds 5] [--seconds 5] [--quick]
 
 Both peers run as processes of their own on the same disk, with fsync on, with the same configuration, keys and load
-client (viv bench); rounds alternate between the two. Apache is warmed up first. What is measured:
+client (viv bench); rounds alternate between the two. Apache is warmed up first. It runs on the JDK in JAVA_HOME, with G1
+and with ZGC, and each row of the table has its better result. What is measured:
 
   ready      three servers with empty directories, from the start of the processes until all of them serve
   run        the whole time of `viv ensemble run -- true`, beside the time until three of the other servers are ready
@@ -26,6 +27,8 @@ Prints a table with medians and spreads as Markdown, and keeps every figure in D
 """
 import argparse
 import json
+import math
+import os
 import pathlib
 import shutil
 import statistics
@@ -33,18 +36,29 @@ import subprocess
 import sys
 import time
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "interop"))
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parent.parent / name) for name in ("interop", "applications")]
+import maven  # noqa: E402
 import peers  # noqa: E402
 from certificates import Authority  # noqa: E402
 
-KINDS = ("other", "viv")
-NAMES = {"other": "Apache ZooKeeper " + ".".join(map(str, peers.APACHE)), "viv": "Vivarium"}
-JAVA = ["java", "-Xmx1000m", "-cp", peers.JAVA_CLASSPATH, "-Dzookeeper.admin.enableServer=false",
-        "-Dorg.slf4j.simpleLogger.defaultLogLevel=info", "org.apache.zookeeper.server.quorum.QuorumPeerMain"]
-OTHER = JAVA  # what starts the other one, before its zoo.cfg
+OTHERS = {}  # For each kind of server that ours is compared with, the command that precedes its zoo.cfg.
+KINDS = ["viv"]  # main() adds the others.
 SIXTEEN = ("--sessions", "16", "--in-flight", "16")  # shapes of a load
 ONE = ("--sessions", "1", "--in-flight", "1")
 POLL = 0.002  # seconds between two looks at a server that starts
+
+
+def apache(class_path, collector="G1GC", heap_mb=1000):
+    java = pathlib.Path(os.environ["JAVA_HOME"], "bin/java") if "JAVA_HOME" in os.environ else "java"
+    return [java, f"-Xmx{heap_mb}m", f"-XX:+Use{collector}", "-cp", class_path, "-Dzookeeper.admin.enableServer=false",
+            "-Dorg.slf4j.simpleLogger.defaultLogLevel=info", "org.apache.zookeeper.server.quorum.QuorumPeerMain"]
+
+
+def ratio_text(ratio, lowest, highest):
+    """Rounds a ratio to two significant digits, or to one if the spread of its rounds does not support the second."""
+    first_digit = math.floor(math.log10(ratio))
+    decimals = -first_digit if (highest - lowest) / 2 >= 10 ** first_digit else 1 - first_digit
+    return f"{round(ratio, decimals):.{max(decimals, 0)}f}"
 
 
 class Server:
@@ -59,7 +73,7 @@ class Server:
         self.process = None
 
     def start(self, viv):
-        command = (OTHER if self.kind == "other" else [viv, "server", "run"]) + [str(self.config)]
+        command = OTHERS.get(self.kind, [viv, "server", "run"]) + [str(self.config)]
         with open(self.folder / "server.log", "ab") as log:
             self.process = subprocess.Popen(command, stdout=log, stderr=log, cwd=self.folder)
 
@@ -110,7 +124,7 @@ class Team:
             waiting = [server for server in waiting if server.mode() is None]
             if time.monotonic() > deadline:
                 log = waiting[0].folder / "server.log"
-                raise RuntimeError(f"{NAMES[self.kind]} does not serve within two minutes: see {log}")
+                raise RuntimeError(f"{self.kind} does not serve within two minutes: see {log}")
             if waiting:
                 time.sleep(POLL)
 
@@ -158,7 +172,7 @@ class Comparison:
         self.raw.write(json.dumps({"at": time.strftime("%FT%TZ", time.gmtime()), "what": what, "kind": kind,
                                    "round": round_number, "value": value, "detail": detail}) + "\n")
         self.raw.flush()
-        print(f"{what}, round {round_number}, {NAMES[kind]}: {value:,.1f}", flush=True)
+        print(f"{what}, round {round_number}, {kind}: {value:,.1f}", flush=True)
 
     def team(self, kind, size=3, settings=""):
         return Team(kind, self.folder / f"{kind}{size}", self.arguments.viv, size, settings)
@@ -179,11 +193,12 @@ class Comparison:
         for options in [], ["--memory"]:
             what = " ".join(["overhead of viv ensemble run", *options]) + ", ms"
             for number in range(1, self.arguments.rounds + 1):
-                team = self.team("other")
-                try:
-                    self.keep(what, "other", number, team.start() * 1000)
-                finally:
-                    team.stop()
+                for kind in OTHERS:
+                    team = self.team(kind)
+                    try:
+                        self.keep(what, kind, number, team.start() * 1000)
+                    finally:
+                        team.stop()
                 begin = time.monotonic()
                 subprocess.run([self.arguments.viv, "ensemble", "run", *options, "--", "true"], check=True)
                 self.keep(what, "viv", number, (time.monotonic() - begin) * 1000)
@@ -193,7 +208,8 @@ class Comparison:
         try:
             for team in teams.values():
                 team.start()
-            teams["other"].bench(workload, self.arguments.warm_up, 0, shape)
+            for kind in OTHERS:
+                teams[kind].bench(workload, self.arguments.warm_up, 0, shape)
             for number in range(1, self.arguments.rounds + 1):
                 for kind, team in teams.items():
                     result = team.bench(workload, self.arguments.seconds, min(1, self.arguments.seconds), shape)
@@ -231,7 +247,7 @@ class Comparison:
                 try:
                     team.start()
                     server = team.servers[0]
-                    if kind == "other":
+                    if kind in OTHERS:
                         team.bench("write", self.arguments.warm_up, 0)
                     result = run_json([self.arguments.viv, "bench", "nodes", "--server", team.connect(),
                                        "--count", str(count), "--pid", str(server.process.pid), "--keep", "--json"])
@@ -248,16 +264,19 @@ class Comparison:
                     team.stop()
 
     def table(self):
-        lines = [f"| | {NAMES['other']} | {NAMES['viv']} | ratio |", "|---|---|---|---|"]
+        def cell(values):
+            return f"{statistics.median(values):,.0f} ({min(values):,.0f} to {max(values):,.0f})"
+
+        lines = [f"| | {self.arguments.beside or 'Apache ZooKeeper ' + maven.CONTROL} | Vivarium | ratio |", "|---|---|---|---|"]
         for what, by_kind in self.figures.items():
-            cells, medians = [], []
-            for kind in KINDS:
-                values = by_kind[kind]
-                medians.append(statistics.median(values))
-                cells.append(f"{medians[-1]:,.0f} ({min(values):,.0f} to {max(values):,.0f})")
             more_is_better = "a second" in what
-            ratio = medians[1] / medians[0] if more_is_better else medians[0] / medians[1]
-            lines.append(f"| {what} | {cells[0]} | {cells[1]} | {ratio:.{1 if ratio >= 2 else 2}f} times |")
+            best = (max if more_is_better else min)(OTHERS, key=lambda kind: statistics.median(by_kind[kind]))
+            theirs, ours = by_kind[best], by_kind["viv"]
+
+            above, below = (ours, theirs) if more_is_better else (theirs, ours)
+            rounds = [one / other for one, other in zip(above, below)]
+            ratio = ratio_text(statistics.median(above) / statistics.median(below), min(rounds), max(rounds))
+            lines.append(f"| {what} | {cell(theirs)}, {best} | {cell(ours)} | {ratio} times |")
         return "\n".join(lines)
 
 
@@ -279,10 +298,11 @@ def main():
     arguments.viv = str(pathlib.Path(arguments.viv).resolve())
     arguments.settle, arguments.warm_up, arguments.outage = 5, 15, 8
     if arguments.beside:
-        global OTHER
-        OTHER = [str(pathlib.Path(arguments.beside).resolve()), "server", "run"]
-        NAMES["other"] = "Vivarium, " + arguments.beside
+        OTHERS["other"] = [str(pathlib.Path(arguments.beside).resolve()), "server", "run"]
         arguments.warm_up = 2  # there is no JVM to warm up
+    else:
+        OTHERS.update(G1=apache(maven.zookeeper()), ZGC=apache(maven.zookeeper(), "ZGC"))
+    KINDS[:0] = OTHERS
     if arguments.quick:
         arguments.rounds, arguments.seconds, arguments.settle, arguments.warm_up, arguments.outage = 1, 1, 1, 2, 4
         arguments.nodes = min(arguments.nodes, 20000)

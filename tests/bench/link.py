@@ -53,7 +53,7 @@ def run_proxy(listener, server, carried):
 @contextlib.contextmanager
 def server_with_proxy(folder, viv):
     """Runs an Apache server in `folder`. Yields a direct client, the addresses of the server and the proxy, and the proxy's byte counts."""
-    compare.OTHER = compare.JAVA
+    compare.OTHERS["other"] = compare.apache(compare.peers.JAVA_CLASSPATH)
     server = compare.Team("other", folder, str(viv), 1)
     listener, carried = socket.create_server(("127.0.0.1", 0)), multiprocessing.Array("q", 2)
     multiprocessing.Process(target=run_proxy, args=(listener, server.connect(), carried), daemon=True).start()

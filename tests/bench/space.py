@@ -146,7 +146,7 @@ def parse_arguments():
 def main():
     arguments = parse_arguments()
     heap_mb = 512 + arguments.znodes * (2 if "diff" in arguments.phases else 1) // 1000
-    compare.OTHER = [f"-Xmx{heap_mb}m" if word.startswith("-Xmx") else word for word in compare.JAVA]
+    compare.OTHERS["other"] = compare.apache(compare.peers.JAVA_CLASSPATH, heap_mb=heap_mb)
     folder, viv = pathlib.Path(arguments.dir).resolve() / "space", str(pathlib.Path(arguments.viv).resolve())
     server = compare.Team("other", folder, viv, 1)
     client = KazooClient(server.connect(), timeout=40)
@@ -156,7 +156,7 @@ def main():
         server.start()
         client.start()
         expected = load(client, tree("/a", arguments.znodes, arguments.fanout))
-        print(f"| {expected[0]:,} znodes on {compare.NAMES['other']} | Result |\n|---|---|")
+        print(f"| {expected[0]:,} znodes on Apache ZooKeeper {'.'.join(map(str, compare.peers.APACHE))} | Result |\n|---|---|")
         if "scan" in arguments.phases:
             met.append(measure_scan(client, shell, expected, arguments.rounds))
         if "diff" in arguments.phases:
