@@ -29,22 +29,35 @@ bool wasCreated(const Image& now, const Wanted& intent) {
     return now.stat.version <= std::min(now.stat.aversion, 1) && now.bytes == value;
 }
 
-// Returns true if the intended overwrite, or its first steps, explain every change of the znode.
-bool wasOverwritten(const jute::Stat& was, const Image& now, const Wanted& intent) {
-    const int values = now.stat.version - was.version, acls = now.stat.aversion - was.aversion;
-    if (values + acls <= 0) return false;
-
-    const bool explainsValue = values == 0 || (values == 1 && intent.value && now.bytes == *intent.value);
-    // A temporary ACL may precede the final one.
-    const bool hasFinalAcl = acls <= 2 && acts::looksLikeAcl(now.acl, aclOf(intent));
-    const bool hasTemporaryAcl = acls == 1 && now.acl.back().perms == plan::kTemporaryPermissions;
-    return explainsValue && (acls == 0 || hasFinalAcl || hasTemporaryAcl);
-}
-
 // The server replaces an entry of the scheme "auth" with the session's identities.
 bool mayBeStoredAs(const std::vector<jute::Acl>& sent, const std::vector<jute::Acl>& stored) {
     const auto isExpanded = [](const jute::Acl& entry) { return entry.id.scheme == "auth"; };
     return std::ranges::any_of(sent, isExpanded) || acts::looksLikeAcl(stored, sent);
+}
+
+// Returns true if the intent explains this number of changes of the ACL. A temporary ACL may precede the
+// final one.
+bool explainsAcl(int changes, const Image& now, const Wanted& intent) {
+    if (changes <= 0 || aclOf(intent).empty()) return false;
+
+    const bool hasFinalAcl = changes <= 2 && mayBeStoredAs(aclOf(intent), now.acl);
+    return hasFinalAcl || (changes == 1 && now.acl.back().perms == plan::kTemporaryPermissions);
+}
+
+// Returns true if the znode has the result of the intended overwrite, or of its first steps.
+bool wasOverwritten(const jute::Stat& was, const Image& now, const Wanted& intent) {
+    const int values = now.stat.version - was.version;
+    if (values == 0) return explainsAcl(now.stat.aversion - was.aversion, now, intent);
+    return values == 1 && intent.value && now.bytes == *intent.value;
+}
+
+// Returns the revision that a successful attempt has left. It excludes an ACL that another client has set
+// since, so that an undo does not revert that ACL.
+writes::Revision revisionAfter(const Attempt& attempt, const Image& now, const Wanted* intent) {
+    writes::Revision revision = writes::revisionOf(now.stat);
+    const std::int32_t first = attempt.before && !attempt.deletes ? attempt.before->stat.aversion : 0;
+    if (intent != nullptr && !explainsAcl(revision.aversion - first, now, *intent)) revision.aversion = first;
+    return revision;
 }
 
 // `intent` is null if the log lacks it.
@@ -66,14 +79,14 @@ bool wasWritten(const Attempt& attempt, const Image& now, const Wanted* intent) 
 std::optional<plan::Step> findStep(const Attempt& attempt, const Image* now, const Wanted* intent) {
     if (!attempt.deletes) {
         if (now == nullptr || !wasWritten(attempt, *now, intent)) return {};
-        return stepOf(attempt, writes::revisionOf(now->stat));
+        return stepOf(attempt, revisionAfter(attempt, *now, intent));
     }
     if (!attempt.before || (now != nullptr && now->stat.czxid == attempt.before->stat.czxid)) return {};
 
     // A commit can delete a znode and create it again.
     const bool intendsCreation = intent != nullptr && intent->goal == plan::Goal::Write;
     const bool wasRecreated = now != nullptr && intendsCreation && wasCreated(*now, *intent);
-    return stepOf(attempt, wasRecreated ? std::optional(writes::revisionOf(now->stat)) : std::nullopt);
+    return stepOf(attempt, wasRecreated ? std::optional(revisionAfter(attempt, *now, intent)) : std::nullopt);
 }
 
 AppliedChange appliedChangeOf(const Operation& operation, const OperationLog::Contents& log,

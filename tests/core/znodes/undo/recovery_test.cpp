@@ -131,6 +131,50 @@ TEST(Recovery, NeverCountsAnUnreadableZnodeAsUnchanged) {
     });
 }
 
+TEST(Recovery, ARollbackKeepsAnAclThatWasSetAfterTheInterruption) {
+    const plan::Acl open = jute::openAcl(), later{{jute::kPermAll, {"ip", "10.0.0.1"}}};
+    zk::test::forEachSeed([&](std::uint64_t seed) {
+        std::mt19937_64 random(seed);
+        FlakyClient client;
+        const auto contents = std::make_shared<OperationLog::Contents>();
+        std::vector<std::string> protectedPaths;
+        for (int number = 0; number < 8; ++number) {
+            const std::string path = "/" + std::to_string(number);
+            const bool creates = random() % 2 == 0, sendsAcl = creates || random() % 2 == 0;
+            client.put(path, "new");
+            auto& znode = client.znodes[path];
+            contents->intents.push_back({.path = path, .value = "new"});
+            if (sendsAcl) contents->intents.back().acl = std::make_shared<const plan::Acl>(open);
+
+            contents->attempts.push_back({path});
+            if (!creates) {
+                contents->attempts.back().before = plan::State{"old", open, znode.stat};
+                ++znode.stat.version;
+            }
+            if (random() % 2 == 0) continue;
+
+            znode.acl = later;
+            ++znode.stat.aversion;
+            protectedPaths.push_back(path);
+        }
+
+        Change change;
+        findAppliedChange(client, {{Origin::Kind::Copy}, {"/"}}, contents,
+                          [&](const auto& found) { change = found.value().change; });
+        ASSERT_TRUE(client.run());
+        const auto reversal = std::make_shared<plan::Plan>();
+        plan::undoing (*change.steps)(client, [&](const auto& planned) { *reversal = planned.value(); });
+        ASSERT_TRUE(client.run());
+        std::make_shared<plan::Executor>(reversal, nullptr, scheduling::Stopped())->start(client);
+        ASSERT_TRUE(client.run());
+
+        for (const auto& [path, znode] : client.znodes)
+            EXPECT_TRUE(znode.data != "new" || znode.acl == later) << path << " was not rolled back";
+        for (const std::string& path : protectedPaths)
+            EXPECT_TRUE(client.znodes.contains(path) && client.znodes[path].acl == later) << path;
+    });
+}
+
 TEST(Recovery, DoesNotMistakeAnotherClientsAclForALostEdit) {
     FlakyClient client;
     client.put("/a", "old");
