@@ -1,5 +1,6 @@
 // diff: compares two subtrees, each on the server, in an export file or in a folder.
 #include "base/verdict_json.h"
+#include "formats/import_destination.h"
 #include "queries/compare.h"
 #include "shell/subtrees.h"
 #include "tree/path.h"
@@ -94,11 +95,8 @@ void compareOperands(const Task& task, DiffOperands operands, const Finish& repo
     for (std::size_t index = 0; index < operands.size(); ++index) {
         queries::CompareSide& side = operands[index].side;
         const queries::CompareSide& other = operands[1 - index].side;
-        const bool isExport = side.file && !side.file->isFolder;
-        if (!isExport || other.file) continue;
-
-        const std::string chroot = task.client.status().chroot;
-        const bool hasSamePaths = side.file->chroot.value_or(chroot) == chroot;
+        const bool hasSamePaths =
+            side.file && !other.file && formats::usesPathsOf(*side.file, task.client.status().chroot);
         if (hasSamePaths && tree::isAtOrBelow(other.root, side.root)) side.root = other.root;
     }
     queries::compareSubtrees(task.client, {operands[0].side, operands[1].side}, task.stopped,

@@ -37,8 +37,13 @@ Result<std::string> defaultDestination(const subtrees::SubtreeContents& source, 
                  from, to, suggestion));
 }
 
+bool usesPathsOf(const subtrees::SubtreeContents& source, const std::string& chroot) {
+    return !source.isFolder && source.chroot.value_or(chroot) == chroot;
+}
+
 void keepOnlyTarget(subtrees::SubtreeContents& source, const std::string& target, const std::string& chroot) {
-    if (source.chroot != chroot || std::ranges::count(source.znodes, target, &acts::Image::path) == 0) return;
+    if (!usesPathsOf(source, chroot) || std::ranges::count(source.znodes, target, &acts::Image::path) == 0)
+        return;
 
     const auto isOutside = [&target](const auto& each) { return !tree::isAtOrBelow(each.path, target); };
     std::erase_if(source.znodes, isOutside);

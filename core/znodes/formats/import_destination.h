@@ -11,6 +11,10 @@ namespace zk::formats {
 // that the user may mean.
 Result<std::string> defaultDestination(const subtrees::SubtreeContents& source, const std::string& chroot);
 
+// Returns true if the source's paths are those of a connection with this chroot. That is assumed for an
+// export that does not record its chroot.
+bool usesPathsOf(const subtrees::SubtreeContents& source, const std::string& chroot);
+
 // If `target` is a descendant that the source has stored with this chroot, reduces the source to that
 // subtree, so that a part of a backup is restored at its place. Otherwise leaves the source unchanged.
 void keepOnlyTarget(subtrees::SubtreeContents& source, const std::string& target, const std::string& chroot);

@@ -79,6 +79,15 @@ TEST_F(ShellWrites, ImportAndDiffSelectTheSamePartOfABackup) {
     run("diff /app file:@/chroot");
 }
 
+TEST_F(ShellWrites, APartOfAnExportThatDoesNotRecordItsChrootIsRestored) {
+    writeFile("backup", "vivarium-branch 3\n/app\n/app/a\n/app/a/x\n/app/b\n");
+    run("create -p /app/a");
+
+    run("import -f --delete @/backup /app/a");
+    EXPECT_NE(find("/app/a/x"), nullptr);
+    EXPECT_EQ(values("/app").size(), 3U);
+}
+
 TEST_F(ShellWrites, APartThatTheBackupLacksIsNotReplacedWithTheWholeBackup) {
     run("create -p /config/payment/url old");
     run("export /config @/config");
