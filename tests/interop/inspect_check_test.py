@@ -18,7 +18,9 @@ from kazoo.client import KazooClient
 import peers
 from seeds import seed_range
 
-APACHE = "apache-3.9.3" if peers.APACHE >= (3, 9, 3) else "apache-3.8"
+# The verdict that applies from each release on.
+VERDICTS = {(3, 4): "3.4", (3, 5): "3.8", (3, 8, 8): "3.8.8", (3, 9): "3.8", (3, 9, 3): "3.9.3", (3, 9, 4): "3.9.4", (3, 9, 7): "3.9.7"}
+APACHE = "apache-" + VERDICTS[max(release for release in VERDICTS if release <= peers.APACHE)]
 MODES = ("standalone", "member")
 DAMAGED_ZNODES = 100
 BLOCK = 4096
@@ -82,6 +84,10 @@ class Directory:
     def append_value(self, size):
         self.append(5, struct.pack(">i4si", 4, b"/app", size) + b"x" * size + struct.pack(">i", 1))
 
+    def append_misplaced_quota(self):
+        path, acl = b"/zookeeper/quota/zookeeper_limits", struct.pack(">iii5si6s", 1, 31, 5, b"world", 6, b"anyone")
+        self.append(1, struct.pack(f">i{len(path)}si", len(path), path, 0) + acl + struct.pack(">?i", False, 1))
+
     def cut_out_record(self):
         data = self.log.read_bytes()
         self.log.write_bytes(data[:self.middle] + data[self.records[-2][0]:])
@@ -124,7 +130,7 @@ CASES = {
     "separate logs": (lambda d: d.separate_logs(0), 0),
     "no epoch files": (lambda d: d.remove(d.files.glob("*Epoch")), 0),
     "epoch in temporary file": (lambda d: ((d.files / "currentEpoch").rename(d.files / "currentEpoch.tmp"),
-                                           d.write("currentEpoch", b"0")), 0),
+                                           d.write("currentEpoch", b"0")), 0 if peers.APACHE >= (3, 6) else 4),
     "empty last log": (lambda d: d.new_log(b""), 4),
     "partial header": (lambda d: d.new_log(b"ZKLG\0\0"), 4),
     "zeroed log": (lambda d: d.new_log(bytes(4096)), 4),
@@ -142,6 +148,7 @@ CASES = {
     "check outside a multi": (lambda d: d.append(13, struct.pack(">i4si", 4, b"/app", 0)), 4),
     "large value": (lambda d: d.append_value(1_500_000), 4),
     "oversized value": (lambda d: d.append_value(2_200_000), 4),
+    "misplaced quota": (lambda d: d.append_misplaced_quota(), 4),
     "corrupt snapshot": (lambda d: flip(d.snapshots[-1], 300), 4),
     "all snapshots corrupt": (lambda d: [flip(each, 100) for each in d.snapshots], 4),
     "no snapshot": (lambda d: d.remove(d.snapshots), 4),
@@ -155,6 +162,8 @@ CASES = {
     "misplaced log": (lambda d: d.separate_logs(1), 4),
 }
 BEYOND_REPAIR = {"no snapshot and purged logs", "truncated snapshots and no logs", "misplaced log"}
+# A repair keeps this data, so the finding has another remedy.
+KEPT_BY_REPAIR = {"misplaced quota", "large value"} if APACHE == "apache-3.4" else {"misplaced quota"}
 
 
 def connect(server):
@@ -169,7 +178,8 @@ class Check(unittest.TestCase):
         folder = tempfile.TemporaryDirectory(prefix="vivarium-check-")
         cls.addClassCleanup(folder.cleanup)
         cls.folder = pathlib.Path(folder.name)
-        cls.ensemble = peers.Ensemble(["apache", "vivarium"], tick_ms=200, init_limit=100, sync_limit=100,
+        partner = "vivarium" if peers.APACHE >= (3, 8) else "apache"
+        cls.ensemble = peers.Ensemble(["apache", partner], tick_ms=200, init_limit=100, sync_limit=100,
                                       extra="preAllocSize=8\nsnapCount=40\nforceSync=no\n")
         cls.addClassCleanup(cls.ensemble.__exit__, None)
         cls.ensemble.start()
@@ -233,7 +243,9 @@ class Check(unittest.TestCase):
             return started
 
     def assert_verdict(self, report, mode, outcome):
-        verdict = next(each for each in report["verdicts"] if (each["server"], each["mode"]) == (APACHE, mode))
+        verdicts = {each["server"]: each for each in report["verdicts"] if each["mode"] == mode}
+        verdicts.setdefault("apache-3.4", verdicts["apache-3.8"])  # Without logs, there is no separate verdict.
+        verdict = verdicts[APACHE]
         self.assertEqual(verdict["outcome"] == "fails", outcome.startswith("failed"), f"{outcome}\n{json.dumps(report, indent=1)}")
         if verdict["outcome"] == "starts":
             self.assertEqual(outcome, f"started {report['recoverableZxid']}")
@@ -263,7 +275,7 @@ class Check(unittest.TestCase):
             for mode in MODES if status is not None else MODES[1:]:
                 loads.append((mode, directory.path, directory.log_dir))
                 expectations.append((name, mode, json.loads(done.stdout)))
-            if repair.returncode == 0:
+            if repair.returncode == 0 and name not in KEPT_BY_REPAIR:
                 loads.append(("member", copy, copy))
                 expectations.append((name, "repaired", json.loads(repair.stdout)))
         for (name, mode, report), outcome in zip(expectations, self.load_with_apache(loads)):

@@ -112,7 +112,7 @@ void printCheckReport(const inspect::CheckReport& report, const inspect::DataDir
         std::cout << "Log directory: " << asPrintableUtf8(files.logDirectory) << "\n";
 
     const auto printRow = [](const std::string& server, const std::string& alone, const std::string& member) {
-        std::cout << fmt::format("{:34}{:24}{}\n", server, alone, member);
+        std::cout << fmt::format("{:38}{:24}{}\n", server, alone, member);
     };
     if (!report.hasOnlyNotes() && !report.predictions.empty()) {
         std::cout << "\n";

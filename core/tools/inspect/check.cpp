@@ -14,9 +14,18 @@ Sentence describeStoppedServers(ServerSet stops) {
     switch (stops) {
     case kAllServers: return Core::tr("No current release starts.");
     case kApacheServers: return Core::tr("Apache ZooKeeper does not start.");
-    case kApache38Servers:
+    case kApacheBefore393:
         return Core::tr("Apache ZooKeeper before 3.9.3 does not start. Later versions and Vivarium delete "
                         "the file and start.");
+    case kApacheWithDefects: return Core::tr("Apache ZooKeeper before 3.8.8 and 3.9.7 does not start.");
+    case kApacheSince394: return Core::tr("Apache ZooKeeper 3.9.4 and later does not start.");
+    case (kApacheSince394 | kVivariumStandalone):
+        return Core::tr("Apache ZooKeeper 3.9.4 and later does not start, and Vivarium does not start as a "
+                        "standalone server.");
+    case kApache34: return Core::tr("Apache ZooKeeper 3.4 does not start.");
+    case (kApacheSince35 | kVivariumStandalone):
+        return Core::tr("Apache ZooKeeper 3.5 and later does not start, and Vivarium does not start as a "
+                        "standalone server.");
     case kVivariumServers: return Core::tr("Vivarium does not start.");
     case kVivariumStandalone: return Core::tr("Vivarium does not start as a standalone server.");
     case (kApacheServers | kVivariumStandalone):
@@ -129,16 +138,37 @@ CheckReport reportInaccessible(const Files& files, const std::vector<Inaccessibl
     return report;
 }
 
+// Release 3.5 added these types of transaction, and 3.6 added the digests.
+bool hasFormatOf34(const DataDirectory& directory) {
+    if (directory.size() == 0) return false;
+    const auto last = directory.read(directory.size() - 1);
+    if (!last || last->digest) return false;
+
+    using enum jute::OpCode;
+    for (Position position = 0; position < directory.size(); ++position)
+        for (const jute::OpCode newer : {Create2, CreateContainer, DeleteContainer, CreateTtl, Reconfig})
+            if (directory.typeAt(position) == newer) return false;
+    return true;
+}
+
+bool includesServer(ServerSet servers, const StartPrediction& prediction) {
+    const ServerSet mode = prediction.member ? kMemberServers : ~kMemberServers;
+    return (servers & bothModesOf(prediction.server) & mode) != 0;
+}
+
 } // namespace
 
 CheckRun::CheckRun(const DataDirectory& checked, CheckOptions options, const OnProgress& onProgress)
-    : directory(checked), progress(onProgress) {
+    : directory(checked), progress(onProgress), predicts34(hasFormatOf34(checked)) {
     report.options = options;
     if (checked.files().singleFile) return;
+
     using enum StartPrediction::Server;
-    for (const StartPrediction::Server server : {Apache38, Apache39, Vivarium})
+    for (const auto server : {Apache34, Apache38, Apache388, Apache393, Apache394, Apache397, Vivarium}) {
+        if (server == Apache34 && !predicts34) continue;
         for (const bool member : {false, true})
             report.predictions.push_back({server, member});
+    }
 }
 
 void CheckRun::add(Finding finding, StartupEffect effect) {
@@ -152,12 +182,12 @@ void CheckRun::add(Finding finding, StartupEffect effect) {
         finding.consequence = describeStartupEffect(effect, finding.apacheError);
     }
 
-    for (std::size_t index = 0; index < report.predictions.size(); ++index) {
-        StartPrediction& prediction = report.predictions[index];
+    for (StartPrediction& prediction : report.predictions) {
         StartPrediction::Outcome outcome = StartPrediction::Outcome::Starts;
-        if ((effect.incomplete >> index & 1U) != 0) outcome = StartPrediction::Outcome::StartsIncomplete;
-        if ((effect.rejoins >> index & 1U) != 0) outcome = StartPrediction::Outcome::Rejoins;
-        if ((effect.stops >> index & 1U) != 0) outcome = StartPrediction::Outcome::Fails;
+        if (includesServer(effect.incomplete, prediction))
+            outcome = StartPrediction::Outcome::StartsIncomplete;
+        if (includesServer(effect.rejoins, prediction)) outcome = StartPrediction::Outcome::Rejoins;
+        if (includesServer(effect.stops, prediction)) outcome = StartPrediction::Outcome::Fails;
         if (outcome <= prediction.outcome) continue;
         prediction.outcome = outcome;
         prediction.reason = finding.problem;
@@ -173,6 +203,10 @@ void CheckRun::add(Finding finding, StartupEffect effect) {
 std::uint64_t CheckRun::apacheLimit() const {
     const std::uint64_t maxBuffer = report.options.maxBuffer;
     return std::min<std::uint64_t>(maxBuffer + std::max<std::uint64_t>(maxBuffer, 1024), INT32_MAX);
+}
+
+std::uint64_t CheckRun::apache34Limit() const {
+    return predicts34 ? std::uint64_t{report.options.maxBuffer} + 1024 : apacheLimit();
 }
 
 // A new epoch may follow any zxid, but not if the name of a snapshot shows that the old epoch was longer.
@@ -245,6 +279,15 @@ Sentence resynchroniseOrRepair() {
         "Restore a backup, or repair the directory into a copy, only if no server has complete data."));
 }
 
+// A repair keeps the values that only release 3.4 refuses.
+Sentence raiseMaxBuffer(const CheckRun& run, std::uint64_t bytes) {
+    if (bytes <= run.apacheLimit())
+        return Core::tr("Start all servers with the JVM option -Djute.maxbuffer=%1 or more.", bytes);
+    return Core::tr("Start all servers with the JVM option -Djute.maxbuffer=%1 or more, or repair the "
+                    "directory into a copy.",
+                    bytes);
+}
+
 Result<CheckReport> check(const DataDirectory& directory, CheckOptions options, const OnProgress& progress) {
     if (const auto inaccessible = inaccessibleFiles(directory.files()); !inaccessible.empty())
         return reportInaccessible(directory.files(), inaccessible, options);
@@ -303,8 +346,12 @@ std::string_view name(Finding::Kind kind) {
 
 std::string_view name(StartPrediction::Server server) {
     switch (server) {
+    case StartPrediction::Server::Apache34: return "apache-3.4";
     case StartPrediction::Server::Apache38: return "apache-3.8";
-    case StartPrediction::Server::Apache39: return "apache-3.9.3";
+    case StartPrediction::Server::Apache388: return "apache-3.8.8";
+    case StartPrediction::Server::Apache393: return "apache-3.9.3";
+    case StartPrediction::Server::Apache394: return "apache-3.9.4";
+    case StartPrediction::Server::Apache397: return "apache-3.9.7";
     case StartPrediction::Server::Vivarium: break;
     }
     return "vivarium";
@@ -331,8 +378,12 @@ Sentence describe(Finding::Severity severity) {
 
 Sentence describe(StartPrediction::Server server) {
     switch (server) {
-    case StartPrediction::Server::Apache38: return Core::tr("Apache ZooKeeper 3.8 to 3.9.2");
-    case StartPrediction::Server::Apache39: return Core::tr("Apache ZooKeeper 3.9.3 and later");
+    case StartPrediction::Server::Apache34: return Core::tr("Apache 3.4");
+    case StartPrediction::Server::Apache38: return Core::tr("Apache 3.5 to 3.8.7, 3.9.0 to 3.9.2");
+    case StartPrediction::Server::Apache388: return Core::tr("Apache 3.8.8 and later 3.8");
+    case StartPrediction::Server::Apache393: return Core::tr("Apache 3.9.3");
+    case StartPrediction::Server::Apache394: return Core::tr("Apache 3.9.4 to 3.9.6");
+    case StartPrediction::Server::Apache397: return Core::tr("Apache 3.9.7 and later");
     case StartPrediction::Server::Vivarium: break;
     }
     return Core::tr("Vivarium");

@@ -1,9 +1,10 @@
 // Checks the files of a data directory, and predicts whether a server would start on them.
 //
 // The rules for Apache ZooKeeper are those of FileSnap.deserialize, FileTxnLog.FileTxnIterator,
-// FileTxnSnapLog.restore and QuorumPeer.loadDataBase. Those for Vivarium are the ones of storage::Store and
-// server::recover, which are not called because they modify the directory. Tests compare both predictions
-// with the real servers. The prediction assumes a valid configuration with the default storage settings.
+// FileTxnSnapLog.restore, ZKDatabase.addCommittedProposal and QuorumPeer.loadDataBase. Those for Vivarium are
+// the ones of storage::Store and server::recover, which are not called because they modify the directory.
+// Tests compare the predictions with the real servers. They assume a valid configuration with the default
+// storage settings.
 #pragma once
 
 #include "inspect/omissions.h"
@@ -55,8 +56,8 @@ Sentence describe(Finding::Severity severity);
 
 // Predicts what one kind of server does when it starts on the files that were checked.
 struct StartPrediction {
-    // Apache38 stands for 3.8.0 to 3.9.2, and Apache39 for 3.9.3 and later.
-    enum class Server { Apache38, Apache39, Vivarium };
+    // Each Apache value is a group of releases that tolerate the same damage. describe() lists them.
+    enum class Server { Apache34, Apache38, Apache388, Apache393, Apache394, Apache397, Vivarium };
     enum class Outcome {
         Starts,
         StartsIncomplete, // The server starts, but lacks transactions that were logged.
@@ -94,7 +95,7 @@ struct CheckReport {
     std::vector<Finding> findings; // The most severe come first.
     std::size_t omittedFindings = 0;
     // Each server has a prediction for standalone mode, and then one as a member. There are none for a single
-    // file, or if files cannot be opened.
+    // file, or if files cannot be opened. Apache ZooKeeper 3.4 has them only if the logs are in its format.
     std::vector<StartPrediction> predictions;
     std::optional<Recoverable> recoverable; // Empty if there is no state to start from.
     std::size_t digestsCompared = 0;

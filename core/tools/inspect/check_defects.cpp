@@ -62,7 +62,7 @@ void DefectFinder::checkSnapshot() {
                 "3.8.8 and 3.9.7 (CVE-2026-100300).",
                 shortened(path, kShownPathBytes)));
         finding.apacheError = "Invalid path";
-        run_.add(std::move(finding), {kApacheServers});
+        run_.add(std::move(finding), {kApacheWithDefects});
         stopsAtQuota_ = true;
     }
 }
@@ -133,7 +133,7 @@ void DefectFinder::checkTransaction(Position position, const jute::Txn& txn) {
          .remedy = tree::nameOf(znode) == tree::kQuotaStats
                        ? Core::tr("Repair the directory into a copy, which keeps this transaction.")
                        : editWithVivarium()},
-        {kApacheServers});
+        {kApacheWithDefects});
 }
 
 void DefectFinder::checkResult(const std::string& deepest) {
@@ -163,7 +163,7 @@ void DefectFinder::checkResult(const std::string& deepest) {
     finding.apacheError = "StackOverflowError";
 
     state_.defects.push_back(finding.problem);
-    run_.add(std::move(finding), {depth >= kFatalDepth ? kApacheServers : 0});
+    run_.add(std::move(finding), {depth >= kFatalDepth ? kApacheWithDefects : 0});
 }
 
 } // namespace zk::inspect

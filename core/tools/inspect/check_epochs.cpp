@@ -47,18 +47,23 @@ Finding epochFinding(const std::string& file, Sentence problem, const char* erro
 }
 
 // Returns the reason why a member that has loaded everything up to `last` refuses the epoch files.
-std::optional<Finding> epochObjection(const CheckRun& run, bool apache) {
+std::optional<Finding> epochObjection(const CheckRun& run, ServerSet servers) {
+    const bool apache = servers != kVivariumServers;
     const std::string folder = run.directory.files().snapshotDirectory + "/";
     const auto read = [&](const char* file) {
         return (apache ? readEpochLikeApache : readEpochLikeVivarium)(*run.disk, folder + file);
     };
 
     // A running server raises acceptedEpoch first, so it is read last.
-    const EpochFiles files{read("currentEpoch"), read("currentEpoch.tmp"), read("acceptedEpoch")};
+    EpochFiles files{read("currentEpoch"), read("currentEpoch.tmp"), read("acceptedEpoch")};
     const Zxid last = apache ? run.apache.last : run.vivarium.last;
     const std::int64_t logged = std::max<std::int64_t>(last.epoch(), 0);
     std::int64_t current = files.current.epoch.value_or(logged);
     std::int64_t accepted = files.accepted.epoch.value_or(logged);
+
+    // Release 3.4 ignores the temporary file, and marks an unfinished update with an empty file instead.
+    if (servers == kApache34)
+        files.temporary = read("updatingEpoch").exists ? EpochFile{true, logged} : EpochFile{};
 
     // Vivarium allows for a backup that spans an election.
     if (!apache && files.accepted.exists && run.directory.index().evidence.marks.hasCopy())
@@ -195,10 +200,20 @@ void checkMembership(CheckRun& run) {
 }
 
 void checkEpochs(CheckRun& run) {
-    const std::optional<Finding> apache = epochObjection(run, true), vivarium = epochObjection(run, false);
-    if (apache && vivarium && apache->problem == vivarium->problem) return run.add(*apache, {kMemberServers});
-    if (apache) run.add(*apache, {kMemberServers & kApacheServers});
-    if (vivarium) run.add(*vivarium, {kMemberServers & kVivariumServers});
+    // Servers that object for the same reason share a finding.
+    std::vector<std::pair<Finding, ServerSet>> objections;
+    for (const ServerSet servers : {kApacheSince35, kApache34, kVivariumServers}) {
+        const bool isUnpredicted = servers == kApache34 && !run.predicts34;
+        const auto finding = epochObjection(run, isUnpredicted ? kApacheSince35 : servers);
+        if (!finding) continue;
+
+        if (objections.empty() || !(objections.back().first.problem == finding->problem))
+            objections.emplace_back(*finding, 0);
+        objections.back().second |= servers & kMemberServers;
+    }
+
+    for (const auto& [finding, members] : objections)
+        run.add(finding, {members});
 }
 
 } // namespace zk::inspect

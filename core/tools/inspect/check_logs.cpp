@@ -14,6 +14,7 @@ namespace zk::inspect {
 namespace {
 
 constexpr std::uint64_t kCheckedLogHeaderBytes = 16, kCheckedRecordPrefixBytes = 12;
+constexpr const char* kApacheGapError = "Committed proposal cached out of order";
 
 // What Apache's FileTxnIterator does at one place in a log.
 struct ApacheReaction {
@@ -28,7 +29,7 @@ ApacheReaction apacheReactionToHeader(storage::File& file, bool isLastLog) {
     const auto header = file.read(0, kCheckedLogHeaderBytes);
     if (!header) return {Fails};
     if (header->size() < kCheckedLogHeaderBytes)
-        return {Fails, "EOFException", header->empty() && isLastLog ? kApache38Servers : kApacheServers};
+        return {Fails, "EOFException", header->empty() && isLastLog ? kApacheBefore393 : kApacheServers};
     if (!header->starts_with("ZKLG")) return {Fails, "invalid magic number"};
     return {Continues};
 }
@@ -113,10 +114,12 @@ class LogChecker {
         Position first = 0, end = 0;
         std::vector<std::size_t> damage; // Indexes into DataDirectory::damage().
         Position apacheEnd = 0;          // Apache ZooKeeper reads the transactions before this position.
+        std::optional<std::size_t> apacheSkip; // The damage after which it ignores the rest of the log.
     };
     // Returns the index of the first log that a server reads after it has loaded this snapshot.
     std::size_t firstLogRead(const LoadedRange& loaded, std::size_t logCount) const;
     void followApache(std::size_t index);
+    void findGapThatStopsApache();
     Result<void> followVivarium(std::size_t index, bool isLast);
     void checkForLoss(std::size_t firstRepaired);
     // Returns true if a backup that the server overtook explains the damage after `vivariumEnd_`, and no
@@ -134,6 +137,7 @@ class LogChecker {
     Position vivariumEnd_; // Vivarium discards the transactions from here on as a torn tail.
     bool isTorn_ = false;  // True if Vivarium finds invalid bytes after that position.
     bool hasGapOfBackup_ = false;
+    std::optional<Position> refusedGap_; // The transaction after the gap that stops Apache 3.9.4 and later.
 };
 
 LogChecker::LogChecker(CheckRun& run)
@@ -186,12 +190,39 @@ void LogChecker::followApache(std::size_t index) {
             apacheErrors_[place] = reaction.error;
         } else if (log.apacheEnd < log.end && directory_.zxidAt(log.end - 1) > run_.apache.snapshot) {
             effects_[place].incomplete |= kApacheServers;
+            log.apacheSkip = place;
         }
         break;
     }
 
     if (log.apacheEnd > log.first)
         run_.apache.last = std::max(run_.apache.last, directory_.zxidAt(log.apacheEnd - 1));
+}
+
+// Since 3.9.4, each replayed transaction must directly follow the previous one, or have a later epoch. The
+// first one is not compared with the snapshot.
+void LogChecker::findGapThatStopsApache() {
+    const Position first = directory_.countUpTo(run_.apache.snapshot.value_or(Zxid()));
+    std::optional<Zxid> previous;
+    std::optional<std::size_t> skip;
+
+    for (const Log& log : logs_) {
+        for (Position position = std::max(first, log.first); position < log.apacheEnd; ++position) {
+            const Zxid zxid = directory_.zxidAt(position);
+            if (!previous || zxid == previous->next() || zxid.epoch() > previous->epoch()) {
+                previous = zxid;
+                skip.reset();
+            } else if (skip) {
+                effects_[*skip].stops |= kApacheSince394;
+                apacheErrors_[*skip] = kApacheGapError;
+                return;
+            } else {
+                refusedGap_ = position;
+                return;
+            }
+        }
+        if (!skip) skip = log.apacheSkip;
+    }
 }
 
 // Reads a damaged log with the server's own reader. A torn tail needs no second reading, and the log of a
@@ -303,6 +334,9 @@ void LogChecker::reportGapOfBackup() {
 Result<void> LogChecker::checkDamage() {
     for (std::size_t index = firstLogRead(run_.apache, logs_.size()); index < logs_.size(); ++index)
         followApache(index);
+    const auto stopsNewApache = [](const StartupEffect& each) { return (each.stops & kApacheSince394) != 0; };
+    if (std::ranges::none_of(effects_, stopsNewApache)) findGapThatStopsApache();
+
     // Vivarium first deletes the last logs if they contain no transaction, and cuts a torn tail.
     std::size_t count = logs_.size();
     for (; count > 0; --count) {
@@ -349,7 +383,9 @@ void LogChecker::reportGap(Position position, Zxid last, bool replayed) {
                     .offset = place.offset,
                     .zxid = directory_.zxidAt(position),
                     .problem = Core::tr("The transactions between zxid %1 and zxid %2 are missing.",
-                                        hex(last), hex(directory_.zxidAt(position)))};
+                                        hex(last), hex(directory_.zxidAt(position))),
+                    .apacheError = kApacheGapError};
+    const ServerSet stoppedApache = refusedGap_ == position ? kApacheSince394 : 0;
 
     if (!replayed) {
         // Apache's LearnerHandler sends a DIFF from the logs without looking for gaps, whatever their cause.
@@ -374,11 +410,12 @@ void LogChecker::reportGap(Position position, Zxid last, bool replayed) {
                                  "Apache ZooKeeper uses this directory, run it with the JVM option "
                                  "-Dzookeeper.snapshotSizeFactor=-1 until %1 has been purged.",
                                  fileNameIn(finding.file));
-        return run_.add(std::move(finding));
+        return run_.add(std::move(finding), {stoppedApache});
     }
 
     finding.remedy = resynchroniseOrRepair();
-    run_.add(std::move(finding), {position < vivariumEnd_ ? kVivariumServers : 0, kAllServers});
+    const ServerSet stoppedVivarium = position < vivariumEnd_ ? kVivariumServers : 0;
+    run_.add(std::move(finding), {stoppedApache | stoppedVivarium, kAllServers});
 }
 
 void LogChecker::reportRefusedRecord(Position position) {
@@ -392,14 +429,13 @@ void LogChecker::reportRefusedRecord(Position position) {
                     .consequence = Core::tr("Apache ZooKeeper cannot read this record, but does not need it "
                                             "to start.")};
 
-    if (place.bytes > run_.apacheLimit()) {
+    const bool stopsOnly34 = place.bytes > run_.apache34Limit() && place.bytes <= run_.apacheLimit();
+    if (place.bytes > run_.apache34Limit()) {
         finding.problem = Core::tr("Transaction %1 has %2 bytes. With jute.maxbuffer=%3, Apache ZooKeeper "
                                    "reads at most %4 bytes.",
-                                   zxid, place.bytes, run_.report.options.maxBuffer, run_.apacheLimit());
-        finding.remedy = Core::tr(
-            "Start all servers with the JVM option -Djute.maxbuffer=%1 or more, or repair the directory "
-            "into a copy.",
-            place.bytes);
+                                   zxid, place.bytes, run_.report.options.maxBuffer,
+                                   stopsOnly34 ? run_.apache34Limit() : run_.apacheLimit());
+        finding.remedy = raiseMaxBuffer(run_, place.bytes);
         finding.apacheError = "Unreasonable length";
     } else {
         finding.kind = Finding::Kind::LogRecord;
@@ -408,13 +444,14 @@ void LogChecker::reportRefusedRecord(Position position) {
         finding.apacheError = "Unsupported Txn";
     }
 
-    run_.add(std::move(finding), {position < logs_[place.log].apacheEnd ? kApacheServers : 0});
+    const ServerSet refusing = stopsOnly34 ? kApache34 : kApacheServers;
+    run_.add(std::move(finding), {position < logs_[place.log].apacheEnd ? refusing : 0});
 }
 
 Result<void> LogChecker::checkRecords() {
     const Sentence stage = Core::tr("Checking the transactions");
     const std::optional<Zxid> snapshot = run_.vivarium.snapshot;
-    const std::uint64_t limit = run_.apacheLimit();
+    const std::uint64_t limit = run_.apache34Limit();
 
     std::optional<Zxid> last;
     const Position end = hasGapOfBackup_ ? vivariumEnd_ : directory_.size();

@@ -12,9 +12,28 @@ namespace zk::inspect {
 // A set of servers. Each StartPrediction::Server has one bit for a standalone server, followed by one for a
 // member.
 using ServerSet = unsigned;
-inline constexpr ServerSet kApache38Servers = 0b11, kApacheServers = 0b1111, kVivariumServers = 0b110000,
-                           kMemberServers = 0b101010, kAllServers = 0b111111;
-inline constexpr ServerSet kVivariumStandalone = 0b010000, kVivariumMember = 0b100000;
+constexpr ServerSet bothModesOf(StartPrediction::Server server) {
+    return 0b11U << (2 * static_cast<unsigned>(server));
+}
+
+inline constexpr ServerSet kApache34 = bothModesOf(StartPrediction::Server::Apache34);
+inline constexpr ServerSet kApacheBefore393 = kApache34 | bothModesOf(StartPrediction::Server::Apache38) |
+                                              bothModesOf(StartPrediction::Server::Apache388);
+inline constexpr ServerSet kApacheSince394 =
+    bothModesOf(StartPrediction::Server::Apache394) | bothModesOf(StartPrediction::Server::Apache397);
+inline constexpr ServerSet kApacheServers =
+    kApacheBefore393 | bothModesOf(StartPrediction::Server::Apache393) | kApacheSince394;
+inline constexpr ServerSet kApacheSince35 = kApacheServers & ~kApache34;
+// These releases have the defects that check_defects.h describes.
+inline constexpr ServerSet kApacheWithDefects = kApacheServers &
+                                                ~bothModesOf(StartPrediction::Server::Apache388) &
+                                                ~bothModesOf(StartPrediction::Server::Apache397);
+
+inline constexpr ServerSet kVivariumServers = bothModesOf(StartPrediction::Server::Vivarium);
+inline constexpr ServerSet kAllServers = kApacheServers | kVivariumServers;
+inline constexpr ServerSet kMemberServers = kAllServers & 0xaaaaaaaa;
+inline constexpr ServerSet kVivariumStandalone = kVivariumServers & ~kMemberServers;
+inline constexpr ServerSet kVivariumMember = kVivariumServers & kMemberServers;
 
 // The ID of the omission for files that are not where a server would find them. A repaired copy has them
 // there.
@@ -40,6 +59,8 @@ struct CheckRun {
     void add(Finding finding, StartupEffect effect = {});
     // Returns the size of the largest record or value that Apache ZooKeeper reads from a file.
     std::uint64_t apacheLimit() const;
+    // Returns the same limit for release 3.4, which is lower. It is apacheLimit() unless `predicts34` is set.
+    std::uint64_t apache34Limit() const;
     // Returns true if no transaction can be missing between `last` and `next`.
     bool continues(Zxid last, Zxid next) const;
     // Returns the position of the first transaction that cannot be applied to the snapshot with this zxid,
@@ -48,6 +69,7 @@ struct CheckRun {
 
     const DataDirectory& directory;
     const OnProgress& progress;
+    const bool predicts34; // True if Apache ZooKeeper 3.4 can have written the logs.
     const std::unique_ptr<storage::Disk> disk = storage::systemDisk(); // Used only for reading.
     CheckReport report;
     std::vector<Zxid> damagedSnapshots; // Lists, in order, the snapshots after the newest intact one.
@@ -88,5 +110,7 @@ std::optional<Zxid> lostSyncedZxid(const DataDirectory& directory);
 Sentence recoverFromOtherMembers(const Sentence& lastResort);
 // Returns the remedy for data that is lost or damaged.
 Sentence resynchroniseOrRepair();
+// Returns the remedy for a record or a value of this size, which exceeds apache34Limit().
+Sentence raiseMaxBuffer(const CheckRun& run, std::uint64_t bytes);
 
 } // namespace zk::inspect

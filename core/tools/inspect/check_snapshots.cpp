@@ -388,39 +388,39 @@ Result<void> SnapshotChecker::recoverFrom(std::optional<Candidate>& candidate) {
 // Apache ZooKeeper treats a snapshot with an oversized value as damaged, and tries the next older one.
 Result<void> SnapshotChecker::chooseForApache(std::size_t newest, std::size_t largestValue) {
     run_.apache = run_.vivarium;
-    if (largestValue <= run_.apacheLimit()) return {};
+    if (largestValue <= run_.apache34Limit()) return {};
 
-    run_.apache = {};
-    for (std::size_t index = newest; !run_.apache.snapshot;) {
+    const bool affectsAll = largestValue > run_.apacheLimit();
+    const std::uint64_t limit = affectsAll ? run_.apacheLimit() : run_.apache34Limit();
+    const ServerSet servers = affectsAll ? kApacheServers : kApache34;
+
+    LoadedRange loaded;
+    for (std::size_t index = newest; !loaded.snapshot;) {
         const auto older = loadBefore(index);
         if (!older) return older.error();
         if (!*older) break;
         index = (*older)->index;
-        if ((*older)->largestValue <= run_.apacheLimit())
-            run_.apache = {files_[index].zxid, files_[index].zxid};
+        if ((*older)->largestValue <= limit) loaded = {files_[index].zxid, files_[index].zxid};
     }
+    if (affectsAll) run_.apache = loaded;
 
     StartupEffect effect;
-    if (!run_.apache.snapshot)
-        effect.stops = kApacheServers;
-    else if (reachOf(*run_.apache.snapshot) < files_[newest].zxid)
-        effect.incomplete = kApacheServers;
+    if (!loaded.snapshot)
+        effect.stops = servers;
+    else if (reachOf(*loaded.snapshot) < files_[newest].zxid)
+        effect.incomplete = servers;
 
-    run_.add(
-        {.severity = Finding::Severity::Warning,
-         .kind = Finding::Kind::Oversized,
-         .file = files_[newest].path,
-         .problem = Core::tr("%1 contains a value of %2 bytes. With jute.maxbuffer=%3, Apache ZooKeeper "
-                             "reads at most %4 bytes.",
-                             fileNameIn(files_[newest].path), largestValue, run_.report.options.maxBuffer,
-                             run_.apacheLimit()),
-         .consequence = Core::tr("Apache ZooKeeper skips this snapshot and loads an older one."),
-         .remedy = Core::tr(
-             "Start all servers with the JVM option -Djute.maxbuffer=%1 or more, or repair the directory "
-             "into a copy.",
-             largestValue),
-         .apacheError = "Not able to find valid snapshots"},
-        effect);
+    run_.add({.severity = Finding::Severity::Warning,
+              .kind = Finding::Kind::Oversized,
+              .file = files_[newest].path,
+              .problem = Core::tr("%1 contains a value of %2 bytes. With jute.maxbuffer=%3, Apache ZooKeeper "
+                                  "reads at most %4 bytes.",
+                                  fileNameIn(files_[newest].path), largestValue,
+                                  run_.report.options.maxBuffer, limit),
+              .consequence = Core::tr("Apache ZooKeeper skips this snapshot and loads an older one."),
+              .remedy = raiseMaxBuffer(run_, largestValue),
+              .apacheError = "Not able to find valid snapshots"},
+             effect);
     return {};
 }
 
@@ -486,6 +486,11 @@ void SnapshotChecker::reportNoSnapshot() {
 
     StartupEffect effect;
     if (tried || !directory_.files().logs.empty()) effect.stops |= kApacheServers;
+    if (!tried && run_.predicts34) { // That release replays the logs on an empty tree.
+        effect.stops &= ~kApache34;
+        if (!run_.report.recoverable || !run_.report.recoverable->doubts.empty())
+            effect.incomplete = kApache34;
+    }
     if (directory_.size() > 0) effect.stops |= kVivariumServers;
 
     Sentence remedy = recoverFromOtherMembers(

@@ -23,6 +23,7 @@
 #include <QVBoxLayout>
 
 #include <climits>
+#include <utility>
 
 namespace viv {
 namespace {
@@ -120,7 +121,6 @@ QLayout* CheckPage::makeActions() {
 }
 
 QWidget* CheckPage::makeVerdicts() {
-    using Server = zk::inspect::StartPrediction::Server;
     verdicts_ = new QWidget(this);
     auto* grid = new QGridLayout(verdicts_);
     grid->setContentsMargins(4, 0, 0, 0);
@@ -134,16 +134,6 @@ QWidget* CheckPage::makeVerdicts() {
         grid->addWidget(caption, 0, column++);
     }
     grid->setColumnStretch(column, 1);
-
-    int row = 0;
-    for (const Server server : {Server::Apache38, Server::Apache39, Server::Vivarium}) {
-        grid->addWidget(new QLabel(fromCore(zk::inspect::describe(server)), verdicts_), ++row, 0);
-        for (const int mode : {1, 2}) {
-            outcomes_.push_back(new QLabel(verdicts_));
-            outcomes_.back()->setObjectName(QStringLiteral("outcome"));
-            grid->addWidget(outcomes_.back(), row, mode);
-        }
-    }
     return verdicts_;
 }
 
@@ -298,20 +288,37 @@ void CheckPage::showReport() {
 
 void CheckPage::showVerdicts() {
     // If logs are missing, "Starts" would describe only the remaining files.
-    const bool any = report_ && report_->predictions.size() == outcomes_.size() &&
+    const bool any = report_ && !report_->predictions.empty() &&
                      report_->verdict.outcome() != zk::Verdict::Outcome::CannotTell;
-    for (std::size_t index = 0; any && index < outcomes_.size(); ++index) {
-        const zk::inspect::StartPrediction& prediction = report_->predictions[index];
-        QLabel& label = *outcomes_[index];
+    verdicts_->setVisible(any);
+    qDeleteAll(std::exchange(verdictCells_, {}));
+    if (!any) return;
+
+    auto* const grid = static_cast<QGridLayout*>(verdicts_->layout());
+    int row = 0;
+    const auto addCell = [&](const QString& text, int column) -> QLabel& {
+        verdictCells_.push_back(new QLabel(text, verdicts_));
+        grid->addWidget(verdictCells_.back(), row, column);
+        verdictCells_.back()->show();
+        return *verdictCells_.back();
+    };
+
+    for (const zk::inspect::StartPrediction& prediction : report_->predictions) {
+        const QString server = fromCore(zk::inspect::describe(prediction.server));
+        if (!prediction.member) {
+            ++row;
+            addCell(server, 0);
+        }
+
         const QString outcome = fromCore(zk::inspect::describe(prediction.outcome));
-        label.setText(outcome);
+        QLabel& label = addCell(outcome, prediction.member ? 2 : 1);
+        label.setObjectName(QStringLiteral("outcome"));
         label.setToolTip(fromCore(prediction.reason));
         label.setAccessibleName(
             (prediction.member ? tr("%1 as an ensemble member: %2") : tr("%1, standalone: %2"))
-                .arg(fromCore(zk::inspect::describe(prediction.server)), outcome));
+                .arg(server, outcome));
         setTextColour(label, healthColour(levelOfOutcome(prediction.outcome), themeOf(*this)));
     }
-    verdicts_->setVisible(any);
 }
 
 const zk::inspect::Finding* CheckPage::currentFinding() const {

@@ -64,7 +64,7 @@ class CheckPage : public QWidget {
     bool isMaxBufferEdited_ = false; // Until it is, the field shows the value in zoo.cfg.
     QPushButton *repair_ = nullptr, *showZxid_ = nullptr;
     QWidget *verdicts_ = nullptr, *details_ = nullptr;
-    std::vector<QLabel*> outcomes_; // The labels are in the order of CheckReport::verdicts.
+    std::vector<QLabel*> verdictCells_; // The labels below the captions of `verdicts_`.
     Table* table_ = nullptr;
     QStandardItemModel* findings_ = nullptr;
     QLabel *problem_ = nullptr, *consequence_ = nullptr, *remedy_ = nullptr;

@@ -4,7 +4,7 @@ zk_test(inspect
 
     deletion_search_test.cpp past_tree_test.cpp versions_test.cpp
 
-    check_test.cpp diverge_test.cpp withheld_evidence_test.cpp
+    check_test.cpp check_releases_test.cpp diverge_test.cpp withheld_evidence_test.cpp
   DEPENDS inspect)
 
 # The program that tests/bench/history.py runs.

@@ -7,6 +7,7 @@
 #include "server/recovery.h"
 #include "storage/discarded_files.h"
 #include "tests/core/tools/inspect/directory_builder.h"
+#include "tests/core/tools/inspect/verdicts.h"
 #include "tests/seeds.h"
 
 #include <gtest/gtest.h>
@@ -34,13 +35,11 @@ class DirectoryCheck : public testing::Test {
 
     CheckReport report(CheckOptions options = {}) const { return check(*builder.open(), options).value(); }
     RepairPlan plan() const { return planRepair(*builder.open(), report()).value(); }
-    // Returns one letter for each verdict: S if the server starts, I if it lacks data, R if it rejoins, and F
-    // if it fails.
+    // Returns the verdicts for Apache ZooKeeper 3.8.0 and 3.9.3, and for Vivarium.
     static std::string outcomes(const CheckReport& checked) {
-        std::string letters;
-        for (const StartPrediction& prediction : checked.predictions)
-            letters += "SIRF"[static_cast<int>(prediction.outcome)];
-        return letters;
+        using enum StartPrediction::Server;
+        return verdictsFor(checked, Apache38) + verdictsFor(checked, Apache393) +
+               verdictsFor(checked, Vivarium);
     }
     std::uint64_t offsetOf(Zxid zxid) const {
         const auto directory = builder.open();
@@ -198,7 +197,7 @@ TEST_F(DirectoryCheck, AWriteAfterInvalidQuotaUsageStopsApacheUntilASnapshotCove
     EXPECT_EQ(report().findings.at(0).severity, Finding::Severity::Warning);
 
     const Zxid fatal = builder.create("/n1/b");
-    EXPECT_EQ(outcomes(report()), "FFFFSS");
+    EXPECT_EQ(verdictsByServer(report()), "FF SS FF FF SS SS");
     EXPECT_EQ(report().findings.at(0).zxid, fatal);
     EXPECT_TRUE(plan().losses.empty());
     EXPECT_TRUE(repaired().hasOnlyNotes());
@@ -208,9 +207,9 @@ TEST_F(DirectoryCheck, AWriteAfterInvalidQuotaUsageStopsApacheUntilASnapshotCove
 
 TEST_F(DirectoryCheck, AMisplacedQuotaZnodeStopsApacheInALogAndInASnapshot) {
     builder.create("/zookeeper/quota/zookeeper_limits", "count=1,bytes=1");
-    EXPECT_EQ(outcomes(report()), "FFFFSS");
+    EXPECT_EQ(verdictsByServer(report()), "FF SS FF FF SS SS");
     builder.snapshot();
-    EXPECT_EQ(outcomes(report()), "FFFFSS");
+    EXPECT_EQ(verdictsByServer(report()), "FF SS FF FF SS SS");
     EXPECT_TRUE(plan().notes.at(0).english().ends_with("The repair cannot correct this."));
     builder.remove("/zookeeper/quota/zookeeper_limits");
     EXPECT_TRUE(repaired().hasOnlyNotes());
@@ -229,7 +228,9 @@ TEST_F(DirectoryCheck, AVeryDeepTreeStopsApache) {
     const CheckReport doubtful = reportAt(kDoubtfulDepth);
     EXPECT_EQ(outcomes(doubtful), "SSSSSS");
     EXPECT_EQ(doubtful.findings.at(0).kind, Finding::Kind::Depth);
-    EXPECT_EQ(outcomes(reportAt(kFatalDepth)), "FFFFSS");
+    const CheckReport fatal = reportAt(kFatalDepth);
+    EXPECT_EQ(outcomes(fatal), "FFFFSS");
+    EXPECT_EQ(verdictsByServer(fatal), "FF SS FF FF SS SS");
 }
 
 TEST_F(DirectoryCheck, DamageAtTheEndOfAnEpochIsALossOfUnknownSize) {
@@ -253,7 +254,7 @@ TEST_F(DirectoryCheck, DamageInFilesThatNoServerNeedsIsAWarning) {
 
 TEST_F(DirectoryCheck, OnlyOlderApacheVersionsFailOnAnEmptyLastLog) {
     DirectoryBuilder::writeFile(builder.logPath({2, 6}), "");
-    EXPECT_EQ(outcomes(report()), "FFSSSS");
+    EXPECT_EQ(verdictsByServer(report()), "FF FF SS SS SS SS");
     EXPECT_TRUE(plan().losses.empty());
     EXPECT_EQ(repaired().recoverable.value().zxid, Zxid(2, 5));
 }
@@ -815,7 +816,8 @@ TEST_F(DirectoryCheck, TheVerdictMatchesOurServerAfterRandomDamage) {
         }
 
         using enum StartPrediction::Outcome;
-        const StartPrediction& prediction = checked.predictions.at(4 + random() % 2);
+        const StartPrediction& prediction =
+            checked.predictions.at(checked.predictions.size() - 2 + random() % 2);
         EXPECT_EQ(prediction.outcome == StartsIncomplete ? Starts : prediction.outcome,
                   startServerOn(builder.path(), prediction.member))
             << prediction.reason;
