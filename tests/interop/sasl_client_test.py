@@ -58,9 +58,10 @@ class SaslClient(unittest.TestCase):
         cls.digest_server = start(users, REQUIRED)
         cls.kerberos_server = start(service, REQUIRED)
         cls.plain_server = start(None)
+        cls.fips_server = start(users, "-Dzookeeper.fips-mode=true")
         # It is the only running member of three, and it admits clients whose login has failed.
         cls.read_only_server = start(users, "-Dreadonlymode.enabled=true", "-Dzookeeper.allowSaslFailedClients=true", count=3)
-        for server in (cls.digest_server, cls.kerberos_server, cls.plain_server, cls.read_only_server):
+        for server in (cls.digest_server, cls.kerberos_server, cls.plain_server, cls.fips_server, cls.read_only_server):
             peers.wait_for(f"{server} to serve", server.mode)
 
     @classmethod
@@ -195,8 +196,14 @@ class SaslClient(unittest.TestCase):
         self.assert_refused(self.plain_server, self.keytab, "has no SASL", "has no SASL")
 
     def test_a_server_with_the_other_mechanism(self):
-        self.assert_refused(self.kerberos_server, self.digest, "probably uses Kerberos", "the server uses Kerberos, but")
+        self.assert_refused(self.kerberos_server, self.digest, "log in with Kerberos", "the server uses Kerberos, or")
         self.assert_refused(self.digest_server, self.keytab, "uses DIGEST-MD5, not Kerberos", "the server uses DIGEST-MD5, but")
+
+    def test_a_server_in_fips_mode(self):
+        if peers.APACHE >= (3, 9, 6):
+            self.assert_refused(self.fips_server, self.digest, "fips-mode=false", "FIPS mode disables DIGEST-MD5")
+        else:
+            self.viv("shell", self.fips_server.client_port, self.digest, "ls", "/")
 
     def test_no_ticket(self):
         self.assert_refused(self.kerberos_server, self.cached, "kinit", "no valid Kerberos ticket")

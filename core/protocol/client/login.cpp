@@ -92,7 +92,8 @@ Login::Failed Login::unsupported() const {
 Login::Failed Login::rejected() const {
     if (isDigest_ && sent_ == 1)
         return {AuthProblem::Other,
-                Core::tr("%1 does not accept DIGEST-MD5; it probably uses Kerberos, so log in with Kerberos",
+                Core::tr("%1 does not accept DIGEST-MD5; log in with Kerberos if the server uses it, or else "
+                         "start the server with -Dzookeeper.fips-mode=false",
                          server_)};
     if (isDigest_)
         return {AuthProblem::WrongPassword,

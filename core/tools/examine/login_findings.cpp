@@ -26,7 +26,7 @@ LoginVerdict requiredLoginVerdict(const client::Options& options, ServerMechanis
             Core::tr(
                 "Set up SASL for this connection with a user name and a password, or import a JAAS file.")};
     if (mechanism == ServerMechanism::Kerberos)
-        return {Core::tr("the server requires SASL authentication, and uses Kerberos"),
+        return {Core::tr("the server requires SASL authentication, and uses Kerberos or FIPS mode"),
                 Core::tr("Set up SASL for this connection with Kerberos, or import a JAAS file. You need a "
                          "ticket from kinit, or a keytab.")};
     return {Core::tr("the server requires SASL authentication"),
@@ -37,8 +37,10 @@ LoginVerdict requiredLoginVerdict(const client::Options& options, ServerMechanis
 std::optional<LoginVerdict> otherMechanismVerdict(const client::Options& options, ServerMechanism mechanism) {
     if (mechanism == ServerMechanism::Kerberos && logsInWith(options, SaslLogin::Mechanism::Digest))
         return LoginVerdict{
-            Core::tr("the server uses Kerberos, but this connection uses DIGEST-MD5"),
-            Core::tr("Switch this connection to Kerberos. You need a ticket from kinit, or a keytab.")};
+            Core::tr("the server uses Kerberos, or FIPS mode disables DIGEST-MD5 there"),
+            Core::tr("If the server uses Kerberos, switch this connection to it. You need a ticket from "
+                     "kinit, or a keytab. Otherwise, start the server with -Dzookeeper.fips-mode=false; FIPS "
+                     "mode is the default in ZooKeeper 3.9.")};
     if (mechanism == ServerMechanism::Digest && logsInWith(options, SaslLogin::Mechanism::Kerberos))
         return LoginVerdict{
             Core::tr("the server uses DIGEST-MD5, but this connection uses Kerberos"),

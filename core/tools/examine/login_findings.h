@@ -6,6 +6,7 @@
 namespace zk::examine {
 
 // The SASL mechanism that a server uses.
+// Since 3.9.6, Apache ZooKeeper in FIPS mode refuses DIGEST-MD5 in the same way as a server with Kerberos.
 enum class ServerMechanism { Unknown, None, Digest, Kerberos };
 
 // Sends the empty token that starts DIGEST-MD5, and derives the mechanism from the reply. A server that uses

@@ -129,6 +129,7 @@ TEST(SessionLogin, TheRoundOfARejectionShowsItsCause) {
          {Case{0, ErrorCode::Ok, AuthProblem::ServerWithoutSasl, "fips-mode"},
           Case{0, ErrorCode::Unimplemented, AuthProblem::ServerWithoutSasl, "no SASL"},
           Case{0, ErrorCode::AuthFailed, AuthProblem::Other, "Kerberos"},
+          Case{0, ErrorCode::AuthFailed, AuthProblem::Other, "-Dzookeeper.fips-mode=false"},
           Case{1, ErrorCode::Ok, AuthProblem::WrongPassword, "password"},
           Case{1, ErrorCode::SessionClosedRequireSaslAuth, AuthProblem::WrongPassword, "password"}}) {
         LoginScript script;

@@ -354,6 +354,17 @@ TEST(LoginFindings, AServerThatEnforcesAnotherSchemeIsNotSaidToRequireSasl) {
               "the server requires authentication with a scheme other than sasl");
 }
 
+TEST(LoginFindings, FipsModeIsAPossibleCauseIfTheServerRefusesDigestMd5) {
+    client::Status status;
+    status.state = client::SessionState::AuthFailed;
+    status.authProblem = client::AuthProblem::Other;
+    client::Options options = optionsFor({1});
+    options.sasl = SaslOptions{.login = {.user = "alice", .password = "right"}};
+
+    EXPECT_EQ(loginFailureFinding(status, options, ServerMechanism::Kerberos).result.english(),
+              "the server uses Kerberos, or FIPS mode disables DIGEST-MD5 there");
+}
+
 TEST_F(ExaminationTest, EveryServerOfTheListIsLookedAt) {
     start();
     examine(optionsFor({1, port()}));
