@@ -22,6 +22,13 @@ JAVA = [f"-Dzookeeper.DigestAuthenticationProvider.superDigest={SUPERUSER}", "-D
 # The command with which ShownIsWritten runs a copied script in Apache's shell.
 ZKCLI = [*peers.JAVA, "-Xmx128m", "-cp", peers.JAVA_CLASSPATH, "-Djline.terminal=jline.UnsupportedTerminal",
          "org.apache.zookeeper.ZooKeeperMain", "-waitforconnection"]
+# The subset that tests/applications/apache runs on each release.
+EVERYDAY = {"tree": "NewZnode.*:Finding.*", "znode": "ZnodePages.*:Access.*", "value": "Writes.*", "changes": "Changes.*",
+            "operate": "SessionsLive.*:SpaceOnAServer.*"}
+if peers.APACHE < (3, 7):  # Without whoAmI, the console cannot recognise its own address in an ACL, and asks for confirmation.
+    EVERYDAY["znode"] += "-Access.OneAclForAllBelowAfterAPreview:Access.WhatCouldNotBeChangedIsReported"
+if peers.APACHE < (3, 5):  # There are no containers.
+    EVERYDAY["znode"] += ":Access.ZnodesOfEveryModeAreCreatedWithTheirParents"
 
 
 def passed_tests(output):
@@ -46,6 +53,13 @@ class Console(unittest.TestCase):
             # Each test has opened a session to clear up and one for the window, and closed at least the first.
             self.assertGreaterEqual(last_zxid(server), 3 * len(passed), "The tests used another server.")
 
+    def test_everyday_work(self):
+        with peers.Ensemble(["apache"], java=JAVA) as ensemble:
+            server = ensemble.start()
+            for area, tests in EVERYDAY.items():
+                with self.subTest(area):
+                    self.assertTrue(self.run_on(server, BIN / f"window_{area}_test", f"--gtest_filter={tests}"))
+
     def test_a_frozen_follower_and_a_flooding_client_are_found(self):
         with peers.Ensemble(["apache"] * 3, java=JAVA) as ensemble:
             ensemble.start()
@@ -61,8 +75,8 @@ class Console(unittest.TestCase):
             self.assertIn("[       OK ] NightCall.", "".join(output))
             print(*(line for line in output if "FACT" in line), end="")
 
-    def run_on(self, server, program):
-        ran = subprocess.run([program], capture_output=True, text=True, timeout=900,
+    def run_on(self, server, program, *options):
+        ran = subprocess.run([program, *options], capture_output=True, text=True, timeout=900,
                              env={**os.environ, "VIV_SERVER": server.address, "VIV_ZKCLI": "\n".join(ZKCLI)})
         # Only the output of a test that has failed or crashed is of interest.
         tests = re.split(r"^(?=\[ RUN      \])", ran.stdout, flags=re.M)[1:]

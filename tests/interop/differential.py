@@ -23,16 +23,16 @@ What is not in the histories, and why:
   from before, counts the children that the session leaves behind, or answers out of turn, as its threads happen to
   run;
 - quotas where several requests are on their way: 3.8.0 judges them by what it happens to have applied.
-- since 3.9 a deleteContainer: a client's deletes there what the ACL would protect; ours refuses it, as 3.8 does.
+- a deleteContainer after 3.8.0: later releases ignore the ACL, or since 3.8.7 and 3.9.6 close the connection. Ours refuses it.
 Nor in those for an Apache server before 3.9, where ours answers as 3.9:
 - a create2 in a multi, which has its stat since, and flags there that are no mode's or not the operation's;
 - a second way for a session to watch a path (once, persistent, recursive), and the watcher types 4 and 5: 3.8.0 keeps
   one way for each path and forgets the older one;
 - a checkWatches for a path that others watch: 3.8.0 answers for the watches of all.
-Recursive watches are removed before the watches are counted: 3.8.0 counts them twice. Before 3.9.2 an exists of what
+Recursive watches are removed before the watches are counted: 3.8.0 counts them twice. Before 3.8.4 and 3.9.2 an exists of what
 may not be read is asked without a watch, and must fail with NoAuth at ours only. A notification's header says the
 event's zxid since 3.9 and -1 before; both are right.
-Before 3.9.6, no watch is restored on an unreadable znode, because Apache would report its changes (CVE-2026-59739).
+Before 3.8.7 and 3.9.6, no watch is restored on an unreadable znode, because Apache would report its changes (CVE-2026-59739).
 The ephemerals of a closed session go in no promised order, nor do a session's identities.
 """
 import argparse
@@ -321,10 +321,10 @@ class Duel:
         return restored + others
 
     def send(self, index, found):
-        hides = found[0][0] == EXISTS and peers.APACHE < (3, 9, 2) and self.hidden(index, found[0][1][0])
+        hides = found[0][0] == EXISTS and not peers.apache_has(4, 2) and self.hidden(index, found[0][1][0])
         if hides:
             found = [(EXISTS, (found[0][1][0], False))]
-        if peers.APACHE < (3, 9, 6):
+        if not peers.apache_has(7, 6):
             found = self.without_hidden_watches(index, found)
         requests = []
         for op, arguments in found:

@@ -11,6 +11,7 @@ from unittest import mock
 
 import differential
 import peers
+from history import REFUSES_DELETE_CONTAINER
 from seeds import first_seed, seed_range
 
 OURS = peers.OURS
@@ -23,7 +24,7 @@ class Differential(unittest.TestCase):
         start = time.monotonic()
         duel = differential.run(["apache", OURS], SEED, STEPS)
         print(f"seed {SEED}, {duel.step} steps in {time.monotonic() - start:.0f} s: {duel.summary()}")
-        left_out = {"check", "deleteContainer"} if peers.APACHE >= (3, 9) else {"check"}  # differential.py says why
+        left_out = {"check"} if REFUSES_DELETE_CONTAINER else {"check", "deleteContainer"}  # differential.py says why
         for name in set(differential.NAMES.values()) - left_out:
             self.assertGreater(duel.counts[name], 0, name)
         self.assertGreater(duel.counts["event"], STEPS // 20)

@@ -218,7 +218,7 @@ class DifferentPasswords(unittest.TestCase):
         provider = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n"
         with peers.Ensemble(["apache"] * 2, extra=provider) as ensemble:
             for server, password in zip(ensemble.servers, ("new", "old")):
-                server.java = [f"-Djava.security.auth.login.config={folder / password}"]
+                server.java = [f"-Djava.security.auth.login.config={folder / password}", "-Dzookeeper.fips-mode=false"]
             ensemble.start()
 
             ran = health(f"{ensemble[1].address},{ensemble[2].address}", "--json", "--jaas", folder / "client", "--timeout", "30")

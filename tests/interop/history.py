@@ -30,6 +30,7 @@ ALONE_IN_ITS_STEP = {AUTH, SASL}
 NEVER_TORN = {*CREATES, DELETE, SET_DATA, SET_ACL, DELETE_CONTAINER, RECONFIG, AUTH, SASL, PING, CLOSE, WHO_AM_I,
               EXISTS}
 SINCE_3_9 = peers.APACHE >= (3, 9)  # differential.py says what is in the histories for which server
+REFUSES_DELETE_CONTAINER = peers.APACHE <= (3, 8, 0)
 
 
 # --- Encoding ---
@@ -294,7 +295,7 @@ class History:
         if self.quotas and chance.random() < 0.08:
             return GET_DATA, ("/zookeeper/quota" + chance.choice(("/a", "/b", "/a/b")) + "/zookeeper_stats", False)
         roll = chance.random()
-        if roll < 0.005 and not SINCE_3_9:
+        if roll < 0.005 and REFUSES_DELETE_CONTAINER:
             return DELETE_CONTAINER, (self.path(),)
         if roll < 0.40:
             return self.change(alone=True)

@@ -1,5 +1,6 @@
 """Stages incidents on real servers, and checks what viv explain and viv server status report about them."""
 import concurrent.futures
+import os
 import socket
 import struct
 import subprocess
@@ -27,6 +28,12 @@ class Apache(Staged):
     def test_incidents(self):
         for release in staged_incidents.RELEASES[:-1]:
             self.check(release, 1)
+
+
+@unittest.skipUnless("INTEROP_CLASSPATH" in os.environ, "tests/applications/apache runs this with each release")
+class OfClassPath(Staged):
+    def test_incidents(self):
+        self.check("classpath", 2)
 
 
 def status(server):

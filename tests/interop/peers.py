@@ -33,8 +33,9 @@ def find_apache():
     if not named:
         raise RuntimeError(f"INTEROP_CLASSPATH={jars} names no zookeeper.jar")
     with zipfile.ZipFile(named[0]) as archive:
-        about = archive.read("META-INF/maven/org.apache.zookeeper/zookeeper/pom.properties").decode()
-    version = tuple(int(number) for number in re.search(r"(?m)^version=(\d+)\.(\d+)\.(\d+)", about).groups())
+        pom = "META-INF/maven/org.apache.zookeeper/zookeeper/pom.properties"  # Release 3.4 has only the manifest.
+        about = archive.read(pom if pom in archive.namelist() else "META-INF/MANIFEST.MF").decode()
+    version = tuple(int(number) for number in re.search(r"(?m)^(?:version=|Implementation-Version: )(\d+)\.(\d+)\.(\d+)", about).groups())
     recipes = map(str, sorted(named[0].parent.glob("zookeeper-recipes-*.jar")))
     servlets = "/usr/share/java/servlet-api.jar"  # its AdminServer needs it, and its jar does not name it
     return ":".join([jars, servlets, *recipes]), version
@@ -50,6 +51,11 @@ _lent_range = re.match(r"id:(\d+)", os.environ.get("CTEST_RESOURCE_GROUP_0_PORT_
 _first_port = int(_lent_range[1]) if _lent_range else 25000 + os.getpid() * 37 % 7000
 _next_port = _first_port
 _claims = {}  # by which labs leave these ports alone, and these tests those of labs: core/runtime/local/held_ports.h
+
+
+def apache_has(in_3_8, in_3_9):
+    """Returns true if Apache ZooKeeper has a change that appeared in the releases 3.8.`in_3_8` and 3.9.`in_3_9`."""
+    return APACHE >= (3, 9, in_3_9) or (3, 8, in_3_8) <= APACHE < (3, 9)
 
 
 def free_ports(count):

@@ -59,7 +59,9 @@ def tree_of(server):
         client.close()
 
 
-class Releases(unittest.TestCase):
+class RealServers(unittest.TestCase):
+    classpath = staticmethod(classpath)
+
     def start(self, *releases, extra=""):
         """Starts a member of each release. The last one leads."""
         ensemble = peers.Ensemble(["apache"] * len(releases), init_limit=120, sync_limit=120, extra="forceSync=no\n" + extra, java=JAVA)
@@ -69,7 +71,7 @@ class Releases(unittest.TestCase):
     def restart(self, *releases):
         for server, release in zip(self.ensemble.servers, releases):
             server.kill()
-            server.classpath = classpath(release)
+            server.classpath = self.classpath(release)
         leader = self.ensemble.start_led_by_last()
         for server, release in zip(self.ensemble.servers, releases):
             self.assertIn(f"version: {release}", peers.word(server.client_port, "srvr"))
@@ -121,7 +123,7 @@ class Releases(unittest.TestCase):
         self.assertEqual(writer.returncode, 0)
 
         errors = {"/rolled-back": (BAD_VERSION,)}
-        if release == OLDEST:  # It has no containers and TTLs, and its single create returns no stat.
+        if release.startswith("3.4."):  # It has no containers and TTLs, and its single create returns no stat.
             errors |= {f"/{form}{mode}": (UNIMPLEMENTED,) for form in ("single", "multi") for mode in (4, 5, 6)}
             stats |= {path: stat._replace(ctime=0, mtime=0, dataLength=0) for path, stat in stats.items() if path.startswith("/single")}
         self.assertEqual({path: numbers for path, (kind, numbers) in results.items() if kind == "error"}, errors)
@@ -142,6 +144,8 @@ class Releases(unittest.TestCase):
         self.restart(*releases)
         self.common_tree(tree)
 
+
+class Releases(RealServers):
     def test_ensemble_of_3_4(self):
         self.check(OLDEST, OLDEST, OLDEST)
 

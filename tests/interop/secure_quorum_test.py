@@ -64,8 +64,10 @@ class SecureQuorum(unittest.TestCase):
 
     def configure(self, server, settings, jaas=""):
         """Replaces the security settings for the server's next start."""
-        # In FIPS mode, which is the default since 3.9, Apache does not verify host names.
-        server.java = ["-Dzookeeper.fips-mode=false", *self.kdc.java_options]
+        server.java = list(self.kdc.java_options)
+        # FIPS mode is the default since 3.9. It forbids DIGEST-MD5, and before 3.9.6 it disables the verification of host names.
+        if jaas or peers.APACHE < (3, 9, 6):
+            server.java.append("-Dzookeeper.fips-mode=false")
         if jaas:
             (server.folder / "jaas.conf").write_text(jaas)
             login = f"java.security.auth.login.config={server.folder / 'jaas.conf'}"

@@ -37,7 +37,7 @@ SAME = [
 # Both print the command's usage.
 USAGE = ["ls", "get", "create", "set ROOT", "delete", "deleteall", "setAcl ROOT", "stat", "sync", "getAcl",
          "getAllChildrenNumber", "listquota", "delquota", "addWatch", "removewatches", "reconfig"]
-# Of a server before 3.9, which has fewer options.
+# The shell of 3.8.0 has fewer options.
 OLDER = {"get": "get [-s] [-w] path", "set ROOT": "set [-s] [-v version] path data"}
 
 
@@ -94,9 +94,9 @@ class Shell(peers.EnsembleTest):
             with self.subTest(line):
                 self.assertTrue(theirs)
                 # Our shell adds the cause and its own options.
-                ours = re.sub(r" \[--(no-check|yes|keep-acls\|--replace-acls)\]", "", ours)
+                ours = re.sub(r" \[--(no-check|yes|keep-acls\|--replace-acls|decode)\]", "", ours)
                 ours = re.sub(r"^An argument is missing\.\n| \[-p\]|\|-file file| \[-file file \[-f\]\]| \[-b\](?= path \[data)", "", ours)
-                if peers.APACHE < (3, 9):
+                if peers.APACHE <= (3, 8, 0):
                     ours = OLDER.get(line, ours)
                 # Behind it stand a comment, or since 3.9 what each option does: `help` of ours says that.
                 self.assertEqual(ours, re.split(" #|\n", theirs)[0])

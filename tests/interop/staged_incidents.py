@@ -1,6 +1,7 @@
 """Stages incidents on three real servers, and returns their logs.
 
 Each incident runs in its own network and mount namespaces, with its own firewall, hosts files and disks. It requires nft.
+The release "classpath" is the one of INTEROP_CLASSPATH, which must include Log4j 1 or Logback.
 To record the logs in tests/vectors/logs again, run this file with that directory and, optionally, the names of releases.
 """
 import gzip
@@ -19,10 +20,16 @@ RELEASES = ("3.4.13", "3.8.0", "3.9.3", "vivarium")
 NAMESPACES = ["unshare", "--map-root-user", "--mount", "--net"]
 ROOT = pathlib.Path("/srv")
 HOSTS = "127.0.0.1 localhost\n10.0.0.1 zk1\n10.0.0.2 zk2\n10.0.0.3 zk3\n10.0.0.4 zk4\n"
-LOG4J = """log4j.rootLogger=INFO, CONSOLE
+LAYOUT = "%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n"
+LOGBACK = f"""<configuration>
+<appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>{LAYOUT}</pattern></encoder></appender>
+<root level="INFO"><appender-ref ref="CONSOLE"/></root>
+</configuration>
+"""
+LOG4J = f"""log4j.rootLogger=INFO, CONSOLE
 log4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender
 log4j.appender.CONSOLE.layout=org.apache.log4j.PatternLayout
-log4j.appender.CONSOLE.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n
+log4j.appender.CONSOLE.layout.ConversionPattern={LAYOUT}
 """
 LONG_ELECTION = r"Notification time out: 25600|\A(?>[\s\S]*?vote sent to server 3){8}"
 
@@ -46,7 +53,9 @@ class Member(peers.Server):
         self.hosts = ROOT / f"zk{sid}.hosts"
         self.hosts.write_text(HOSTS)
         self.environment = {"HOME": str(ROOT)}
-        if self.kind == "apache":
+        if release == "classpath":
+            self.classpath = f"{ROOT}:{peers.JAVA_CLASSPATH}"
+        elif self.kind == "apache":
             jars = releases_test.classpath(release).replace("slf4j-simple", "slf4j-log4j12")
             self.classpath = f"{ROOT}:{releases_test.RELEASES}/3.4.13/usr/share/java/log4j-1.2.jar:{jars}"
 
@@ -175,6 +184,7 @@ def print_logs(release: str, incident: str) -> None:
     run(f"ip link set lo up && mount -t tmpfs tmpfs {ROOT} && for n in 1 2 3 4; do ip address add 10.0.0.$n dev lo; done")
     run(f"echo 'hosts: files' >{ROOT}/nsswitch.conf && mount --bind {ROOT}/nsswitch.conf /etc/nsswitch.conf")
     (ROOT / "log4j.properties").write_text(LOG4J)
+    (ROOT / "logback.xml").write_text(LOGBACK)
 
     members = [Member(release, sid) for sid in (1, 2, 3)]
     try:

@@ -261,7 +261,9 @@ class Words(unittest.TestCase):
                     if command == "dump":  # Apache lists empty buckets, and its last one may be one of them
                         for answer in (theirs, ours):
                             answer["expiry_time_to_session_ids"] = ""
-                    self.assertEqual(json.dumps(ours), json.dumps(theirs))
+                    # Apache serialises the addresses in the order of Java's reflection, which varies between runs.
+                    is_unordered = command == "zabstate"
+                    self.assertEqual(json.dumps(ours, sort_keys=is_unordered), json.dumps(theirs, sort_keys=is_unordered))
 
     def test_statistics_have_the_same_fields(self):
         for name in self.each():
