@@ -5637,8 +5637,8 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>%1 未启用 SASL，或忽略了 Kerberos 票据；请不使用 SASL 连接，或检查服务器的 JAAS 文件</translation>
     </message>
     <message>
-        <source>%1 does not accept DIGEST-MD5; it probably uses Kerberos, so log in with Kerberos</source>
-        <translation>%1 不接受 DIGEST-MD5；它很可能使用 Kerberos，请改用 Kerberos 登录</translation>
+        <source>%1 does not accept DIGEST-MD5; log in with Kerberos if the server uses it, or else start the server with -Dzookeeper.fips-mode=false</source>
+        <translation>%1 不接受 DIGEST-MD5；如果服务器使用 Kerberos，请改用 Kerberos 登录，否则请用 -Dzookeeper.fips-mode=false 启动服务器</translation>
     </message>
     <message>
         <source>%1 rejected the SASL login of user %2; check the user name and the password</source>
@@ -6017,8 +6017,8 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>请为此连接设置 SASL 的用户名和密码，或导入 JAAS 文件。</translation>
     </message>
     <message>
-        <source>the server requires SASL authentication, and uses Kerberos</source>
-        <translation>服务器要求 SASL 认证，使用的机制是 Kerberos</translation>
+        <source>the server requires SASL authentication, and uses Kerberos or FIPS mode</source>
+        <translation>服务器要求 SASL 认证，并且使用 Kerberos 或启用了 FIPS 模式</translation>
     </message>
     <message>
         <source>Set up SASL for this connection with Kerberos, or import a JAAS file. You need a ticket from kinit, or a keytab.</source>
@@ -6029,12 +6029,12 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>请为此连接设置 SASL，或导入其他客户端的 JAAS 文件。</translation>
     </message>
     <message>
-        <source>the server uses Kerberos, but this connection uses DIGEST-MD5</source>
-        <translation>服务器使用 Kerberos，而此连接使用 DIGEST-MD5</translation>
+        <source>the server uses Kerberos, or FIPS mode disables DIGEST-MD5 there</source>
+        <translation>服务器使用 Kerberos，或者其 FIPS 模式禁用了 DIGEST-MD5</translation>
     </message>
     <message>
-        <source>Switch this connection to Kerberos. You need a ticket from kinit, or a keytab.</source>
-        <translation>请将此连接改为 Kerberos。您需要用 kinit 获取票据，或提供 keytab。</translation>
+        <source>If the server uses Kerberos, switch this connection to it. You need a ticket from kinit, or a keytab. Otherwise, start the server with -Dzookeeper.fips-mode=false; FIPS mode is the default in ZooKeeper 3.9.</source>
+        <translation>如果服务器使用 Kerberos，请将此连接改为 Kerberos。您需要用 kinit 获取票据，或提供 keytab。否则，请用 -Dzookeeper.fips-mode=false 启动服务器；ZooKeeper 3.9 默认启用 FIPS 模式。</translation>
     </message>
     <message>
         <source>the server uses DIGEST-MD5, but this connection uses Kerberos</source>
@@ -6905,12 +6905,28 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>错误</translation>
     </message>
     <message>
-        <source>Apache ZooKeeper 3.8 to 3.9.2</source>
-        <translation>Apache ZooKeeper 3.8 至 3.9.2</translation>
+        <source>Apache 3.4</source>
+        <translation>Apache 3.4 系列</translation>
     </message>
     <message>
-        <source>Apache ZooKeeper 3.9.3 and later</source>
-        <translation>Apache ZooKeeper 3.9.3 及更高版本</translation>
+        <source>Apache 3.5 to 3.8.7, 3.9.0 to 3.9.2</source>
+        <translation>Apache 3.5 至 3.8.7、3.9.0 至 3.9.2</translation>
+    </message>
+    <message>
+        <source>Apache 3.8.8 and later 3.8</source>
+        <translation>Apache 3.8.8 及更高的 3.8 版本</translation>
+    </message>
+    <message>
+        <source>Apache 3.9.3</source>
+        <translation>Apache 3.9.3 版本</translation>
+    </message>
+    <message>
+        <source>Apache 3.9.4 to 3.9.6</source>
+        <translation>Apache 3.9.4 至 3.9.6</translation>
+    </message>
+    <message>
+        <source>Apache 3.9.7 and later</source>
+        <translation>Apache 3.9.7 及更高版本</translation>
     </message>
     <message>
         <source>Vivarium</source>
@@ -13047,6 +13063,30 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>Apache ZooKeeper does not start, and Vivarium does not start as a standalone server.</source>
         <translation>Apache ZooKeeper 无法启动，Vivarium 无法以单机模式启动。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper before 3.8.8 and 3.9.7 does not start.</source>
+        <translation>3.8.8 和 3.9.7 之前的 Apache ZooKeeper 无法启动。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper 3.9.4 and later does not start.</source>
+        <translation>Apache ZooKeeper 3.9.4 及更高版本无法启动。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper 3.9.4 and later does not start, and Vivarium does not start as a standalone server.</source>
+        <translation>Apache ZooKeeper 3.9.4 及更高版本无法启动，Vivarium 无法以单机模式启动。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper 3.4 does not start.</source>
+        <translation>Apache ZooKeeper 3.4 无法启动。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper 3.5 and later does not start, and Vivarium does not start as a standalone server.</source>
+        <translation>Apache ZooKeeper 3.5 及更高版本无法启动，Vivarium 无法以单机模式启动。</translation>
+    </message>
+    <message>
+        <source>Start all servers with the JVM option -Djute.maxbuffer=%1 or more.</source>
+        <translation>请用 JVM 选项 -Djute.maxbuffer=%1 或更大的值启动所有服务器。</translation>
     </message>
     <message>
         <source>A Vivarium member does not vote until it has synchronised with a leader.</source>
