@@ -2,6 +2,10 @@
 import base64
 import json
 import pathlib
+import re
+import socket
+
+import maven
 
 FOLDER = pathlib.Path(__file__).resolve().parents[1] / "vectors/applications"
 
@@ -22,4 +26,6 @@ def znodes_below(client, path):
 def record(client, name, path, reported):
     """Writes NAME.json, with one znode per line. `reported` is the application's own description of its state."""
     znodes = ",\n".join(map(json.dumps, znodes_below(client, path)))
+    # Helix stores the name of its host, and Dubbo the location of its classes.
+    znodes = re.sub(rf"\b{re.escape(socket.gethostname())}\b", "localhost", znodes.replace(str(maven.CACHE), "/cache"))
     (FOLDER / f"{name}.json").write_text(f'{{"reported": {json.dumps(reported)},\n"znodes": [\n{znodes}\n]}}\n')

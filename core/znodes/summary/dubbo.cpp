@@ -44,12 +44,17 @@ std::string_view dubboParameter(std::string_view url, std::string_view name) {
     return {};
 }
 
-// Returns the protocol, host and port, without the credentials.
-std::string dubboAddress(std::string_view url) {
+// Returns the host and port, without the credentials.
+std::string dubboEndpoint(std::string_view url) {
     const std::size_t start = url.find("://") + 3;
     std::string_view host = url.substr(start, url.find('?', start) - start);
     host.remove_prefix(host.rfind('@') + 1);
-    return std::string(url.substr(0, start)) + std::string(host.substr(0, host.find('/')));
+    return std::string(host.substr(0, host.find('/')));
+}
+
+// Returns the protocol, host and port.
+std::string dubboAddress(std::string_view url) {
+    return std::string(url.substr(0, url.find("://") + 3)) + dubboEndpoint(url);
 }
 
 // The parameter "disabled" overrides "enabled".
@@ -61,6 +66,7 @@ bool isDubboEnabled(std::string_view url) {
 // The applications that provide an interface through application-level registration.
 struct DubboApplications {
     Names names;
+    Names paths; // The parents of their instances.
     Cell instances;
 };
 
@@ -81,15 +87,45 @@ DubboApplications dubboApplications(Reader& reader, const std::string& service) 
     for (const std::string_view name : splitAt(list, ','))
         if (!name.empty() && tree::isValidPath("/" + std::string(name))) names.emplace(name);
 
+    Names paths;
     std::size_t instances = 0;
     bool complete = mapping.known();
     for (const std::string& name : names) {
-        auto stat = reader.stat(tree::join(services, name));
-        if (stat.missing()) stat = reader.stat(tree::join(root, name));
+        const bool hasGroup = reader.stat(tree::join(services, name)).missing();
+        paths.push_back(tree::join(hasGroup ? root : services, name));
+        const auto stat = reader.stat(paths.back());
         complete = complete && stat.known();
         if (stat) instances += static_cast<std::size_t>(stat->numChildren);
     }
-    return {{names.begin(), names.end()}, countCell(instances, complete)};
+    return {{names.begin(), names.end()}, std::move(paths), countCell(instances, complete)};
+}
+
+// Counts the providers of both kinds of registration. By default a provider uses both, so an instance is
+// counted only if no provider has its name, which is HOST:PORT.
+Cell dubboProviderCount(Reader& reader, const std::string& service) {
+    const std::string parent = tree::join(service, "providers");
+    Cell registered = childCountCell(reader.stat(parent));
+    const DubboApplications applications = dubboApplications(reader, service);
+    if (registered == countCell(0)) return applications.instances;
+    if (applications.instances == countCell(0)) return registered;
+
+    const auto providers = reader.children(parent);
+    if (!providers) return countCell(static_cast<std::size_t>(registered.number), false);
+
+    std::set<std::string> endpoints;
+    for (const std::string& name : *providers)
+        if (isDubboUrl(name)) endpoints.emplace(dubboEndpoint(urlDecoded(name)));
+
+    std::size_t count = providers->size();
+    bool complete = applications.instances.type == Cell::Type::Count;
+    for (const std::string& path : applications.paths) {
+        const auto instances = reader.children(path);
+        complete = complete && instances.known();
+        if (!instances) continue;
+        for (const std::string& instance : *instances)
+            if (!endpoints.contains(instance)) ++count;
+    }
+    return countCell(count, complete);
 }
 
 Table dubboTable(Reader& reader, const std::string& service, Label label) {
@@ -184,11 +220,9 @@ Summary dubboRegistry(Reader& reader, const std::string& root, const Names& regi
     std::size_t unserved = 0;
     for (const std::string& name : reader.limited(interfaces)) {
         const std::string service = tree::join(root, name);
-        Cell providers = childCountCell(reader.stat(tree::join(service, "providers")));
+        Cell providers = dubboProviderCount(reader, service);
         const Cell consumers = childCountCell(reader.stat(tree::join(service, "consumers")));
 
-        // By default a provider registers in both ways, so the two counts are not added.
-        if (providers == countCell(0)) providers = dubboApplications(reader, service).instances;
         if (providers == countCell(0) && consumers.number > 0) {
             providers.tone = Tone::Bad;
             ++unserved;

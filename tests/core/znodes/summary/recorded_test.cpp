@@ -172,15 +172,108 @@ TEST(RecordedPatroni, RolesAndLagMatchItsRestApi) {
     EXPECT_TRUE(mentions(tree.at("/service/demo").warnings, "no leader"));
 }
 
+// Three providers are running. One registers its interface, one its application, and one both.
+class RecordedDubbo : public testing::Test {
+  protected:
+    void SetUp() override {
+        reported = tree.load("dubbo");
+        tree.load("dubbo-instances");
+    }
+    // Returns the addresses of the providers that a consumer with this kind of discovery has found.
+    std::string found(std::string_view discovery, const std::string& protocol) const {
+        Names addresses = listAt(&reported, discovery).value();
+        for (std::string& port : addresses)
+            port.insert(0, protocol + "127.0.0.1:");
+        return joinWith(addresses, "|");
+    }
+
+    SummaryTree tree;
+    JsonObject reported;
+};
+
+TEST_F(RecordedDubbo, ListsTheProvidersThatEachConsumerHasFound) {
+    const Summary service = tree.at("/dubbo/shop.Greeter");
+    EXPECT_EQ(column(service, "address"), found("FORCE_INTERFACE", "dubbo://"));
+    EXPECT_EQ(column(service, "application", 1), "storefront");
+    EXPECT_EQ(fact(service, "applications"), "greeter");
+    EXPECT_EQ(fact(service, "instances"), "2");
+    EXPECT_TRUE(service.warnings.empty() && service.gaps.empty());
+    EXPECT_EQ(column(tree.at("/services/greeter"), "address"), found("FORCE_APPLICATION", ""));
+}
+
+TEST_F(RecordedDubbo, CountsEachProviderOnceHoweverItRegisters) {
+    EXPECT_EQ(column(tree.at("/dubbo"), "providers"), "3");
+
+    for (const char* path : {"/services/greeter", "/dubbo/shop.Greeter/providers"}) {
+        tree.refusals = {{path, jute::ErrorCode::NoNode}};
+        EXPECT_EQ(column(tree.at("/dubbo"), "providers"), "2") << path;
+    }
+
+    tree.refusals = {{"/services/greeter", jute::ErrorCode::NoAuth}};
+    EXPECT_EQ(column(tree.at("/dubbo"), "providers"), "2+");
+}
+
+TEST_F(RecordedDubbo, ShowsProvidersWithoutTheirSecrets) {
+    const std::string providers = "/dubbo/shop.Stock/providers";
+    tree.add(providers + "/dubbo%3A%2F%2Fann%3As3cret%40h1%3A20880%2Fs%3Ftoken%3Ds3cret%26version%3D2", "",
+             1);
+    tree.add(providers + "/tri%3A%2F%2Fh2%3A50051%2Fs%3Fenabled%3Dfalse", "", 2);
+    const Summary summary = tree.at(providers);
+    EXPECT_EQ(column(summary, "address"), "dubbo://h1:20880|tri://h2:50051");
+    EXPECT_EQ(column(summary, "state"), "enabled|disabled");
+    EXPECT_TRUE(column(summary, "url").starts_with("dubbo://ann:***@h1:20880/s?token=***&version=2|"));
+
+    tree.add("/cloud/providers/east");
+    EXPECT_EQ(tree.at("/cloud").kind.id, "children");
+}
+
+TEST_F(RecordedDubbo, FindsTheApplicationsOfAnInterface) {
+    // A registry with a group stores its instances below that group.
+    tree.add("/dubbo/outlet/h2:50051", "{}", 2);
+    tree.add("/dubbo/mapping/shop.Greeter", "outlet, greeter");
+    tree.add("/dubbo/mapping/shop.Stock", "outlet");
+    tree.add("/dubbo/shop.Pay/consumers/consumer%3A%2F%2Fh3%2Fshop.Pay%3Fprovided-by%3Dgreeter", "", 3);
+
+    EXPECT_EQ(column(tree.at("/dubbo"), "providers"), "4|2|1");
+    EXPECT_EQ(fact(tree.at("/dubbo/shop.Greeter"), "applications"), "greeter, outlet");
+    for (const char* path : {"/dubbo", "/dubbo/shop.Greeter", "/dubbo/shop.Pay"})
+        EXPECT_TRUE(tree.at(path).warnings.empty() && tree.at(path).gaps.empty()) << path;
+}
+
+TEST_F(RecordedDubbo, WarnsIfNoProviderIsLeft) {
+    tree.vanish("/dubbo/shop.Greeter/providers");
+    EXPECT_TRUE(tree.at("/dubbo/shop.Greeter").warnings.empty());
+
+    tree.vanish("/services/greeter");
+    EXPECT_TRUE(mentions(tree.at("/dubbo/shop.Greeter").warnings, "no enabled provider"));
+    EXPECT_TRUE(mentions(tree.at("/dubbo").warnings, "no providers: 1"));
+
+    tree.add("/dubbo/mapping/shop.Greeter");
+    EXPECT_TRUE(mentions(tree.at("/dubbo/shop.Greeter").warnings, "no enabled provider."));
+
+    tree.deny("/dubbo/mapping/shop.Greeter");
+    EXPECT_TRUE(tree.at("/dubbo/shop.Greeter").warnings.empty());
+    EXPECT_TRUE(mentions(tree.at("/dubbo/shop.Greeter").gaps, "ACL"));
+}
+
+TEST(RecordedTrees, ApplicationsWithoutASummaryAreNotMistakenForOthers) {
+    for (const char* name : {"bookkeeper", "hbase", "helix"}) {
+        SummaryTree tree;
+        tree.load(name);
+        for (const auto& each : tree.znodes)
+            EXPECT_EQ(tree.at(each.first).kind.id, "children") << each.first;
+    }
+}
+
 // Damages each znode in turn, and summarises its nearest ancestors.
 TEST(RecordedTrees, SurviveAnyDamagedZnode) {
-    for (const char* name : {"curator", "clickhouse", "patroni", "kafka", "solr"}) {
+    for (const char* name : {"curator", "clickhouse", "patroni", "kafka", "solr", "dubbo"}) {
         SummaryTree tree;
         tree.load(name);
         for (const auto& [path, original] : std::map(tree.znodes)) {
             if (path == "/" || path.find("/parts/") != std::string::npos) continue;
             std::string root(tree::parentOf(path));
-            for (const char* top : {"/clickhouse/tables/01/events", "/kafka"})
+            for (const char* top : {"/clickhouse/tables/01/events", "/kafka", "/dubbo"})
                 if (root.starts_with(top)) root = top;
 
             for (const char* value :

@@ -160,24 +160,6 @@ TEST(SolrSummary, RefusesAStateThatDecompressesBeyondTheLimit) {
     EXPECT_EQ(fact(tree.at("/solr/collections/books"), "notActive"), "?");
 }
 
-TEST(DubboSummary, ShowsProvidersWithoutTheirSecrets) {
-    SummaryTree tree;
-    tree.add("/dubbo/a.Shop/providers/"
-             "dubbo%3A%2F%2Fann%3As3cret%40h1%3A20880%2Fa.Shop%3Ftoken%3Ds3cret%26version%3D2",
-             "", 1);
-    tree.add("/dubbo/a.Shop/providers/tri%3A%2F%2Fh2%3A50051%2Fa.Shop%3Fenabled%3Dfalse", "", 2);
-    tree.add("/dubbo/a.Stock/consumers/consumer%3A%2F%2Fh3%2Fa.Stock%3Fapplication%3Dweb", "", 3);
-    tree.add("/dubbo/mapping");
-    const Summary summary = tree.at("/dubbo/a.Shop/providers");
-    EXPECT_EQ(column(summary, "address"), "dubbo://h1:20880|tri://h2:50051");
-    EXPECT_EQ(column(summary, "state"), "enabled|disabled");
-    EXPECT_TRUE(column(summary, "url").starts_with("dubbo://ann:***@h1:20880/a.Shop?token=***&version=2|"));
-    EXPECT_TRUE(mentions(tree.at("/dubbo/a.Stock").warnings, "no enabled provider"));
-    EXPECT_EQ(column(tree.at("/dubbo"), "providers"), "2|0");
-    tree.add("/cloud/providers/east");
-    EXPECT_EQ(tree.at("/cloud").kind.id, "children");
-}
-
 TEST(KafkaSummary, ReplicasThatAreBeingAddedNeedNotBeInSync) {
     SummaryTree tree;
     addKafkaCluster(tree);
@@ -217,29 +199,6 @@ TEST(KafkaSummary, ABrokerThatHasMigratedToKraftIsNotOffline) {
     // After a rollback, a broker is the controller again.
     tree.add("/k/controller", R"({"version":2,"brokerid":2,"kraftControllerEpoch":-1})", 2);
     EXPECT_EQ(fact(tree.at("/k"), "offline"), "2");
-}
-
-TEST(DubboSummary, CountsTheInstancesOfApplicationsAsProviders) {
-    SummaryTree tree;
-    tree.add("/dubbo/metadata");
-    tree.add("/dubbo/mapping/a.Shop", "shop, outlet");
-    tree.add("/dubbo/mapping/a.Stock", "shop");
-    tree.add("/services/shop/h1:50051", "{}", 1);
-    tree.add("/dubbo/outlet/h2:50051", "{}", 2);
-    EXPECT_EQ(column(tree.at("/dubbo"), "providers"), "2|1");
-    tree.add("/dubbo/a.Shop/consumers/consumer%3A%2F%2Fh3%2Fa.Shop%3Fside%3Dconsumer", "", 3);
-    tree.add("/dubbo/a.Pay/consumers/consumer%3A%2F%2Fh3%2Fa.Pay%3Fprovided-by%3Dshop", "", 3);
-    EXPECT_EQ(column(tree.at("/dubbo"), "providers"), "1|2|1");
-    EXPECT_EQ(fact(tree.at("/dubbo/a.Shop"), "applications"), "outlet, shop");
-    for (const char* path : {"/dubbo", "/dubbo/a.Shop", "/dubbo/a.Pay"})
-        EXPECT_TRUE(tree.at(path).warnings.empty() && tree.at(path).gaps.empty()) << path;
-
-    tree.add("/dubbo/mapping/a.Shop", "stopped");
-    EXPECT_TRUE(mentions(tree.at("/dubbo/a.Shop").warnings, "no enabled provider"));
-    EXPECT_TRUE(mentions(tree.at("/dubbo").warnings, "no providers: 1"));
-    tree.deny("/dubbo/mapping/a.Shop");
-    EXPECT_TRUE(tree.at("/dubbo/a.Shop").warnings.empty());
-    EXPECT_TRUE(mentions(tree.at("/dubbo/a.Shop").gaps, "ACL"));
 }
 
 TEST(PatroniSummary, ShowsTheStatesAndRolesOfPatronictl) {
