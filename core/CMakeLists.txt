@@ -7,6 +7,7 @@ set(modules
   znodes/matching znodes/syntax znodes/lines znodes/values znodes/undo
   runtime/ensemble runtime/lab runtime/net runtime/host runtime/control runtime/local runtime/launch
   tools/health tools/shell tools/inspect tools/explain tools/examine tools/faultsearch tools/monitor tools/load
+  tools/yaml tools/project
   simulation/sim simulation/recording simulation/lesson
   vivarium)
 if(VIV_LIBRARY_ONLY)

@@ -45,4 +45,4 @@ std::map<std::string, std::string_view> zk::viv::completionScripts() {
 ")
 
 zk_program(viv SOURCES ${sources} ${scripts}
-  DEPENDS examine explain faultsearch inspect launch lesson load monitor recording sim EXTERNAL viv_shell CLI11::CLI11 spdlog::spdlog)
+  DEPENDS examine explain faultsearch inspect launch lesson load monitor project recording sim EXTERNAL viv_shell CLI11::CLI11 spdlog::spdlog)

@@ -54,8 +54,8 @@ void addLessonCommand(CLI::App& program, Action& chosen);
 // Adds --lab to a command that already has --server.
 void addLabNameOption(CLI::App& command);
 // Makes a parsed shell, health or bench command without --server use the lab that --lab names, or else the
-// one in VIV_LAB, with its credentials. Fails if the lab is not running. Returns the filter that accepts only
-// the running servers of that lab, or a null filter if no lab is selected.
+// one in VIV_LAB, or else the project's, with its credentials. Fails if the lab is not running. Returns the filter
+// that accepts only the running servers of that lab, or a null filter if no lab is selected.
 Result<ensemble::AddressFilter> useSelectedLab(CLI::App& program);
 
 // Adds the second dash to -server and -client-configuration if the words are a viv health command.

@@ -32,7 +32,7 @@ zk_resources(vivarium_console ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc)
 target_include_directories(vivarium_console PUBLIC ${PROJECT_SOURCE_DIR}/app)
 target_link_libraries(vivarium_console PUBLIC zk_options zk::views)
 
-zk_program(vivarium SOURCES export_command.cpp main.cpp DEPENDS examine launch monitor sim views EXTERNAL vivarium_console)
+zk_program(vivarium SOURCES export_command.cpp main.cpp DEPENDS examine launch monitor project sim views EXTERNAL vivarium_console)
 if(APPLE)
   set(OBJC_LIBRARY objc CACHE STRING "The Objective-C runtime")
   target_sources(vivarium PRIVATE app_nap_macos.cpp)

@@ -10,6 +10,8 @@
 #include "ui/tree/views/node_tree.h"
 #include "vivarium/console.h"
 
+#include <QJsonDocument>
+#include <QJsonValue>
 #include <QPointer>
 #include <QProcess>
 #include <QSettings>
@@ -104,12 +106,30 @@ void BackgroundLabs::hostHere(OpenLab& lab) {
     });
 }
 
+void BackgroundLabs::startProject(const QString& directory) {
+    runViv({QStringLiteral("up"), QStringLiteral("--json")}, directory,
+           [this](const zk::Result<QByteArray>& output) {
+               if (output)
+                   return console_.openLabs().openIn(
+                       QJsonDocument::fromJson(*output)[u"directory"].toString());
+               console_.window().say(
+                   tr("The project's lab could not be started. %1").arg(fromCore(output.error().sentence())));
+           });
+}
+
 void BackgroundLabs::run(const QStringList& verb, const OpenLab& lab, Done done) {
+    runViv(verb + QStringList{QStringLiteral("--dir"), fromUtf8(lab.ensemble()->view().directory)}, {},
+           [done = std::move(done)](const zk::Result<QByteArray>& output) {
+               done(output ? zk::Result<void>() : output.error());
+           });
+}
+
+void BackgroundLabs::runViv(const QStringList& words, const QString& workingDirectory, const Finished& done) {
     if (viv_.isEmpty())
         return done(translatedError(tr("This requires the viv command-line program, which was not found.")));
 
     auto* process = new QProcess(this);
-    const auto ended = [this, process, done](const zk::Result<void>& result) {
+    const auto ended = [this, process, done](const zk::Result<QByteArray>& result) {
         process->disconnect(this);
         process->deleteLater();
         done(result);
@@ -121,7 +141,7 @@ void BackgroundLabs::run(const QStringList& verb, const OpenLab& lab, Done done)
     connect(process, &QProcess::finished, this, [this, process, ended](int status, QProcess::ExitStatus how) {
         if (how == QProcess::CrashExit)
             return ended(translatedError(tr("The program %1 crashed or was killed.").arg(viv_)));
-        if (status == 0) return ended({});
+        if (status == 0) return ended(process->readAllStandardOutput());
 
         QString message = QString::fromUtf8(process->readAllStandardError()).trimmed();
         if (message.isEmpty())
@@ -130,9 +150,8 @@ void BackgroundLabs::run(const QStringList& verb, const OpenLab& lab, Done done)
         ended(translatedError(message));
     });
 
-    process->start(viv_,
-                   QStringList{QStringLiteral("ensemble")} + verb +
-                       QStringList{QStringLiteral("--dir"), fromUtf8(lab.ensemble()->view().directory)});
+    process->setWorkingDirectory(workingDirectory);
+    process->start(viv_, QStringList{QStringLiteral("ensemble")} + words);
 }
 
 void BackgroundLabs::remember() {

@@ -37,15 +37,22 @@ class BackgroundLabs : public QObject {
     // Stops the process that hosts the lab, and opens the lab in this process.
     void hostHere(OpenLab& lab);
 
+    // Runs `viv ensemble up` in the project's directory, and then opens its lab or reports the error.
+    void startProject(const QString& directory);
+
     // Saves, for the next start, which labs keep running after this window closes, and their tabs.
     void remember();
     // Reopens the labs that were left running, and clears the saved list.
     void restore();
 
   private:
+    using Finished = std::function<void(const zk::Result<QByteArray>& output)>;
+
     void restoreTab(const OpenLab* lab);
     // Runs `viv ensemble VERB... --dir DIRECTORY` for the lab.
     void run(const QStringList& verb, const OpenLab& lab, Done done);
+    // Runs `viv ensemble WORD...`. An empty `workingDirectory` means that of this process.
+    void runViv(const QStringList& words, const QString& workingDirectory, const Finished& done);
 
     Console& console_;
     const QString viv_; // If this path is empty, no lab can be left running.

@@ -116,6 +116,7 @@ void Console::open() {
     background_.restore();
     if (!choices_.connect.isEmpty()) sessions_.connectToHosts(choices_.connect, choices_.sasl);
     if (choices_.startLab) startLab();
+    if (!choices_.project.isEmpty()) background_.startProject(choices_.project);
     if (!choices_.recording.isEmpty()) return window_->playRecording(choices_.recording, choices_.screenshot);
     if (!choices_.screenshot.isEmpty()) window_->takeScreenshot(choices_.screenshot);
 }

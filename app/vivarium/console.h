@@ -23,6 +23,7 @@ class Console : public QObject {
         zk::ensemble::LabOptions lab;
         bool shaped = false; // how many servers the lab is to have was said
         bool startLab = false;
+        QString project;      // The directory of a project whose lab is to be started. It may be empty.
         QString connect;      // a connect string; empty: none
         QString recording;    // a file; empty: none
         QString screenshot;   // a file; empty: none. Of a recording also a film or a page, as its name says

@@ -21,6 +21,7 @@
 #include "monitor/service.h"
 #include "net/dialer.h"
 #include "net/open_files.h"
+#include "project/project_file.h"
 #include "sim/sim_ensemble.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/system_keychain.h"
@@ -44,6 +45,8 @@
 
 #include <boost/dll/runtime_symbol_info.hpp>
 
+#include <algorithm>
+#include <array>
 #include <cstdio>
 #include <string_view>
 
@@ -139,7 +142,7 @@ void preferX11InArchive() {
 }
 
 void describe(QCommandLineParser& parser) {
-    parser.setApplicationDescription(QStringLiteral("A ZooKeeper console with a built-in server."));
+    parser.setApplicationDescription(QStringLiteral("A ZooKeeper console with a built-in server. In a project that has a vivarium.yaml, it opens the project's lab by default."));
     parser.addHelpOption();
     parser.addVersionOption();
     parser.addPositionalArgument(QStringLiteral("RECORDING"),
@@ -268,6 +271,14 @@ QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
     return {};
 }
 
+// Returns the project that contains the working directory, unless an argument or VIV_LAB names another target.
+QString projectToOpen(const QCommandLineParser& parser) {
+    const auto isSet = [&](const char* option) { return parser.isSet(QLatin1String(option)); };
+    const bool hasTarget = std::ranges::any_of(std::array{"ensemble", "connect", "open", "lab", "dir"}, isSet) ||
+                           !parser.positionalArguments().isEmpty() || qEnvironmentVariableIsSet("VIV_LAB");
+    return hasTarget ? QString() : QString::fromStdString(zk::project::findProject().value_or(""));
+}
+
 // Finds the saved connections that --open names. Returns an error message unless each name matches exactly
 // one.
 QString findSaved(const QCommandLineParser& parser, const viv::Connections& saved, QStringList& ids) {
@@ -356,16 +367,21 @@ int main(int argc, char** argv) {
     viv::Console::Choices choices;
     if (const QString wrong = read(parser, choices); !wrong.isEmpty()) return rejectUsage(wrong);
     choices.viv = findViv();
+    choices.project = projectToOpen(parser);
 
     const auto tunnels = zk::launch::makeContainerTunnels(
         zk::launch::makeTunnels({"ssh", QApplication::applicationFilePath().toStdString(), {}}));
     const auto dialer = zk::net::makeDialer(tunnels);
     const auto examiner = zk::examine::makeExaminer(tunnels);
     const auto monitors = zk::monitor::makeService(tunnels);
-    const auto stage = zk::local::makeStage(zk::sim::openSimulation);
+    viv::OpenLabs* labs = nullptr; // It is set before the event loop starts.
+    const auto stage = zk::local::makeStage(zk::sim::openSimulation, [&labs](const std::string& directory) {
+        QMetaObject::invokeMethod(qApp, [&labs, directory] { labs->stopHosting(directory); }, Qt::QueuedConnection);
+    });
     viv::SystemKeychain keychain;
     viv::Console console(*stage, *dialer, choices,
                          {&keychain, examiner.get(), monitors.get(), zk::launch::makeFinder()});
+    labs = &console.openLabs();
     QStringList savedIds;
     if (const QString wrong = findSaved(parser, console.saved(), savedIds); !wrong.isEmpty())
         return rejectUsage(wrong);

@@ -114,6 +114,20 @@ OpenLab* OpenLabs::open(const LabOptions& lab, OpenLab::When when) {
     return made;
 }
 
+void OpenLabs::openIn(const QString& directory) {
+    const bool usesDefaultFolder = folder().isEmpty();
+    open(OpenLab::existingAt((usesDefaultFolder ? QDir(directory).dirName() : directory).toStdString()));
+}
+
+void OpenLabs::stopHosting(const std::string& directory) {
+    for (const auto& each : open_) {
+        if (!each->isHostedHere() || each->ensemble()->view().directory != directory) continue;
+        return close(*each, Tab::Stays, [this, lab = QPointer(each.get())] {
+            if (lab && !console_.isClosing()) lab->open(OpenLab::When::WithoutHosting);
+        });
+    }
+}
+
 // The temporary lab of a command cannot be started again. Its tab stays only if it has unfinished work.
 void OpenLabs::closeIfCommandEnded(OpenLab& lab) {
     if (console_.isClosing() || !lab.isUnhosted() || find(lab.options()) != &lab) return;

@@ -22,6 +22,11 @@ class OpenLabs : public QObject {
     void start();
     // Opens the lab, or brings it to the front if it is already open. Returns null if the console is closing.
     OpenLab* open(const OpenLab::Options& lab, OpenLab::When when = OpenLab::When::Always);
+    // Opens the existing lab in this directory. If it is one of the console's saved labs, it keeps its name.
+    void openIn(const QString& directory);
+    // Stops the lab in this directory if this process hosts it, and keeps its tab. Another process may then
+    // start or delete it.
+    void stopHosting(const std::string& directory);
     // Calls OpenLab::close(). `next` must either reopen the lab or forget it.
     void close(OpenLab& lab, Tab tab, std::function<void()> next);
     void forget(OpenLab& lab);

@@ -5,7 +5,7 @@ if(NOT TARGET viv)
 endif()
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # These suites need no part of Apache ZooKeeper.
-foreach(suite completion evidence explain files labs lab_life lab_run lab_scripts lab_setup lab_settings lab_network)
+foreach(suite completion evidence explain files labs lab_life lab_run lab_scripts lab_setup lab_settings lab_network project)
   add_test(NAME interop.${suite} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
   set_tests_properties(interop.${suite} PROPERTIES LABELS interop TIMEOUT 300
     ENVIRONMENT "VIV=$<TARGET_FILE:viv>;PYTHONDONTWRITEBYTECODE=1")

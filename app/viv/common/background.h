@@ -23,6 +23,8 @@ struct BackgroundProcess {
 // once, and this function returns after that call. On Windows, the process is this program with the same
 // command line, which must reach this call again. Fails with the reported problem.
 Result<BackgroundProcess> runInBackground(const std::function<int(const Report&)>& work);
+// Returns true in such a process on Windows, before it has reached that call.
+bool isBackgroundChild();
 
 bool isRunning(long process);
 // From now on nobody but this user can look into what this process makes.

@@ -107,6 +107,10 @@ Result<BackgroundProcess> runInBackground(const std::function<int(const Report&)
                                 : Sentence::phrase(report.substr(1))};
 }
 
+bool isBackgroundChild() {
+    return false;
+}
+
 bool isRunning(long process) {
     return ::kill(static_cast<pid_t>(process), 0) == 0 || errno == EPERM;
 }

@@ -84,6 +84,10 @@ Result<BackgroundProcess> runInBackground(const std::function<int(const Report&)
                                 : Sentence::phrase(report.substr(1))};
 }
 
+bool isBackgroundChild() {
+    return std::getenv(kPipeVariable) != nullptr;
+}
+
 bool isRunning(long process) {
     const HANDLE open = OpenProcess(SYNCHRONIZE, FALSE, DWORD(process));
     if (open == nullptr) return GetLastError() == ERROR_ACCESS_DENIED;

@@ -19,7 +19,7 @@ std::vector<Candidate> labNames() {
 
 std::vector<Candidate> serverWords(const CLI::Option& argument, LabChoice choice) {
     if (choice.name.empty() && choice.directory.empty())
-        if (const auto chosen = labChoiceOfEnvironment()) choice = *chosen;
+        if (const auto chosen = implicitLabChoice()) choice = *chosen;
     std::vector<Candidate> words;
     if (const auto place = lab::SavedLabs(net::portIsFree).placeOf(choice.directory, choice.name))
         if (const auto servers = lab::readLayout(*storage::systemDisk(), *place))

@@ -4,6 +4,7 @@
 #include "viv/ensemble/ensemble_up.h"
 #include "viv/ensemble/fixtures.h"
 #include "viv/ensemble/lab_addresses.h"
+#include "viv/ensemble/lab_selection.h"
 #include "viv/ensemble/start_failure.h"
 
 #include "ensemble/lab_settings.h"
@@ -12,13 +13,11 @@
 #include "lab/setup.h"
 #include "lab/temporary.h"
 #include "local/ask_and_wait.h"
-#include "net/clock.h"
 #include "net/sockets.h"
 
 #include <algorithm>
 #include <iostream>
 #include <sstream>
-#include <thread>
 
 namespace zk::viv {
 
@@ -62,19 +61,6 @@ Result<void> checkRunningLab(const EnsembleArguments& arguments, const ensemble:
             Core::tr("Another process has this lab open, but all of its servers are stopped. Start them, "
                      "or close the lab."));
     return checkOptionsInEffect(arguments, view);
-}
-
-// The command may read from any server, so each must have applied the imports.
-void awaitImports(const ensemble::Ensemble& lab) {
-    constexpr std::chrono::milliseconds kPollInterval{2};
-    const Zxid imported = std::ranges::max(lab.view().servers, {}, &ensemble::ServerView::zxid).zxid;
-    const auto lags = [&](const ensemble::ServerView& server) {
-        return server.serving && ensemble::isAwake(server.state) && server.zxid < imported;
-    };
-
-    const Instant until = net::now() + kServingTimeout;
-    while (std::ranges::any_of(lab.view().servers, lags) && net::now() < until)
-        std::this_thread::sleep_for(kPollInterval);
 }
 
 } // namespace
@@ -130,12 +116,11 @@ Result<void> CommandLab::start(bool isQuiet, const std::function<void()>& onShut
 
     std::ostringstream discarded;
     const bool overwrites = arguments_.isNew || arguments_.overwrite;
-    for (const std::string& fixture : arguments_.imports)
-        if (auto imported =
-                importFixture(ensemble().view(), fixture, overwrites, isQuiet ? discarded : std::cerr);
-            !imported)
-            return imported;
-    if (!arguments_.imports.empty()) awaitImports(ensemble());
+    const bool sharesImports = lab_.attached && !arguments_.definition.imports.empty();
+    const auto lock = sharesImports ? awaitTurn(arguments_) : nullptr;
+    if (auto imported = importFixtures(ensemble(), arguments_, overwrites, isQuiet ? discarded : std::cerr);
+        !imported)
+        return imported;
     if (lab_.hosting != nullptr) lab_.hosting->markStarted();
     return {};
 }

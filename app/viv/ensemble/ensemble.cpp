@@ -13,6 +13,7 @@
 #include "viv/ensemble/fault_targets.h"
 #include "viv/ensemble/lab_selection.h"
 #include "viv/ensemble/lab_table.h"
+#include "viv/ensemble/project_commands.h"
 
 #include "base/exit_status.h"
 #include "ensemble/lab_settings.h"
@@ -289,6 +290,33 @@ void addRun(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments,
         ->required();
 }
 
+void addInit(CLI::App& parent, const std::shared_ptr<EnsembleArguments>& arguments, Action& chosen) {
+    parent.add_subcommand("init", "Write a vivarium.yaml, which defines the lab of the project in this directory")
+        ->callback([arguments, &chosen] { chosen = [arguments] { return initProject(arguments->printsSchema); }; })
+        ->add_flag("--schema", arguments->printsSchema, "Only print the file's JSON Schema, for editors");
+}
+
+bool onlyReads(std::string_view command, const EnsembleArguments& arguments) {
+    if (command == "settings") return requestedChange(arguments) == ensemble::LabChange();
+    return std::set<std::string_view>{"status", "logs", "client-settings", "sessions", "faults", "trace", "record"}
+        .contains(command);
+}
+
+// Selects the lab of a subcommand, and then runs it.
+int runOnLab(std::string_view command, EnsembleArguments& arguments, const std::function<int()>& work) {
+    const bool isTemporary = command == "run" || arguments.memory || arguments.temporary;
+    if (const auto resolved = resolveLab(arguments, isTemporary); !resolved) {
+        std::cerr << resolved.error().message() << "\n";
+        return resolved.error().code == boost::system::errc::invalid_argument ? kStatusUsage : kStatusFailed;
+    }
+
+    const bool needsLab = !isTemporary && command != "up" && !arguments.ifNeeded && !isBackgroundChild();
+    if (needsLab)
+        if (const auto exists = checkProjectHasLab(arguments); !exists) return fail(exists.error().message());
+    if (!onlyReads(command, arguments)) printProjectChoice(arguments);
+    return work();
+}
+
 } // namespace
 
 void addEnsembleCommand(CLI::App& program, Action& chosen, const std::vector<std::string>& words) {
@@ -299,24 +327,17 @@ void addEnsembleCommand(CLI::App& program, Action& chosen, const std::vector<std
     const Add add = [&](const char* name, const char* what, std::function<int()> work) {
         CLI::App* const command = ensemble->add_subcommand(name, what);
         addLabOptions(*command, *arguments);
-        command->callback(
-            [arguments, work = std::move(work), &chosen, isRun = name == std::string_view("run")] {
-                chosen = [arguments, work, isRun] {
-                    const bool isNew = isRun || arguments->memory || arguments->temporary;
-                    const auto resolved = resolveLab(*arguments, !isNew);
-                    if (resolved) return work();
-
-                    std::cerr << resolved.error().message() << "\n";
-                    return resolved.error().code == boost::system::errc::invalid_argument ? kStatusUsage
-                                                                                          : kStatusFailed;
-                };
-            });
+        command->callback([arguments, work = std::move(work), &chosen, command] {
+            chosen = [arguments, work, command] { return runOnLab(command->get_name(), *arguments, work); };
+        });
         return command;
     };
+    addInit(*ensemble, arguments, chosen);
     CLI::App* const upCommand =
-        add("up", "Start a lab, creating it if necessary, and print state changes until Ctrl+C",
+        add("up", "Start a lab, creating it if necessary; in a project, make it match vivarium.yaml",
             [arguments, ensemble] { return labUp(*arguments, *ensemble->get_subcommand("up")); });
     addUpOptions(*upCommand, *arguments, true);
+    upCommand->footer("Outside a project, the lab runs until Ctrl+C and prints its state changes, unless you add --detach. In a project, options override the keys of the file.");
     addRun(add, arguments, *ensemble, words);
     CLI::App* const status =
         add("status", "Print the state of each server", [arguments] { return printLabStatus(*arguments); });
@@ -341,7 +362,7 @@ void addEnsembleCommand(CLI::App& program, Action& chosen, const std::vector<std
     // This is set last, so that the subcommands do not inherit it.
     ensemble->footer(
         "viv lab is another name for viv ensemble. Each command works on the lab that --lab selects, or "
-        "else on the one in VIV_LAB, or else on the one named \"lab\". A value that contains a slash or "
+        "else on the one in VIV_LAB, or else on that of the nearest vivarium.yaml, or else on the one named \"lab\". A value that contains a slash or "
         "starts with a dot is a directory. \"run\" ignores VIV_LAB, and sets it for its command.");
 }
 

@@ -3,6 +3,7 @@
 
 #include "base/result.h"
 #include "ensemble/lab_clients.h"
+#include "project/definition.h"
 
 #include <set>
 #include <string>
@@ -34,10 +35,13 @@ struct SearchArguments {
 
 struct EnsembleArguments {
     ensemble::LabOptions lab;
-    std::string name; // The name of a saved lab, which determines its directory.
+    std::string name;    // The name of a saved lab, which determines its directory.
+    std::string project; // The directory of the vivarium.yaml that defines the lab, if one does.
+    // The options of `up` and `run` that describe the lab. defineLab() adds the project's file.
+    project::Definition definition;
     bool detach = false, json = false, memory = false, temporary = false;
     bool processes = false;         // If true, each server has its own process.
-    bool shaped = false;            // True if --servers or --observers was given.
+    bool shaped = false;            // True if the number of servers or observers was given.
     bool isNew = false;             // True if the lab did not exist when the command started.
     bool expectsUsualPorts = false; // The lab is new, and no client port was given.
     bool wait = false, all = false, follow = false, yes = false;
@@ -52,6 +56,7 @@ struct EnsembleArguments {
     int seconds = 0;                              // The duration of a recording.
     std::string user{ensemble::kLabUser}, client; // These select the client settings to print.
     std::vector<std::string> imports, command;    // These are the arguments of `run`.
+    bool printsSchema = false;
     bool keep = false, overwrite = false;
     SearchArguments search;
 };

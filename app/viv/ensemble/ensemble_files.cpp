@@ -1,7 +1,10 @@
 #include "viv/ensemble/ensemble_files.h"
 
 #include "viv/common/terminal.h"
+#include "viv/ensemble/ensemble_up.h"
 #include "viv/ensemble/lab_log_output.h"
+#include "viv/ensemble/lab_selection.h"
+#include "viv/ensemble/project_commands.h"
 
 #include "base/path.h"
 #include "ensemble/reset.h"
@@ -60,21 +63,15 @@ Result<SelectedLab> selectLab(const EnsembleArguments& arguments) {
         fmt::format("There is no lab in {}. To list the labs, run: viv ensemble list --all", *directory)));
 }
 
-// Prints what a command will delete. Returns true if the user has agreed.
-bool confirmsDeletion(const std::string& preview, const char* question, const EnsembleArguments& arguments) {
-    std::cerr << preview << "This cannot be undone.\n";
-    if (arguments.yes) return true;
-    if (canAskUser() && askYesOrNo(question)) return true;
-
-    std::cerr << (canAskUser() ? "Nothing was deleted.\n" : "Nothing was deleted. To confirm, add --yes.\n");
-    return false;
+bool isAbsent(const Result<SelectedLab>& selected, const EnsembleArguments& arguments) {
+    return !selected && selected.error().code == storage::Errc::Missing &&
+           !local::hasLabFiles(arguments.lab.directory);
 }
 
 int removeWholeLab(const EnsembleArguments& arguments) {
+    auto lock = awaitTurn(arguments);
     const auto selected = selectLab(arguments);
-    const bool isAbsent = !selected && selected.error().code == storage::Errc::Missing &&
-                          !local::hasLabFiles(arguments.lab.directory);
-    if (isAbsent && arguments.ifNeeded) {
+    if (isAbsent(selected, arguments) && arguments.ifNeeded) {
         std::cerr << "Lab \"" << local::labWord(arguments.lab.directory) << "\" does not exist.\n";
         return 0;
     }
@@ -89,18 +86,11 @@ int removeWholeLab(const EnsembleArguments& arguments) {
     if (selected->running) preview += "The lab is running, and will be stopped first.\n";
     for (const std::string& path : files.foreign)
         preview += "This is not one of the lab's own files, and is kept: " + withoutControls(path) + "\n";
+    lock.reset(); // Other commands must not wait for the user.
     if (!confirmsDeletion(preview, "Delete the lab?", arguments)) return 1;
 
-    if (selected->running)
-        if (const auto stopped = local::shutDownLab(*selected->running, files.directory, kDownTimeout);
-            !stopped)
-            return fail(stopped.error().message());
-    std::error_code ignored;
-    if (std::filesystem::exists(pathOf(files.directory), ignored)) // A temporary lab deletes itself.
-        if (const auto removed = lab::SavedLabs(net::portIsFree).remove(files.name, files.directory);
-            !removed)
-            return fail(removed.error().message());
-
+    lock = awaitTurn(arguments);
+    if (const auto deleted = deleteSelectedLab(arguments); !deleted) return fail(deleted.error().message());
     std::cout << "Deleted " << selected->title() << "\n";
     return 0;
 }
@@ -113,7 +103,12 @@ Result<void> resetRunningLab(ensemble::Ensemble& lab) {
     return awaitServing(lab, kServingTimeout);
 }
 
-int resetLab(const EnsembleArguments& arguments) {
+int resetLab(EnsembleArguments arguments) {
+    if (!arguments.project.empty()) {
+        const auto defined = defineLab(arguments, false);
+        return defined ? resetProject(std::move(arguments)) : fail(defined.error().message());
+    }
+
     const auto selected = selectLab(arguments);
     if (!selected) return fail(selected.error().message());
     if (selected->files.problem) return fail(selected->files.problem.english());
@@ -121,14 +116,11 @@ int resetLab(const EnsembleArguments& arguments) {
     std::string preview =
         "This deletes all znodes of " + selected->title() + ". The servers keep their ports and settings.\n";
     if (selected->running) preview += "The servers are running, and will be restarted.\n";
-    preview += "Restart any connected applications afterwards, because they may be unable to reconnect.\n";
+    preview += kRestartClientsAdvice;
     if (!confirmsDeletion(preview, "Delete all znodes?", arguments)) return 1;
 
-    const auto reset =
-        selected->running
-            ? resetRunningLab(*selected->running)
-            : lab::SavedLabs(net::portIsFree).wipe(selected->files.name, selected->files.directory);
-    if (!reset) return fail(reset.error().message());
+    const auto lock = awaitTurn(arguments);
+    if (const auto wiped = wipeSelectedLab(arguments); !wiped) return fail(wiped.error().message());
     std::cout << "Reset " << selected->title() << "\n";
     return 0;
 }
@@ -171,9 +163,41 @@ int printLog(const EnsembleArguments& arguments) {
 
 } // namespace
 
+bool confirmsDeletion(const std::string& preview, const char* question, const EnsembleArguments& arguments) {
+    std::cerr << preview << "This cannot be undone.\n";
+    if (arguments.yes) return true;
+    if (canAskUser() && askYesOrNo(question)) return true;
+
+    std::cerr << (canAskUser() ? "Nothing was deleted.\n" : "Nothing was deleted. To confirm, add --yes.\n");
+    return false;
+}
+
+Result<void> wipeSelectedLab(const EnsembleArguments& arguments) {
+    const auto selected = selectLab(arguments);
+    if (!selected) return selected.error();
+    if (selected->files.problem) return makeError(selected->files.problem);
+    if (selected->running) return resetRunningLab(*selected->running);
+    return lab::SavedLabs(net::portIsFree).wipe(selected->files.name, selected->files.directory);
+}
+
+Result<void> deleteSelectedLab(const EnsembleArguments& arguments) {
+    const auto selected = selectLab(arguments);
+    if (isAbsent(selected, arguments)) return {};
+    if (!selected) return selected.error();
+
+    const ensemble::SavedLab& files = selected->files;
+    if (selected->running)
+        if (auto stopped = local::shutDownLab(*selected->running, files.directory, kDownTimeout); !stopped)
+            return stopped;
+    std::error_code ignored;
+    if (!std::filesystem::exists(pathOf(files.directory), ignored))
+        return {}; // A temporary lab deletes itself.
+    return lab::SavedLabs(net::portIsFree).remove(files.name, files.directory);
+}
+
 void addFileCommands(const AddLabCommand& add, const std::shared_ptr<EnsembleArguments>& arguments) {
     CLI::App* const reset =
-        add("reset", "Delete all znodes of a lab, and keep its servers, ports and settings",
+        add("reset", "Delete all znodes of a lab; in a project, also apply its file and import its seed",
             [arguments] { return resetLab(*arguments); });
     CLI::App* const remove = add("rm", "Stop a lab and delete it; files that are not its own are kept",
                                  [arguments] { return removeWholeLab(*arguments); });

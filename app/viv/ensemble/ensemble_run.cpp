@@ -76,6 +76,7 @@ int runInForeground(const EnsembleArguments& arguments) {
 } // namespace
 
 int runWithLab(EnsembleArguments arguments, const CLI::App& parsed) {
+    if (const auto defined = defineLab(arguments, true); !defined) return fail(defined.error().message());
     if (const auto valid = checkSearchOptions(arguments, parsed); !valid) {
         std::cerr << valid.error().message() << "\n";
         return 2;
@@ -84,7 +85,7 @@ int runWithLab(EnsembleArguments arguments, const CLI::App& parsed) {
     const bool searches = arguments.search.isRequested();
     if (searches) {
         // With one server, no client reads stale data, which would make failures hard to repeat.
-        if (parsed.count("--servers") + parsed.count("--observers") == 0) arguments.lab.servers = 1;
+        if (!arguments.shaped) arguments.lab.servers = 1;
         arguments.memory = !arguments.temporary && !arguments.keep;
     }
     const bool isKept = !arguments.lab.directory.empty();

@@ -5,6 +5,7 @@
 #include "base/address.h"
 #include "config/config.h"
 #include "ensemble/lab_settings.h"
+#include "ensemble/project_record.h"
 #include "shell/local_time.h"
 
 #include <fmt/chrono.h>
@@ -173,6 +174,8 @@ std::string labsText(const std::vector<ensemble::SavedLab>& labs) {
                                 lab.observers, fmt::join(lab.clientPorts, ", "));
         if (lab.tls || lab.sasl) text += fmt::format("; requires {}", securityFeatures(lab.tls, lab.sasl));
         if (lab.process != 0) text += fmt::format("; in use by process {}", lab.process);
+        if (const std::string project = ensemble::readProjectRecord(lab.directory).project; !project.empty())
+            text += "; project: " + withoutControls(project);
         text += '\n';
         if (!lab.problem.empty()) text += fmt::format("{:<{}}  {}\n", "", width, lab.problem.english());
     }
@@ -185,6 +188,7 @@ boost::json::array labsJson(const std::vector<ensemble::SavedLab>& labs) {
         all.push_back(boost::json::object{
             {"name", lab.name},
             {"directory", lab.directory},
+            {"project", ensemble::readProjectRecord(lab.directory).project},
             {"servers", lab.servers},
             {"observers", lab.observers},
             {"clientPorts", boost::json::array(lab.clientPorts.begin(), lab.clientPorts.end())},

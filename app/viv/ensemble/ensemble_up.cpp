@@ -7,7 +7,9 @@
 #include "viv/ensemble/ensemble_clients.h"
 #include "viv/ensemble/ensemble_text.h"
 #include "viv/ensemble/ensemble_watch.h"
+#include "viv/ensemble/fixtures.h"
 #include "viv/ensemble/lab_log.h"
+#include "viv/ensemble/project_commands.h"
 #include "viv/ensemble/start_failure.h"
 
 #include "base/path.h"
@@ -22,6 +24,7 @@
 #include "local/lab_names.h"
 #include "net/clock.h"
 #include "net/sockets.h"
+#include "project/project_file.h"
 
 #include <boost/json/serialize.hpp>
 
@@ -99,40 +102,6 @@ Result<ensemble::Subscription> startLogFile(ensemble::Ensemble& lab) {
     return ensemble::Subscription(*log);
 }
 
-// Returns the lab if another process hosts it, or else null. It waits for a process that is starting or
-// stopping the lab.
-std::shared_ptr<control::AttachedEnsemble> joinRunningLab(const EnsembleArguments& arguments) {
-    constexpr std::chrono::milliseconds kJoinInterval{10};
-    const auto directory = lab::SavedLabs(net::portIsFree).placeOf(arguments.lab.directory);
-    if (!directory) return nullptr;
-
-    const Instant until = net::now() + kDownTimeout;
-    for (; net::now() < until; std::this_thread::sleep_for(kJoinInterval)) {
-        const std::optional<long> owner = storage::lockOwner(*directory);
-        if (!owner) break;
-
-        // Until the owner has written its pass, attachLab() could find an earlier lab that lost this
-        // directory.
-        const auto pass = lab::readPass(*storage::systemDisk(), *directory);
-        if (!pass || pass->pid != *owner) continue;
-        const auto running = local::attachLab(*directory);
-        if (!running && local::isOtherVersion(running.error())) break;
-        if (running && local::joinLab(**running, *directory)) return *running;
-    }
-    return nullptr;
-}
-
-// Fails if the process that hosts the lab will stop it by itself, because `up` promises a lab that runs until
-// `down`.
-Result<void> checkKeepsRunning(const EnsembleArguments& arguments) {
-    const auto pass = passOf(arguments);
-    if (!pass || !pass->endsWithCommand) return {};
-    return makeError(Sentence::data("Lab \"" + local::labWord(arguments.lab.directory) +
-                                    "\" is already running for another command, such as viv ensemble run, "
-                                    "and stops when that command ends. Try again afterwards. To share the "
-                                    "lab, start it with viv ensemble up before the other command."));
-}
-
 // Handles --if-needed for a lab that another process hosts: starts its stopped servers, and prints its
 // status. Returns the exit status, or nothing if the lab has to be started.
 std::optional<int> useRunningLab(const EnsembleArguments& arguments) {
@@ -142,12 +111,7 @@ std::optional<int> useRunningLab(const EnsembleArguments& arguments) {
     if (const auto same = checkOptionsInEffect(arguments, running->view()); !same)
         return fail(same.error().message());
 
-    // Another command may start the same servers at this moment, so only the result matters.
-    const auto started =
-        local::askAndWait([&](const auto& done) { running->actOnAll(ensemble::Verb::Start, done); });
-    if (!started && !std::ranges::all_of(running->view().servers, isServerRunning))
-        return fail(started.error().message());
-
+    if (const auto started = startStoppedServers(*running); !started) return fail(started.error().message());
     if (const auto ready = awaitQuorum(*running, kDetachTimeout); !ready)
         return fail(ready.error().message());
     std::cerr << sizeMismatchNotice(arguments, running->view());
@@ -178,6 +142,12 @@ Result<void> checkNotHosted(const EnsembleArguments& arguments) {
                                     labSelector(arguments)));
 }
 
+Result<void> seedTemporaryLab(const ensemble::Ensemble& lab, const EnsembleArguments& arguments) {
+    if (arguments.definition.imports.empty()) return {};
+    if (auto ready = awaitQuorum(lab, kServingTimeout); !ready) return ready;
+    return importFixtures(lab, arguments, true, std::cerr);
+}
+
 // With --json, it prints one line with the lab's addresses and nothing else, so that a program can wait for
 // it. The line is printed when the servers serve clients.
 int upInForeground(const EnsembleArguments& arguments) {
@@ -198,6 +168,11 @@ int upInForeground(const EnsembleArguments& arguments) {
             const ensemble::EnsembleView view = ensemble.view();
             if (!problem.empty()) std::cerr << withDamageAdvice(problem, arguments, view).english() << "\n";
             failed = std::none_of(view.servers.begin(), view.servers.end(), isServerRunning);
+            if (!failed)
+                if (const auto seeded = seedTemporaryLab(ensemble, arguments); !seeded) {
+                    std::cerr << seeded.error().message() << "\n";
+                    failed = true;
+                }
             if (failed) {
                 quit.request();
                 return {};
@@ -250,7 +225,65 @@ int runDetached(const EnsembleArguments& arguments, const Report& report) {
     return 1;
 }
 
+void addDefinitionOptions(CLI::App& command, project::Definition& definition) {
+    for (const project::NumberOption& number : project::numberOptions()) {
+        CLI::Option* const option = command.add_option(number.flag, definition.*number.value, number.help)
+                                        ->check(CLI::Range(number.least, number.most));
+        if (number.usual) option->default_str(std::to_string(*number.usual));
+    }
+    for (const project::SwitchOption& flag : project::switchOptions())
+        command.add_flag(flag.flag, definition.*flag.value, flag.help);
+}
+
 } // namespace
+
+std::shared_ptr<control::AttachedEnsemble> joinRunningLab(const EnsembleArguments& arguments) {
+    constexpr std::chrono::milliseconds kJoinInterval{10};
+    const auto directory = lab::SavedLabs(net::portIsFree).placeOf(arguments.lab.directory);
+    if (!directory) return nullptr;
+
+    const Instant until = net::now() + kDownTimeout;
+    for (; net::now() < until; std::this_thread::sleep_for(kJoinInterval)) {
+        const std::optional<long> owner = storage::lockOwner(*directory);
+        if (!owner) break;
+
+        // Until the owner has written its pass, attachLab() could find an earlier lab that lost this
+        // directory.
+        const auto pass = lab::readPass(*storage::systemDisk(), *directory);
+        if (!pass || pass->pid != *owner) continue;
+        const auto running = local::attachLab(*directory);
+        if (!running && local::isOtherVersion(running.error())) break;
+        if (running && local::joinLab(**running, *directory)) return *running;
+    }
+    return nullptr;
+}
+
+Result<void> checkKeepsRunning(const EnsembleArguments& arguments) {
+    const auto pass = passOf(arguments);
+    if (!pass || !pass->endsWithCommand) return {};
+    return makeError(Sentence::data("Lab \"" + local::labWord(arguments.lab.directory) +
+                                    "\" is already running for another command, such as viv ensemble run, "
+                                    "and stops when that command ends. Try again afterwards. To share the "
+                                    "lab, start it with viv ensemble up before the other command."));
+}
+
+Result<void> startStoppedServers(ensemble::Ensemble& lab) {
+    // Another command may start the same servers at this moment, so only the result matters.
+    auto started = local::askAndWait([&](const auto& done) { lab.actOnAll(ensemble::Verb::Start, done); });
+    return std::ranges::all_of(lab.view().servers, isServerRunning) ? Result<void>() : started;
+}
+
+Result<BackgroundProcess> startInBackground(EnsembleArguments arguments, lab::CommandLock* held) {
+    if (std::string& directory = arguments.lab.directory; !directory.empty())
+        directory = std::filesystem::absolute(pathOf(directory)).generic_string();
+    auto process = runInBackground([&](const Report& report) {
+        if (held != nullptr) held->reset();
+        return runDetached(arguments, report);
+    });
+    if (process) return process;
+    return makeError(Sentence::data("Cannot start lab \"" + local::labWord(arguments.lab.directory) +
+                                    "\": " + process.error().message()));
+}
 
 local::MakeMember memberFactoryOf(const EnsembleArguments& arguments) {
     return arguments.processes ? launch::inProcesses() : local::MakeMember();
@@ -289,6 +322,30 @@ int printLabStatus(const EnsembleArguments& arguments, bool hasJustStarted) {
     return 0;
 }
 
+Result<void> defineLab(EnsembleArguments& arguments, bool isTemporary) {
+    project::Definition& definition = arguments.definition;
+    definition.settings = requestedChange(arguments).settings;
+    if (definition.tickTime && definition.settings.contains("tickTime"))
+        return makeError(
+            Sentence::data("--tick-time and --set tickTime set the same key. Remove one of them."));
+    for (const std::string& text : arguments.imports)
+        definition.imports.emplace_back(project::splitImport(text)).label = "--import " + text;
+
+    if (!arguments.project.empty()) {
+        auto file = project::readProjectFile(arguments.project);
+        if (!file) return file.error();
+        // Servers in memory, and those of a fault search, can run only in the lab's own process.
+        if (arguments.memory || arguments.search.isRequested()) file->processes = false;
+        definition = project::withOverrides(isTemporary ? project::withoutPorts(*file) : *file, definition);
+    }
+
+    project::applyDefinition(definition, arguments.lab);
+    arguments.lab.listenAddress = arguments.listen;
+    arguments.processes = definition.processes;
+    arguments.shaped = definition.servers || definition.observers;
+    return {};
+}
+
 Result<void> prepareLab(EnsembleArguments& arguments, const CLI::App& parsed) {
     using Data = ensemble::LabOptions::Data;
     ensemble::LabOptions& lab = arguments.lab;
@@ -299,16 +356,8 @@ Result<void> prepareLab(EnsembleArguments& arguments, const CLI::App& parsed) {
     else
         lab.data = Data::Kept;
 
-    const ensemble::LabChange change = requestedChange(arguments);
-    lab.settings = change.settings;
-    lab.listenAddress = change.listenAddress;
-    if (parsed.count("--tick-time") > 0 &&
-        !lab.settings.emplace("tickTime", std::to_string(lab.tickTimeMs)).second)
-        return makeError(
-            Sentence::data("--tick-time and --set tickTime set the same key. Remove one of them."));
     if (auto valid = checkSecurityFlags(lab); !valid) return valid;
 
-    arguments.shaped = parsed.count("--servers") + parsed.count("--observers") > 0;
     arguments.isNew = isNewLab(lab);
     arguments.expectsUsualPorts = !lab.clientPort && arguments.isNew;
     if (arguments.isNew) return {};
@@ -321,19 +370,20 @@ Result<void> prepareLab(EnsembleArguments& arguments, const CLI::App& parsed) {
 }
 
 int labUp(EnsembleArguments arguments, const CLI::App& parsed) {
+    const bool isTemporary = arguments.memory || arguments.temporary;
+    if (const auto defined = defineLab(arguments, isTemporary); !defined)
+        return fail(defined.error().message());
+    if (!arguments.project.empty() && !isTemporary) return projectUp(std::move(arguments));
+
     if (const auto prepared = prepareLab(arguments, parsed); !prepared)
         return fail(prepared.error().message());
     if (const auto status = useRunningLab(arguments)) return *status;
     if (!arguments.ifNeeded)
         if (const auto free = checkNotHosted(arguments); !free) return fail(free.error().message());
     if (!arguments.detach) return upInForeground(arguments);
-    if (std::string& directory = arguments.lab.directory; !directory.empty())
-        directory = std::filesystem::absolute(pathOf(directory)).generic_string();
-    const auto process =
-        runInBackground([&](const Report& report) { return runDetached(arguments, report); });
-    if (!process)
-        return failToStart(arguments, "Cannot start lab \"" + local::labWord(arguments.lab.directory) +
-                                          "\": " + process.error().message());
+
+    const auto process = startInBackground(arguments);
+    if (!process) return failToStart(arguments, process.error().message());
     if (!arguments.json) std::cout << "Started as process " << process->id << "\n" << std::flush;
     if (const auto attached = local::attachLab(arguments.lab.directory))
         if (const auto ready = awaitQuorum(**attached, kDetachTimeout); !ready)
@@ -342,43 +392,19 @@ int labUp(EnsembleArguments arguments, const CLI::App& parsed) {
 }
 
 void addUpOptions(CLI::App& command, EnsembleArguments& arguments, bool canDetach) {
-    command.add_option("--servers", arguments.lab.servers, "Number of voting servers in a new lab")
-        ->check(CLI::Range(1, 99))
-        ->capture_default_str();
-    command
-        .add_option("--observers", arguments.lab.observers,
-                    "Number of observers (non-voting servers) in a new lab")
-        ->check(CLI::Range(0, 98))
-        ->capture_default_str();
-
-    command.add_option(
-        "--client-port", arguments.lab.clientPort,
-        std::string("Client port of the first server; the others use consecutive ports. 0 picks "
-                    "free ports. By default, an existing lab keeps its ports, and a new lab ") +
-            (canDetach ? "starts at 2181 (or at 2281, 2381 and so on, if the ports are in use)"
-                       : "gets free ports"));
-    command.add_option("--quorum-port", arguments.lab.quorumPort,
-                       "Quorum port of the first server in a new lab; the others use consecutive ports. "
-                       "Default: 2888, if free");
-    command.add_option("--election-port", arguments.lab.electionPort,
-                       "Election port of the first server in a new lab; the others use consecutive ports. "
-                       "Default: 3888, if free");
-
-    command.add_option("--tick-time", arguments.lab.tickTimeMs, "The servers' tickTime, in milliseconds")
-        ->check(CLI::Range(10, 60000))
-        ->capture_default_str();
+    addDefinitionOptions(command, arguments.definition);
+    CLI::Option* const clientPort = command.get_option("--client-port");
+    clientPort->description(
+        clientPort->get_description() + ". By default, an existing lab keeps its ports, and a new lab " +
+        (canDetach ? "starts at 2181 (or at 2281, 2381 and so on, if the ports are in use)"
+                   : "gets free ports"));
     addSetupOptions(command, arguments);
 
-    command.add_flag("--tls", arguments.lab.tls,
-                     "Generate certificates for a new lab, and require TLS of clients and between servers");
-    command.add_flag(
-        "--sasl", arguments.lab.sasl,
-        "Generate users for a new lab, and require SASL (DIGEST-MD5) of clients and between servers");
-
-    CLI::Option* const detach =
-        canDetach ? command.add_flag("-d,--detach", arguments.detach,
-                                     "Run the lab in the background; not with --memory or --temporary")
-                  : nullptr;
+    CLI::Option* const detach = canDetach
+                                    ? command.add_flag("-d,--detach", arguments.detach,
+                                                       "Run the lab in the background, as a project's lab "
+                                                       "always does; not with --memory or --temporary")
+                                    : nullptr;
     CLI::Option* const memory = command.add_flag(
         "--memory", arguments.memory,
         "Keep all data in memory. Only a control file and any credentials are written, to a temporary "
@@ -397,10 +423,7 @@ void addUpOptions(CLI::App& command, EnsembleArguments& arguments, bool canDetac
             ->excludes(temporary, memory);
     }
 
-    command
-        .add_flag("--processes", arguments.processes,
-                  "Run each server in its own process, so that viv ensemble kill performs a real kill -9")
-        ->excludes(memory);
+    command.get_option("--processes")->excludes(memory);
 
     for (const char* const name :
          {"--client-port", "--quorum-port", "--election-port", "--listen", "--tls", "--sasl"})

@@ -2,27 +2,27 @@
 
 #include "viv/shell/shell_loop.h"
 
-#include "base/path.h"
+#include "net/clock.h"
 #include "net/dialer.h"
 #include "tree/path.h"
 
 #include <boost/json/parse.hpp>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <random>
 #include <sstream>
+#include <thread>
 
 namespace zk::viv {
 
 namespace {
 
-std::vector<std::string> importWords(const std::string& argument) {
-    const std::string path = argument.starts_with('-') ? "./" + argument : argument;
-    const std::size_t equals = path.find("=/");
-    std::error_code ignored;
-    if (equals == std::string::npos || std::filesystem::exists(pathOf(path), ignored))
-        return {"import", "--no-check", path};
-    return {"import", "--no-check", path.substr(0, equals), path.substr(equals + 1)};
+std::vector<std::string> importWords(const project::Import& source) {
+    std::vector<std::string> words{"import", "--no-check",
+                                   (source.path.starts_with('-') ? "./" : "") + source.path};
+    if (!source.znode.empty()) words.push_back(source.znode);
+    return words;
 }
 
 std::string stringIn(const boost::json::value& value) {
@@ -33,8 +33,7 @@ boost::json::array arrayIn(const boost::json::object& result, const char* key) {
     return result.contains(key) ? result.at(key).as_array() : boost::json::array();
 }
 
-void printImportChanges(const boost::json::object& result, const std::string& argument,
-                        std::ostream& notices) {
+void printImportChanges(const boost::json::object& result, const std::string& label, std::ostream& notices) {
     constexpr std::size_t kListedRoots = 10;
     std::set<std::string, std::less<>> created;
     for (const auto& path : arrayIn(result, "created"))
@@ -45,14 +44,14 @@ void printImportChanges(const boost::json::object& result, const std::string& ar
         if (!created.contains(tree::parentOf(path)) && roots.size() <= kListedRoots)
             roots.push_back(roots.size() < kListedRoots ? path : "...");
     if (!created.empty())
-        notices << Core::tr("--import %1: created %2 {znode|znodes}", argument, created.size())
+        notices << Core::tr("%1: created %2 {znode|znodes}", label, created.size())
                 << fmt::format(" at {}\n", fmt::join(roots, ", "));
 
     for (const auto& path : arrayIn(result, "overwritten"))
-        notices << "--import " << argument << ": overwrote " << stringIn(path) << "\n";
+        notices << label << ": overwrote " << stringIn(path) << "\n";
 }
 
-std::string importErrors(const boost::json::object& result, bool overwrites) {
+std::string importErrors(const boost::json::object& result, bool overwrites, bool isOfProject) {
     boost::json::array errors = arrayIn(result, "failed");
     if (result.contains("error")) errors.push_back(result);
 
@@ -65,9 +64,9 @@ std::string importErrors(const boost::json::object& result, bool overwrites) {
 
     const boost::json::array skipped = arrayIn(result, "skipped");
     if (!skipped.empty() && !overwrites) {
-        text +=
-            stringIn(skipped.front().at("path")) +
-            " already exists in this lab, and was not changed. To replace such znodes, add --overwrite.\n";
+        text += stringIn(skipped.front().at("path")) + " already exists in this lab, and was not changed. " +
+                (isOfProject ? "viv ensemble reset would delete all znodes, and import the seed again.\n"
+                             : "To replace such znodes, add --overwrite.\n");
     } else if (!skipped.empty()) {
         text += stringIn(skipped.front().at("path")) + " exists, and could not be compared or overwritten.\n";
         text += "Znodes skipped: " + std::to_string(skipped.size()) +
@@ -75,14 +74,26 @@ std::string importErrors(const boost::json::object& result, bool overwrites) {
     }
 
     if (codes.contains("Unimplemented"))
-        text += "For znodes with a TTL, add --set extendedTypesEnabled=true.\n";
+        text += isOfProject ? "For znodes with a TTL, add \"extendedTypesEnabled: true\" to the settings.\n"
+                            : "For znodes with a TTL, add --set extendedTypesEnabled=true.\n";
     return text;
 }
 
-} // namespace
+// The command may read from any server, so each must have applied the imports.
+void awaitImports(const ensemble::Ensemble& lab) {
+    constexpr std::chrono::milliseconds kPollInterval{2};
+    const Zxid imported = std::ranges::max(lab.view().servers, {}, &ensemble::ServerView::zxid).zxid;
+    const auto lags = [&](const ensemble::ServerView& server) {
+        return server.serving && ensemble::isAwake(server.state) && server.zxid < imported;
+    };
 
-Result<void> importFixture(const ensemble::EnsembleView& lab, const std::string& argument, bool overwrites,
-                           std::ostream& notices) {
+    const Instant until = net::now() + kServingTimeout;
+    while (std::ranges::any_of(lab.view().servers, lags) && net::now() < until)
+        std::this_thread::sleep_for(kPollInterval);
+}
+
+Result<void> importFixture(const ensemble::EnsembleView& lab, const project::Import& source,
+                           const EnsembleArguments& arguments, bool overwrites, std::ostream& notices) {
     client::Options options;
     for (const ensemble::ServerView& server : lab.servers)
         if (server.serving && ensemble::isAwake(server.state))
@@ -91,7 +102,7 @@ Result<void> importFixture(const ensemble::EnsembleView& lab, const std::string&
     options.tls = lab.clientTls;
     options.sasl = lab.clientSasl;
 
-    std::vector<std::string> words = importWords(argument);
+    std::vector<std::string> words = importWords(source);
     words.emplace_back("--yes"); // A fixture may name any target, and its missing parents are created.
     words.emplace_back(overwrites ? "--replace-acls" : "--keep-acls");
     if (overwrites) words.emplace_back("-f");
@@ -112,14 +123,27 @@ Result<void> importFixture(const ensemble::EnsembleView& lab, const std::string&
     const boost::json::value parsed = boost::json::parse(out.str(), ignored);
     const boost::json::object result = parsed.is_object() ? parsed.get_object() : boost::json::object();
     if (status == 0) notices << warnings.str();
-    printImportChanges(result, argument, notices);
+    printImportChanges(result, source.label, notices);
     if (status == 0) return {};
 
     namespace errc = boost::system::errc;
-    const std::string causes = parsed.is_object() ? importErrors(result, overwrites) : out.str();
+    const std::string causes =
+        parsed.is_object() ? importErrors(result, overwrites, !arguments.project.empty()) : out.str();
+    const char* const outcome = arguments.command.empty() ? " failed, so the seed is incomplete."
+                                                          : " failed, so the command was not run.";
     return Error{make_error_code(status == kStatusInterrupted ? errc::operation_canceled : errc::io_error),
-                 Sentence::data(causes + warnings.str() + "--import " + argument +
-                                " failed, so the command was not run.")};
+                 Sentence::data(causes + warnings.str() + source.label + outcome)};
+}
+
+} // namespace
+
+Result<void> importFixtures(const ensemble::Ensemble& lab, const EnsembleArguments& arguments,
+                            bool overwrites, std::ostream& notices) {
+    for (const project::Import& source : arguments.definition.imports)
+        if (auto imported = importFixture(lab.view(), source, arguments, overwrites, notices); !imported)
+            return imported;
+    if (!arguments.definition.imports.empty()) awaitImports(lab);
+    return {};
 }
 
 } // namespace zk::viv

@@ -5,6 +5,7 @@
 #include "base/error_message.h"
 #include "base/path.h"
 #include "host/quit.h"
+#include "lab/pass.h"
 #include "shell/local_time.h"
 
 #include <fmt/chrono.h>
@@ -66,7 +67,10 @@ Result<void> printLabLog(const std::string& directory, control::AttachedEnsemble
     const std::string path = directory + "/" + kLabLogName;
     std::ifstream file(pathOf(path), std::ios::binary);
     // The console writes no file, so one that exists is from an earlier run.
-    if (running != nullptr && (running->refusesShutDown() || !file)) return printRecentLog(*running, tail);
+    const bool isInConsole =
+        lab::readPass(*storage::systemDisk(), directory).value_or(lab::Pass()).isInConsole;
+    if (running != nullptr && (isInConsole || running->refusesShutDown() || !file))
+        return printRecentLog(*running, tail);
 
     printLastLines(file, tail);
     if (file.eof()) return {};

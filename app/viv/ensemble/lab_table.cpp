@@ -3,6 +3,7 @@
 #include "viv/ensemble/ensemble_text.h"
 
 #include "base/bytes.h"
+#include "ensemble/project_record.h"
 #include "local/lab.h"
 #include "shell/columns.h"
 
@@ -65,8 +66,15 @@ std::string labTable(const std::vector<ensemble::SavedLab>& labs) {
     std::string problems;
     for (const ensemble::SavedLab& lab : labs) {
         rows.push_back(labRow(lab));
+        if (const std::string project = ensemble::readProjectRecord(lab.directory).project;
+            !project.empty()) {
+            rows.back().push_back(withoutControls(project));
+            rows.front().resize(rows.back().size(), "PROJECT");
+        }
         if (lab.problem) problems += withoutControls(titleOfLab(lab) + ": " + lab.problem.english()) + "\n";
     }
+    for (std::vector<std::string>& row : rows)
+        row.resize(rows.front().size(), "-");
     return shell::alignedColumns(rows) + (problems.empty() ? "" : "\n" + problems);
 }
 

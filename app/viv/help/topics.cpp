@@ -16,10 +16,13 @@ constexpr const char* kLocalTopic = "Lab and server commands";
 constexpr const char* kClientTopic = "Client commands";
 constexpr const char* kDiagnosisTopic = "Diagnostic commands";
 constexpr const char* kTeachingTopic = "Simulation commands";
-constexpr const char* kLabTopic = "Lab commands";
-constexpr const char* kServerTopic = "Server commands";
-constexpr const char* kSessionTopic = "Session commands";
-constexpr const char* kNetworkTopic = "Network and disk commands";
+constexpr const char* kEverydayTopic = "Everyday commands";
+constexpr const char* kLabTopic = "Lab management commands";
+constexpr const char* kInspectionTopic = "Inspection commands";
+constexpr const char* kServerTopic = "Server fault commands";
+constexpr const char* kNetworkTopic = "Network fault commands";
+constexpr const char* kSessionTopic = "Session fault commands";
+constexpr const char* kRecoveryTopic = "Recovery commands";
 constexpr const char* kOtherTopic = "Other commands";
 
 struct CommandTopic {
@@ -42,48 +45,50 @@ constexpr CommandTopic kCommandTopics[] = {
     {"viv lesson", kTeachingTopic, "viv lesson run leader-killed"},
     {"viv simulate", kTeachingTopic, "viv simulate --seeds 1-5"},
     {"viv completion", kOtherTopic, "viv completion bash"},
-    {"viv ensemble up", kLabTopic, "viv ensemble up --lab billing --servers 5 --detach"},
-    {"viv ensemble run", kLabTopic,
+    {"viv ensemble init", kEverydayTopic, "viv ensemble init\nviv ensemble up"},
+    {"viv ensemble up", kEverydayTopic, "viv ensemble up --lab billing --servers 5 --detach"},
+    {"viv ensemble status", kEverydayTopic, "viv ensemble status --lab shop"},
+    {"viv ensemble run", kEverydayTopic,
      "viv ensemble run -- ./test.sh\nviv ensemble run --faults each --junit faults.xml -- ./test.sh"},
-    {"viv ensemble status", kLabTopic, "viv ensemble status --lab shop"},
+    {"viv ensemble reset", kEverydayTopic, "viv ensemble reset --lab shop"},
+    {"viv ensemble down", kEverydayTopic, "viv ensemble down --lab shop"},
     {"viv ensemble list", kLabTopic, "viv ensemble list --all"},
-    {"viv ensemble logs", kLabTopic, "viv ensemble logs --tail 20 --lab shop"},
     {"viv ensemble settings", kLabTopic, "viv ensemble settings --set maxClientCnxns=0 --lab shop"},
     {"viv ensemble client-settings", kLabTopic, "viv ensemble client-settings --for python --lab shop"},
-    {"viv ensemble down", kLabTopic, "viv ensemble down --lab shop"},
+    {"viv ensemble move-ports", kLabTopic, "viv ensemble move-ports 2281 --lab shop"},
+    {"viv ensemble add-server", kLabTopic, "viv ensemble add-server --observer --lab shop"},
+    {"viv ensemble remove-server", kLabTopic, "viv ensemble remove-server 3 --lab shop"},
     {"viv ensemble clone", kLabTopic,
      "viv ensemble down --lab shop\nviv ensemble clone shop-copy --lab shop"},
-    {"viv ensemble reset", kLabTopic, "viv ensemble reset --lab shop"},
     {"viv ensemble rm", kLabTopic, "viv ensemble rm --lab shop"},
-    {"viv ensemble start", kServerTopic,
-     "viv ensemble stop all --lab shop\nviv ensemble start all --wait --lab shop"},
+    {"viv ensemble logs", kInspectionTopic, "viv ensemble logs --tail 20 --lab shop"},
+    {"viv ensemble sessions", kInspectionTopic, "viv ensemble sessions --lab shop"},
+    {"viv ensemble trace", kInspectionTopic, "viv ensemble trace /leader --lab shop"},
+    {"viv ensemble faults", kInspectionTopic, "viv ensemble faults --lab shop"},
+    {"viv ensemble record", kInspectionTopic, "viv ensemble record election.jsonl --seconds 1 --lab shop"},
+    {"viv ensemble kill", kServerTopic, "viv ensemble kill leader --lab shop"},
     {"viv ensemble stop", kServerTopic, "viv ensemble stop 2 --lab shop"},
     {"viv ensemble restart", kServerTopic, "viv ensemble restart follower --wait --lab shop"},
-    {"viv ensemble kill", kServerTopic, "viv ensemble kill leader --lab shop"},
     {"viv ensemble pause", kServerTopic, "viv ensemble pause leader --lab shop"},
-    {"viv ensemble resume", kServerTopic,
-     "viv ensemble pause 2 --lab shop\nviv ensemble resume 2 --lab shop"},
+    {"viv ensemble slow-disk", kServerTopic, "viv ensemble slow-disk leader 200 --lab shop"},
     {"viv ensemble wipe", kServerTopic, "viv ensemble stop 2 --lab shop\nviv ensemble wipe 2 --lab shop"},
     {"viv ensemble advance", kServerTopic,
      "viv ensemble stop all --lab shop\nviv ensemble advance 3 --lab shop"},
-    {"viv ensemble add-server", kServerTopic, "viv ensemble add-server --observer --lab shop"},
-    {"viv ensemble remove-server", kServerTopic, "viv ensemble remove-server 3 --lab shop"},
-    {"viv ensemble move-ports", kServerTopic, "viv ensemble move-ports 2281 --lab shop"},
-    {"viv ensemble sessions", kSessionTopic, "viv ensemble sessions --lab shop"},
-    {"viv ensemble trace", kSessionTopic, "viv ensemble trace /leader --lab shop"},
+    {"viv ensemble split", kNetworkTopic, "viv ensemble split leader --lab shop"},
+    {"viv ensemble cut", kNetworkTopic, "viv ensemble cut 1 2 --lab shop"},
+    {"viv ensemble delay-link", kNetworkTopic, "viv ensemble delay-link leader follower 200 --lab shop"},
     {"viv ensemble expire", kSessionTopic, "viv ensemble expire /leader --lab shop"},
     {"viv ensemble disconnect", kSessionTopic, "viv ensemble disconnect all --lab shop"},
     {"viv ensemble stall", kSessionTopic, "viv ensemble stall /leader --lab shop"},
     {"viv ensemble delay", kSessionTopic, "viv ensemble delay /leader 500 --jitter 100 --lab shop"},
     {"viv ensemble lose-reply", kSessionTopic, "viv ensemble lose-reply /leader --lab shop"},
-    {"viv ensemble cut", kNetworkTopic, "viv ensemble cut 1 2 --lab shop"},
-    {"viv ensemble heal", kNetworkTopic, "viv ensemble cut 1 2 --lab shop\nviv ensemble heal 1 2 --lab shop"},
-    {"viv ensemble split", kNetworkTopic, "viv ensemble split leader --lab shop"},
-    {"viv ensemble delay-link", kNetworkTopic, "viv ensemble delay-link leader follower 200 --lab shop"},
-    {"viv ensemble slow-disk", kNetworkTopic, "viv ensemble slow-disk leader 200 --lab shop"},
-    {"viv ensemble faults", kOtherTopic, "viv ensemble faults --lab shop"},
-    {"viv ensemble clear-faults", kOtherTopic, "viv ensemble clear-faults --lab shop"},
-    {"viv ensemble record", kOtherTopic, "viv ensemble record election.jsonl --seconds 1 --lab shop"},
+    {"viv ensemble start", kRecoveryTopic,
+     "viv ensemble stop all --lab shop\nviv ensemble start all --wait --lab shop"},
+    {"viv ensemble resume", kRecoveryTopic,
+     "viv ensemble pause 2 --lab shop\nviv ensemble resume 2 --lab shop"},
+    {"viv ensemble heal", kRecoveryTopic,
+     "viv ensemble cut 1 2 --lab shop\nviv ensemble heal 1 2 --lab shop"},
+    {"viv ensemble clear-faults", kRecoveryTopic, "viv ensemble clear-faults --lab shop"},
     {"viv server run", kOnlyTopic, "viv server run zoo.cfg"},
     {"viv server start", kOnlyTopic, "viv server start zoo.cfg"},
     {"viv server stop", kOnlyTopic, "viv server stop zoo.cfg"},

@@ -10,7 +10,7 @@ class AttachedEnsemble : public ensemble::Ensemble {
   public:
     // Asks the process that hosts it to stop the servers and end.
     virtual void shutDown(std::function<void(Sentence)> done) = 0;
-    // Returns true if shutDown() is known to fail, as it does for a lab that the console runs.
+    // Returns true if shutDown() is known to fail, as it does for a temporary lab of the console.
     virtual bool refusesShutDown() const = 0;
     // Waits until the host has started the lab. A host that would stop the lab by itself, like `viv ensemble
     // run`, then keeps it running while this object exists. Fails if the host exits instead.

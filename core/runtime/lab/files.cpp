@@ -2,6 +2,7 @@
 
 #include "base/parse.h"
 #include "base/path.h"
+#include "ensemble/project_record.h"
 #include "lab/credentials.h"
 #include "lab/layout.h"
 #include "lab/pass.h"
@@ -62,7 +63,8 @@ bool isOwnFile(Place place, std::string_view name) {
     if (storage::isTemporaryName(name)) return true;
     switch (place) {
     case Place::Lab:
-        return isOneOf(name, {"ensemble.json", "ensemble.json.new", kLock, kTemporaryMark}) || isOwnLog(name);
+        return isOneOf(name, {"ensemble.json", "ensemble.json.new", kLock, kTemporaryMark}) || isOwnLog(name) ||
+               name == ensemble::kProjectRecordName;
     case Place::Server:
         return without(name, ".tmp") == "zoo.cfg" || isDynamicConfigName(without(name, ".tmp"));
     case Place::Data: return isOneOf(name, {"myid", "myid.tmp", kLock}) || isAuditLog(name);

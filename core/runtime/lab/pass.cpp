@@ -40,6 +40,7 @@ Result<void> writePass(storage::Disk& disk, const std::string& directory, const 
     if (!pass.directory.empty()) tree.put("directory", pass.directory);
     if (pass.endsWithCommand) tree.put("endsWithCommand", true);
     if (pass.hasProcesses) tree.put("hasProcesses", true);
+    if (pass.isInConsole) tree.put("isInConsole", true);
     std::ostringstream text;
     boost::property_tree::write_json(text, tree);
     return storage::replaceFile(disk, passFile(directory), text.str(),
@@ -58,7 +59,8 @@ std::optional<Pass> readPass(storage::Disk& disk, const std::string& directory) 
                     tree.get<std::string>("token"),
                     tree.get<std::string>("directory", ""),
                     tree.get("endsWithCommand", false),
-                    tree.get("hasProcesses", false), tree.get("controlVersion", Pass().controlVersion)};
+                    tree.get("hasProcesses", false), tree.get("controlVersion", Pass().controlVersion),
+                    tree.get("isInConsole", false)};
     } catch (const boost::property_tree::ptree_error&) {
         return std::nullopt; // being written, or damaged
     }

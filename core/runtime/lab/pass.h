@@ -18,6 +18,7 @@ struct Pass {
     bool endsWithCommand = false;
     bool hasProcesses = false; // True if each server has its own process.
     std::int32_t controlVersion = 1; // The host's control::kControlVersion. Version 1 does not record it.
+    bool isInConsole = false; // True if the console hosts the lab. It writes no log file.
 };
 
 std::string passFile(const std::string& directory);

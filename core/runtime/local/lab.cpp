@@ -44,6 +44,7 @@ constexpr Duration kExitTimeout = std::chrono::seconds(30);
 struct Lifetime {
     std::function<void()> onShutDown = {}; // See openLab().
     bool endsWithCommand = false;          // See lab::Pass.
+    bool isInConsole = false;              // See lab::Pass.
 };
 
 // A lab that this process hosts. Its parts end in this order: control port, servers, ensemble.json, lock,
@@ -147,6 +148,7 @@ Result<void> checkFits(storage::Disk& disk, const std::string& directory, const 
 Result<void> openControlPort(Hosted& hosted, Lifetime lifetime, bool hasProcesses) {
     lab::Pass pass{host::processId(), 0, lab::newToken()};
     pass.endsWithCommand = lifetime.endsWithCommand;
+    pass.isInConsole = lifetime.isInConsole;
     pass.hasProcesses = hasProcesses;
     pass.controlVersion = control::kControlVersion;
     auto control = control::ControlServer::open(*hosted.ensemble, pass.token);
@@ -327,11 +329,12 @@ Result<OpenedLab> openAmong(const lab::SavedLabs& others, const ensemble::LabOpt
 
 class LocalStage : public ensemble::Stage {
   public:
-    explicit LocalStage(Simulate simulate) : simulate_(std::move(simulate)) {}
+    LocalStage(Simulate simulate, StopRequested stopRequested)
+        : simulate_(std::move(simulate)), stopRequested_(std::move(stopRequested)) {}
 
     void openLab(ensemble::LabOptions options, std::function<void(Result<Opened>)> done) override {
         thread_.post([this, options = std::move(options), done = std::move(done)]() mutable {
-            auto opened = openAmong(*labs_, options);
+            auto opened = openAmong(*labs_, options, lifetimeOf(options));
             if (!opened) return done(opened.error());
             if (opened->hosting != nullptr) opened->hosting->markStarted();
             done(Opened{std::move(opened->ensemble), opened->attached != nullptr || options.attachOnly,
@@ -381,6 +384,13 @@ class LocalStage : public ensemble::Stage {
     }
 
   private:
+    Lifetime lifetimeOf(const ensemble::LabOptions& options) const {
+        Lifetime lifetime{.isInConsole = true};
+        const auto directory = labs_->placeOf(options.directory, options.name);
+        if (stopRequested_ && directory && options.data == ensemble::LabOptions::Data::Kept)
+            lifetime.onShutDown = std::bind_front(stopRequested_, *directory);
+        return lifetime;
+    }
     void change(std::function<Result<void>(const lab::SavedLabs&)> act, Done done) {
         thread_.post([this, act = std::move(act), done = std::move(done)] {
             const auto changed = act(*labs_);
@@ -389,6 +399,7 @@ class LocalStage : public ensemble::Stage {
     }
 
     const Simulate simulate_;
+    const StopRequested stopRequested_;
     const std::shared_ptr<ensemble::Dialer> dialer_ = net::makeDialer();
     std::unique_ptr<const lab::SavedLabs> labs_ =
         std::make_unique<lab::SavedLabs>(net::portIsFree); // the thread's own
@@ -397,8 +408,8 @@ class LocalStage : public ensemble::Stage {
 
 } // namespace
 
-std::unique_ptr<ensemble::Stage> makeStage(Simulate simulate) {
-    return std::make_unique<LocalStage>(std::move(simulate));
+std::unique_ptr<ensemble::Stage> makeStage(Simulate simulate, StopRequested stopRequested) {
+    return std::make_unique<LocalStage>(std::move(simulate), std::move(stopRequested));
 }
 
 Result<OpenedLab> openLab(const ensemble::LabOptions& options, std::function<void()> onShutDown,

@@ -19,8 +19,13 @@ namespace zk::local {
 // Opens a simulated ensemble. The simulator is none of this module's affair: app/ joins it in.
 using Simulate = std::function<Result<ensemble::Stage::Opened>(const ensemble::SimulationOptions& options)>;
 
-// Works with labs on a thread of its own. Without `simulate` it refuses simulations.
-std::unique_ptr<ensemble::Stage> makeStage(Simulate simulate = {});
+// Receives the directory of a lab that another process has asked to stop. It must arrange for the lab to be
+// closed, and must not block. It is called on the thread of the lab's control port.
+using StopRequested = std::function<void(const std::string& directory)>;
+
+// Works with labs on a thread of its own. Without `simulate` it refuses simulations. Other processes can stop
+// its labs only through `stopRequested`, and only those that keep their data.
+std::unique_ptr<ensemble::Stage> makeStage(Simulate simulate = {}, StopRequested stopRequested = {});
 
 // The operations of the process that hosts a lab. Call them on one thread.
 class Hosting {
@@ -67,7 +72,7 @@ bool isOtherVersion(const Error& error);
 // the caller may open it again.
 bool joinLab(control::AttachedEnsemble& running, const std::string& directory);
 // Stops the lab that attachLab() returned for the directory `wanted`, and waits until it has released its
-// ports and files. Fails if a console runs the lab, or after the timeout.
+// ports and files. Fails if the host refuses, or after the timeout.
 Result<void> shutDownLab(control::AttachedEnsemble& running, const std::string& wanted, Duration timeout);
 
 // Subscribes to a lab before its servers start. If it fails, they are not started.

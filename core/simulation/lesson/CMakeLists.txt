@@ -25,7 +25,5 @@ ${rows}    };
 ")
 zk_module(lesson
   SOURCES actions.cpp client_tracker.cpp clients.cpp conditions.cpp fields.cpp phrase.cpp player.cpp reader.cpp
-          spelling.cpp values.cpp views.cpp yaml_errors.cpp yaml_tree.cpp znodes.cpp ${shipped}
-  DEPENDS shell ensemble)
-target_include_directories(zk_lesson PRIVATE ${YAML_INCLUDE})
-target_link_libraries(zk_lesson PRIVATE ${YAML_LIBRARY})
+          spelling.cpp values.cpp views.cpp znodes.cpp ${shipped}
+  DEPENDS shell ensemble yaml)

@@ -2,7 +2,7 @@
 
 #include "base/characters.h"
 #include "base/join.h"
-#include "lesson/spelling.h"
+#include "yaml/spelling.h"
 
 #include <algorithm>
 #include <array>
@@ -67,7 +67,7 @@ KeyProblem explainUnknownKey(YamlNode mapping, Section section, const std::strin
         return {Core::tr("Invalid YAML: a space is missing after “%1”.", start + ":"), *whole};
 
     const bool ofLanguage = section == Section::Text && (key == "cn" || key.starts_with("zh"));
-    const auto meant = ofLanguage ? std::optional<std::string_view>("zh") : nearestWord(start, known);
+    const auto meant = ofLanguage ? std::optional<std::string_view>("zh") : yaml::nearestWord(start, known);
     if (const auto odd = lookAlikeAtName(key); odd && meant)
         return {Core::tr("Invalid YAML: %1.", *odd), meant};
 
@@ -188,7 +188,7 @@ std::optional<std::size_t> FieldReader::choice(const Fields& fields, std::string
     const std::string value = node.scalar();
     if (const auto found = std::ranges::find(choices, value); found != choices.end())
         return static_cast<std::size_t>(found - choices.begin());
-    const auto meant = lookAlike(value) ? std::nullopt : nearestWord(value, choices);
+    const auto meant = lookAlike(value) ? std::nullopt : yaml::nearestWord(value, choices);
     failValue(node, meant ? Core::tr("Unknown value “%1” for “%2”. Did you mean “%3”?", value, key, *meant)
                           : Core::tr("The value of “%1” must be one of: %2.", key, joinWith(choices, ", ")));
     return std::nullopt;

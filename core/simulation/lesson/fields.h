@@ -2,7 +2,7 @@
 #pragma once
 
 #include "lesson/lesson.h"
-#include "lesson/yaml_tree.h"
+#include "yaml/yaml_tree.h"
 
 #include <cstdint>
 #include <map>
@@ -13,6 +13,9 @@
 #include <vector>
 
 namespace zk::lesson {
+
+using yaml::Fault;
+using yaml::YamlNode;
 
 // The kinds of mapping in a lesson file.
 enum class Section { Lesson, Step, Question, Text };

@@ -3,8 +3,8 @@
 #include "base/characters.h"
 #include "base/join.h"
 #include "base/parse.h"
-#include "lesson/spelling.h"
 #include "tree/path.h"
+#include "yaml/spelling.h"
 
 #include <algorithm>
 #include <array>
@@ -204,7 +204,7 @@ std::span<const std::string_view> messageNames() {
 }
 
 Result<std::string_view> parseMessageName(std::string_view word) {
-    const auto nearest = nearestWord(word, messageNames());
+    const auto nearest = yaml::nearestWord(word, messageNames());
     if (nearest == word) return *nearest;
     if (nearest)
         return Error{Errc::Malformed, Core::tr("Unknown message “%1”. Did you mean “%2”?", word, *nearest)};

@@ -6,7 +6,7 @@
 #include "base/text_file.h"
 #include "lesson/fields.h"
 #include "lesson/views.h"
-#include "lesson/yaml_errors.h"
+#include "yaml/yaml_errors.h"
 
 #include <algorithm>
 #include <map>
@@ -367,21 +367,21 @@ Read read(std::string_view text) {
     if (plain.size() > kMostBytes)
         return {{}, {{0, Core::tr("The lesson file is too large. The limit is %1 bytes.", kMostBytes)}}};
 
-    const auto yaml = YamlTree::parse(plain);
-    const auto* const syntaxError = std::get_if<Fault>(&yaml);
+    const auto parsed = yaml::YamlTree::parse(plain);
+    const auto* const syntaxError = std::get_if<Fault>(&parsed);
     if (syntaxError != nullptr && syntaxError->line == 0) return {{}, {*syntaxError}};
 
     Read made = syntaxError != nullptr ? Read{{}, {*syntaxError}}
-                                       : LessonReader().read(std::get<YamlTree>(yaml).root());
+                                       : LessonReader().read(std::get<yaml::YamlTree>(parsed).root());
     if (syntaxError == nullptr)
-        std::ranges::move(std::get<YamlTree>(yaml).findTruncatedTexts(plain),
+        std::ranges::move(std::get<yaml::YamlTree>(parsed).findTruncatedTexts(plain),
                           std::back_inserter(made.warnings));
 
     // A mistyped line changes the structure of the file, so the other errors are probably its effects.
-    std::vector<Fault> mistyped = findMistypedLines(plain, allKeys(), syntaxError != nullptr);
+    std::vector<Fault> mistyped = yaml::findMistypedLines(plain, allKeys(), syntaxError != nullptr);
     // The tree holds only the first document. A line that is indented less than the first line ends it.
     if (syntaxError == nullptr && mistyped.empty())
-        if (auto later = findSyntaxError(plain)) mistyped.push_back(std::move(*later));
+        if (auto later = yaml::findSyntaxError(plain)) mistyped.push_back(std::move(*later));
     if (made.faults.empty())
         made.warnings.insert(made.warnings.end(), mistyped.begin(), mistyped.end());
     else if (!mistyped.empty())

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "lesson/lesson.h"
-#include "lesson/yaml_tree.h"
+#include "yaml/yaml_tree.h"
 
 #include <cstddef>
 #include <string>
@@ -11,6 +11,8 @@
 #include <vector>
 
 namespace zk::lesson {
+
+using yaml::Fault;
 
 struct Read {
     Lesson lesson; // The lesson is complete only if there are no faults.

@@ -1,9 +1,7 @@
-// Implements spelling.h, and explainMismatch() of phrase.h.
-#include "lesson/spelling.h"
-
+// Implements explainMismatch() of phrase.h.
+#include "yaml/spelling.h"
 #include "base/characters.h"
 #include "base/join.h"
-#include "config/protection.h"
 #include "lesson/phrase.h"
 
 #include <algorithm>
@@ -64,16 +62,6 @@ std::string withMissingSpaces(const std::string& line) {
 
 } // namespace
 
-std::optional<std::string_view> nearestWord(std::string_view word, std::span<const std::string_view> known) {
-    const auto same = std::ranges::find_if(known, [&](auto each) { return equalIgnoringCase(word, each); });
-    if (same != known.end()) return *same;
-    if (word.size() < 2 || word.size() > 40) return std::nullopt;
-    const auto swapped =
-        std::ranges::find_if(known, [&](auto each) { return std::ranges::is_permutation(word, each); });
-    if (swapped != known.end()) return *swapped;
-    return config::nearestName(word, {known.begin(), known.end()});
-}
-
 Sentence explainMismatch(const std::string& line, std::span<const Form> forms,
                          const std::function<bool(const std::string&)>& isValid) {
     std::vector<std::string> words;
@@ -85,7 +73,7 @@ Sentence explainMismatch(const std::string& line, std::span<const Form> forms,
     const std::vector<std::string_view> vocabulary = vocabularyOf(forms);
     std::vector<std::string> recased = words;
     for (std::size_t each = 0; each < std::min(words.size(), kMostCorrectedWords); ++each) {
-        const auto nearest = nearestWord(words[each], vocabulary);
+        const auto nearest = yaml::nearestWord(words[each], vocabulary);
         // A single capital letter is a client's name, and not the word "a".
         if (!nearest || *nearest == words[each] || (each == 0 && words[each].size() == 1)) continue;
 

@@ -59,6 +59,12 @@ constexpr bool writesZnodes(Verb verb) {
            verb == Verb::SetQuota || verb == Verb::DelQuota;
 }
 
+// Returns true for the commands that can change znodes or the members of the ensemble.
+constexpr bool changesEnsemble(Verb verb) {
+    return writesZnodes(verb) || verb == Verb::DeleteAll || verb == Verb::Reconfig || verb == Verb::Cp ||
+           verb == Verb::Import || verb == Verb::Replace;
+}
+
 // Returns true for the commands that work on a whole subtree and that zkCli does not have.
 constexpr bool isSubtreeCommand(Verb verb) {
     return verb == Verb::Du || verb == Verb::Find || verb == Verb::Cp || verb == Verb::Diff ||

@@ -90,7 +90,7 @@ void OpenLab::open(When when) {
     if (busy_) return;
     busy_ = true;
     Options options = options_;
-    options.attachOnly = when == When::OnlyIfHosted;
+    options.attachOnly = when != When::Always;
     stage_.openLab(options,
                    guarded(this, [this, when](auto result) { finishOpening(std::move(result), when); }));
 }
@@ -112,7 +112,7 @@ void OpenLab::lookForHost() {
                        if (!found) return;
                        const zk::ensemble::EnsembleView view = found->ensemble->view();
                        const bool isNews = !view.hostExited || !describeSameFiles(view, ensemble_->view());
-                       if (isNews && !busy_ && !closed_ && isUnhosted()) return show(*found);
+                       if (isNews && !busy_ && !closed_ && isUnhosted()) return show(*found, true);
                        BackgroundTask::release(std::move(found->ensemble));
                    }));
 }
@@ -128,7 +128,7 @@ void OpenLab::finishOpening(zk::Result<zk::ensemble::Stage::Opened> result, When
         BackgroundTask::release(std::move(result->ensemble));
         Q_EMIT refused({});
     } else {
-        show(*result);
+        show(*result, (ensemble_ && !closed_) || when == When::WithoutHosting);
     }
     runDeferred();
 }
@@ -139,8 +139,8 @@ void OpenLab::runDeferred() {
     if (const auto waiting = std::exchange(waiting_, nullptr)) waiting();
 }
 
-void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
-    wasReplaced_ = ensemble_ && !closed_;
+void OpenLab::show(const zk::ensemble::Stage::Opened& opened, bool isReplacement) {
+    wasReplaced_ = isReplacement;
     servers_.setServers({});
     progress_ = {};
     log_.clear();
@@ -150,6 +150,7 @@ void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
     ensemble_ = std::make_unique<LiveEnsemble>(opened.ensemble, opened.attached);
     if (!dialer_) dialer_ = std::make_shared<LabDialer>(opened.dialer); // The tab keeps its session.
     faults_->setEnsemble(ensemble_.get());
+    project_ = projectOfLab(ensemble_->view().directory);
 
     connect(ensemble_.get(), &LiveEnsemble::viewChanged, this, &OpenLab::onView);
     connect(ensemble_.get(), &LiveEnsemble::hostNeeded, this, &OpenLab::host);

@@ -38,7 +38,8 @@ class OpenLab : public QObject {
     // then emits opened() or refused(). With OnlyIfHosted, it emits refused() with an empty message if no
     // process hosts the lab. If the hosting process exits later, the lab attaches to the next one by itself,
     // or is hosted here when a command needs that. It then emits opened() again.
-    enum class When { Always, OnlyIfHosted };
+    // WithoutHosting shows a lab that no process hosts as stopped, and counts as a replacement.
+    enum class When { Always, OnlyIfHosted, WithoutHosting };
     void open(When when = When::Always);
     // Keeps the open() that is in progress from starting the servers.
     void leaveStopped() {
@@ -58,6 +59,8 @@ class OpenLab : public QObject {
     QString place() const { return placeOf(options_); }
     // Returns the name that the whole console uses. For a saved lab, it is also the name on the command line.
     QString name() const;
+    // Returns the directory of the project that defines the lab, or an empty text.
+    const QString& project() const { return project_; }
     bool isSaved() const { return options_.data == Options::Data::Kept; }
 
     // Returns true if the lab runs in another process, and its data would survive the end of that process.
@@ -114,7 +117,7 @@ class OpenLab : public QObject {
 
   private:
     void finishOpening(zk::Result<zk::ensemble::Stage::Opened> result, When when);
-    void show(const zk::ensemble::Stage::Opened& opened);
+    void show(const zk::ensemble::Stage::Opened& opened, bool isReplacement);
     void runDeferred();
     void host(const LiveEnsemble::Request& request);
     void lookForHost();
@@ -130,6 +133,7 @@ class OpenLab : public QObject {
 
     zk::ensemble::Stage& stage_;
     Options options_;
+    QString project_;
     LabFaults* faults_;
     QTimer sampler_, hostPoll_;
     ServersModel servers_;

@@ -83,6 +83,11 @@ QWidget* EnsemblePanel::makeHead() {
     connect(add, &QToolButton::clicked, menu_, &LabMenu::newLabRequested);
     nameRow_ = makeNameRow();
     addressRow_ = makeAddressRow();
+    project_ = new ElidedLabel(head);
+    project_->setObjectName(QStringLiteral("labProject"));
+    project_->setTextFormat(Qt::PlainText);
+    project_->setFont(scaled(font(), 0.88));
+    makeQuiet(*project_);
     security_ = new QPushButton(icon(QStringLiteral("padlock")), QString(), head);
     security_->setObjectName(QStringLiteral("labSecurity"));
     security_->setToolTip(tr("Show the settings that other programs need to connect to this lab"));
@@ -114,6 +119,7 @@ QWidget* EnsemblePanel::makeHead() {
     column->addLayout(row);
     column->addWidget(list_);
     column->addWidget(nameRow_);
+    column->addWidget(project_);
     column->addWidget(addressRow_);
     column->addWidget(exposure_);
     column->addWidget(warnings_);
@@ -284,6 +290,8 @@ void EnsemblePanel::refreshHead() {
     const bool shown = lab_ && lab_->ensemble() != nullptr;
     nameRow_->setVisible(shown);
     addressRow_->setVisible(shown);
+    project_->setVisible(shown && !lab_->project().isEmpty());
+    project_->setText(shown ? tr("Project: %1").arg(lab_->project()) : QString());
     crashLeader_->setEnabled(shown && lab_->leader() != nullptr && !lab_->quorumStatus().isStandalone());
     load_->setEnabled(shown);
     load_->setText(shown && lab_->load().isRunning() ? tr("Stop the load") : tr("Generate load"));

@@ -74,7 +74,7 @@ class EnsemblePanel : public QFrame {
     QPointer<OpenLab> lab_;
     LabMenu* menu_;
     LabList* list_;
-    QLabel *dot_, *name_, *standing_, *address_, *exposure_, *warnings_, *leader_;
+    QLabel *dot_, *name_, *standing_, *address_, *exposure_, *warnings_, *leader_, *project_;
     QWidget *nameRow_, *addressRow_;
     QPushButton *security_, *startAll_, *startLab_, *savedLabs_, *crashLeader_, *load_;
     QToolButton* menuButton_;

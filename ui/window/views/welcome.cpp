@@ -294,6 +294,8 @@ void Welcome::setKnownLabs(const std::vector<zk::ensemble::SavedLab>& labs) {
              .toolTip = fromUtf8(lab.directory),
              .usedMs = lab.writtenMs,
              .activity = isRunning ? Row::Activity::Running : Row::Activity::Stopped});
+        if (const QString project = projectOfLab(lab.directory); !project.isEmpty())
+            rows.back().address = tr("Project %1, ports %2").arg(project, portsText(lab.clientPorts));
         if (!lab.problem.empty()) rows.back().address = fromCore(lab.problem);
     }
     list_->rows().setLabs(std::move(rows));

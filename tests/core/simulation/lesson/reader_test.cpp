@@ -135,7 +135,7 @@ TEST(Reader, SaysWhereATextIsNoYaml) {
     EXPECT_EQ(faultsOf(std::string(20'000, '[')),
               (Faults{"0: The file contains too many brackets. The limit is 10000."}));
     EXPECT_EQ(faultsOf("title: T\nsteps: [&a {title: S}, *a]\n"),
-              (Faults{"2: YAML anchors and aliases are not supported in lessons. Write out the "
+              (Faults{"2: YAML anchors and aliases are not supported. Write out the "
                       "repeated content."}));
     EXPECT_EQ(faultsOf(""), (Faults{"0: The file is empty. A lesson needs the keys “title” and “steps”."}));
     EXPECT_EQ(faultsOf("```yaml\n" + kGood),

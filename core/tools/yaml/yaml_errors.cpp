@@ -1,4 +1,4 @@
-#include "lesson/yaml_errors.h"
+#include "yaml/yaml_errors.h"
 
 #include "base/characters.h"
 #include "base/parse.h"
@@ -10,7 +10,7 @@
 #include <string>
 #include <utility>
 
-namespace zk::lesson {
+namespace zk::yaml {
 
 namespace {
 
@@ -159,7 +159,7 @@ Sentence mistakeInValue(std::string_view line, std::size_t column) {
 
 Fault explainFailure(std::string_view text, const ParseFailure& failure) {
     if (failure.kind == YAML_NO_ERROR || failure.kind == YAML_MEMORY_ERROR)
-        return {0, Core::tr("There is not enough memory to read the lesson.")};
+        return {0, Core::tr("There is not enough memory to read the file.")};
     if (failure.kind == YAML_READER_ERROR) {
         if (!isUtf8(text)) return {0, Core::tr("The file is not valid UTF-8 text. Save it as UTF-8.")};
         return {static_cast<int>(std::ranges::count(text.substr(0, failure.offset), '\n')) + 1,
@@ -194,6 +194,23 @@ std::optional<Fault> findSyntaxError(std::string_view text) {
     return explainFailure(text, *failure);
 }
 
+int lineOfSecondDocument(std::string_view text) {
+    yaml_parser_t parser;
+    if (yaml_parser_initialize(&parser) == 0) return 0;
+    yaml_parser_set_input_string(&parser, reinterpret_cast<const unsigned char*>(text.data()), text.size());
+
+    int line = 0;
+    yaml_document_t document;
+    for (int index = 0; line == 0 && yaml_parser_load(&parser, &document) != 0; ++index) {
+        yaml_node_t* const root = yaml_document_get_root_node(&document);
+        if (const YamlNode node(document, root); index > 0 && !node.isNull()) line = node.line();
+        yaml_document_delete(&document);
+        if (root == nullptr) break;
+    }
+    yaml_parser_delete(&parser);
+    return line;
+}
+
 std::vector<Fault> findMistypedLines(std::string_view text, std::span<const std::string_view> keys,
                                      bool withTabs) {
     std::vector<Fault> found;
@@ -215,4 +232,4 @@ std::vector<Fault> findMistypedLines(std::string_view text, std::span<const std:
     return found;
 }
 
-} // namespace zk::lesson
+} // namespace zk::yaml

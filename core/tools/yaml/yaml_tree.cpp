@@ -1,13 +1,13 @@
-#include "lesson/yaml_tree.h"
+#include "yaml/yaml_tree.h"
 
 #include "base/parse.h"
-#include "lesson/yaml_errors.h"
+#include "yaml/yaml_errors.h"
 
 #include <yaml.h>
 
 #include <algorithm>
 
-namespace zk::lesson {
+namespace zk::yaml {
 
 namespace {
 
@@ -112,7 +112,7 @@ std::variant<YamlTree, Fault> YamlTree::parse(std::string_view text) {
 
     yaml_parser_t parser;
     if (yaml_parser_initialize(&parser) == 0)
-        return Fault{0, Core::tr("There is not enough memory to read the lesson.")};
+        return Fault{0, Core::tr("There is not enough memory to read the file.")};
     yaml_parser_set_input_string(&parser, reinterpret_cast<const unsigned char*>(text.data()), text.size());
 
     yaml_document_t document;
@@ -120,17 +120,15 @@ std::variant<YamlTree, Fault> YamlTree::parse(std::string_view text) {
     yaml_parser_delete(&parser);
     if (!good)
         return findSyntaxError(text).value_or(
-            Fault{0, Core::tr("There is not enough memory to read the lesson.")});
+            Fault{0, Core::tr("There is not enough memory to read the file.")});
 
     YamlTree tree(std::shared_ptr<yaml_document_t>(new yaml_document_t(document), [](yaml_document_t* each) {
         yaml_document_delete(each);
         delete each;
     }));
     if (repeatsParts(*tree.document_))
-        return Fault{
-            lineOfFirstAlias(text),
-            Core::tr(
-                "YAML anchors and aliases are not supported in lessons. Write out the repeated content.")};
+        return Fault{lineOfFirstAlias(text),
+                     Core::tr("YAML anchors and aliases are not supported. Write out the repeated content.")};
     return tree;
 }
 
@@ -160,4 +158,4 @@ std::vector<Fault> YamlTree::findTruncatedTexts(std::string_view text) const {
     return warnings;
 }
 
-} // namespace zk::lesson
+} // namespace zk::yaml

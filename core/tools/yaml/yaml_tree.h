@@ -16,7 +16,7 @@
 struct yaml_document_s; // NOLINT(readability-identifier-naming): declared by libyaml
 struct yaml_node_s;     // NOLINT(readability-identifier-naming): declared by libyaml
 
-namespace zk::lesson {
+namespace zk::yaml {
 
 struct Fault {
     int line = 0; // Lines count from 1. The line is 0 if the fault concerns the whole file.
@@ -62,4 +62,4 @@ class YamlTree {
     std::shared_ptr<yaml_document_s> document_;
 };
 
-} // namespace zk::lesson
+} // namespace zk::yaml
