@@ -3283,10 +3283,6 @@
         <translation>文件中的括号过多，上限为 %1 个。</translation>
     </message>
     <message>
-        <source>There is not enough memory to read the lesson.</source>
-        <translation>内存不足，无法读取课程。</translation>
-    </message>
-    <message>
         <source>stub server&apos;s port</source>
         <translation>桩服务器端口</translation>
     </message>
@@ -4439,10 +4435,6 @@ Another lab is running. To use it, add --lab %2</source>
     <message>
         <source>ZooKeeper %1 (%2)</source>
         <translation>ZooKeeper %1（%2）</translation>
-    </message>
-    <message>
-        <source>YAML anchors and aliases are not supported in lessons. Write out the repeated content.</source>
-        <translation>课程文件不支持 YAML 锚点和别名。请把重复的内容逐处写出。</translation>
     </message>
     <message>
         <source>the key store %1 contains no private key; add the key to the file, before its certificate</source>
@@ -13324,6 +13316,114 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <source>The new value is UTF-8 text, but the current one is not.</source>
         <translation>新值是 UTF-8 文本，但当前值不是。</translation>
     </message>
+    <message>
+        <source>There is not enough memory to read the file.</source>
+        <translation>内存不足，无法读取该文件。</translation>
+    </message>
+    <message>
+        <source>YAML anchors and aliases are not supported. Write out the repeated content.</source>
+        <translation>不支持 YAML 锚点和别名。请完整写出重复的内容。</translation>
+    </message>
+    <message>
+        <source>%1 leads out of the project. Copy the data into the project instead.</source>
+        <translation>%1 指向项目之外。请把数据复制到项目中。</translation>
+    </message>
+    <message>
+        <source>There is no file or folder %1 in the project.</source>
+        <translation>项目中没有文件或文件夹 %1。</translation>
+    </message>
+    <message>
+        <source>A project&apos;s file cannot open a lab to other machines. Use the option --listen.</source>
+        <translation>项目文件不能向其他机器开放实验集群。请使用 --listen 选项。</translation>
+    </message>
+    <message>
+        <source>“%1” is a key of zoo.cfg. Move it below “settings:”.</source>
+        <translation>“%1”是 zoo.cfg 的配置项。请把它移到“settings:”之下。</translation>
+    </message>
+    <message>
+        <source>Unknown key “%1”. The valid keys are: %2.</source>
+        <translation>未知的键“%1”。有效的键有：%2。</translation>
+    </message>
+    <message>
+        <source>A project&apos;s file cannot set “%1”. It can set only these keys: %2.</source>
+        <translation>项目文件不能设置“%1”，只能设置这些配置项：%2。</translation>
+    </message>
+    <message>
+        <source>Expected lines of the form “key: value”, such as “servers: 3”.</source>
+        <translation>此处应为“键: 值”形式的行，例如“servers: 3”。</translation>
+    </message>
+    <message>
+        <source>“%1” appears twice. Remove one of them.</source>
+        <translation>“%1”出现了两次。请删除其中一处。</translation>
+    </message>
+    <message>
+        <source>This version of Vivarium reads only files with “version: %1”.</source>
+        <translation>此版本的 Vivarium 只能读取“version: %1”的文件。</translation>
+    </message>
+    <message>
+        <source>“name” must start with a letter or a digit, and can have up to %1 letters, digits, dots, underscores and hyphens.</source>
+        <translation>“name”必须以字母或数字开头，最多可包含 %1 个字母、数字、点、下划线和连字符。</translation>
+    </message>
+    <message>
+        <source>“%1” must be a whole number from %2 to %3.</source>
+        <translation>“%1”必须是 %2 到 %3 之间的整数。</translation>
+    </message>
+    <message>
+        <source>“%1” must be true or false.</source>
+        <translation>“%1”必须是 true 或 false。</translation>
+    </message>
+    <message>
+        <source>Expected lines of the form “key: value” below “settings:”, such as “maxClientCnxns: 0”.</source>
+        <translation>“settings:”之下应为“键: 值”形式的行，例如“maxClientCnxns: 0”。</translation>
+    </message>
+    <message>
+        <source>“%1” needs a single value, on one line and without backslashes.</source>
+        <translation>“%1”需要单个值，且不能换行或包含反斜杠。</translation>
+    </message>
+    <message>
+        <source>Each import must be PATH or PATH=/ZNODE, with a path that is relative to the project, such as “zookeeper/seed=/app”.</source>
+        <translation>每个导入项都必须写作 PATH 或 PATH=/ZNODE，其中的路径相对于项目目录，例如“zookeeper/seed=/app”。</translation>
+    </message>
+    <message>
+        <source>%1 must be a regular file inside the project.</source>
+        <translation>%1 必须是项目内的普通文件。</translation>
+    </message>
+    <message>
+        <source>The file must contain only one YAML document.</source>
+        <translation>该文件只能包含一个 YAML 文档。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be a project, because all users share it. Use a subdirectory.</source>
+        <translation>%1 由所有用户共用，不能作为项目。请使用子目录。</translation>
+    </message>
+    <message>
+        <source>%1 already exists, and was not changed.</source>
+        <translation>%1 已存在，未作更改。</translation>
+    </message>
+    <message>
+        <source>It has %1 voting {server|servers} instead of %2. To remove a server but keep the znodes, use viv ensemble remove-server.</source>
+        <translation>它有 %1 个投票成员，而不是 %2 个。要移除服务器并保留节点，请使用 viv ensemble remove-server。</translation>
+    </message>
+    <message>
+        <source>It has %1 {observer|observers} instead of %2. To remove a server but keep the znodes, use viv ensemble remove-server.</source>
+        <translation>它有 %1 个观察者，而不是 %2 个。要移除服务器并保留节点，请使用 viv ensemble remove-server。</translation>
+    </message>
+    <message>
+        <source>It was created with %1.</source>
+        <translation>它在创建时启用了 %1。</translation>
+    </message>
+    <message>
+        <source>It was created without %1.</source>
+        <translation>它在创建时未启用 %1。</translation>
+    </message>
+    <message>
+        <source>Lab &quot;%1&quot; belongs to the project in %2. Change “name” in %3.</source>
+        <translation>实验集群“%1”属于 %2 中的项目。请修改 %3 中的“name”。</translation>
+    </message>
+    <message>
+        <source>The lab has no leader, so its seed was not checked. Try again.</source>
+        <translation>实验集群没有 Leader，因此未检查其初始数据。请重试。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -17458,6 +17558,10 @@ The rest of the value cannot be shown. %1</source>
         <source>The lab could not be moved to this window. %1</source>
         <translation>无法将实验集群移到此窗口中运行。%1</translation>
     </message>
+    <message>
+        <source>The project&apos;s lab could not be started. %1</source>
+        <translation>无法启动项目的实验集群。%1</translation>
+    </message>
 </context>
 <context>
     <name>viv::BookmarkBar</name>
@@ -21211,6 +21315,10 @@ This lab runs in another process.</source>
     <message>
         <source>Some settings are not in effect on all servers</source>
         <translation>部分设置尚未在所有服务器上生效</translation>
+    </message>
+    <message>
+        <source>Project: %1</source>
+        <translation>项目：%1</translation>
     </message>
 </context>
 <context>
@@ -31381,6 +31489,10 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>Stopped</source>
         <translation>已停止</translation>
+    </message>
+    <message>
+        <source>Project %1, ports %2</source>
+        <translation>项目 %1，端口 %2</translation>
     </message>
 </context>
 <context>
