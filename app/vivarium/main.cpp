@@ -211,6 +211,14 @@ bool holdsOtherFiles(const std::string& directory) {
     return servers && servers->empty() && !QDir(QString::fromStdString(directory)).isEmpty();
 }
 
+// Returns the project that contains the working directory, unless an argument or VIV_LAB names another target.
+QString projectToOpen(const QCommandLineParser& parser) {
+    const auto isSet = [&](const char* option) { return parser.isSet(QLatin1String(option)); };
+    const bool hasTarget = std::ranges::any_of(std::array{"ensemble", "connect", "open", "lab", "dir"}, isSet) ||
+                           !parser.positionalArguments().isEmpty() || qEnvironmentVariableIsSet("VIV_LAB");
+    return hasTarget ? QString() : QString::fromStdString(zk::project::findProject().value_or(""));
+}
+
 // A sentence where the command line is wrong; in English, as --help is.
 QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
     choices.connect = parser.value(QStringLiteral("connect"));
@@ -262,6 +270,7 @@ QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
     if (!home.problem.isEmpty()) return home.problem;
     choices.settingsFile = home.settingsFile;
     choices.labsFolder = home.labsFolder;
+    choices.project = projectToOpen(parser);
     const QStringList others = parser.positionalArguments();
     if (others.size() > 1) return QStringLiteral("unexpected argument “%1”; see --help").arg(others[1]);
     choices.recording = others.value(0);
@@ -269,14 +278,6 @@ QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
         return QStringLiteral("“%1” is neither an existing file nor an option; see --help")
             .arg(others.first());
     return {};
-}
-
-// Returns the project that contains the working directory, unless an argument or VIV_LAB names another target.
-QString projectToOpen(const QCommandLineParser& parser) {
-    const auto isSet = [&](const char* option) { return parser.isSet(QLatin1String(option)); };
-    const bool hasTarget = std::ranges::any_of(std::array{"ensemble", "connect", "open", "lab", "dir"}, isSet) ||
-                           !parser.positionalArguments().isEmpty() || qEnvironmentVariableIsSet("VIV_LAB");
-    return hasTarget ? QString() : QString::fromStdString(zk::project::findProject().value_or(""));
 }
 
 // Finds the saved connections that --open names. Returns an error message unless each name matches exactly
@@ -338,6 +339,13 @@ QString findViv() {
     return beside.isEmpty() ? QStandardPaths::findExecutable(QStringLiteral("viv")) : beside;
 }
 
+// Returns a handler that passes each request to the GUI thread, which reads `labs` only then.
+zk::local::StopRequested stopRequestsFor(viv::OpenLabs*& labs) {
+    return [&labs](const std::string& directory) {
+        QMetaObject::invokeMethod(qApp, [&labs, directory] { labs->stopHosting(directory); }, Qt::QueuedConnection);
+    };
+}
+
 } // namespace
 
 int main(int argc, char** argv) {
@@ -367,7 +375,6 @@ int main(int argc, char** argv) {
     viv::Console::Choices choices;
     if (const QString wrong = read(parser, choices); !wrong.isEmpty()) return rejectUsage(wrong);
     choices.viv = findViv();
-    choices.project = projectToOpen(parser);
 
     const auto tunnels = zk::launch::makeContainerTunnels(
         zk::launch::makeTunnels({"ssh", QApplication::applicationFilePath().toStdString(), {}}));
@@ -375,9 +382,7 @@ int main(int argc, char** argv) {
     const auto examiner = zk::examine::makeExaminer(tunnels);
     const auto monitors = zk::monitor::makeService(tunnels);
     viv::OpenLabs* labs = nullptr; // It is set before the event loop starts.
-    const auto stage = zk::local::makeStage(zk::sim::openSimulation, [&labs](const std::string& directory) {
-        QMetaObject::invokeMethod(qApp, [&labs, directory] { labs->stopHosting(directory); }, Qt::QueuedConnection);
-    });
+    const auto stage = zk::local::makeStage(zk::sim::openSimulation, stopRequestsFor(labs));
     viv::SystemKeychain keychain;
     viv::Console console(*stage, *dialer, choices,
                          {&keychain, examiner.get(), monitors.get(), zk::launch::makeFinder()});

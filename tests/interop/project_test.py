@@ -48,6 +48,7 @@ class Selection(ProjectCase):
         self.assertIn("already exists", self.ensemble("init", status=1).stderr)
         self.assertEqual(len(self.ports("up", "--client-port", "0")), 3)
         self.assertEqual([path.name for path in self.directory.iterdir()], ["vivarium.yaml"])
+        self.assertIn("needs no JVM options", self.ensemble("client-settings", "--for", "java").stderr)
         self.assertIn("clientPort", json.loads(self.ensemble("init", "--schema").stdout)["properties"])
 
     def test_each_checkout_has_its_own_lab(self):

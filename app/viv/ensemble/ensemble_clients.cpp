@@ -51,6 +51,9 @@ int printClientSettings(const std::string& directory, const std::string& user, c
                     ": this lab has no users, because it was created without --tls or --sasl.");
 
     const ensemble::LabClientSettings settings = ensemble::clientSettings(*view, user);
+    if (client == "java" && settings.java.empty())
+        std::cerr << "This lab needs no JVM options. Connect to " << view->connectString << "\n";
+
     if (json)
         std::cout << boost::json::serialize(clientJson(*view, user)) << "\n";
     else if (client.empty())

@@ -273,7 +273,7 @@ Result<void> startStoppedServers(ensemble::Ensemble& lab) {
     return std::ranges::all_of(lab.view().servers, isServerRunning) ? Result<void>() : started;
 }
 
-Result<BackgroundProcess> startInBackground(EnsembleArguments arguments, lab::CommandLock* held) {
+Result<BackgroundProcess> startInBackground(EnsembleArguments arguments, local::CommandLock* held) {
     if (std::string& directory = arguments.lab.directory; !directory.empty())
         directory = std::filesystem::absolute(pathOf(directory)).generic_string();
     auto process = runInBackground([&](const Report& report) {

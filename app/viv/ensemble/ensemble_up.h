@@ -6,7 +6,7 @@
 #include "viv/ensemble/ensemble_arguments.h"
 
 #include "control/attached.h"
-#include "lab/command_lock.h"
+#include "local/command_lock.h"
 #include "local/lab_member.h"
 
 namespace zk::viv {
@@ -30,7 +30,7 @@ Result<void> prepareLab(EnsembleArguments& arguments, const CLI::App& parsed);
 void printLabNotices(const EnsembleArguments& arguments, const ensemble::EnsembleView& view);
 // Starts the lab in a new background process, and returns when that process has started the servers.
 // `held` is the caller's command lock, if any. The new process releases the copy that it inherits.
-Result<BackgroundProcess> startInBackground(EnsembleArguments arguments, lab::CommandLock* held = nullptr);
+Result<BackgroundProcess> startInBackground(EnsembleArguments arguments, local::CommandLock* held = nullptr);
 // Returns the lab if another process hosts it, or else null. It waits for a process that is starting or
 // stopping the lab.
 std::shared_ptr<control::AttachedEnsemble> joinRunningLab(const EnsembleArguments& arguments);

@@ -144,10 +144,10 @@ void printProjectChoice(const EnsembleArguments& arguments) {
               << project::kProjectFile << "\n";
 }
 
-lab::CommandLock awaitTurn(const EnsembleArguments& arguments) {
-    if (!arguments.project.empty()) return lab::awaitCommandLock(arguments.project);
+local::CommandLock awaitTurn(const EnsembleArguments& arguments) {
+    if (!arguments.project.empty()) return local::awaitCommandLock(arguments.project);
     const auto directory = lab::SavedLabs(net::portIsFree).placeOf(arguments.lab.directory);
-    return directory ? lab::awaitCommandLock(*directory) : nullptr;
+    return directory ? local::awaitCommandLock(*directory) : nullptr;
 }
 
 void addLabNameOption(CLI::App& command) {

@@ -5,7 +5,7 @@
 #include "base/result.h"
 #include "viv/ensemble/ensemble_arguments.h"
 
-#include "lab/command_lock.h"
+#include "local/command_lock.h"
 
 #include <string>
 
@@ -36,7 +36,7 @@ Result<void> checkProjectHasLab(const EnsembleArguments& arguments);
 // Prints on standard error which lab or definition the project has supplied, if any.
 void printProjectChoice(const EnsembleArguments& arguments);
 
-// Waits for other commands that change the selected lab in several steps. See lab::awaitCommandLock().
-lab::CommandLock awaitTurn(const EnsembleArguments& arguments);
+// Waits for other commands that change the selected lab in several steps. See local::awaitCommandLock().
+local::CommandLock awaitTurn(const EnsembleArguments& arguments);
 
 } // namespace zk::viv

@@ -51,7 +51,7 @@ void printLabChange(const ensemble::LabChange& change) {
 
 // An existing lab receives only what differs, so that it keeps its ports unless they have to move.
 Result<RunningLab> startProjectLab(EnsembleArguments arguments, const ensemble::LabChange& change,
-                                   lab::CommandLock* held) {
+                                   local::CommandLock* held) {
     if (local::hasLabFiles(arguments.lab.directory)) {
         arguments.lab.settings = change.settings;
         arguments.lab.clientPort = change.clientPort;
@@ -73,7 +73,7 @@ Result<RunningLab> updateProjectLab(RunningLab lab, const ensemble::LabChange& c
 
 // Returns the lab with its servers started, and with the ports, settings and processes of the definition.
 Result<RunningLab> runProjectLab(const EnsembleArguments& arguments, const ensemble::LabChange& change,
-                                 lab::CommandLock& lock) {
+                                 local::CommandLock& lock) {
     RunningLab running = joinRunningLab(arguments);
     if (!running) return startProjectLab(arguments, change, &lock);
     if (const auto lasts = checkKeepsRunning(arguments); !lasts) return lasts.error();
@@ -120,7 +120,7 @@ Result<void> importSeed(const EnsembleArguments& arguments, ensemble::Ensemble& 
     return ensemble::writeProjectRecord(directory, {arguments.project, *digest});
 }
 
-Result<void> matchDefinition(EnsembleArguments& arguments, lab::CommandLock& lock) {
+Result<void> matchDefinition(EnsembleArguments& arguments, local::CommandLock& lock) {
     const std::string& directory = arguments.lab.directory;
     const auto differences = project::compareLab(arguments.lab);
     if (!differences) return differences.error();

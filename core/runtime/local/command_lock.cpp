@@ -1,4 +1,4 @@
-#include "lab/command_lock.h"
+#include "local/command_lock.h"
 
 #include "base/bytes.h"
 #include "base/digest.h"
@@ -7,7 +7,7 @@
 #include <chrono>
 #include <thread>
 
-namespace zk::lab {
+namespace zk::local {
 
 CommandLock awaitCommandLock(const std::string& directory) {
     constexpr std::chrono::minutes kTimeout{2};
@@ -15,9 +15,9 @@ CommandLock awaitCommandLock(const std::string& directory) {
 
     // The locks are never deleted, so one byte of the digest limits their number to 256.
     const std::string place =
-        userFolder() + "/command-locks/" + toHex(messageDigest("SHA-256", directory).substr(0, 1));
+        lab::userFolder() + "/command-locks/" + toHex(messageDigest("SHA-256", directory).substr(0, 1));
     const auto disk = storage::privateDisk();
-    if (userFolder().empty() || !disk->makeDirectories(place)) return nullptr;
+    if (lab::userFolder().empty() || !disk->makeDirectories(place)) return nullptr;
 
     const auto until = std::chrono::steady_clock::now() + kTimeout;
     for (; std::chrono::steady_clock::now() < until; std::this_thread::sleep_for(kRetryInterval)) {
@@ -28,4 +28,4 @@ CommandLock awaitCommandLock(const std::string& directory) {
     return nullptr;
 }
 
-} // namespace zk::lab
+} // namespace zk::local

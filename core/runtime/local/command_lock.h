@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-namespace zk::lab {
+namespace zk::local {
 
 using CommandLock = std::unique_ptr<storage::DirectoryLock>;
 
@@ -16,4 +16,4 @@ using CommandLock = std::unique_ptr<storage::DirectoryLock>;
 // can share a lock, so a process must hold only one at a time.
 CommandLock awaitCommandLock(const std::string& directory);
 
-} // namespace zk::lab
+} // namespace zk::local
