@@ -210,7 +210,7 @@ class Temporary(ProjectCase):
 
     def test_each_run_of_a_fault_search_has_the_seed(self):
         self.define(processes=True)
-        self.ensemble("run", "--faults", "lose-reply", "sh", "-c", "viv shell create /a; viv shell get /app/colour || viv shell get /app/colour")
+        self.ensemble("run", "--faults", "lose-reply", "sh", "-c", "viv shell create /a; viv shell get /app/colour")
 
     def test_a_lab_in_memory_has_the_seed_and_stops_on_a_signal(self):
         with subprocess.Popen([VIV, "ensemble", "up", "--memory", "--json"], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
