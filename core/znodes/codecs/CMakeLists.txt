@@ -1,7 +1,7 @@
 # The codecs that decode and encode znode values. Only the console links this module, so viv does not load its libraries.
 zk_module(codecs
   SOURCES base64_text.cpp built_in_types.cpp chain.cpp clickhouse.cpp codec.cpp delimited.cpp hbase.cpp integers.cpp lz4_frame.cpp lz4_java.cpp
-          compression.cpp path_pattern.cpp proto_schema.cpp protobuf.cpp protobuf_raw.cpp pulsar.cpp timestamps.cpp zstandard.cpp
+          compression.cpp curator_queue.cpp path_pattern.cpp proto_schema.cpp protobuf.cpp protobuf_raw.cpp pulsar.cpp timestamps.cpp zstandard.cpp
   DEPENDS formats)
 target_link_libraries(zk_codecs PRIVATE ZLIB::ZLIB)
 foreach(library ZSTD LZ4)

@@ -1,7 +1,7 @@
 // The protobuf messages that HBase, Hadoop and BookKeeper store in ZooKeeper, and the znodes that hold them.
-// The field names and numbers are those of HBase's ZooKeeper.proto, HBase.proto and ClusterId.proto, of
-// Hadoop's HAZKInfo.proto and yarn_server_resourcemanager_service_protos.proto, and of BookKeeper's
-// DataFormats.proto.
+// The field names and numbers are those of the .proto files in HBase's hbase-protocol-shaded, of Hadoop's
+// HAZKInfo.proto and yarn_server_resourcemanager_service_protos.proto, and of BookKeeper's DataFormats.proto.
+// A map is declared as a repeated message, so that saving keeps the order of its entries.
 #include "codecs/path_pattern.h"
 #include "codecs/proto_schema.h"
 
@@ -26,7 +26,33 @@ message VersionInfo {
   required string date = 5; required string src_checksum = 6;
   optional uint32 version_major = 7; optional uint32 version_minor = 8;
 }
-message RegionServerInfo { optional int32 infoPort = 1; optional VersionInfo version_info = 2; })";
+message RegionServerInfo { optional int32 infoPort = 1; optional VersionInfo version_info = 2; }
+message NameStringPair { required string name = 1; required string value = 2; }
+message NamespaceDescriptor { required bytes name = 1; repeated NameStringPair configuration = 2; }
+message DeprecatedTableState {
+  enum State { ENABLED = 0; DISABLED = 1; DISABLING = 2; ENABLING = 3; }
+  required State state = 1;
+}
+message SplitLogTask {
+  enum State { UNASSIGNED = 0; OWNED = 1; RESIGNED = 2; DONE = 3; ERR = 4; }
+  required State state = 1; required ServerName server_name = 2;
+}
+message LoadBalancerState { optional bool balancer_on = 1; }
+message RegionNormalizerState { optional bool normalizer_on = 1; }
+message SnapshotCleanupState { required bool snapshot_cleanup_enabled = 1; }
+message SwitchState { optional bool enabled = 1; }
+message TableName { required bytes namespace = 1; required bytes qualifier = 2; }
+message TableCF { optional TableName table_name = 1; repeated bytes families = 2; }
+// HBase calls these fields "first" and "second". With the names below, a secret value is masked.
+message BytesBytesPair { required bytes key = 1; required bytes value = 2; }
+message ReplicationPeer {
+  optional string clusterkey = 1; optional string replicationEndpointImpl = 2; repeated BytesBytesPair data = 3;
+  repeated NameStringPair configuration = 4; repeated TableCF table_cfs = 5; repeated bytes namespaces = 6;
+  optional int64 bandwidth = 7; optional bool replicate_all = 8; repeated TableCF exclude_table_cfs = 9;
+  repeated bytes exclude_namespaces = 10; optional bool serial = 11;
+}
+message ReplicationState { enum State { ENABLED = 0; DISABLED = 1; } required State state = 1; }
+message ReplicationHLogPosition { required int64 position = 1; })";
 
 constexpr const char* kHdfsMessages = R"(syntax = "proto2"; package hadoop.hdfs;
 message ActiveNodeInfo {
@@ -47,7 +73,18 @@ message LedgerMetadataFormat {
   optional int64 lastEntryId = 4; required State state = 5; repeated Segment segment = 6;
   optional DigestType digestType = 7; optional bytes password = 8; optional int32 ackQuorumSize = 9;
   optional int64 ctime = 10; repeated Entry customMetadata = 11; optional int64 cToken = 12;
-})";
+}
+message BookieServiceInfoFormat {
+  message Endpoint {
+    required string id = 1; required int32 port = 2; required string host = 3; required string protocol = 4;
+    repeated string auth = 5; repeated string extensions = 6;
+  }
+  message Entry { optional string key = 1; optional string value = 2; }
+  repeated Endpoint endpoints = 6; repeated Entry properties = 7;
+}
+message CheckAllLedgersFormat { optional int64 checkAllLedgersCTime = 1; }
+message PlacementPolicyCheckFormat { optional int64 placementPolicyCheckCTime = 1; }
+message ReplicasCheckFormat { optional int64 replicasCheckCTime = 1; })";
 
 struct KnownZnode {
     std::string_view pattern, framing;
@@ -61,11 +98,26 @@ constexpr KnownZnode kKnownZnodes[] = {
     {"/**/running", "hbase", "hbase.pb.ClusterUp"},
     {"/**/hbaseid", "hbase", "hbase.pb.ClusterId"},
     {"/**/rs/*", "hbase", "hbase.pb.RegionServerInfo"},
+    {"/**/namespace/*", "hbase", "hbase.pb.NamespaceDescriptor"},
+    {"/**/table/*", "hbase", "hbase.pb.DeprecatedTableState"},
+    {"/**/splitWAL/*", "hbase", "hbase.pb.SplitLogTask"},
+    {"/**/balancer", "hbase", "hbase.pb.LoadBalancerState"},
+    {"/**/normalizer", "hbase", "hbase.pb.RegionNormalizerState"},
+    {"/**/snapshot-cleanup", "hbase", "hbase.pb.SnapshotCleanupState"},
+    {"/**/switch/*", "hbase", "hbase.pb.SwitchState"},
+    {"/**/peers/*", "hbase", "hbase.pb.ReplicationPeer"},
+    {"/**/peers/*/peer-state", "hbase", "hbase.pb.ReplicationState"},
+    {"/**/rs/*/*/*", "hbase", "hbase.pb.ReplicationHLogPosition"},
     {"/**/ActiveStandbyElectorLock", "", "hadoop.hdfs.ActiveNodeInfo"},
     {"/**/ActiveBreadCrumb", "", "hadoop.hdfs.ActiveNodeInfo"},
     {"/**/ActiveStandbyElectorLock", "", "hadoop.yarn.ActiveRMInfoProto"},
     {"/**/ActiveBreadCrumb", "", "hadoop.yarn.ActiveRMInfoProto"},
     {"/**", "bookkeeper", "bookkeeper.LedgerMetadataFormat"},
+    {"/**/available/*", "", "bookkeeper.BookieServiceInfoFormat"},
+    {"/**/available/readonly/*", "", "bookkeeper.BookieServiceInfoFormat"},
+    {"/**/underreplication/checkallledgersctime", "", "bookkeeper.CheckAllLedgersFormat"},
+    {"/**/underreplication/placementpolicycheckctime", "", "bookkeeper.PlacementPolicyCheckFormat"},
+    {"/**/underreplication/replicascheckctime", "", "bookkeeper.ReplicasCheckFormat"},
 };
 
 } // namespace

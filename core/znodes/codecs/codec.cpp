@@ -21,6 +21,7 @@ std::span<const Codec> allCodecs() {
         // Framing
         hbaseCodec(),
         bookKeeperCodec(),
+        curatorQueueCodec(),
         delimitedCodec(),
         base64Codec(),
         // Format

@@ -19,6 +19,7 @@ Codec lz4JavaCodec();
 Codec pulsarCodec();
 Codec hbaseCodec();
 Codec bookKeeperCodec();
+Codec curatorQueueCodec();
 Codec delimitedCodec();
 Codec base64Codec();
 Codec int32Codec();

@@ -96,12 +96,13 @@ TEST_F(Codecs, HbaseKeepsItsHeaderAndNamesItsFields) {
     EXPECT_EQ(detectedIds(stored), "hbase protobuf-raw");
     const Chain chain = detect(stored, "/hbase-secure/master").chain;
     std::string text = decodeValue(stored, chain).text;
-    EXPECT_EQ(text, "master {\n  host_name: \"hb1\"\n  port: 16000\n  start_code: 1700000000123\n}\n"
-                    "rpc_version: 0\ninfo_port: 16010\n");
+    EXPECT_EQ(text, "master {\n  host_name: \"localhost\"\n  port: 26467\n  start_code: 1799429901701\n}\n"
+                    "rpc_version: 0\ninfo_port: 4294967295\n");
     std::string expected = stored;
-    expected.replace(expected.find("hb1"), 3, "hb2");
-    EXPECT_EQ(encodeContent(encodeText(text.replace(text.find("hb1"), 3, "hb2"), chain).bytes, stored, chain),
-              expected);
+    expected.replace(expected.find("local"), 5, "other");
+    EXPECT_EQ(
+        encodeContent(encodeText(text.replace(text.find("local"), 5, "other"), chain).bytes, stored, chain),
+        expected);
     const std::string id(36, 'c'); // This message is also plain text.
     EXPECT_EQ(opened(kHbaseHeader + "\n$" + id, "/hbase/hbaseid").text, "cluster_id: \"" + id + "\"\n");
 }
@@ -124,7 +125,7 @@ TEST_F(Codecs, LengthPrefixesAreRecalculated) {
 
 TEST_F(Codecs, PulsarMetadataIsReadOnly) {
     const std::string zlib = formats::packed(kMaster, formats::Packing::Zlib);
-    const std::string payloads[] = {bytesOfHex("f007") + kMaster, zlib.substr(0, zlib.size() - 4),
+    const std::string payloads[] = {bytesOfHex("f011") + kMaster, zlib.substr(0, zlib.size() - 4),
                                     findCodec("zstd")->encode(kMaster, {}, {}).bytes,
                                     formats::packed(kMaster, formats::Packing::Snappy)};
     for (char method = 1; method <= 4; ++method) {
@@ -237,7 +238,7 @@ TEST_F(Codecs, MutatedValuesAreReproducedOrReadOnly) {
     testing::internal::CaptureStderr();
 
     for (const std::string& sample : {kZstd, kLz4, kLz4Java, kHbaseHeader + kMaster, kAllWireTypes,
-                                      pulsarValue(1, kMaster.size(), bytesOfHex("f007") + kMaster)})
+                                      pulsarValue(1, kMaster.size(), bytesOfHex("f011") + kMaster)})
         for (int round = 0; round < 300; ++round) {
             std::string bytes = sample;
             bytes[rng.below(bytes.size())] = char(rng.below(256));

@@ -20,14 +20,18 @@ inline const std::string kLz4Java =
     bytesOfHex("4c5a34426c6f636b26210000004200000010ff070eff077b22686f7374223a22646231222c22706164223a226101"
                "001450616161227d4c5a34426c6f636b16000000000000000000000000");
 
-// HBase's Master message, and the header that ZKMetadata and ProtobufUtil put before it.
-inline const std::string kMaster = bytesOfHex("0a0f0a0368623110807d18fbd095ffbc311000188a7d");
-inline const std::string kHbaseHeader = bytesOfHex("ff00000014") + "master:1600012345678PBUF";
+// The value of /hbase/master from HBase 2.6.4: a Master message, and the header that precedes it.
+inline const std::string kMaster =
+    bytesOfHex("0a160a096c6f63616c686f737410e3ce0118859b85b3af34100018ffffffff0f");
+inline const std::string kHbaseHeader =
+    bytesOfHex("ff000000146d61737465723a32363436379e7de4a01bd4efc850425546");
 inline const std::string kActiveNameNode = bytesOfHex("0a036e733112036e6e311a0368643120d43e28d33e");
 inline const std::string kActiveResourceManager = bytesOfHex("0a047961726e1203726d31");
-// Version 3 of BookKeeper's ledger metadata, with the password "s3cret". It is assembled from the schema.
+// The metadata of a ledger from BookKeeper 4.17.3, whose empty password has been replaced with "s3cret".
 inline const std::string kLedger = "BookieMetadataFormatVersion\t3\n" +
-                                   bytesOfHex("14080210031800280138024206") + "s3cret" + bytesOfHex("4802");
+                                   bytesOfHex("3f0802100218be012009280332240a0f3132372e302e302e313a3238313438"
+                                              "0a0f3132372e302e302e313a3238313530100038034206") +
+                                   "s3cret" + bytesOfHex("48026000");
 // A message with fields of every wire type.
 inline const std::string kAllWireTypes =
     bytesOfHex("08ffffffffffffffffff01152a0000001907000000000000002206e88a82e782b92a02ff0033080134");

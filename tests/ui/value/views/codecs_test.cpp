@@ -248,14 +248,14 @@ TEST_F(ProtobufValues, AConflictIsMergedByField) {
     make("/master", stored);
     ASSERT_TRUE(go("/master"));
     EXPECT_EQ(editor().words().toStdString(), "hbase.pb.Master · HBase");
-    editor().takeText(replaced(editor().edit().text(), "info_port: 16010", "info_port: 1"));
-    const std::string theirs = replaced(stored, "hb1", "hb2");
+    editor().takeText(replaced(editor().edit().text(), "info_port: 4294967295", "info_port: 1"));
+    const std::string theirs = replaced(stored, "local", "other");
     setByOther("/master", theirs);
     page().save();
     auto* dialog = shown<ConflictDialog>();
     ASSERT_NE(dialog, nullptr);
     child<QPushButton>("merge", dialog)->click();
-    saveAndExpect("/master", replaced(theirs, "\x8a\x7d", "\x01"));
+    saveAndExpect("/master", replaced(theirs, "\xff\xff\xff\xff\x0f", "\x01"));
 }
 
 TEST_F(ProtobufValues, ARuleFromTheDialogGivesFieldsTheirNames) {
