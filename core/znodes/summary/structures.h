@@ -17,6 +17,7 @@ using Structure = std::optional<Summary>(Reader& reader, const std::string& path
 
 Structure summariseLock, summariseSemaphore, summariseQueue, summariseDiscovery, summariseDubbo;
 Structure summariseKafka, summariseSolr, summariseClickHouse, summarisePatroni;
+Structure summariseDubboUrl;
 // This is the fallback, which can summarise any znode.
 Structure summariseChildren;
 

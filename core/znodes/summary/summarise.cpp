@@ -10,9 +10,10 @@ namespace zk::summary {
 namespace {
 
 // The first structure that recognises a znode summarises it. Those that need only its listing come first.
-constexpr Structure* kStructures[] = {summariseSemaphore,  summariseLock,    summariseQueue, summariseKafka,
-                                      summariseClickHouse, summarisePatroni, summariseSolr,  summariseDubbo,
-                                      summariseDiscovery,  summariseChildren};
+constexpr Structure* kStructures[] = {summariseDubboUrl,  summariseSemaphore, summariseLock,
+                                      summariseQueue,     summariseKafka,     summariseClickHouse,
+                                      summarisePatroni,   summariseSolr,      summariseDubbo,
+                                      summariseDiscovery, summariseChildren};
 constexpr std::size_t kRequestsInFlight = 64;
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "ui/znode/views/summary_tab.h"
 
+#include "summary/dubbo_url.h"
 #include "ui/common/views/style.h"
 #include "ui/znode/views/children_page.h"
 #include "ui/znode/views/history_tab.h"
@@ -60,7 +61,7 @@ void SummaryTab::select(const std::string& path) {
 }
 
 // Returns the tab to show for a znode that was just opened, or null if the user's choice stays in front.
-QWidget* SummaryTab::tabFor(const zk::jute::Stat& stat) const {
+QWidget* SummaryTab::tabFor(const zk::jute::Stat& stat) {
     const QWidget* const current = page_.tabs().currentWidget();
     const bool isParent = stat.numChildren > 0;
     if (current == &page_.childrenPage()) {
@@ -69,6 +70,7 @@ QWidget* SummaryTab::tabFor(const zk::jute::Stat& stat) const {
     } else if (current != this && current != &page_.editor()) {
         return nullptr;
     }
+    if (hasUrl_ && !page_.edit()->modified()) return this;
     if (isParent && stat.dataLength == 0 && !page_.edit()->modified()) return &page_.childrenPage();
     return &page_.editor();
 }
@@ -78,7 +80,7 @@ void SummaryTab::showSubtreeTabs() {
     QTabWidget& tabs = page_.tabs();
     for (QWidget* tab :
          std::initializer_list<QWidget*>{&page_.childrenPage(), page_.findChild<QuotaPage*>(), this}) {
-        const bool isShown = !isLeaf_ || tab == tabs.currentWidget();
+        const bool isShown = !isLeaf_ || tab == tabs.currentWidget() || (hasUrl_ && tab == this);
         if (tabs.isTabVisible(tabs.indexOf(tab)) != isShown) tabs.setTabVisible(tabs.indexOf(tab), isShown);
     }
 }
@@ -86,6 +88,7 @@ void SummaryTab::showSubtreeTabs() {
 // The tab is chosen once per znode, so that it does not change while the user is working with it.
 void SummaryTab::follow(const std::string& path, const zk::jute::Stat& stat) {
     isLeaf_ = stat.numChildren == 0 && stat.dataLength > 0; // An empty znode is usually meant to be a parent.
+    hasUrl_ = zk::summary::isDubboUrlZnode(path);
     showSubtreeTabs();
 
     if (path == loader_.path()) return loader_.refresh();

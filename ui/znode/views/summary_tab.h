@@ -1,6 +1,6 @@
 // SummaryTab is the Summary page of the open znode. If the user opens a parent with an empty value, it
-// selects the Children tab, or the Summary tab if it recognises the structure. After that, it reads only
-// while it is visible. GUI thread only.
+// selects the Children tab, or the Summary tab if it recognises the structure. For a Dubbo URL, it selects
+// the Summary tab. After that, it reads only while it is visible. GUI thread only.
 #pragma once
 
 #include <QWidget>
@@ -37,7 +37,7 @@ class SummaryTab : public SummaryView {
         Children,        // It has, and the read has ended.
     };
 
-    QWidget* tabFor(const zk::jute::Stat& stat) const;
+    QWidget* tabFor(const zk::jute::Stat& stat);
     void follow(const std::string& path, const zk::jute::Stat& stat);
     void showSubtreeTabs();
     void finishAutoSelection();
@@ -51,6 +51,7 @@ class SummaryTab : public SummaryView {
     bool revealed_ = false; // True if the user has revealed the secrets of this znode's summary.
     bool modified_ = false; // True if the value had unsaved edits when it was last checked.
     bool isLeaf_ = false;   // True if the open znode has a value and no children.
+    bool hasUrl_ = false;   // True if the open znode's name is a Dubbo URL.
 };
 
 } // namespace viv

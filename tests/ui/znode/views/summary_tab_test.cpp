@@ -56,6 +56,23 @@ TEST_F(Summaries, SecretsAreMaskedUntilTheyAreRevealed) {
     EXPECT_TRUE(showsContenders(QStringLiteral("token=***")));
 }
 
+TEST_F(Summaries, ADubboProviderOpensOnItsParameters) {
+    const std::string provider = "/providers/dubbo%3A%2F%2Fhost%3A20880%2Fshop.Greeter%3Ftimeout%3D3000";
+    make("/providers", "127.0.0.1");
+    make(provider, "127.0.0.1");
+    ASSERT_TRUE(go(provider));
+    ASSERT_TRUE(wait([this] { return tab().currentTable() != nullptr && table().model()->rowCount() == 1; }));
+    EXPECT_TRUE(inFront());
+    EXPECT_EQ(table().model()->index(0, 1).data().toString().toStdString(), "3000");
+
+    page().tabs().setCurrentWidget(&editor());
+    EXPECT_TRUE(page().tabs().isTabVisible(page().tabs().indexOf(&tab())));
+
+    page().tabs().setCurrentWidget(&tab());
+    ASSERT_TRUE(go("/providers"));
+    EXPECT_FALSE(inFront());
+}
+
 TEST_F(Summaries, ALongNameKeepsBothEnds) {
     make("/job");
     make("/job/a__lock__", "first" + std::string(60, 'x') + "core_node7",
