@@ -3,6 +3,7 @@
 #include "base/verdict_json.h"
 #include "plan/counters.h"
 #include "plan/executor.h"
+#include "plan/follow_up.h"
 #include "plan/messages.h"
 #include "plan/temporary_identity.h"
 #include "shell/print.h"
@@ -281,6 +282,7 @@ class WriteReport {
             lines.push_back(Core::tr("Warning: The new ACLs may prevent this session from reading or "
                                      "deleting some of the znodes."));
         std::ranges::copy(plan_.summary.warnings, std::back_inserter(lines));
+        std::ranges::copy(plan::followUpsOf(plan_), std::back_inserter(lines));
         addCounterNotes(lines);
         for (const auto& [scheme, option] : {std::pair{"sasl", "--sasl"}, {"x509", "--tls"}})
             if (rejectedSchemes_.contains(scheme))

@@ -1,6 +1,7 @@
 #include "ui/changes/models/review_text.h"
 
 #include "plan/comparison.h"
+#include "plan/follow_up.h"
 #include "plan/messages.h"
 #include "subtrees/sequence_counter.h"
 #include "tree/acl.h"
@@ -313,6 +314,8 @@ QString reviewNotesText(const Review& review) {
     if (review.plan().isComparison)
         lines << identicalRowsText(review.model()) << comparisonVerdictText(review);
     lines += review.notes();
+    for (const zk::Sentence& followUp : plan::followUpsOf(review.plan()))
+        lines += fromCore(followUp);
 
     // These writes have no rows, so this note is not folded.
     if (const std::int64_t steps = review.plan().summary.counterSteps; steps > 0)

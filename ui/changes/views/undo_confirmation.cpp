@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
 #include "ui/changes/models/znode_edits.h"
+#include "ui/changes/views/write_confirmation.h"
 #include "ui/value/models/acl_model.h"
 #include "ui/value/models/compare_text.h"
 #include "ui/value/views/diff_dialog.h"
@@ -48,6 +49,8 @@ void openUndoConfirmation(Session& session, int id, const TextChange& texts, QWi
     heading->setObjectName(QStringLiteral("heading"));
     heading->setWordWrap(true);
     static_cast<QBoxLayout*>(dialog->layout())->insertWidget(0, heading);
+    const bool restoresValue = change->origin.kind != Journal::Kind::SetAcl && !change->quota;
+    if (restoresValue) addFollowUp(*dialog, path.toStdString(), texts.after.revealed);
     if (auto* button = dialog->findChild<QPushButton*>(QStringLiteral("act"))) {
         // A stray Ctrl+Z followed by Enter must not write.
         button->setDefault(false);

@@ -1,14 +1,17 @@
 #include "ui/changes/views/write_confirmation.h"
 
+#include "plan/follow_up.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
+#include "ui/common/views/banner.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/value/views/diff_dialog.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>
+#include <QFrame>
 #include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -60,6 +63,23 @@ void addWriteTarget(QDialog& dialog, const Session& session, const std::string& 
     target->setFont(font);
     dialog.setAccessibleDescription(target->text());
     static_cast<QVBoxLayout*>(dialog.layout())->insertWidget(0, target);
+}
+
+void addFollowUp(QDialog& dialog, const std::string& path, std::string_view value) {
+    const zk::Sentence followUp = zk::plan::followUpOf(path, value);
+    if (!followUp) return;
+
+    auto* banner = new QFrame(&dialog);
+    markAsBanner(*banner);
+    auto* note = new QLabel(fromCore(followUp), banner);
+    note->setObjectName(QStringLiteral("followUp"));
+    note->setWordWrap(true);
+    note->setMinimumWidth(200); // A long path must not widen the dialog.
+    note->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    (new QVBoxLayout(banner))->addWidget(note);
+
+    auto* column = static_cast<QVBoxLayout*>(dialog.layout());
+    column->insertWidget(column->count() - 1, banner);
 }
 
 void openWriteWarning(QWidget& parent, const Session& session, const std::string& path,

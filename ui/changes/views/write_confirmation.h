@@ -8,6 +8,7 @@
 
 #include <functional>
 #include <string>
+#include <string_view>
 
 class QDialog;
 class QWidget;
@@ -24,6 +25,10 @@ QDialog* openConfirmation(QWidget& parent, const QString& question, const QStrin
 // Adds a heading with the connection and the path to a dialog whose layout comes from makeDialogColumn().
 // Does nothing if the connection has no name.
 void addWriteTarget(QDialog& dialog, const Session& session, const std::string& path);
+
+// Adds the note from plan::followUpOf(), if there is one, above the buttons of a dialog whose layout comes
+// from makeDialogColumn().
+void addFollowUp(QDialog& dialog, const std::string& path, std::string_view value);
 
 // Opens a warning about a write. The button labelled `action` calls `write`; Enter and Escape cancel.
 void openWriteWarning(QWidget& parent, const Session& session, const std::string& path,

@@ -4,6 +4,7 @@
 
 #include "formats/subtree_file.h"
 #include "plan/creation_acl.h"
+#include "plan/follow_up.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
@@ -99,8 +100,11 @@ void NodePage::saveVisibleEdit() {
 
 void NodePage::saveEdit(ZnodeEdit* edit) {
     if (edit == nullptr || edit->isMerging()) return;
-    if (edit->replacesUnseen() || (settings_ != nullptr && settings_->value(Choice::Review).toBool()))
-        return review(*edit);
+
+    const bool alwaysReviews = settings_ != nullptr && settings_->value(Choice::Review).toBool();
+    const bool hasFollowUp =
+        !edit->isDeleted() && zk::plan::followUpOf(edit->path(), edit->base().bytes.value_or(""));
+    if (edit->replacesUnseen() || alwaysReviews || hasFollowUp) return review(*edit);
     confirmAndWrite(*edit, false);
 }
 
@@ -126,13 +130,16 @@ static void confirmRecreation(NodePage& page, Session& session, const ZnodeEdit&
         if (!acl) return Q_EMIT page.said(failureSentence(OperationType::Create, path, acl.error()));
 
         const QString action = NodePage::tr("Recreate znode");
-        const QString question =
+        QString question =
             (*acl == previous
                  ? NodePage::tr("Recreate this znode with the ACL %1?")
                  : NodePage::tr("Recreate this znode with its parent's ACL, %1? Its previous ACL "
                                 "grants access that the parent's does not."))
                 .arg(aclText(*acl));
-        if (!session->isProduction() && *acl == previous) return write();
+        const zk::Sentence followUp = zk::plan::followUpOf(path, bytes.value_or(""));
+        if (followUp) question += QStringLiteral("\n\n") + fromCore(followUp);
+
+        if (!session->isProduction() && *acl == previous && !followUp) return write();
         if (!session->isProduction())
             return addWriteTarget(*openConfirmation(page, question, action, write), *session, path);
 
@@ -209,6 +216,7 @@ void NodePage::showChanges(const ZnodeEdit& edit, const QString& title, const zk
             auto* dialog = new DiffDialog(title, texts, act, this);
             dialog->setAttribute(Qt::WA_DeleteOnClose);
             if (session_) addWriteTarget(*dialog, *session_, path);
+            addFollowUp(*dialog, path, texts.before.revealed);
             connect(dialog, &QDialog::accepted, this, accepted);
             dialog->open();
         });
@@ -270,6 +278,7 @@ void NodePage::compare(ZnodeEdit& edit, const ZnodeEdit::Conflict& conflict) {
         new ConflictDialog(fromUtf8(edit.path()), std::move(sides), edit.base().stat, current.stat, this);
     dialog->setObjectName(QStringLiteral("conflict"));
     addWriteTarget(*dialog, *session_, edit.path());
+    addFollowUp(*dialog, edit.path(), current.bytes.value_or(""));
     connect(dialog, &ConflictDialog::chosen, &edit,
             [this, &edit, dialog, theirs = conflict.theirs](ConflictDialog::Choice choice) {
                 resolveConflict(edit, choice, theirs, *dialog);

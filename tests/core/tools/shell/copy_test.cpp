@@ -49,6 +49,13 @@ TEST_F(ShellWrites, ValuesWithoutTheirAclsAreWrittenOnlyWithConsent) {
     }
 }
 
+TEST_F(ShellWrites, ACopyIntoAConfigsetReportsThatSolrNeedsAReload) {
+    for (const std::string path : {"/new", "/configs", "/configs/shop"})
+        run("create " + path + " x");
+    EXPECT_TRUE(mentions(run("cp -n /new /configs/shop/synonyms.txt"), "action=RELOAD"));
+    EXPECT_TRUE(mentions(run("cp /new /configs/shop/synonyms.txt"), "action=RELOAD"));
+}
+
 TEST_F(ShellWrites, AnUploadNeedsConsentWhereAclsAreInUse) {
     run("addauth digest alice:password");
     run("create /config public world:anyone:r,auth::cdrwa");
