@@ -7657,6 +7657,38 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>长度前缀与值的大小不符。</translation>
     </message>
     <message>
+        <source>Curator queue item</source>
+        <translation>Curator 队列项</translation>
+    </message>
+    <message>
+        <source>Dubbo URL</source>
+        <translation>Dubbo URL</translation>
+    </message>
+    <message>
+        <source>Parameters</source>
+        <translation>参数</translation>
+    </message>
+    <message>
+        <source>Protocol</source>
+        <translation>协议</translation>
+    </message>
+    <message>
+        <source>Running Kafka brokers ignore this change until they are notified. After the change, create the persistent sequential znode %1 with the value %2</source>
+        <translation>运行中的 Kafka broker 在收到通知之前会忽略此更改。更改之后，请创建持久顺序节点 %1，其值为 %2</translation>
+    </message>
+    <message>
+        <source>Solr reads a configset when it loads a collection. After the change, reload each collection that uses the configset %1, with the request /solr/admin/collections?action=RELOAD&amp;name=COLLECTION</source>
+        <translation>Solr 在加载 collection 时读取 configset。更改之后，请重新加载每个使用 configset %1 的 collection，请求为 /solr/admin/collections?action=RELOAD&amp;name=COLLECTION</translation>
+    </message>
+    <message>
+        <source>Dubbo reads dubbo.properties only when an application starts. After the change, restart the providers and consumers that use it.</source>
+        <translation>Dubbo 只在应用启动时读取 dubbo.properties。更改之后，请重启使用它的提供者和消费者。</translation>
+    </message>
+    <message>
+        <source>%1 more {setting needs|settings need} such a step to take effect.</source>
+        <translation>另有 %1 项配置也需要类似的步骤才能生效。</translation>
+    </message>
+    <message>
         <source>length-delimited</source>
         <translation>长度前缀</translation>
     </message>
