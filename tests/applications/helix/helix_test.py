@@ -22,34 +22,37 @@ class Job(scenario.Scenario):
         self.workers = {name: self.start_member(name) for name in WORKERS}
 
     def record_loss(self, worker):
-        """Ends the leaderships of a worker that cannot report that itself, because it is dead or cut off from ZooKeeper."""
+        """Marks a worker's replicas as offline. Call it if the worker cannot do so, because it is dead or about to be cut off."""
         with open(self.transitions, "a") as transitions:
             transitions.write("".join(f"{shard} {worker} OFFLINE\n" for shard in SHARDS))
 
-    def leaders(self):
-        """Replays the workers' own transitions. Returns the leader of each shard, and the transitions that added a second one."""
-        leaders, conflicts = {}, []
+    def replay(self):
+        """Replays the workers' own transitions. Returns the state of each replica, and the transitions that added a second leader."""
+        replicas, conflicts = {}, []
         for line in self.transitions.read_text().splitlines():
             shard, worker, state = line.split()
-            if state == "LEADER":
-                if leaders.get(shard, worker) != worker:
-                    conflicts.append(line)
-                leaders[shard] = worker
-            elif leaders.get(shard) == worker:
-                del leaders[shard]
-        return leaders, conflicts
+            replicas[shard, worker] = state
+            if sum(replicas.get((shard, each)) == "LEADER" for each in WORKERS) > 1:
+                conflicts.append(line)
+        return replicas, conflicts
+
+    def leaders(self):
+        return {shard: worker for (shard, worker), state in self.replay()[0].items() if state == "LEADER"}
 
     def is_balanced(self):
-        leaders, _ = self.leaders()
+        # Helix spreads the replicas over all workers, but a worker may have only standby replicas.
+        busy = {worker for (_, worker), state in self.replay()[0].items() if state in ("LEADER", "STANDBY")}
+        self.assertEqual(busy, set(self.workers))
+
+        leaders = self.leaders()
         self.assertEqual(sorted(leaders), SHARDS)
-        self.assertEqual(set(leaders.values()), set(self.workers))
         self.assertCountEqual(self.admin.ask("leaders").split(), [f"{shard}={worker}" for shard, worker in leaders.items()])
         return True
 
     def check(self, event):
         peers.wait_for(f"a leader for each shard after {event}", self.is_balanced)
-        self.assertEqual(self.leaders()[1], [], f"Shards had two leaders after {event}.")
-        self.report(f"{len(self.workers)} workers lead all shards after {event}")
+        self.assertEqual(self.replay()[1], [], f"Shards had two leaders after {event}.")
+        self.report(f"{len(self.workers)} workers serve all shards after {event}")
 
     def check_rebalancing(self, event):
         """Stops or starts a worker, to check that the controller and the other workers still react."""
@@ -75,7 +78,7 @@ class Job(scenario.Scenario):
         self.start_members()
         self.check("the start")
         self.hold_if_requested()
-        self.record_if_requested("helix", ROOT, self.leaders()[0])
+        self.record_if_requested("helix", ROOT, self.leaders())
 
         self.ensemble.apply_faults(self.worker_to_expire, self.check_rebalancing)
 
