@@ -43,13 +43,16 @@ QString MoveReview::destinationProblem(const std::string& root) const {
     return {};
 }
 
-void MoveReview::limitTo(PathSet paths) {
-    editRequest().adjust = [wanted = std::move(paths)](plan::Plan& made) {
-        plan::selectIf(
-            made,
-            [&](const plan::Row& row) { return row.goal == plan::Goal::Write && !wanted.contains(row.path); },
-            false);
+void MoveReview::limitTo(plan::Expectations destinations) {
+    const auto isExcluded = [destinations = std::move(destinations)](const plan::Row& row) {
+        if (row.goal != plan::Goal::Write) return false;
+
+        const auto found = destinations.find(row.path);
+        const bool overwrites = row.action == plan::Action::Change && row.seen.valueDiffers;
+        return found == destinations.end() ||
+               (overwrites && !plan::matches(found->second, row.seen.revision));
     };
+    editRequest().adjust = [isExcluded](plan::Plan& made) { plan::selectIf(made, isExcluded, false); };
 }
 
 void MoveReview::prepare(plan::WriteRequest& write) {

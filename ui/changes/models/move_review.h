@@ -11,8 +11,9 @@ class MoveReview : public CopyReview {
   public:
     MoveReview(Session& from, Session& to, const std::map<std::string, std::string>& targets);
 
-    // Initially selects only the rows with these paths at the destination. Call it before start().
-    void limitTo(PathSet paths);
+    // Initially selects only the rows with these paths at the destination, and overwrites a value only if its
+    // znode is in the expected state. Call it before start().
+    void limitTo(plan::Expectations destinations);
 
     // Returns true if the latest attempt has deleted znodes of the source, and none had to be written.
     bool hasOnlyDeleted() const { return hasOnlyDeleted_; }

@@ -40,13 +40,19 @@ void repeatMove(NodeTree& tree, const Journal::Interruption& found) {
     for (std::size_t at = 0; at < sources.size(); ++at)
         targets[sources[at]] = writes ? operation.roots[at] : operation.others[at];
 
-    PathSet logged;
-    Images znodes;
-    for (const plan::Wanted& intent : found.log->intents)
-        znodes.push_back({intent.path, {}, {}, {}});
-    if (!writes) znodes = placedAt({sources, std::move(znodes), 0, {}, 0}, operation.others);
-    for (const Image& znode : znodes)
-        logged.insert(znode.path);
+    plan::Expectations logged;
+    Images deleted;
+    for (const plan::Wanted& intent : found.log->intents) {
+        if (writes)
+            logged[intent.path] = intent.expected;
+        else
+            deleted.push_back({intent.path, {}, {}, {}});
+    }
+
+    // The copy was complete, so nothing at the destination should be overwritten.
+    if (!writes)
+        for (const Image& copy : placedAt({sources, std::move(deleted), 0, {}, 0}, operation.others))
+            logged[copy.path] = plan::Missing();
 
     auto move = std::make_unique<MoveReview>(*tree.session(), *tree.session(), targets);
     if (!logged.empty()) move->limitTo(std::move(logged));

@@ -362,6 +362,16 @@ TEST_F(StoredHistory, AnInterruptedMoveIsFinished) {
     EXPECT_TRUE(resolves());
 }
 
+TEST_F(StoredHistory, FinishingAMoveKeepsALaterEditOfTheDestination) {
+    interruptMove();
+    setByOther("/new/a", "newer");
+    click("finishOperation");
+    click("write");
+    EXPECT_TRUE(resolves());
+    EXPECT_EQ(bytesOf("/new/a"), "newer");
+    EXPECT_EQ(bytesOf("/app/a"), "value of /app/a");
+}
+
 TEST_F(StoredHistory, FinishingAMoveFromAnotherConnectionCompletesOnlyTheCopy) {
     interruptWrite({.origin = {Journal::Kind::Copy}, .roots = {"/in"}, .others = {"/app"}});
     connectTo(shop);
