@@ -6,6 +6,7 @@
 #include "inspect/diverge_epochs.h"
 #include "inspect/diverge_states.h"
 #include "inspect/moment.h"
+#include "jute/failed_multi.h"
 #include "storage/txn_log.h"
 
 #include <algorithm>
@@ -17,6 +18,8 @@ namespace {
 using MemberDirectories = std::vector<std::shared_ptr<const DataDirectory>>;
 
 // Returns a hash of each transaction. The digest is left out, because a member may have digests disabled.
+// So are the parts of a failed multi, which Apache's leader replaces with errors before it sends them to a
+// follower that catches up.
 Result<std::vector<std::size_t>> hashTransactions(const DataDirectory& directory,
                                                   const OnProgress& progress) {
     std::vector<std::size_t> hashes;
@@ -26,7 +29,7 @@ Result<std::vector<std::size_t>> hashTransactions(const DataDirectory& directory
         bytes.clear();
         jute::Writer out(bytes);
         jute::write(out, txn.header);
-        jute::write(out, txn.body);
+        if (!jute::isFailedMulti(txn.body)) jute::write(out, txn.body);
         hashes.push_back(std::hash<std::string>()(bytes));
         return true;
     };

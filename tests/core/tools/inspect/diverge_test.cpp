@@ -55,6 +55,18 @@ TEST_F(ComparedMembers, AMemberThatReceivedASnapshotHasNotDiverged) {
     EXPECT_FALSE(compared().divergence);
 }
 
+TEST_F(ComparedMembers, BothFormsOfAFailedMultiAreTheSameTransaction) {
+    const jute::SubTxn deletion = DirectoryBuilder::part(jute::OpCode::Delete, jute::DeleteTxn{"/a"}),
+                       error = DirectoryBuilder::part(jute::OpCode::Error, jute::ErrorTxn{-101});
+    one.multi({deletion, error});
+    other.multi({DirectoryBuilder::part(jute::OpCode::Error, jute::ErrorTxn{0}), error});
+    EXPECT_FALSE(compared().divergence);
+
+    one.multi({deletion, error});
+    other.multi({deletion});
+    EXPECT_EQ(compared().divergence.value().zxid, one.last());
+}
+
 TEST_F(ComparedMembers, DifferentTransactionsAreShownForEachSide) {
     one.create("/left");
     other.create("/right");
