@@ -114,7 +114,8 @@ std::int64_t counterOf(const jute::Stat& stat) {
 }
 
 bool countsWrites(std::string_view path) {
-    return path.ends_with("/brokers/seqid");
+    const bool isPartitionState = path.ends_with("/state") && path.find("/brokers/topics/") != path.npos;
+    return isPartitionState || path.ends_with("/brokers/seqid");
 }
 
 std::int64_t counterOf(std::string_view path, const jute::Stat& stat) {

@@ -5,8 +5,9 @@
 // a child. A plan (plan/counters.h) decides which counters are advanced, and never exceeds the source's.
 //
 // Kafka generates broker IDs from the data version of /brokers/seqid
-// (KafkaZkClient.generateBrokerSequenceId), so that version is this znode's counter. It is advanced by
-// writing the value again.
+// (KafkaZkClient.generateBrokerSequenceId). The version of a partition's state is its partition epoch, and
+// running brokers ignore a state with a lower one. The counter of these znodes is therefore their version,
+// which is advanced by writing the value again.
 #pragma once
 
 #include "acts/image.h"

@@ -81,6 +81,18 @@ TEST_F(SequenceCounters, TheVersionThatNumbersKafkasBrokersSurvivesCopiesAndUndo
     EXPECT_EQ(find("/kafka/brokers/seqid")->stat().version, 100);
 }
 
+TEST_F(SequenceCounters, AnUndoRestoresTheEpochOfAKafkaPartition) {
+    std::string path;
+    for (const char* name : {"/brokers", "/topics", "/orders", "/partitions", "/0", "/state"})
+        create(path += name, "value");
+    for (int election = 0; election < 8; ++election)
+        asOther([&path](client::Client& client) { client.setData(path, "value", -1, {}); });
+
+    perform(plan(deleting("/brokers/topics/orders")));
+    undo();
+    EXPECT_EQ(find(path)->stat().version, 8);
+}
+
 TEST_F(SequenceCounters, ByDefaultEveryCounterIsAdvancedCompletely) {
     const std::map<std::string, std::int32_t> counters{{"/app", 20}, {"/a", 5000}, {"/b", 300}};
     const Plan planned = planGenerators(counters);
