@@ -3,7 +3,7 @@
 
     testing_test.py pytest|junit|googletest SOURCE BUILD
 
-Both tests of the example must pass, and no lab may be left running.
+All tests of the example must pass, and no lab may be left running.
 """
 import os
 import pathlib
@@ -30,7 +30,8 @@ TIMEOUT_SECONDS = 240
 def pytest(page, folder, _build):
     [example] = [block for block in blocks(page, "python") if "import pytest" in block]
     (folder / "test_faults.py").write_text(example, encoding="utf-8")
-    return [*IN_A_LAB, "/usr/bin/python3", "-m", "pytest"], r"\b2 passed"
+    plugin = pathlib.Path(__file__).resolve().parents[2] / "app/pytest"
+    return ["env", f"PYTHONPATH={plugin}", "/usr/bin/python3", "-B", "-m", "pytest", "-p", "pytest_vivarium.plugin"], r"\b3 passed"
 
 
 def junit(page, folder, _build):

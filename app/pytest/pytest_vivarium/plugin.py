@@ -1,0 +1,45 @@
+"""The fixture `zookeeper`, and its marker."""
+import collections.abc
+import os
+
+import pytest
+
+from pytest_vivarium.lab import Lab, temporary_lab
+from pytest_vivarium.program import VivariumError
+
+_FIRST_USER = pytest.StashKey[str]()
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    config.addinivalue_line("markers", "zookeeper(servers): the number of voting servers in the lab of the fixture zookeeper")
+
+
+def _marker_servers(servers: int) -> int:
+    """Has the signature of the marker, so that a wrong argument is a TypeError."""
+    return servers
+
+
+def _lab_of_run(request: pytest.FixtureRequest, servers: int | None) -> Lab:
+    """Returns the lab of `viv ensemble run`. It may have the user's data, so it is never wiped, and only one test gets it."""
+    first_user = request.config.stash.setdefault(_FIRST_USER, request.node.nodeid)
+    if first_user != request.node.nodeid or hasattr(request.config, "workerinput"):
+        raise VivariumError("viv ensemble run has one lab, but each test needs its own. Select one test, without parallel workers, "
+                            "or start pytest without viv ensemble run.")
+
+    lab = Lab(os.environ["VIV_LAB"])
+    if servers is not None and servers != sum(not server["observer"] for server in lab.status()["servers"]):
+        raise VivariumError(f"This test needs a lab of another size. Add --servers {servers} to viv ensemble run.")
+    return lab
+
+
+@pytest.fixture
+def zookeeper(request: pytest.FixtureRequest) -> collections.abc.Iterator[Lab]:
+    """A new ZooKeeper ensemble for this test, as the nearest vivarium.yaml defines it. By default, it has three servers."""
+    marker = request.node.get_closest_marker("zookeeper")
+    servers = None if marker is None else _marker_servers(*marker.args, **marker.kwargs)
+    if "VIV_LAB" in os.environ and "ZOOKEEPER_CONNECT" in os.environ:
+        yield _lab_of_run(request, servers)
+        return
+
+    with temporary_lab(request.path.parent, servers) as lab:
+        yield lab
