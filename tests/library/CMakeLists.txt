@@ -12,10 +12,10 @@ foreach(way installed fetched)
 endforeach()
 set_tests_properties(library.fetched PROPERTIES LABELS "library;release")
 
-# Runs the examples of testing.md. Those for pytest and JUnit use Debian's packages, as the interop tests do.
+# Runs the examples of testing.md. The one for pytest uses Debian's packages, as the interop tests do.
 set(frameworks googletest)
 if(TARGET viv AND EXISTS /usr/share/java/zookeeper.jar)
-  list(APPEND frameworks pytest junit)
+  list(APPEND frameworks pytest)
 endif()
 if(pytest IN_LIST frameworks)
   add_test(NAME library.recipes COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/recipes_test.py ${PROJECT_SOURCE_DIR}

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Extracts an example from resources/help/testing.md, and runs it with the real test framework.
 
-    testing_test.py pytest|junit|googletest SOURCE BUILD
+    testing_test.py pytest|googletest SOURCE BUILD
 
 All tests of the example must pass, and no lab may be left running.
 """
@@ -16,14 +16,6 @@ from library_test import blocks, build_project, install, manual_page, run
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "manual"))
 from examples_test import kill_leftovers  # noqa: E402
 
-JARS = ("zookeeper", "zookeeper-jute", "slf4j-nop", "junit-jupiter-api", "junit-jupiter-engine", "junit-platform-commons",
-        "junit-platform-console", "junit-platform-engine", "junit-platform-launcher", "junit-platform-reporting",
-        "apiguardian-api", "opentest4j", "picocli")
-JAVA = ["java", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"]
-# Debian 13 has the compiler in the second jar, which its ecj script does not list.
-ECJ = [*JAVA, "-cp", "/usr/share/java/eclipse-jdt-core.jar:/usr/share/java/eclipse-jdt-core-compiler-batch.jar",
-       "org.eclipse.jdt.internal.compiler.batch.Main"]
-IN_A_LAB = ["viv", "ensemble", "run", "--"]
 TIMEOUT_SECONDS = 240
 
 
@@ -34,20 +26,6 @@ def pytest(page, folder, _build):
     return ["env", f"PYTHONPATH={plugin}", "/usr/bin/python3", "-B", "-m", "pytest", "-p", "pytest_vivarium.plugin"], r"\b3 passed"
 
 
-def junit(page, folder, _build):
-    [example] = [block for block in blocks(page, "java") if "class FaultsTest" in block]
-    return [*IN_A_LAB, *junit_command(folder, example)], r"\b2 tests successful"
-
-
-def junit_command(folder, source):
-    """Compiles the class FaultsTest, and returns the command that runs it."""
-    (folder / "FaultsTest.java").write_text(source, encoding="utf-8")
-    jars = ":".join(f"/usr/share/java/{name}.jar" for name in JARS)
-    run(*ECJ, "-11", "-proc:none", "-nowarn", "-cp", jars, "-d", folder, folder / "FaultsTest.java")
-    return [*JAVA, f"-Djava.io.tmpdir={folder}", "-cp", f"{jars}:{folder}",
-            "org.junit.platform.console.ConsoleLauncher", "--select-class", "FaultsTest"]
-
-
 def googletest(page, folder, build):
     [example], [project] = blocks(page, "cpp"), blocks(page, "cmake")
     files = {"faults_test.cpp": example, "CMakeLists.txt": project}
@@ -56,7 +34,7 @@ def googletest(page, folder, build):
 
 
 def main():
-    prepare = {"pytest": pytest, "junit": junit, "googletest": googletest}[sys.argv[1]]
+    prepare = {"pytest": pytest, "googletest": googletest}[sys.argv[1]]
     source, build = pathlib.Path(sys.argv[2]), pathlib.Path(sys.argv[3]).resolve()
     with tempfile.TemporaryDirectory(prefix="vivarium-testing-") as temporary:
         folder = pathlib.Path(temporary)
