@@ -1,5 +1,5 @@
 # Tests the plugin from the checkout, with Debian's pytest and kazoo. tests/applications/wheel tests its packages.
-if(NOT TARGET viv)
+if(NOT TARGET viv OR NOT CMAKE_SYSTEM_NAME STREQUAL "Linux")
   return()
 endif()
 add_test(NAME pytest.plugin COMMAND /usr/bin/python3 -m pytest -q -p no:cacheprovider -p pytester -p pytest_vivarium.plugin
