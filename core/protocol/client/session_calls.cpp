@@ -329,7 +329,7 @@ void SessionMachine::addAuth(Identity identity, Callback<void> done) {
     if (auto error = refusalOf(OpCode::Sync)) return refuse(std::move(*error), errorTo(std::move(done)));
     identities_.push_back({std::move(identity), std::move(done)});
     if (phase_ == Phase::Running) {
-        sendWaiting(); // what was asked before goes before
+        sendWaiting(true); // what was asked before goes before
         sendAuth(identities_.size() - 1);
     }
 }

@@ -326,10 +326,14 @@ void SessionMachine::sounded(Instant now, const Address& server, bool takesWrite
                         toString(server)));
 }
 
-void SessionMachine::sendWaiting() {
+void SessionMachine::sendWaiting(bool all) {
     for (; awaited_ < pending_.size(); ++awaited_) {
         Pending& pending = pending_[awaited_];
         if (pending.refusal) continue;
+        if (!all && endangersWrite(pending.op)) return;
+
+        if (!isRead(pending.op)) lastWriteSent_ = pending.number;
+        if (mayBeUnknownRead(pending.op)) lastUnknownReadSent_ = pending.number;
         pending.sentAt = lastSent_ = now_;
         ready_.send.append(pending.frame);
         if (!isRead(pending.op)) pending.frame = {};
@@ -351,7 +355,7 @@ Instant SessionMachine::wakeAt() const {
 }
 
 SessionReady SessionMachine::take() {
-    if (phase_ == Phase::Running) sendWaiting();
+    if (phase_ == Phase::Running) sendWaiting(closing_);
     ready_.wakeAt = wakeAt();
     return std::exchange(ready_, {});
 }

@@ -152,6 +152,10 @@ class SessionMachine final : public SessionClient, public Schedulable {
     // Refuses a request that the servers cannot execute, or converts it to its older form. Returns true if
     // it did either.
     bool adapt(Pending& pending) const;
+    // Returns true for a read that may make the server close the connection.
+    bool mayBeUnknownRead(jute::OpCode op) const;
+    // Returns true if sending the request now would put a write and such a read in flight together.
+    bool endangersWrite(jute::OpCode op) const;
 
     // Each returns false where a callback has destroyed this object: then nothing of it may be touched any
     // more.
@@ -187,7 +191,8 @@ class SessionMachine final : public SessionClient, public Schedulable {
     void hangUp();
     void sendFixed(std::int32_t xid, jute::OpCode op, std::string_view body);
     void sendAuth(std::size_t index);
-    void sendWaiting();
+    // Sends the queued requests. Unless `all` is set, it stops at one for which endangersWrite() is true.
+    void sendWaiting(bool all);
     void setWatchesAgain();
     Duration dialTime() const;
     Duration pingEvery() const { return negotiated_ / 3; }
@@ -245,6 +250,7 @@ class SessionMachine final : public SessionClient, public Schedulable {
     std::set<jute::OpCode> supported_;    // The newer operations to which a server has replied.
     std::set<jute::OpCode> rejected_;     // The newer operations on which the servers close the connection.
     std::optional<jute::OpCode> suspect_; // The operation on which the previous connection was closed.
+    RequestNumber lastWriteSent_ = 0, lastUnknownReadSent_ = 0;
     std::deque<Answer> cancelled_;        // to be told so
     std::deque<Instant> pings_;           // sent and not answered
     std::deque<std::size_t> authAwaited_; // indices of identities_

@@ -72,6 +72,20 @@ bool SessionMachine::adapt(Pending& pending) const {
     return true;
 }
 
+bool SessionMachine::mayBeUnknownRead(OpCode op) const {
+    return isRead(op) && isNewer(op) && !supported_.contains(op);
+}
+
+// A write that is in flight when the server closes the connection has an unknown outcome. Waiting costs a
+// round trip only until the server has replied to that kind of read.
+bool SessionMachine::endangersWrite(OpCode op) const {
+    if (awaited_ == 0) return false;
+
+    const RequestNumber oldestInFlight = pending_.front().number;
+    if (!isRead(op)) return oldestInFlight <= lastUnknownReadSent_;
+    return mayBeUnknownRead(op) && oldestInFlight <= lastWriteSent_;
+}
+
 // Since 3.4, ZooKeeper returns the read-only flag that the client has sent, and it derives a password for
 // each session. Keeper omits the flag and sends zeros.
 void SessionMachine::adaptTo(const jute::ConnectResponse& response) {

@@ -303,7 +303,7 @@ TEST(SessionCalls, TheChrootGoesOnTheWireAndNotToTheUser) {
         create(client, "/x");
         create(client, "/");
         client.getData("/", {}, {});
-        client.request(OpCode::GetEphemerals, jute::encode(jute::PathRecord{"/raw"}), {});
+        client.request(OpCode::GetAcl, jute::encode(jute::PathRecord{"/raw"}), {});
     });
     const auto requests = script.requests();
     ASSERT_EQ(requests.size(), 4u);

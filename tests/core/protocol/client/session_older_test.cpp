@@ -78,13 +78,49 @@ TEST_F(OlderServers, ReceiveUnansweredReadsAgain) {
 TEST_F(OlderServers, DoNotReceiveAnUnansweredWriteAgain) {
     script.use([&](Client& client) {
         client.getData("/", {}, noted()); // If it were resent, this read could see the later write.
-        client.whoAmI(noted());
-        create(client);
+        create(client, jute::CreateMode::Container);
+        client.remove("/a", -1, noted());
         client.sync("/", noted());
     });
     refuse(1);
     EXPECT_EQ(codes, (Codes{ErrorCode::ConnectionLoss, ErrorCode::Unimplemented, ErrorCode::ConnectionLoss}));
     EXPECT_EQ(ops(), Ops{OpCode::Sync});
+}
+
+TEST_F(OlderServers, DoNotLoseAWriteThatFollowsAnUnsupportedRead) {
+    script.use([&](Client& client) {
+        client.whoAmI(noted());
+        client.remove("/a", -1, noted());
+    });
+    refuse(0);
+
+    ASSERT_EQ(ops(), Ops{OpCode::Delete});
+    script.reply(sent[0].xid, 1);
+    EXPECT_EQ(codes, (Codes{ErrorCode::Unimplemented, ErrorCode::Ok}));
+}
+
+TEST_F(OlderServers, DoNotLoseAWriteThatPrecedesAnUnsupportedRead) {
+    script.use([&](Client& client) {
+        client.remove("/a", -1, noted());
+        client.getEphemerals("/", noted());
+    });
+    ASSERT_EQ(ops(), Ops{OpCode::Delete});
+    script.reply(sent[0].xid, 1);
+
+    refuse(0);
+    EXPECT_EQ(codes, (Codes{ErrorCode::Ok, ErrorCode::Unimplemented}));
+}
+
+TEST_F(OlderServers, AreNotSuspectedOnceTheServerHasRepliedToThatRead) {
+    script.use([&](Client& client) { client.getAllChildrenNumber("/a", noted()); });
+    script.refuse(script.requests().at(0).xid, ErrorCode::NoNode);
+
+    script.use([&](Client& client) {
+        client.getAllChildrenNumber("/a", noted());
+        client.remove("/a", -1, noted());
+        client.getAllChildrenNumber("/a", noted());
+    });
+    EXPECT_EQ(ops(), (Ops{OpCode::GetAllChildrenNumber, OpCode::Delete, OpCode::GetAllChildrenNumber}));
 }
 
 TEST_F(OlderServers, ReceivePendingCreatesInTheOlderForm) {
