@@ -36,6 +36,9 @@ def digest_jaas(password=PASSWORD):
 
 
 class SecureQuorum(unittest.TestCase):
+    # FIPS mode is the default since 3.9. It forbids DIGEST-MD5, and before 3.9.6 it disables the verification of host names.
+    java = ["-Dzookeeper.fips-mode=false"]
+
     @classmethod
     def setUpClass(cls):
         folder = pathlib.Path(tempfile.mkdtemp(prefix="vivarium-quorum-"))
@@ -64,10 +67,7 @@ class SecureQuorum(unittest.TestCase):
 
     def configure(self, server, settings, jaas=""):
         """Replaces the security settings for the server's next start."""
-        server.java = list(self.kdc.java_options)
-        # FIPS mode is the default since 3.9. It forbids DIGEST-MD5, and before 3.9.6 it disables the verification of host names.
-        if jaas or peers.APACHE < (3, 9, 6):
-            server.java.append("-Dzookeeper.fips-mode=false")
+        server.java = [*self.java, *self.kdc.java_options]
         if jaas:
             (server.folder / "jaas.conf").write_text(jaas)
             login = f"java.security.auth.login.config={server.folder / 'jaas.conf'}"
@@ -128,6 +128,11 @@ class SecureQuorum(unittest.TestCase):
     def test_tls(self):
         elsewhere = self.stores_for("elsewhere", "DNS:other.example") + "sslQuorum=true\n"
         self.either_kind_leads(self.tls + TLS_1_3, "", r"TLSv1\.3", (elsewhere, "", "Failed to verify host"))
+
+    def test_tls_with_apaches_defaults(self):
+        """In FIPS mode, Apache 3.9.6 and later verifies an incoming connection only by its IP address."""
+        self.java = []
+        self.either_kind_leads(self.stores_for("addressed", "DNS:localhost,IP:127.0.0.1") + "sslQuorum=true\n", "", r"TLSv1\.[23]")
 
     def test_digest(self):
         self.either_kind_leads(SASL, digest_jaas(), "SASL, not encrypted", (SASL, digest_jaas("wrong"), "Failed to authenticate"))

@@ -67,6 +67,9 @@ class Server(Tools):
     def test_mixed_ensembles_and_rolling_replacement(self):
         self.run_suite("matrix.py")
 
+    def test_tls_between_servers(self):
+        self.run_suite("secure_quorum_test.py", "SecureQuorum.test_tls", "SecureQuorum.test_tls_with_apaches_defaults")
+
     def test_same_words_and_commands(self):
         self.run_suite("words_test.py")
 
