@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 
 namespace zk::summary {
 
@@ -175,6 +176,10 @@ void addKafkaTopics(Reader& reader, const std::string& root, bool isKraft, Summa
         summary.facts.push_back(
             {{"deleting", Core::tr("Topics being deleted")}, countCell(cluster.deletedTopics->size())});
 
+    // Offline partitions come first, because a long table is cut off.
+    std::ranges::sort(problems, {}, [](const Row& row) {
+        return std::tuple(row.cells[2].tone != Tone::Bad, row.cells[0].text.english(), row.cells[1].number);
+    });
     const auto shown = reader.limited(problems);
     summary.tables.push_back(std::move(topics));
     summary.tables.push_back({{"problems", Core::tr("Partitions with problems")},

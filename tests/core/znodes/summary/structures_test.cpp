@@ -101,7 +101,7 @@ TEST(KafkaSummary, FindsOfflineAndUnderReplicatedPartitions) {
     EXPECT_EQ(fact(summary, "controller"), "2");
     EXPECT_EQ(column(summary, "endpoints"), "a:9092|SSL://b:9093");
     EXPECT_EQ(column(summary, "configuration"), R"(-|{"ssl.key.password":"***","num.io.threads":"8"})");
-    EXPECT_EQ(column(summary, "state", 2), "under-replicated|offline|offline");
+    EXPECT_EQ(column(summary, "state", 2), "offline|offline|under-replicated");
     EXPECT_EQ(fact(summary, "offline"), "2");
     EXPECT_TRUE(summary.gaps.empty());
     tree.add("/k/brokers/topics/t/partitions/1/state", "{}");
