@@ -37,8 +37,8 @@ import sys
 import time
 
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parent.parent / name) for name in ("interop", "applications")]
-import maven  # noqa: E402
 import peers  # noqa: E402
+import releases  # noqa: E402
 from certificates import Authority  # noqa: E402
 
 OTHERS = {}  # For each kind of server that ours is compared with, the command that precedes its zoo.cfg.
@@ -267,7 +267,7 @@ class Comparison:
         def cell(values):
             return f"{statistics.median(values):,.0f} ({min(values):,.0f} to {max(values):,.0f})"
 
-        lines = [f"| | {self.arguments.beside or 'Apache ZooKeeper ' + maven.CONTROL} | Vivarium | ratio |", "|---|---|---|---|"]
+        lines = [f"| | {self.arguments.beside or 'Apache ZooKeeper ' + releases.NEWEST} | Vivarium | ratio |", "|---|---|---|---|"]
         for what, by_kind in self.figures.items():
             more_is_better = "a second" in what
             best = (max if more_is_better else min)(OTHERS, key=lambda kind: statistics.median(by_kind[kind]))
@@ -301,7 +301,8 @@ def main():
         OTHERS["other"] = [str(pathlib.Path(arguments.beside).resolve()), "server", "run"]
         arguments.warm_up = 2  # there is no JVM to warm up
     else:
-        OTHERS.update(G1=apache(maven.zookeeper()), ZGC=apache(maven.zookeeper(), "ZGC"))
+        newest = releases.class_path(releases.NEWEST)
+        OTHERS.update(G1=apache(newest), ZGC=apache(newest, "ZGC"))
     KINDS[:0] = OTHERS
     if arguments.quick:
         arguments.rounds, arguments.seconds, arguments.settle, arguments.warm_up, arguments.outage = 1, 1, 1, 2, 4

@@ -25,8 +25,9 @@ import brokers  # noqa: E402
 import java  # noqa: E402
 import maven  # noqa: E402
 import peers  # noqa: E402
+import releases  # noqa: E402
 
-NAMES = {"apache": f"Apache ZooKeeper {maven.CONTROL}", "vivarium": "Vivarium"}
+NAMES = {"apache": f"Apache ZooKeeper {releases.NEWEST}", "vivarium": "Vivarium"}
 TOPIC_SIZE = 100
 
 
@@ -35,7 +36,7 @@ def start_servers(stack, kind, arguments):
     default_preallocation = "preAllocSize=65536\n"  # The tests use a smaller one.
     ensemble = stack.enter_context(peers.Ensemble([kind] * 3, tick_ms=2000, extra=default_preallocation, java=options))
     for server in ensemble.servers:
-        server.classpath = maven.zookeeper()
+        server.classpath = releases.class_path(releases.NEWEST)
     ensemble.start()
 
     for load in "write", "read":
