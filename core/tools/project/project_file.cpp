@@ -162,7 +162,7 @@ class FileReader {
     }
 
     Result<void> addImport(const std::string& text) {
-        const Error malformed =
+        Error malformed =
             makeError(Core::tr("Each import must be PATH or PATH=/ZNODE, with a path that is relative to the "
                                "project, such as “zookeeper/seed=/app”."));
         if (hasControls(text) || pathOf(text).has_root_path()) return malformed;
