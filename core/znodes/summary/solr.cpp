@@ -53,7 +53,16 @@ struct SolrCheck {
     std::size_t notActive = 0;
 };
 
-void checkSolrShard(SolrCheck& check, const std::string& name, const JsonObject* shard) {
+// The state can outlast the leader's ephemeral znode, without which a shard accepts no updates.
+bool lacksLeaderZnode(Reader& reader, const std::string& collection, const std::string& shard) {
+    const std::string path = tree::join(collection, "leaders/" + shard);
+    if (!tree::isValidPath(path)) return false;
+
+    const auto names = reader.children(path);
+    return names && std::ranges::count(*names, "leader") == 0;
+}
+
+void checkSolrShard(SolrCheck& check, const std::string& name, const JsonObject* shard, bool lacksLeader) {
     // The parent of a split shard stays in the state as inactive, and serves no requests.
     const bool serves = textAt(shard, "state") == "active" || textAt(shard, "state").empty();
     const JsonObject* const replicas = objectAt(shard, "replicas");
@@ -64,6 +73,7 @@ void checkSolrShard(SolrCheck& check, const std::string& name, const JsonObject*
         const std::string id(each.key()), node = textAt(replica, "node_name");
         SolrState stored{textAt(replica, "state"), textAt(replica, "leader") == "true"};
         if (check.separateStates) stored = check.statesKnown ? (*check.separateStates)[id] : SolrState{""};
+        if (lacksLeader) stored.leader = false;
         Cell state = solrReplicaState(stored.state, node, check.liveNodes);
 
         const bool unknown = state.type == Cell::Type::Unknown, active = state.tone == Tone::Good;
@@ -105,8 +115,11 @@ std::optional<Summary> summariseSolr(Reader& reader, const std::string& path) {
         check.separateStates = perReplicaStates(names ? *names : Names());
     }
     if (shards != nullptr)
-        for (const auto& shard : *shards)
-            checkSolrShard(check, std::string(shard.key()), shard.value().if_object());
+        for (const auto& shard : *shards) {
+            const std::string name(shard.key());
+            checkSolrShard(check, name, shard.value().if_object(),
+                           lacksLeaderZnode(reader, collection, name));
+        }
 
     const auto shown = reader.limited(check.rows);
     const bool listed = shards != nullptr;

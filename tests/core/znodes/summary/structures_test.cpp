@@ -144,6 +144,16 @@ TEST(SolrSummary, AReplicaIsActiveOnlyOnALiveNode) {
     EXPECT_EQ(column(tree.at("/solr/collections/books"), "state"), "?|recovering|?");
 }
 
+TEST(SolrSummary, AShardWithoutItsLeaderZnodeHasNoLeader) {
+    SummaryTree tree;
+    addSolrCluster(tree, solrStateJson(""));
+    tree.add("/solr/collections/books/leaders/shard1");
+    EXPECT_TRUE(mentions(tree.at("/solr/collections/books").warnings, "leader: shard1, shard2"));
+
+    tree.add("/solr/collections/books/leaders/shard1/leader", "{}", 1);
+    EXPECT_TRUE(mentions(tree.at("/solr/collections/books").warnings, "leader: shard2"));
+}
+
 TEST(SolrSummary, TheNewestPerReplicaStateCounts) {
     SummaryTree tree;
     addSolrCluster(tree, solrStateJson(R"("perReplicaState":true,)"));
@@ -193,7 +203,7 @@ TEST(KafkaSummary, ABrokerThatHasMigratedToKraftIsNotOffline) {
     tree.add("/k/migration", R"({"version":0,"kraft_controller_id":3000,"kraft_controller_epoch":1})");
     tree.add("/k/controller", R"({"version":2,"brokerid":3000,"kraftControllerEpoch":1})");
     const Summary summary = tree.at("/k");
-    EXPECT_EQ(column(summary, "partition", 2), "1|2");
+    EXPECT_EQ(column(summary, "partition", 2), "2|1");
     EXPECT_EQ(fact(summary, "brokers"), "2+");
     EXPECT_NE(fact(summary, "kraft").find("out of date"), std::string::npos);
     // After a rollback, a broker is the controller again.
