@@ -1,5 +1,6 @@
 #include "ui/changes/models/move_review.h"
 
+#include "plan/follow_up.h"
 #include "plan/messages.h"
 #include "tree/path.h"
 #include "ui/bridge/subtree_reader.h"
@@ -100,6 +101,11 @@ QStringList MoveReview::notes() const {
     return lines;
 }
 
+QString MoveReview::warning() const {
+    if (!deletion_) return CopyReview::warning();
+    return oneAfterTheOther({fromCore(plan::irreversibleEffectOf(*deletion_)), CopyReview::warning()});
+}
+
 bool MoveReview::canApply() const {
     return deletion_ && origin() != nullptr && CopyReview::canApply();
 }
@@ -117,8 +123,8 @@ Review::Undoability MoveReview::undoability() const {
     if (bytes > Journal::of(*origin()).budget()) return Undoability::TooLarge;
 
     const Undoability ofCopy = CopyReview::undoability();
-    const bool losesCounters = !deletion_->summary.lostCounters.empty();
-    return ofCopy == Undoability::Complete && losesCounters ? Undoability::Partial : ofCopy;
+    const bool losesData = !deletion_->summary.lostCounters.empty() || plan::irreversibleEffectOf(*deletion_);
+    return ofCopy == Undoability::Complete && losesData ? Undoability::Partial : ofCopy;
 }
 
 void MoveReview::confirm() {

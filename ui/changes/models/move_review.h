@@ -20,6 +20,7 @@ class MoveReview : public CopyReview {
 
     Session* secondSession() const override { return origin(); }
     QStringList notes() const override;
+    QString warning() const override;
     std::size_t count() const override { return Review::count() + plan().summary.identical; }
     bool canApply() const override;
     bool needsTypedCount() const override;

@@ -1,6 +1,7 @@
 #include "ui/changes/models/review.h"
 
 #include "plan/comparison.h"
+#include "plan/follow_up.h"
 #include "plan/move.h"
 #include "ui/bridge/progress.h"
 #include "ui/bridge/shell_script.h"
@@ -272,7 +273,7 @@ Review::Undoability Review::undoability() const {
     if (!keepsCopy_) return Undoability::NoCopy;
 
     const bool isPartial = plan().summary.mayLockOut || model_->totals().irreversible > 0 ||
-                           !plan().summary.lostCounters.empty();
+                           !plan().summary.lostCounters.empty() || plan::irreversibleEffectOf(plan());
     return isPartial ? Undoability::Partial : Undoability::Complete;
 }
 

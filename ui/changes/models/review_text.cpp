@@ -266,6 +266,7 @@ QStringList reviewWarnings(const Review& review) {
                        "Before you continue, back up any data that you need.")
                 .arg(sizeText(qint64(Journal::of(*review.session()).budget())));
     if (review.undoability() == Review::Undoability::Partial) warnings += fromCore(summary.lostCounters);
+    if (const zk::Sentence effect = plan::irreversibleEffectOf(shown)) warnings += fromCore(effect);
     if (summary.invalidValues > 0)
         warnings += Review::tr("%Ln selected values are invalid.", nullptr, int(summary.invalidValues));
     if (summary.atRisk > 0)

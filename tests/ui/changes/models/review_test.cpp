@@ -96,6 +96,21 @@ class Reviews : public AppZnodes {
     std::unique_ptr<Review> review;
 };
 
+TEST_F(Reviews, RemovingASolrCollectionPromisesNoCompleteUndo) {
+    for (const char* path : {"/collections", "/collections/books", "/collections/books/state.json"})
+        make(path);
+
+    begin(deletionRequest({"/collections/books"}));
+    EXPECT_EQ(review->undoability(), Review::Undoability::Partial);
+    select("/collections/books/state.json", false);
+    EXPECT_EQ(review->undoability(), Review::Undoability::Complete);
+
+    begin<MoveReview>("/collections/books", "/collections/films");
+    ASSERT_TRUE(wait([this] { return review->canApply(); }));
+    EXPECT_EQ(review->undoability(), Review::Undoability::Partial);
+    EXPECT_TRUE(review->warning().contains(u"erases the collection's indexes"));
+}
+
 TEST_F(Reviews, ADeletionCountsEachZnodeOnceAndCanBeUndone) {
     giveAcl("/app/a/x", shared);
     const Tree before = tree();
