@@ -7681,6 +7681,10 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>Solr 在加载 collection 时读取 configset。更改之后，请重新加载每个使用 configset %1 的 collection，请求为 /solr/admin/collections?action=RELOAD&amp;name=COLLECTION</translation>
     </message>
     <message>
+        <source>If Solr is running, it erases the collection&apos;s indexes when %1 is deleted. An undo cannot restore them. To rename a collection, use Solr&apos;s RENAME request instead.</source>
+        <translation>如果 Solr 正在运行，删除 %1 后它会清除该集合的索引，撤销也无法恢复。如需重命名集合，请改用 Solr 的 RENAME 请求。</translation>
+    </message>
+    <message>
         <source>Dubbo reads dubbo.properties only when an application starts. After the change, restart the providers and consumers that use it.</source>
         <translation>Dubbo 只在应用启动时读取 dubbo.properties。更改之后，请重启使用它的提供者和消费者。</translation>
     </message>
@@ -27645,6 +27649,10 @@ You see a preview before anything is written.</source>
     <message>
         <source>This restores only the source of the move. It does not change the destination, %1.</source>
         <translation>此操作只恢复移动的源，不会更改目标 %1。</translation>
+    </message>
+    <message>
+        <source>If the source of a znode no longer exists, its copy is not selected.</source>
+        <translation>如果某个节点的源节点已不存在，则不会选中它的副本。</translation>
     </message>
     <message>
         <source>These znodes were moved here from %1, and may be the only copy, so none is selected. To restore the source first, open its connection, and then undo the move.</source>

@@ -2,6 +2,7 @@
 
 #include "subtrees/quota.h"
 #include "subtrees/subtree_reading.h"
+#include "undo/reversal.h"
 
 #include <algorithm>
 #include <unordered_map>
@@ -186,6 +187,25 @@ void findAppliedChange(client::Client& client, const Operation& operation, const
                           applied.unknown = state->unknown;
                           done(std::move(applied));
                       });
+}
+
+void planRollbackOfCopy(client::Client& client, const Operation& move, const Change& copy,
+                        plan::PlanningOptions options, plan::OnPlan done) {
+    const Change removal{.roots = move.deletes() ? move.roots : move.others, .movedTo = copy.roots.front()};
+    const scheduling::Stopped stopped = options.stopped;
+
+    const auto planExcept = [&client, copy, options = std::move(options),
+                             done = std::move(done)](const Result<subtrees::PathSet>& onlyCopies) {
+        if (!onlyCopies)
+            return done(acts::Failure{acts::OperationType::Read, copy.roots.front(), onlyCopies.error()});
+
+        planReversal(client, copy, options, [kept = *onlyCopies, done](acts::OrFailure<plan::Plan> made) {
+            const auto isKept = [&kept](const plan::Row& row) { return kept.contains(row.path); };
+            if (made) plan::selectIf(*made, isKept, false);
+            done(std::move(made));
+        });
+    };
+    findOnlyCopies(client, removal, copy, stopped, planExcept);
 }
 
 void planRemainder(client::Client& client, const Operation& operation, const SharedLogContents& log,

@@ -32,6 +32,12 @@ bool isCompleteDeletion(const Operation& operation, const OperationLog::Contents
 void findAppliedChange(client::Client& client, const Operation& operation, const SharedLogContents& log,
                        client::Callback<AppliedChange> done);
 
+// Plans to undo the copy that an interrupted move within one connection has made. A znode whose source has
+// been deleted since is the only one with its data, and is not selected. It runs and fails like
+// planRemainder().
+void planRollbackOfCopy(client::Client& client, const Operation& move, const Change& copy,
+                        plan::PlanningOptions options, plan::OnPlan done);
+
 // Plans the rows of an interrupted operation that have not been applied. It runs on the client's thread, and
 // fails like the functions of plan/producers.h.
 void planRemainder(client::Client& client, const Operation& operation, const SharedLogContents& log,

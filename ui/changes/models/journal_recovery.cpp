@@ -66,6 +66,17 @@ static std::string nameOfCopyAt(const zk::undo::ChangeList& changes, const std::
     return copy == changes.entries().end() ? std::string() : copy->name;
 }
 
+// Returns true if a later attempt has begun to delete the source of a move that was interrupted while
+// copying.
+static bool hasRemovedSource(const zk::undo::ChangeList& changes, const Operation& copy) {
+    if (!copy.isMove() || copy.deletes()) return false;
+
+    return std::ranges::any_of(changes.entries(), [&copy](const Journal::Change& each) {
+        return each.movedTo == copy.roots.front() && each.atMs >= copy.atMs &&
+               each.stage != Journal::Change::Stage::Undone;
+    });
+}
+
 void Journal::addInterruption(zk::undo::AppliedChange applied, bool senderHasEnded) {
     // A check that started before the user authenticated can end after a later one.
     if (interruption_ && (interruption_->isFinal() || interruption_->unknown < applied.unknown)) return;
@@ -99,8 +110,13 @@ void Journal::addInterruption(zk::undo::AppliedChange applied, bool senderHasEnd
     if (endsMove && isSourceIntact && found.change != 0)
         setOrigin(found.change, {Kind::Copy, change(found.change)->origin.source});
 
+    // The copies may then be the only ones, so they must not be rolled back by themselves.
+    const bool isOutdated = hasRemovedSource(changes_, operation);
+    if (isOutdated && found.change != 0) setOrigin(found.change, {Kind::Move, operation.origin.source});
+
     // The log of the first attempt describes the whole operation, and is examined after the later ones.
-    if (operation.continuedAtMs != 0 && found.isFinal() && !omitted.any()) return finishInterruptedLog();
+    const bool needsNoDecision = isOutdated || operation.continuedAtMs != 0;
+    if (needsNoDecision && found.isFinal() && !omitted.any()) return finishInterruptedLog();
 
     interruption_ = std::move(found);
     Q_EMIT interruptionChanged();

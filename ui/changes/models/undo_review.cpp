@@ -3,6 +3,7 @@
 #include "ui/bridge/error_text.h"
 #include "ui/changes/models/review_requests.h"
 #include "ui/changes/models/undo_move_review.h"
+#include "undo/recovery.h"
 #include "undo/reversal.h"
 
 namespace viv {
@@ -71,6 +72,15 @@ ReviewRequest undoOfOnlyCopy(int id, const zk::undo::Change& copy) {
     return request;
 }
 
+ReviewRequest rollbackOfCopy(int id, const zk::undo::Change& copy, const Operation& move) {
+    ReviewRequest request = undoRequest(id, copy);
+    request.notes += Review::tr("If the source of a znode no longer exists, its copy is not selected.");
+    request.produce = [move, copy](auto& client, auto options, auto done) {
+        zk::undo::planRollbackOfCopy(client, move, copy, std::move(options), std::move(done));
+    };
+    return request;
+}
+
 } // namespace
 
 zk::Result<std::unique_ptr<Review>> undoReviewOf(Session& session, int id,
@@ -84,6 +94,11 @@ zk::Result<std::unique_ptr<Review>> undoReviewOf(Session& session, int id,
         const auto isCopy = [&](const zk::undo::Change& each) { return each.name == change.copy; };
         return undoOfMove(chosen, withoutUndone(findChanges(sessions, isCopy)), sessions);
     }
+
+    const Journal& journal = Journal::of(session);
+    if (const auto& found = journal.interruption();
+        found && found->operation.sameConnection && journal.interruptedCopyTo(change.roots) == id)
+        return std::make_unique<Review>(session, rollbackOfCopy(id, change, found->operation));
 
     const std::vector<RecordedChange> removals = removalsOf(chosen, sessions),
                                       outstanding = withoutUndone(removals);

@@ -73,12 +73,12 @@ class StoredHistory : public ShopWindow {
         make("/in", "one");
     }
     // Simulates a move of /app to another connection that was killed after it had deleted /app/a/x.
-    void interruptSourceDeletion() {
+    void interruptSourceDeletion(const std::string& target = "/elsewhere") {
         const zk::undo::ChangeHistory history(console->histories().folder().path(), "127.0.0.1:2181");
         const auto log =
             zk::undo::OperationLog::begin(history, {.origin = {Journal::Kind::Delete},
                                                     .roots = {"/app"},
-                                                    .others = {"/elsewhere"},
+                                                    .others = {target},
                                                     .atMs = QDateTime::currentMSecsSinceEpoch()});
         ASSERT_TRUE(log);
         zk::acts::Images copied;
@@ -360,6 +360,31 @@ TEST_F(StoredHistory, AnInterruptedMoveIsFinished) {
     EXPECT_TRUE(wait([this] { return !exists("/app"); }));
     EXPECT_EQ(bytesOf("/new/a/x"), "value of /app/a/x");
     EXPECT_TRUE(resolves());
+}
+
+TEST_F(StoredHistory, RollingBackAMoveKeepsACopyWhoseSourceHasBeenDeleted) {
+    interruptWrite(
+        {.origin = {Journal::Kind::Copy}, .roots = {"/in"}, .others = {"/gone"}, .sameConnection = true});
+    connectTo(shop);
+    click("rollBackOperation");
+    ASSERT_TRUE(reviewShows("its copy is not selected"));
+    EXPECT_EQ(findRow(settledReview().review().plan(), "/in")->action, plan::Action::Delete);
+    EXPECT_EQ(settledReview().review().count(), 0U);
+}
+
+// Commit e6f74d6f left both logs if it was killed again, and did not link them.
+TEST_F(StoredHistory, TheLogOfAMovesCopyEndsWhenALaterAttemptHasDeletedTheSource) {
+    interruptWrite({.origin = {Journal::Kind::Copy}, .roots = {"/in"}, .others = {"/app"}});
+    QTest::qSleep(2); // The times of the logs must differ.
+    interruptSourceDeletion("/in");
+    connectTo(shop);
+    ASSERT_TRUE(shows("interruption", "while the source was being deleted"));
+    click("finishOperation");
+    click("delete");
+
+    ASSERT_TRUE(wait([this] { return journal().rowCount() == 2; }));
+    EXPECT_FALSE(journal().interruption());
+    EXPECT_EQ(journal().changeAt(1).origin.kind, Journal::Kind::Move);
 }
 
 TEST_F(StoredHistory, FinishingAMoveKeepsALaterEditOfTheDestination) {
