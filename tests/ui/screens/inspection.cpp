@@ -150,6 +150,7 @@ QRegularExpression namesInEveryLanguage() {
     for (int state = 0; state <= int(zk::trace::ServerState::Paused); ++state)
         names += stateWord(zk::trace::ServerState(state));
     names += QStringLiteral("AdminServer|kB|MB");
+    names += QStringLiteral("Committed proposal cached out of order"); // An error in Apache's log.
     for (const std::string_view word : zk::admin::words())
         names += QString::fromStdString(std::string(word));
     StatModel stat;
@@ -201,6 +202,8 @@ QStringList paintedBy(QWidget& widget) {
         return {};
     // Whole documents and their titles, which are translated as files.
     if (within != nullptr && within->objectName().startsWith(QLatin1String("manual"))) return {};
+    // The line breaks of this label can split the error that it quotes from Apache's log.
+    if (widget.objectName() == QLatin1String("consequence")) return {widget.property("text").toString()};
     Canvas canvas(widget.size());
     widget.render(&canvas, {}, {}, QWidget::RenderFlags());
     // A table may elide a cell in the middle of a name or version, which leaves fragments of words.

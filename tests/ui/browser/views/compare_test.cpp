@@ -745,7 +745,7 @@ TEST_F(CompareRecovery, FinishingADeletionKeepsToTheSelectedZnodes) {
     connectTo(shop);
     click("finishOperation");
     click("delete");
-    ASSERT_TRUE(wait([this] { return !journal().interruption(); }));
+    ASSERT_TRUE(shows("interruption", "Znodes changed so far: 1."));
     EXPECT_FALSE(exists("/app/a/x"));
     EXPECT_TRUE(exists("/app/a/later"));
 }
