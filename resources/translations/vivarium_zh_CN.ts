@@ -7681,6 +7681,10 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>Solr 在加载 collection 时读取 configset。更改之后，请重新加载每个使用 configset %1 的 collection，请求为 /solr/admin/collections?action=RELOAD&amp;name=COLLECTION</translation>
     </message>
     <message>
+        <source>Running Solr nodes ignore a change to a section of security.json unless its version changes too. Increase the number &quot;v&quot; in that section.</source>
+        <translation>运行中的 Solr 节点会忽略对 security.json 中某一部分的修改，除非该部分的版本也发生变化。请增大该部分中 &quot;v&quot; 的数值。</translation>
+    </message>
+    <message>
         <source>If Solr is running, it erases the collection&apos;s indexes when %1 is deleted. An undo cannot restore them. To rename a collection, use Solr&apos;s RENAME request instead.</source>
         <translation>如果 Solr 正在运行，删除 %1 后它会清除该集合的索引，撤销也无法恢复。如需重命名集合，请改用 Solr 的 RENAME 请求。</translation>
     </message>

@@ -63,6 +63,15 @@ Sentence solrFollowUp(std::string_view path) {
                     std::string(setting->group));
 }
 
+// Solr's API adds a version to each section that it edits, under an empty key.
+Sentence solrSecurityFollowUp(std::string_view path, std::string_view value) {
+    if (tree::nameOf(path) != "security.json" || value.find(R"("v")") == std::string_view::npos) return {};
+
+    return Core::tr(
+        "Running Solr nodes ignore a change to a section of security.json unless its version changes "
+        "too. Increase the number \"v\" in that section.");
+}
+
 // Dubbo watches the rules in the same folder, but not this file. Source: Dubbo's DefaultApplicationDeployer.
 Sentence dubboFollowUp(std::string_view path) {
     if (tree::nameOf(path) != "dubbo.properties" || !settingBelow("/config/", path)) return {};
@@ -85,6 +94,7 @@ bool changesSetting(const Plan& plan, const Row& row) {
 Sentence followUpOf(std::string_view path, std::string_view value) {
     if (Sentence note = kafkaFollowUp(path, value)) return note;
     if (Sentence note = solrFollowUp(path)) return note;
+    if (Sentence note = solrSecurityFollowUp(path, value)) return note;
     return dubboFollowUp(path);
 }
 

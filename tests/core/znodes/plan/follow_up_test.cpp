@@ -23,6 +23,7 @@ TEST(FollowUp, NamesKafkasNotificationBelowAnyRoot) {
 TEST(FollowUp, NamesSolrsConfigsetAndDubbosRestart) {
     EXPECT_TRUE(followUpMentions("/configs/shop/solrconfig.xml", "", "the configset shop,"));
     EXPECT_TRUE(followUpMentions("/solr/configs/shop/lang/stopwords_en.txt", "", "action=RELOAD"));
+    EXPECT_TRUE(followUpMentions("/security.json", R"({"authentication":{"":{"v":3}}})", "its version"));
     EXPECT_TRUE(followUpMentions("/dubbo/config/dubbo/dubbo.properties", "", "restart"));
 }
 
