@@ -90,6 +90,25 @@ std::optional<plan::Step> findStep(const Attempt& attempt, const Image* now, con
     return stepOf(attempt, wasRecreated ? std::optional(revisionAfter(attempt, *now, intent)) : std::nullopt);
 }
 
+// Returns the step that an attempt may have made before another client changed the znode. The znode is no
+// longer at that step's revision, so an undo lists it as a conflict.
+std::optional<plan::Step> findOverwrittenStep(const Attempt& attempt, const Image* now) {
+    if (attempt.deletes) return {};
+    if (!attempt.before) {
+        if (now == nullptr || now->stat.version == 0) return {};
+        return stepOf(attempt, writes::Revision{now->stat.czxid, 0, 0});
+    }
+
+    const auto counter =
+        attempt.parts == plan::Parts::Acl ? &writes::Revision::aversion : &writes::Revision::version;
+    writes::Revision left = attempt.before->revision();
+    ++(left.*counter);
+
+    const bool isSameZnode = now != nullptr && now->stat.czxid == left.czxid;
+    if (isSameZnode && writes::revisionOf(now->stat).*counter <= left.*counter) return {};
+    return stepOf(attempt, left);
+}
+
 AppliedChange appliedChangeOf(const Operation& operation, const OperationLog::Contents& log,
                               plan::Steps steps) {
     Change change = changeOf(operation.origin, operation.roots, std::move(steps));
@@ -115,7 +134,7 @@ struct Comparison {
     std::unordered_map<std::string_view, const Wanted*> intents;
     std::unordered_map<std::string_view, const Attempt*> attempts;
     plan::Steps steps;
-    std::size_t unknown = 0;
+    std::size_t unknown = 0, overwritten = 0;
 };
 
 } // namespace
@@ -159,9 +178,10 @@ void findAppliedChange(client::Client& client, const Operation& operation, const
     for (const Attempt& attempt : log->attempts)
         if (state->attempts.emplace(attempt.path, &attempt).second) paths.push_back(attempt.path);
 
-    const auto compare = [state](scheduling::BulkClient& bulk, const std::string& path,
-                                 const client::Callback<void>& next) {
-        subtrees::readImageOfUnknownSize(bulk, path, [state, path, next](const Result<Image>& now) {
+    const auto compare = [state, isBulk = !operation.isOneRequest](scheduling::BulkClient& bulk,
+                                                                   const std::string& path,
+                                                                   const client::Callback<void>& next) {
+        subtrees::readImageOfUnknownSize(bulk, path, [state, isBulk, path, next](const Result<Image>& now) {
             const auto failedWith = [&](jute::ErrorCode code) {
                 return !now && client::is(now.error(), code);
             };
@@ -173,8 +193,14 @@ void findAppliedChange(client::Client& client, const Operation& operation, const
             if (!now && !failedWith(jute::ErrorCode::NoNode)) return next(now.error());
 
             const Attempt& attempt = *state->attempts.at(path);
-            if (auto step = findStep(attempt, now ? &*now : nullptr, state->intents[attempt.path]))
-                state->steps.push_back(std::move(*step));
+            const Image* const znode = now ? &*now : nullptr;
+            std::optional<plan::Step> step = findStep(attempt, znode, state->intents[attempt.path]);
+            if (!step && isBulk) {
+                step = findOverwrittenStep(attempt, znode);
+                state->overwritten += step.has_value();
+            }
+
+            if (step) state->steps.push_back(std::move(*step));
             next({});
         });
     };
@@ -185,6 +211,7 @@ void findAppliedChange(client::Client& client, const Operation& operation, const
 
                           AppliedChange applied = appliedChangeOf(operation, *log, std::move(state->steps));
                           applied.unknown = state->unknown;
+                          applied.change.unknown = state->overwritten;
                           done(std::move(applied));
                       });
 }

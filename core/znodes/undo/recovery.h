@@ -25,10 +25,10 @@ bool continues(const Operation& attempt, const Operation& interrupted);
 bool isCompleteDeletion(const Operation& operation, const OperationLog::Contents& log,
                         const plan::Steps& steps);
 
-// Calls `done` with the change that the operation made. Its `count` is 0 if none was found. A znode
-// that was created or overwritten counts only if it still has the contents that the operation wrote. Runs on
-// the client's thread, and writes nothing, but adds the operation's temporary login to the session. It fails
-// if the connection is lost.
+// Calls `done` with the change that the operation made. Its `count` is 0 if none was found. If later writes
+// hide whether a bulk operation has changed a znode, the znode gets a step and counts in Change::unknown.
+// The function runs on the client's thread. It writes nothing, but adds the operation's temporary login to
+// the session. It fails if the connection is lost.
 void findAppliedChange(client::Client& client, const Operation& operation, const SharedLogContents& log,
                        client::Callback<AppliedChange> done);
 

@@ -175,6 +175,43 @@ TEST(Recovery, ARollbackKeepsAnAclThatWasSetAfterTheInterruption) {
     });
 }
 
+TEST(Recovery, ARollbackListsTheZnodesThatWereRewrittenAndLeavesThemUnselected) {
+    zk::test::forEachSeed([](std::uint64_t seed) {
+        std::mt19937_64 random(seed);
+        FlakyClient client;
+        const auto contents = std::make_shared<OperationLog::Contents>();
+        std::map<std::string, bool> isSelected;
+        for (int number = 0; number < 8; ++number) {
+            const std::string path = "/" + std::to_string(number);
+            client.put(path, "new");
+            auto& znode = client.znodes[path];
+            contents->intents.push_back({.path = path, .value = "new"});
+            contents->attempts.push_back({path});
+            if (random() % 2 == 0) {
+                contents->attempts.back().before = plan::State{"old", znode.acl, znode.stat};
+                ++znode.stat.version;
+            }
+
+            isSelected[path] = random() % 2 == 0;
+            if (isSelected[path]) continue;
+            znode.data = "later";
+            ++znode.stat.version;
+        }
+
+        Change change;
+        findAppliedChange(client, {{Origin::Kind::Import}, {"/"}}, contents,
+                          [&](const auto& found) { change = found.value().change; });
+        ASSERT_TRUE(client.run());
+        ASSERT_EQ(change.count, isSelected.size());
+
+        plan::Plan reversal;
+        plan::undoing (*change.steps)(client, [&](const auto& planned) { reversal = planned.value(); });
+        ASSERT_TRUE(client.run());
+        for (const auto& [path, expected] : isSelected)
+            EXPECT_EQ(findRow(reversal, path)->isApplied(), expected) << path;
+    });
+}
+
 TEST(Recovery, DoesNotMistakeAnotherClientsAclForALostEdit) {
     FlakyClient client;
     client.put("/a", "old");
