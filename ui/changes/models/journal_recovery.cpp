@@ -150,8 +150,8 @@ void Journal::addResult(const Operation& operation, Change change) {
     const Entry* const all = addRecovered(std::move(change));
     if (all == nullptr) return;
 
-    interruption_->change = all->id;
-    interruption_->changed = all->count;
+    interruption_.value().change = all->id;
+    interruption_.value().changed = all->count;
     Q_EMIT entered(summaryText(*all));
     Q_EMIT interruptionChanged();
 }
