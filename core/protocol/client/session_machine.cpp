@@ -202,7 +202,7 @@ void SessionMachine::hangUp() {
     authAwaited_.clear();
 }
 
-bool SessionMachine::drop(const Sentence& why) {
+bool SessionMachine::drop(const Sentence& why, SessionState meanwhile) {
     lastError_ = why;
     if (closing_) return finish(SessionState::Closed, ErrorCode::ConnectionLoss, why);
     if (phase_ == Phase::Running && now_ - connectedAt_ >= kSettled) hosts_.worked();
@@ -217,7 +217,8 @@ bool SessionMachine::drop(const Sentence& why) {
         expiresAt_ = lastHeard_ + negotiated_ * 4 / 3;
     readOnlyServer_ = false;
     soundAt_ = kNever;
-    state_ = SessionState::Connecting;
+    if (state_ == SessionState::Connected && phase_ != Phase::Running) awaited_ = pending_.size();
+    state_ = meanwhile;
     std::vector<Pending> failed(
         std::make_move_iterator(pending_.begin()),
         std::make_move_iterator(pending_.begin() + static_cast<std::ptrdiff_t>(awaited_)));

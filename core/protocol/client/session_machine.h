@@ -168,7 +168,9 @@ class SessionMachine final : public SessionClient, public Schedulable {
     [[nodiscard]] bool doWithout(int release);
     [[nodiscard]] bool tooLarge(const jute::ReplyHeader& header, std::size_t size);
     [[nodiscard]] bool answerRefusals();
-    [[nodiscard]] bool drop(const Sentence& why);
+    // Closes the connection and dials again. If `meanwhile` is Connected, the callers notice nothing unless
+    // that one attempt fails, in which case all their requests fail with ConnectionLoss.
+    [[nodiscard]] bool drop(const Sentence& why, SessionState meanwhile = SessionState::Connecting);
     [[nodiscard]] bool finish(SessionState state, jute::ErrorCode code, const Sentence& why);
     [[nodiscard]] bool fail(std::vector<Pending> failed, jute::ErrorCode code, const Sentence& why);
     [[nodiscard]] bool report();

@@ -145,6 +145,9 @@ std::optional<int> SessionMachine::releaseLacking(const jute::ReplyHeader& heade
 
 // Converts unsupported requests to their older form, or fails them. Unanswered requests are resent on the
 // next connection. A write may already have been applied, so it fails, as do the requests sent before it.
+//
+// If nothing is lost, the session stays connected for its callers. Otherwise a program that writes only while
+// it is connected would refuse a write because of this client's own request.
 bool SessionMachine::doWithout(int release) {
     lacking_ = release;
     std::size_t lost = 0;
@@ -154,9 +157,13 @@ bool SessionMachine::doWithout(int release) {
     }
     awaited_ = lost;
     hosts_.worked();
+    hosts_.prefer(server_);
+
+    const bool losesNothing = lost == 0 && !watches_.hasPersistent();
     return drop(
         Core::tr("%1 is older than ZooKeeper 3.%2; reconnecting and using only the requests that it supports",
-                 toString(server_), release));
+                 toString(server_), release),
+        losesNothing ? SessionState::Connected : SessionState::Connecting);
 }
 
 } // namespace zk::client

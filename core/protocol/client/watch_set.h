@@ -30,6 +30,8 @@ class WatchSet {
     void clear();
     // In watchers, not in paths.
     std::size_t size() const { return size_; }
+    // Returns true if there is a persistent watch. Such a watch misses the events between two connections.
+    bool hasPersistent() const { return !table(Kind::Persistent).empty() || !table(Kind::Recursive).empty(); }
 
     // The requests that set everything again, as many as it takes. Those without persistent watches are for
     // setWatches, which older servers know too, the others for setWatches2.

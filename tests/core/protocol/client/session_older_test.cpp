@@ -51,6 +51,44 @@ TEST_F(OlderServers, ReceiveAnUnsupportedRequestOnlyOnce) {
     EXPECT_EQ(ops(), Ops{OpCode::CheckWatches});
 }
 
+// The console refuses a write while its session is not connected.
+TEST_F(OlderServers, DoNotMakeTheSessionSeemDisconnected) {
+    script.use([&](Client& client) { client.whoAmI(noted()); });
+    script.refuse(script.requests().at(0).xid, ErrorCode::Unimplemented);
+    EXPECT_EQ(script.session->status().state, SessionState::Connected);
+
+    script.use([&](Client& client) { create(client); });
+    script.reopen();
+    script.refuse(script.requests().at(0).xid, ErrorCode::Unimplemented);
+    EXPECT_EQ(script.session->status().state, SessionState::Connected);
+
+    script.reopen();
+    ASSERT_EQ(ops(), Ops{OpCode::Create});
+    script.reply(sent[0].xid, 1, jute::encode(jute::PathRecord{"/a"}));
+    EXPECT_EQ(codes, (Codes{ErrorCode::Unimplemented, ErrorCode::Ok}));
+}
+
+TEST_F(OlderServers, FailTheWaitingWritesIfTheReconnectionFails) {
+    script.use([&](Client& client) { create(client); });
+    script.refuse(script.requests().at(0).xid, ErrorCode::Unimplemented);
+    script.lose();
+    EXPECT_EQ(script.session->status().state, SessionState::Connecting);
+    EXPECT_EQ(codes, Codes{ErrorCode::ConnectionLoss});
+
+    script.reopen();
+    EXPECT_EQ(ops(), Ops{});
+}
+
+TEST_F(OlderServers, ReportTheReconnectionIfAPersistentWatchMayMissEvents) {
+    script.use([&](Client& client) {
+        client.addWatch("/", jute::AddWatchMode::PersistentRecursive, [](const WatchEvent&) {}, noted());
+    });
+    script.reply(script.requests().at(0).xid, 1, jute::encode(jute::ErrorResponse{}));
+    script.use([&](Client& client) { client.whoAmI(noted()); });
+    script.refuse(script.requests().at(0).xid, ErrorCode::Unimplemented);
+    EXPECT_EQ(script.session->status().state, SessionState::Connecting);
+}
+
 TEST_F(OlderServers, AcceptCredentialsWithoutSupportingWhoAmI) {
     script.use([&](Client& client) { client.whoAmI(noted()); });
     refuse(0);
