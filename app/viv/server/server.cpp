@@ -11,6 +11,7 @@
 #include "viv/server/server_readiness.h"
 #include "viv/server/server_state.h"
 #include "viv/server/service.h"
+#include "viv/server/start_options.h"
 
 #include "config/environment.h"
 #include "examine/queries.h"
@@ -306,6 +307,9 @@ int startServer(const ServerArguments& arguments) {
     if (!process)
         return fail("Cannot start the server: " + process.error().message() + "\nSee the log: " + logFile);
     if (!process->warning.empty()) printWarning(Sentence::data(process->warning));
+    if (const auto saved = saveStartOptions(arguments, config); !saved)
+        printWarning(Sentence::data("Cannot store the options of this start, so repeat them when you restart "
+                                    "the server: " + saved.error().message()));
     std::cout << "STARTED as process " << process->id << ", log in " << logFile << "\n";
     return 0;
 }
@@ -353,13 +357,18 @@ int stopServer(const ServerArguments& arguments) {
 }
 
 int restartServer(const ServerArguments& given) {
-    ServerArguments arguments = given;
+    const auto server = findServer(given);
+    if (!server) return reportConfigError(server.error());
+    const auto complete = withStartOptions(given, server->config);
+    if (!complete) return fail(complete.error().message());
+    ServerArguments arguments = *complete;
+    arguments.config = server->config.file;
+
     // A server that could not start again is left running.
     const auto parsed = readConfig(arguments);
     if (!parsed) return reportConfigError(parsed.error());
     if (const auto usable = checkAuditDirectory(parsed->config); !usable)
         return reportConfigError(usable.error());
-    arguments.config = parsed->config.file;
     const int status = stopServer(arguments);
     if (status == 0) return startServer(arguments);
 

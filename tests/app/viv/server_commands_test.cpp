@@ -190,6 +190,50 @@ TEST_F(ServerCommands, AJaasFileIsNeededOnlyToStartAndNoPasswordIsPrinted) {
     EXPECT_EQ(runViv({"server", "stop", file}).out, "STOPPED\n");
 }
 
+TEST_F(ServerCommands, RestartKeepsTheOptionsOfTheLastStart) {
+    const std::string jaas = write("jaas.conf", "Server { org.apache.zookeeper.server.auth.DigestLoginModule "
+                                                "required user_ann=\"secret\"; };");
+    const std::string file =
+        standalone("a", "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n");
+    const auto admitsEveryone = [&] {
+        return runViv({"shell", "-server", "127.0.0.1:" + std::to_string(port), "ls", "/"}).status == 0;
+    };
+    started.push_back(file);
+    {
+        const Variable flags("JVMFLAGS", "-Dzookeeper.sessionRequireClientSASLAuth=true");
+        ASSERT_EQ(runViv({"server", "start", "--jaas", jaas, "--log-file", data("own.log"), file}).status, 0);
+    }
+
+    for (int restarts = 0; restarts < 2; ++restarts) {
+        const Ran restart = runViv({"server", "restart", file});
+        ASSERT_EQ(restart.status, 0) << restart.err;
+        EXPECT_TRUE(has(restart.out, "log in " + data("own.log"))) << restart.out;
+        EXPECT_FALSE(admitsEveryone());
+    }
+    ASSERT_EQ(runViv({"server", "restart", "-Dzookeeper.sessionRequireClientSASLAuth=false", file}).status,
+              0);
+    EXPECT_TRUE(admitsEveryone());
+
+    ASSERT_EQ(runViv({"server", "stop", file}).status, 0);
+    ASSERT_EQ(runViv({"server", "start", file}).status, 0);
+    EXPECT_FALSE(has(runViv({"server", "restart", file}).err, "Keeping"));
+}
+
+TEST_F(ServerCommands, RestartNeedsASecretAgainBecauseItIsNotStored) {
+    const std::string file = standalone("a");
+    const std::string secret = "-Dzookeeper.SASLAuthenticationProvider.superPassword=hush";
+    started.push_back(file);
+    ASSERT_EQ(runViv({"server", "start", secret, file}).status, 0);
+    std::ifstream stored(data("a") + "/viv-server.options");
+    EXPECT_FALSE(has(std::string(std::istreambuf_iterator<char>(stored), {}), "hush"));
+
+    const Ran refused = runViv({"server", "restart", file});
+    EXPECT_EQ(refused.status, 1);
+    EXPECT_TRUE(has(refused.err, "superPassword, which is a secret")) << refused.err;
+    EXPECT_EQ(runViv({"server", "status", file}).status, 0);
+    EXPECT_EQ(runViv({"server", "restart", secret, file}).status, 0);
+}
+
 TEST_F(ServerCommands, RestartLeavesAServerRunningThatCouldNotStartAgain) {
     const std::string file = standalone("a");
     ASSERT_EQ(start(file).status, 0);
