@@ -146,9 +146,10 @@ void addKafkaTopics(Reader& reader, const std::string& root, bool isKraft, Summa
 
     Table topics{{"topics", Core::tr("Topics")}, {{"topic", Core::tr("Topic")}}};
     PartitionCounts total;
-    total.listed = total.checked = names && names->size() <= kMaxRows;
+    total.listed = total.checked = bool(names);
     std::vector<Row> problems;
-    for (const std::string& name : reader.limited(names)) {
+    const Names none;
+    for (const std::string& name : names ? *names : none) {
         const std::string topic = tree::join(root, "brokers/topics/" + name);
         if (reader.value(topic).missing()) continue;
 
@@ -181,6 +182,7 @@ void addKafkaTopics(Reader& reader, const std::string& root, bool isKraft, Summa
         return std::tuple(row.cells[2].tone != Tone::Bad, row.cells[0].text.english(), row.cells[1].number);
     });
     const auto shown = reader.limited(problems);
+    topics.rows.resize(reader.limited(topics.rows).size());
     summary.tables.push_back(std::move(topics));
     summary.tables.push_back({{"problems", Core::tr("Partitions with problems")},
                               {{"topic", Core::tr("Topic")},

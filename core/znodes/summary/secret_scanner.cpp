@@ -16,6 +16,8 @@ constexpr std::string_view kWhiteSpace = " \t\r\n";
 constexpr std::string_view kNamingDirectives[] = {
     "proxy_set_header", "grpc_set_header", "add_header", "fastcgi_param", "uwsgi_param",
     "set-header",       "SetEnv",          "ENV",        "sentinel",      "stats"};
+// The members of a JSON Web Key that hold its symmetric or private key (RFC 7518, section 6).
+constexpr std::string_view kWebKeySecrets[] = {"k", "d", "p", "q", "dp", "dq", "qi", "oth"};
 constexpr std::string_view kGoNetworks[] = {"@tcp(", "@tcp4(", "@tcp6(", "@unix("};
 
 // Describes the start of a line, before its first word.
@@ -42,6 +44,9 @@ struct Record {
     std::string_view nameField = {}, prefix = {};
     Secrecy secrecy = Secrecy::None;
     std::optional<Word> valueField = {};
+
+    bool isWebKey = false;                // True once the member "kty" has been read.
+    std::vector<Word> webKeyMembers = {}; // The members before "kty" that are secret in a JSON Web Key.
 };
 
 // Each step either masks the text that it reads, which the scan then skips, or reads little of it.
@@ -198,7 +203,21 @@ class SecretScanner {
         Secrecy secrecy = isJaasUser(word) ? Secrecy::Certain : secrecyOf(name);
         if (last == "name" || last == "key") afterNameField(word, sign, prefix);
         if (last == "value") secrecy = std::max(secrecy, secrecyOfValueField(word, prefix));
+        if (text_.has(sign, ":") && (name == "kty" || isOneOf(name, kWebKeySecrets))) afterWebKeyMember(word);
         maskSetting(word, secrecy);
+    }
+
+    // These short names are secrets only in an object that has the member "kty", before or after them.
+    void afterWebKeyMember(const Word& member) {
+        Record& record = recordOf(member);
+        if (textOf(member) == "kty")
+            record.isWebKey = true;
+        else if (record.webKeyMembers.size() < std::size(kWebKeySecrets))
+            record.webKeyMembers.push_back(member);
+
+        if (record.isWebKey)
+            for (const Word& secret : std::exchange(record.webKeyMembers, {}))
+                maskSetting(secret, Secrecy::Certain);
     }
 
     // The JAAS files of ZooKeeper and Kafka store each user's password as user_NAME="password".

@@ -38,6 +38,8 @@ const Notation kNotations[] = {
     {R"({"name":"NAME","type":"SHOW }","more":{"name":"a","value":"SHOW"},"value":"HIDE"})"},
     {R"([{"value":"SHOW","key":"a"},{"value":"HIDE}","key":"NAME"},{"value":"SHOW"}])"},
     {R"({"ParameterKey":"/app/NAME","Type":"SHOW","ParameterValue":"HIDE"})"},
+    {R"({"jwk":{"kty":"oct","kid":"SHOW","k":"HIDE"},"more":{"k":"SHOW"}})"},
+    {R"({"keys":[{"d":"HIDE","n":"SHOW","kty":"RSA"},{"d":"SHOW"}]})"},
     {"env:\n- name: NAME\n  type: SHOW\n  value: HIDE\n- value: SHOW\n  name: a"},
     {"env:\n- value: HIDE\n  name: NAME\n- name: a\n  value: SHOW"},
     {"[[env]]\nvalue = \"HIDE\"\nname = \"NAME\"\n[[env]]\nvalue = \"SHOW\"\n[other]"},
@@ -119,6 +121,21 @@ TEST(SecretNotations, RandomSecretsAreMaskedAndCountedAndNothingElseIs) {
             std::fill(text.data() + start, text.data() + end, '*');
         ASSERT_EQ(occurrences(text, "Z"), 0U);
     }
+}
+
+TEST(SecretNotations, EveryPrivateMemberOfAWebKeyIsMasked) {
+    const std::string key = R"({
+  "d": "HIDE",
+  "dp": "HIDE",
+  "dq": "HIDE",
+  "e": "AQAB",
+  "kty": "RSA",
+  "n": "public",
+  "p": "HIDE",
+  "q": "HIDE",
+  "qi": "HIDE"
+})";
+    EXPECT_EQ(withoutSecrets(key), substituted(key, "HIDE", kMask));
 }
 
 TEST(SecretNotations, AnyTextHasValidRangesExactlyIfItIsMasked) {

@@ -109,6 +109,24 @@ TEST(KafkaSummary, FindsOfflineAndUnderReplicatedPartitions) {
     EXPECT_EQ(fact(tree.at("/k"), "offline"), "2+");
 }
 
+TEST(KafkaSummary, CountsFiveThousandPartitionsInMoreTopicsThanItLists) {
+    SummaryTree tree;
+    addKafkaCluster(tree);
+    for (int number = 0; number < 1000; ++number) {
+        const std::string topic = "/k/brokers/topics/u" + std::to_string(number);
+        tree.add(topic, R"({"partitions":{"0":[1],"1":[1],"2":[1],"3":[1],"4":[1]}})");
+        for (int partition = 0; partition < 5; ++partition)
+            tree.add(topic + "/partitions/" + std::to_string(partition) + "/state",
+                     number == 999 ? R"({"leader":-1,"isr":[1]})" : R"({"leader":1,"isr":[1]})");
+    }
+
+    const Summary summary = tree.at("/k");
+    EXPECT_EQ(fact(summary, "partitions"), "5004");
+    EXPECT_EQ(fact(summary, "offline"), "7");
+    EXPECT_EQ(summary.tables.at(1).rows.size(), kMaxRows);
+    EXPECT_TRUE(mentions(summary.gaps, "first 500 of 1001 rows"));
+}
+
 TEST(KafkaSummary, StopsAtTheZnodeLimitWithoutReportingHealth) {
     SummaryTree tree;
     addKafkaCluster(tree);
@@ -122,7 +140,7 @@ TEST(KafkaSummary, StopsAtTheZnodeLimitWithoutReportingHealth) {
     const Summary summary = tree.at("/k");
     EXPECT_EQ(tree.stats, kMaxZnodes);
     EXPECT_EQ(fact(summary, "offline"), "?");
-    EXPECT_TRUE(mentions(summary.gaps, "at most 2000 znodes"));
+    EXPECT_TRUE(mentions(summary.gaps, "at most 20000 znodes"));
 }
 
 TEST(KafkaSummary, StopsAtTheByteLimit) {
