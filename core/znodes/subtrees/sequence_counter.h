@@ -6,8 +6,9 @@
 //
 // Kafka generates broker IDs from the data version of /brokers/seqid
 // (KafkaZkClient.generateBrokerSequenceId). The version of a partition's state is its partition epoch, and
-// running brokers ignore a state with a lower one. The counter of these znodes is therefore their version,
-// which is advanced by writing the value again.
+// running brokers ignore a state with a lower one. Running Solr nodes do the same with aliases.json
+// (ZkStateReader.AliasesManager). The counter of these znodes is therefore their version, which is advanced
+// by writing the value again.
 #pragma once
 
 #include "acts/image.h"

@@ -81,6 +81,16 @@ TEST_F(SequenceCounters, TheVersionThatNumbersKafkasBrokersSurvivesCopiesAndUndo
     EXPECT_EQ(find("/kafka/brokers/seqid")->stat().version, 100);
 }
 
+TEST_F(SequenceCounters, AnUndoRestoresTheVersionOfSolrsAliases) {
+    create("/aliases.json", "{}");
+    for (int alias = 0; alias < 3; ++alias)
+        asOther([](client::Client& client) { client.setData("/aliases.json", "{}", -1, {}); });
+
+    perform(plan(deleting("/aliases.json")));
+    undo();
+    EXPECT_EQ(find("/aliases.json")->stat().version, 3);
+}
+
 TEST_F(SequenceCounters, AnUndoRestoresTheEpochOfAKafkaPartition) {
     std::string path;
     for (const char* name : {"/brokers", "/topics", "/orders", "/partitions", "/0", "/state"})
