@@ -94,7 +94,7 @@ class Shell(peers.EnsembleTest):
             with self.subTest(line):
                 self.assertTrue(theirs)
                 # Our shell adds the cause and its own options.
-                ours = re.sub(r" \[--(no-check|yes|keep-acls\|--replace-acls|decode)\]", "", ours)
+                ours = re.sub(r" \[--(no-check|yes|erase-indexes|keep-acls\|--replace-acls|decode)\]", "", ours)
                 ours = re.sub(r"^An argument is missing\.\n| \[-p\]|\|-file file| \[-file file \[-f\]\]| \[-b\](?= path \[data)", "", ours)
                 if peers.APACHE <= (3, 8, 0):
                     ours = OLDER.get(line, ours)

@@ -2,6 +2,7 @@
 
 #include "base/bytes.h"
 #include "plan/access.h"
+#include "plan/replica_loss.h"
 #include "shell/decoding.h"
 #include "shell/subtrees.h"
 #include "tree/acl.h"
@@ -38,6 +39,34 @@ void checkAgainst(const Task& task, const std::shared_ptr<const Buffer>& before,
             if (scheduling::isStopped(task.stopped)) return task.finish(interrupted(task.json));
             requireConsent(task, {problem ? Core::tr("%1: %2", task.path, problem) : Sentence()}, write);
         });
+}
+
+void checkValidity(const Task& task, const Buffer& value, const std::function<void()>& write) {
+    if (isWaived(task, "no-check")) return write();
+
+    // A lesson, which has no background, must not send additional requests.
+    if (task.command.spec->verb == Verb::Create || !task.environment.background)
+        return checkAgainst(task, nullptr, value, write);
+
+    checkingClientOf(task).getData(task.path, {}, [task, value, write](const Result<client::Data>& old) {
+        if (!old && !client::is(old.error(), jute::ErrorCode::NoAuth)) return task.fail(old.error());
+        checkAgainst(task, old ? std::make_shared<const Buffer>(old->bytes) : nullptr, value, write);
+    });
+}
+
+// Calls `consented` if the user overrules the objection, and `otherwise` if there is none.
+void checkReplicas(const Task& task, plan::NewValues writes, const std::function<void()>& consented,
+                   const std::function<void()>& otherwise) {
+    if (isWaived(task, kEraseIndexesOption)) return otherwise();
+
+    const auto decide = [task, consented, otherwise](const subtrees::PathSet& losses) {
+        if (losses.empty()) return otherwise();
+
+        Task asking = task;
+        asking.environment.isZkCli = false;
+        requireConsent(asking, {plan::replicaLossWarning(*losses.begin()), kEraseIndexesOption}, consented);
+    };
+    plan::findReplicaLosses(checkingClientOf(task), std::move(writes), decide);
 }
 
 // whoAmI is sent only if necessary, because servers before 3.7 close the connection when they receive it.
@@ -127,17 +156,19 @@ void requireEachConsent(const Task& task, std::vector<Objection> objections,
     requireConsent(task, first, [=] { requireEachConsent(task, objections, write); });
 }
 
+void checkDeletion(const Task& task, const std::vector<std::string>& paths,
+                   const std::function<void()>& write) {
+    plan::NewValues deletions;
+    for (const std::string& path : paths)
+        deletions.try_emplace(path);
+    checkReplicas(task, std::move(deletions), write, write);
+}
+
+// The console remembers only one overruled objection, so a loss of replicas is the only question.
 void checkNewValue(const Task& task, const Buffer& value, const std::function<void()>& write) {
-    if (isWaived(task, "no-check")) return write();
-
-    // A lesson, which has no background, must not send additional requests.
-    if (task.command.spec->verb == Verb::Create || !task.environment.background)
-        return checkAgainst(task, nullptr, value, write);
-
-    checkingClientOf(task).getData(task.path, {}, [task, value, write](const Result<client::Data>& old) {
-        if (!old && !client::is(old.error(), jute::ErrorCode::NoAuth)) return task.fail(old.error());
-        checkAgainst(task, old ? std::make_shared<const Buffer>(old->bytes) : nullptr, value, write);
-    });
+    if (task.command.spec->verb == Verb::Create) return checkValidity(task, value, write);
+    checkReplicas(task, {{task.path, value.value_or("")}}, write,
+                  [task, value, write] { checkValidity(task, value, write); });
 }
 
 void checkNewAcl(const Task& task, const std::vector<jute::Acl>& acl, const std::function<void()>& write) {

@@ -1,6 +1,6 @@
 // Decides what happens to a write that is probably a mistake. The console asks about the same writes. A
 // terminal asks too, and a script writes nothing and fails with the option that allows the write. Only
-// zkCli.sh prints a warning and proceeds, as its scripts expect.
+// zkCli.sh prints a warning and proceeds, as its scripts expect, unless Solr would erase an index.
 //
 // Call the functions on the client's thread. Those that take `write` either call it or end the task.
 #pragma once
@@ -14,6 +14,10 @@ struct Objection {
     Sentence reason;                 // One or more whole sentences. It is empty if there is no objection.
     std::string option = "no-check"; // The long option that gives consent, without its dashes.
 };
+
+// The option that allows a write which makes Solr erase indexes. Scripts that restore backups always have
+// --no-check or --yes, so those options do not allow it.
+inline constexpr const char* kEraseIndexesOption = "erase-indexes";
 
 // Returns true if the command was given to zkCli.sh, and Apache's shell has it too.
 bool followsZkCli(const Task& task);
@@ -34,7 +38,12 @@ void requireConsent(const Task& task, const Objection& objection, const std::fun
 void requireEachConsent(const Task& task, std::vector<Objection> objections,
                         const std::function<void()>& write);
 
-// Applies values/validity.h to the value that create or set is about to write at the task's path.
+// Applies plan/replica_loss.h to the deletion of these znodes.
+void checkDeletion(const Task& task, const std::vector<std::string>& paths,
+                   const std::function<void()>& write);
+
+// Applies plan/replica_loss.h and values/validity.h to the value that create or set is about to write at the
+// task's path.
 void checkNewValue(const Task& task, const Buffer& value, const std::function<void()>& write);
 
 // Applies values/acl_validity.h to the ACL that create or setAcl is about to write.

@@ -48,8 +48,9 @@ void createZnode(Task task, const client::CreateOp& op) {
         finish(std::move(outcome));
     };
 
-    const auto report = [task, parents](const Result<client::Created>& created) {
+    const auto report = [task, parents, value = op.data](const Result<client::Created>& created) {
         if (!created) return failCreation(task, created.error());
+        task.noteFollowUp(value);
 
         boost::json::object out{{"path", created->path}, {"stat", statJson(created->stat)}};
         if (task.command.has("p")) out["parents"] = boost::json::array(parents->begin(), parents->end());

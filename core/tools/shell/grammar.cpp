@@ -30,13 +30,14 @@ constexpr Spec kSpecs[] = {
      "milliseconds. -p creates missing parents, -b decodes the data from Base64, -file reads it from a file. "
      "Without an ACL, the znode takes its parent's. --no-check allows an invalid value or ACL.",
      "s e c t=long p b file=text no-check", 1, 3, true},
-    {Verb::Delete, "delete", "[-v version] path",
-     "Delete a znode that has no children. -v requires the znode to have the given version.", "v=int", 1, 1,
-     true},
-    {Verb::DeleteAll, "deleteall", "path [-b batch size] [--yes]",
+    {Verb::Delete, "delete", "[-v version] [--erase-indexes] path",
+     "Delete a znode that has no children. -v requires the znode to have the given version. "
+     "--erase-indexes allows removing replicas from a running Solr.",
+     "v=int erase-indexes", 1, 1, true},
+    {Verb::DeleteAll, "deleteall", "path [-b batch size] [--yes] [--erase-indexes]",
      "Delete a znode and all its descendants. -b limits the number of requests in flight, --yes allows the "
-     "path /.",
-     "b=int yes", 1, 1, true},
+     "path /. --erase-indexes allows removing replicas from a running Solr.",
+     "b=int yes erase-indexes", 1, 1, true},
     {Verb::DelQuota, "delquota", "[-n|-b|-N|-B] path",
      "Remove a subtree's quota. To remove only one limit, use -n (znode count), -b (bytes), -N (hard count) "
      "or -B (hard bytes).",
@@ -75,10 +76,11 @@ constexpr Spec kSpecs[] = {
      "Remove this session's watches on a znode: -c child watches, -d data watches, -a all (the default). -l "
      "removes them locally even if the server is unreachable.",
      "c d a l", 1, 1, true},
-    {Verb::Set, "set", "path data|-file file [-s] [-v version] [-b] [--no-check]",
+    {Verb::Set, "set", "path data|-file file [-s] [-v version] [-b] [--no-check] [--erase-indexes]",
      "Set a znode's data. -s prints the stat, -v requires the given version, -b decodes the data from "
-     "Base64, -file reads it from a file. --no-check allows an invalid value.",
-     "s b v=int file=text no-check", 2, 2, true},
+     "Base64, -file reads it from a file. --no-check allows an invalid value. "
+     "--erase-indexes allows removing replicas from a running Solr.",
+     "s b v=int file=text no-check erase-indexes", 2, 2, true},
     {Verb::SetAcl, "setAcl",
      "[-s] [-v version] [-R [--keep-acls|--replace-acls] [--yes]] [--no-check] path acl",
      "Set a znode's ACL to a comma-separated list of scheme:id:perms entries. -s prints the stat, -v "
@@ -108,15 +110,15 @@ constexpr Spec kSpecs[] = {
     {Verb::Cp, "cp",
      "[-r] [-f] [-n] [--delete [--yes]] [--keep-acls|--replace-acls] [--prefer-acl source|parent] [--no-check] "
      "[--no-counters|--all-counters] "
-     "[--values-only] source target",
+     "[--values-only] [--erase-indexes] source target",
      "Copy a znode to the target, or below it if that ends with a slash. -r copies the whole subtree, -f overwrites znodes that differ, -n (or "
      "--dry-run) only prints what would change, --values-only copies no ACLs. --delete deletes the znodes "
      "that the source lacks, and needs --yes if that is everything below the target, or a child of the ensemble's root. --keep-acls accepts the target's ACLs, "
      "--replace-acls writes the source's, and --prefer-acl chooses between two protected ones. --no-check "
      "allows invalid values, and writes that may exceed a quota or the request limit. "
      "--no-counters advances no sequence counters, and --all-counters also advances "
-     "those of existing empty znodes.",
-     "r f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters values-only",
+     "those of existing empty znodes. --erase-indexes allows removing replicas from a running Solr.",
+     "r f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters values-only erase-indexes",
      2, 2, true},
     {Verb::Diff, "diff", "path|file|folder path|file|folder",
      "Compare the values and ACLs of two subtrees. Either can be an export file or a folder; write an "
@@ -145,21 +147,23 @@ constexpr Spec kSpecs[] = {
     {Verb::Import, "import",
      "[-f] [-n] [--delete] [--yes] [--keep-acls|--replace-acls] [--prefer-acl source|parent] [--no-check] "
      "[--no-counters|--all-counters] "
-     "file|folder [path]",
+     "[--erase-indexes] file|folder [path]",
      "Create the znodes of an export file or a folder, at their original path or at the given one, which is "
      "required if the export has another chroot. If an export contains that path, only that part is imported. A path that ends with a slash is the parent. -f "
      "overwrites znodes that differ, -n (or --dry-run) only prints what would change. --delete deletes the "
      "znodes that the source lacks, and needs --yes if that is everything below the target, or a child of the ensemble's root. --keep-acls accepts the target's "
      "ACLs, --replace-acls writes the source's (for a restore), and --prefer-acl chooses between two protected ones (parent, for a promotion). "
      "--no-check allows invalid values (for an exact restore), and writes that may exceed a quota or the request limit. --no-counters advances no sequence counters, and "
-     "--all-counters also advances those of existing empty znodes.",
-     "f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters", 1, 2, false},
-    {Verb::Replace, "replace", "[-n] [-i] [-regex] [--secrets] [--no-check] [--yes] path old new",
+     "--all-counters also advances those of existing empty znodes. "
+     "--erase-indexes allows removing replicas from a running Solr.",
+     "f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters erase-indexes",
+     1, 2, false},
+    {Verb::Replace, "replace", "[-n] [-i] [-regex] [--secrets] [--no-check] [--yes] [--erase-indexes] path old new",
      "Replace text in all values of a subtree. -n (or --dry-run) only prints the lines that would change, -i "
      "ignores case. -regex makes old a regular expression, and $1 in new is its first group. --secrets "
      "also replaces text in passwords and other secrets, --no-check allows invalid results, and --yes "
-     "allows the path /.",
-     "n i regex secrets no-check yes", 3, 3, true},
+     "allows the path /. --erase-indexes allows removing replicas from a running Solr.",
+     "n i regex secrets no-check yes erase-indexes", 3, 3, true},
     {Verb::Summary, "summary", "path",
      "Explain a known structure, such as a lock, a queue or an application's cluster. For any other znode, "
      "print a table of its children.",

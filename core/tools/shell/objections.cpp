@@ -2,6 +2,7 @@
 
 #include "plan/access.h"
 #include "plan/messages.h"
+#include "plan/replica_loss.h"
 #include "plan/server_limits.h"
 #include "summary/secrets.h"
 #include "tree/path.h"
@@ -182,7 +183,8 @@ Objection objectionToScope(const Task& task, const WriteCommand& write, const pl
 } // namespace
 
 std::vector<Objection> objectionsTo(const Task& task, const WriteCommand& write, const plan::Plan& plan) {
-    std::vector<Objection> objections{objectionToScope(task, write, plan),
+    std::vector<Objection> objections{{plan::replicaLossOf(plan), kEraseIndexesOption},
+                                      objectionToScope(task, write, plan),
                                       objectionToValues(write, plan),
                                       objectionToReplacedAcls(plan),
                                       objectionToUnknownAcls(task, write, plan),

@@ -1,5 +1,7 @@
 #include "base/base64.h"
 #include "base/escaping.h"
+#include "plan/follow_up.h"
+#include "plan/replica_loss.h"
 #include "shell/consent.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
@@ -51,6 +53,11 @@ void Task::fail(const Error& cause) const {
 void Task::fail(std::string_view word, const Sentence& sentence) const {
     if (!json) return finish({kStatusFailed, {}, sentence.english() + "\n"});
     finish({kStatusFailed, jsonLine({{"error", word}, {"message", sentence.english()}, {"path", path}}), {}});
+}
+
+void Task::noteFollowUp(const Buffer& value) const {
+    if (const Sentence note = plan::followUpOf(path, value ? std::string_view(*value) : std::string_view()))
+        *warnings += note.english() + "\n";
 }
 
 void Task::misuse(const Sentence& why) const {
@@ -165,8 +172,12 @@ void Task::set() const {
     }
 
     checkNewValue(*this, data, [task = *this, data] {
+        const auto report = [data](const Task& written, const jute::Stat& stat) {
+            written.noteFollowUp(data);
+            printStatOfWrite(written, stat);
+        };
         task.client.setData(task.path, data, static_cast<std::int32_t>(task.command.number("v", -1)),
-                            task.answer<jute::Stat>(&printStatOfWrite));
+                            task.answer<jute::Stat>(report));
     });
 }
 
@@ -180,9 +191,13 @@ void Task::stat() const {
 }
 
 void Task::remove() const {
-    client.remove(
-        path, static_cast<std::int32_t>(command.number("v", -1)),
-        answer<void>([](const Task& task) { task.print("", {{"path", task.path}, {"deleted", 1}}); }));
+    const auto report = answer<void>([](const Task& task) {
+        task.noteFollowUp({});
+        task.print("", {{"path", task.path}, {"deleted", 1}});
+    });
+    checkDeletion(*this, {path}, [task = *this, report] {
+        task.client.remove(task.path, static_cast<std::int32_t>(task.command.number("v", -1)), report);
+    });
 }
 
 // The message of a refusal is that of zkCli, so the number of deleted znodes follows on a line of its own.
@@ -202,6 +217,14 @@ static void failDeletion(Task task, const acts::Failure& failure, std::size_t de
 
 static void deleteAll(const Task& task, std::size_t batch) {
     const auto progress = std::make_shared<std::size_t>(0);
+    const auto states = std::make_shared<std::vector<std::string>>();
+    subtrees::DeletionObserver observer;
+    observer.found = [states](const std::string& path) {
+        if (plan::isSolrState(path)) states->push_back(path);
+    };
+    observer.confirm = [task, states](const auto& proceed) { checkDeletion(task, *states, proceed); };
+    observer.deleted = [progress] { ++*progress; };
+
     subtrees::deleteSubtree(
         task.client, task.path, batch, task.stopped,
         [task, progress](const acts::OrFailure<std::size_t>& deleted) {
@@ -214,7 +237,7 @@ static void deleteAll(const Task& task, std::size_t batch) {
                     Core::tr("Deleted %1 {znode|znodes} below the root (/).", count).english() + "\n";
             task.finish(std::move(outcome));
         },
-        [progress] { ++*progress; });
+        std::move(observer));
 }
 
 void Task::removeAll() const {

@@ -30,6 +30,8 @@ struct Task {
     void fail(const Error& error) const;
     // What the server does not say itself: a sentence, and the word for it in JSON.
     void fail(std::string_view word, const Sentence& sentence) const;
+    // Adds the note from plan/follow_up.h to the output. Call it after writing or deleting the task's znode.
+    void noteFollowUp(const Buffer& value) const;
     void misuse(const Sentence& why) const;
 
     // The answer is an error, which is printed, or goes to `then`.

@@ -80,7 +80,11 @@ void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>&
 } // namespace
 
 void selectRows(const Command& command, plan::Plan& plan) {
-    if (command.spec->verb == Verb::Replace) return;
+    // A command is refused as a whole if it would erase indexes, so those rows are selected too.
+    const auto onlyErasesIndexes = [](const plan::Row& row) {
+        return row.erasesIndexes && row.caution == plan::Caution::None;
+    };
+    if (command.spec->verb == Verb::Replace) return selectIf(plan, onlyErasesIndexes, true);
 
     const bool mayWiden = plan.choices.acls == plan::AclRule::Reproduce;
     const bool overwrites = command.has("f"), deletes = command.has("delete");

@@ -1,6 +1,7 @@
 #include "plan/creation_acl.h"
 
 #include "plan/access.h"
+#include "plan/replica_loss.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -103,7 +104,12 @@ void planWithCurrentAcls(client::Client& client, std::vector<TransactionStep> st
     const auto proceed = [&client, planning, done = std::move(done)] {
         if (--planning->running > 0) return;
         if (planning->failure) return done(*planning->failure);
-        done(planTransaction(planning->steps, client.status().session));
+
+        const auto plan = std::make_shared<Plan>(planTransaction(planning->steps, client.status().session));
+        markReplicaLosses(client, *plan, [plan, done] {
+            deselectReplicaLosses(*plan);
+            done(std::move(*plan));
+        });
     };
 
     for (TransactionStep& step : planning->steps) {

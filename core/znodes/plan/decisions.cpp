@@ -11,7 +11,7 @@ std::set<std::size_t> Decisions::applyTo(Plan& fresh) {
         const auto decided = selection_.find(row.path);
         const bool needsNewConsent =
             fresh.isComparison && (row.hasInvalidValue || row.widening != Widening::None);
-        const bool hasWarning = row.caution != Caution::None || needsNewConsent;
+        const bool hasWarning = row.needsConsent() || needsNewConsent;
         if (decided != selection_.end() && !hasWarning) row.selected = decided->second;
     }
     if (!choices_) return {};

@@ -118,19 +118,4 @@ std::vector<Sentence> followUpsOf(const Plan& plan) {
     return notes;
 }
 
-// Solr deletes a core as soon as its replica is missing from the state. Source: Solr's ZkController.
-Sentence irreversibleEffectOf(const Plan& plan) {
-    const auto deletesSolrState = [](const Row& row) {
-        return row.isApplied() && row.action == Action::Delete && row.path.ends_with("/state.json") &&
-               tree::parentOf(tree::parentOf(row.path)).ends_with("/collections");
-    };
-    const auto row = std::ranges::find_if(plan.rows, deletesSolrState);
-    if (plan.isForFolder || row == plan.rows.end()) return {};
-
-    return Core::tr(
-        "If Solr is running, it erases the collection's indexes when %1 is deleted. An undo cannot "
-        "restore them. To rename a collection, use Solr's RENAME request instead.",
-        row->path);
-}
-
 } // namespace zk::plan

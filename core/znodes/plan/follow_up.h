@@ -19,8 +19,4 @@ Sentence followUpOf(std::string_view path, std::string_view value);
 // together with its parent has none, so that importing an application's whole tree causes no notes.
 std::vector<Sentence> followUpsOf(const Plan& plan);
 
-// Returns a warning if the plan makes a running application destroy data that no undo can restore, and
-// otherwise an empty message.
-Sentence irreversibleEffectOf(const Plan& plan);
-
 } // namespace zk::plan

@@ -62,6 +62,8 @@ std::vector<Sentence> warningsOf(const Row& row) {
 
     std::vector<Sentence> reasons{describe(row.caution), describe(row.widening)};
     std::erase(reasons, Sentence());
+    if (row.erasesIndexes)
+        reasons.insert(reasons.begin(), Core::tr("a running Solr can erase indexes of this collection"));
     return reasons;
 }
 

@@ -4,6 +4,7 @@
 #include "client/dialect_rules.h"
 #include "plan/counters.h"
 #include "plan/evaluation.h"
+#include "plan/replica_loss.h"
 #include "plan/transaction.h"
 #include "subtrees/sequence_counter.h"
 #include "tree/path.h"
@@ -169,6 +170,12 @@ static bool recordSeenState(Plan& plan, std::size_t index, const acts::Image* no
     state.valueDiffers = !hasVanished && writesValue(row) && plan.changesValue(row, now->bytes);
     row.seen = state;
     if (row.action == Action::Change) row.acl = state.acl; // evaluate() does not set it for a transaction.
+
+    // Solr may have added a replica since the plan was made.
+    if (state.valueDiffers && removesReplicas(row.path, now->bytes.value_or(""), row.value().value_or(""))) {
+        row.erasesIndexes = true;
+        row.selected = false;
+    }
 
     // Only a write would recreate a znode that has vanished, and only a transaction would fail.
     const bool changeMatters = !hasVanished || row.goal == Goal::Write || !plan.transaction.empty();

@@ -2,6 +2,7 @@
 
 #include "acts/znode_kind.h"
 #include "plan/evaluation.h"
+#include "plan/replica_loss.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -70,13 +71,9 @@ void Planner::run(client::Client& client, Request request, PlanningOptions optio
         std::make_shared<Planner>(client, std::move(request), std::move(options), std::move(done));
     planner->plan_.session = client.status().session;
     planner->plan_.chroot = client.status().chroot;
-    planner->steps_ = {&Planner::listRoots,
-                       &Planner::inspectRows,
-                       &Planner::inspectChrootParent,
-                       &Planner::findExtraChildren,
-                       &Planner::listExtras,
-                       &Planner::identify,
-                       &Planner::finish};
+    planner->steps_ = {&Planner::listRoots,         &Planner::inspectRows, &Planner::inspectChrootParent,
+                       &Planner::findExtraChildren, &Planner::listExtras,  &Planner::checkReplicas,
+                       &Planner::identify,          &Planner::finish};
     planner->proceed();
 }
 
@@ -190,6 +187,10 @@ void Planner::listExtras() {
     list(extraRoots_, {.path = {}, .goal = Goal::DeleteExtra, .selected = false}, listed);
 }
 
+void Planner::checkReplicas() {
+    markReplicaLosses(client_, plan_, [self = shared_from_this()] { self->proceed(); });
+}
+
 // Servers before 3.7 close the connection when they receive whoAmI. It is therefore not sent if all ACLs are
 // open. Listed subtrees never need a temporary ACL, so for them it is sent only on request.
 void Planner::identify() {
@@ -226,6 +227,7 @@ void Planner::finish() {
     for (Row& row : plan_.rows)
         if (row.goal != Goal::Ancestor && row.method != Method::Resume) checkExpectation(row);
     evaluate(plan_);
+    deselectReplicaLosses(plan_);
     done_(std::move(plan_));
 }
 

@@ -37,6 +37,7 @@ class Planner : public std::enable_shared_from_this<Planner> {
     void inspectChrootParent();
     void findExtraChildren();
     void listExtras();
+    void checkReplicas();
     void identify();
     void finish();
 

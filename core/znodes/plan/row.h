@@ -105,6 +105,7 @@ struct Row {
     Caution caution = Caution::None;
     bool selected = true;                             // Change it with select().
     bool hasInvalidValue = false;                     // If true, Plan::valueProblemOf() has the reason.
+    bool erasesIndexes = false;                       // See replica_loss.h.
     std::shared_ptr<const PartialValue> partial = {}; // Change it with selectPart().
 
     // evaluate() derives these members.
@@ -139,6 +140,8 @@ struct Row {
     }
     // Returns true if the server is expected to reject the row.
     bool isExpectedToFail() const { return risk != Risk::None && risk != Risk::Unknown; }
+    // Returns true if only the user may select the row.
+    bool needsConsent() const { return caution != Caution::None || erasesIndexes; }
     // Returns true if a review lists the row.
     bool isListed() const { return action != Action::None || skip != Skip::None; }
 };

@@ -34,7 +34,7 @@ struct Deletion {
 
     const std::size_t window;
     const scheduling::Stopped stopped;
-    std::function<void()> onDeleted;
+    DeletionObserver observer;
     // The hashes of the paths that had children in the first pass. A collision costs only one listing.
     std::unordered_set<std::size_t> parents;
     std::vector<Next> next;                        // A stack of the znodes to delete.
@@ -49,6 +49,7 @@ struct Deletion {
 
     // Takes a response of the first pass.
     void checked(const std::string& path, Result<client::Children>& children) {
+        if (children && observer.found) observer.found(path);
         if (children && path == "/" && !hasChroot) std::erase(children->names, tree::nameOf("/zookeeper"));
         if (children && !children->names.empty()) parents.insert(std::hash<std::string>()(path));
         if (!children && !is(children.error(), ErrorCode::NoNode)) fail(path, children.error());
@@ -106,7 +107,7 @@ struct Deletion {
         client.remove(one.path, -1, [this, one](const Result<void>& removed) {
             --inFlight;
             deleted += removed.has_value();
-            if (removed && onDeleted) onDeleted();
+            if (removed && observer.deleted) observer.deleted();
             unknown += !removed && writes::isInDoubt(removed.error());
 
             if (removed || (is(removed.error(), ErrorCode::NoNode) && (one.above || one.emptied)))
@@ -136,9 +137,9 @@ struct Deletion {
 
 void deleteSubtree(Client& client, const std::string& path, std::size_t window,
                    const scheduling::Stopped& stopped, acts::OnFinished<std::size_t> done,
-                   std::function<void()> onDeleted) {
+                   DeletionObserver observer) {
     const auto deletion = std::make_shared<Deletion>(window, stopped);
-    deletion->onDeleted = std::move(onDeleted);
+    deletion->observer = std::move(observer);
     deletion->hasChroot = !client.status().chroot.empty();
     if (path == "/")
         deletion->unlisted.push_back(std::make_shared<Parent>(Parent{path, nullptr}));
@@ -152,11 +153,15 @@ void deleteSubtree(Client& client, const std::string& path, std::size_t window,
         done(acts::Failure{acts::OperationType::Delete, hasCulprit ? deletion->failedPath : path,
                            result.error()});
     };
-    const auto secondPass = [&client, deletion, finish](bool whole) {
-        if (!whole && !deletion->error) return finish(stoppedError(Core::tr("nothing was deleted")));
+    const auto secondPass = [&client, deletion, finish] {
         scheduling::schedule(client,
                              {[deletion](scheduling::BulkClient& bulk) { return deletion->step(bulk); },
                               [deletion, finish] { finish(deletion->result()); }});
+    };
+    const auto endFirstPass = [deletion, finish, secondPass](bool whole) {
+        if (!whole && !deletion->error) return finish(stoppedError(Core::tr("nothing was deleted")));
+        if (deletion->error || !deletion->observer.confirm) return secondPass();
+        deletion->observer.confirm(secondPass);
     };
 
     walk(client, {path},
@@ -165,7 +170,7 @@ void deleteSubtree(Client& client, const std::string& path, std::size_t window,
           .needsStats = false,
           .stopped = [deletion] { return deletion->error || scheduling::isStopped(deletion->stopped); },
           .listed = [deletion](const std::string& at, auto& children) { deletion->checked(at, children); },
-          .over = secondPass});
+          .over = endFirstPass});
 }
 
 } // namespace zk::subtrees

@@ -3,6 +3,7 @@
 #include "base/characters.h"
 #include "base/parse.h"
 #include "formats/znode_text.h"
+#include "plan/replica_loss.h"
 #include "summary/secrets.h"
 #include "syntax/properties_check.h"
 #include "syntax/xml_check.h"
@@ -161,9 +162,13 @@ std::vector<ValueProblem> problemsOfValue(const std::string& path, const Buffer*
     std::vector<ValueProblem> problems;
     if (before != nullptr && *before == after) return problems;
 
-    if (const auto line = firstNewMask(contentBytes(path, before), contentBytes(path, &after)))
+    const std::string oldContent = contentBytes(path, before), newContent = contentBytes(path, &after);
+    if (const auto line = firstNewMask(oldContent, newContent))
         problems.push_back(
             {Kind::Mask, Core::tr("Line %1 of the new value has the mask *** in place of a secret.", *line)});
+
+    if (plan::removesReplicas(path, oldContent, newContent))
+        problems.push_back({Kind::Replicas, plan::replicaLossWarning(path)});
 
     if (const auto line = conflictLineOf(path, &after); line && !conflictLineOf(path, before))
         problems.push_back(
@@ -185,8 +190,9 @@ std::vector<ValueProblem> problemsOfValue(const std::string& path, const Buffer*
 
 Sentence checkValue(const std::string& path, const Buffer* before, const Buffer& after,
                     const Decode& decode) {
-    const std::vector<ValueProblem> problems = problemsOfValue(path, before, after, decode);
-    return problems.empty() ? Sentence() : problems.front().message;
+    for (const ValueProblem& problem : problemsOfValue(path, before, after, decode))
+        if (problem.kind != ValueProblem::Kind::Replicas) return problem.message;
+    return {};
 }
 
 } // namespace zk::values

@@ -12,6 +12,7 @@ namespace zk::values {
 struct ValueProblem {
     enum class Kind {
         Mask,     // It has the mask in place of a secret.
+        Replicas, // It lacks a replica of a Solr collection; see plan/replica_loss.h.
         Conflict, // It has Git's conflict markers.
         Syntax,   // It is not valid in the syntax of the znode's name or old value.
         Empty,    // It is empty, but the old value had settings.
@@ -40,7 +41,8 @@ std::optional<std::size_t> firstNewMask(std::string_view before, std::string_vie
 std::vector<ValueProblem> problemsOfValue(const std::string& path, const Buffer* before, const Buffer& after,
                                           const Decode& decode, const std::optional<EditedText>& edited = {});
 
-// Returns the message of the first of those problems, or an empty sentence.
+// Returns the message of the first of those problems, or an empty sentence. It ignores Kind::Replicas,
+// because plans and the shell also ask the server whether Solr is running.
 Sentence checkValue(const std::string& path, const Buffer* before, const Buffer& after, const Decode& decode);
 
 } // namespace zk::values

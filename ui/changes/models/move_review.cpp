@@ -1,7 +1,7 @@
 #include "ui/changes/models/move_review.h"
 
-#include "plan/follow_up.h"
 #include "plan/messages.h"
+#include "plan/replica_loss.h"
 #include "tree/path.h"
 #include "ui/bridge/subtree_reader.h"
 #include "ui/bridge/text.h"
@@ -80,6 +80,8 @@ void MoveReview::prepare(plan::WriteRequest& write) {
 
 QStringList MoveReview::notes() const {
     if (!deletion_) return {Review::tr("Checking whether the source can be deleted…")};
+    if (plan::possibleReplicaLossOf(*deletion_))
+        return {Review::tr("A collection cannot be moved while Solr is running.")};
     if (!plan().summary.lowCounters.empty())
         return {Review::tr("The source will not be deleted, because a sequence counter cannot be copied.")};
 
@@ -103,11 +105,12 @@ QStringList MoveReview::notes() const {
 
 QString MoveReview::warning() const {
     if (!deletion_) return CopyReview::warning();
-    return oneAfterTheOther({fromCore(plan::irreversibleEffectOf(*deletion_)), CopyReview::warning()});
+    return oneAfterTheOther({fromCore(plan::possibleReplicaLossOf(*deletion_)), CopyReview::warning()});
 }
 
 bool MoveReview::canApply() const {
-    return deletion_ && origin() != nullptr && CopyReview::canApply();
+    return deletion_ && !plan::possibleReplicaLossOf(*deletion_) && origin() != nullptr &&
+           CopyReview::canApply();
 }
 
 bool MoveReview::needsTypedCount() const {
@@ -123,8 +126,8 @@ Review::Undoability MoveReview::undoability() const {
     if (bytes > Journal::of(*origin()).budget()) return Undoability::TooLarge;
 
     const Undoability ofCopy = CopyReview::undoability();
-    const bool losesData = !deletion_->summary.lostCounters.empty() || plan::irreversibleEffectOf(*deletion_);
-    return ofCopy == Undoability::Complete && losesData ? Undoability::Partial : ofCopy;
+    const bool losesCounters = !deletion_->summary.lostCounters.empty();
+    return ofCopy == Undoability::Complete && losesCounters ? Undoability::Partial : ofCopy;
 }
 
 void MoveReview::confirm() {

@@ -1,8 +1,8 @@
 #include "ui/changes/models/review.h"
 
 #include "plan/comparison.h"
-#include "plan/follow_up.h"
 #include "plan/move.h"
+#include "plan/replica_loss.h"
 #include "ui/bridge/progress.h"
 #include "ui/bridge/shell_script.h"
 #include "ui/bridge/subtree_reader.h"
@@ -138,6 +138,7 @@ void Review::planWith(const PlanProducer& producer, const QString& status) {
             if (produced) addOwnDigests(*produced, identities);
             if (produced && adjust) adjust(*produced);
             if (produced) deselectInvalidValues(*produced);
+            if (produced) deselectReplicaLosses(*produced);
             if (produced && compares) makeComparison(*produced);
             deliver(std::move(produced));
         });
@@ -182,8 +183,7 @@ std::vector<Review::Option> Review::options() {
     const auto setExtras = [this](bool on) {
         const auto isExtra = [](const plan::Row& row) { return row.goal == plan::Goal::DeleteExtra; };
         model_->selectIf(isExtra, on);
-        model_->selectIf(
-            [&](const plan::Row& row) { return isExtra(row) && row.caution != plan::Caution::None; }, false);
+        model_->selectIf([&](const plan::Row& row) { return isExtra(row) && row.needsConsent(); }, false);
     };
 
     const bool hasConflict = std::ranges::count(plan().rows, plan::Caution::Changed, &plan::Row::caution) > 0;
@@ -196,7 +196,7 @@ std::vector<Review::Option> Review::options() {
     // An extra znode with a warning can only be selected in the list.
     const auto plainExtras = std::size_t(std::ranges::count_if(plan().rows, [](const plan::Row& row) {
         return row.goal == plan::Goal::DeleteExtra && row.action == plan::Action::Delete &&
-               row.caution == plan::Caution::None;
+               !row.needsConsent();
     }));
     const QString extras = request_.kind == Kind::Download ? tr("Delete &leftover files (%1)")
                                                            : tr("Delete znodes that the source &lacks (%1)");
@@ -273,7 +273,7 @@ Review::Undoability Review::undoability() const {
     if (!keepsCopy_) return Undoability::NoCopy;
 
     const bool isPartial = plan().summary.mayLockOut || model_->totals().irreversible > 0 ||
-                           !plan().summary.lostCounters.empty() || plan::irreversibleEffectOf(plan());
+                           !plan().summary.lostCounters.empty() || plan::replicaLossOf(plan());
     return isPartial ? Undoability::Partial : Undoability::Complete;
 }
 

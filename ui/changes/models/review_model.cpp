@@ -31,8 +31,8 @@ bool deletesLiveEphemeral(const plan::Row& row) {
 
 bool hasReviewWarning(const plan::Plan& whole, const plan::Row& row) {
     if (row.action == plan::Action::None) return row.isBlocked();
-    return row.caution != plan::Caution::None || row.widening != plan::Widening::None ||
-           row.risk != plan::Risk::None || row.hasInvalidValue || deletesLiveEphemeral(row) ||
+    return row.needsConsent() || row.widening != plan::Widening::None || row.risk != plan::Risk::None ||
+           row.hasInvalidValue || deletesLiveEphemeral(row) ||
            (row.selected && row.hasAclConflict && whole.needsAclChoice());
 }
 

@@ -3,6 +3,7 @@
 #include "plan/comparison.h"
 #include "plan/follow_up.h"
 #include "plan/messages.h"
+#include "plan/replica_loss.h"
 #include "subtrees/sequence_counter.h"
 #include "tree/acl.h"
 #include "ui/bridge/text.h"
@@ -252,7 +253,8 @@ QStringList reviewWarnings(const Review& review) {
     const plan::Summary& summary = shown.summary;
 
     // Warnings about what the selected rows will do precede those about the rows that are not applied.
-    QStringList warnings{review.warning(), conflictsText(review)};
+    QStringList warnings{fromCore(plan::possibleReplicaLossOf(shown)), review.warning(),
+                         conflictsText(review)};
     if (summary.mayLockOut ||
         (review.request().kind == Review::Kind::SetAcl && review.model().totals().irreversible > 0))
         warnings += Review::tr("The ACLs may lock this connection out, so that it cannot undo the change. "
@@ -266,7 +268,6 @@ QStringList reviewWarnings(const Review& review) {
                        "Before you continue, back up any data that you need.")
                 .arg(sizeText(qint64(Journal::of(*review.session()).budget())));
     if (review.undoability() == Review::Undoability::Partial) warnings += fromCore(summary.lostCounters);
-    if (const zk::Sentence effect = plan::irreversibleEffectOf(shown)) warnings += fromCore(effect);
     if (summary.invalidValues > 0)
         warnings += Review::tr("%Ln selected values are invalid.", nullptr, int(summary.invalidValues));
     if (summary.atRisk > 0)

@@ -1,5 +1,6 @@
 #include "ui/tree/views/create_dialog.h"
 
+#include "plan/follow_up.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/deferred_creation.h"
@@ -202,8 +203,14 @@ void CreateDialog::showPresets() {
 void CreateDialog::confirm(void (CreateDialog::*then)(const zk::client::CreateOp&)) {
     if (!session_) return reject();
 
-    const auto proceed = [this, then] {
+    const auto write = [this, then] {
         if (!submitted_) submit(then);
+    };
+    const auto proceed = [this, then, write] {
+        // The review of the pending changes shows the follow-up of a deferred creation.
+        const std::string value = op().data.value_or("");
+        if (then != &CreateDialog::create || !zk::plan::followUpOf(path(), value)) return write();
+        addFollowUp(*openConfirmation(*this, tr("Create this znode?"), tr("Create"), write), path(), value);
     };
     confirmIfMasked(*this, *session_, path(), *op().data, [this, proceed] {
         if (!session_) return proceed();

@@ -41,7 +41,7 @@ TEST(ShellComplete, SubtreeAndServerCommands) {
     EXPECT_EQ(completionQuery("admin mon").commands, Words{"monitor"});
     EXPECT_EQ(completionQuery("cp --").commands,
               (Words{"--delete", "--yes", "--keep-acls", "--replace-acls", "--prefer-acl", "--no-check",
-                     "--no-counters", "--all-counters", "--values-only", "--dry-run", "--json"}));
+                     "--no-counters", "--all-counters", "--values-only", "--erase-indexes", "--dry-run", "--json"}));
     EXPECT_EQ(completionQuery("export -format j").commands, Words{"json"});
     EXPECT_EQ(completionQuery("cp -r /a /b/").parent, "/b");
     EXPECT_EQ(completionQuery("export /a").parent, "/");

@@ -1,5 +1,6 @@
 // Writes that need the user's consent, and the ACLs that writes get by default.
 #include "simulated_shell.h"
+#include "tests/core/znodes/plan/solr_state.h"
 #include "tests/seeds.h"
 
 #include "plan/access.h"
@@ -68,6 +69,66 @@ TEST(ShellConsent, AScriptWritesNothingUntilItHasTheOption) {
 
         shell.run(line + " " + option);
         EXPECT_NE(statesOf(shell), before) << line;
+    }
+}
+
+struct ShellWithSolr : SimulatedShell {
+    ShellWithSolr() {
+        run("create -p /solr/live_nodes/a");
+        run("create -p " + state + " '" + zk::test::booksState(1) + "'");
+        run("export /solr @/backup.json");
+        run("cp " + state + " /older");
+        run("set " + state + " '" + zk::test::booksState(2) + "'");
+        run("create -p /empty/films");
+    }
+
+    const std::string state = zk::test::kBooksState;
+};
+
+const char* const kReplicaRemovals[] = {
+    "set /solr/collections/books/state.json {} --no-check",
+    "delete /solr/collections/books/state.json",
+    "deleteall /solr/collections/books",
+    "deleteall /solr --yes",
+    "import -f --no-check --yes @/backup.json",
+    "cp -f /older /solr/collections/books/state.json",
+    "cp -r --delete --yes /empty /solr/collections",
+    "replace /solr core_node2 core_node9",
+};
+
+TEST(ShellConsent, OnlyItsOwnOptionRemovesAReplicaFromARunningSolr) {
+    for (const std::string line : kReplicaRemovals)
+        for (const bool isZkCli : {false, true}) {
+            ShellWithSolr shell;
+            shell.environment.isZkCli = isZkCli;
+            const auto before = shell.values("/solr");
+            const std::string refusal = shell.run(line, kStatusFailed);
+            EXPECT_TRUE(mentions(refusal, "Collections API"));
+            EXPECT_TRUE(mentions(refusal, "add --erase-indexes."));
+            EXPECT_EQ(shell.values("/solr"), before) << line;
+
+            shell.run(line + " --erase-indexes");
+            EXPECT_FALSE(mentions(shell.values(shell.state)[""], "core_node2")) << line;
+        }
+}
+
+TEST(ShellConsent, ASolrWithoutLiveNodesNeedsNone) {
+    for (const char* const line : kReplicaRemovals) {
+        ShellWithSolr shell;
+        shell.run("delete /solr/live_nodes/a");
+        shell.run(line);
+        EXPECT_FALSE(mentions(shell.values(shell.state)[""], "core_node2")) << line;
+    }
+}
+
+TEST_F(ShellWrites, SingleWritesPrintTheirFollowUpIfTheySucceed) {
+    constexpr std::string_view kNotification = R"("entity_path":"topics/orders")";
+    EXPECT_FALSE(mentions(run("create /kafka/config/topics/orders {}", kStatusFailed), kNotification));
+    for (const char* line : {"create -p /kafka/config/topics/orders {}", "set /kafka/config/topics/orders []",
+                             "delete /kafka/config/topics/orders"}) {
+        const Outcome outcome = runOn(*session, line);
+        EXPECT_EQ(outcome.status, kStatusOk) << line;
+        EXPECT_TRUE(mentions(outcome.err, kNotification)) << line;
     }
 }
 

@@ -1,6 +1,6 @@
 zk_test(plan
   SOURCES comparison_test.cpp counters_test.cpp creation_acl_test.cpp executor_test.cpp goals_test.cpp interruption_test.cpp
-          follow_up_test.cpp random_plans_test.cpp rules_test.cpp scheduler_test.cpp
+          follow_up_test.cpp random_plans_test.cpp replica_loss_test.cpp rules_test.cpp scheduler_test.cpp
   DEPENDS plan queries sim)
 
 # The program that tests/bench/link.py runs.

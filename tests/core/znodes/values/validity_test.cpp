@@ -1,5 +1,7 @@
 #include "values/validity.h"
 
+#include "tests/core/znodes/plan/solr_state.h"
+
 #include <gtest/gtest.h>
 
 namespace zk::values {
@@ -18,6 +20,21 @@ TEST(ValueValidity, DependsOnTheNameOrTheOldValue) {
     EXPECT_FALSE(warns("/a", "text", "{"));
     EXPECT_FALSE(checkValue("/a", nullptr, "{", {}));
     EXPECT_FALSE(checkValue("/a.json", nullptr, {}, {}));
+}
+
+TEST(ValueValidity, TheRemovalOfASolrReplicaIsTheFirstProblem) {
+    using zk::test::booksState;
+    const auto problemsOf = [](const std::string& before, const std::string& after) {
+        const Buffer old = before;
+        return problemsOfValue(zk::test::kBooksState, &old, after, {});
+    };
+    const auto zlib = [](const std::string& text) { return packed(text, formats::Packing::Zlib); };
+
+    for (const std::string& after : {booksState(1), booksState(1) + ",", std::string()})
+        EXPECT_EQ(problemsOf(booksState(2), after).at(0).kind, ValueProblem::Kind::Replicas) << after;
+    EXPECT_EQ(problemsOf(zlib(booksState(2)), zlib(booksState(1))).at(0).kind, ValueProblem::Kind::Replicas);
+    EXPECT_EQ(problemsOf(booksState(2), booksState(2) + ",").at(0).kind, ValueProblem::Kind::Syntax);
+    EXPECT_TRUE(problemsOf(zlib(booksState(2)), zlib(booksState(2, "down"))).empty());
 }
 
 TEST(ValueValidity, ChecksTheDecodedText) {

@@ -1,5 +1,6 @@
 // Reviews without their dialog, on a fake ZooKeeper: what they write, report and record for undo.
 #include "subtrees/sequence_counter.h"
+#include "tests/core/znodes/plan/solr_state.h"
 #include "tests/seeds.h"
 #include "tests/ui/bridge/app_znodes.h"
 #include "tests/ui/support/changes.h"
@@ -96,19 +97,27 @@ class Reviews : public AppZnodes {
     std::unique_ptr<Review> review;
 };
 
-TEST_F(Reviews, RemovingASolrCollectionPromisesNoCompleteUndo) {
-    for (const char* path : {"/collections", "/collections/books", "/collections/books/state.json"})
+TEST_F(Reviews, ACollectionOfARunningSolrIsNotRemovedByDefault) {
+    for (const char* path : {"/solr", "/solr/live_nodes", "/solr/live_nodes/a", "/solr/collections",
+                             "/solr/collections/books", zk::test::kBooksState})
         make(path);
+    set(zk::test::kBooksState, zk::test::booksState(2));
 
-    begin(deletionRequest({"/collections/books"}));
+    begin(deletionRequest({"/solr/collections/books"}));
+    EXPECT_FALSE(review->canApply());
+    EXPECT_TRUE(reviewBannerText(*review).contains(u"Collections API"));
+    select("/solr/collections/books", true);
+    EXPECT_TRUE(review->canApply());
+    EXPECT_TRUE(reviewBannerText(*review).contains(u"Collections API"));
     EXPECT_EQ(review->undoability(), Review::Undoability::Partial);
-    select("/collections/books/state.json", false);
-    EXPECT_EQ(review->undoability(), Review::Undoability::Complete);
 
-    begin<MoveReview>("/collections/books", "/collections/films");
-    ASSERT_TRUE(wait([this] { return review->canApply(); }));
-    EXPECT_EQ(review->undoability(), Review::Undoability::Partial);
-    EXPECT_TRUE(review->warning().contains(u"erases the collection's indexes"));
+    begin<MoveReview>("/solr/collections/books", "/solr/collections/films");
+    ASSERT_TRUE(wait([this] { return review->warning().contains(u"Collections API"); }));
+    EXPECT_FALSE(review->canApply());
+
+    remove("/solr/live_nodes/a");
+    restart();
+    EXPECT_EQ(apply(), "done");
 }
 
 TEST_F(Reviews, ADeletionCountsEachZnodeOnceAndCanBeUndone) {

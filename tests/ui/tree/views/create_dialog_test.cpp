@@ -179,6 +179,18 @@ TEST_F(NewZnode, NeedsAChoiceIfTheParentsAclIsHidden) {
     }
 }
 
+TEST_F(NewZnode, ShowsTheFollowUpBeforeItCreates) {
+    openDialog("/", "kafka/config/topics/orders");
+    pressEnter();
+    const auto* const note = child<QLabel>("followUp", dialog);
+    ASSERT_NE(note, nullptr);
+    EXPECT_TRUE(note->text().contains(u"/kafka/config/changes/config_change_"));
+
+    child<QPushButton>("confirmAction", dialog)->click();
+    ASSERT_TRUE(closed());
+    EXPECT_TRUE(exists("/kafka/config/topics/orders"));
+}
+
 TEST_F(NewZnode, WarnsAboutAFinalSpaceButAllowsIt) {
     openDialog("/", "my db");
     EXPECT_TRUE(child<QLabel>("createProblem", dialog)->isHidden());
