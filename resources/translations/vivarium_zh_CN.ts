@@ -7685,8 +7685,8 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>运行中的 Solr 节点会忽略对 security.json 中某一部分的修改，除非该部分的版本也发生变化。请增大该部分中 &quot;v&quot; 的数值。</translation>
     </message>
     <message>
-        <source>If Solr is running, it erases the collection&apos;s indexes when %1 is deleted. An undo cannot restore them. To rename a collection, use Solr&apos;s RENAME request instead.</source>
-        <translation>如果 Solr 正在运行，删除 %1 后它会清除该集合的索引，撤销也无法恢复。如需重命名集合，请改用 Solr 的 RENAME 请求。</translation>
+        <source>This change can make Solr erase indexes, which no undo can restore: a running Solr deletes each replica that is missing from %1. Use Solr&apos;s Collections API instead (DELETEREPLICA, DELETE or RENAME).</source>
+        <translation>此更改可能使 Solr 清除索引，且撤销无法恢复：运行中的 Solr 会删除 %1 中缺少的每个副本。请改用 Solr 的 Collections API（DELETEREPLICA、DELETE 或 RENAME）。</translation>
     </message>
     <message>
         <source>Dubbo reads dubbo.properties only when an application starts. After the change, restart the providers and consumers that use it.</source>
@@ -10081,6 +10081,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>it has changed both on the server and in the folder</source>
         <translation>它在服务器上和文件夹中都有更改</translation>
+    </message>
+    <message>
+        <source>a running Solr can erase indexes of this collection</source>
+        <translation>运行中的 Solr 可能清除此 collection 的索引</translation>
     </message>
     <message>
         <source>the new ACL grants access that the previous one does not</source>
@@ -20401,6 +20405,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <translation>顺序，带 TTL</translation>
     </message>
     <message>
+        <source>Create this znode?</source>
+        <translation>要创建此节点吗？</translation>
+    </message>
+    <message>
         <source>Discard the value that you typed?</source>
         <translation>要放弃已输入的值吗？</translation>
     </message>
@@ -26997,6 +27005,10 @@ You see a preview before anything is written.</source>
     <message>
         <source>The connection has been closed.</source>
         <translation>连接已关闭。</translation>
+    </message>
+    <message>
+        <source>A collection cannot be moved while Solr is running.</source>
+        <translation>Solr 运行期间不能移动 collection。</translation>
     </message>
     <message>
         <source>Checking whether the source can be deleted…</source>
