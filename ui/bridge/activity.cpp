@@ -8,15 +8,33 @@
 
 namespace viv {
 
+// Adopts the identities that the user adds, and the new addresses and credentials of a lab. If the user
+// retries a failed login, this session does too.
+static void followConnection(Session& session, const Session& connection) {
+    const zk::client::Options& wanted = connection.options();
+    session.setCredentials(wanted.tls, wanted.sasl);
+    if (session.status().state == zk::client::SessionState::AuthFailed) session.retry();
+    if (wanted.connect.servers != session.options().connect.servers) session.goTo(wanted.connect.servers);
+    for (const zk::client::Identity& identity : wanted.identities)
+        if (std::ranges::count(session.options().identities, identity) == 0)
+            session.authenticate(identity, &session, [](const zk::Result<void>&) {});
+}
+
+Session* openWatchSession(Session& connection, zk::ensemble::Dialer& dialer, zk::client::Options options) {
+    options.readOnly = true;
+    auto* const session = new Session(dialer, std::move(options), Session::Begins::Now, &connection);
+    for (const auto changed : {&Session::renewed, &Session::identified})
+        QObject::connect(&connection, changed, session,
+                         [session, &connection] { followConnection(*session, connection); });
+    return session;
+}
+
 ActivityFeed::ActivityFeed(Session& connection, zk::ensemble::Dialer& dialer, zk::client::Options options,
                            const std::string& root, QObject* parent)
     : QObject(parent), activity_(std::make_shared<zk::queries::Activity>(
                            root, [] { return zk::WallTime{QDateTime::currentMSecsSinceEpoch()}; })) {
-    options.readOnly = true;
-    session_ = new Session(dialer, std::move(options), Session::Begins::Now, &connection);
+    session_ = openWatchSession(connection, dialer, std::move(options));
     connect(session_, &Session::renewed, this, &ActivityFeed::start);
-    for (const auto changed : {&Session::renewed, &Session::identified})
-        connect(&connection, changed, this, [this, &connection] { followConnection(connection); });
     connect(&timer_, &QTimer::timeout, this, &ActivityFeed::poll);
     timer_.start(200);
     start();
@@ -44,18 +62,6 @@ void ActivityFeed::poll() {
         guarded(this, [this](const zk::queries::Activity::Update& update) { Q_EMIT updated(update); });
     session_->use(
         [activity = activity_, back](zk::client::Client& client) { back(activity->collectUpdate(client)); });
-}
-
-// Adopts the identities that the user adds, and the new addresses and credentials of a lab. If the user
-// retries a failed login, the feed does too.
-void ActivityFeed::followConnection(const Session& connection) {
-    const zk::client::Options& wanted = connection.options();
-    session_->setCredentials(wanted.tls, wanted.sasl);
-    if (session_->status().state == zk::client::SessionState::AuthFailed) session_->retry();
-    if (wanted.connect.servers != session_->options().connect.servers) session_->goTo(wanted.connect.servers);
-    for (const zk::client::Identity& identity : wanted.identities)
-        if (std::ranges::count(session_->options().identities, identity) == 0)
-            session_->authenticate(identity, this, [](const zk::Result<void>&) {});
 }
 
 } // namespace viv

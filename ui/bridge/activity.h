@@ -11,12 +11,15 @@
 
 namespace viv {
 
+// Opens a read-only session for recursive watches, which always uses the addresses and identities of
+// `connection`. It is destroyed with `connection`, its parent.
+Session* openWatchSession(Session& connection, zk::ensemble::Dialer& dialer, zk::client::Options options);
+
 class ActivityFeed : public QObject {
     Q_OBJECT
 
   public:
-    // Starts watching `root`, which must be a valid path. The feed's session is read-only, and always uses
-    // the addresses and identities of `connection`. That session is destroyed with `connection`, its parent.
+    // Starts watching `root`, which must be a valid path. The other arguments are for openWatchSession().
     ActivityFeed(Session& connection, zk::ensemble::Dialer& dialer, zk::client::Options options,
                  const std::string& root, QObject* parent = nullptr);
     ~ActivityFeed() override;
@@ -31,7 +34,6 @@ class ActivityFeed : public QObject {
   private:
     void start();
     void poll();
-    void followConnection(const Session& connection);
 
     const std::shared_ptr<zk::queries::Activity> activity_;
     QPointer<Session> session_;

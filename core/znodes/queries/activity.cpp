@@ -13,7 +13,7 @@ SessionId ActivityEntry::owner() const {
 }
 
 Activity::Activity(std::string root, std::function<WallTime()> clock)
-    : root_(std::move(root)), clock_(std::move(clock)), counts_(root_) {
+    : root_(std::move(root)), clock_(std::move(clock)), watch_(root_), counts_(root_) {
     period_.start = clock_();
 }
 
@@ -29,46 +29,13 @@ void Activity::start(client::Client& client) {
     if (status_.stage == Stage::Failed) return;
     interrupt();
     ++generation_;
-    hasWatch_ = false;
     window_.emplace(kReadsInFlight);
     preloadsInFlight_ = 0;
-    subscription_ = client.subscribe(
-        whileCurrent([this, &client](const client::Status& status) { connectionChanged(client, status); }));
-    watch(client);
-}
-
-void Activity::watch(client::Client& client) {
-    const auto done = [this, &client](const Result<void>& result) {
-        if (result) {
-            hasWatch_ = true;
-            failedAttempts_ = 0;
-            return resume(client);
-        }
-
-        const jute::ErrorCode code = client::toErrorCode(result.error());
-        const bool isLost = code == jute::ErrorCode::ConnectionLoss;
-        if (code == jute::ErrorCode::Unimplemented)
-            fail(Core::tr("This server does not support recursive watches. Following changes requires "
-                          "ZooKeeper 3.6 or later, and does not work with ClickHouse Keeper."));
-        else if ((!isLost && code != jute::ErrorCode::SessionExpired) || ++failedAttempts_ >= kWatchAttempts)
-            fail(Core::tr("Cannot watch %1: %2", root_, result.error()));
-        else if (isLost) // After an expiry, the owner calls start() with a new session.
-            watch(client);
-    };
-
-    client.addWatch(
-        root_, jute::AddWatchMode::PersistentRecursive,
-        whileCurrent([this, &client](const client::WatchEvent& event) { notified(client, event); }),
-        whileCurrent(done));
-}
-
-void Activity::connectionChanged(client::Client& client, const client::Status& status) {
-    if (status.state == client::SessionState::AuthFailed)
-        fail(Core::tr("Cannot watch %1: %2", root_, client::name(status.state)));
-    else if (status.state != client::SessionState::Connected)
-        interrupt();
-    else if (hasWatch_ && status_.stage == Stage::Disconnected)
-        resume(client); // The client restores the watch, but the server does not report what was missed.
+    watch_.start(client, weak_from_this(),
+                 {.notified = [this, &client](const client::WatchEvent& event) { notified(client, event); },
+                  .resumed = [this, &client] { resume(client); },
+                  .interrupted = [this] { interrupt(); },
+                  .failed = [this](Sentence problem) { fail(std::move(problem)); }});
 }
 
 void Activity::resume(client::Client& client) {
@@ -99,8 +66,6 @@ void Activity::fail(Sentence problem) {
 
 void Activity::notified(client::Client& client, const client::WatchEvent& event) {
     using enum jute::EventType;
-    if (event.type != Created && event.type != DataChanged && event.type != Deleted) return;
-
     ++status_.changes;
     ++period_.changes;
     counts_.add(event.type, event.path);

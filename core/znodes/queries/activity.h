@@ -1,18 +1,17 @@
-// Activity follows the changes in a subtree with one recursive persistent watch, which requires
-// ZooKeeper 3.6.
+// Activity follows the changes in a subtree with a RecursiveWatch.
 //
 // A notification has only a path, so the value is read afterwards. A server sends the notification of a
 // change before any response that reflects the change. A value therefore belongs to the last notification for
 // its path that arrived before it, and the values of earlier changes are reported as unknown.
 //
-// Give it a session of its own, and close that session to stop. Apache ZooKeeper 3.6 to 3.8 keep one watch
-// mode per connection and path, so this watch and any other on the same path would replace each other.
+// Give it a session of its own, and close that session to stop.
 //
 // Create it with make_shared, and use it on the client's thread only.
 #pragma once
 
 #include "queries/activity_counts.h"
 #include "queries/activity_values.h"
+#include "queries/recursive_watch.h"
 #include "subtrees/walk.h"
 
 #include <deque>
@@ -56,7 +55,6 @@ class Activity : public std::enable_shared_from_this<Activity> {
     // After each connection, the current values are read breadth first, within these limits.
     static constexpr std::size_t kPreloadedZnodes = 5'000, kPreloadedBytes = 16 << 20;
     static constexpr std::size_t kBusiestListed = 100;
-    static constexpr int kWatchAttempts = 3;
 
     enum class Stage { Starting, Watching, Disconnected, Failed };
     // A copy may be passed to other threads.
@@ -97,8 +95,6 @@ class Activity : public std::enable_shared_from_this<Activity> {
 
     template <class Function>
     auto whileCurrent(Function function);
-    void watch(client::Client& client);
-    void connectionChanged(client::Client& client, const client::Status& status);
     void resume(client::Client& client);
     void interrupt();
     void fail(Sentence problem);
@@ -114,9 +110,8 @@ class Activity : public std::enable_shared_from_this<Activity> {
     const std::string root_;
     const std::function<WallTime()> clock_;
     Status status_;
-    int generation_ = 0, failedAttempts_ = 0;
-    bool hasWatch_ = false;
-    client::Subscription subscription_;
+    int generation_ = 0;
+    RecursiveWatch watch_;
     Period period_;
     ActivityCounts counts_;
     ActivityValues values_;

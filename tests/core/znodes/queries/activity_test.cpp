@@ -229,7 +229,7 @@ TEST_F(ActivityTest, GivesUpIfTheServerKeepsClosingTheConnection) {
     server.watchError = jute::ErrorCode::ConnectionLoss;
     start();
     start();
-    EXPECT_EQ(server.attempts, Activity::kWatchAttempts);
+    EXPECT_EQ(server.attempts, RecursiveWatch::kAttempts);
     EXPECT_EQ(nextSecond().status.stage, Activity::Stage::Failed);
 }
 
