@@ -4,7 +4,7 @@ set(modules
   protocol/tree protocol/storage protocol/election protocol/zab protocol/admin protocol/client protocol/server
   znodes/acts znodes/writes znodes/scheduling znodes/subtrees znodes/queries
   znodes/plan znodes/formats znodes/codecs znodes/summary
-  znodes/matching znodes/syntax znodes/lines znodes/values znodes/undo
+  znodes/matching znodes/syntax znodes/lines znodes/values znodes/undo znodes/tracking
   runtime/ensemble runtime/lab runtime/net runtime/host runtime/control runtime/local runtime/launch
   tools/health tools/shell tools/inspect tools/explain tools/examine tools/faultsearch tools/monitor tools/load
   tools/yaml tools/project

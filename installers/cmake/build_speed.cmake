@@ -9,7 +9,7 @@
 # The targets that VIV_QUICK_BUILD optimises: the server, the client, and the code that loops over large trees, logs or recordings.
 set(zk_optimised_modules
   base jute trace tree storage election zab admin client server net host load
-  ensemble sim acts writes scheduling subtrees queries plan undo formats summary matching syntax lines values shell inspect explain recording large_models)
+  ensemble sim acts writes scheduling subtrees queries plan undo tracking formats summary matching syntax lines values shell inspect explain recording large_models)
 
 # The sources of zk_models that loop over large trees, tables, values or recordings. They become the target zk_large_models.
 set(zk_large_models

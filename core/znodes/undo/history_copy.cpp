@@ -34,6 +34,8 @@ std::error_code copyHistory(const ChangeHistory& from, const ChangeHistory& to) 
 Result<void> moveHistory(const ChangeHistory& from, const ChangeHistory& to) {
     const auto disk = storage::privateDisk();
     std::vector<std::string> entries = entriesOf(from.folder(), kChangeSuffix);
+    for (const std::string& tracked : entriesOf(from.folder(), kTrackedSuffix))
+        entries.push_back(tracked);
     for (const std::string& drafts : entriesOf(from.folder(), kDraftsSuffix))
         if (disk->lock(drafts)) entries.push_back(drafts);
 

@@ -1,0 +1,29 @@
+// Turns the recorded versions of a tracked subtree into a write, which plan::planWrite() plans like any
+// other. Use the functions on the timeline's thread.
+#pragma once
+
+#include "plan/producers.h"
+#include "tracking/timeline.h"
+
+namespace zk::tracking {
+
+// Deletions count as one operation if no pause between them is longer than this.
+inline constexpr std::chrono::minutes kDeletionPause{1};
+
+struct Restoration {
+    plan::WriteRequest write;
+    // These znodes are left as they are, because the version to restore is not recorded.
+    std::vector<std::string> unknown = {};
+    std::size_t ephemerals = 0; // The number of znodes that are left as they are because they are ephemeral.
+    bool mayLackShortLived = false; // True if znodes that existed only briefly may have been dropped.
+};
+
+// Returns what gives a znode the version that it had before this change. A created znode is deleted with its
+// descendants. A deleted one returns with the descendants that were deleted with it, and with any missing
+// ancestors.
+Restoration restorationOf(const Timeline& timeline, const TrackedChange& change);
+
+// Returns what reverts all changes at or after this time, which is in milliseconds since 1970.
+Restoration restorationBefore(const Timeline& timeline, std::int64_t atMs);
+
+} // namespace zk::tracking

@@ -1,0 +1,3 @@
+zk_test(tracking
+  SOURCES timeline_test.cpp tracker_test.cpp
+  DEPENDS tracking sim)
