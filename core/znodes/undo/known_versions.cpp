@@ -43,50 +43,72 @@ void addWrite(VersionsByNumber& versions, const Change& change, const plan::Step
     if (!replaced.value) replaced.value = {change.steps, &*step.before->value};
 }
 
+std::size_t valueSizeOf(const plan::State& state) {
+    const Buffer& value = state.value.value();
+    return value ? value->size() : 0;
+}
+
 } // namespace
 
-void KnownVersions::drop(const std::deque<Reading>::iterator& reading) {
-    bytes_ -= *reading->value ? reading->value->value().size() : 0;
-    readings_.erase(reading);
+void KnownVersions::drop(Rank rank) {
+    const auto ofPath = readings_.find(paths_.at(rank));
+    bytes_ -= valueSizeOf(*ofPath->second.at(rank));
+    ofPath->second.erase(rank);
+    if (ofPath->second.empty()) readings_.erase(ofPath);
+    paths_.erase(rank);
 }
 
-bool KnownVersions::record(const std::string& path, const Buffer& value, const jute::Stat& stat) {
-    const auto isRepeated = [&](const Reading& each) {
-        return each.path == path && isSameCreation(each.stat, stat) && each.stat.version == stat.version;
-    };
-    if (std::ranges::any_of(readings_, isRepeated)) return false;
+bool KnownVersions::record(const std::string& path, const Buffer& value, const jute::Stat& stat,
+                           Shown shown) {
+    Readings& ofPath = readings_[path];
+    const auto repeated = std::ranges::find_if(ofPath, [&stat](const auto& each) {
+        return isSameCreation(each.second->stat, stat) && each.second->stat.version == stat.version;
+    });
+    if (repeated != ofPath.end() && repeated->first.first >= shown) return false;
 
-    const auto oldestOfPath = [&] { return std::ranges::find(readings_, path, &Reading::path); };
-    while (oldestOfPath() != readings_.end() && !isSameCreation(oldestOfPath()->stat, stat))
-        drop(oldestOfPath());
-    if (std::size_t(std::ranges::count(readings_, path, &Reading::path)) == kMaxVersionsPerZnode)
-        drop(oldestOfPath());
+    const Rank rank(shown, ++recorded_);
+    const auto state = std::make_shared<const plan::State>(plan::State{value, {}, stat});
+    const bool isNew = repeated == ofPath.end();
+    ofPath.emplace(rank, state);
+    paths_.emplace(rank, path);
+    bytes_ += valueSizeOf(*state);
 
-    readings_.push_back({path, stat, std::make_shared<const Buffer>(value)});
-    bytes_ += value ? value->size() : 0;
-    while (readings_.size() > kMaxVersions || (bytes_ > kMaxBytes && readings_.size() > 1))
-        drop(readings_.begin());
-    return true;
+    if (!isNew) drop(repeated->first);
+    if (ofPath.size() > kMaxVersionsPerZnode) drop(ofPath.begin()->first);
+    while (paths_.size() > kMaxVersions || (bytes_ > kMaxBytes && paths_.size() > 1))
+        drop(paths_.begin()->first);
+    return isNew;
 }
 
-std::vector<KnownVersion> KnownVersions::versionsOf(const std::string& path,
-                                                    const ChangeList& changes) const {
-    const auto oldest = std::ranges::find(readings_, path, &Reading::path);
-    if (oldest == readings_.end()) return {};
+std::vector<KnownVersion> KnownVersions::versionsOf(const std::string& path, const ChangeList& changes,
+                                                    const States& tracked) const {
+    States states = tracked;
+    if (const auto ofPath = readings_.find(path); ofPath != readings_.end())
+        for (const auto& [rank, state] : ofPath->second)
+            states.push_back(state);
 
-    VersionsByNumber versions;
-    for (const Reading& each : readings_)
-        if (each.path == path)
-            versions[each.stat.version] = {.value = each.value, .time = WallTime{each.stat.mtime}};
+    // The key is the creation, whose time comes first because wiped servers use their zxids again.
+    std::map<std::pair<std::int64_t, Zxid>, VersionsByNumber> znodes;
+    for (const auto& state : states)
+        znodes[{state->stat.ctime, state->stat.czxid}][state->stat.version] = {
+            .value = {state, &state->value.value()}, .time = WallTime{state->stat.mtime}};
 
-    for (const Change& change : changes.entries())
-        if (const plan::Step* step = findWrite(change, path, oldest->stat))
-            addWrite(versions, change, *step, oldest->stat);
+    std::vector<KnownVersion> all;
+    for (auto& [creation, versions] : znodes) {
+        jute::Stat znode;
+        std::tie(znode.ctime, znode.czxid) = creation;
+        for (const Change& change : changes.entries())
+            if (const plan::Step* step = findWrite(change, path, znode))
+                addWrite(versions, change, *step, znode);
 
-    std::vector<KnownVersion> newestFirst;
-    for (auto version = versions.rbegin(); version != versions.rend(); ++version)
-        newestFirst.emplace_back(std::move(version->second)).number = version->first;
-    return newestFirst;
+        for (auto& [number, version] : versions) {
+            version.number = number;
+            version.znode = {znode.czxid, znode.ctime};
+            all.push_back(std::move(version));
+        }
+    }
+    std::ranges::reverse(all);
+    return all;
 }
 
 } // namespace zk::undo

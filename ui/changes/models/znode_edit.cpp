@@ -311,6 +311,14 @@ void ZnodeEdit::replace(zk::Buffer bytes) {
     });
 }
 
+void ZnodeEdit::replaceWithVersion(zk::Buffer bytes) {
+    discarded_.reset();
+    const std::size_t cost = decodingCostOf(bytes.value_or(""));
+    decode(cost, [bytes = std::move(bytes), path = path_, decoder = decoderFor(choices_)]() -> Decoded {
+        return {std::make_shared<ValueDocument>(decoder(bytes, path)), {}};
+    });
+}
+
 void ZnodeEdit::discard() {
     if (writing_ && writing_->handle.withdraw()) writing_.reset();
     if (writing_) Q_EMIT refused(alreadySentText(path_));

@@ -87,6 +87,9 @@ class ZnodeEdit : public QObject {
     // Forgets the choices for similar paths, and returns to automatic detection.
     void detectReading();
     void replace(zk::Buffer bytes); // Replaces the contents as an unsaved edit.
+    // Like replace(), but decodes the bytes as a stored value, which may have other codecs than the current
+    // one.
+    void replaceWithVersion(zk::Buffer bytes);
     // Discards the edit, and shows the server's value. A write of the edit is withdrawn. If it has already
     // been sent, refused() reports that, and isWriting() remains true.
     void discard();

@@ -3,6 +3,7 @@
 #include "tree/path.h"
 #include "ui/bridge/activity.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/value_history.h"
 #include "ui/changes/models/znode_edits.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
@@ -208,6 +209,15 @@ void ActivityPage::start() {
                     state.page->receiveUpdate(update);
                 else
                     state.record(update);
+            });
+    ValueHistory* const history = &ValueHistory::of(health_.session());
+    connect(state_.feed, &ActivityFeed::updated, history,
+            [history](const zk::queries::Activity::Update& update) {
+                for (const zk::queries::ActivityEntry& entry : update.entries)
+                    for (const zk::queries::SharedValue& value : {entry.before, entry.after})
+                        if (value && std::cmp_equal(value->bytes.size(), value->stat.dataLength))
+                            history->recordListed(entry.path, value->isNull ? zk::Buffer() : value->bytes,
+                                                  value->stat);
             });
 
     status_->setText(statusText({}));

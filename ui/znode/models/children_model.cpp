@@ -4,6 +4,7 @@
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/value_history.h"
 #include "ui/changes/models/znode_edits.h"
 #include "ui/common/models/name_display.h"
 #include "ui/common/models/theme.h"
@@ -488,6 +489,7 @@ void ChildrenModel::takeValue(const Child& child, const zk::Result<zk::client::D
         return done();
     }
     if (!session_) return done();
+    ValueHistory::of(*session_).recordListed(zk::tree::join(path_, child->name), found->bytes, found->stat);
 
     const auto work = [bytes = found->bytes, path = zk::tree::join(path_, child->name),
                        decode = decoderFor(ZnodeEdits::of(*session_).choices())] {

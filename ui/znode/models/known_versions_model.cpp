@@ -24,9 +24,14 @@ void KnownVersionsModel::setVersions(const std::string& path, const std::vector<
     rows_.clear();
     for (std::size_t index = 0; index < versions.size(); ++index) {
         const std::int32_t number = versions[index].number;
-        const std::int32_t firstMissing = index + 1 < versions.size() ? versions[index + 1].number + 1 : 0;
+        const bool hasOlder = index + 1 < versions.size();
+        const bool continues = hasOlder && versions[index + 1].znode == versions[index].znode;
+        const std::int32_t firstMissing = continues ? versions[index + 1].number + 1 : 0;
         rows_.push_back({versions[index]});
         if (firstMissing < number) rows_.push_back({{}, missingVersionsText(firstMissing, number - 1)});
+        if (hasOlder && !continues)
+            rows_.push_back(
+                {{}, tr("The znode was deleted and created again. The versions below are older.")});
     }
     endResetModel();
 

@@ -1,5 +1,5 @@
 // KnownVersionsModel lists the versions of a ValueHistory, newest first. A row between them names the
-// versions that are missing. GUI thread only.
+// versions that are missing, or a recreation. GUI thread only.
 #pragma once
 
 #include "ui/changes/models/value_history.h"

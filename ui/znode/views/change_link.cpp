@@ -3,14 +3,16 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/views/undo_confirmation.h"
 #include "ui/common/views/style.h"
+#include "ui/value/views/diff_dialog.h"
 #include "ui/znode/views/value_editor.h"
+#include "ui/znode/views/version_restore.h"
 
 namespace viv {
 
 ChangeLink::ChangeLink(ValueEditor& editor, QWidget* parent)
     : QPushButton(tr("Show difference"), parent), editor_(editor) {
     setObjectName(QStringLiteral("showChange"));
-    setToolTip(tr("Show what has changed since you opened this znode"));
+    setToolTip(tr("Show what has changed since you last saw this znode"));
     makeLink(*this);
     hide();
     connect(this, &QPushButton::clicked, this, &ChangeLink::showDifference);
@@ -18,12 +20,15 @@ ChangeLink::ChangeLink(ValueEditor& editor, QWidget* parent)
 
 void ChangeLink::follow(Session* session, const std::string& path) {
     if (session_) ValueHistory::of(*session_).disconnect(this);
+    if (session_ && current_.value) ValueHistory::of(*session_).setLastSeen(path_, current_);
     session_ = session;
     path_ = path;
     seen_ = current_ = {};
 
-    if (session != nullptr)
+    if (session != nullptr) {
+        seen_ = current_ = ValueHistory::of(*session).lastSeen(path);
         connect(&ValueHistory::of(*session), &ValueHistory::changed, this, &ChangeLink::compareVersions);
+    }
     compareVersions();
 }
 
@@ -44,8 +49,16 @@ void ChangeLink::showDifference() {
 
     const QString title =
         tr("Changes to %1 since version %2").arg(fromUtf8(path_), QString::number(seen_.number));
+    const auto restore = [this, session = session_, path = path_, seen = seen_, current = current_] {
+        if (session) reviewVersionRestore(*session, path, seen, current, *parentWidget());
+    };
     decodeChange(*session_, path_, *seen_.value, *current_.value, this,
-                 differenceViewer(title, parentWidget()));
+                 [this, title, restore](const TextChange& change) {
+                     auto* dialog = new DiffDialog(title, change, tr("Restore…"), parentWidget());
+                     dialog->setAttribute(Qt::WA_DeleteOnClose);
+                     connect(dialog, &QDialog::accepted, this, restore);
+                     dialog->open();
+                 });
     seen_ = current_;
     compareVersions();
 }

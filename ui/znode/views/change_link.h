@@ -1,6 +1,7 @@
 // ChangeLink appears in the header of the open znode when another client changes its value. It has the editor
-// mark the changed lines, and a click shows the difference. Both refer to the version that was current when
-// the user opened the znode, last wrote it, or last clicked the link. GUI thread only.
+// mark the changed lines, and a click shows the difference and offers to restore. Both refer to the version
+// that was current when the user first opened the znode, or last left it, wrote it or clicked the link. GUI
+// thread only.
 #pragma once
 
 #include "ui/changes/models/value_history.h"
@@ -18,7 +19,7 @@ class ChangeLink : public QPushButton {
   public:
     ChangeLink(ValueEditor& editor, QWidget* parent);
 
-    // Starts from the latest known version of this znode. If the session is null, it follows none.
+    // Follows this znode. If the session is null, it follows none.
     void follow(Session* session, const std::string& path);
 
   private:

@@ -9,6 +9,7 @@
 #include "ui/value/models/compare_text.h"
 #include "ui/value/views/diff_dialog.h"
 #include "ui/znode/models/known_versions_model.h"
+#include "ui/znode/views/version_restore.h"
 
 #include <QBoxLayout>
 #include <QHeaderView>
@@ -42,9 +43,10 @@ HistoryTab::HistoryTab(QWidget* parent)
     update_.setInterval(kUpdateMs);
     connect(&update_, &QTimer::timeout, this, &HistoryTab::listVersions);
     connect(edit_, &QPushButton::clicked, this, &HistoryTab::requestEdit);
+    connect(restore_, &QPushButton::clicked, this, &HistoryTab::restore);
     connect(list_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             [this](const QModelIndex& row) {
-                if (const KnownVersion* version = model_->versionAt(row.row())) chosen_ = version->number;
+                if (const KnownVersion* version = model_->versionAt(row.row())) chosen_ = *version;
                 compare();
             });
 }
@@ -61,6 +63,7 @@ void HistoryTab::makeDifference() {
     column->addLayout(row);
     row->addWidget(title_, 1);
     edit_ = appendButton(*row, tr("Edit this version"), "editKnownVersion");
+    restore_ = appendButton(*row, tr("Restore…"), "restoreKnownVersion");
 
     lines_ = new CodeEditor(tr("Changes since the selected version"), pane);
     lines_->setObjectName(QStringLiteral("historyLines"));
@@ -97,7 +100,7 @@ void HistoryTab::listVersions() {
     if (!isVisible() || splitter_->isHidden()) return;
 
     const int scrolled = list_->verticalScrollBar()->value();
-    const std::optional<std::int32_t> chosen = chosen_;
+    const std::optional<KnownVersion> chosen = chosen_;
     if (session_)
         model_->setVersions(path_, ValueHistory::of(*session_).versionsOf(path_),
                             decoderFor(ZnodeEdits::of(*session_).choices()));
@@ -116,7 +119,7 @@ void HistoryTab::listVersions() {
 int HistoryTab::rowToSelect() const {
     for (int row = chosen_ ? 0 : 1; row < model_->rowCount(); ++row) {
         const KnownVersion* const version = model_->versionAt(row);
-        if (version != nullptr && (chosen_ ? version->number == *chosen_ : version->value != nullptr))
+        if (version != nullptr && (chosen_ ? version->isSameAs(*chosen_) : version->value != nullptr))
             return row;
     }
     return 0;
@@ -128,6 +131,7 @@ void HistoryTab::compare() {
                        *current = model_->versionAt(0);
     const bool hasValue = session_ && selected != nullptr && selected->value && current->value;
     edit_->setEnabled(hasValue && selected != current);
+    restore_->setEnabled(edit_->isEnabled());
     title_->clear();
     showDifferences(*lines_, {});
     if (!hasValue) return;
@@ -148,6 +152,12 @@ void HistoryTab::compare() {
 void HistoryTab::requestEdit() {
     const KnownVersion* const version = model_->versionAt(list_->currentIndex().row());
     if (version != nullptr && version->value) Q_EMIT editRequested(zk::Buffer(*version->value));
+}
+
+void HistoryTab::restore() {
+    const KnownVersion* const version = model_->versionAt(list_->currentIndex().row());
+    if (session_ && version != nullptr && version->value)
+        reviewVersionRestore(*session_, path_, *version, *model_->versionAt(0), *this);
 }
 
 } // namespace viv

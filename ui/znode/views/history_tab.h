@@ -2,7 +2,7 @@
 // selected one differs from the current value. It does no work while it is hidden. GUI thread only.
 #pragma once
 
-#include "ui/bridge/session.h"
+#include "ui/changes/models/value_history.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -42,15 +42,16 @@ class HistoryTab : public QWidget {
     int rowToSelect() const;
     void compare();
     void requestEdit();
+    void restore();
 
     QPointer<Session> session_;
     std::string path_;
-    std::optional<std::int32_t> chosen_; // The number of the version that the user has selected.
+    std::optional<KnownVersion> chosen_; // The version that the user has selected.
     KnownVersionsModel* const model_;
     QSplitter* const splitter_;
     Table* const list_;
     QLabel* title_ = nullptr;
-    QPushButton* edit_ = nullptr;
+    QPushButton *edit_ = nullptr, *restore_ = nullptr;
     CodeEditor* lines_ = nullptr;
     QTimer update_;                       // It combines the changes of a busy znode.
     std::unique_ptr<QObject> comparison_; // It receives the differences of the selected version.

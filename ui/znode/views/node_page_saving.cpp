@@ -81,7 +81,7 @@ void NodePage::editVersion(const zk::Buffer& value) {
         Q_EMIT said(tr("%1 has an unsaved edit. Save or discard it before you edit another version.")
                         .arg(fromUtf8(path())));
     else
-        edit_->replace(value);
+        edit_->replaceWithVersion(value);
     focusEditor();
 }
 

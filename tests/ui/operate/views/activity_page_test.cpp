@@ -2,6 +2,7 @@
 #include "tests/ui/support/lab_window.h"
 
 #include "ui/bridge/text.h"
+#include "ui/changes/models/value_history.h"
 #include "ui/common/views/table.h"
 #include "ui/operate/models/activity_tables.h"
 #include "ui/operate/views/activity_page.h"
@@ -50,6 +51,7 @@ TEST_F(ActivityLive, ListsChangesWithTheirValuesAndLeavesTheTreesWatchesAlone) {
     ASSERT_TRUE(newestIs("Created|/app/lock||me|" + zk::hex(second->status().session) + '|')) << row(0);
     EXPECT_EQ(changes->model()->rowCount(), 2);
     EXPECT_TRUE(child<CodeEditor>("activityOld", activity)->toPlainText().contains(QLatin1String("0.7")));
+    EXPECT_EQ(ValueHistory::of(*console->session()).versionsOf("/app/db").size(), 2U);
 
     // The watch on Browse's session still fires after the feed has stopped.
     Session& browse = *console->session();

@@ -1,4 +1,5 @@
 // Tests the history of a value, the marks for another client's change, and keeping the user's place.
+#include "base/bytes.h"
 #include "tests/ui/support/lab_window.h"
 #include "tests/ui/support/reviews.h"
 #include "ui/changes/models/journal.h"
@@ -131,12 +132,58 @@ TEST_F(ValueHistoryWindow, AVersionHasItsOwnTimeOrNone) {
     EXPECT_FALSE(timeOfOverwrittenVersion(3).has_value());
 }
 
-TEST_F(ValueHistoryWindow, ARecreatedZnodeStartsAgain) {
+TEST_F(ValueHistoryWindow, TheValuesOfARecreatedZnodeCanBeRestored) {
     openValue("old");
-    saveText("older");
+    saveText("good");
     ASSERT_TRUE(ask<void>([](auto& client, auto done) { client.remove("/config", -1, done); }));
-    make("/config", "new");
-    EXPECT_TRUE(lists(QStringLiteral("0 created\n")));
+    make("/config", "wrong");
+    EXPECT_TRUE(
+        lists(QStringLiteral("0 created\n"
+                             "The znode was deleted and created again. The versions below are older.\n"
+                             "1 You old → good\n0 created\n")));
+
+    press("restoreKnownVersion");
+    ASSERT_TRUE(applyReview("write"));
+    EXPECT_EQ(bytesOf("/config"), "good");
+}
+
+TEST_F(ValueHistoryWindow, KeepsAValueThatOnlyTheChildrenTabHasShown) {
+    make("/app", "");
+    make("/app/size", "8");
+    ASSERT_TRUE(go("/app"));
+    page().tabs().setCurrentIndex(1);
+    const ValueHistory& history = ValueHistory::of(*console->session());
+    ASSERT_TRUE(wait([&] { return !history.versionsOf("/app/size").empty(); }));
+
+    setByOther("/app/size", "80");
+    ASSERT_TRUE(go("/app/size"));
+    EXPECT_TRUE(lists(QStringLiteral("1 8 → 80\n0 created\n")));
+}
+
+TEST_F(ValueHistoryWindow, AnEarlierVersionIsEditedWithItsOwnCodec) {
+    const std::string compressed =
+        zk::fromHex("1f8b08000000000002032bceac4ab535340000d8f5ba1c07000000").value();
+    openValue(compressed);
+    changeByOther("size=25");
+
+    showHistory();
+    press("editKnownVersion");
+    EXPECT_TRUE(wait([&] { return editor().edit().text() == "size=10"; }));
+    page().edit()->discard();
+}
+
+TEST_F(ValueHistoryWindow, ReturningToAChangedZnodeOffersTheDifferenceAndItsRestoration) {
+    openValue("a=1\n");
+    ASSERT_TRUE(go("/other"));
+    setByOther("/config", "a=2\n");
+    ASSERT_TRUE(go("/config"));
+    ASSERT_TRUE(wait([&] { return child<QPushButton>("showChange")->isVisible(); }));
+
+    press("showChange");
+    EXPECT_EQ(shown<DiffDialog>()->lines().text(), "- a=1\n+ a=2\n");
+    shown<DiffDialog>()->accept();
+    ASSERT_TRUE(applyReview("write"));
+    EXPECT_EQ(bytesOf("/config"), "a=1\n");
 }
 
 TEST_F(ValueHistoryWindow, AnOverwrittenValueIsBackInThreeActionsWithoutRevealingItsSecret) {
@@ -176,6 +223,9 @@ TEST_F(ValueHistoryWindow, KeepsOnlyTheNewestValuesThatWereRead) {
 
     history.record("/large", std::string(zk::undo::KnownVersions::kMaxBytes - 10, 'x'), stat);
     EXPECT_EQ(history.versionsOf("/busy").size(), 10U);
+
+    history.recordListed("/listed", "x", stat);
+    EXPECT_EQ(history.versionsOf("/busy").size(), 10U) << "a listed value must not displace an opened one";
 }
 
 TEST_F(ValueHistoryWindow, MarksAndOffersOnlyTheChangesOfOtherClients) {
