@@ -36,7 +36,7 @@ target_compile_definitions(zk_bridge PUBLIC QT_NO_KEYWORDS QT_NO_CAST_FROM_ASCII
 zk_glob(models */models/*.cpp */models/*.h)
 zk_module(models
   SOURCES ${models}
-  DEPENDS bridge codecs explain lines recording lesson
+  DEPENDS bridge codecs explain lines recording lesson tracking
   EXTERNAL Qt6::Gui)
 
 zk_glob(views */views/*.cpp */views/*.h)

@@ -21,6 +21,7 @@
 #include "ui/operate/views/ensemble_pages.h"
 #include "ui/operate/views/logs_page.h"
 #include "ui/shell/views/shell_panel.h"
+#include "ui/tracking/views/tracking_controls.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/window/views/dock.h"
 #include "ui/window/views/settings_dialog.h"
@@ -47,6 +48,7 @@ ConsoleWindow::ConsoleWindow(Console& console, ClassroomModel& model, ViewChoice
 
     addPanels();
     addShell();
+    new TrackingControls(*this, *browse_);
     addFaults();
     addClassroom(model);
 

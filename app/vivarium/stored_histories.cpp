@@ -7,6 +7,7 @@
 #include "ui/changes/models/drafts.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/notice_bar.h"
+#include "ui/tracking/models/tracking.h"
 #include "undo/history_copy.h"
 #include "vivarium/console.h"
 
@@ -22,6 +23,7 @@ namespace viv {
 static constexpr std::string_view kLabKeyPrefix = "lab:";
 
 static void storeChanges(Session& session, HistoryFolder& folder, const std::string& key) {
+    Tracking::of(session).storeIn(folder, key);
     Drafts::of(session).storeIn(folder, key);
     Journal::of(session).storeIn(folder, key);
 }
@@ -123,6 +125,7 @@ void StoredHistories::store(Session& session, const Connection& connection) {
         QTimer::singleShot(0, &session, [this, &session] { earlier_.offerShared(session); });
     if (keeps) return storeChanges(session, history_, key);
 
+    Tracking::of(session).stopStoring();
     Drafts::of(session).stopStoring();
     Journal::of(session).stopStoring();
     erase(key);

@@ -55,7 +55,7 @@ UI_LAYERS = (("bridge",),
              ("znode", "chart", "replay"),
              ("browser", "diagram"),
              ("shell", "history", "window", "lessons"),
-             ("slides",),
+             ("slides", "tracking"),
              ("operate", "classroom"))
 UI_LAYER_OF = {folder: number for number, layer in enumerate(UI_LAYERS) for folder in layer}
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')

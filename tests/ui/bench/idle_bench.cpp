@@ -1,5 +1,6 @@
 // idle_bench: what the console costs while nobody does anything: the time to its first picture, and, with
 // three servers of its own and one connection, the processor time and the memory of an idle half minute.
+// It then tracks a subtree of 20,000 znodes, and measures the start and another idle period.
 //
 //   QT_QPA_PLATFORM=offscreen build/package/bin/idle_bench [--seconds 30] [--json]
 //
@@ -11,12 +12,16 @@
 #include "local/lab.h"
 #include "net/dialer.h"
 #include "tests/ui/bench/program.h"
+#include "ui/tracking/models/tracking.h"
+#include "ui/tree/views/node_tree.h"
 
 #include <QElapsedTimer>
+#include <QFile>
 #include <QProcess>
 #include <QTemporaryDir>
 
 #include <algorithm>
+#include <atomic>
 #include <ctime>
 
 namespace viv::test {
@@ -125,6 +130,72 @@ std::vector<Figure> measureStart() {
             {"ratio of the two", medianOf(console.whole) / medianOf(empty.whole), 3, ""}};
 }
 
+double idlePercent(int seconds) {
+    letPass(kSettledMs);
+    const double before = processorMs();
+    letPass(seconds * 1000);
+    return (processorMs() - before) / (seconds * 10);
+}
+
+// Starts an operation, and returns the milliseconds until it has ended.
+double durationMs(const std::function<void()>& start, const std::function<bool()>& hasEnded) {
+    QElapsedTimer clock;
+    clock.start();
+    start();
+    while (!hasEnded())
+        letPass(2);
+    return double(clock.nsecsElapsed()) / 1e6;
+}
+
+// Creates /config with 200 services, each of which has 99 values of about 100 bytes.
+void createConfiguration(Session& session) {
+    constexpr int kServices = 200, kValues = 99;
+    const auto pending = std::make_shared<std::atomic<int>>(kServices);
+    const auto create = [pending](zk::client::Client& client) {
+        client.create("/config", "", zk::jute::openAcl(), zk::jute::CreateMode::Persistent, [](auto) {});
+        for (int service = 0; service < kServices; ++service) {
+            const std::string parent = "/config/service-" + std::to_string(service);
+            std::vector<zk::client::Op> ops{zk::client::CreateOp{parent, "", zk::jute::openAcl()}};
+            for (int value = 0; value < kValues; ++value)
+                ops.emplace_back(zk::client::CreateOp{parent + "/setting-" + std::to_string(value),
+                                                      "pool:\n  size: 10\nname: " + std::string(80, 'x'),
+                                                      zk::jute::openAcl()});
+            client.multi(std::move(ops), [pending](auto) { --*pending; });
+        }
+    };
+    durationMs([&] { session.use(create); }, [&] { return *pending == 0; });
+}
+
+// The start includes opening the session for the watch, and writing the versions to disk.
+void measureTracking(Console& console, const QTemporaryDir& folder, int seconds, std::vector<Figure>& figures) {
+    constexpr int kRuns = 5;
+    NodeTree& tree = console.window().tree();
+    Tracking& tracked = Tracking::of(*console.session());
+    tracked.storeIn(console.histories().folder(), "benchmark");
+    createConfiguration(*console.session());
+    durationMs([&] { tree.goExactly("/config"); }, [&] { return tree.currentPath() == "/config"; });
+
+    const auto hasStarted = [&] {
+        if (tracked.subtrees().empty() || tracked.subtrees().front()->isNew()) return false;
+        console.histories().folder().flush();
+        return true;
+    };
+    std::vector<double> exports, starts;
+    for (int each = 0; each < kRuns; ++each) {
+        if (each > 0) tracked.untrack(*tracked.subtrees().front());
+        const QString file = folder.filePath(QStringLiteral("export-%1.txt").arg(each));
+        exports.push_back(durationMs([&] { tree.exportTo(file); }, [&] { return QFile::exists(file); }));
+        starts.push_back(durationMs([&] { tracked.track("/config", false); }, hasStarted));
+    }
+    const TrackedSubtree& subtree = *tracked.subtrees().front();
+    if (subtree.timeline().existing() != 20'001 || !subtree.store()) qFatal("The subtree was not recorded.");
+
+    figures.push_back({"export of 20,000 znodes", medianOf(exports), 0, "ms"});
+    figures.push_back({"start of tracking them", medianOf(starts), 0, "ms"});
+    figures.push_back({"start compared with the export", 100 * medianOf(starts) / medianOf(exports), 120, "%"});
+    figures.push_back({"idle while tracking: of one core", idlePercent(seconds), 1, "%"});
+}
+
 std::vector<Figure> run(int seconds) {
     std::vector<Figure> figures = measureStart();
     const QTemporaryDir folder;
@@ -133,13 +204,11 @@ std::vector<Figure> run(int seconds) {
     window.console.startLab();
     while (window.console.session() == nullptr || !window.console.session()->connected())
         QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
-    letPass(kSettledMs);
-    const double before = processorMs();
-    letPass(seconds * 1000);
-    figures.push_back({"idle: of one core", (processorMs() - before) / (seconds * 10), 1, "%"});
+    figures.push_back({"idle: of one core", idlePercent(seconds), 1, "%"});
     figures.push_back({"idle: memory",
                        zk::host::residentMegabytes(int(QCoreApplication::applicationPid())).value_or(0), 150,
                        "MB"});
+    measureTracking(window.console, folder, seconds, figures);
     return figures;
 }
 

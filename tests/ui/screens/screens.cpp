@@ -16,6 +16,7 @@
 #include "ui/lessons/views/lesson_problems_dialog.h"
 #include "ui/slides/views/diagram_view.h"
 #include "ui/slides/views/gif_writer.h"
+#include "ui/tracking/models/tracking.h"
 #include "ui/tree/models/znode_finder.h"
 #include "ui/tree/views/address_bar.h"
 #include "ui/tree/views/search_panel.h"
@@ -161,6 +162,25 @@ void pages(Tour& tour) {
     tour.look("children", tour.window());
 }
 
+// Tracks the open znode, and changes it.
+void trackChanges(Tour& tour) {
+    findCommand(tour.tree(), "znode.track")->refresh();
+    findCommand(tour.tree(), "znode.track")->trigger();
+    QDialog* const dialog = tour.dialog<QDialog>("trackDialog");
+    ASSERT_TRUE(tour.wait([&] { return tour.child<QPushButton>("startTracking", dialog)->isEnabled(); }));
+    tour.look("track-changes", *dialog);
+    dialog->accept();
+
+    const Tracking& tracked = Tracking::of(tour.session());
+    ASSERT_TRUE(tour.wait([&] { return !tracked.subtrees().empty() && !tracked.subtrees()[0]->isNew(); }));
+    tour.session().use([path = tracked.subtrees()[0]->root()](zk::client::Client& client) {
+        client.getData(path, {}, [&client, path](const auto& read) {
+            client.setData(path, read.value().bytes, -1, [](const auto&) {});
+        });
+    });
+    ASSERT_TRUE(tour.wait([&] { return tracked.unseen() > 0; }));
+}
+
 void panels(Tour& tour) {
     ASSERT_TRUE(tour.go("/"));
     Journal& journal = Journal::of(tour.session());
@@ -172,6 +192,7 @@ void panels(Tour& tour) {
     tour.press("go", search);
     ASSERT_TRUE(tour.wait([&] { return tour.child<QTreeView>("results", search)->model()->rowCount() > 0; }));
     ASSERT_TRUE(tour.go("/app/config/db"));
+    trackChanges(tour);
     // All that there are, whoever has added them.
     const QList<Dock*> all = tour.window().findChildren<Dock*>();
     for (Dock* dock : all) {
@@ -183,6 +204,8 @@ void panels(Tour& tour) {
     tour.look("panel-detached", *all.front());
     all.front()->setFloating(false);
     all.front()->raise();
+    Tracking& tracked = Tracking::of(tour.session());
+    tracked.untrack(*tracked.subtrees().at(0));
     ASSERT_TRUE(tour.go("/"));
 }
 

@@ -163,6 +163,8 @@ QVariant TreeModel::data(const QModelIndex& index, int role) const {
     case ProtectedRole: return bool(node->isProtected);
     case MarkedRole: return bool(node->marked);
     case DraftRole: return !drafts_.empty() && drafts_.contains(node->path());
+    case TrackedRole:
+    case UnseenRole: return trackingMarks_(node->path(), Role(role));
     case PinnedRole: return bool(node->pinned);
     case LoadingRole: return node->level && node->level->state != TreeLevel::State::Loaded;
     case FilteredRole:
@@ -210,6 +212,8 @@ QVariant TreeModel::detail(const TreeNode& node, int column) const {
 QString TreeModel::toolTip(const TreeNode& node) const {
     QStringList lines{fromUtf8(node.path())};
     if (drafts_.contains(node.path())) lines += tr("has an unsaved edit");
+    if (trackingMarks_(node.path(), TrackedRole)) lines += tr("changes in this subtree are tracked");
+    if (trackingMarks_(node.path(), UnseenRole)) lines += tr("has tracked changes that you have not seen");
     if (node.marked) lines += tr("marked");
     if (node.pinned) lines += tr("pinned for live updates");
     if (node.ephemeral) lines += tr("ephemeral: deleted when its session ends");

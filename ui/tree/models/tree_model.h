@@ -48,6 +48,8 @@ class TreeModel : public QAbstractItemModel {
         NoteRole,
         NoteColourRole,
         DraftRole, // bool: the znode has an unsaved edit.
+        TrackedRole, // bool: the znode is the root of a tracked subtree.
+        UnseenRole, // bool: the znode or a descendant has a tracked change that the user has not seen.
     };
     enum class Live { Off, Visible, Pinned };
 
@@ -77,6 +79,9 @@ class TreeModel : public QAbstractItemModel {
     void cancelReveal() { revealing_.clear(); }
     // Sets the znodes that have unsaved edits.
     void setDrafts(std::set<std::string> paths);
+    // Sets the function that returns TrackedRole and UnseenRole. The caller repaints the view.
+    using TrackingMarks = std::function<bool(const std::string& path, Role role)>;
+    void setTrackingMarks(TrackingMarks marks) { trackingMarks_ = std::move(marks); }
 
     // A very large branch: fetch it after all, or leave it, also while it comes.
     void setAnnounceAbove(std::int32_t names) { announceAbove_ = names; }
@@ -203,6 +208,7 @@ class TreeModel : public QAbstractItemModel {
     std::unordered_map<std::string, zk::jute::Stat> details_;
     Live live_ = Live::Visible;
     std::set<std::string> pinned_, followed_, drafts_;
+    TrackingMarks trackingMarks_ = [](const std::string&, Role) { return false; };
 };
 
 } // namespace viv

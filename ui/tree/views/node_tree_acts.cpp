@@ -399,7 +399,7 @@ void NodeTree::contextMenuEvent(QContextMenuEvent* event) {
     QMenu& menu = makeContextMenu(*this);
     fill(menu, {"znode.create", "znode.rename", "znode.duplicate", "znode.delete", ""});
     fill(menu, {"znode.cut", "znode.copy", "znode.paste", "znode.copyPath", ""});
-    fill(menu, {"znode.searchSubtree", "znode.replace", "znode.compare", ""});
+    fill(menu, {"znode.searchSubtree", "znode.replace", "znode.compare", "znode.track", ""});
     fill(*menu.addMenu(submenuTitle(MenuSection::ZnodeImport)),
          {"znode.import", "znode.upload", "znode.uploadAgain"});
     fill(*menu.addMenu(submenuTitle(MenuSection::ZnodeExport)), {"znode.export", "znode.download"});

@@ -60,7 +60,7 @@ class NodeDelegate : public QStyledItemDelegate {
     // Returns the width that a row needs to show its whole name.
     int wholeWidth(const QModelIndex& index, const Theme& theme) const {
         const QFontMetrics metrics(fixedFont());
-        const int badges = int(badgesOf(index, theme).size()) * (kBadge + 4);
+        const int badges = int(badgesOf(index, theme).size() + trackingIconsOf(index).size()) * (kBadge + 4);
         return metrics.horizontalAdvance(index.data().toString()) +
                metrics.horizontalAdvance(countOf(index)) + badges + 24;
     }
@@ -114,6 +114,14 @@ class NodeDelegate : public QStyledItemDelegate {
         return badges;
     }
 
+    // These icons are at the right end of the row, the first one outermost.
+    static QStringList trackingIconsOf(const QModelIndex& index) {
+        QStringList icons;
+        if (index.data(TreeModel::TrackedRole).toBool()) icons += QStringLiteral("tracked");
+        if (index.data(TreeModel::UnseenRole).toBool()) icons += QStringLiteral("unsaved");
+        return icons;
+    }
+
     Laid lay(QRect rect, const QModelIndex& index, const Theme& theme) const {
         const QFontMetrics metrics(fixedFont());
         Laid laid;
@@ -142,7 +150,13 @@ class NodeDelegate : public QStyledItemDelegate {
         return laid;
     }
 
-    void paintName(QPainter* painter, const QRect& rect, const QModelIndex& index, const Theme& theme) const {
+    void paintName(QPainter* painter, QRect rect, const QModelIndex& index, const Theme& theme) const {
+        for (const QString& name : trackingIconsOf(index)) {
+            const QRect place(rect.right() - kBadge + 1, rect.center().y() - kBadge / 2 + 1, kBadge, kBadge);
+            icon(name, theme.accent).paint(painter, place);
+            rect.setRight(rect.right() - kBadge - 4);
+        }
+
         const Laid laid = lay(rect, index, theme);
         const QVariant noteColour = index.data(TreeModel::NoteColourRole);
         painter->setPen(noteColour.isValid() ? noteColour.value<QColor>() : theme.quiet);

@@ -37,6 +37,7 @@ constexpr KeywordRow kKeywordRows[] = {
     {"znode.uploadAgain", QT_TRANSLATE_NOOP("SearchKeywords", "synchronise push directory Git")},
     {"znode.compare", QT_TRANSLATE_NOOP("SearchKeywords", "diff promote sync")},
     {"znode.search", QT_TRANSLATE_NOOP("SearchKeywords", "stale old unused age")},
+    {"znode.track", QT_TRANSLATE_NOOP("SearchKeywords", "watch notify record versions")},
     {"window.quit", QT_TRANSLATE_NOOP("SearchKeywords", "exit")},
     {"help.manual", QT_TRANSLATE_NOOP("SearchKeywords", "manual documentation")},
 };

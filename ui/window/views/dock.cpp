@@ -100,6 +100,8 @@ void Dock::setGroup(const QList<Dock*>& group) {
             tabs_->addTab(dock->windowTitle());
         tabs_->updateGeometry(); // A hidden tab bar does not do this itself.
     }
+    for (int tab = 0; tab < group.size(); ++tab)
+        if (tabs_->tabText(tab) != group[tab]->windowTitle()) tabs_->setTabText(tab, group[tab]->windowTitle());
     tabs_->setCurrentIndex(int(group.indexOf(this)));
 }
 
@@ -212,8 +214,21 @@ void DockArea::add(QWidget* panel, const QString& name, const QString& title) {
         bringToFront(panel);
         focusPanelInput(*panel);
     });
-    barRow_->insertWidget(barRow_->count() - 1, button);
-    buttons_.append({dock, button});
+    connect(panel, &QWidget::windowTitleChanged, dock, [this, dock, button](const QString& text) {
+        dock->setWindowTitle(text);
+        button->setText(text);
+        updateTabs();
+    });
+
+    const int position = panel->property("panelIsFirst").toBool() ? 0 : int(buttons_.size());
+    barRow_->insertWidget(position, button);
+    buttons_.insert(position, {dock, button});
+
+    // A panel that is added later must not expand the others.
+    if (!shown_ || !collapsed_) return;
+    dock->hide();
+    hidden_ += dock;
+    updateBar();
 }
 
 void DockArea::updateTabs() {

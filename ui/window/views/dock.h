@@ -61,7 +61,8 @@ class DockArea : public QMainWindow {
   public:
     explicit DockArea(QWidget* centre, QWidget* parent = nullptr);
 
-    // At the bottom, beside those that are there.
+    // Adds a panel at the bottom. Its tab is the last one, unless its property "panelIsFirst" is true. If the
+    // panel's window title changes later, the tab shows that.
     void add(QWidget* panel, const QString& name, const QString& title);
     // Shown and in front, wherever it stands.
     void bringToFront(QWidget* panel);

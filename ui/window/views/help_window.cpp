@@ -364,6 +364,7 @@ std::span<const HelpTopic> HelpWindow::topics() {
         {"viv::QuotaPage", "browse.md#quotas"},
         {"viv::CompareDialog", "browse.md#comparing-subtrees"},
         {"viv::ChangesPanel", "browse.md#undo"},
+        {"viv::TrackedPanel", "browse.md#tracking-changes"},
         {"viv::ShellPanel", "shell.md#the-shell-in-the-console"},
         {"viv::ConnectionsPanel", "connect.md#saved-connections"},
         {"viv::ConnectionListView", "connect.md#saved-connections"},
