@@ -172,6 +172,51 @@
     </message>
 </context>
 <context>
+    <name>TrackingText</name>
+    <message numerus="yes">
+        <source>Tracking %1 (%Ln znodes) since %2.</source>
+        <translation>
+            <numerusform>Tracking %1 (%Ln znode) since %2.</numerusform>
+            <numerusform>Tracking %1 (%Ln znodes) since %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes cannot be read, so their changes and new children are unknown.</source>
+        <translation>
+            <numerusform>%Ln znode cannot be read, so its changes and new children are unknown.</numerusform>
+            <numerusform>%Ln znodes cannot be read, so their changes and new children are unknown.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln new znodes were deleted before they could be read.</source>
+        <translation>
+            <numerusform>%Ln new znode was deleted before it could be read.</numerusform>
+            <numerusform>%Ln new znodes were deleted before they could be read.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Tracking %Ln further subtrees.</source>
+        <translation>
+            <numerusform>Tracking %Ln further subtree.</numerusform>
+            <numerusform>Tracking %Ln further subtrees.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The console reads %Ln znodes with %1 of values now, and compares them whenever it connects. It uses one more session and one watch.</source>
+        <translation>
+            <numerusform>The console reads %Ln znode with %1 of values now, and compares it whenever it connects. It uses one more session and one watch.</numerusform>
+            <numerusform>The console reads %Ln znodes with %1 of values now, and compares them whenever it connects. It uses one more session and one watch.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln ephemeral znodes are skipped.</source>
+        <translation>
+            <numerusform>%Ln ephemeral znode is skipped.</numerusform>
+            <numerusform>%Ln ephemeral znodes are skipped.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::ActivityPage</name>
     <message numerus="yes">
         <source>ACLs hide %Ln znodes.</source>
@@ -225,6 +270,16 @@
         <translation>
             <numerusform>%1 (expires in %Ln day)</numerusform>
             <numerusform>%1 (expires in %Ln days)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ChangeNotifier</name>
+    <message numerus="yes">
+        <source>%Ln changes in %1</source>
+        <translation>
+            <numerusform>%Ln change in %1</numerusform>
+            <numerusform>%Ln changes in %1</numerusform>
         </translation>
     </message>
 </context>

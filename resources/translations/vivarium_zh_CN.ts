@@ -13468,6 +13468,10 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <source>The lab has no leader, so its seed was not checked. Try again.</source>
         <translation>实验集群没有 Leader，因此未检查其初始数据。请重试。</translation>
     </message>
+    <message>
+        <source>%1 is damaged, or was written by a newer version of Vivarium.</source>
+        <translation>%1 已损坏，或由更新版本的 Vivarium 写入。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -16227,6 +16231,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <source>add new connection</source>
         <translation>添加连接 新建连接</translation>
     </message>
+    <message>
+        <source>watch notify record versions</source>
+        <translation>监听 通知 记录 版本</translation>
+    </message>
 </context>
 <context>
     <name>ServerCommands</name>
@@ -16583,6 +16591,117 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>This line shows server %1 over time. It is dotted while the server is down.</source>
         <translation>这条线表示服务器 %1 随时间的变化。服务器未运行时显示为点线。</translation>
+    </message>
+</context>
+<context>
+    <name>TrackingText</name>
+    <message>
+        <source>Reading %1…</source>
+        <translation>正在读取 %1…</translation>
+    </message>
+    <message>
+        <source>Changes to %1 are not being recorded. Cause: %2</source>
+        <translation>目前没有记录 %1 的更改。原因：%2</translation>
+    </message>
+    <message>
+        <source>Waiting for a connection to compare %1.</source>
+        <translation>正在等待连接，以便比较 %1。</translation>
+    </message>
+    <message>
+        <source>%1 is compared only on request, last at %2.</source>
+        <translation>%1 只在您要求时比较，上次比较于 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Tracking %1 (%Ln znodes) since %2.</source>
+        <translation>
+            <numerusform>自 %2 起跟踪 %1（%Ln 个节点）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain to decrypt the versions of %1.</source>
+        <translation>正在等待钥匙串，以便解密 %1 的版本。</translation>
+    </message>
+    <message>
+        <source>Changes to %1 are not being recorded. Its versions cannot be decrypted, because %2.</source>
+        <translation>目前没有记录 %1 的更改。其版本无法解密，因为%2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes cannot be read, so their changes and new children are unknown.</source>
+        <translation>
+            <numerusform>有 %Ln 个节点无法读取，因此无法得知它们的更改和新的子节点。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln new znodes were deleted before they could be read.</source>
+        <translation>
+            <numerusform>有 %Ln 个新节点在读取之前已被删除。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Changes until %1 are no longer kept.</source>
+        <translation>%1 及之前的更改已不再保留。</translation>
+    </message>
+    <message>
+        <source>Short-lived znodes until %1 are no longer kept.</source>
+        <translation>%1 及之前短暂存在的节点已不再保留。</translation>
+    </message>
+    <message>
+        <source>Versions are kept only until you close this connection.</source>
+        <translation>版本只保留到您关闭此连接为止。</translation>
+    </message>
+    <message>
+        <source>Another tab or console is storing the versions.</source>
+        <translation>另一个标签页或控制台正在保存这些版本。</translation>
+    </message>
+    <message>
+        <source>New versions cannot be stored. Cause: %1</source>
+        <translation>无法保存新版本。原因：%1</translation>
+    </message>
+    <message>
+        <source>Secrets and protected values are kept only until you close this connection, because %1.</source>
+        <translation>敏感信息和受保护的值只保留到您关闭此连接为止，因为%1。</translation>
+    </message>
+    <message>
+        <source>an unknown subtree</source>
+        <translation>未知的子树</translation>
+    </message>
+    <message numerus="yes">
+        <source>Tracking %Ln further subtrees.</source>
+        <translation>
+            <numerusform>另外还在跟踪 %Ln 棵子树。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The console reads %Ln znodes with %1 of values now, and compares them whenever it connects. It uses one more session and one watch.</source>
+        <translation>
+            <numerusform>控制台现在会读取 %Ln 个节点（值共 %1），以后每次连接时都会比较它们。这需要额外的一个会话和一个监听器。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The subtree may grow to %1 znodes and %2. Up to %3 changes and %4 of earlier values are kept for %5 days.</source>
+        <translation>子树最多可增长到 %1 个节点和 %2。最多保留 %3 项更改和 %4 的旧值，保留 %5 天。</translation>
+    </message>
+    <message>
+        <source>Versions are stored with the undo history, where secrets are encrypted.</source>
+        <translation>版本与撤销历史保存在一起，其中的敏感信息会被加密。</translation>
+    </message>
+    <message>
+        <source>the versions recorded before %1</source>
+        <translation>%1 之前记录的版本</translation>
+    </message>
+    <message>
+        <source>These znodes are not restored, because their earlier versions are not recorded: %1.</source>
+        <translation>以下节点的早先版本没有记录，因此不会恢复：%1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln ephemeral znodes are skipped.</source>
+        <translation>
+            <numerusform>将跳过 %Ln 个临时节点。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Znodes that existed only briefly at that time may not be restored.</source>
+        <translation>当时只短暂存在的节点可能不会恢复。</translation>
     </message>
 </context>
 <context>
@@ -17957,12 +18076,25 @@ The rest of the value cannot be shown. %1</source>
         <translation>显示差异</translation>
     </message>
     <message>
-        <source>Show what has changed since you opened this znode</source>
-        <translation>显示打开此节点以来的更改</translation>
-    </message>
-    <message>
         <source>Changes to %1 since version %2</source>
         <translation>%1 在版本 %2 之后的更改</translation>
+    </message>
+    <message>
+        <source>Show what has changed since you last saw this znode</source>
+        <translation>显示自您上次查看此节点以来的更改</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>恢复…</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ChangeNotifier</name>
+    <message numerus="yes">
+        <source>%Ln changes in %1</source>
+        <translation>
+            <numerusform>%1 中有 %Ln 项更改</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -22053,6 +22185,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>From version %1 to the current value</source>
         <translation>从版本 %1 到当前值</translation>
     </message>
+    <message>
+        <source>Restore…</source>
+        <translation>恢复…</translation>
+    </message>
 </context>
 <context>
     <name>viv::IdentitiesPage</name>
@@ -22556,6 +22692,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Change</source>
         <translation>更改</translation>
+    </message>
+    <message>
+        <source>The znode was deleted and created again. The versions below are older.</source>
+        <translation>该节点被删除后又重新创建。以下是更早的版本。</translation>
     </message>
 </context>
 <context>
@@ -27834,6 +27974,10 @@ You see a preview before anything is written.</source>
         <source>To replace text in secrets too, select “Reveal and replace secrets”.</source>
         <translation>要同时替换敏感信息中的文本，请勾选“显示并替换敏感信息”。</translation>
     </message>
+    <message>
+        <source>version %1</source>
+        <translation>版本 %1</translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewDialog</name>
@@ -30609,6 +30753,241 @@ Click or drag to choose a moment. Scroll to zoom.</source>
     </message>
 </context>
 <context>
+    <name>viv::TrackDialog</name>
+    <message>
+        <source>Counting the znodes…</source>
+        <translation>正在统计节点…</translation>
+    </message>
+    <message>
+        <source>Include &amp;ephemeral znodes</source>
+        <translation>包括临时节点(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Track changes</source>
+        <translation>跟踪更改</translation>
+    </message>
+    <message>
+        <source>&amp;Track changes</source>
+        <translation>跟踪更改(&amp;T)</translation>
+    </message>
+</context>
+<context>
+    <name>viv::TrackedChangesModel</name>
+    <message>
+        <source>While closed</source>
+        <translation>关闭期间</translation>
+    </message>
+    <message>
+        <source>While disconnected</source>
+        <translation>断开期间</translation>
+    </message>
+    <message>
+        <source>Before %1</source>
+        <translation>%1 之前</translation>
+    </message>
+    <message>
+        <source>Recorded at %1.</source>
+        <translation>记录于 %1。</translation>
+    </message>
+    <message>
+        <source>The server wrote this value at %1.</source>
+        <translation>服务器于 %1 写入此值。</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>已创建</translation>
+    </message>
+    <message>
+        <source>Recreated</source>
+        <translation>已重建</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>Unreadable</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>已更改</translation>
+    </message>
+    <message>
+        <source>this connection cannot read it</source>
+        <translation>此连接无法读取该节点</translation>
+    </message>
+    <message>
+        <source>the protected value was not stored</source>
+        <translation>受保护的值未保存</translation>
+    </message>
+    <message>
+        <source>ACL changed</source>
+        <translation>ACL 已更改</translation>
+    </message>
+    <message>
+        <source>same value</source>
+        <translation>值相同</translation>
+    </message>
+    <message>
+        <source>version %1 not recorded</source>
+        <translation>版本 %1 未记录</translation>
+    </message>
+    <message>
+        <source>versions %1 to %2 not recorded</source>
+        <translation>版本 %1 至 %2 未记录</translation>
+    </message>
+    <message>
+        <source>Seen</source>
+        <translation>已查看</translation>
+    </message>
+    <message>
+        <source>Not seen</source>
+        <translation>未查看</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>差异</translation>
+    </message>
+</context>
+<context>
+    <name>viv::TrackedPanel</name>
+    <message>
+        <source>Tracked changes</source>
+        <translation>跟踪到的更改</translation>
+    </message>
+    <message>
+        <source>Show the difference</source>
+        <translation>显示差异</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>恢复…</translation>
+    </message>
+    <message>
+        <source>Restore to this time…</source>
+        <translation>恢复到此时…</translation>
+    </message>
+    <message>
+        <source>Go to the znode</source>
+        <translation>转到该节点</translation>
+    </message>
+    <message>
+        <source>Restore this znode as it was before this change</source>
+        <translation>把此节点恢复到这次更改之前的状态</translation>
+    </message>
+    <message>
+        <source>Restore the whole tracked subtree as it was before this change</source>
+        <translation>把整个被跟踪的子树恢复到这次更改之前的状态</translation>
+    </message>
+    <message>
+        <source>Compare now</source>
+        <translation>立即比较</translation>
+    </message>
+    <message>
+        <source>Mark all as seen</source>
+        <translation>全部标为已查看</translation>
+    </message>
+    <message>
+        <source>Tracked subtrees</source>
+        <translation>被跟踪的子树</translation>
+    </message>
+    <message>
+        <source>Stop tracking %1…</source>
+        <translation>停止跟踪 %1…</translation>
+    </message>
+    <message>
+        <source>Tracked  %1</source>
+        <translation>跟踪  %1</translation>
+    </message>
+    <message>
+        <source>Tracked</source>
+        <translation>跟踪</translation>
+    </message>
+    <message>
+        <source>No changes have been recorded.</source>
+        <translation>尚未记录到任何更改。</translation>
+    </message>
+    <message>
+        <source>To record the versions of a subtree, right-click its root and choose Track changes.</source>
+        <translation>要记录子树的各个版本，请右键单击其根节点并选择“跟踪更改”。</translation>
+    </message>
+    <message>
+        <source>The difference cannot be shown, because a value of %1 could not be read or stored.</source>
+        <translation>无法显示差异，因为 %1 的某个值未能读取或保存。</translation>
+    </message>
+    <message>
+        <source>The znode was created.</source>
+        <translation>该节点被创建。</translation>
+    </message>
+    <message>
+        <source>The znode was deleted.</source>
+        <translation>该节点被删除。</translation>
+    </message>
+    <message>
+        <source>The znode was deleted and created again.</source>
+        <translation>该节点被删除后又重新创建。</translation>
+    </message>
+    <message>
+        <source>The ACL changed from “%1” to “%2”.</source>
+        <translation>ACL 从“%1”改为“%2”。</translation>
+    </message>
+    <message>
+        <source>Change to %1</source>
+        <translation>%1 的更改</translation>
+    </message>
+    <message>
+        <source>Stop tracking %1? Its recorded versions will be deleted.</source>
+        <translation>要停止跟踪 %1 吗？已记录的版本将被删除。</translation>
+    </message>
+    <message>
+        <source>Stop tracking</source>
+        <translation>停止跟踪</translation>
+    </message>
+</context>
+<context>
+    <name>viv::Tracking</name>
+    <message>
+        <source>%1 is already tracked as part of %2.</source>
+        <translation>%1 属于 %2，已在跟踪中。</translation>
+    </message>
+    <message>
+        <source>%1 contains the tracked subtree %2. Stop tracking that one first.</source>
+        <translation>%1 包含被跟踪的子树 %2。请先停止跟踪该子树。</translation>
+    </message>
+    <message>
+        <source>A connection can track at most %1 subtrees. Track a common parent instead.</source>
+        <translation>每个连接最多可跟踪 %1 棵子树。请改为跟踪它们共同的父节点。</translation>
+    </message>
+    <message>
+        <source>The recorded versions of %1 were not deleted, so tracking resumes when you next connect. Cause: %2</source>
+        <translation>未能删除 %1 已记录的版本，因此下次连接时会继续跟踪。原因：%2</translation>
+    </message>
+</context>
+<context>
+    <name>viv::TrackingControls</name>
+    <message>
+        <source>Track changes…</source>
+        <translation>跟踪更改…</translation>
+    </message>
+    <message>
+        <source>Tracked changes</source>
+        <translation>跟踪到的更改</translation>
+    </message>
+</context>
+<context>
     <name>viv::TransactionModel</name>
     <message>
         <source>%1 is inside the data directory, which is opened read-only. Choose another location.</source>
@@ -30902,6 +31281,14 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>has an unsaved edit</source>
         <translation>有未保存的编辑</translation>
+    </message>
+    <message>
+        <source>changes in this subtree are tracked</source>
+        <translation>正在跟踪此子树的更改</translation>
+    </message>
+    <message>
+        <source>has tracked changes that you have not seen</source>
+        <translation>有您尚未查看的跟踪更改</translation>
     </message>
 </context>
 <context>
