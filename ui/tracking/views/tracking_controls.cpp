@@ -38,7 +38,7 @@ TrackingControls::TrackingControls(MainWindow& window, BrowseWorkspace& browse)
     };
     addCommand(browse, {.id = "znode.track",
                         .text = tr("Track changes…"),
-                        .section = MenuSection::ZnodeSubtree,
+                        .section = MenuSection::ZnodeMore,
                         .enabled = [this] { return !browse_.tree().currentPath().empty(); },
                         .checked = isTracked,
                         .run = [this] { toggle(); }})

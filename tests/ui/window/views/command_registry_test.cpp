@@ -241,7 +241,7 @@ TEST_F(Registry, TheTreeHasAShortContextMenu) {
 
     EXPECT_EQ(entries.join(u'|').toStdString(),
               "Create…|Rename or move…|Duplicate…|Delete…|Cut|Copy|Paste|Copy path|"
-              "Search…|Replace…|Compare…|Import|Export|More");
+              "Search…|Replace…|Compare…|Track changes…|Import|Export|More");
     EXPECT_TRUE(matches("Compare…").contains(command("znode.compare").title()));
 }
 
