@@ -1,9 +1,12 @@
 #include "lines/keyed_changes.h"
 
+#include "lines/key_division.h"
+#include "lines/key_order.h"
 #include "lines/line_outline.h"
 
 #include <algorithm>
 #include <map>
+#include <span>
 
 namespace zk::lines {
 namespace {
@@ -16,7 +19,7 @@ std::string_view endingOfLine(std::string_view line) {
     return line.ends_with('\n') ? "\n" : "";
 }
 
-std::string joinedWithLineFeeds(const TextLines& lines) {
+std::string joinedWithLineFeeds(std::span<const std::string_view> lines) {
     std::string text;
     for (const std::string_view line : lines)
         text.append(line.substr(0, line.size() - endingOfLine(line).size())).push_back('\n');
@@ -62,28 +65,57 @@ KeyedChanges::KeyedChanges(const summary::DisplayText& destination, const summar
       bothEndWithLineEnd_(destination_.ends_with('\n') && source.revealed.ends_with('\n')),
       texts_{comparableText(destination, bothEndWithLineEnd_), comparableText(source, bothEndWithLineEnd_)},
       syntax_(syntax) {
-    const PerSide<TextLines> lines{linesOf(texts_.left.revealed), linesOf(texts_.right.revealed)};
+    PerSide<TextLines> lines{linesOf(texts_.left.revealed), linesOf(texts_.right.revealed)};
     keys_ = lineKeysOf(lines, syntax_);
-    changes_ = changesByKey(lines, keys_);
 
-    const bool replacesOnlyLine = lines.left.size() == 1 && lines.right.size() == 1 && !changes_.empty();
-    if (replacesOnlyLine) changes_ = {{0, 1, 0, 1}};
+    const std::vector<std::size_t> order = orderLikeLeft(lines, keys_, syntax_);
+    differsInOrder_ = !std::ranges::is_sorted(order);
+    if (differsInOrder_) {
+        reorderSource(order);
+        lines.right = linesOf(texts_.right.revealed);
+    }
+    changes_ = oneChangePerKey(lines, keys_, syntax_);
+
+    // JSON on one line, such as "{}", has no place for further lines.
+    const auto [fewer, more] = std::minmax({lines.left.size(), lines.right.size()});
+    const bool replacesOnlyLine = more == 1 || (fewer == 1 && syntax_ == syntax::Syntax::Json);
+    if (replacesOnlyLine && !changes_.empty()) changes_ = {{0, lines.left.size(), 0, lines.right.size()}};
+}
+
+void KeyedChanges::reorderSource(const std::vector<std::size_t>& order) {
+    const TextLines revealed = linesOf(texts_.right.revealed), masked = maskedLinesOf(texts_.right);
+    std::string orderedRevealed, orderedMasked;
+    std::vector<LineKey> keys;
+    for (const std::size_t index : order) {
+        orderedRevealed += revealed[index];
+        orderedMasked += masked[index];
+        keys.push_back(keys_.right[index]);
+    }
+
+    texts_.right = {std::move(orderedRevealed), std::move(orderedMasked)};
+    keys_.right = std::move(keys);
 }
 
 std::vector<bool> KeyedChanges::changesToMaskedText() const {
     const TextLines before = linesOf(texts_.left.revealed), maskedBefore = maskedLinesOf(texts_.left);
     const TextLines after = linesOf(texts_.right.revealed), maskedAfter = maskedLinesOf(texts_.right);
-    const auto changesMaskedText = [&](std::size_t left, std::size_t right) {
-        if (before[left] == maskedBefore[left] && after[right] == maskedAfter[right]) return false;
-        return maskedBefore[left] == maskedAfter[right] ||
-               maskedPartsOf(before[left], maskedBefore[left]) !=
-                   maskedPartsOf(after[right], maskedAfter[right]);
+    const auto textOf = [](const TextLines& lines, std::size_t first, std::size_t end) {
+        return joinedWithLineFeeds(std::span(lines).subspan(first, end - first));
+    };
+    const auto changesMaskedText = [&](const Change& change) {
+        const summary::DisplayText left{textOf(before, change.aFrom, change.aTo),
+                                        textOf(maskedBefore, change.aFrom, change.aTo)};
+        const summary::DisplayText right{textOf(after, change.bFrom, change.bTo),
+                                         textOf(maskedAfter, change.bFrom, change.bTo)};
+        if (!left.hasSecret() && !right.hasSecret()) return false;
+        return left.masked == right.masked ||
+               maskedPartsOf(left.revealed, left.masked) != maskedPartsOf(right.revealed, right.masked);
     };
 
     std::vector<bool> found;
     for (const Change& change : changes_) {
-        const bool replacesLine = change.aFrom < change.aTo && change.bFrom < change.bTo;
-        found.push_back(replacesLine && changesMaskedText(change.aFrom, change.bFrom));
+        const bool replacesLines = change.aFrom < change.aTo && change.bFrom < change.bTo;
+        found.push_back(replacesLines && changesMaskedText(change));
     }
     return found;
 }
@@ -162,6 +194,14 @@ Sentence KeyedChanges::problemOf(const std::vector<bool>& chosen) const {
         if (key.isNamed && ++counts[key.path] > std::max(allowed[key.path].left, allowed[key.path].right))
             return Core::tr("The selected changes would repeat a key in line %1 of the new value. "
                             "Also select the change that removes it, or the whole znode.",
+                            index + 1);
+    }
+
+    for (std::size_t index = 0; index < keys_.left.size(); ++index) {
+        const LineKey& key = keys_.left[index];
+        if (key.isNamed && key.parent != 0 && allowed[key.path].right > 0 && !counts.contains(key.path))
+            return Core::tr("The selected changes would remove the key in line %1, which both values have. "
+                            "Also select the change that adds it, or the whole znode.",
                             index + 1);
     }
     return {};

@@ -19,10 +19,12 @@ class KeyedChanges {
                  syntax::Syntax syntax);
 
     // Returns the destination's text on the left and the source's on the right. Each line ends with a line
-    // feed. If only one text ends with a line end, it has an additional empty line.
+    // feed. If only one text ends with a line end, it has an additional empty line. The source's keys are in
+    // the destination's order.
     const PerSide<summary::DisplayText>& texts() const { return texts_; }
-    // Returns the changes to the lines of texts(), in order. A change replaces one line with another version
-    // of it that has the same key path, or adds or removes a block of lines.
+    // Returns true if the source has its keys in another order than texts() shows.
+    bool differsInOrder() const { return differsInOrder_; }
+    // Returns the changes to the lines of texts(), in order. Each adds, removes or replaces one key.
     const std::vector<Change>& changes() const { return changes_; }
     // Returns one element for each change. It is true if the change replaces a line whose masked text
     // differs.
@@ -39,16 +41,18 @@ class KeyedChanges {
     // Returns the destination's text with the chosen changes.
     std::string textWith(const std::vector<bool>& chosen) const;
 
-    // Returns a problem if these changes would move a line into another block, or repeat a key. A change
-    // can depend on others, such as the one that adds its block. The result is empty otherwise.
+    // Returns a problem if these changes would move a line into another block, repeat a key, or remove one
+    // that both texts have. The result is empty otherwise.
     Sentence problemOf(const std::vector<bool>& chosen) const;
     // Returns true if the format is unknown, and a chosen line follows an unchosen change that might open or
     // close a block. problemOf() cannot rule out that such a line ends up in another block.
     bool mayMisplaceLines(const std::vector<bool>& chosen) const;
 
   private:
+    void reorderSource(const std::vector<std::size_t>& order);
+
     std::string destination_;
-    bool bothEndWithLineEnd_;
+    bool bothEndWithLineEnd_, differsInOrder_ = false;
     PerSide<summary::DisplayText> texts_;
     syntax::Syntax syntax_;
     PerSide<std::vector<LineKey>> keys_;

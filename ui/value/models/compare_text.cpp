@@ -214,21 +214,21 @@ PerSide<DisplayText> renderingsOf(const PerSide<ValueDocument>& documents, bool 
 QString textChangeSummary(const PerSide<ValueDocument>& values, const PerSide<DisplayText>& texts) {
     if (texts.left.masked == texts.right.masked && texts.left.revealed != texts.right.revealed)
         return CompareText::tr("masked text differs");
-    if (maskedPartsOf(texts.left.revealed, texts.left.masked) !=
-        maskedPartsOf(texts.right.revealed, texts.right.masked))
-        return CompareText::tr("masked and other text differ");
 
     const auto before = linesOf(texts.left.revealed), after = linesOf(texts.right.revealed);
+    const std::vector<Change> changes = changesBetween(before, after);
+    std::size_t lines = 0;
+    for (const Change& change : changes)
+        lines += std::max(change.aTo - change.aFrom, change.bTo - change.bFrom);
+    if (maskedPartsOf(texts.left.revealed, texts.left.masked) !=
+        maskedPartsOf(texts.right.revealed, texts.right.masked))
+        return CompareText::tr("%Ln lines differ, including masked text", nullptr, int(lines));
+
     const QString from = valueLine(values.left, kPreviewCharacters);
     QString to = valueLine(values.right, kPreviewCharacters);
     if (!readableText(values.right)) return to;
     if (before.size() <= 1 && after.size() <= 1 && from != to)
         return withDifferenceCount(transitionText(from, to), texts.left.masked, texts.right.masked);
-
-    const std::vector<Change> changes = changesBetween(before, after);
-    std::size_t lines = 0;
-    for (const Change& change : changes)
-        lines += std::max(change.aTo - change.aFrom, change.bTo - change.bFrom);
 
     QString setting;
     if (lines == 1 && before.size() == after.size())

@@ -1,4 +1,5 @@
 #include "ui/value/models/line_changes.h"
+#include "syntax/json_text.h"
 
 #include <algorithm>
 
@@ -11,8 +12,31 @@ bool isEditableAsLines(const ValueDocument& document) {
            document.textLockedBecause().isEmpty() && readableText(document).has_value();
 }
 
-bool hasRegularCommas(const ValueDocument& document) {
-    return withJsonSeparators(document.text()) == document.text();
+bool hasRegularCommas(const std::string& text) {
+    return withJsonSeparators(text) == text;
+}
+
+// Returns the layout of JSON that the editor shows on one line, if that layout reproduces it exactly.
+std::optional<zk::syntax::JsonLine> shortJsonLineOf(const ValueDocument& document) {
+    const std::string& text = document.text();
+    const std::size_t end = text.find_last_not_of(" \t\r\n") + 1; // npos + 1 is 0.
+    if (document.reading().syntax != Syntax::Json || document.isLaidOut() || text.find('\n') < end) return {};
+
+    for (const auto spacing : {zk::syntax::Layout::Compact, zk::syntax::Layout::Spaced}) {
+        const zk::syntax::JsonWalk walk = zk::syntax::walkJson(text, spacing);
+        if (!walk.faultAt && walk.out == text.substr(0, end))
+            return zk::syntax::JsonLine{spacing, text.substr(end)};
+    }
+    return {};
+}
+
+// JSON on one line is indented or not, depending on the length that the changes have given it.
+bool showsText(const ValueDocument& document, const std::string& text) {
+    const auto indented = [](const std::string& json) {
+        return zk::syntax::walkJson(json, zk::syntax::Layout::Indented).out;
+    };
+    if (document.text() == text) return true;
+    return (document.isLaidOut() || shortJsonLineOf(document)) && indented(document.text()) == indented(text);
 }
 
 bool isAsciiText(std::string_view text) {
@@ -50,29 +74,48 @@ StoredCharacters storedCharactersOf(std::string_view line, const ValueDocument& 
 
 } // namespace
 
-LineChanges::LineChanges(ValueDocument destination, const ValueDocument& source, Syntax syntax)
-    : KeyedChanges(displayText(destination, destination.text()), displayText(source, source.text()), syntax),
+LineChanges::LineChanges(ValueDocument destination, const ValueDocument& source,
+                         const PerSide<std::string>& texts, Syntax syntax)
+    : KeyedChanges(displayText(destination, texts.left), displayText(source, texts.right), syntax),
       destination_(std::move(destination)), source_(source) {}
 
 std::optional<LineChanges> LineChanges::between(ValueDocument destination, const ValueDocument& source) {
     if (!isEditableAsLines(destination) || !isEditableAsLines(source)) return {};
-    if (destination.isLaidOut() != source.isLaidOut()) return {};
+
+    const std::optional<zk::syntax::JsonLine> shortLine = shortJsonLineOf(destination);
+    const bool indents =
+        (destination.isLaidOut() || shortLine) && (source.isLaidOut() || shortJsonLineOf(source));
+    if (!indents && destination.isLaidOut() != source.isLaidOut()) return {};
+
+    PerSide<std::string> texts{destination.text(), source.text()};
+    if (indents)
+        for (const WhichSide side : kBothSides)
+            texts[side] = zk::syntax::walkJson(texts[side], zk::syntax::Layout::Indented).out;
 
     destination = withEncodingForLinesOf(source, std::move(destination));
     const Syntax syntax =
         (destination.reading().syntax != Syntax::Plain ? destination : source).reading().syntax;
-    if (syntax == Syntax::Json && !(hasRegularCommas(destination) && hasRegularCommas(source))) return {};
+    if (syntax == Syntax::Json && !(hasRegularCommas(texts.left) && hasRegularCommas(texts.right))) return {};
 
-    LineChanges found(std::move(destination), source, syntax);
+    LineChanges found(std::move(destination), source, texts, syntax);
     if (found.changes().empty()) return {};
+    if (indents) found.shortLine_ = shortLine;
 
-    const std::string whole = found.textWith(std::vector(found.changes().size(), true));
+    const std::vector<bool> all(found.changes().size(), true);
+    const std::string whole = found.editorTextWith(all);
     const BytesOrWhy bytes = found.destination_.ofText(whole);
-    if (!bytes || ValueDocument(bytes.bytes, found.destination_.reading()).text() != whole) return {};
+    if (!bytes || !showsText(ValueDocument(bytes.bytes, found.destination_.reading()), whole)) return {};
 
-    found.differsInLineEndings_ = whole != source.text();
+    const std::string lines = found.textWith(all);
+    found.differsInLineEndings_ =
+        found.differsInOrder() ? std::ranges::count(lines, '\r') != std::ranges::count(texts.right, '\r')
+                               : lines != texts.right;
     found.encodingChange_ = encodingChangeOf({found.destination_, source});
     return found;
+}
+
+std::string LineChanges::editorTextWith(const std::vector<bool>& chosen) const {
+    return shortLine_ ? shortLine_->store(textWith(chosen)) : textWith(chosen);
 }
 
 zk::Sentence LineChanges::problemOf(const std::vector<bool>& chosen) const {
@@ -95,7 +138,7 @@ zk::Sentence LineChanges::problemOf(const std::vector<bool>& chosen) const {
 }
 
 BytesOrWhy LineChanges::apply(const std::vector<bool>& chosen) const {
-    return destination_.ofText(textWith(chosen));
+    return destination_.ofText(editorTextWith(chosen));
 }
 
 } // namespace viv

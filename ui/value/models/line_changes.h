@@ -14,11 +14,11 @@ class LineChanges : private KeyedChanges {
   public:
     // Returns nothing if the values have the same lines, if one is not text or is JSON with a missing or
     // extra comma, or if the source's text cannot be stored exactly in the destination's form. Such a value
-    // can only be copied whole.
+    // can only be copied whole. If both are JSON on one line, the changes refer to their indented forms.
     static std::optional<LineChanges> between(ValueDocument destination, const ValueDocument& source);
 
-    using KeyedChanges::changes, KeyedChanges::changesToMaskedText, KeyedChanges::mayMisplaceLines,
-        KeyedChanges::texts;
+    using KeyedChanges::changes, KeyedChanges::changesToMaskedText, KeyedChanges::differsInOrder,
+        KeyedChanges::mayMisplaceLines, KeyedChanges::texts;
 
     // Returns true if copying the whole value would also change line endings, which texts() does not show.
     bool differsInLineEndings() const { return differsInLineEndings_; }
@@ -32,9 +32,13 @@ class LineChanges : private KeyedChanges {
     zk::Sentence problemOf(const std::vector<bool>& chosen) const;
 
   private:
-    LineChanges(ValueDocument destination, const ValueDocument& source, Syntax syntax);
+    LineChanges(ValueDocument destination, const ValueDocument& source, const PerSide<std::string>& texts,
+                Syntax syntax);
+    std::string editorTextWith(const std::vector<bool>& chosen) const;
 
     ValueDocument destination_, source_;
+    std::optional<zk::syntax::JsonLine>
+        shortLine_; // It is set if only the comparison indents the destination.
     QString encodingChange_;
     bool differsInLineEndings_ = false;
 };

@@ -180,6 +180,9 @@ Differences differencesOf(const LineChanges& changes) {
     if (changes.differsInLineEndings())
         prependWarning(found, DiffDialog::tr("The line endings differ too. They are copied only if you "
                                              "select the whole znode."));
+    if (changes.differsInOrder())
+        prependWarning(found, DiffDialog::tr("The order of the keys differs too. It is copied only if you "
+                                             "select the whole znode."));
     if (!changes.encodingChange().isEmpty())
         prependWarning(found,
                        DiffDialog::tr("If you select the whole znode: %1").arg(changes.encodingChange()));

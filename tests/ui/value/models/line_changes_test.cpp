@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <map>
 #include <random>
+#include <set>
 
 namespace viv::test {
 namespace {
@@ -76,24 +77,31 @@ TEST(LineChanges, RandomChoicesChangeOnlyTheChosenLinesAndKeepTheStoredForm) {
 
         const std::optional<LineChanges> found =
             changesOfValues(form.bytesOf(before), sourceForm.bytesOf(after));
-        ASSERT_EQ(found.has_value(), before != after);
+        ASSERT_TRUE(found ? before != after : std::ranges::is_permutation(before, after));
         if (!found) continue;
+
+        // The source's keys are offered in the destination's order.
+        std::vector<std::string> ordered;
+        for (const std::string_view line : linesOf(found->texts().right.revealed))
+            ordered.emplace_back(line.substr(0, line.size() - 1));
+        ordered.erase(ordered.begin());
+        ordered.resize(after.size());
+        ASSERT_TRUE(std::ranges::is_permutation(ordered, after));
+        ASSERT_TRUE(found->differsInOrder() || ordered == after);
 
         const std::vector<Change>& changes = found->changes();
         ASSERT_EQ(found->apply(std::vector(changes.size(), false)).bytes, form.bytesOf(before));
-        ASSERT_EQ(found->apply(std::vector(changes.size(), true)).bytes, form.bytesOf(after));
+        ASSERT_EQ(found->apply(std::vector(changes.size(), true)).bytes, form.bytesOf(ordered));
         const bool writesLines =
             std::ranges::any_of(changes, [](const Change& change) { return change.bFrom < change.bTo; });
         ASSERT_EQ(!found->problemOf(std::vector(changes.size(), true)).empty(),
                   writesLines && form.isUtf16 != sourceForm.isUtf16);
 
         std::vector<bool> chosen;
-        for (const Change& change : changes) {
-            const std::size_t removed = change.aTo - change.aFrom, added = change.bTo - change.bFrom;
-            ASSERT_TRUE(removed == 0 || added == 0 || (removed == 1 && added == 1));
+        while (chosen.size() < changes.size())
             chosen.push_back(random() % 2 == 0);
-        }
-        ASSERT_EQ(found->apply(chosen).bytes, form.bytesOf(expectedSettings(before, after, changes, chosen)));
+        ASSERT_EQ(found->apply(chosen).bytes,
+                  form.bytesOf(expectedSettings(before, ordered, changes, chosen)));
     }
 }
 
@@ -162,6 +170,23 @@ bool settingsAreInTheirBlocks(const std::vector<BlockLine>& lines, bool hasHeadi
     return true;
 }
 
+// Returns the lines in the order of the text. Of equal lines, it prefers the one of the current block.
+std::vector<BlockLine> inOrderOf(const std::string& text, std::vector<BlockLine> lines) {
+    std::vector<BlockLine> ordered;
+    std::string block;
+    for (const std::string_view wanted : linesOf(text)) {
+        auto found = std::ranges::find_if(
+            lines, [&](const BlockLine& line) { return line.text == wanted && line.block == block; });
+        if (found == lines.end()) found = std::ranges::find(lines, wanted, &BlockLine::text);
+        if (found == lines.end()) throw std::runtime_error("The source lacks " + std::string(wanted));
+
+        block = found->block;
+        ordered.push_back(*found);
+        lines.erase(found);
+    }
+    return ordered;
+}
+
 TEST(LineChanges, AChosenLineChangesOnlyItsOwnSettingWhenBlocksAreReordered) {
     const std::vector<BlockFormat> formats{
         {"/a.yml", "# pools\n\n", "@:\n", "  %: $\n", "", ""},
@@ -178,13 +203,21 @@ TEST(LineChanges, AChosenLineChangesOnlyItsOwnSettingWhenBlocksAreReordered) {
     for (const unsigned seed : zk::test::SeedRange(800, 0)) {
         std::mt19937 random(seed);
         const BlockFormat& format = formats[seed % formats.size()];
-        const auto before = shuffledBlocks(format, random), after = shuffledBlocks(format, random);
+        const auto before = shuffledBlocks(format, random);
+        auto after = shuffledBlocks(format, random);
         SCOPED_TRACE(textOfBlocks(before) + "\n" + textOfBlocks(after));
 
         const auto found = LineChanges::between(documentOf(textOfBlocks(before), format.path, {}),
                                                 documentOf(textOfBlocks(after), format.path, {}));
-        ASSERT_EQ(found.has_value(), textOfBlocks(before) != textOfBlocks(after));
+        const auto sortedLines = [](const std::vector<BlockLine>& lines) {
+            std::multiset<std::string> sorted;
+            for (const BlockLine& line : lines)
+                sorted.insert(line.block + line.text);
+            return sorted;
+        };
+        ASSERT_EQ(found.has_value(), sortedLines(before) != sortedLines(after));
         if (!found) continue;
+        after = inOrderOf(found->texts().right.revealed, after);
         ASSERT_FALSE(found->problemOf(std::vector(found->changes().size(), true)));
 
         for (std::size_t index = 0; index < found->changes().size(); ++index) {
@@ -305,9 +338,11 @@ TEST(LineChanges, ANewLastLineStaysInItsBlockBeforeABlockThatOnlyTheDestinationH
             LineChanges::between(documentOf(text(shared + extra, false), format.path, {}),
                                  documentOf(text(shared, true), format.path, {}))
                 .value();
-        ASSERT_EQ(found.changes().size(), 2U) << text(shared, true);
-        ASSERT_EQ(found.apply({true, false}).bytes, text(shared + extra, true));
-        ASSERT_FALSE(found.problemOf({true, false}));
+        ASSERT_EQ(found.changes().size(), 1 + extra) << text(shared, true);
+        std::vector<bool> chosen(1 + extra, false);
+        chosen.front() = true;
+        ASSERT_EQ(found.apply(chosen).bytes, text(shared + extra, true));
+        ASSERT_FALSE(found.problemOf(chosen));
     }
 }
 
@@ -357,7 +392,8 @@ TEST(LineChanges, YamlDocumentsArePairedByTheirProfiles) {
 }
 
 TEST(LineChanges, ANewLineNextToAChangedOneIsChosenSeparately) {
-    EXPECT_EQ(withChosenChanges("size: 10\n", "idle: 5\nmin: 1\nsize: 25\n", {false, true}), "size: 25\n");
+    EXPECT_EQ(withChosenChanges("size: 10\n", "idle: 5\nmin: 1\nsize: 25\n", {false, true, true}),
+              "min: 1\nsize: 25\n");
 }
 
 TEST(LineChanges, OnlyVersionsOfOneLineShareAChange) {
@@ -410,6 +446,20 @@ TEST(LineChanges, JsonOnOneLineStaysOnOneLine) {
     };
     EXPECT_EQ(withChosenChanges(json("prod", "10"), json("staging", "25"), {false, true}),
               json("prod", "25"));
+}
+
+TEST(LineChanges, ShortJsonIsDividedByKeyAndKeepsItsLayout) {
+    EXPECT_EQ(withChosenChanges(R"({"weight":1,"sticky":true})", R"({"sticky": false, "weight": 2})",
+                                {true, false}),
+              R"({"weight":2,"sticky":true})");
+    EXPECT_EQ(withChosenChanges("{\"a\": 1}\n", R"({"a":1,"b":[2],"c":3})", {true, false}),
+              "{\"a\": 1, \"b\": [2]}\n");
+    EXPECT_EQ(withChosenChanges("{}", R"({"a":1})", {true}), R"({"a":1})");
+
+    const std::string note(90, 'x');
+    EXPECT_EQ(withChosenChanges(R"({"a":1})", R"({"a":2,"b":")" + note + "\"}", {false, true}),
+              R"({"a":1,"b":")" + note + "\"}");
+    EXPECT_EQ(withChosenChanges(R"({"a":2,"b":")" + note + "\"}", R"({"a":1})", {false, true}), R"({"a":2})");
 }
 
 TEST(LineChanges, AValueThatCannotBeRebuiltIsOfferedOnlyWhole) {

@@ -157,12 +157,17 @@ TEST(MergeTruth, CompareReplacesALineOnlyWithOneOfTheSameEntry) {
                                                 documentOf(textOfList(format, after), "/a", {}));
         if (!found || !format.entry.ends_with('\n')) continue;
 
+        // The source's entries are offered in the destination's order.
+        EntryList offered = after;
+        const std::string& source = found->texts().right.revealed;
+        std::ranges::sort(offered, {}, [&](const ListEntry& entry) { return source.find(entry.id); });
+
         const auto idAt = [&](const EntryList& list, std::size_t line) {
             return list.at((line - linesOf(format.head).size()) / linesOf(format.entry).size()).id;
         };
         for (const Change& change : found->changes()) {
             if (change.aFrom == change.aTo || change.bFrom == change.bTo) continue;
-            ASSERT_EQ(idAt(before, change.aFrom), idAt(after, change.bFrom))
+            ASSERT_EQ(idAt(before, change.aFrom), idAt(offered, change.bFrom))
                 << textOfList(format, before) << textOfList(format, after);
         }
     }
