@@ -1,11 +1,14 @@
 // The start page with saved connections, and the dialogs that import and export them.
 #include "tests/ui/screens/tour.h"
 
+#include "ui/common/views/command.h"
 #include "ui/connections/views/connection_exchange.h"
 #include "ui/connections/views/connection_export_dialog.h"
 #include "ui/connections/views/connection_import_dialog.h"
 #include "ui/connections/views/connection_list_view.h"
 #include "ui/window/views/welcome.h"
+
+#include <QInputDialog>
 
 namespace viv::test {
 
@@ -36,6 +39,13 @@ void connectionListScreens(Tour& tour) {
     Welcome& page = tour.window().browse().welcome();
     page.list().selectBestMatch();
     tour.look("start", tour.window());
+    for (const auto& [id, name] :
+         {std::pair("saved.moveToGroup", "move-to-group"), {"saved.renameGroup", "rename-group"}}) {
+        findCommand(page.list(), id)->refresh();
+        findCommand(page.list(), id)->trigger();
+        tour.look(name, *tour.dialog<QInputDialog>());
+        tour.closeDialogs();
+    }
     tour.look("menu-start", *tour.child<QPushButton>("startPageMore", &page)->menu());
     while (saved.rowCount() > 0)
         saved.remove(QString(saved.at(0).id));

@@ -8,6 +8,9 @@ class QWidget;
 
 namespace viv {
 
+// Set this property on a list whose delegate frames the current row while the list has the focus.
+inline constexpr const char* kFramesCurrentRow = "framesCurrentRow";
+
 // Applies these rules to the whole application. A second call does nothing.
 // - Enter presses the button that has the focus, even if another one is the dialog's default.
 // - Holding Enter down does not press the next button or confirm the next dialog.

@@ -423,6 +423,9 @@ void finishFileEntry(FileEntry& entry) {
         *text = text->trimmed();
     connection.group = importedLabel(connection.group);
     connection.name = importedLabel(connection.name);
+    if (connection.name.isEmpty() && connection.tunnel.on)
+        connection.name =
+            importedLabel(ConnectionFileText::tr("%1 via %2").arg(connection.hosts, connection.tunnel.host));
     if (connection.name.isEmpty()) connection.name = importedLabel(connection.hosts);
 
     if (entry.problem.isEmpty()) entry.problem = importProblemOf(connection);

@@ -4,6 +4,7 @@
 #include "ui/common/models/check_text.h"
 #include "ui/common/models/theme.h"
 #include "ui/connections/models/connection_text.h"
+#include "ui/connections/models/name_hints.h"
 #include "ui/connections/models/secrets.h"
 
 #include <QGuiApplication>
@@ -38,15 +39,38 @@ ConnectionImport::ConnectionImport(ConnectionFile file, Connections& saved, QObj
         const auto [kind, readOnly] =
             entry.problem.isEmpty() && isAnyProtected ? saved.careOf(connection) : Care();
         connection.readOnly = connection.readOnly || readOnly;
-        const bool isProduction = std::max(connection.kind, kind) == Connection::Kind::Production;
-        rows_.push_back({.original = std::move(entry), .isProduction = isProduction});
+
+        // The console's own files state each group and environment.
+        const EnvironmentHint hint = file.program == u"Vivarium"
+                                         ? EnvironmentHint()
+                                         : environmentHintOf(connection.name).value_or(EnvironmentHint());
+        const bool isProduction =
+            hint.isProduction || std::max(connection.kind, kind) == Connection::Kind::Production;
+        const QString group = connection.group.isEmpty() ? hint.group : QString();
+        rows_.push_back({.original = std::move(entry), .proposedGroup = group, .isProduction = isProduction});
     }
-    setSshUser({});
+    prepareRows();
 }
 
 void ConnectionImport::setSshUser(const QString& user) {
+    sshUser_ = user;
+    prepareRows();
+}
+
+bool ConnectionImport::hasProposedGroups() const {
+    return std::ranges::any_of(rows_, [](const Row& row) { return !row.proposedGroup.isEmpty(); });
+}
+
+void ConnectionImport::setUsesProposedGroups(bool uses) {
+    usesProposedGroups_ = uses;
+    prepareRows();
+}
+
+void ConnectionImport::prepareRows() {
     for (Row& row : rows_) {
-        row.entry = withSshUser(row.original, user);
+        row.entry = withSshUser(row.original, sshUser_);
+        if (usesProposedGroups_ && !row.proposedGroup.isEmpty())
+            row.entry.connection.group = row.proposedGroup;
         row.isChosen = row.entry.problem.isEmpty();
         row.isSaved = row.hasUnprotectedCopy = false;
     }
@@ -202,9 +226,10 @@ QString ConnectionImport::detailsOf(const Row& row) {
     Connection connection = row.entry.connection;
     connection.tunnel.on = false; // The tunnel has its own column.
     const bool isRenamed = connection.name != row.original.connection.name;
-    const QString outcome = isRenamed ? tr("Added as a separate entry. “%1” is not replaced.")
-                                            .arg(qualifiedName(row.original.connection))
-                                      : QString();
+    connection.name = row.original.connection.name;
+    const QString outcome =
+        isRenamed ? tr("Added as a separate entry. “%1” is not replaced.").arg(qualifiedName(connection))
+                  : QString();
     return oneAfterTheOther({row.entry.warning, outcome, accessSummary(connection)});
 }
 

@@ -17,11 +17,16 @@ class ConnectionImport : public TableModel {
     enum Column { kChosen, kName, kHosts, kSsh, kProduction, kDetails, kColumns };
 
     // Chooses all entries that are valid and not duplicates. An entry gets the safeguards of any saved
-    // connection that shares its servers, and a number if its name is taken. `saved` must outlive the import.
+    // connection that shares its servers, and a number if its name is taken. For another program's file, the
+    // names also propose groups and production marks. `saved` must outlive the import.
     ConnectionImport(ConnectionFile file, Connections& saved, QObject* parent = nullptr);
 
     // Applies withSshUser() to the file's entries, and looks for duplicates again. The user's marks are kept.
     void setSshUser(const QString& user);
+    // Returns true if the name of any entry proposes a group.
+    bool hasProposedGroups() const;
+    // Decides whether the entries are saved in their proposed groups. Initially they are.
+    void setUsesProposedGroups(bool uses);
     // Returns true if any entry uses an SSH tunnel.
     bool hasTunnels() const;
 
@@ -44,6 +49,7 @@ class ConnectionImport : public TableModel {
     struct Row {
         ConnectionFile::Entry original,
             entry = {}; // `entry` has the SSH user and the name that will be saved.
+        QString proposedGroup = {};
         bool isChosen = false, isProduction = false, isSaved = false;
         bool isDeclined = false; // The user has cleared the row's check box.
         bool hasUnprotectedCopy = false;
@@ -52,6 +58,7 @@ class ConnectionImport : public TableModel {
     int countRows() const override { return int(rows_.size()); }
     QStringList titles() const override;
     static QString detailsOf(const Row& row);
+    void prepareRows();
     void skipDuplicates();
     void numberTakenNames();
     // Returns each saved connection that stores no passwords, with a duplicate entry that has some.
@@ -59,6 +66,8 @@ class ConnectionImport : public TableModel {
 
     Connections& saved_;
     std::vector<Row> rows_;
+    QString sshUser_;
+    bool usesProposedGroups_ = true;
 };
 
 } // namespace viv

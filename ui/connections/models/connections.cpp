@@ -167,6 +167,31 @@ void Connections::move(const QString& id, const QString& group, const QString& b
     });
 }
 
+void Connections::moveToGroup(const QStringList& ids, const QString& group) {
+    change([&](std::vector<Connection>& all) {
+        const auto stays = [&](const Connection& one) { return !ids.contains(one.id) || one.group == group; };
+        for (Connection& moved : std::ranges::stable_partition(all, stays))
+            moved.group = group;
+    });
+}
+
+void Connections::renameGroup(const QString& group, const QString& name) {
+    change([&](std::vector<Connection>& all) {
+        for (Connection& one : all)
+            if (one.group == group) one.group = name;
+    });
+}
+
+void Connections::markAsProduction(const QStringList& ids) {
+    change([&ids](std::vector<Connection>& all) {
+        for (Connection& one : all) {
+            if (!ids.contains(one.id)) continue;
+            one.kind = Connection::Kind::Production;
+            one.readOnly = true;
+        }
+    });
+}
+
 void Connections::change(const std::function<void(std::vector<Connection>&)>& edit) {
     std::vector<Connection> all;
     const bool kept = changeShared(settings_, [&] {

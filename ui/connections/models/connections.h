@@ -41,6 +41,12 @@ class Connections : public QAbstractListModel {
     void remove(const QString& id);
     // Moves a connection into `group`, before `beforeId`, or to the end if that is not in the group.
     void move(const QString& id, const QString& group, const QString& beforeId);
+    // Moves these connections to the end of `group`, which may be new or empty, with a single write.
+    void moveToGroup(const QStringList& ids, const QString& group);
+    // Renames a group in its place. If the new name exists, the groups are joined.
+    void renameGroup(const QString& group, const QString& name);
+    // Makes these connections production and read-only.
+    void markAsProduction(const QStringList& ids);
     QStringList groups() const;
     // Returns true if a connection with another ID has the same name and group.
     bool isNameTaken(const Connection& connection) const;

@@ -396,6 +396,11 @@ void ConnectDialog::setConnection(const Connection& connection, const Secrets& s
     judge();
 }
 
+void ConnectDialog::showGeneral() {
+    pages_->setCurrentIndex(GeneralTab);
+    hosts_->setFocus();
+}
+
 void ConnectDialog::showStorePassword(const QString& name) {
     pages_->setCurrentIndex(TlsTab);
     tls_->passwordField(name)->setFocus();
@@ -545,7 +550,14 @@ void ConnectDialog::judge() {
         saved_ != nullptr && !entered.name.isEmpty() ? saved_->find(id_) : nullptr;
     deletedSecrets_->setText(edited != nullptr ? sshSecretDeletionText(*edited, entered) : QString());
     deletedSecrets_->setVisible(!deletedSecrets_->text().isEmpty());
-    problem_->setText(problem);
+
+    // A saved connection need not store its passwords, so their absence is not an error.
+    const bool lacksStoredPassword = edited != nullptr && entered.users == edited->users &&
+                                     identities_->firstEmpty() != nullptr && !problem.isEmpty() &&
+                                     problem == identities_->problem();
+    markAsProblem(*problem_, !lacksStoredPassword);
+    problem_->setText(lacksStoredPassword ? tr("To connect now, enter the password on the Identities tab.")
+                                          : problem);
     problem_->setVisible(!problem.isEmpty());
     // The Containers tab does not show the Hosts field, so it connects only to its own current row.
     const bool hostsShown =

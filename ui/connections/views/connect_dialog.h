@@ -47,6 +47,8 @@ class ConnectDialog : public QDialog {
     Secrets secrets() const;
     // As if typed. The first password that is missing is asked for.
     void setConnection(const Connection& connection, const Secrets& secrets = {});
+    // Shows the first tab, even if a password is missing.
+    void showGeneral();
     // Shows the tab on which the user can correct this problem.
     void showLogin(zk::client::AuthProblem problem);
     // Shows the field of keyPassword() or trustStorePassword(), and gives it the focus.

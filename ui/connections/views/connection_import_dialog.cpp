@@ -35,7 +35,8 @@ ConnectionImportDialog::ConnectionImportDialog(const ConnectionFile& file, Conne
     table_->setObjectName(QStringLiteral("importedConnections"));
     table_->setSelectionMode(QAbstractItemView::ExtendedSelection);
     table_->addCheckColumn(ConnectionImport::kProduction);
-    table_->header()->resizeSection(ConnectionImport::kName, zoomed(180));
+    table_->header()->resizeSection(ConnectionImport::kName,
+                                    zoomed(import_->hasProposedGroups() ? 230 : 180));
     table_->header()->resizeSection(ConnectionImport::kHosts, zoomed(import_->hasTunnels() ? 170 : 230));
     table_->header()->resizeSection(ConnectionImport::kSsh, zoomed(170));
     table_->setColumnHidden(ConnectionImport::kSsh, !import_->hasTunnels());
@@ -51,6 +52,12 @@ ConnectionImportDialog::ConnectionImportDialog(const ConnectionFile& file, Conne
 
     auto* options = new QHBoxLayout;
     mark_ = appendButton(*options, {}, "markProduction");
+    auto* groups = new QCheckBox(tr("Use the proposed &groups"), this);
+    groups->setObjectName(QStringLiteral("proposedGroups"));
+    groups->setChecked(true);
+    groups->setVisible(import_->hasProposedGroups());
+    connect(groups, &QCheckBox::toggled, import_, &ConnectionImport::setUsesProposedGroups);
+    options->addWidget(groups);
     options->addStretch();
     options->addWidget(passwords_);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
@@ -63,7 +70,7 @@ ConnectionImportDialog::ConnectionImportDialog(const ConnectionFile& file, Conne
     column->addWidget(makeSshUserRow());
     column->addLayout(options);
     column->addWidget(buttons);
-    chainTabOrder({table_, sshUser_, mark_, passwords_});
+    chainTabOrder({table_, sshUser_, mark_, groups, passwords_});
 
     connect(mark_, &QPushButton::clicked, this, &ConnectionImportDialog::markSelected);
     connect(passwords_, &QCheckBox::toggled, this, &ConnectionImportDialog::updateButtons);

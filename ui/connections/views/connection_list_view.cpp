@@ -1,12 +1,16 @@
 #include "ui/connections/views/connection_list_view.h"
 
 #include "ui/common/views/command.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/sizing.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 
 #include <QApplication>
+#include <QComboBox>
+#include <QInputDialog>
 #include <QKeyEvent>
+#include <QMenu>
 #include <QMouseEvent>
 #include <QPainter>
 
@@ -28,6 +32,8 @@ ConnectionListView::ConnectionListView(Connections& saved, QSettings& settings, 
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollMode(ScrollPerPixel);
     setEditTriggers(NoEditTriggers);
+    setSelectionMode(ExtendedSelection);
+    setProperty(kFramesCurrentRow, true);
     setContextMenuPolicy(Qt::CustomContextMenu);
     setItemDelegate(delegate_);
     QListView::setModel(rows_);
@@ -43,7 +49,7 @@ ConnectionListView::ConnectionListView(Connections& saved, QSettings& settings, 
 void ConnectionListView::addCommands() {
     const auto current = [this] { return rows_->connectionAt(currentIndex().row()); };
     const CommandSet set{*this, MenuSection::FileConnection, CommandContext::Focus, tr("Saved connection"),
-                         [current] { return current() != nullptr; }};
+                         [this, current] { return current() != nullptr && selectedIds().size() <= 1; }};
 
     // The ID is copied, because the receiver may change the list.
     const auto emitting = [this, current](void (ConnectionListView::*signal)(const QString&)) {
@@ -62,7 +68,7 @@ void ConnectionListView::addCommands() {
         set.add(
             id, text, nullptr, keys,
             [this, current, step] {
-                moveConnection(QString(current()->id), rows_->placeAt(currentIndex().row() + step, step > 0));
+                moveConnections({current()->id}, rows_->placeAt(currentIndex().row() + step, step > 0));
             },
             [this, current, step] {
                 return current() != nullptr && rows_->connectionAt(currentIndex().row() + step) != nullptr;
@@ -71,12 +77,87 @@ void ConnectionListView::addCommands() {
     addMove("saved.moveUp", tr("Move up"), "Ctrl+Shift+Up", -1);
     addMove("saved.moveDown", tr("Move down"), "Ctrl+Shift+Down", 1);
 
-    const auto ids = [this] { return rows_->idsAt(currentIndex().row()); };
+    addGroupCommands();
+
+    const auto hasSelection = [this] { return !selectedIds().isEmpty(); };
     set.add(
-        "saved.export", tr("Export…"), nullptr, {}, [this, ids] { Q_EMIT exportRequested(ids()); },
-        [ids] { return !ids().isEmpty(); });
-    set.add("connection.remove", tr("Remove"), "trash", standardKeys(Shortcut::Delete),
-            emitting(&ConnectionListView::removeRequested));
+        "saved.export", tr("Export…"), nullptr, {}, [this] { Q_EMIT exportRequested(selectedIds()); },
+        hasSelection);
+    set.add(
+        "connection.remove", tr("Remove"), "trash", standardKeys(Shortcut::Delete),
+        [this] {
+            for (const QString& id : selectedIds())
+                Q_EMIT removeRequested(id);
+        },
+        [current, hasSelection] { return current() != nullptr && hasSelection(); });
+}
+
+void ConnectionListView::addGroupCommands() {
+    const CommandSet set{*this, MenuSection::FileConnection, CommandContext::Focus, tr("Saved connection"),
+                         [this] { return !selectedIds().isEmpty(); }};
+    Connections& saved = rows_->saved();
+
+    set.add("saved.moveToGroup", tr("Move to group…"), nullptr, {}, [this, &saved] {
+        const QStringList ids = selectedIds();
+        QInputDialog& dialog = askForGroup(tr("Move %Ln connections", nullptr, int(ids.size())), tr("Move"));
+        dialog.setLabelText(tr("Choose a &group or enter a new one. An empty name means no group."));
+        dialog.setComboBoxItems(saved.groups());
+        dialog.setComboBoxEditable(true);
+        dialog.findChild<QComboBox*>()->setAccessibleName(tr("Group"));
+        connect(&dialog, &QInputDialog::textValueSelected, &saved,
+                [&saved, ids](const QString& group) { saved.moveToGroup(ids, group.simplified()); });
+        dialog.open();
+    });
+
+    const auto rename = [this, &saved] {
+        const QString group = currentGroup().value();
+        QInputDialog& dialog = askForGroup(tr("Rename the group “%1”").arg(group), tr("Rename"));
+        dialog.setLabelText(tr("New &name"));
+        dialog.setTextValue(group);
+        connect(&dialog, &QInputDialog::textValueSelected, &saved, [&saved, group](const QString& name) {
+            if (!name.simplified().isEmpty()) saved.renameGroup(group, name.simplified());
+        });
+        dialog.open();
+    };
+    set.add("saved.renameGroup", tr("Rename group…"), nullptr, {}, rename,
+            [this] { return currentGroup().has_value(); });
+
+    const auto isUnmarked = [&saved](const QString& id) {
+        const Connection* const connection = saved.find(id);
+        return connection != nullptr && connection->kind != Connection::Kind::Production;
+    };
+    set.add(
+        "saved.markProduction", tr("Mark as production"), "padlock", {},
+        [this, &saved] { saved.markAsProduction(selectedIds()); },
+        [this, isUnmarked] { return std::ranges::any_of(selectedIds(), isUnmarked); });
+}
+
+// A heading represents its group only if nothing else is selected, because a range may just pass over it.
+QStringList ConnectionListView::selectedIds() const {
+    QStringList ids;
+    for (int row = 0; row < rows_->rowCount(); ++row)
+        if (const Connection* connection = rows_->connectionAt(row);
+            connection != nullptr && selectionModel()->isSelected(rows_->index(row)))
+            ids += connection->id;
+    return ids.isEmpty() ? rows_->idsAt(currentIndex().row()) : ids;
+}
+
+std::optional<QString> ConnectionListView::currentGroup() const {
+    const std::optional<ConnectionList::Place> place = rows_->placeAt(currentIndex().row(), false);
+    return place && !place->group.isEmpty() ? std::optional(place->group) : std::nullopt;
+}
+
+QInputDialog& ConnectionListView::askForGroup(const QString& title, const QString& action) {
+    auto* dialog = new QInputDialog(window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(title);
+    dialog->setOkButtonText(action);
+    return *dialog;
+}
+
+// Unlike setCurrentIndex(), this ignores Ctrl and Shift, which a shortcut may still hold down.
+void ConnectionListView::selectOnly(int row) {
+    selectionModel()->setCurrentIndex(rows_->index(row), QItemSelectionModel::ClearAndSelect);
 }
 
 void ConnectionListView::keepCurrentRow() {
@@ -93,8 +174,7 @@ void ConnectionListView::keepCurrentRow() {
             former.kind == ListRowKind::Saved && rows_->saved().find(former.key) == nullptr;
 
         setAutoScroll(false); // The user may have scrolled away from the current row.
-        setCurrentIndex(
-            rows_->index(wasRemoved ? savedRowNear(rowBeforeReset_) : rows_->rowOf(former.kind, former.key)));
+        selectOnly(wasRemoved ? savedRowNear(rowBeforeReset_) : rows_->rowOf(former.kind, former.key));
         setAutoScroll(true);
     });
 }
@@ -124,7 +204,7 @@ QSize ConnectionListView::sizeHint() const {
 }
 
 void ConnectionListView::select(const QString& id) {
-    setCurrentIndex(rows_->index(rows_->rowOf(ListRowKind::Saved, id)));
+    selectOnly(rows_->rowOf(ListRowKind::Saved, id));
 }
 
 void ConnectionListView::markAsFront(const QString& id) {
@@ -133,7 +213,7 @@ void ConnectionListView::markAsFront(const QString& id) {
 }
 
 void ConnectionListView::selectBestMatch() {
-    setCurrentIndex(rows_->index(rows_->bestMatch()));
+    selectOnly(rows_->bestMatch());
 }
 
 void ConnectionListView::activateCurrent() {
@@ -167,15 +247,24 @@ void ConnectionListView::foldCurrent(bool isFolded) {
 
     while (row >= 0 && rows_->at(row).kind != ListRowKind::Heading)
         --row;
-    if (isFolded && row >= 0) setCurrentIndex(rows_->index(row));
+    if (isFolded && row >= 0) selectOnly(row);
 }
 
 void ConnectionListView::showMenu(const QPoint& point) {
     const QModelIndex index = indexAt(point);
     if (rows_->idsAt(index.row()).isEmpty()) return;
 
-    setCurrentIndex(index);
-    showCommandMenu(*this, viewport()->mapToGlobal(point));
+    if (selectionModel()->isSelected(index))
+        selectionModel()->setCurrentIndex(index, QItemSelectionModel::NoUpdate);
+    else
+        selectOnly(index.row());
+
+    QMenu& menu = makeContextMenu(*this);
+    for (QAction* action : actions()) {
+        if (auto* command = qobject_cast<CommandAction*>(action)) command->refresh();
+        if (action->isEnabled()) menu.addAction(action);
+    }
+    menu.popup(viewport()->mapToGlobal(point));
 }
 
 // The list takes the Undo shortcut, which would otherwise revert a change on the server.
@@ -247,7 +336,11 @@ void ConnectionListView::mouseReleaseEvent(QMouseEvent* event) {
     const std::optional<Drag> drag = std::exchange(drag_, std::nullopt);
     stopAutoScroll();
     viewport()->update();
-    if (drag && drag->position) return moveConnection(drag->id, dropPlace(event->pos()));
+    if (drag && drag->position) {
+        const QStringList selected = selectedIds();
+        return moveConnections(selected.contains(drag->id) ? selected : QStringList{drag->id},
+                               dropPlace(event->pos()));
+    }
 
     // Some styles open a row with a single click, which must not happen on a link.
     if (linkAt(event->pos()) == ConnectionRowDelegate::Link::None) QListView::mouseReleaseEvent(event);
@@ -281,12 +374,13 @@ std::optional<ConnectionList::Place> ConnectionListView::dropPlace(const QPoint&
     return rows_->placeAt(index.row(), point.y() > visualRect(index).center().y());
 }
 
-void ConnectionListView::moveConnection(const QString& id,
-                                        const std::optional<ConnectionList::Place>& place) {
-    if (!place || place->beforeId == id) return;
+void ConnectionListView::moveConnections(const QStringList& ids,
+                                         const std::optional<ConnectionList::Place>& place) {
+    if (!place || ids.contains(place->beforeId)) return;
 
-    rows_->saved().move(id, place->group, place->beforeId);
-    select(id);
+    for (const QString& id : ids)
+        rows_->saved().move(id, place->group, place->beforeId);
+    select(ids.front());
 }
 
 // During a drag, a line shows the new position, and a frame shows the new group.

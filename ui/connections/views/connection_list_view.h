@@ -1,6 +1,6 @@
-// ConnectionListView shows a ConnectionList in the sidebar or on the start page. It folds groups and moves
-// connections itself, and emits a signal for every other action. It is never taller than its rows. GUI thread
-// only.
+// ConnectionListView shows a ConnectionList in the sidebar or on the start page. It folds, renames and fills
+// groups and marks production connections itself, and emits a signal for every other action. It is never
+// taller than its rows. GUI thread only.
 #pragma once
 
 #include "ui/connections/views/connection_row_delegate.h"
@@ -8,6 +8,8 @@
 #include <QListView>
 
 #include <optional>
+
+class QInputDialog;
 
 namespace viv {
 
@@ -68,6 +70,11 @@ class ConnectionListView : public QListView {
     };
 
     void addCommands();
+    void addGroupCommands();
+    QStringList selectedIds() const;
+    std::optional<QString> currentGroup() const;
+    QInputDialog& askForGroup(const QString& title, const QString& action);
+    void selectOnly(int row);
     void keepCurrentRow();
     int savedRowNear(int row) const;
     void fitHeight();
@@ -77,7 +84,7 @@ class ConnectionListView : public QListView {
     ConnectionRowDelegate::Link linkAt(const QPoint& point) const;
     void click(const QPoint& point);
     std::optional<ConnectionList::Place> dropPlace(const QPoint& point) const;
-    void moveConnection(const QString& id, const std::optional<ConnectionList::Place>& place);
+    void moveConnections(const QStringList& ids, const std::optional<ConnectionList::Place>& place);
 
     ConnectionList* const rows_;
     ConnectionRowDelegate* const delegate_;

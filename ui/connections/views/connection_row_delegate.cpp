@@ -86,11 +86,12 @@ void ConnectionRowDelegate::paint(QPainter* painter, const QStyleOptionViewItem&
     const bool isHovered = option.state.testFlag(QStyle::State_MouseOver);
     const bool isHighlighted = isSelected || isHovered;
 
-    // In the sidebar, a filled row is the connection that the window shows. Selecting a row only outlines it.
+    // In the sidebar, a filled row is the connection that the window shows. Selecting a row only shades it.
     const bool isFilled = isWide ? isSelected : row.kind == ListRow::Kind::Saved && row.key == frontId_;
-    const bool isOutlined = isSelected && !isFilled && option.state.testFlag(QStyle::State_HasFocus);
+    const bool isOutlined = option.state.testFlag(QStyle::State_HasFocus);
+    const bool isShaded = isHovered || (isSelected && option.widget != nullptr && option.widget->hasFocus());
     painter->setPen(isOutlined ? QPen(theme.accent) : QPen(Qt::NoPen));
-    painter->setBrush(isFilled ? QBrush(theme.selection) : isHovered ? QBrush(theme.hover) : QBrush());
+    painter->setBrush(isFilled ? QBrush(theme.selection) : isShaded ? QBrush(theme.hover) : QBrush());
     painter->drawRoundedRect(rect.adjusted(0, 1, 0, -1), 6, 6);
 
     if (row.kind == ListRow::Kind::Heading) {

@@ -136,7 +136,7 @@ void Connector::openSaved(const QString& id) {
 void Connector::edit(const QString& id) {
     if (const Connection* saved = saved_->find(id))
         readSecrets(ports_.keychain, *saved, this,
-                    [this](const StoredSecrets& stored) { showDialog(stored.owner, stored); });
+                    [this](const StoredSecrets& stored) { showDialog(stored.owner, stored)->showGeneral(); });
 }
 
 void Connector::duplicate(const QString& id) {

@@ -19,11 +19,14 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QFileDialog>
+#include <QInputDialog>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QScopeGuard>
 #include <QSignalSpy>
+#include <QTabWidget>
 
 namespace viv::test {
 namespace {
@@ -108,6 +111,73 @@ TEST_F(SavedList, TypingFiltersAndEnterOpensTheFirstEntry) {
     console->closeSession(console->session());
     EXPECT_EQ(namesIn(start()), "Production,kafka,orders,Staging,kafka");
     EXPECT_GT(start().rows().at(4).usedMs, 0);
+}
+
+TEST_F(SavedList, SelectedConnectionsAreMovedAndMarkedTogether) {
+    saveThree();
+    start().select(ids[1]);
+    for (int row = 0; row < 2; ++row) // The range passes over the heading of Staging.
+        QTest::keyClick(&start(), Qt::Key_Down, Qt::ShiftModifier);
+
+    run(start(), "saved.markProduction");
+    for (const QString& id : ids) {
+        EXPECT_EQ(console->saved().find(id)->kind == Connection::Kind::Production, id != ids[0]);
+        EXPECT_EQ(console->saved().find(id)->readOnly, id != ids[0]);
+    }
+
+    run(start(), "saved.moveToGroup");
+    shown<QInputDialog>()->setTextValue(QStringLiteral("Shop"));
+    shown<QInputDialog>()->accept();
+    EXPECT_EQ(namesIn(start()), "Production,kafka,Shop,orders,kafka");
+}
+
+TEST_F(SavedList, AGroupIsRenamedInItsPlaceAndItsMenuHasNoDisabledEntry) {
+    saveThree();
+    Q_EMIT start().customContextMenuRequested(centreOf(0));
+    auto* const menu = shown<QMenu>();
+    EXPECT_EQ(menu->actions().size(), 4);
+    menu->close();
+
+    run(start(), "saved.renameGroup");
+    shown<QInputDialog>()->setTextValue(QStringLiteral(" Live "));
+    shown<QInputDialog>()->accept();
+    EXPECT_EQ(namesIn(start()), "Live,kafka,orders,Staging,kafka");
+}
+
+TEST_F(SavedList, EditingAConnectionWithoutAStoredPasswordShowsNoError) {
+    Connection connection;
+    connection.name = QStringLiteral("orders");
+    connection.hosts = QStringLiteral("10.0.0.1:2181");
+    connection.users = {QStringLiteral("jo")};
+    Q_EMIT start().editRequested(console->saved().put(connection));
+
+    auto* const dialog = shown<ConnectDialog>();
+    EXPECT_EQ(dialog->findChild<QTabWidget*>()->currentIndex(), 0);
+    for (const QLabel* label : dialog->findChildren<QLabel*>())
+        EXPECT_FALSE(label->isVisible() && label->property("problem").toBool())
+            << label->text().toStdString();
+}
+
+TEST_F(SavedList, AnImportProposesGroupsAndProductionMarksFromTheNames) {
+    const auto file = parseConnectionFile(R"({"servers": [
+        {"host": "a:1", "alias": "prod-kafka"}, {"host": "b:1", "alias": "生产-订单"},
+        {"host": "c:1", "alias": "pre-prod"}, {"host": "d:1", "alias": "products"},
+        {"host": "e:1", "alias": "kafka_DEV2"}, {"host": "localhost", "port": 1, "sshTunnelEnabled": true,
+         "sshTunnelConfig": {"sshHost": "bastion", "remoteHost": "127.0.0.1", "remotePort": 2181}}]})",
+                                          QStringLiteral("file"));
+    ConnectionImportDialog dialog(*file, console->saved(), false, nullptr);
+    const auto firstName = [&] {
+        return dialog.import().index(0, ConnectionImport::kName).data().toString();
+    };
+    child<QCheckBox>(&dialog, "proposedGroups")->click();
+    EXPECT_EQ(firstName(), u"prod-kafka");
+    child<QCheckBox>(&dialog, "proposedGroups")->click();
+
+    dialog.import().apply(nullptr, nullptr, {});
+    EXPECT_EQ(namesIn(start()), "products,127.0.0.1:2181 via bastion,Production,prod-kafka,生产-订单,"
+                                "Staging,pre-prod,Development,kafka_DEV2");
+    for (int row = 0; row < console->saved().rowCount(); ++row)
+        EXPECT_EQ(console->saved().at(row).isProtected(), console->saved().at(row).group == u"Production");
 }
 
 TEST_F(SavedList, TheSidebarFillsOnlyTheRowOfTheCurrentConnection) {
@@ -319,7 +389,7 @@ TEST_F(SavedList, CompareOpensASavedConnection) {
     auto* to = child<QComboBox>(&console->window(), "compareTo");
     ASSERT_NE(to, nullptr);
     ASSERT_EQ(to->count(), 3);
-    to->setCurrentText(QStringLiteral("Staging / kafka (not open)"));
+    to->setCurrentIndex(to->findText(QStringLiteral("Staging / kafka (not open)")));
     ASSERT_TRUE(wait([&] { return tabs().count() == 2 && to->currentIndex() == 1; }));
     EXPECT_EQ(tabs().current().connection().id, ids[2]);
     EXPECT_EQ(child<QComboBox>(&console->window(), "compareFrom")->currentIndex(), 0);
