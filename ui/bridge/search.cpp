@@ -19,11 +19,24 @@ namespace {
 using zk::matching::Matcher;
 using Excerpt = zk::queries::Search::Excerpt;
 
-constexpr qsizetype kAround = 30; // letters of an excerpt, to either side
+constexpr qsizetype kAround = 60; // The most characters of an excerpt on either side of its match.
 
-// Returns the first match with the text around it, or nothing.
+// These shorten the text on one side of a match to whole words, and mark the omission.
+QString shortenedStart(const QString& text) {
+    if (text.size() <= kAround) return text;
+    const QString rest = text.right(kAround);
+    return u'…' + rest.mid(rest.indexOf(QRegularExpression(QStringLiteral("[ ,;&]"))) + 1);
+}
+
+QString shortenedEnd(const QString& text) {
+    if (text.size() <= kAround) return text;
+    const qsizetype separator = text.left(kAround).lastIndexOf(QRegularExpression(QStringLiteral("[ ,;&]")));
+    return text.left(separator < 0 ? kAround : separator) + u'…';
+}
+
+// Returns the line of the first match, or nothing.
 std::optional<std::string> excerptIn(std::string_view text, const Matcher& matcher) {
-    constexpr std::size_t kAroundBytes = 4 * kAround + 3; // A character has at most four bytes.
+    constexpr std::size_t kAroundBytes = 4 * kAround + 7; // A character has at most four bytes.
     std::optional<std::string> excerpt;
     const auto cut = [&](std::string_view form) {
         const auto found = matcher.findAll(form, 1);
@@ -31,10 +44,13 @@ std::optional<std::string> excerptIn(std::string_view text, const Matcher& match
 
         const auto [begin, end] = found->front();
         const QString before = fromUtf8(form.substr(0, begin).substr(begin - std::min(begin, kAroundBytes)));
-        const QString match = fromUtf8(form.substr(begin, std::min(end - begin, 4 * kAroundBytes)));
-        const QString rest = fromUtf8(form.substr(begin, 5 * kAroundBytes));
-        const qsizetype length = std::min(match.size(), 4 * kAround) + kAround;
-        excerpt = (before.right(kAround) + rest.left(length)).simplified().toStdString();
+        const QString match = fromUtf8(form.substr(begin, std::min(end - begin, kAroundBytes)));
+        const bool isCut = match.size() > kAround || match.endsWith(u'\n');
+        const QString after = isCut ? QString() : fromUtf8(form.substr(end, kAroundBytes));
+
+        const QString line = shortenedStart(before.section(u'\n', -1)) + shortenedEnd(match) +
+                             shortenedEnd(after.section(u'\n', 0, 0));
+        excerpt = line.simplified().toStdString();
         return true;
     };
     zk::formats::matchesValue(text, cut);

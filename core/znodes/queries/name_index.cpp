@@ -1,5 +1,6 @@
 #include "queries/name_index.h"
 
+#include "acts/glob.h"
 #include "acts/names.h"
 #include "acts/natural_order.h"
 #include "base/join.h"
@@ -47,6 +48,7 @@ class NameIndex::Ranking {
             words_.push_back(index.fold_(word));
         if (words_.size() > kMaxWords) words_.clear();
         phrase_ = joinWith(words_, "");
+        std::ranges::transform(words_, std::back_inserter(isGlob_), acts::hasWildcards);
 
         if (text.starts_with('/')) {
             const std::size_t slash = text.rfind('/');
@@ -95,10 +97,15 @@ class NameIndex::Ranking {
         int wordsInName = 0;
     };
 
+    bool hasWord(const Node& node, std::size_t word) const {
+        return node.folded.find(words_[word]) != std::string::npos ||
+               (isGlob_[word] && acts::matchesGlob(words_[word], node.folded, false));
+    }
+
     void visit(const Node& node, std::size_t parent) {
         std::uint64_t inName = 0;
         for (std::size_t word = 0; word < words_.size(); ++word)
-            if (node.folded.find(words_[word]) != std::string::npos) inName |= std::uint64_t{1} << word;
+            if (hasWord(node, word)) inName |= std::uint64_t{1} << word;
 
         const Visit above = visits_[parent];
         const std::size_t index = visits_.size();
@@ -141,6 +148,7 @@ class NameIndex::Ranking {
     }
 
     std::vector<std::string> words_;
+    std::vector<bool> isGlob_; // It has one element for each word.
     std::string phrase_, prefix_;
     const Node *exact_ = nullptr, *completedParent_ = nullptr;
     std::vector<Visit> visits_; // They are ordered level by level.
@@ -149,6 +157,9 @@ class NameIndex::Ranking {
 
 std::vector<std::string> NameIndex::wordsOf(std::string_view text) {
     std::string decoded = fullyDecoded(text);
+    constexpr std::string_view kFullWidthSpace = "\xE3\x80\x80";
+    for (std::size_t at = 0; (at = decoded.find(kFullWidthSpace, at)) != std::string::npos;)
+        decoded.replace(at, kFullWidthSpace.size(), " ");
     std::ranges::replace(decoded, ' ', '/');
     const std::vector<std::string_view> words = namesInPath(decoded);
     return {words.begin(), words.end()};

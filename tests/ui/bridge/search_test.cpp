@@ -101,9 +101,25 @@ TEST_F(SearchTest, FindsJsonAsItIsDisplayedAndAsItIsStored) {
     });
     Search::Query query = forText(R"("max": 16)");
     query.values = true;
-    EXPECT_EQ(look(query), std::vector<std::string>{R"(/app/json { "password": "***", "max": 16 })"});
+    EXPECT_EQ(look(query), std::vector<std::string>{R"(/app/json "max": 16)"});
     query.text = QStringLiteral("\"max\":16");
     EXPECT_EQ(look(query), std::vector<std::string>{R"(/app/json {"password":"***","max":16})"});
+}
+
+TEST_F(SearchTest, AnExcerptIsTheMatchingLineAndIsShortenedBetweenWords) {
+    dialer.inZooKeeper([](FakeZooKeeper& keeper) {
+        std::string path = "/app/lines";
+        const std::string word(50, 'w');
+        keeper.create(path, "pool:\r\n  size: 25\r\n" + word + ' ' + word + " long " + word + ' ' + word,
+                      zk::jute::CreateMode::Persistent, 0, nullptr);
+    });
+    Search::Query query = forText("25");
+    query.values = true;
+    EXPECT_EQ(look(query), std::vector<std::string>{"/app/lines size: 25"});
+
+    const std::string word(50, 'w');
+    query.text = QStringLiteral("long");
+    EXPECT_EQ(look(query), std::vector<std::string>{"/app/lines …" + word + " long " + word + "…"});
 }
 
 TEST_F(SearchTest, StopsAtEachOfItsLimits) {

@@ -244,7 +244,7 @@ TEST_F(SmallScreens, APlainConnectionGivesItsSpaceToTheTreeAndTheValue) {
     ASSERT_TRUE(tour.wait([this] { return tour.session().connected(); }));
     ASSERT_TRUE(tour.go((name + "0000000040").c_str()));
     const auto* title = tour.child<QLabel>("treeParent");
-    EXPECT_TRUE(tour.wait([&] { return title->text().endsWith(u" /app/locks"); }))
+    EXPECT_TRUE(tour.wait([&] { return title->isVisible() && title->text() == u"/app/locks"; }))
         << "the parent stays visible";
     EXPECT_TRUE(tour.wait([this] { return tour.tree().width() > 500; })) << "the tree widens for long names";
     expectFits("plain", kLaptopWindow);

@@ -13,6 +13,7 @@
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
+#include <QScreen>
 
 namespace viv {
 
@@ -78,6 +79,12 @@ void CompareDialog::showFor(ConnectionTabs& tabs, const ComparisonSource& source
             dialog->focusList();
     }
 
+    // Centred on a low main window, the title bar could be above the screen.
+    if (!dialog->isVisible()) {
+        const QRect screen = tabs.window()->screen()->availableGeometry();
+        const QSize spare = (screen.size() - dialog->size()).expandedTo({0, 0});
+        dialog->move(screen.topLeft() + QPoint(spare.width() / 2, spare.height() / 4));
+    }
     dialog->show();
     dialog->bringToFront();
 }

@@ -10,7 +10,9 @@
 #include "ui/common/views/style.h"
 #include "ui/connections/models/connection_text.h"
 
+#include <QAbstractItemView>
 #include <QComboBox>
+#include <QCompleter>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -24,8 +26,36 @@ namespace viv {
 enum CompareSourceKind { kSessionSource, kFileSource, kFolderSource, kSavedSource };
 static constexpr int kSavedIdRole = Qt::UserRole + 1;
 
+// Typing lists the entries that contain the text, and Enter chooses the first of them. Otherwise the box
+// returns to its current entry, so it never shows another name than that of the compared end.
+static QComboBox* makeFilterableBox(const QString& name, QWidget* parent) {
+    // Qt's tab order requires that the line edit is created directly after its box.
+    QComboBox& box = *new QComboBox(parent);
+    box.setAccessibleName(name);
+    box.setEditable(true);
+    box.setInsertPolicy(QComboBox::NoInsert);
+    box.completer()->setCompletionMode(QCompleter::PopupCompletion);
+    box.completer()->setFilterMode(Qt::MatchContains);
+
+    QLineEdit* const line = box.lineEdit();
+    line->setAccessibleName(name);
+    QObject::connect(line, &QLineEdit::returnPressed, &box, [&box] {
+        const QString typed = box.currentText();
+        const int found = box.findText(typed, Qt::MatchContains);
+        if (!typed.isEmpty() && box.findText(typed, Qt::MatchFixedString) < 0 && found >= 0)
+            box.setCurrentIndex(found);
+    });
+    QObject::connect(line, &QLineEdit::editingFinished, &box,
+                     [&box] { box.setEditText(box.itemText(box.currentIndex())); });
+    QObject::connect(line, &QLineEdit::textChanged, line, [line] {
+        if (!line->isModified()) line->setCursorPosition(0); // The start of a long name is the most useful.
+    });
+    return &box;
+}
+
 CompareEnds::CompareEnds(ConnectionTabs& tabs, QWidget* parent)
-    : QWidget(parent), tabs_(tabs), from_(new QComboBox(this)), to_(new QComboBox(this)),
+    : QWidget(parent), tabs_(tabs), from_(makeFilterableBox(tr("Source"), this)),
+      to_(makeFilterableBox(tr("Destination"), this)),
       file_(new FileField(tr("Export file"), tr("Export file"), tr("Exported subtrees (*.txt *.json *.gz)"),
                           this)),
       folder_(new FileField(tr("Folder"), tr("Folder"), {}, this)), fromPath_(new QLineEdit(this)),
@@ -38,8 +68,6 @@ CompareEnds::CompareEnds(ConnectionTabs& tabs, QWidget* parent)
     for (const auto& [widget, name] : names)
         widget->setObjectName(QLatin1String(name));
 
-    from_->setAccessibleName(tr("Source"));
-    to_->setAccessibleName(tr("Destination"));
     fromPath_->setAccessibleName(tr("Source path"));
     toPath_->setAccessibleName(tr("Destination path"));
     makeLayout();
@@ -53,9 +81,6 @@ void CompareEnds::makeLayout() {
         label->setBuddy(box);
         // Qt measures "To" with kerning, but draws the underlined letter without it.
         label->setMinimumWidth(label->sizeHint().width() + label->fontMetrics().averageCharWidth() / 2);
-        box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-        box->setMinimumContentsLength(12);
-        box->setMaximumWidth(zoomed(360)); // The paths need room too.
         row->addWidget(label);
         row->addWidget(box);
     };
@@ -76,6 +101,7 @@ void CompareEnds::makeLayout() {
 // Typing does not start a comparison, because the beginning of a path may name a huge subtree.
 void CompareEnds::connectFields() {
     for (QLineEdit* line : findChildren<QLineEdit*>()) {
+        if (line == from_->lineEdit() || line == to_->lineEdit()) continue;
         connect(line, &QLineEdit::textEdited, this, &CompareEnds::edited);
         connect(line, &QLineEdit::returnPressed, this, &CompareEnds::compareRequested);
     }
@@ -186,6 +212,9 @@ void CompareEnds::listSessions(const Session* from, const Session* to) {
     from_->addItem(tr("Folder"), kFolderSource);
     listSavedConnections();
 
+    for (const QComboBox* box : {from_, to_})
+        box->view()->setMinimumWidth(box->view()->sizeHintForColumn(0) + zoomed(24));
+
     from_->setCurrentIndex(-1);
     to_->setCurrentIndex(-1);
     for (int index = 0; const QPointer<Session>& session : sessions_) {
@@ -264,6 +293,12 @@ void CompareEnds::updateSessions() {
 void CompareEnds::showSourceKind() {
     fromIndex_ = from_->currentIndex();
     toIndex_ = to_->currentIndex();
+
+    // A box is only as wide as its current entry, so that the paths get the rest.
+    for (QComboBox* box : {from_, to_}) {
+        const int name = box->fontMetrics().horizontalAdvance(box->itemText(box->currentIndex()));
+        box->setFixedWidth(std::clamp(name + zoomed(52), zoomed(100), zoomed(300)));
+    }
 
     const int kind = from_->currentData().toInt();
     file_->setVisible(kind == kFileSource);

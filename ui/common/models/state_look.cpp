@@ -69,6 +69,12 @@ QString stateWord(ServerState state) {
     return fromUtf8(zk::trace::name(state));
 }
 
+Theme withNeutralStates(Theme theme) {
+    theme.leading = theme.looking = theme.crashed = theme.text;
+    theme.following = theme.observing = theme.stopped = theme.quiet;
+    return theme;
+}
+
 void paintState(QPainter& painter, const QRectF& rect, ServerState state, bool inferred, const Theme& theme,
                 double breath) {
     const auto [path, filled] = shapeOf(state, rect);

@@ -15,5 +15,8 @@ QString stateWord(zk::trace::ServerState state);
 // Paints the state's shape into the rectangle in its colour. `breath` from 0 to 1 fades a LOOKING diamond.
 void paintState(QPainter& painter, const QRectF& rect, zk::trace::ServerState state, bool inferred,
                 const Theme& theme, double breath = 0);
+// Returns the theme with neutral colours for all states. The sidebar uses it, because colours identify the
+// servers there, as in the chart.
+Theme withNeutralStates(Theme theme);
 
 } // namespace viv

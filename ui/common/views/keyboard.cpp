@@ -1,5 +1,6 @@
 #include "ui/common/views/keyboard.h"
 
+#include <QAbstractItemView>
 #include <QApplication>
 #include <QFileDialog>
 #include <QFrame>
@@ -8,6 +9,7 @@
 #include <QListView>
 #include <QPointer>
 #include <QPushButton>
+#include <QTimer>
 
 namespace viv {
 namespace {
@@ -76,17 +78,39 @@ class KeyboardRules : public QObject {
             ring_ = new QFrame(&widget);
             ring_->setObjectName(QStringLiteral("focusRing"));
             ring_->setAttribute(Qt::WA_TransparentForMouseEvents);
+            ring_->resize(0, 0);
             ring_->show();
         }
 
-        if ((type == QEvent::FocusIn || type == QEvent::Resize) && ring_ && ring_->parent() == watched) {
-            ring_->setGeometry(widget.rect());
-            ring_->setMask(QRegion(widget.rect()) - widget.rect().adjusted(1, 1, -1, -1));
-        }
+        if ((type == QEvent::FocusIn || type == QEvent::Resize) && ring_ && ring_->parent() == watched)
+            placeRing();
+        // A list repaints its viewport whenever its current row changes or moves.
+        if (type == QEvent::Paint && ring_ && watched != ring_ && ring_->parent() == watched->parent())
+            QTimer::singleShot(0, ring_, [this] { placeRing(); });
         return false;
     }
 
   private:
+    // In a list, the ring surrounds the current row instead of the whole pane.
+    static QRect focusedAreaOf(const QWidget& widget) {
+        const auto* list = qobject_cast<const QAbstractItemView*>(&widget);
+        if (list == nullptr || !list->currentIndex().isValid()) return widget.rect();
+        if (list->property(kFramesCurrentRow).toBool()) return {};
+
+        const QRect viewport = list->viewport()->geometry(), cell = list->visualRect(list->currentIndex());
+        return QRect(viewport.left(), viewport.top() + cell.top(), viewport.width(), cell.height()) &
+               viewport;
+    }
+
+    void placeRing() {
+        if (!ring_) return;
+        const QRect area = focusedAreaOf(*ring_->parentWidget());
+        if (area == ring_->geometry() || (area.isEmpty() && ring_->size().isEmpty())) return;
+
+        ring_->setGeometry(area);
+        ring_->setMask(QRegion(ring_->rect()) - ring_->rect().adjusted(1, 1, -1, -1));
+    }
+
     // While a path is typed, Qt 6.4 can leave one of its parent folders selected. The dialog then closes with
     // two files, and does not emit fileSelected().
     static void deselectOnTyping(QWidget& dialog) {

@@ -71,8 +71,9 @@ QLineEdit:read-only { background: %raised; }
 QLineEdit:disabled, QSpinBox:disabled, QComboBox:disabled { background: %raised; color: %faint; }
 QPlainTextEdit { background: %ground; border: 1px solid %line; border-radius: 6px; padding: 4px;
   selection-background-color: %selection; selection-color: %text; }
-QPlainTextEdit:focus, QsciScintilla:focus, viv--HexView:focus { border-color: %accent; }
-QsciScintilla, viv--HexView { border: 1px solid %line; }
+QPlainTextEdit:focus { border-color: %accent; }
+QsciScintilla, viv--HexView { border: 0; }
+QDialog QsciScintilla { border: 1px solid %line; }
 QTreeView { background: %ground; border: 0; outline: 0; }
 QHeaderView::section { background: %raised; color: %quiet; border: 0; border-bottom: 1px solid %line; padding: 4px 12px; }
 QTabWidget::pane { border: 0; border-top: 1px solid %line; }
@@ -129,6 +130,7 @@ viv--DockArea > QTabBar::tab { height: 0; padding: 0; border: 0; }
 #panelTools QToolButton:focus { border-color: %text; }
 #panelTools QComboBox { padding: 3px 8px; }
 #hairline { background: %line; }
+#treeParent { background: %raised; color: %quiet; border-bottom: 1px solid %line; padding: 0 12px; }
 #focusRing { background: %accent; }
 QLabel[caption="true"] { color: %quiet; font-weight: 600; }
 QLabel[quiet="true"] { color: %quiet; }

@@ -45,8 +45,8 @@ void StateSign::setState(ServerState state, bool inferred) {
 void StateSign::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     const bool breathing = breath_.state() == QAbstractAnimation::Running;
-    paintState(painter, QRectF(rect()).adjusted(1, 1, -1, -1), state_, inferred_, themeOf(*this),
-               breathing ? breath_.currentValue().toDouble() : 0);
+    paintState(painter, QRectF(rect()).adjusted(1, 1, -1, -1), state_, inferred_,
+               withNeutralStates(themeOf(*this)), breathing ? breath_.currentValue().toDouble() : 0);
 }
 
 ServerCard::ServerCard(OpenLab& lab, zk::Sid sid, QWidget* parent)
@@ -125,7 +125,7 @@ void ServerCard::setFaults(const QString& labels) {
 }
 
 void ServerCard::colour() {
-    setTextColour(*word_, themeOf(*this).state(shown_.state));
+    setTextColour(*word_, withNeutralStates(themeOf(*this)).state(shown_.state));
 }
 
 void ServerCard::changeEvent(QEvent* event) {

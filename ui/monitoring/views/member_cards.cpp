@@ -1,6 +1,7 @@
 #include "ui/monitoring/views/member_cards.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/models/state_look.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/labs/views/server_card.h"
@@ -47,7 +48,7 @@ void MemberCard::setMember(const zk::health::Member& member) {
     id_->setText(member.id ? QString::number(*member.id) : QString());
     id_->setVisible(member.id.has_value());
     state_->setText(memberStateText(member));
-    setTextColour(*state_, themeOf(*this).state(shape));
+    setTextColour(*state_, withNeutralStates(themeOf(*this)).state(shape));
 
     address_->setText(memberAddressText(member));
     if (member.zxid)

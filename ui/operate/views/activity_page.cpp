@@ -75,6 +75,12 @@ ActivityPage::ActivityPage(EnsembleHealth& health, QWidget* parent)
 // The codec rules or the language may have changed.
 void ActivityPage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
+    const std::string open = openPath_ ? openPath_() : std::string();
+    if (!open.empty() && state_.feed == nullptr && path_->text() == proposedPath_) {
+        proposedPath_ = fromUtf8(open);
+        path_->setText(proposedPath_);
+    }
+
     state_.changes->setDecoder(decoderFor(ZnodeEdits::of(health_.session()).choices()));
 }
 

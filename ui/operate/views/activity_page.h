@@ -6,6 +6,8 @@
 #include "queries/activity.h"
 #include "ui/monitoring/models/ensemble_health.h"
 
+#include <functional>
+
 class QLabel;
 class QLineEdit;
 class QPushButton;
@@ -22,6 +24,9 @@ class ActivityPage : public QWidget {
   public:
     explicit ActivityPage(EnsembleHealth& health, QWidget* parent = nullptr);
 
+    // Sets a function that returns the znode which is open in Browse, or an empty string. Whenever the page
+    // appears, it proposes that path, unless the user has chosen another one.
+    void proposePathsFrom(std::function<std::string()> openPath) { openPath_ = std::move(openPath); }
     // Starts following the changes under this path. The feed continues while the page is hidden.
     void follow(const std::string& path);
 
@@ -49,6 +54,8 @@ class ActivityPage : public QWidget {
 
     EnsembleHealth& health_;
     State& state_;
+    std::function<std::string()> openPath_;
+    QString proposedPath_ = QStringLiteral("/");
     QLineEdit *path_, *filter_;
     QPushButton *start_, *pause_, *clear_;
     QLabel* status_;

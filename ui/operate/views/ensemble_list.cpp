@@ -1,5 +1,7 @@
 #include "ui/operate/views/ensemble_list.h"
 
+#include "ui/common/views/icons.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 
 #include <QKeyEvent>
@@ -20,13 +22,12 @@ class EnsembleRowDelegate : public QStyledItemDelegate {
     explicit EnsembleRowDelegate(EnsembleList* list) : QStyledItemDelegate(list), list_(*list) {}
 
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        const bool heading = !(index.flags() & Qt::ItemIsEnabled);
-        if (heading) return {120, zoomed(index.row() == 0 ? 36 : 44)};
+        const EnsembleList::Row& row = list_.rows()[std::size_t(index.row())];
+        if (row.kind == EnsembleList::Row::Kind::Heading) return {120, zoomed(index.row() == 0 ? 36 : 44)};
 
         // The status moves to a second line if it would shorten the name.
-        const EnsembleList::Row& row = list_.rows()[std::size_t(index.row())];
-        const int needed = 2 * kSideMargin + kDotWidth + option.fontMetrics.horizontalAdvance(row.name) +
-                           kStatusGap +
+        const int needed = 2 * kSideMargin + kDotWidth * (row.isProduction ? 2 : 1) +
+                           option.fontMetrics.horizontalAdvance(row.name) + kStatusGap +
                            QFontMetrics(scaled(option.font, kStatusScale)).horizontalAdvance(row.status);
         const bool fits = row.status.isEmpty() || needed < list_.viewport()->width();
         return {120, zoomed(fits ? kOneLineHeight : kTwoLineHeight)};
@@ -45,6 +46,14 @@ class EnsembleRowDelegate : public QStyledItemDelegate {
             painter->setFont(small);
             painter->setPen(theme.quiet);
             painter->drawText(room.adjusted(0, 0, 0, -5), Qt::AlignLeft | Qt::AlignBottom, row.name);
+            return painter->restore();
+        }
+
+        if (row.kind == EnsembleList::Row::Kind::Group) {
+            painter->setFont(inBold(option.font));
+            painter->setPen(theme.quiet);
+            painter->drawText(room, Qt::AlignLeft | Qt::AlignVCenter,
+                              painter->fontMetrics().elidedText(row.name, Qt::ElideMiddle, room.width()));
             return painter->restore();
         }
 
@@ -72,6 +81,11 @@ class EnsembleRowDelegate : public QStyledItemDelegate {
         painter->setBrush(closed ? QBrush() : QBrush(colour));
         painter->drawEllipse(QPointF(room.left() + 5, room.top() + room.height() / 2.0), 4.4, 4.4);
         room.setLeft(room.left() + kDotWidth);
+        if (row.isProduction) {
+            icon(QStringLiteral("padlock"), theme.crashed)
+                .paint(painter, QRect(room.left() - 2, room.center().y() - 8, 16, 16));
+            room.setLeft(room.left() + kDotWidth);
+        }
 
         painter->setFont(small);
         painter->setPen(row.level >= HealthLevel::Warning ? colour : theme.quiet);
@@ -104,6 +118,7 @@ EnsembleList::EnsembleList(QWidget* parent) : QListWidget(parent) {
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setWordWrap(true); // This makes the view measure its rows again when it is resized.
     setMouseTracking(true);
+    setProperty(kFramesCurrentRow, true);
     setItemDelegate(new EnsembleRowDelegate(this));
     connect(this, &QListWidget::clicked, this, [this](const QModelIndex& index) { choose(index.row()); });
     connect(this, &QListWidget::currentRowChanged, this, [this](int current) {
@@ -122,11 +137,12 @@ void EnsembleList::setRows(std::vector<Row> rows) {
     for (int index = 0; index < int(rows_.size()); ++index) {
         const Row& shown = rows_[std::size_t(index)];
         if (index == count()) addItem(QString());
-        const bool heading = shown.kind == Row::Kind::Heading;
+        const bool heading = shown.kind == Row::Kind::Heading || shown.kind == Row::Kind::Group;
         const QString described =
             shown.status.isEmpty() ? shown.name : tr("%1: %2").arg(shown.name, shown.status);
         item(index)->setText(shown.name);
-        item(index)->setData(Qt::AccessibleTextRole, described);
+        item(index)->setData(Qt::AccessibleTextRole,
+                             shown.isProduction ? tr("%1 (production)").arg(described) : described);
         item(index)->setToolTip(heading ? QString() : described);
         item(index)->setFlags(heading ? Qt::ItemFlags() : Qt::ItemIsEnabled | Qt::ItemIsSelectable);
         if (shown.inFront) front = index;

@@ -16,12 +16,13 @@ class EnsembleList : public QListWidget {
     struct Row {
         // The arrow keys choose an Open row at once. A Closed row needs a click or Enter, because choosing it
         // connects to its servers. An Action row, which has only a name, also needs a click or Enter.
-        enum class Kind { Heading, Open, Closed, Action };
+        enum class Kind { Heading, Group, Open, Closed, Action };
         Kind kind = Kind::Heading;
         QString name{}, status{};
         HealthLevel level = HealthLevel::Unknown;
         bool inFront = false;
         std::function<void()> choose{};
+        bool isProduction = false;
     };
 
     explicit EnsembleList(QWidget* parent = nullptr);

@@ -1,6 +1,7 @@
 #include "ui/operate/views/ensemble_pages.h"
 
 #include "ui/bridge/text.h"
+#include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
@@ -16,6 +17,7 @@
 #include "ui/operate/views/history_charts.h"
 #include "ui/operate/views/sessions_page.h"
 #include "ui/operate/views/space_page.h"
+#include "ui/tree/views/node_tree.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>
@@ -40,7 +42,7 @@ void EnsemblePages::focusPage() {
 }
 
 EnsemblePages::EnsemblePages(EnsembleHealth& health, ConnectionTabs& connections, QWidget* parent)
-    : QFrame(parent), health_(health) {
+    : QFrame(parent), health_(health), connections_(connections) {
     setObjectName(QStringLiteral("page"));
     auto* column = makeInnerColumn(this, 0);
     column->addWidget(connections.makeBanner(&health.session(), this));
@@ -160,6 +162,10 @@ QWidget* EnsemblePages::makePage(OperatePage page) {
 
     if (page == OperatePage::Activity) {
         auto* made = new ActivityPage(health_, this);
+        made->proposePathsFrom([this] {
+            Browser& front = connections_.current();
+            return front.session() == &health_.session() ? front.tree().openPath() : std::string();
+        });
         connect(made, &ActivityPage::znodeRequested, this, browse);
         connect(made, &ActivityPage::sessionRequested, this, &EnsemblePages::showSession);
         return made;

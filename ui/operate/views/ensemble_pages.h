@@ -55,6 +55,7 @@ class EnsemblePages : public QFrame {
     void investigate(const zk::health::Finding& finding);
 
     EnsembleHealth& health_;
+    ConnectionTabs& connections_;
     QLabel *name_ = nullptr, *production_ = nullptr, *summary_ = nullptr;
     QComboBox* range_ = nullptr;
     QTabBar* tabs_ = nullptr;

@@ -217,6 +217,7 @@ EnsembleList::Row OperateWorkspace::rowOf(const Browser& browser) {
     }
     markFailedLogin(row, browser.session());
 
+    row.isProduction = browser.session()->isProduction();
     row.inFront = showsConnection() && &browser == &tabs_.current();
     row.choose = [this, session = QPointer<Session>(browser.session())] {
         tabs_.bringToFront(session.data());
@@ -271,6 +272,9 @@ std::vector<EnsembleList::Row> OperateWorkspace::connectionRows() {
     std::vector<EnsembleList::Row> rows;
     for (int index = 0; index < saved_.rowCount(); ++index) {
         const Connection& connection = saved_.at(index);
+        if (!connection.group.isEmpty() && (index == 0 || saved_.at(index - 1).group != connection.group))
+            rows.push_back({EnsembleList::Row::Kind::Group, connection.group});
+
         const auto isItsTab = [&connection](const Browser* browser) {
             return browser->connection().labelId() == connection.id &&
                    !Login::isOutdated(*browser->session());
@@ -278,11 +282,15 @@ std::vector<EnsembleList::Row> OperateWorkspace::connectionRows() {
         for (const Browser* browser : open)
             if (isItsTab(browser)) rows.push_back(rowOf(*browser));
         if (std::erase_if(open, isItsTab) == 0)
-            rows.push_back({EnsembleList::Row::Kind::Closed, saved_.labelOf(connection), tr("not connected"),
-                            HealthLevel::Unknown, false,
-                            [this, connection] { Q_EMIT openRequested(connection); }});
+            rows.push_back({EnsembleList::Row::Kind::Closed,
+                            saved_.isNameTaken(connection) ? saved_.labelOf(connection) : connection.name,
+                            tr("not connected"), HealthLevel::Unknown, false,
+                            [this, connection] { Q_EMIT openRequested(connection); },
+                            connection.kind == Connection::Kind::Production});
     }
 
+    if (!open.empty() && !saved_.groups().isEmpty())
+        rows.push_back({EnsembleList::Row::Kind::Group, tr("Other connections")});
     for (const Browser* browser : open)
         rows.push_back(rowOf(*browser));
     return rows;

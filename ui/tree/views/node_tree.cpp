@@ -13,6 +13,7 @@
 #include "ui/tree/views/tree_bar.h"
 #include "ui/tree/views/tree_view.h"
 #include "ui/tree/views/tree_width.h"
+#include "ui/tree/views/sticky_parent_row.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -59,7 +60,7 @@ NodeTree::NodeTree(QWidget* parent)
     column->addWidget(makeFilter());
     column->addWidget(bar_);
     column->addWidget(body, 1);
-    column->addWidget(makeParentLine());
+    new StickyParentRow(*view_, *model_);
     addCommands();
     connectModel();
     connectChoosing();
@@ -150,22 +151,6 @@ QWidget* NodeTree::makeHead() {
     refresh_ = button(QStringLiteral("refresh"), tr("Refresh this subtree (F5)"), &NodeTree::refresh);
     button(QStringLiteral("collapse-all"), tr("Collapse all"), &NodeTree::collapseAll);
     return head;
-}
-
-// Names the parent of the top row once it has scrolled out of view. In the heading, that path would look like
-// the target of the buttons.
-QWidget* NodeTree::makeParentLine() {
-    auto* line = new ElidedLabel(this);
-    line->setObjectName(QStringLiteral("treeParent"));
-    line->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    line->setContentsMargins(12, 0, 8, 2);
-    makeQuiet(*line);
-
-    connect(view_, &TreeView::sightChanged, line, [this, line](const std::vector<QModelIndex>& rows) {
-        const std::string parent = rows.empty() ? std::string() : model_->pathOf(rows.front().parent());
-        line->setText(parent.size() > 1 ? tr("Top row is in %1").arg(fromUtf8(parent)) : QString());
-    });
-    return line;
 }
 
 QWidget* NodeTree::makeFilter() {

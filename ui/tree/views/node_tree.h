@@ -136,7 +136,6 @@ class NodeTree : public QWidget {
     void removeAtFocus();
     QWidget* makeHead();
     QWidget* makeFilter();
-    QWidget* makeParentLine();
     void addCommands();
     void connectModel();
     void enable();

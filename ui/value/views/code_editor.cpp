@@ -144,7 +144,6 @@ CodeEditor::CodeEditor(const QString& accessibleName, QWidget* parent)
     sci_->indicatorDefine(QsciScintilla::SquiggleIndicator, kFaultIndicator);
     sci_->indicatorDefine(QsciScintilla::StraightBoxIndicator, kFoundIndicator);
     sci_->setIndicatorDrawUnder(true, kFoundIndicator);
-    sci_->indicatorDefine(QsciScintilla::StraightBoxIndicator, kChangeIndicator);
     sci_->indicatorDefine(QsciScintilla::TextColorIndicator, kLinkIndicator);
     sci_->setIndicatorHoverStyle(QsciScintilla::PlainIndicator, kLinkIndicator);
     // The text must not change while QScintilla is still handling the click.

@@ -129,6 +129,7 @@ class CodeEditor : public QWidget {
   private:
     static constexpr int kFaultIndicator = 8, kFoundIndicator = 9, kChangeIndicator = 10, kLinkIndicator = 11;
 
+    static constexpr int kAddedIndicator = 20, kRemovedIndicator = 21; // They mark words in such lines.
     static constexpr int kCheckMargin = 1, kFoldMargin = 2;
     // These markers follow those of Mark. The grey background covers theirs.
     static constexpr int kGreyMarker = 3, kUncheckedMarker = 4, kCheckedMarker = 5;

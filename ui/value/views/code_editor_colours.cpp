@@ -100,7 +100,7 @@ void CodeEditor::colour() {
     sci_->setPaper(theme.ground);
     sci_->setMarginsFont(font);
     sci_->setMarginsForegroundColor(theme.quiet);
-    sci_->setMarginsBackgroundColor(theme.raised);
+    sci_->setMarginsBackgroundColor(theme.ground);
 
     sci_->setCaretForegroundColor(theme.text);
     QColor caretLine = theme.text;
@@ -118,8 +118,14 @@ void CodeEditor::colour() {
     match.setAlpha(64); // QScintilla fills the box with the colour's own opacity.
     sci_->setIndicatorForegroundColor(match, kFoundIndicator);
     sci_->setIndicatorOutlineColor(theme.looking, kFoundIndicator);
-    sci_->setIndicatorForegroundColor(match, kChangeIndicator);
-    sci_->setIndicatorOutlineColor(theme.looking, kChangeIndicator);
+    for (auto [indicator, tint] : {std::pair(kChangeIndicator, theme.looking),
+                                   {kAddedIndicator, theme.leading},
+                                   {kRemovedIndicator, theme.crashed}}) {
+        tint.setAlpha(64);
+        sci_->indicatorDefine(QsciScintilla::RoundBoxIndicator, indicator);
+        sci_->setIndicatorForegroundColor(tint, indicator);
+        sci_->setIndicatorOutlineColor(Qt::transparent, indicator);
+    }
 
     sci_->setMarkerBackgroundColor(mixed(theme.ground, theme.leading, 0.18), int(Mark::Added));
     sci_->setMarkerBackgroundColor(mixed(theme.ground, theme.crashed, 0.18), int(Mark::Removed));

@@ -10,6 +10,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <map>
 #include <numeric>
 #include <utility>
 
@@ -41,6 +42,8 @@ void CodeEditor::showMasked(const zk::summary::DisplayText& text,
                             const std::vector<std::pair<int, Mark>>& marks,
                             const zk::summary::DisplayText& counterpart, std::vector<OmittedLines> omitted) {
     sci_->setCaretLineVisible(false); // It would cover the colour of a marked line.
+    sci_->setExtraAscent(zoomed(4));
+    sci_->setExtraDescent(zoomed(4));
     listing_ = {text, counterpart, marks, std::move(omitted)};
     checkBoxes_.clear();
     showListing();
@@ -130,9 +133,17 @@ int CodeEditor::lineAfterExpansions(int line) const {
 void CodeEditor::markChangedWords(std::string_view text, std::string_view counterpart) {
     const QDeadlineTimer deadline(200);
     const auto lines = linesOf(text), others = linesOf(counterpart);
-    sci_->SendScintilla(QsciScintilla::SCI_SETINDICATORCURRENT, kChangeIndicator);
+    const std::map<int, Mark> marks(listing_.marks.begin(), listing_.marks.end());
+    const auto indicatorOf = [&marks](int line) {
+        const auto found = marks.find(line);
+        if (found == marks.end() || found->second == Mark::Conflict) return kChangeIndicator;
+        return found->second == Mark::Added ? kAddedIndicator : kRemovedIndicator;
+    };
+
     for (std::size_t row = 0; row < std::min(lines.size(), others.size()) && !deadline.hasExpired(); ++row) {
         if (lines[row] == others[row] || others[row] == "\n") continue;
+
+        sci_->SendScintilla(QsciScintilla::SCI_SETINDICATORCURRENT, indicatorOf(int(row)));
         for (const std::string_view part : changedWords(lines[row], others[row])) {
             const auto start = static_cast<unsigned long>(part.data() - text.data());
             sci_->SendScintilla(QsciScintilla::SCI_INDICATORFILLRANGE, start, long(part.size()));

@@ -55,7 +55,7 @@ void CodeEditor::colourMargins() {
     sci_->markerDefine(checkBoxImage(theme, false), kUncheckedMarker);
     sci_->markerDefine(checkBoxImage(theme, true), kCheckedMarker);
 
-    sci_->setFoldMarginColors(theme.raised, theme.raised);
+    sci_->setFoldMarginColors(theme.ground, theme.ground);
     for (const auto& [marker, arrow] :
          {std::pair(QsciScintilla::SC_MARKNUM_FOLDER, QsciScintilla::SC_MARK_ARROW),
           {QsciScintilla::SC_MARKNUM_FOLDEROPEN, QsciScintilla::SC_MARK_ARROWDOWN}}) {

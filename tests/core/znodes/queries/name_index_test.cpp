@@ -39,6 +39,13 @@ TEST(NameIndexTest, MatchesInTheNameComeFirst) {
     EXPECT_EQ(bestPaths(index, " "), "");
 }
 
+TEST(NameIndexTest, AWordCanBeAPatternAndAFullWidthSpaceSeparatesWords) {
+    const NameIndex index = indexOfPaths({"/config/Orders.yml", "/config/my-orders", "/订单/超时"});
+    EXPECT_EQ(bestPaths(index, "orders*"), "/config/Orders.yml");
+    EXPECT_EQ(bestPaths(index, "/config/*.y?l"), "/config/Orders.yml");
+    EXPECT_EQ(bestPaths(index, "订单\u3000超时"), "/订单/超时");
+}
+
 TEST(NameIndexTest, TheProvidersOfOneServiceDoNotHideAnotherService) {
     const NameIndex index = indexOfPaths({"/PaymentQuery/host1-PaymentQuery", "/payment.RefundQuery"});
     EXPECT_EQ(bestPaths(index, "payment query", 2), "/PaymentQuery /payment.RefundQuery");

@@ -115,6 +115,14 @@ TEST_P(Themes, ThePaletteLeadsBackToItsTheme) {
     EXPECT_EQ(themeOf(paletteOf(*GetParam())).name, GetParam()->name);
 }
 
+TEST_P(Themes, TheStatesInTheSidebarHaveNoColourThatCouldNameAServer) {
+    const Theme& theme = *GetParam();
+    for (const ServerState state : kStates) {
+        const QColor colour = withNeutralStates(theme).state(state);
+        EXPECT_TRUE(colour == theme.text || colour == theme.quiet) << stateWord(state).toStdString();
+    }
+}
+
 TEST_P(Themes, EveryStateHasItsOwnShape) {
     std::vector<QImage> seen;
     for (const ServerState state : kStates) {

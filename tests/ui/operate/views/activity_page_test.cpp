@@ -38,6 +38,13 @@ class ActivityLive : public LabWindow {
     Table* changes = nullptr;
 };
 
+TEST_F(ActivityLive, ProposesTheZnodeThatIsOpenInBrowse) {
+    make("/app");
+    ASSERT_TRUE(go("/app"));
+    const auto* path = child<QLineEdit>("activityPath", &operate<ActivityPage>(OperatePage::Activity));
+    EXPECT_TRUE(wait([&] { return path->text() == u"/app"; }));
+}
+
 TEST_F(ActivityLive, ListsChangesWithTheirValuesAndLeavesTheTreesWatchesAlone) {
     make("/app");
     make("/app/db", R"({"host": "10.0.0.7", "port": 5432})");

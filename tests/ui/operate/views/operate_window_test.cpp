@@ -7,6 +7,7 @@
 #include "ui/chart/views/history_plot.h"
 #include "ui/chart/views/zxid_chart.h"
 #include "ui/classroom/views/classroom_page.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/file_field.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/common/views/success_message.h"
@@ -142,7 +143,7 @@ TEST_F(OperateWindow, TheSidebarOpensAndSwitchesConnectionsWithoutLeaving) {
 
     console->saved().put(production());
     console->saved().put(staging());
-    EXPECT_EQ(listed(), "CONNECTIONS|payments: not connected|staging: not connected");
+    EXPECT_EQ(listed(), "CONNECTIONS|payments: not connected (production)|staging: not connected");
 
     clickRow(1);
     ASSERT_TRUE(connected());
@@ -153,7 +154,7 @@ TEST_F(OperateWindow, TheSidebarOpensAndSwitchesConnectionsWithoutLeaving) {
     QTest::keyClick(&list(), Qt::Key_Return);
     ASSERT_TRUE(wait([this] { return monitors.started.size() == 2; }));
     monitors.publish(healthyThreeMembers());
-    EXPECT_EQ(listed(), "CONNECTIONS|payments: 2 problems|staging: 3 of 3");
+    EXPECT_EQ(listed(), "CONNECTIONS|payments: 2 problems (production)|staging: 3 of 3");
     EXPECT_EQ(texts("findingTitle"), "Quorum: 3 of 3 voters are serving. A sync took 12 ms.");
     EXPECT_EQ(texts("badge"), "");
 
@@ -161,7 +162,7 @@ TEST_F(OperateWindow, TheSidebarOpensAndSwitchesConnectionsWithoutLeaving) {
     EXPECT_EQ(console->session()->name(), QStringLiteral("payments"));
 
     window().closeConnection();
-    EXPECT_EQ(listed(), "CONNECTIONS|payments: not connected|staging: 3 of 3");
+    EXPECT_EQ(listed(), "CONNECTIONS|payments: not connected (production)|staging: 3 of 3");
     EXPECT_EQ(texts("ensembleName"), "staging");
     EXPECT_TRUE(window().isInOperate());
 }
@@ -169,6 +170,28 @@ TEST_F(OperateWindow, TheSidebarOpensAndSwitchesConnectionsWithoutLeaving) {
 const char* const kUnresolvedPeerLog =
     "[myid:1] - WARN Cannot open channel to 3 at election address zk3:3888\n"
     "java.net.UnknownHostException: <b>zk3</b>";
+
+TEST_F(OperateWindow, TheSidebarHasGroupsAndPadlocksAndUndoBelongsToBrowse) {
+    Connection live = production();
+    live.group = QStringLiteral("Live");
+    console->saved().put(live);
+    connectTo(staging());
+    CommandAction* const undo = findCommand(window().browse(), "changes.undo");
+    undo->refresh();
+    EXPECT_TRUE(undo->isEnabled());
+
+    window().showWorkspace(&window().classroom());
+    undo->refreshForShortcut();
+    EXPECT_FALSE(undo->isEnabled());
+
+    window().showOperate(OperatePage::Health);
+    const auto& rows = window().findChild<EnsembleList*>()->rows();
+    ASSERT_GE(rows.size(), 5U);
+    EXPECT_TRUE(rows[1].kind == EnsembleList::Row::Kind::Group && rows[1].name == u"Live");
+    EXPECT_TRUE(rows[2].isProduction);
+    EXPECT_EQ(rows[3].name, u"Other connections");
+    EXPECT_FALSE(rows[4].isProduction);
+}
 
 TEST(OperateSidebar, AStatusNeverShortensAName) {
     using Kind = EnsembleList::Row::Kind;

@@ -79,8 +79,10 @@ TEST_F(ValuesEverywhere, InSearchWithMaskedSecrets) {
     SearchPanel panel;
     panel.prepare(console->session(), "/");
     child<QCheckBox>("values", &panel)->setChecked(true);
-    for (const auto& [wanted, excerpt] :
-         {std::pair{"909060", "16909060"}, {"joe", "user=joe password=***"}, {"s3cret", "***"}}) {
+    for (const auto& [wanted, excerpt] : {std::pair{"909060", "16909060"},
+                                          {"joe", "user=joe"},
+                                          {"password", "password=***"},
+                                          {"s3cret", "***"}}) {
         child<QLineEdit>("text", &panel)->setText(QString::fromLatin1(wanted));
         child<QPushButton>("go", &panel)->click();
         EXPECT_TRUE(hasCell(child<Table>("results", &panel), 1, excerpt)) << wanted;
