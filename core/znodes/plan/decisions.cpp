@@ -43,7 +43,8 @@ void Decisions::rememberSelection(const Plan& shown, const std::set<std::size_t>
     for (std::size_t index = 0; index < shown.rows.size(); ++index) {
         const Row& row = shown.rows[index];
         selection_.erase(row.path);
-        if (row.selected == initialSelection_[index]) continue;
+        if (row.partial) selection_[row.path] = false; // The next plan would write the whole value.
+        if (row.partial || row.selected == initialSelection_[index]) continue;
 
         const bool isOptional = shown.isComparison || row.goal == Goal::DeleteExtra;
         const bool isKept = row.selected ? isOptional : !dropped.contains(index);

@@ -145,14 +145,6 @@ inline void comparePaths(const char* from, const char* to) {
     QTest::keyClick(&reviewPart<QLineEdit>("toPath"), Qt::Key_Return);
 }
 
-// Chooses the first duration in the menu of the review's Unlock button.
-inline void unlockInReview() {
-    const auto& button = reviewPart<QPushButton>("unlock");
-    ASSERT_TRUE(button.isVisible());
-    Q_EMIT button.menu()->aboutToShow();
-    button.menu()->actions().front()->trigger();
-}
-
 // Clicks the button, and waits until the review has closed.
 inline testing::AssertionResult applyReview(const char* button) {
     const QPointer<ReviewDialog> dialog = &settledReview();

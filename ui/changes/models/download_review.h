@@ -14,7 +14,7 @@ class DownloadReview : public Review {
     QStringList notes() const override;
     ValueReader valueReader() const override;
     bool canApply() const override { return stage() == Stage::Ready && session() != nullptr; }
-    bool needsTypedCount() const override { return false; }
+    bool needsCare() const override { return false; }
     Undoability undoability() const override { return Undoability::NoCopy; }
     bool stop() override;
 

@@ -14,6 +14,11 @@ namespace viv {
 
 using zk::jute::ErrorCode;
 
+// Only a review can write on a locked connection. A quota has none.
+static bool opensReview(const zk::undo::Change& change, const Session& session) {
+    return zk::undo::needsReview(change) || (session.readOnly() && !change.quota);
+}
+
 int Journal::newest() const {
     for (int row = 0; row < countRows(); ++row)
         if (changeAt(row).stage != Stage::Undone && !changeAt(row).reverts) return row;
@@ -26,7 +31,7 @@ QString Journal::whyNot(int row) const {
     if (entry.stage == Stage::Undone) return tr("This change has already been undone.");
     if (!entry.hasCopy())
         return tr("No copy of the previous state of %1 was kept.").arg(rootsText(entry.roots));
-    if (const auto obstacle = session_.whyNot(zk::undo::needsReview(entry) ? Need::Review : Need::Write))
+    if (const auto obstacle = session_.whyNot(opensReview(entry, session_) ? Need::Review : Need::Write))
         return oneAfterTheOther({tr("The change cannot be undone now."), obstacle->text()});
     if (std::ranges::count(changes_.entries(), Stage::InProgress, &Entry::stage) > 0)
         return tr("Another change is being undone. Try again in a moment.");
@@ -49,7 +54,7 @@ void Journal::startUndo(int row, Confirmation confirmation) {
     if (const QString why = whyNot(row); !why.isEmpty()) return Q_EMIT refused(why);
     const Entry& entry = changes_.entries()[std::size_t(row)];
     const bool asks = confirmation == Confirmation::Required || entry.loaded;
-    if (zk::undo::needsReview(entry) || (entry.origin.kind == Kind::Create && (asks || careful_)))
+    if (opensReview(entry, session_) || (entry.origin.kind == Kind::Create && (asks || careful_)))
         return Q_EMIT previewAsked(entry.id);
 
     const bool needsConfirmation = confirmation != Confirmation::Given && (asks || session_.isProduction());

@@ -113,8 +113,8 @@ bool MoveReview::canApply() const {
            CopyReview::canApply();
 }
 
-bool MoveReview::needsTypedCount() const {
-    return CopyReview::needsTypedCount() ||
+bool MoveReview::needsCare() const {
+    return CopyReview::needsCare() ||
            (count() > 0 && origin() != nullptr && Journal::of(*origin()).isCareful());
 }
 
@@ -149,7 +149,9 @@ void MoveReview::conclude(const RunResult& result) {
 
     const Operation operation{{Journal::Kind::Delete}, sourceRoots(), request().roots, origin() == session()};
     watchRun(
-        new PlanRun(*origin(), deletion_, {.record = recorderOf(operation, copy), .operation = operation}),
+        new PlanRun(
+            *origin(), deletion_,
+            {.record = recorderOf(operation, copy), .operation = operation, .permit = permitFor(origin())}),
         [this, result](const RunResult& deletion) { listRemainder(result, deletion); });
 }
 

@@ -23,7 +23,7 @@ class MoveReview : public CopyReview {
     QString warning() const override;
     std::size_t count() const override { return Review::count() + plan().summary.identical; }
     bool canApply() const override;
-    bool needsTypedCount() const override;
+    bool needsCare() const override;
     Undoability undoability() const override;
 
   protected:

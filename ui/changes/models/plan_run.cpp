@@ -9,8 +9,9 @@ namespace viv {
 
 PlanRun::PlanRun(Session& session, std::shared_ptr<const plan::Plan> applied, Options options)
     : session_(session), options_(std::move(options)),
-      executor_(std::make_shared<plan::Executor>(applied, options_.undo,
-                                                 [flag = stopped_] { return flag->load(); })),
+      // The executor can outlive the run, and its copy of the permit keeps the permit's client alive.
+      executor_(std::make_shared<plan::Executor>(
+          applied, options_.undo, [flag = stopped_, permit = options_.permit] { return flag->load(); })),
       result_{std::move(applied), executor_->progress()} {
     SessionModels::of(session).adopt(*this);
     if (options_.operation) {
@@ -20,11 +21,13 @@ PlanRun::PlanRun(Session& session, std::shared_ptr<const plan::Plan> applied, Op
         log_ = Journal::of(session).beginOperation(operation, result_.plan, options_.undo.get());
     }
 
-    const auto start = [executor = executor_](zk::client::Client& client) { executor->start(client); };
     if (result_.plan->summary.isAtomic)
-        transaction_ = session.write(start);
+        transaction_ = options_.permit.write(
+            session, [executor = executor_](zk::client::Client& client) { executor->start(client); });
     else
-        session.use(start);
+        session.use([executor = executor_, permit = options_.permit](zk::client::Client& client) {
+            executor->start(permit.clientFor(client));
+        });
 
     const auto report = [executor = executor_, rows = result_.plan,
                          last = std::make_shared<plan::Progress>()] {
@@ -57,6 +60,10 @@ bool PlanRun::receive(const RunResult& now) {
         finish();
         return false;
     }
+
+    const bool hasLostPermit =
+        options_.permit.wasGranted() && now.progress.stage == plan::Progress::Stage::Waiting;
+    if (hasLostPermit && !isStopped()) stop();
 
     // Each call gets the session's current client, which is a new one after an expiry.
     if (now.progress.stage != plan::Progress::Stage::Working)
@@ -104,7 +111,8 @@ PlanRun::Recorder recorderOf(Operation operation, std::string copy) {
 }
 
 bool remainsToUndo(const plan::Row& row, plan::Outcome outcome) {
-    if (row.action == plan::Action::Change) return outcome != plan::Outcome::Applied;
+    if (row.action == plan::Action::Change)
+        return outcome != plan::Outcome::Applied || (row.partial && row.value() != row.wholeValue());
     if (row.action != plan::Action::None)
         return outcome != plan::Outcome::Applied && outcome != plan::Outcome::Vanished;
 

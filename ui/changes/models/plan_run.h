@@ -4,6 +4,7 @@
 #pragma once
 
 #include "plan/executor.h"
+#include "ui/bridge/write_permit.h"
 #include "ui/changes/models/journal.h"
 
 #include <atomic>
@@ -44,6 +45,7 @@ class PlanRun : public QObject {
         Recorder record;
         std::shared_ptr<plan::UndoRecord> undo = std::make_shared<plan::UndoRecord>(); // It may be null.
         std::optional<Operation> operation = {}; // If set, the run is logged.
+        WritePermit permit = {}; // If it was granted, the run stops when the connection is lost.
     };
 
     // Starts at once. The plan must not be modified afterwards. Without a connection, a transaction fails,

@@ -292,8 +292,9 @@ void readBeforeDeletion(zk::client::Client& client, const std::string& path,
 }
 
 WriteHandle saveValue(Session& session, const std::string& path, State read, zk::Buffer bytes,
-                      VersionCheck check, QObject* receiver, Session::Done<Stat> done) {
-    return session.write([path, read = std::move(read), bytes = std::move(bytes), check,
+                      VersionCheck check, QObject* receiver, Session::Done<Stat> done,
+                      const WritePermit& permit) {
+    return permit.write(session, [path, read = std::move(read), bytes = std::move(bytes), check,
                           recorder = RecordingClient::recorderOf(session),
                           back = guarded(receiver, std::move(done))](zk::client::Client& client) {
         // Undo needs the ACL that protects the old value. No watch reports its changes, so it is read again.

@@ -10,6 +10,7 @@
 #include "client/forwarding_client.h"
 #include "ui/changes/models/journal.h"
 #include "ui/changes/models/seen_versions.h"
+#include "ui/bridge/write_permit.h"
 
 namespace viv {
 
@@ -75,7 +76,8 @@ enum class VersionCheck : std::uint8_t { Required, None };
 // history. They fail with BadVersion if the znode has been modified or recreated since (writes/overwrite.h).
 // Call them on the GUI thread.
 WriteHandle saveValue(Session& session, const std::string& path, zk::plan::State read, zk::Buffer bytes,
-                      VersionCheck check, QObject* receiver, Session::Done<zk::jute::Stat> done);
+                      VersionCheck check, QObject* receiver, Session::Done<zk::jute::Stat> done,
+                      const WritePermit& permit = {});
 WriteHandle saveAcl(Session& session, const std::string& path, const zk::client::AclAndStat& read,
                     std::vector<zk::jute::Acl> acl, QObject* receiver, Session::Done<zk::jute::Stat> done);
 

@@ -70,6 +70,11 @@ Review::Review(Session& session, ReviewRequest request)
     });
 }
 
+Review::~Review() {
+    *stopped_ = true;
+    endPermits();
+}
+
 void Review::start() {
     if (!session_ || run_) return;
     discardPlan();
@@ -118,7 +123,10 @@ Stopped Review::stopped() const {
 void Review::setStage(Stage stage, const QString& status) {
     stage_ = stage;
     status_ = status;
-    if (stage != Stage::Checking && stage != Stage::Applying) holds_.clear();
+    if (stage != Stage::Checking && stage != Stage::Applying) {
+        holds_.clear();
+        endPermits();
+    }
     model_->setEditable(stage == Stage::Ready);
     Q_EMIT changed();
 }
@@ -236,7 +244,7 @@ Session* Review::unavailableSession() const {
 
 bool Review::canApply() const {
     if (stage_ != Stage::Ready || !session_ || plan().needsAclChoice()) return false;
-    if (lockedSession() != nullptr || unavailableSession() != nullptr) return false;
+    if (unavailableSession() != nullptr) return false;
 
     // Only the user may split a transaction.
     if (!plan().transaction.empty() && !model_->dropped().empty()) return false;
@@ -247,7 +255,7 @@ bool Review::canApply() const {
            std::ranges::none_of(plan().rows, remains);
 }
 
-bool Review::needsTypedCount() const {
+bool Review::needsCare() const {
     return session_ && Journal::of(*session_).isCareful() &&
            plan().summary.changes + plan().summary.deletes > 0;
 }
@@ -291,8 +299,29 @@ QString Review::script() const {
 }
 
 void Review::apply() {
+    if (canApply() && lockedSession() == nullptr) beginOperation();
+}
+
+void Review::unlockAndApply() {
     if (!canApply()) return;
 
+    for (const auto& [used, need] : needs())
+        if (used != nullptr && need == Need::Write && !permits_.contains(used))
+            permits_[used] = WritePermit::grant(*used);
+    beginOperation();
+}
+
+WritePermit Review::permitFor(const Session* used) const {
+    const auto found = permits_.find(used);
+    return found == permits_.end() ? WritePermit() : found->second;
+}
+
+void Review::endPermits() {
+    for (const auto& [used, permit] : std::exchange(permits_, {}))
+        permit.end();
+}
+
+void Review::beginOperation() {
     if (request_.kind != Kind::Download) holds_.emplace_back(*session_);
     if (secondSession() != nullptr) holds_.emplace_back(*secondSession());
     Q_EMIT applyStarted();
@@ -323,7 +352,8 @@ void Review::beginApplying(const QString& status) {
 void Review::runPlan() {
     beginApplying();
 
-    PlanRun::Options run{.record = request_.record, .operation = request_.operation};
+    PlanRun::Options run{
+        .record = request_.record, .operation = request_.operation, .permit = permitFor(session_)};
     if (!run.record) {
         run.operation = request_.operation.value_or(defaultOperationOf(request_));
         run.record = recorderOf(*run.operation);
@@ -422,6 +452,7 @@ void Review::reportMissedAcls(const RunResult& result) {
 
 void Review::succeed(const RunResult& result) {
     holds_.clear();
+    endPermits();
     std::vector<Annotation> overwritten = overwrittenChanges(result);
     if (overwritten.empty()) return Q_EMIT succeeded();
     reportCompletion(runResultText(result), std::move(overwritten));
@@ -445,6 +476,7 @@ void Review::report(const QString& text, std::vector<Annotation> problems) {
 
 bool Review::stop() {
     *stopped_ = true;
+    endPermits();
     if (stage_ == Stage::Applying && run_ && !run_->isStopped()) {
         run_->stop();
 

@@ -13,6 +13,7 @@
 #include "ui/changes/models/undo_lifetime.h"
 
 #include <list>
+#include <map>
 
 namespace viv {
 
@@ -91,13 +92,15 @@ class Review : public QObject {
     };
 
     Review(Session& session, ReviewRequest request);
-    ~Review() override { *stopped_ = true; }
+    ~Review() override;
 
     // Produces the plan. If there was one before, the user's choices and deselections are kept, except in a
     // comparison.
     virtual void start();
-    // Applies the selected rows, if canApply() is true.
+    // Applies the selected rows, if canApply() is true and no connection is locked.
     void apply();
+    // Like apply(), but permits this one operation on the connections that are locked. They stay locked.
+    void unlockAndApply();
     // Stops whatever is in progress. Returns false if a result will follow that the user should see. A second
     // call returns true, so that a server that does not respond cannot keep the review open.
     virtual bool stop();
@@ -134,20 +137,23 @@ class Review : public QObject {
     // otherwise null. The function blocks, and may be called on any thread.
     using ValueReader = std::function<zk::Result<zk::Buffer>(const std::string& path)>;
     virtual ValueReader valueReader() const { return {}; }
-    // Returns a connection that must be unlocked before the plan can be applied, or null.
+    // Returns a connection whose lock prevents apply(), or null.
     Session* lockedSession() const;
     // Returns a connection that the review needs and that is unavailable, or null.
     Session* unavailableSession() const;
     // Returns true if the user has stopped the run, which still waits for the responses to its last writes.
     bool isStopping() const { return stage_ == Stage::Applying && run_ && run_->isStopped(); }
 
+    // Returns true if the plan is ready to be applied, regardless of any lock.
     virtual bool canApply() const;
     virtual bool canRetry() const { return stage_ == Stage::Ended && !run_ && !isComplete_; }
     // Returns the number of znodes that the button and the typed confirmation refer to.
     virtual std::size_t count() const { return plan().summary.applied(); }
-    // Returns true if the user must type count(). That applies to every plan that overwrites or deletes
-    // something on a production connection, or on any connection if the settings require it.
-    virtual bool needsTypedCount() const;
+    // Returns true if the plan overwrites or deletes something on a production connection, or on any
+    // connection if the settings require strict confirmation.
+    virtual bool needsCare() const;
+    // Returns true if the user must type count().
+    bool needsTypedCount() const { return needsCare() && count() > 1; }
     // Returns true if the plan is known not to let anybody read or change more than before.
     bool keepsAccess() const;
 
@@ -179,6 +185,9 @@ class Review : public QObject {
     // Called with the final result of the plan's run.
     virtual void conclude(const RunResult& result);
 
+    // Returns the permit for a run on this session. It permits nothing unless unlockAndApply() is in
+    // progress.
+    WritePermit permitFor(const Session* used) const;
     // Includes a further plan, which the review applies to this session, in undoLifetime().
     void examineUndoOf(Session& session, const plan::Plan& other) { undoLifetime_.examine(session, other); }
     // Discards the plan, and cancels the callbacks of attempt().
@@ -213,6 +222,8 @@ class Review : public QObject {
 
   private:
     bool wouldLoseSelection() const;
+    void beginOperation();
+    void endPermits();
     void reportMissedAcls(const RunResult& result);
 
     const QPointer<Session> session_;
@@ -225,6 +236,7 @@ class Review : public QObject {
     std::shared_ptr<std::atomic<bool>> stopped_ = std::make_shared<std::atomic<bool>>(false);
     QPointer<PlanRun> run_;
     std::list<UnlockHold> holds_;
+    std::map<const Session*, WritePermit> permits_;
     UndoLifetime undoLifetime_;
     std::size_t performed_ = 0;
     bool keepsCopy_ = true, hasFailed_ = false;

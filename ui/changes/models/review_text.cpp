@@ -385,7 +385,8 @@ QString rowAclText(const plan::Row& row) {
         return Review::tr("The ACL will be %1.").arg(acl);
 
     QString stays = Review::tr("The ACL stays %1.").arg(acl);
-    if (row.sourceAcl == nullptr || zk::acts::looksLikeAcl(*row.acl, *row.sourceAcl)) return stays;
+    if (row.sourceAcl == nullptr || zk::acts::looksLikeAcl(*row.acl, *row.sourceAcl))
+        return plan::isOpen(*row.acl) ? QString() : stays;
     return oneAfterTheOther({stays, Review::tr("The source has %1.").arg(aclWithoutDigests(*row.sourceAcl))});
 }
 

@@ -95,7 +95,8 @@ bool UndoMoveReview::restoresEverything() const {
 }
 
 bool UndoMoveReview::revertsCopy() const {
-    return reversal_ && copy_.session && !copy_.session->readOnly() && restoresEverything();
+    const bool mayWrite = copy_.session && (copy_.session == session() || !copy_.session->readOnly());
+    return reversal_ && mayWrite && restoresEverything();
 }
 
 QStringList UndoMoveReview::notes() const {
@@ -146,9 +147,9 @@ std::size_t UndoMoveReview::count() const {
     return Review::count() == 0 && revertsCopy() ? reversal_->summary.applied() : Review::count();
 }
 
-bool UndoMoveReview::needsTypedCount() const {
+bool UndoMoveReview::needsCare() const {
     const bool removesFromCareful = revertsCopy() && count() > 0 && Journal::of(*copy_.session).isCareful();
-    return Review::needsTypedCount() || removesFromCareful;
+    return Review::needsCare() || removesFromCareful;
 }
 
 void UndoMoveReview::confirm() {
@@ -169,7 +170,8 @@ void UndoMoveReview::conclude(const RunResult& result) {
     const zk::undo::Change* const removal = removal_.find();
     const bool isRestored =
         result.hasSucceeded() && removal != nullptr && removal->stage == zk::undo::Change::Stage::Undone;
-    const bool mayContinue = !isStopped(stopped()) && copy_.find() != nullptr && !copy_.session->readOnly();
+    const bool mayContinue = !isStopped(stopped()) && copy_.find() != nullptr &&
+                             (!copy_.session->readOnly() || permitFor(copy_.session).isValid());
     if (isRestored && mayContinue) return revertCopy();
 
     Q_EMIT worked();
@@ -192,7 +194,7 @@ void UndoMoveReview::revertCopy() {
         undoRecorderOf(id)(journal, result, std::move(steps));
         if (journal.lastId() != previous) journal.markAsRemoval(journal.lastId(), target, restoration);
     };
-    watchRun(new PlanRun(*copy_.session, reversal_, {record}),
+    watchRun(new PlanRun(*copy_.session, reversal_, {.record = record, .permit = permitFor(copy_.session)}),
              [this](const RunResult& result) { concludeReversal(result); });
 }
 

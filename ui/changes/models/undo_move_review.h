@@ -16,7 +16,7 @@ class UndoMoveReview : public Review {
     QString warning() const override;
     std::size_t count() const override;
     bool canApply() const override { return reversal_ && Review::canApply(); }
-    bool needsTypedCount() const override;
+    bool needsCare() const override;
     // If the undo has moved the znode at this path of session() back within that session, returns its path
     // now. Otherwise returns an empty string.
     std::string restoredPathOf(const std::string& path) const;

@@ -413,13 +413,13 @@ void ZnodeEdit::overwrite() {
     prepare(this, [this](const Ready& ready) { setValue(ready, WriteKind::AnyVersion); });
 }
 
-void ZnodeEdit::write(const Ready& ready) {
-    setValue(ready, WriteKind::IfUnchanged);
+void ZnodeEdit::write(const Ready& ready, const WritePermit& permit) {
+    setValue(ready, WriteKind::IfUnchanged, permit);
 }
 
 // Returns true if the session accepts a write now. Otherwise reports why not, and keeps the edit.
-bool ZnodeEdit::checkWritable() {
-    const std::optional<Obstacle> obstacle = session_.whyNot(Need::Write);
+bool ZnodeEdit::checkWritable(const WritePermit& permit) {
+    const std::optional<Obstacle> obstacle = permit.whyNotWrite(session_);
     if (!obstacle) return true;
 
     stopMerging();
@@ -427,8 +427,8 @@ bool ZnodeEdit::checkWritable() {
     return false;
 }
 
-void ZnodeEdit::setValue(const Ready& ready, WriteKind kind) {
-    if (!isCurrent(ready->count) || !checkWritable()) return;
+void ZnodeEdit::setValue(const Ready& ready, WriteKind kind, const WritePermit& permit) {
+    if (!isCurrent(ready->count) || !checkWritable(permit)) return;
     if (writing_) {
         const bool isRepeated = ready->bytes == writing_->ready->bytes;
         if (isRepeated || writing_->kind == WriteKind::Recreate || !writing_->handle.withdraw()) {
@@ -452,7 +452,7 @@ void ZnodeEdit::setValue(const Ready& ready, WriteKind kind) {
     };
     const zk::plan::State read{base_.bytes, acl_.empty() ? std::nullopt : std::optional(acl_), base_.stat};
     const VersionCheck check = kind == WriteKind::AnyVersion ? VersionCheck::None : VersionCheck::Required;
-    writing_->handle = saveValue(session_, path_, read, ready->bytes, check, this, receive);
+    writing_->handle = saveValue(session_, path_, read, ready->bytes, check, this, receive, permit);
     if (modified()) return;
 
     updateOrigin(); // The user returned to the stored value while the save was being prepared.

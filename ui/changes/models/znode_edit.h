@@ -12,6 +12,7 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/session.h"
+#include "ui/bridge/write_permit.h"
 #include "ui/changes/models/value_check.h"
 #include "ui/value/models/value_document.h"
 #include "undo/draft_store.h"
@@ -120,7 +121,7 @@ class ZnodeEdit : public QObject {
     void prepare(QObject* receiver, std::function<void(const Ready&)> then,
                  SyntaxErrors syntaxErrors = SyntaxErrors::Report);
     // Writes run one at a time. Each emits saved(), versionMismatch() or refused().
-    void write(const Ready& ready);
+    void write(const Ready& ready, const WritePermit& permit = {});
     void save();
     // Like save(), but replaces whichever version the server has. A recreated znode is still a conflict.
     void overwrite();
@@ -211,8 +212,8 @@ class ZnodeEdit : public QObject {
     };
     void receiveData(zk::client::Data read);
     void decodeBase(Job job = Job::ReplacesTyped);
-    bool checkWritable();
-    void setValue(const Ready& ready, WriteKind kind);
+    bool checkWritable(const WritePermit& permit = {});
+    void setValue(const Ready& ready, WriteKind kind, const WritePermit& permit = {});
     void beginWrite(const Ready& ready, WriteKind kind);
     void decode(std::size_t bytes, std::function<Decoded()> work, Job job = Job::ReplacesTyped,
                 std::function<void()> onDecoded = {});

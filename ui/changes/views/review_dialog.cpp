@@ -4,6 +4,7 @@
 #include "ui/changes/models/review_text.h"
 #include "ui/changes/views/review_differences.h"
 #include "ui/changes/views/review_list.h"
+#include "ui/changes/views/write_confirmation.h"
 #include "ui/common/models/name_display.h"
 #include "ui/common/views/banner.h"
 #include "ui/common/views/buttons.h"
@@ -12,7 +13,6 @@
 #include "ui/common/views/plain_text.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
-#include "ui/connections/views/lock_button.h"
 #include "ui/connections/views/obstacle_bar.h"
 
 #include <QBoxLayout>
@@ -334,16 +334,14 @@ void ReviewDialog::addButtons(QBoxLayout& column) {
     retry_->setToolTip(tr("Read the znodes again, and review what remains to be done"));
     apply_ = appendButton(*row, {}, applyButtonName(review_->request().kind));
     unlock_ = appendButton(*row, {}, "unlock");
-    unlock_->setMenu(new QMenu(unlock_));
-    makePrimary(*unlock_);
-    makeMenuButton(*unlock_);
+    makeUnlockButton(*unlock_);
 
-    connect(unlock_->menu(), &QMenu::aboutToShow, this, &ReviewDialog::fillUnlockMenu);
     connect(showDetails_, &QPushButton::toggled, this, &ReviewDialog::refresh);
     connect(typed_, &QLineEdit::textChanged, this, &ReviewDialog::showButtons);
     connect(copy_, &QPushButton::clicked, this, &ReviewDialog::copy);
     connect(cancel_, &QPushButton::clicked, this, &ReviewDialog::reject);
-    for (const auto& [button, action] : {std::pair(retry_, &Review::start), {apply_, &Review::apply}})
+    for (const auto& [button, action] :
+         {std::pair(retry_, &Review::start), {apply_, &Review::apply}, {unlock_, &Review::unlockAndApply}})
         connect(button, &QPushButton::clicked, this, [this, run = action] {
             list_->table().setFocus(); // The focus must not pass to Stop, which a second Enter would press.
             (review_->*run)();
@@ -429,7 +427,7 @@ void ReviewDialog::enterStage() {
     if (shownStage_ == Review::Stage::Ended) list_->showCategory(ReviewModel::All);
 
     if (shownStage_ == Review::Stage::Ready && review_->needsTypedCount() &&
-        review_->lockedSession() == nullptr && focusWidget() == &list_->table()) {
+        focusWidget() == &list_->table()) {
         typed_->show();
         typed_->setFocus();
     }
@@ -489,18 +487,8 @@ void ReviewDialog::showButtons() {
     const bool hasWarning = isReady && assurance_->text() != reviewAssuranceText(*review_);
     markAsProblem(*assurance_, hasWarning || review_->undoability() != Review::Undoability::Complete);
 
-    // Unlocking only reveals the confirmation, and never applies the plan.
-    const bool isLocked = review_->lockedSession() != nullptr;
-    if (!isLocked && unlock_->hasFocus()) list_->table().setFocus();
-    unlock_->setText(review_->request().isComparison
-                         ? tr("U&nlock, then apply to %Ln znodes", nullptr, int(review_->count()))
-                         : tr("U&nlock, then apply %Ln changes", nullptr, int(review_->count())));
-    unlock_->setEnabled(review_->count() > 0 || review_->plan().summary.counterSteps > 0 ||
-                        !review_->request().completionLabel.isEmpty());
-    unlock_->setVisible(isLocked && shownStage_ < Review::Stage::Applying);
-
     const bool isBlocked = kind == Review::Kind::Commit && !review_->model().dropped().empty();
-    const bool asks = isReady && !isBlocked && !isLocked && review_->needsTypedCount();
+    const bool asks = isReady && !isBlocked && review_->needsTypedCount();
     const QString number = QString::number(review_->count());
     prompt_->setText(tr("Type %1 to confirm").arg(number));
     prompt_->setVisible(asks);
@@ -518,30 +506,21 @@ void ReviewDialog::showButtons() {
         !asks || typed_->text() == number || typed_->text() == countText(review_->count());
     apply_->setText(applyButtonText(*review_));
     apply_->setShortcut(QKeySequence::mnemonic(operationButtonText(*review_)));
-    apply_->setEnabled(review_->canApply() && isConfirmed);
-    apply_->setVisible(!isLocked && shownStage_ < Review::Stage::Applying);
-    apply_->setProperty("danger", kind == Review::Kind::Move || review_->plan().summary.deletes > 0);
-    makePrimary(*apply_);
+    for (QPushButton* button : {apply_, unlock_}) {
+        const bool isOffered = button == &confirmButton();
+        if (!isOffered && button->hasFocus()) list_->table().setFocus();
+        button->setEnabled(isOffered && review_->canApply() && isConfirmed);
+        button->setVisible(isOffered && shownStage_ < Review::Stage::Applying);
+        button->setProperty("danger", kind == Review::Kind::Move || review_->plan().summary.deletes > 0);
+        makePrimary(*button);
+    }
 
     // Without a default button, Enter does nothing.
-    apply_->setDefault(!asks && mayConfirmWithEnter(*review_));
+    apply_->setDefault(&confirmButton() == apply_ && !review_->needsCare() && mayConfirmWithEnter(*review_));
 }
 
-void ReviewDialog::fillUnlockMenu() {
-    QMenu* const menu = unlock_->menu();
-    menu->clear();
-    Session* const locked = review_->lockedSession();
-    if (locked == nullptr) return;
-
-    // A move between connections may need two of them, so each entry names its connection.
-    const QString name = QString(locked->name()).replace(u'&', QStringLiteral("&&"));
-    for (const int minutes : kUnlockMinutes) {
-        const QString text = name.isEmpty()
-                                 ? LockButton::tr("Unlock for &%1 minutes").arg(minutes)
-                                 : tr("Unlock “%2” for &%1 minutes").arg(QString::number(minutes), name);
-        menu->addAction(text, locked,
-                        [locked, minutes] { locked->unlockFor(std::chrono::minutes(minutes)); });
-    }
+QPushButton& ReviewDialog::confirmButton() const {
+    return review_->lockedSession() != nullptr ? *unlock_ : *apply_;
 }
 
 void ReviewDialog::showDetails() {
@@ -601,7 +580,7 @@ void ReviewDialog::resizeEvent(QResizeEvent* event) {
 void ReviewDialog::keyPressEvent(QKeyEvent* event) {
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (!isEnter || qobject_cast<QLineEdit*>(focusWidget()) == nullptr) return QDialog::keyPressEvent(event);
-    if (focusWidget() == typed_ && !event->isAutoRepeat()) apply_->click();
+    if (focusWidget() == typed_ && !event->isAutoRepeat()) confirmButton().click();
 }
 
 void ReviewDialog::copy() {

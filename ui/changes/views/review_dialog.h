@@ -73,7 +73,7 @@ class ReviewDialog : public QDialog {
     void showAclRule();
     void showButtons();
     void showDetails();
-    void fillUnlockMenu();
+    QPushButton& confirmButton() const;
     void fitNotes();
     void copy();
 

@@ -73,7 +73,8 @@ void ReviewDifferences::showRow(std::optional<std::size_t> index) {
         return setText(text.toStdString());
     }
 
-    if (model_.plan().isComparison && row.action == plan::Action::Change) return compareValues(*index, **now);
+    const bool offersLines = model_.plan().isComparison || model_.plan().isUndo;
+    if (offersLines && row.action == plan::Action::Change) return compareValues(*index, **now);
     decodeChange(*session_, row.path, (*now)->bytes,
                  row.action == plan::Action::Delete ? zk::Buffer() : row.value(), comparison_.get(), compare);
 }

@@ -1,5 +1,5 @@
-// ReviewDifferences shows what one row of a review would change. In a comparison, the user can also choose
-// single changes of a text value there, and the row then writes only those. GUI thread only.
+// ReviewDifferences shows what one row of a review would change. In a comparison or an undo, the user can
+// also choose single keys of a text value there, and the row then writes only those. GUI thread only.
 #pragma once
 
 #include "ui/changes/models/review_values.h"

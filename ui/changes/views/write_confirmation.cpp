@@ -4,11 +4,14 @@
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
+#include "ui/bridge/write_permit.h"
 #include "ui/common/views/banner.h"
 #include "ui/common/views/elided_label.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 #include "ui/value/views/diff_dialog.h"
 
+#include <QCoreApplication>
 #include <QDialog>
 #include <QDialogButtonBox>
 #include <QFrame>
@@ -42,7 +45,7 @@ static QDialog* makeConfirmation(QWidget& parent, const QString& question, const
 
     QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-    QObject::connect(dialog, &QDialog::accepted, &parent, std::move(confirmed));
+    if (confirmed) QObject::connect(dialog, &QDialog::accepted, &parent, std::move(confirmed));
     return dialog;
 }
 
@@ -119,16 +122,53 @@ QWidget* makeChangeView(const TextChange& change, QWidget* parent) {
     return view;
 }
 
+static void addChangeView(QDialog& dialog, const TextChange& change) {
+    static_cast<QVBoxLayout*>(dialog.layout())->insertWidget(1, makeChangeView(change, &dialog), 1);
+    dialog.resize(640, 440);
+}
+
 void confirmZnodeWrite(QWidget& parent, const Session& session, const std::string& path,
                        const QString& question, const QString& action, std::function<void()> write,
                        const std::optional<TextChange>& change) {
     if (!session.isProduction()) return write();
     QDialog* dialog = makeConfirmation(parent, question, action, std::move(write));
-    if (change) {
-        static_cast<QVBoxLayout*>(dialog->layout())->insertWidget(1, makeChangeView(*change, dialog), 1);
-        dialog->resize(640, 440);
-    }
+    if (change) addChangeView(*dialog, *change);
     addWriteTarget(*dialog, session, path);
+    dialog->open();
+}
+
+void makeUnlockButton(QPushButton& button) {
+    button.setObjectName(QStringLiteral("unlock"));
+    button.setText(QCoreApplication::translate("WriteConfirmation", "U&nlock and apply"));
+    button.setToolTip(QCoreApplication::translate(
+        "WriteConfirmation", "Permit only this change. The connection stays read-only."));
+    button.setDefault(false);
+    button.setAutoDefault(false);
+}
+
+void writeWhenAccepted(QDialog& dialog, Session& session, PermittedWrite write) {
+    const bool unlocks = needsPermit(session);
+    if (unlocks) {
+        for (QPushButton* button : dialog.findChildren<QPushButton*>())
+            if (button->isDefault()) makeUnlockButton(*button);
+        // A button box makes its accepting button the default unless another one is.
+        if (const auto* box = dialog.findChild<QDialogButtonBox*>())
+            box->button(QDialogButtonBox::Cancel)->setDefault(true);
+        ignoreEnter(dialog); // Ctrl+S and Enter must not override the lock out of habit.
+    }
+
+    QObject::connect(&dialog, &QDialog::accepted, &session, [&session, unlocks, write = std::move(write)] {
+        write(unlocks ? WritePermit::grant(session) : WritePermit());
+    });
+}
+
+void confirmPermittedWrite(QWidget& parent, Session& session, const std::string& path,
+                           const QString& question, const QString& action, PermittedWrite write,
+                           const TextChange& change) {
+    QDialog* dialog = makeConfirmation(parent, question, action, {});
+    addChangeView(*dialog, change);
+    addWriteTarget(*dialog, session, path);
+    writeWhenAccepted(*dialog, session, std::move(write));
     dialog->open();
 }
 

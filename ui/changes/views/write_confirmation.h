@@ -11,11 +11,13 @@
 #include <string_view>
 
 class QDialog;
+class QPushButton;
 class QWidget;
 
 namespace viv {
 
 class Session;
+class WritePermit;
 
 // Opens a small dialog with a question. Enter, or the button labelled `action`, calls `confirmed`; Escape
 // cancels. The dialog deletes itself when it closes.
@@ -42,5 +44,18 @@ QWidget* makeChangeView(const TextChange& change, QWidget* parent);
 void confirmZnodeWrite(QWidget& parent, const Session& session, const std::string& path,
                        const QString& question, const QString& action, std::function<void()> write,
                        const std::optional<TextChange>& change = {});
+
+// Gives a button the text and the tooltip of "Unlock and apply". Enter presses it only while it has the
+// focus.
+void makeUnlockButton(QPushButton& button);
+
+using PermittedWrite = std::function<void(const WritePermit& permit)>;
+// Calls `write` when the dialog is accepted. If the connection is locked now, the dialog's default button
+// becomes "Unlock and apply", and `write` receives a permit. Call this before the dialog is shown.
+void writeWhenAccepted(QDialog& dialog, Session& session, PermittedWrite write);
+// Opens a confirmation that names the target and shows `change`. See writeWhenAccepted().
+void confirmPermittedWrite(QWidget& parent, Session& session, const std::string& path,
+                           const QString& question, const QString& action, PermittedWrite write,
+                           const TextChange& change);
 
 } // namespace viv

@@ -52,7 +52,7 @@ void LockButton::forEachCommand(const std::function<void(const CommandDefinition
          .section = MenuSection::FileThisConnection,
          .enabled = [this] { return session_ && session_->unlockedUntil(); },
          .run = [this] { session_->setReadOnly(true); }});
-    for (const int minutes : kUnlockMinutes)
+    for (const int minutes : {5, 15, 60})
         use({.id = QStringLiteral("connection.unlock%1").arg(minutes),
              .text = tr("Unlock for &%1 minutes").arg(minutes),
              .section = MenuSection::FileThisConnection,

@@ -11,9 +11,6 @@ namespace viv {
 
 struct CommandDefinition;
 
-// The durations for which the user can unlock a connection.
-inline constexpr int kUnlockMinutes[] = {5, 15, 60};
-
 class LockButton : public QToolButton {
     Q_OBJECT
 

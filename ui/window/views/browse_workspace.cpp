@@ -473,18 +473,19 @@ void BrowseWorkspace::addConnectionCommands() {
 
     set.section = MenuSection::EditChanges;
     // Undoing a step of an unsaved edit needs no connection. For a saved change, Journal::whyNot() decides.
-    set.add("changes.undo", tr("Undo the last change"), "undo", standardKeys(QKeySequence::Undo),
-            [this] { connections_->current().undo(); });
+    set.add(
+        "changes.undo", tr("Undo the last change"), "undo", standardKeys(QKeySequence::Undo),
+        [this] { connections_->current().undo(); }, [this] { return session() != nullptr && isVisible(); });
 
     set.section = MenuSection::EditSave;
     const auto current = [this] { return session(); };
     set.add("value.save", tr("Save the value"), "save", standardKeys(QKeySequence::Save),
             [this] { page().saveVisibleEdit(); })
-        ->require(Need::Write, current);
+        ->require(Need::Review, current);
     set.enabled = [this] { return session() != nullptr && page().mayDo("review"); };
     set.add("value.review", tr("Review changes and save…"), nullptr, "Ctrl+Shift+S",
             [this] { page().reviewAndSave(); })
-        ->require(Need::Write, current);
+        ->require(Need::Review, current);
     set.section = MenuSection::EditPending;
     set.add("value.collect", tr("Add the value to the pending changes"), nullptr, "Ctrl+Shift+P",
             [this] { page().collect(); });

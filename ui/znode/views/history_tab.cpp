@@ -107,8 +107,13 @@ void HistoryTab::listVersions() {
     else
         model_->setVersions({}, {}, {});
 
-    for (int row = 0; row < model_->rowCount(); ++row)
-        list_->setFirstColumnSpanned(row, {}, model_->versionAt(row) == nullptr);
+    bool hasAuthor = false;
+    for (int row = 0; row < model_->rowCount(); ++row) {
+        const KnownVersion* const version = model_->versionAt(row);
+        list_->setFirstColumnSpanned(row, {}, version == nullptr);
+        hasAuthor = hasAuthor || (version != nullptr && version->isOwn);
+    }
+    list_->setColumnHidden(KnownVersionsModel::Author, !hasAuthor);
     list_->setCurrentIndex(model_->index(rowToSelect(), 0));
     list_->verticalScrollBar()->setValue(scrolled);
     chosen_ = chosen;

@@ -153,7 +153,7 @@ void NodePage::follow(Settings& settings) {
 }
 
 QString NodePage::lock() const {
-    if (session_ && !session_->readOnly()) return {};
+    if (session_) return {}; // On a locked connection, Save offers "Unlock and apply".
     return Obstacle::locked().text();
 }
 
@@ -467,7 +467,8 @@ void NodePage::refreshHead() {
     const std::optional<Obstacle> obstacle = session_ ? session_->whyNot(Need::Write) : std::nullopt;
     const bool merging = edit_->isMerging();
     const bool mayWrite = !edit_->isWriting() && !merging && !obstacle;
-    const bool maySave = mayWrite && modified && !edit_->isDeleted();
+    const bool unlocks = !edit_->isWriting() && !merging && session_ && needsPermit(*session_);
+    const bool maySave = (mayWrite || unlocks) && modified && !edit_->isDeleted();
     // A button that is disabled or hidden would pass the focus to the next button.
     const QWidget* focus = window()->focusWidget();
     if ((focus == save_ && !maySave) || (focus == discard_ && !modified) ||
@@ -477,7 +478,7 @@ void NodePage::refreshHead() {
     save_->setVisible(!merging);
     stopMerging_->setVisible(merging);
     discard_->setVisible(modified);
-    save_->setToolTip(obstacle ? obstacle->text()
+    save_->setToolTip(obstacle && !unlocks ? obstacle->text()
                                : tr("Save the value, unless another client has changed it (Ctrl+S)"));
     const zk::jute::Stat& stat = edit_->base().stat;
     recreate_->setEnabled(mayWrite);

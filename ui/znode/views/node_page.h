@@ -126,7 +126,8 @@ class NodePage : public QWidget {
     void showWhyNot(const zk::Error& error);
     void compare(ZnodeEdit& edit, const ZnodeEdit::Conflict& conflict);
     void showChanges(const ZnodeEdit& edit, const QString& title, const zk::Buffer& before,
-                     const zk::Buffer& after, const QString& act, std::function<void()> accepted);
+                     const zk::Buffer& after, const QString& act,
+                     std::function<void(const WritePermit&)> accepted);
     // Keeps it among the pending changes; false, and said why, where it could not be.
     bool keep(const ZnodeEdit& edit, zk::client::Op op);
     QString protectedSentence(const std::string& path) const;

@@ -151,6 +151,12 @@ static void confirmRecreation(NodePage& page, Session& session, const ZnodeEdit&
                     zk::client::Client& client) { zk::plan::readCreationAcl(client, path, previous, back); });
 }
 
+static PermittedWrite saverOf(const QPointer<ZnodeEdit>& edit, const ZnodeEdit::Ready& ready) {
+    return [edit, ready](const WritePermit& permit) {
+        if (edit) edit->write(ready, permit);
+    };
+}
+
 void NodePage::confirmAndWrite(ZnodeEdit& target, bool recreates) {
     prepareWrite(target, [this, recreates, edit = QPointer(&target)](const ZnodeEdit::Ready& ready) {
         if (!edit || !session_) return;
@@ -164,15 +170,17 @@ void NodePage::confirmAndWrite(ZnodeEdit& target, bool recreates) {
         };
         // If the write is going to be refused, there is nothing to confirm.
         const bool lacksAcl = recreates && (edit->acl().empty() || zk::acts::hidesDigests(edit->acl()));
-        if (session_->whyNot(Need::Write) || edit->isDeleted() != recreates || lacksAcl) return write();
+        const bool unlocks = !recreates && needsPermit(*session_);
+        if ((session_->whyNot(Need::Write) && !unlocks) || edit->isDeleted() != recreates || lacksAcl)
+            return write();
         if (recreates) return confirmRecreation(*this, *session_, *edit, ready->bytes, write);
-        if (!session_->isProduction()) return write();
+        if (!session_->isProduction() && !unlocks) return write();
         if (edit->outdated()) return edit->compare(); // The conflict dialog confirms the write instead.
 
         decodeChange(*session_, edit->path(), edit->base().bytes, ready->bytes, this,
                      [=, this, path = edit->path()](const TextChange& change) {
-                         confirmZnodeWrite(*this, *session_, path, tr("Save your changes to this value?"),
-                                           tr("Save value"), write, change);
+                         confirmPermittedWrite(*this, *session_, path, tr("Save your changes to this value?"),
+                                               tr("Save value"), saverOf(edit, ready), change);
                      });
     });
 }
@@ -186,9 +194,7 @@ void NodePage::review(ZnodeEdit& target) {
         if (!edit || (edit != edit_ && edit != children_->edit())) return; // Another znode has been opened.
         showChanges(
             *edit, tr("Changes to %1, version %2").arg(fromUtf8(edit->path())).arg(edit->base().stat.version),
-            edit->base().bytes, ready->bytes, tr("&Save these changes"), [edit, ready] {
-                if (edit) edit->write(ready);
-            });
+            edit->base().bytes, ready->bytes, tr("&Save these changes"), saverOf(edit, ready));
     });
 }
 
@@ -202,7 +208,7 @@ static std::function<QStringList()> storageComparison(Session& session, const st
 
 // Shows the difference between two values as text, and calls `accepted` if the user confirms.
 void NodePage::showChanges(const ZnodeEdit& edit, const QString& title, const zk::Buffer& before,
-                           const zk::Buffer& after, const QString& act, std::function<void()> accepted) {
+                           const zk::Buffer& after, const QString& act, PermittedWrite accepted) {
     if (!session_) return;
 
     BackgroundTask::run(
@@ -217,7 +223,7 @@ void NodePage::showChanges(const ZnodeEdit& edit, const QString& title, const zk
             dialog->setAttribute(Qt::WA_DeleteOnClose);
             if (session_) addWriteTarget(*dialog, *session_, path);
             addFollowUp(*dialog, path, texts.before.revealed);
-            connect(dialog, &QDialog::accepted, this, accepted);
+            if (session_) writeWhenAccepted(*dialog, *session_, accepted);
             dialog->open();
         });
 }
@@ -238,11 +244,11 @@ void NodePage::collect() {
         const PendingChanges& pending = PendingChanges::of(*session_);
         const int row = pending.rowOf(edit->path());
         const zk::Buffer first = row < 0 ? ready->bytes : pending.values(row).second;
-        if (first == ready->bytes) return take();
+        if (first == ready->bytes || session_->readOnly()) return take();
 
         // This edit is based on the server's value, so it does not include the pending one.
         showChanges(*edit, tr("Replace the pending value of %1?").arg(fromUtf8(edit->path())), first,
-                    ready->bytes, tr("&Replace pending value"), take);
+                    ready->bytes, tr("&Replace pending value"), [take](const WritePermit&) { take(); });
     });
 }
 

@@ -36,7 +36,7 @@ TEST_F(ComparedEnds, TheProposedDestinationIsTheConnectionThatWasUsedLast) {
     open();
     EXPECT_EQ(destinations().currentText(), u"prod");
 
-    destinations().setCurrentText(QStringLiteral("test"));
+    destinations().setCurrentIndex(destinations().findText(QStringLiteral("test")));
     settledReview().close();
     open();
     EXPECT_EQ(destinations().currentText(), u"test");

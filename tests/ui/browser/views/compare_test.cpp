@@ -11,9 +11,11 @@
 #include "ui/value/views/scintilla.h"
 
 #include <QCheckBox>
+#include <QCompleter>
 #include <QDateTime>
 #include <QDir>
 #include <QFile>
+#include <QScreen>
 
 #include <random>
 
@@ -106,13 +108,10 @@ TEST_F(CompareWindow, PromotesThreeSettingsToLockedProductionInSixActions) {
         toggleReviewRow(path); // Actions 3 to 5.
     EXPECT_EQ(QApplication::activeModalWidget(), nullptr);
     EXPECT_TRUE(reviewShows("PRODUCTION · prod · locked"));
-    EXPECT_FALSE(settledReview().review().canApply());
-
-    unlockInReview();
-    EXPECT_FALSE(reviewPart<QPushButton>("write").isEnabled());
-    EXPECT_EQ(bytesOf("/prod/app/a"), "/prod");
+    EXPECT_FALSE(reviewPart<QPushButton>("write").isVisible());
+    EXPECT_FALSE(reviewPart<QPushButton>("unlock").isEnabled());
     QTest::keyClicks(&reviewPart<QTreeView>("first"), QStringLiteral("3"));
-    clickInReview("write"); // Action 6.
+    clickInReview("unlock"); // Action 6.
 
     ASSERT_TRUE(lists("(Change /app/password)"));
     EXPECT_EQ(console->window().findChildren<QDialog*>().size(), 1);
@@ -146,15 +145,14 @@ TEST_F(CompareWindow, PromotesOneLineToLockedProductionInFourActionsAndUndoesIt)
     EXPECT_TRUE(reviewPromisesUndo(kUndoWithoutKeychain));
     EXPECT_GT(settledReview().findChild<CodeEditor*>()->width(), settledReview().width() / 2);
 
-    unlockInReview();
-    QTest::keyClicks(settledReview().findChild<CodeEditor*>()->focusProxy(), QStringLiteral("1"));
-    clickInReview("write"); // Action 4.
+    EXPECT_FALSE(reviewPart<QLineEdit>("name").isVisible());
+    clickInReview("unlock"); // Action 4.
     ASSERT_TRUE(reviewShows("Applied 1 change."));
+    EXPECT_TRUE(reviewShows("PRODUCTION · prod · locked"));
     EXPECT_EQ(bytesOf("/prod/app.yml"), "url: prod\r\npassword: secret1\r\npool: 25\r\n");
 
     clickInReview("undoApplied");
-    reviewPart<QLineEdit>("name").setText(QStringLiteral("1"));
-    ASSERT_TRUE(applyReview("undo"));
+    ASSERT_TRUE(applyReview("unlock"));
     EXPECT_EQ(bytesOf("/prod/app.yml"), before);
 }
 
@@ -201,6 +199,24 @@ TEST_F(CompareWindow, IdenticalLinesExpandWithoutMovingACheckBoxOrRevealingASecr
     EXPECT_EQ(bytesOf("/b/config"), start + "host=db2\n" + gap + "port=1\n");
 }
 
+TEST_F(CompareWindow, ChangedWordsHaveTheTintOfTheirLineInTallRows) {
+    open();
+    auto* const lines = settledReview().findChild<CodeEditor*>();
+    ASSERT_TRUE(wait([&] { return lines->text().starts_with("- host=db2\n+ host=db1"); }));
+
+    auto* const view = lines->findChild<QsciScintilla*>();
+    const auto tintAt = [&](const char* word) {
+        const auto position = long(lines->text().find(word));
+        const int x = int(view->SendScintilla(QsciScintilla::SCI_POINTXFROMPOSITION, 0UL, position));
+        const int y = int(view->SendScintilla(QsciScintilla::SCI_POINTYFROMPOSITION, 0UL, position));
+        return view->viewport()->grab().toImage().pixelColor(x + 6, y + 3);
+    };
+    EXPECT_NEAR(tintAt("db2").hue(), tintAt("host=db2").hue(), 5);
+    EXPECT_NEAR(tintAt("db1").hue(), tintAt("host=db1").hue(), 5);
+    EXPECT_NE(tintAt("db1"), tintAt("host=db1"));
+    EXPECT_GE(view->textHeight(0), view->fontMetrics().height() + 6);
+}
+
 TEST_F(CompareWindow, TheShortcutForFindSearchesTheDifferences) {
     open();
     auto* const lines = settledReview().findChild<CodeEditor*>();
@@ -220,10 +236,10 @@ TEST_F(CompareWindow, TheShortcutForFindSearchesTheDifferences) {
 }
 
 TEST_F(CompareWindow, TheFooterStatesTheSizeOfAChosenBlock) {
-    setByOther("/a/config", "a=1\nb=1\nc=1\nd=1\n");
-    setByOther("/b/config", "a=1\n");
+    setByOther("/a/config", "a: 1\nz: 1\nb:\n  c: 1\n  d: 1\ne: 1\n");
+    setByOther("/b/config", "a: 1\nz: 1\n");
     open();
-    toggleLine(QStringLiteral("+ b=1"));
+    toggleLine(QStringLiteral("+ b:"));
     EXPECT_TRUE(reviewShows("The selected changes write 3 lines."));
 }
 
@@ -236,11 +252,12 @@ TEST_F(CompareWindow, TheFooterWarnsAboutASingleRemovedLine) {
 }
 
 TEST_F(CompareWindow, ChosenLinesAreCheckedAndNeverReplaceALaterVersion) {
-    setByOther("/a/config", "{\n\"a\": [2,\n3]\n}");
+    setByOther("/a/config", "{\n\"a\": [2,\n3],\n\"b\": tru\n}");
     setByOther("/b/config", "{\n\"a\": 1\n}");
     open();
-    toggleLine(QStringLiteral("+ 3]"));
+    toggleLine(QStringLiteral("+ \"b\""));
     EXPECT_TRUE(reviewShows("not valid JSON"));
+    toggleLine(QStringLiteral("+ \"b\""));
     toggleLine(QStringLiteral("+ \"a\""));
     EXPECT_EQ(settledReview().review().plan().summary.invalidValues, 0U);
 
@@ -253,15 +270,61 @@ TEST_F(CompareWindow, ChosenLinesAreCheckedAndNeverReplaceALaterVersion) {
     EXPECT_EQ(bytesOf("/b/config"), "hotfix");
 }
 
-TEST_F(CompareWindow, AChosenLineThatRepeatsAKeyIsReported) {
-    setByOther("/a/config", "[pool]\na=1\nb=1\nsize=2\n"); // No syntax check knows this format.
-    setByOther("/b/config", "[pool]\nsize=1\na=1\nb=1\n");
+TEST_F(CompareWindow, AMovedKeyAndAdjacentNewKeysEachHaveOneCheckBox) {
+    setByOther("/a/config", "[pool]\na=1\nretries=0\nmock=true\nsize=2\n");
+    setByOther("/b/config", "[pool]\nsize=1\na=1\n");
     open();
     toggleLine(QStringLiteral("+ size"));
-    EXPECT_TRUE(reviewShows("would repeat a key in line 5"));
+    toggleLine(QStringLiteral("+ retries"));
+    EXPECT_TRUE(
+        settledReview().findChild<CodeEditor*>()->text().starts_with("! The order of the keys differs"));
+    EXPECT_EQ(goToReviewRow("/b/config").data().toString(), u"2 of 3 changes");
 
-    toggleLine(QStringLiteral("- size"));
-    EXPECT_EQ(settledReview().review().plan().summary.invalidValues, 0U);
+    clickInReview("write");
+    ASSERT_TRUE(reviewShows("Applied 1 change."));
+    EXPECT_EQ(bytesOf("/b/config"), "[pool]\nsize=2\na=1\nretries=0\n");
+}
+
+TEST_F(CompareWindow, AnUndoCanKeepTheLineThatAColleagueHasChanged) {
+    ASSERT_TRUE(go("/b/config"));
+    for (const std::string text : {"host=db3\nport=5432\n", "host=db4\nport=5432\n"}) {
+        editor().takeText(text);
+        page().save();
+        ASSERT_TRUE(wait([&] { return editor().base() == text; }));
+    }
+    setByOther("/b/config", "host=db4\nport=6000\n");
+
+    Journal& journal = Journal::of(*console->session());
+    ASSERT_TRUE(wait([&] { return journal.rowCount() == 2; }));
+    const int older = journal.idAt(1);
+    journal.undo(0);
+    toggleLine(QStringLiteral("+ host=db3"));
+    ASSERT_TRUE(applyReview("undo"));
+    EXPECT_EQ(bytesOf("/b/config"), "host=db3\nport=6000\n");
+
+    journal.undo(journal.rowOf(older));
+    EXPECT_EQ(reviewRows(), "(Change /b/config)") << "The colleague's line is still a conflict.";
+}
+
+TEST_F(CompareWindow, TheListsOfEndsCanBeFilteredAndLeaveThePathsMoreRoom) {
+    open();
+    auto& sources = reviewPart<QComboBox>("compareFrom");
+    EXPECT_GE(settledReview().frameGeometry().top(), settledReview().screen()->availableGeometry().top());
+    settledReview().resize(1180, 660);
+    EXPECT_TRUE(wait([&] { return reviewPart<QLineEdit>("fromPath").width() > sources.width(); }));
+
+    const QString shown = sources.currentText();
+    const auto enter = [&](const char* text) {
+        sources.lineEdit()->selectAll();
+        QTest::keyClicks(&sources, QLatin1String(text));
+        sources.completer()->popup()->hide();
+        QTest::keyClick(&sources, Qt::Key_Return);
+    };
+    enter("no such end");
+    EXPECT_EQ(sources.currentText(), shown);
+    enter("port fi");
+    EXPECT_EQ(sources.currentText(), u"Export file");
+    EXPECT_TRUE(reviewPart<FileField>("compareFile").isVisible());
 }
 
 TEST_F(CompareWindow, ApplyingKeepsTheFilter) {

@@ -51,6 +51,13 @@ class Care : public LabWindow {
         field->setText(QString::fromLatin1(word));
         EXPECT_TRUE(button->isEnabled());
     }
+    // One znode needs a click on the button. Enter is not sufficient.
+    static void expectNoTypedNumber(ReviewDialog* preview, const char* act) {
+        const auto* button = preview->findChild<QPushButton*>(QString::fromLatin1(act));
+        ASSERT_TRUE(wait([&] { return button->isEnabled(); }));
+        EXPECT_TRUE(reviewPart<QLineEdit>("name").isHidden());
+        EXPECT_FALSE(button->isDefault());
+    }
     Journal& journal() { return Journal::of(*console->session()); }
     PendingChanges& pending() { return PendingChanges::of(*console->session()); }
 };
@@ -87,7 +94,7 @@ TEST_F(Care, ACommitThatIsNotConfirmedWritesNothing) {
     press("commitPending");
     auto* preview = shown<ReviewDialog>();
     EXPECT_TRUE(reviewShows("payments (production): /config"));
-    expectAskedFor(preview, "commit", "1");
+    expectNoTypedNumber(preview, "commit");
     EXPECT_EQ(bytesOf("/config"), "old");
     press("commit");
     ASSERT_TRUE(wait([this] { return pending().rowCount() == 0; }));
@@ -108,11 +115,11 @@ TEST_F(Care, SeveralZnodesWantTheirNumber) {
     EXPECT_TRUE(wait([this] { return !exists("/a") && !exists("/b"); }));
 }
 
-TEST_F(Care, UndoingACreationNeedsATypedNumber) {
+TEST_F(Care, UndoingACreationNeedsAReview) {
     createInTree("fresh");
     console->window().undoChange();
     auto* preview = shown<ReviewDialog>();
-    expectAskedFor(preview, "delete", "1");
+    expectNoTypedNumber(preview, "delete");
     EXPECT_TRUE(exists("/fresh"));
     child<QPushButton>("delete", preview)->click();
     ASSERT_TRUE(wait([this] { return journal().rowCount() == 2; }));

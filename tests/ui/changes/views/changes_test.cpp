@@ -186,18 +186,15 @@ TEST_F(Changes, ALockedConnectionTakesNone) {
     make("/config", "one");
     connectAgain(true);
     ASSERT_TRUE(go("/config"));
-    EXPECT_TRUE(editor().edit().isReadOnly());
-    EXPECT_EQ(editor().lockedBecause(),
-              QStringLiteral("This connection is read-only. To unlock it, click “read-only”."));
     EXPECT_FALSE(child<QPushButton>("save", &page())->isEnabled());
     EXPECT_FALSE(pending().add(zk::client::SetDataOp{"/config", "two", 0}, {}).isEmpty());
-    page().save();
     page().collect();
     page().collectDeletion();
     EXPECT_EQ(pending().rowCount(), 0);
     journal().add(valueChange("/config", "zero", aclOf("/config").stat));
     console->window().undoChange();
-    EXPECT_TRUE(notice().contains(QStringLiteral("read-only")));
+    EXPECT_TRUE(reviewPart<QPushButton>("unlock").isVisible());
+    clickInReview("cancel");
     // And below the window: the client library itself.
     QString refused;
     console->session()->use(

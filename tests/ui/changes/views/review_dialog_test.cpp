@@ -602,7 +602,7 @@ TEST_F(ReviewJobs, AChangedSecretIsMentionedNextToAnotherChange) {
     make("/staging", R"({"max":32,"password":"stg1"})");
     make("/prod", R"({"max":16,"password":"prod1"})");
     reviewTransfer(tree(), tree(), {{"/staging", "/prod"}}, false);
-    EXPECT_EQ(preview("/prod"), "masked and other text differ");
+    EXPECT_EQ(preview("/prod"), "1 line differs, including masked text");
 }
 
 TEST(ReviewedLines, WarnExactlyIfARandomSecretDiffers) {

@@ -192,11 +192,10 @@ TEST_F(DirectoryWindow, ARestoreObeysTheLockTheChrootAndProductionAndWarnsOfGaps
     press("submitForm");
 
     ASSERT_TRUE(shows("detail", "This past state is not exact."));
-    EXPECT_FALSE(settledReview().review().canApply());
-    unlockInReview();
-    EXPECT_FALSE(field<QPushButton>("write").isEnabled());
+    EXPECT_FALSE(reviewPart<QPushButton>("write").isVisible());
+    EXPECT_FALSE(field<QPushButton>("unlock").isEnabled());
     field<QLineEdit>("name").setText(QStringLiteral("2"));
-    press("write");
+    press("unlock");
     EXPECT_TRUE(
         wait([this] { return bytesOf("/shop/prices/tea") == "3" && bytesOf("/shop/prices") == "old"; }));
 }

@@ -311,8 +311,9 @@ TEST_F(ShellWindow, InProductionADeleteNeedsATypedNumber) {
 
 TEST_F(ShellWindow, ADeleteNeedsATypedNumberWhereThatIsChosen) {
     make("/a");
+    make("/a/b");
     console->settings().set(Choice::TypedName, QStringLiteral("always"));
-    type("delete /a");
+    type("deleteall /a");
     ReviewDialog* dialog = nullptr;
     ASSERT_TRUE(wait([&] { return (dialog = tree().findChild<ReviewDialog*>()) != nullptr; }));
     EXPECT_FALSE(reviewPart<QLineEdit>("name").isHidden());

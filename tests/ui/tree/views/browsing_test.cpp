@@ -59,8 +59,41 @@ TEST_F(Browsing, TheSelectedRowOfTheTreeStaysInPlace) {
     makeQueue(80);
     ASSERT_TRUE(go("/q/job-40"));
     expectCurrentRowStaysInPlace(tree().view());
-    EXPECT_TRUE(wait([this] { return child<QLabel>("treeParent")->text().endsWith(u" /q"); }));
+    EXPECT_TRUE(wait([this] { return child<QLabel>("treeParent")->text() == u"/q"; }));
     EXPECT_EQ(child<QLabel>("treeTitle")->text(), u"ZNODES");
+}
+
+TEST_F(Browsing, TheParentSticksToTheTopUnlessItWouldCoverTheCurrentRow) {
+    makeQueue(80);
+    ASSERT_TRUE(go("/q/job-60"));
+    auto* const parent = child<QLabel>("treeParent");
+    ASSERT_TRUE(wait([&] { return parent->isVisible(); }));
+    EXPECT_EQ(parent->pos(), tree().view().viewport()->pos());
+
+    tree().view().scrollTo(tree().view().currentIndex(), QAbstractItemView::PositionAtTop);
+    tree().view().setCurrentIndex(tree().view().indexAt({1, 1}));
+    EXPECT_TRUE(wait([&] { return !parent->isVisible(); }));
+
+    ASSERT_TRUE(go("/q/job-70"));
+    ASSERT_TRUE(wait([&] { return parent->isVisible(); }));
+    QTest::mouseClick(parent, Qt::LeftButton);
+    EXPECT_TRUE(wait([&] { return page().path() == "/q" && !parent->isVisible(); }));
+}
+
+TEST_F(Browsing, TheFocusFrameSurroundsOnlyTheCurrentRow) {
+    makeQueue(3);
+    ASSERT_TRUE(go("/q/job-0"));
+    QTreeView& view = tree().view();
+    view.clearFocus();
+    view.setFocus(Qt::TabFocusReason);
+    for (int step = 0; step < 2; ++step) {
+        EXPECT_TRUE(wait([&] {
+            const auto* ring = view.findChild<QFrame*>(QStringLiteral("focusRing"));
+            const QRect row = view.visualRect(view.currentIndex());
+            return ring != nullptr && ring->y() == row.y() && ring->height() == row.height();
+        }));
+        send("Down");
+    }
 }
 
 TEST_F(Browsing, TheSelectedChildStaysInPlaceUnlessTheUserSorts) {
@@ -131,7 +164,8 @@ TEST_F(Browsing, WritingKeysExplainALockedConnection) {
 
     send("Del");
     EXPECT_TRUE(reviewPart<QPushButton>("unlock").isVisible());
-    EXPECT_FALSE(settledReview().review().canApply());
+    settledReview().review().apply();
+    EXPECT_EQ(settledReview().review().stage(), Review::Stage::Ready);
 }
 
 TEST_F(Browsing, CollapseAllLeavesTheTopLevelAndTheOpenZnode) {

@@ -217,16 +217,22 @@ TEST_F(Moves, ALockedConnectionShowsTheReviewAndWritesOnlyAfterUnlockingAndConfi
     ASSERT_TRUE(reviewShows("The source is deleted after"));
     EXPECT_TRUE(reviewShows("PRODUCTION · payments · locked"));
     EXPECT_FALSE(reviewPart<QPushButton>("write").isVisible());
-    EXPECT_FALSE(settledReview().review().canApply());
 
-    unlockInReview();
+    settledReview().review().apply();
     EXPECT_EQ(settledReview().review().stage(), Review::Stage::Ready);
-    EXPECT_FALSE(reviewPart<QPushButton>("write").isEnabled());
+    EXPECT_FALSE(reviewPart<QPushButton>("unlock").isEnabled());
     EXPECT_FALSE(exists("/other/app"));
 
     reviewPart<QLineEdit>("name").setText(QString::number(settledReview().review().count()));
-    ASSERT_TRUE(applyReview("write"));
-    EXPECT_TRUE(exists("/other/app"));
+    ASSERT_TRUE(applyReview("unlock"));
+    EXPECT_TRUE(exists("/other/app") && !exists("/app"));
+
+    console->window().undoChange();
+    ASSERT_TRUE(reviewShows("After the source has been restored"));
+    reviewPart<QLineEdit>("name").setText(QString::number(settledReview().review().count()));
+    ASSERT_TRUE(applyReview("unlock"));
+    EXPECT_TRUE(!exists("/other/app") && exists("/app"));
+    EXPECT_TRUE(console->session()->readOnly());
 }
 
 TEST_F(Moves, TheDestinationOfAPasteCanBeEdited) {

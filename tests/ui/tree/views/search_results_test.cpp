@@ -166,7 +166,8 @@ TEST_F(FoundZnodes, CannotBeDeletedOnALockedConnection) {
     console->session()->setReadOnly(true);
     send("Del");
     EXPECT_TRUE(reviewPart<QPushButton>("unlock").isVisible());
-    EXPECT_FALSE(settledReview().review().canApply());
+    settledReview().review().apply();
+    EXPECT_EQ(settledReview().review().stage(), Review::Stage::Ready);
 }
 
 } // namespace

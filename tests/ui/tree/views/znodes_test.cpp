@@ -181,7 +181,7 @@ TEST_F(Znodes, NamesAreTextWhateverTheyLookLike) {
     dialog->reject();
 }
 
-TEST_F(Znodes, AReadOnlyConnectionOffersNoChange) {
+TEST_F(Znodes, AReadOnlyConnectionOffersNoChangeWithoutUnlocking) {
     make("/app", "x");
     auto options = zk::client::Options();
     options.readOnly = true;
@@ -190,15 +190,16 @@ TEST_F(Znodes, AReadOnlyConnectionOffersNoChange) {
     ASSERT_TRUE(wait([this] { return model().indexOf("/app").isValid(); }));
     ASSERT_TRUE(go("/app"));
     ASSERT_TRUE(wait([this] { return page().editor().text() == QStringLiteral("x"); }));
-    EXPECT_TRUE(page().editor().edit().isReadOnly());
     tree().create();
     EXPECT_EQ(tree().findChild<QDialog*>(), nullptr);
     tree().remove();
-    EXPECT_FALSE(settledReview().review().canApply());
+    EXPECT_FALSE(reviewPart<QPushButton>("delete").isVisible());
+    EXPECT_TRUE(reviewPart<QPushButton>("unlock").isVisible());
 }
 
 TEST_F(Znodes, InProductionADeleteNeedsATypedNumber) {
     make("/app");
+    make("/app/child");
     zk::client::Options options;
     options.connect.servers = {{"10.0.0.1", 2181}};
     console->connectTo(options, production());
@@ -209,11 +210,11 @@ TEST_F(Znodes, InProductionADeleteNeedsATypedNumber) {
     ASSERT_NE(dialog, nullptr);
     auto* name = child<QLineEdit>(dialog, "name");
     auto* button = child<QPushButton>(dialog, "delete");
-    ASSERT_TRUE(wait([&] { return button->text().contains(QLatin1Char('1')); }));
-    EXPECT_FALSE(button->isEnabled());
-    name->setText(QStringLiteral("2"));
+    ASSERT_TRUE(wait([&] { return button->text().contains(QLatin1Char('2')); }));
     EXPECT_FALSE(button->isEnabled());
     name->setText(QStringLiteral("1"));
+    EXPECT_FALSE(button->isEnabled());
+    name->setText(QStringLiteral("2"));
     EXPECT_TRUE(wait([&] { return button->isEnabled(); })); // once all of it has been counted
     button->click();
     EXPECT_TRUE(wait([this] { return !exists("/app"); }));

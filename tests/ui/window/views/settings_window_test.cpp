@@ -84,6 +84,7 @@ TEST_F(SettingsWindow, ValuesAreCutReviewedAndDeletedAsChosen) {
     EXPECT_TRUE(wait([this] { return bytesOf("/value") == "b"; }));
 
     choose("typedName", 1);
+    make("/value/child");
     tree().remove();
     auto* deletion = shown<ReviewDialog>();
     ASSERT_NE(deletion, nullptr);

@@ -168,7 +168,7 @@ TEST_F(Window, SeveralConnectionsStandSideBySide) {
     ASSERT_TRUE(wait([&] { return lab->connected() && production->connected(); }));
     EXPECT_NE(tree().currentPath(), "/app");
     ASSERT_TRUE(go("/zookeeper"));
-    EXPECT_TRUE(page().editor().edit().isReadOnly());
+    EXPECT_TRUE(console->session()->readOnly());
 
     auto* address = child<QLineEdit>(&console->window(), "address");
     QTest::keyClick(&console->window(), Qt::Key_Tab, Qt::ControlModifier); // as it was left

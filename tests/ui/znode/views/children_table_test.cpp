@@ -43,7 +43,8 @@ TEST_F(ChildrenList, FiltersDeletesAndRestoresTheSelectedRows) {
     hit(Qt::Key_A, Qt::ControlModifier);
     console->session()->setReadOnly(true);
     hit(Qt::Key_Delete);
-    EXPECT_FALSE(settledReview().review().canApply());
+    EXPECT_TRUE(reviewPart<QPushButton>("unlock").isVisible());
+    EXPECT_FALSE(reviewPart<QPushButton>("delete").isEnabled());
 
     console->session()->setReadOnly(false);
     make("/c/n2-later");

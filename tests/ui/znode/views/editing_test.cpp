@@ -58,7 +58,7 @@ TEST_F(Editing, ReplaceAllIncludesMatchesThatAreNotHighlighted) {
     EXPECT_TRUE(editorShows(std::string(FindBar::kMaxMatches + 1, 'b')));
 }
 
-TEST_F(Editing, ReplaceNeedsRevealedSecretsAndAnUnlockedConnection) {
+TEST_F(Editing, ReplaceNeedsRevealedSecretsAndTheTextView) {
     edit("host=old\npassword=golden\n");
     fillReplaceBar("old", "new");
     EXPECT_EQ(child<QLabel>("foundCount")->text(), u"1 of 1");
@@ -66,9 +66,6 @@ TEST_F(Editing, ReplaceNeedsRevealedSecretsAndAnUnlockedConnection) {
     EXPECT_EQ(editor().edit().text(), "host=old\npassword=***\n");
 
     editor().revealSecrets();
-    console->session()->setReadOnly(true);
-    EXPECT_FALSE(child<QWidget>("replaceAll")->isEnabled());
-    console->session()->setReadOnly(false);
     editor().showFace(int(Face::Hex));
     EXPECT_FALSE(child<QWidget>("replaceAll")->isEnabled());
 

@@ -58,6 +58,23 @@ class ValueHistoryWindow : public LabWindow {
     QsciScintilla& textView() { return *static_cast<QsciScintilla*>(editor().edit().focusProxy()); }
 };
 
+TEST_F(ValueHistoryWindow, RestoringAValueOnLockedProductionTakesFourActions) {
+    connectToProduction();
+    console->session()->setReadOnly(true);
+    openValue("size: 8\n");
+    changeByOther("size: 80\n");
+
+    showHistory(); // Action 1.
+    ASSERT_TRUE(wait([&] { return child<QPushButton>("editKnownVersion")->isEnabled(); }));
+    EXPECT_TRUE(child<QTreeView>("knownVersions")->isColumnHidden(2)) << "No version has a known author.";
+    press("editKnownVersion"); // Action 2.
+    ASSERT_TRUE(wait([&] { return child<QPushButton>("save", &page())->isEnabled(); }));
+    press("save");                                           // Action 3.
+    child<QPushButton>("unlock", shown<QDialog>())->click(); // Action 4.
+    EXPECT_TRUE(wait([&] { return bytesOf("/config") == "size: 8\n"; }));
+    EXPECT_TRUE(console->session()->readOnly());
+}
+
 TEST_F(ValueHistoryWindow, ListsReadAndWrittenVersionsAndNamesTheOthers) {
     openValue("size: 8\nlevel: WARN\n");
     saveText("size: 10\nlevel: WARN\n");
