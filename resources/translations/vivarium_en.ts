@@ -41,6 +41,13 @@
             <numerusform>%Ln parts differ: %1</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln lines differ, including masked text</source>
+        <translation>
+            <numerusform>%Ln line differs, including masked text</numerusform>
+            <numerusform>%Ln lines differ, including masked text</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>HealthSummary</name>
@@ -420,6 +427,16 @@
         <translation>
             <numerusform>%Ln day ago</numerusform>
             <numerusform>%Ln days ago</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ConnectionListView</name>
+    <message numerus="yes">
+        <source>Move %Ln connections</source>
+        <translation>
+            <numerusform>Move %Ln connection</numerusform>
+            <numerusform>Move %Ln connections</numerusform>
         </translation>
     </message>
 </context>
@@ -1126,24 +1143,10 @@
 <context>
     <name>viv::ReviewDialog</name>
     <message numerus="yes">
-        <source>U&amp;nlock, then apply %Ln changes</source>
-        <translation>
-            <numerusform>U&amp;nlock, then apply %Ln change</numerusform>
-            <numerusform>U&amp;nlock, then apply %Ln changes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>De&amp;tails (%Ln more warnings)</source>
         <translation>
             <numerusform>De&amp;tails (%Ln more warning)</numerusform>
             <numerusform>De&amp;tails (%Ln more warnings)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>U&amp;nlock, then apply to %Ln znodes</source>
-        <translation>
-            <numerusform>U&amp;nlock, then apply to %Ln znode</numerusform>
-            <numerusform>U&amp;nlock, then apply to %Ln znodes</numerusform>
         </translation>
     </message>
 </context>

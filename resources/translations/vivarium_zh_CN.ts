@@ -348,10 +348,6 @@
         <source>masked text differs</source>
         <translation>被遮盖的文本不同</translation>
     </message>
-    <message>
-        <source>masked and other text differ</source>
-        <translation>被遮盖的文本和其他文本都不同</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln lines differ</source>
         <translation>
@@ -367,6 +363,12 @@
     <message>
         <source>The line endings change from %1 to %2.</source>
         <translation>换行符从 %1 变为 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln lines differ, including masked text</source>
+        <translation>
+            <numerusform>%Ln 行不同，包括被遮盖的文本</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -446,6 +448,10 @@
     <message>
         <source>Cannot read %1. Check the TLS settings before you connect.</source>
         <translation>无法读取 %1。连接前请检查 TLS 设置。</translation>
+    </message>
+    <message>
+        <source>%1 via %2</source>
+        <translation>%1（经 %2）</translation>
     </message>
 </context>
 <context>
@@ -13472,6 +13478,10 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <source>%1 is damaged, or was written by a newer version of Vivarium.</source>
         <translation>%1 已损坏，或由更新版本的 Vivarium 写入。</translation>
     </message>
+    <message>
+        <source>The selected changes would remove the key in line %1, which both values have. Also select the change that adds it, or the whole znode.</source>
+        <translation>所选更改会删除第 %1 行的键，而两个值都有这个键。请同时勾选添加该键的更改，或勾选整个节点。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -16933,6 +16943,17 @@ The rest of the value cannot be shown. %1</source>
     </message>
 </context>
 <context>
+    <name>WriteConfirmation</name>
+    <message>
+        <source>U&amp;nlock and apply</source>
+        <translation>解锁并应用(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Permit only this change. The connection stays read-only.</source>
+        <translation>只允许这一次更改，连接仍保持只读。</translation>
+    </message>
+</context>
+<context>
     <name>WritePanelText</name>
     <message>
         <source>%1 committed</source>
@@ -19736,6 +19757,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <source>A connection named “%1” already exists. Choose another name or another group.</source>
         <translation>名为“%1”的连接已存在。请换一个名称或分组。</translation>
     </message>
+    <message>
+        <source>To connect now, enter the password on the Identities tab.</source>
+        <translation>如需立即连接，请在“身份”标签页中输入密码。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ConnectionExchange</name>
@@ -19920,6 +19945,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <source>optional: replaces the file&apos;s SSH users and omits their key files</source>
         <translation>可选：替换文件中的 SSH 用户，并忽略其密钥文件</translation>
     </message>
+    <message>
+        <source>Use the proposed &amp;groups</source>
+        <translation>使用建议的分组(&amp;G)</translation>
+    </message>
 </context>
 <context>
     <name>viv::ConnectionList</name>
@@ -20029,6 +20058,48 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>Remove</source>
         <translation>移除</translation>
+    </message>
+    <message>
+        <source>Move to group…</source>
+        <translation>移动到分组…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Move %Ln connections</source>
+        <translation>
+            <numerusform>移动 %Ln 个连接</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>移动</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>分组</translation>
+    </message>
+    <message>
+        <source>Choose a &amp;group or enter a new one. An empty name means no group.</source>
+        <translation>请选择分组或输入新的分组名，留空表示不分组(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Rename the group “%1”</source>
+        <translation>重命名分组“%1”</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>重命名</translation>
+    </message>
+    <message>
+        <source>New &amp;name</source>
+        <translation>新名称(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Rename group…</source>
+        <translation>重命名分组…</translation>
+    </message>
+    <message>
+        <source>Mark as production</source>
+        <translation>标记为生产环境</translation>
     </message>
 </context>
 <context>
@@ -20186,6 +20257,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>%1 (copy %2)</source>
         <translation>%1（副本 %2）</translation>
+    </message>
+    <message>
+        <source>Staging</source>
+        <translation>预发布环境</translation>
     </message>
 </context>
 <context>
@@ -20898,6 +20973,10 @@ What to do: %2</source>
         <source>If you select the whole znode: %1</source>
         <translation>如果勾选整个节点：%1</translation>
     </message>
+    <message>
+        <source>The order of the keys differs too. It is copied only if you select the whole znode.</source>
+        <translation>键的顺序也不同。只有勾选整个节点时才会复制顺序。</translation>
+    </message>
 </context>
 <context>
     <name>viv::DirectoryPages</name>
@@ -21287,6 +21366,10 @@ What to do: %2</source>
     <message>
         <source>Connections, labs and data directories</source>
         <translation>连接、实验集群和数据目录</translation>
+    </message>
+    <message>
+        <source>%1 (production)</source>
+        <translation>%1（生产环境）</translation>
     </message>
 </context>
 <context>
@@ -25543,10 +25626,6 @@ Uses Qt %1.</source>
         <translation>全部折叠</translation>
     </message>
     <message>
-        <source>Top row is in %1</source>
-        <translation>首行位于 %1</translation>
-    </message>
-    <message>
         <source>Upload the same folder again…</source>
         <translation>再次上传同一文件夹…</translation>
     </message>
@@ -25967,6 +26046,10 @@ Uses Qt %1.</source>
     <message>
         <source>To compare this tree, first connect to an ensemble.</source>
         <translation>要比较这棵节点树，请先连接到集群。</translation>
+    </message>
+    <message>
+        <source>Other connections</source>
+        <translation>其他连接</translation>
     </message>
 </context>
 <context>
@@ -28074,16 +28157,6 @@ You see a preview before anything is written.</source>
         <translation>生产环境 · %1 · 已锁定</translation>
     </message>
     <message numerus="yes">
-        <source>U&amp;nlock, then apply %Ln changes</source>
-        <translation>
-            <numerusform>解锁后应用 %Ln 项更改(&amp;N)</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Unlock “%2” for &amp;%1 minutes</source>
-        <translation>将“%2”解锁 &amp;%1 分钟</translation>
-    </message>
-    <message numerus="yes">
         <source>De&amp;tails (%Ln more warnings)</source>
         <translation>
             <numerusform>详情，另有 %Ln 条警告(&amp;T)</numerusform>
@@ -28096,12 +28169,6 @@ You see a preview before anything is written.</source>
     <message>
         <source>ACLs: %1</source>
         <translation>ACL：%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>U&amp;nlock, then apply to %Ln znodes</source>
-        <translation>
-            <numerusform>解锁后应用到 %Ln 个节点(&amp;N)</numerusform>
-        </translation>
     </message>
 </context>
 <context>
