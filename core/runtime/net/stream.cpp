@@ -179,8 +179,21 @@ void Stream::Impl::write() {
     if (guarded) return writeGuarded();
     error_code error;
     const std::size_t size = socket.write_some(asio::buffer(*out) + sent, error);
-    if (error && error != asio::error::would_block) return end(sentence(error));
+    if (error && error != asio::error::would_block) return endAfterInput(sentence(error));
     written(size);
+}
+
+// A write can fail before the peer's last message has been read. That message may explain the close, as an
+// older server's reply to an unknown request does.
+void Stream::Impl::endAfterInput(const Sentence& why) {
+    error_code ignored;
+    if (paused || socket.available(ignored) == 0) return end(why);
+
+    waiting = true; // This prevents further writes.
+    asio::post(socket.get_executor(), [self = shared_from_this(), why] {
+        if (self->user != nullptr && !self->paused) self->readable({});
+        self->end(why);
+    });
 }
 
 void Stream::Impl::writeGuarded() {

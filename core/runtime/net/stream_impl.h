@@ -62,6 +62,7 @@ struct Stream::Impl : std::enable_shared_from_this<Impl>, TlsSession::Wire {
     void writeGuarded();
     void writeBatches();
     void endOfInput(const Sentence& why);
+    void endAfterInput(const Sentence& why);
     void discardInput();
     void written(std::size_t size);
     void writable();

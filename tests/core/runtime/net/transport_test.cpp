@@ -3,6 +3,10 @@
 
 #include "net/transport.h"
 
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/write.hpp>
+
 namespace zk::net {
 
 using namespace host;
@@ -58,6 +62,34 @@ TEST(Transport, ClosingASessionThatHasNoServerYetWaitsForNobody) {
         EXPECT_EQ(told, std::vector{jute::ErrorCode::ConnectionLoss}) << "what waited for a server is told";
         EXPECT_EQ(room.states, std::vector{client::SessionState::Closed});
     }
+}
+
+TEST(Transport, AFailedWriteDoesNotDiscardThePeersLastMessage) {
+    struct Reader : StreamUser {
+        void received(std::string_view bytes) override { input += bytes; }
+        void lost(const Sentence&) override { isLost = true; }
+        std::string input, output;
+        bool isLost = false;
+    } reader;
+    Waiting room;
+    ASSERT_TRUE(room.until([&] { return room.accepted.size() == 1; }));
+
+    boost::asio::io_context context;
+    boost::asio::ip::tcp::socket peer(context);
+    peer.connect({boost::asio::ip::make_address("127.0.0.1"), room.listener->port()});
+    ASSERT_TRUE(room.until([&] { return room.accepted.size() == 2; }));
+    Stream& stream = *room.accepted.back();
+    stream.start(reader, reader.output);
+    boost::asio::write(peer, boost::asio::buffer(std::string("last")));
+    peer.close();
+
+    // The first write makes the peer's system reset the connection, so the second one fails.
+    for (int write = 0; write < 2; ++write) {
+        reader.output += "request";
+        stream.flush();
+    }
+    ASSERT_TRUE(room.until([&] { return reader.isLost; }));
+    EXPECT_EQ(reader.input, "last");
 }
 
 TEST(Transport, DestroyingItWhileItDialsCallsNothingBack) {
