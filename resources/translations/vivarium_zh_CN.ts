@@ -10077,6 +10077,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>它在此期间已被更改</translation>
     </message>
     <message>
+        <source>the operation may have created it already, and an application may have deleted it since</source>
+        <translation>该操作可能已经创建过它，而应用可能随后将其删除</translation>
+    </message>
+    <message>
         <source>an application may have reused this sequence number for unrelated data, which overwriting would destroy</source>
         <translation>应用可能已把此序号用于无关的数据，覆盖会破坏这些数据</translation>
     </message>
@@ -22348,6 +22352,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Interrupted operation</source>
         <translation>被中断的操作</translation>
+    </message>
+    <message>
+        <source>Znodes known to have changed: %1. Znodes that may have changed, and that another client may have modified or deleted since: %2.</source>
+        <translation>确定已更改的节点：%1 个。可能已更改、且之后可能被其他客户端修改或删除的节点：%2 个。</translation>
     </message>
     <message>
         <source>Znodes changed so far: %1.</source>

@@ -163,6 +163,8 @@ void Executor::write(scheduling::BulkClient& client, std::size_t index) {
         client.expectValue(row.path, -1);
         revisions_[index] = rowWrite.revision();
         if (rowWrite.foundChange()) changedRows_.insert(index);
+        if (const auto step = rowWrite.stepIndex(); step && subtrees::countsWrites(row.path))
+            stepsOfCounters_[index] = *step;
 
         if (result || !acts::isWithheld(result.error()))
             noteResult(index, result);
@@ -194,10 +196,10 @@ void Executor::advance(scheduling::BulkClient& client, const CounterAdvance& cou
 void Executor::noteAdvancedVersion(const CounterAdvance& counter) {
     std::int32_t& version = revisions_[counter.row].version;
     version = std::max(version, static_cast<std::int32_t>(counter.target));
-    if (undo_ == nullptr) return;
 
-    for (Step& step : undo_->steps)
-        if (step.after && step.path == plan_->rows[counter.row].path) step.after->version = version;
+    const auto step = stepsOfCounters_.find(counter.row);
+    if (step == stepsOfCounters_.end()) return;
+    if (std::optional<writes::Revision>& after = undo_->steps[step->second].after) after->version = version;
 }
 
 void Executor::noteResult(std::size_t index, const Result<Outcome>& result) {

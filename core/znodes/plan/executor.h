@@ -112,6 +112,7 @@ class Executor : public std::enable_shared_from_this<Executor> {
     std::set<std::size_t> changedRows_; // The rows whose znodes were not in the state that the plan has.
     std::set<std::size_t> lowCounters_;
     std::map<std::size_t, Error> errors_;
+    std::map<std::size_t, std::size_t> stepsOfCounters_; // By row, for the znodes whose version is a counter.
 
     Pass pass_ = Pass::EarlyAcls;
     std::size_t turn_ = 0, inFlight_ = 0;

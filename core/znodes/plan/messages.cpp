@@ -30,6 +30,9 @@ Sentence describe(Caution caution) {
     switch (caution) {
     case Caution::None: break;
     case Caution::Changed: return Core::tr("it has changed in the meantime");
+    case Caution::DeletedSince:
+        return Core::tr(
+            "the operation may have created it already, and an application may have deleted it since");
     case Caution::SequenceCollision:
         return Core::tr("an application may have reused this sequence number for unrelated data, which "
                         "overwriting would destroy");

@@ -29,6 +29,7 @@ enum class Skip : std::uint8_t {
 enum class Caution : std::uint8_t {
     None,
     Changed,           // The znode is not in the state that the producer or the user saw.
+    DeletedSince,      // An interrupted operation may have created it, and it is missing now.
     SequenceCollision, // It has a sequential name, but may be unrelated to the source of that name.
     ChangedOnServer,   // Only the server's side has changed since a folder was last in step with it.
     ChangedOnBothSides,

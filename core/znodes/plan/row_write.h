@@ -33,6 +33,8 @@ class RowWrite {
     bool foundChange() const { return foundChange_; }
     // Returns the revision after the latest write, or the one that the plan has if nothing was written.
     writes::Revision revision() const;
+    // Returns the position of the row's step in the undo record, if it has one.
+    std::optional<std::size_t> stepIndex() const { return stepIndex_; }
 
   private:
     using Write = void (RowWrite::*)();
@@ -64,9 +66,9 @@ class RowWrite {
     client::Client* client_ = nullptr;
     client::Callback<Outcome> done_;
     Attempt attempt_; // Its previous state moves to the undo record with the first write.
-    std::optional<std::size_t> stepIndex_; // The position of the row's step in the undo record.
-    Acl previousAcl_;                      // The ACL of an existing znode before the first write.
-    writes::Revision current_;             // The revision that was read, and then that of the latest write.
+    std::optional<std::size_t> stepIndex_;
+    Acl previousAcl_;          // The ACL of an existing znode before the first write.
+    writes::Revision current_; // The revision that was read, and then that of the latest write.
     bool hasTemporaryAcl_ = false, foundChange_ = false, hasWritten_ = false;
 };
 

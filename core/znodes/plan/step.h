@@ -24,7 +24,7 @@ struct Step {
     std::string path;
     Parts parts = Parts::ValueAndAcl;
     std::optional<State> before = {};           // It is empty if the znode did not exist.
-    std::optional<writes::Revision> after = {}; // It is empty if the znode was deleted.
+    std::optional<writes::Revision> after = {}; // It is empty if the znode was deleted, or has been since.
 
     bool isCreation() const { return !before; }
     bool isDeletion() const { return before && !after; }

@@ -2,6 +2,7 @@
 
 #include "subtrees/quota.h"
 #include "subtrees/subtree_reading.h"
+#include "tree/path.h"
 #include "undo/reversal.h"
 
 #include <algorithm>
@@ -109,6 +110,22 @@ std::optional<plan::Step> findOverwrittenStep(const Attempt& attempt, const Imag
     return stepOf(attempt, left);
 }
 
+// Calls `done` with true unless the server shows that a missing znode has never existed. It cannot have been
+// deleted if its nearest existing ancestor has never lost a child.
+void mayHaveBeenDeleted(client::Client& client, const std::string& path, const client::Callback<bool>& done) {
+    if (path == "/") return done(false);
+
+    const std::string parent(tree::parentOf(path));
+    client.exists(parent, {}, [&client, parent, done](const Result<std::optional<jute::Stat>>& read) {
+        if (!read && client::is(read.error(), jute::ErrorCode::NoAuth)) return done(true);
+        if (!read) return done(read.error());
+
+        const std::optional<jute::Stat>& stat = *read;
+        if (!stat) return mayHaveBeenDeleted(client, parent, done);
+        done(stat->cversion != stat->numChildren);
+    });
+}
+
 AppliedChange appliedChangeOf(const Operation& operation, const OperationLog::Contents& log,
                               plan::Steps steps) {
     Change change = changeOf(operation.origin, operation.roots, std::move(steps));
@@ -130,11 +147,51 @@ void findQuotaChange(client::Client& client, AppliedChange applied, const QuotaC
                         });
 }
 
-struct Comparison {
+// Compares the attempts in a log with the server. An attempt gets a step unless the server shows that it was
+// not applied, because another client may have overwritten or deleted its result.
+struct Comparison : std::enable_shared_from_this<Comparison> {
     std::unordered_map<std::string_view, const Wanted*> intents;
     std::unordered_map<std::string_view, const Attempt*> attempts;
+    bool isBulk = false;
     plan::Steps steps;
-    std::size_t unknown = 0, overwritten = 0;
+    std::size_t unreadable = 0, uncertain = 0;
+
+    void examine(scheduling::BulkClient& bulk, const Attempt& attempt, const Result<Image>& now,
+                 const client::Callback<void>& next) {
+        const auto failedWith = [&now](jute::ErrorCode code) {
+            return !now && client::is(now.error(), code);
+        };
+        if (failedWith(jute::ErrorCode::NoAuth) || failedWith(jute::ErrorCode::BadVersion)) {
+            ++unreadable;
+            return next({});
+        }
+        if (!now && !failedWith(jute::ErrorCode::NoNode)) return next(now.error());
+
+        const Image* const znode = now ? &*now : nullptr;
+        if (auto step = findStep(attempt, znode, intents[attempt.path])) {
+            steps.push_back(std::move(*step));
+        } else if (isBulk && znode == nullptr && !attempt.before && !attempt.deletes) {
+            return examineMissing(bulk, attempt, next);
+        } else if (auto overwritten = findOverwrittenStep(attempt, znode); overwritten && isBulk) {
+            addUncertain(std::move(*overwritten));
+        }
+        next({});
+    }
+
+    void examineMissing(scheduling::BulkClient& bulk, const Attempt& creation,
+                        const client::Callback<void>& next) {
+        mayHaveBeenDeleted(bulk, creation.path,
+                           [self = shared_from_this(), &creation, next](const Result<bool>& isPossible) {
+                               if (!isPossible) return next(isPossible.error());
+                               if (*isPossible) self->addUncertain(stepOf(creation, std::nullopt));
+                               next({});
+                           });
+    }
+
+    void addUncertain(plan::Step step) {
+        steps.push_back(std::move(step));
+        ++uncertain;
+    }
 };
 
 } // namespace
@@ -170,6 +227,7 @@ void findAppliedChange(client::Client& client, const Operation& operation, const
     if (log->quota) return findQuotaChange(client, appliedChangeOf(operation, *log, {}), *log->quota, done);
 
     const auto state = std::make_shared<Comparison>();
+    state->isBulk = !operation.isOneRequest;
     for (const Wanted& intent : log->intents)
         state->intents[intent.path] = &intent;
 
@@ -178,30 +236,10 @@ void findAppliedChange(client::Client& client, const Operation& operation, const
     for (const Attempt& attempt : log->attempts)
         if (state->attempts.emplace(attempt.path, &attempt).second) paths.push_back(attempt.path);
 
-    const auto compare = [state, isBulk = !operation.isOneRequest](scheduling::BulkClient& bulk,
-                                                                   const std::string& path,
-                                                                   const client::Callback<void>& next) {
-        subtrees::readImageOfUnknownSize(bulk, path, [state, isBulk, path, next](const Result<Image>& now) {
-            const auto failedWith = [&](jute::ErrorCode code) {
-                return !now && client::is(now.error(), code);
-            };
-            if (failedWith(jute::ErrorCode::NoAuth) || failedWith(jute::ErrorCode::BadVersion)) {
-                ++state->unknown;
-                return next({});
-            }
-
-            if (!now && !failedWith(jute::ErrorCode::NoNode)) return next(now.error());
-
-            const Attempt& attempt = *state->attempts.at(path);
-            const Image* const znode = now ? &*now : nullptr;
-            std::optional<plan::Step> step = findStep(attempt, znode, state->intents[attempt.path]);
-            if (!step && isBulk) {
-                step = findOverwrittenStep(attempt, znode);
-                state->overwritten += step.has_value();
-            }
-
-            if (step) state->steps.push_back(std::move(*step));
-            next({});
+    const auto compare = [state](scheduling::BulkClient& bulk, const std::string& path,
+                                 const client::Callback<void>& next) {
+        subtrees::readImageOfUnknownSize(bulk, path, [state, &bulk, path, next](const Result<Image>& now) {
+            state->examine(bulk, *state->attempts.at(path), now, next);
         });
     };
 
@@ -210,8 +248,8 @@ void findAppliedChange(client::Client& client, const Operation& operation, const
                           if (!finished) return done(finished.error());
 
                           AppliedChange applied = appliedChangeOf(operation, *log, std::move(state->steps));
-                          applied.unknown = state->unknown;
-                          applied.change.unknown = state->overwritten;
+                          applied.unknown = state->unreadable;
+                          applied.change.unknown = state->uncertain;
                           done(std::move(applied));
                       });
 }
@@ -233,6 +271,26 @@ void planRollbackOfCopy(client::Client& client, const Operation& move, const Cha
         });
     };
     findOnlyCopies(client, removal, copy, stopped, planExcept);
+}
+
+subtrees::PathSet possiblyWritten(const OperationLog::Contents& log, const Change& change) {
+    subtrees::PathSet paths;
+    if (change.steps)
+        for (const plan::Step& step : *change.steps)
+            paths.insert(step.path);
+    else
+        for (const Attempt& attempt : log.attempts)
+            paths.insert(attempt.path);
+    return paths;
+}
+
+void deselectRecreations(plan::Plan& remainder, const subtrees::PathSet& written) {
+    for (plan::Row& row : remainder.rows) {
+        if (row.action != plan::Action::Create || !written.contains(row.path)) continue;
+        row.caution = plan::Caution::DeletedSince;
+        row.selected = false;
+    }
+    evaluate(remainder);
 }
 
 void planRemainder(client::Client& client, const Operation& operation, const SharedLogContents& log,

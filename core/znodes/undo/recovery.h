@@ -25,10 +25,10 @@ bool continues(const Operation& attempt, const Operation& interrupted);
 bool isCompleteDeletion(const Operation& operation, const OperationLog::Contents& log,
                         const plan::Steps& steps);
 
-// Calls `done` with the change that the operation made. Its `count` is 0 if none was found. If later writes
-// hide whether a bulk operation has changed a znode, the znode gets a step and counts in Change::unknown.
-// The function runs on the client's thread. It writes nothing, but adds the operation's temporary login to
-// the session. It fails if the connection is lost.
+// Calls `done` with the change that the operation made. Its `count` is 0 if none was found. If a later write
+// or deletion hides whether a bulk operation has changed a znode, the znode gets a step and counts in
+// Change::unknown. The function runs on the client's thread. It writes nothing, but adds the operation's
+// temporary login to the session. It fails if the connection is lost.
 void findAppliedChange(client::Client& client, const Operation& operation, const SharedLogContents& log,
                        client::Callback<AppliedChange> done);
 
@@ -37,6 +37,14 @@ void findAppliedChange(client::Client& client, const Operation& operation, const
 // planRemainder().
 void planRollbackOfCopy(client::Client& client, const Operation& move, const Change& copy,
                         plan::PlanningOptions options, plan::OnPlan done);
+
+// Returns the znodes that an interrupted operation may have written. `change` has the steps of all its
+// attempts. The function may be called on any thread.
+subtrees::PathSet possiblyWritten(const OperationLog::Contents& log, const Change& change);
+// In a plan that finishes an operation, deselects the rows that would create one of the `written` znodes
+// again, and evaluates the plan. An application may have deleted it, as a consumer does with a queue's
+// entries. The function may be called on any thread.
+void deselectRecreations(plan::Plan& remainder, const subtrees::PathSet& written);
 
 // Plans the rows of an interrupted operation that have not been applied. It runs on the client's thread, and
 // fails like the functions of plan/producers.h.

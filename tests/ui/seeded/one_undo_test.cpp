@@ -320,6 +320,64 @@ TEST(OneUndo, AllAttemptsToFinishAnOperationAreRolledBackTogether) {
     EXPECT_GT(repeatedInterruptions, 0);
 }
 
+// The consumer runs before or after the console has examined the log, and a move may be in either phase.
+TEST(OneUndo, FinishDoesNotRecreateWhatAConsumerHasTaken) {
+    int finishes = 0;
+    for (const unsigned seed : zk::test::SeedRange(9)) {
+        TwoTabUser user(seed, 100);
+        RemoteServer& server = user.desktop.server(Desktop::kStaging);
+        const auto queueAt = [&server](const std::string& parent) {
+            std::set<std::string> names;
+            for (const auto& [path, value] : server.tree())
+                if (path.starts_with(parent + "/")) names.emplace(zk::tree::nameOf(path));
+            return names;
+        };
+
+        user.showTab(Desktop::kStaging);
+        for (int number = 0; number < 6; ++number)
+            createWithParents(user.desktop.session(Desktop::kStaging),
+                              {"/queue/task" + std::to_string(number), "1", zk::jute::openAcl()},
+                              &user.desktop.window(), [](const auto&) {});
+        ASSERT_TRUE(user.desktop.runUntil([&] { return queueAt("/queue").size() == 6; }));
+        user.desktop.runFor(1000);
+
+        NodeTree& tree = user.treeOf(Desktop::kStaging);
+        reviewTransfer(tree, tree, {{"/queue", "/next"}}, seed % 3 != 0);
+        ASSERT_TRUE(user.confirm());
+        ASSERT_TRUE(user.desktop.runUntil(
+            [&] { return seed % 3 == 2 ? queueAt("/queue").size() < 6 : !queueAt("/next").empty(); }));
+        user.desktop.restart();
+
+        std::set<std::string> taken;
+        const auto consume = [&] {
+            for (const std::string& name : queueAt("/next"))
+                if (taken.empty() || user.random.chance(0.6)) {
+                    taken.insert(name);
+                    server.changeLater({}, "/next/" + name, std::nullopt);
+                }
+            server.runFor(200ms);
+        };
+        if (seed % 2 == 0) consume();
+        user.desktop.restart();
+        user.showTab(Desktop::kStaging);
+        user.desktop.runFor(3000);
+        if (seed % 2 != 0) consume();
+
+        if (!user.desktop.click(user.desktop.find("finishOperation"))) continue; // It had ended in time.
+        ++finishes;
+        user.confirm();
+        user.finish();
+
+        for (const std::string& name : taken)
+            EXPECT_FALSE(queueAt("/next").contains(name)) << "seed " << seed << ", " << name;
+        std::set<std::string> accountedFor = taken;
+        accountedFor.merge(queueAt("/queue"));
+        accountedFor.merge(queueAt("/next"));
+        EXPECT_EQ(accountedFor.size(), 6U) << "seed " << seed;
+    }
+    EXPECT_GE(finishes, 3);
+}
+
 // Such a move writes nothing at its destination.
 std::set<std::string> valuesOnServers(TwoTabUser& user) {
     std::set<std::string> values;

@@ -131,8 +131,9 @@ class Journal : public TableModel {
     struct Interruption {
         Operation operation;
         std::shared_ptr<const zk::undo::OperationLog::Contents> log;
-        std::size_t changed = 0; // The number of znodes that it is known to have changed.
+        std::size_t changed = 0; // The number of znodes that it has changed, including the uncertain ones.
         std::size_t unknown = 0; // The number of znodes that could not be checked.
+        std::size_t uncertain = 0; // The number of znodes for which later changes hide the result.
         bool complete = false;   // True if nothing remains to be done.
         int change = 0;          // The id of the change that a rollback undoes, or 0.
         // True if a single request has not been applied so far, but the session that sent it may still exist.

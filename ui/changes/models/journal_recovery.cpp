@@ -84,7 +84,7 @@ void Journal::addInterruption(zk::undo::AppliedChange applied, bool senderHasEnd
     Change& done = applied.change;
     const Operation& operation = interruptedLog_->operation();
     const OperationLog::Omissions omitted = interruptedContents_->omitted;
-    Interruption found{operation, interruptedContents_, done.count, applied.unknown};
+    Interruption found{operation, interruptedContents_, done.count, applied.unknown, done.unknown};
 
     // The operating system keeps retransmitting a request after its socket has been closed. The server cannot
     // be asked whether a session exists, so this waits for twice the timeout: servers round the expiry up to

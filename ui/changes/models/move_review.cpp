@@ -7,6 +7,7 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/review_text.h"
 #include "ui/changes/models/znode_edits.h"
+#include "undo/recovery.h"
 
 namespace viv {
 
@@ -44,7 +45,7 @@ QString MoveReview::destinationProblem(const std::string& root) const {
     return {};
 }
 
-void MoveReview::limitTo(plan::Expectations destinations) {
+void MoveReview::limitTo(plan::Expectations destinations, PathSet written) {
     const auto isExcluded = [destinations = std::move(destinations)](const plan::Row& row) {
         if (row.goal != plan::Goal::Write) return false;
 
@@ -53,7 +54,10 @@ void MoveReview::limitTo(plan::Expectations destinations) {
         return found == destinations.end() ||
                (overwrites && !plan::matches(found->second, row.seen.revision));
     };
-    editRequest().adjust = [isExcluded](plan::Plan& made) { plan::selectIf(made, isExcluded, false); };
+    editRequest().adjust = [isExcluded, written = std::move(written)](plan::Plan& made) {
+        plan::selectIf(made, isExcluded, false);
+        zk::undo::deselectRecreations(made, written);
+    };
 }
 
 void MoveReview::prepare(plan::WriteRequest& write) {

@@ -13,7 +13,8 @@ class MoveReview : public CopyReview {
 
     // Initially selects only the rows with these paths at the destination, and overwrites a value only if its
     // znode is in the expected state. Call it before start().
-    void limitTo(plan::Expectations destinations);
+    // The `written` znodes are not created again; see undo::deselectRecreations().
+    void limitTo(plan::Expectations destinations, PathSet written);
 
     // Returns true if the latest attempt has deleted znodes of the source, and none had to be written.
     bool hasOnlyDeleted() const { return hasOnlyDeleted_; }

@@ -62,11 +62,12 @@ ReviewRequest undoRequest(int id, const zk::undo::Change& change) {
     return request;
 }
 
-ReviewRequest remainderRequest(const Journal::Interruption& found) {
+ReviewRequest remainderRequest(const Journal::Interruption& found, const PathSet& written) {
     ReviewRequest request{Review::Kind::Copy, Review::tr("Finish the interrupted operation on %1"),
                           found.operation.roots};
     request.operation = found.operation;
     request.completionLabel = Review::tr("Mark as finished");
+    request.adjust = [written](plan::Plan& made) { zk::undo::deselectRecreations(made, written); };
     request.produce = [found](auto& client, auto options, auto done) {
         zk::undo::planRemainder(client, found.operation, found.log, std::move(options), std::move(done));
     };

@@ -11,8 +11,9 @@ ReviewRequest deletionRequest(const std::vector<std::string>& paths, const plan:
 ReviewRequest recursiveAclRequest(const std::string& path, const plan::Acl& acl);
 // Undoes the change that has this id in the journal. For a move, use undoReviewOf() in undo_review.h.
 ReviewRequest undoRequest(int id, const zk::undo::Change& change);
-// Applies what remains of an interrupted operation, according to its log.
-ReviewRequest remainderRequest(const Journal::Interruption& found);
+// Applies what remains of an interrupted operation, according to its log. The `written` znodes are not
+// created again; see undo::deselectRecreations().
+ReviewRequest remainderRequest(const Journal::Interruption& found, const PathSet& written);
 
 // Returns the request for a copy, move, import, restore or replacement, without its producer.
 ReviewRequest writingRequest(Review::Kind kind, std::vector<std::string> targets, const QString& source = {});

@@ -79,6 +79,11 @@ void InterruptionBar::refresh() {
         progress = tr("The server has applied it.");
     else if (isOneRequest)
         progress = tr("It was not applied, or has been overwritten since.");
+    else if (found.uncertain > 0)
+        progress = tr("Znodes known to have changed: %1. Znodes that may have changed, and that another "
+                      "client may have "
+                      "modified or deleted since: %2.")
+                       .arg(countText(found.changed - found.uncertain), countText(found.uncertain));
     else if (hasNoCopy)
         progress = tr("The operation cannot be rolled back, because the previous state was not saved.");
 

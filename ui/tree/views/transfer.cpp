@@ -4,6 +4,7 @@
 #include "ui/changes/models/move_review.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/tree/views/node_tree.h"
+#include "undo/recovery.h"
 
 #include <set>
 
@@ -32,7 +33,7 @@ void openMoveReview(NodeTree& from, NodeTree& to, std::unique_ptr<MoveReview> mo
 
 // Repeating the move also checks that the destination still has the copy. The log has only the rows that the
 // user had selected.
-void repeatMove(NodeTree& tree, const Journal::Interruption& found) {
+void repeatMove(NodeTree& tree, const Journal::Interruption& found, PathSet written) {
     const Operation& operation = found.operation;
     const bool writes = !operation.deletes();
     const std::vector<std::string>& sources = writes ? operation.others : operation.roots;
@@ -49,13 +50,17 @@ void repeatMove(NodeTree& tree, const Journal::Interruption& found) {
             deleted.push_back({intent.path, {}, {}, {}});
     }
 
-    // The copy was complete, so nothing at the destination should be overwritten.
-    if (!writes)
-        for (const Image& copy : placedAt({sources, std::move(deleted), 0, {}, 0}, operation.others))
+    // The copy was complete, so nothing at the destination should be overwritten or created again.
+    if (!writes) {
+        written.clear();
+        for (const Image& copy : placedAt({sources, std::move(deleted), 0, {}, 0}, operation.others)) {
             logged[copy.path] = plan::Missing();
+            written.insert(copy.path);
+        }
+    }
 
     auto move = std::make_unique<MoveReview>(*tree.session(), *tree.session(), targets);
-    if (!logged.empty()) move->limitTo(std::move(logged));
+    if (!logged.empty()) move->limitTo(std::move(logged), std::move(written));
     openMoveReview(tree, tree, std::move(move));
 }
 
@@ -120,8 +125,10 @@ void finishInterrupted(NodeTree& tree) {
         return Q_EMIT tree.said(NodeTree::tr(
             "This operation cannot be resumed, because its data was not saved. Start it again."));
 
-    if (repeatsMove) return repeatMove(tree, found);
-    openReview(tree, remainderRequest(found));
+    const Journal::Change* const change = journal->change(found.change);
+    const PathSet written = change != nullptr ? zk::undo::possiblyWritten(*found.log, *change) : PathSet();
+    if (repeatsMove) return repeatMove(tree, found, written);
+    openReview(tree, remainderRequest(found, written));
 }
 
 } // namespace viv

@@ -212,6 +212,49 @@ TEST(Recovery, ARollbackListsTheZnodesThatWereRewrittenAndLeavesThemUnselected) 
     });
 }
 
+TEST(Recovery, FinishCreatesOnlyZnodesThatCannotHaveBeenDeleted) {
+    enum class Fate { Unannounced, Lost, Created, Consumed };
+    zk::test::forEachSeed([](std::uint64_t seed) {
+        std::mt19937_64 random(seed);
+        FlakyClient client;
+        const auto contents = std::make_shared<OperationLog::Contents>();
+        std::map<std::string, bool> isCreated;
+        for (const std::string queue : {"/a", "/b", "/c"}) {
+            client.put(queue, "");
+            std::map<std::string, Fate> fates;
+            for (int number = 0; number < 3; ++number)
+                fates[queue + "/" + std::to_string(number)] = static_cast<Fate>(random() % 4);
+
+            const auto isConsumed = [](const auto& each) { return each.second == Fate::Consumed; };
+            const bool hasConsumer = std::ranges::any_of(fates, isConsumed);
+            jute::Stat& parent = client.znodes[queue].stat;
+            for (const auto& [path, fate] : fates) {
+                contents->intents.push_back(plan::writesOf({{path, "job", jute::openAcl(), {}}}).front());
+                contents->intents.back().expected = plan::Missing();
+                if (fate != Fate::Unannounced) contents->attempts.push_back({path});
+                if (fate == Fate::Created) client.put(path, "job");
+
+                parent.numChildren += fate == Fate::Created ? 1 : 0;
+                parent.cversion += (fate == Fate::Created ? 1 : 0) + (fate == Fate::Consumed ? 2 : 0);
+                isCreated[path] = fate == Fate::Unannounced || (fate == Fate::Lost && !hasConsumer);
+            }
+        }
+
+        const Operation import{{Origin::Kind::Import}, {"/"}};
+        Change change;
+        plan::Plan remainder;
+        findAppliedChange(client, import, contents,
+                          [&](const auto& found) { change = found.value().change; });
+        planRemainder(client, import, contents, {},
+                      [&](const auto& planned) { remainder = planned.value(); });
+        ASSERT_TRUE(client.run());
+
+        if (change.count > 0) deselectRecreations(remainder, possiblyWritten(*contents, change));
+        for (const auto& [path, expected] : isCreated)
+            EXPECT_EQ(findRow(remainder, path)->isApplied(), expected) << path;
+    });
+}
+
 TEST(Recovery, DoesNotMistakeAnotherClientsAclForALostEdit) {
     FlakyClient client;
     client.put("/a", "old");

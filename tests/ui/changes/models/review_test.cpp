@@ -156,7 +156,7 @@ TEST_F(Reviews, ARequestNeedsOnlyAProducerAndAnOperationToBeUndoable) {
 TEST_F(Reviews, AnInterruptedOperationKeepsItsRulesAndItsName) {
     Journal::Interruption found;
     found.operation = {.origin = {Journal::Kind::Replace}, .roots = {"/app"}};
-    EXPECT_EQ(remainderRequest(found).kind,
+    EXPECT_EQ(remainderRequest(found, {}).kind,
               Review::Kind::Replace); // It never reverts another client's change.
 
     found.operation.origin.kind = Journal::Kind::Restore;
