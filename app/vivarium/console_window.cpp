@@ -102,8 +102,11 @@ void ConsoleWindow::addPanels() {
             [this](zk::Instant during) { replayElection(console_.lab(), during); });
 
     connect(browse_, &BrowseWorkspace::draftsRequested, this, [this, changes] {
+        showWorkspace(nullptr);
+        if (page().showNextUnsaved()) return;
+
         showPanel(changes);
-        changes->showUnwritten();
+        changes->showPending();
     });
     connect(&connections(), &ConnectionTabs::currentChanged, changes,
             [this, changes] { changes->setBrowser(&connections().current()); });

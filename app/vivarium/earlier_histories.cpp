@@ -121,7 +121,7 @@ void EarlierHistories::offerShared(Session& session) {
 void EarlierHistories::copyShared(Session& session, const std::string& sharedKey) {
     const std::string key = Journal::of(session).key();
     if (key.empty()) return;
-    if (Drafts::of(session).rowCount() > 0) {
+    if (Drafts::of(session).count() > 0) {
         console_.window().notices().say(
             StoredHistories::tr("The earlier history could replace your unsaved edits. Save or discard them, "
                                 "and reopen the connection."),

@@ -38,7 +38,7 @@ static Losses lossesOfTab(Session& session, bool keepsEdits) {
     std::set<std::string> paths = drafts.paths();
     for (int row = 0; row < pending.rowCount(); ++row)
         paths.insert(pending.pathAt(row));
-    if (const int count = drafts.rowCount() + pending.rowCount(); count > 0)
+    if (const int count = drafts.count() + pending.rowCount(); count > 0)
         losses.push_back(
             {Loss::Kind::Edits,
              (keepsEdits
@@ -59,8 +59,8 @@ static Losses lossesOfTab(Session& session, bool keepsEdits) {
     return losses;
 }
 
-Losses lossesOf(Session& session) {
-    return lossesOfTab(session, Drafts::of(session).shouldOutliveTab());
+Losses lossesOf(Session& session, Drafts::Closing closing) {
+    return lossesOfTab(session, Drafts::of(session).shouldOutlive(closing));
 }
 
 Losses unfinishedWorkOf(const OpenLab& lab) {
@@ -69,8 +69,8 @@ Losses unfinishedWorkOf(const OpenLab& lab) {
     return losses;
 }
 
-Losses lossesOf(const OpenLab& lab) {
-    if (lab.isSaved()) return lab.session() != nullptr ? lossesOf(*lab.session()) : Losses();
+Losses lossesOf(const OpenLab& lab, Drafts::Closing closing) {
+    if (lab.isSaved()) return lab.session() != nullptr ? lossesOf(*lab.session(), closing) : Losses();
 
     Losses losses = unfinishedWorkOf(lab);
     if (lab.isHostedHere())

@@ -2,6 +2,8 @@
 // replaces the window, consults this list. GUI thread only.
 #pragma once
 
+#include "ui/changes/models/drafts.h"
+
 #include <QCoreApplication>
 #include <QString>
 
@@ -13,7 +15,6 @@ namespace viv {
 
 class NoticeBar;
 class OpenLab;
-class Session;
 
 struct Loss {
     Q_DECLARE_TR_FUNCTIONS(Loss)
@@ -37,9 +38,9 @@ struct Loss {
 using Losses = std::vector<Loss>;
 
 // Returns what closing the session's tab would lose.
-Losses lossesOf(Session& session);
+Losses lossesOf(Session& session, Drafts::Closing closing = Drafts::Closing::Connection);
 // Returns what closing the lab and its tab would lose.
-Losses lossesOf(const OpenLab& lab);
+Losses lossesOf(const OpenLab& lab, Drafts::Closing closing = Drafts::Closing::Connection);
 // Returns only the edits and operations in the lab's tab. Use it if the lab's data is deleted anyway.
 Losses unfinishedWorkOf(const OpenLab& lab);
 

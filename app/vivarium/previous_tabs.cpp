@@ -1,8 +1,11 @@
 #include "vivarium/previous_tabs.h"
 
+#include "summary/secrets.h"
+#include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/changes/models/znode_edits.h"
 #include "ui/common/models/shared_file.h"
 #include "ui/common/views/command.h"
 #include "ui/tree/views/node_tree.h"
@@ -15,6 +18,16 @@ namespace viv {
 // saved connections, so this array uses other names.
 static const QString kPreviousTabsKey = QStringLiteral("previousTabs/v1");
 static constexpr int kPreviousTabsMax = 100;
+// This key of a tab lists its value tabs, in a format that has its own version.
+static constexpr const char* kValueTabsKey = "valueTabs/v1";
+
+// A path can contain a secret, as a Dubbo URL can. The settings file must not.
+static QStringList keptValueTabsOf(Session& session) {
+    QStringList paths;
+    for (const auto& [path, isKept] : ZnodeEdits::of(session).tabs().all())
+        if (isKept && zk::summary::withoutSecrets(path) == path) paths += fromUtf8(path);
+    return paths;
+}
 
 PreviousTabs::PreviousTabs(Console& console) : console_(console) {
     QSettings& file = console.settings().file();
@@ -29,6 +42,7 @@ PreviousTabs::PreviousTabs(Console& console) : console_(console) {
         tab.name = value("name").toString();
         tab.hosts = value("servers").toString();
         tab.path = value("path").toString();
+        tab.values = value(kValueTabsKey).toStringList();
         tab.isProduction = value("production").toBool();
         tab.isLocked = value("locked").toBool();
         tab.isFront = value("front").toBool();
@@ -83,6 +97,8 @@ void PreviousTabs::writeTabs(QSettings& file) {
         file.setArrayIndex(count++);
         put("name", browser->connection().name);
         put("path", fromUtf8(browser->tree().openPath()));
+        if (const QStringList values = keptValueTabsOf(*browser->session()); !values.isEmpty())
+            put(kValueTabsKey, values);
         put("front", browser->session() == console_.session());
         if (lab != nullptr) {
             put("lab", lab->place());
@@ -147,6 +163,8 @@ void PreviousTabs::onOpened(Session* session, QString Tab::* key, const QString&
     tab->session = session;
     ConnectionTabs& open = console_.window().connections();
     open.bringToFront(session);
+    for (const QString& path : std::as_const(tab->values))
+        if (!zk::tree::pathFault(path.toStdString())) ZnodeEdits::of(*session).keepTab(path.toStdString());
     if (!tab->path.isEmpty()) open.current().tree().goExactly(tab->path.toStdString());
     for (const Tab& each : tabs_) {
         open.moveToEnd(each.session);

@@ -24,6 +24,7 @@ class PreviousTabs : public QObject {
         QString lab; // The value of OpenLab::place(), or empty for a connection.
         QString id;  // The ID of the saved connection. It is empty for an unsaved one.
         QString name, hosts, path;
+        QStringList values; // The paths of the value tabs that were kept.
         bool isProduction = false, isLocked = false, isFront = false;
         bool isSecured = false; // True if it used TLS, a tunnel or a login.
         bool isAwaited = false; // True from the request to reopen it until its tab exists.

@@ -36,7 +36,7 @@ void Shutdown::attachTo(ConsoleWindow& window) {
 void Shutdown::closeTab(Session* session) {
     const auto closeNow = [this, session] {
         OpenLab* const lab = console_.openLabs().ownerOf(session);
-        Drafts::of(*session).confirmClosing();
+        Drafts::of(*session).confirmClosing(Drafts::Closing::Connection);
         Drafts::of(*session).finishClosing();
         console_.closeSession(session);
         if (lab != nullptr) console_.labs().offerToClose(*lab);
@@ -52,20 +52,20 @@ Losses Shutdown::lossesOfQuitting() const {
     Losses all;
     for (const auto& session : console_.sessions().all())
         if (console_.openLabs().ownerOf(session.get()) == nullptr)
-            std::ranges::copy(lossesOf(*session), std::back_inserter(all));
+            std::ranges::copy(lossesOf(*session, Drafts::Closing::Console), std::back_inserter(all));
 
     // If a lab is running, the dialog that asks whether to stop it also warns about its data.
     for (const auto& lab : console_.openLabs().all())
-        std::ranges::copy_if(lossesOf(*lab), std::back_inserter(all), [&](const Loss& loss) {
-            return loss.kind != Loss::Kind::LabData || !runsHere(*lab);
-        });
+        std::ranges::copy_if(
+            lossesOf(*lab, Drafts::Closing::Console), std::back_inserter(all),
+            [&](const Loss& loss) { return loss.kind != Loss::Kind::LabData || !runsHere(*lab); });
     return all;
 }
 
 void Shutdown::quit() {
     const auto proceed = [this] {
         for (const auto& session : console_.sessions().all())
-            Drafts::of(*session).confirmClosing();
+            Drafts::of(*session).confirmClosing(Drafts::Closing::Console);
         window_->confirmQuit([this] { askToClose(); });
     };
     const Losses losses = lossesOfQuitting();

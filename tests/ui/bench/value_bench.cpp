@@ -1,6 +1,6 @@
 // value_bench measures how long the GUI thread blocks while a large JSON value is opened, shown in full,
 // edited, undone, searched, saved, merged and reformatted. It uses the real console and a real server over
-// loopback, and tests the value both as one line and as many.
+// loopback, and tests the value both as one line and as many. It also measures switching among 30 tabs.
 //
 //   QT_QPA_PLATFORM=offscreen build/package/bin/value_bench [--megabytes 10] [--json]
 //
@@ -19,6 +19,7 @@
 
 #include <QLineEdit>
 #include <QPushButton>
+#include <QTabBar>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -76,6 +77,7 @@ class Bench {
         inOneLine();
         withSomebodyElse();
         inManyLines();
+        amongTabs();
         return figures_;
     }
 
@@ -144,6 +146,37 @@ class Bench {
             wait([this] { return editor().modified(); });
         });
         measure("undo that", [this] { undo(); });
+    }
+
+    // Each switch includes painting the window.
+    void amongTabs() {
+        constexpr int kTabs = 30;
+        constexpr double kSwitchLimitMs = 50;
+        std::string value = "---\npassword: secret\n";
+        for (int line = 0; line < 300; ++line)
+            value += "key" + std::to_string(line) + ": some value\n";
+
+        ZnodeEdits::of(*console_->session()).closeTab(kPath);
+        ZnodeEdits::of(*console_->session()).closeTab(kLines);
+        for (int tab = 0; tab < kTabs; ++tab) {
+            const std::string path = "/tab" + std::to_string(tab);
+            create(path.c_str(), value);
+            open(path.c_str());
+            type(QStringLiteral("#"));
+        }
+        settle();
+
+        double longestMs = 0;
+        for (int tab = 0; tab < 2 * kTabs; ++tab) {
+            QElapsedTimer clock;
+            clock.start();
+            page().findChild<QTabBar*>(QStringLiteral("valueTabBar"))->setCurrentIndex(tab % kTabs);
+            QCoreApplication::processEvents();
+            console_->window().repaint();
+            longestMs = std::max(longestMs, double(clock.nsecsElapsed()) / 1e6);
+            if (page().shownPath() != "/tab" + std::to_string(tab % kTabs)) qFatal("another tab is shown");
+        }
+        figures_.push_back({"switch among 30 edited tabs", longestMs, kSwitchLimitMs, "ms"});
     }
 
     void create(const char* path, const std::string& bytes) {

@@ -110,8 +110,9 @@ void faces(Tour& tour) {
     editor.edit().setPlainText(tour.text("{\n  \"host\": \"10.0.0.8\",\n  \"port\": 5432 \"pool\": 3\n}\n"));
     editor.check();
     tour.look("value-fault", tour.window());
-    for (QToolButton* button : editor.findChildren<QToolButton*>())
+    for (QToolButton* button : tour.page().tabs().cornerWidget()->findChildren<QToolButton*>())
         if (button->menu() != nullptr && button->isVisible()) tour.look("menu-value", *button->menu());
+    tour.lookAtContextMenu("menu-value-tab", *tour.child<QWidget>("valueTabBar"));
     editor.showFace(int(Face::Hex));
     tour.look("value-hex", tour.window());
     editor.showFace(int(Face::Text));

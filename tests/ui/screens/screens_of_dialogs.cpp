@@ -227,7 +227,7 @@ void values(Tour& tour) {
     tour.page().save();
     tour.look("conflict", *tour.dialog<ConflictDialog>());
     tour.closeDialogs();
-    tour.press("discardEdits");
+    tour.page().discard();
 
     tour.page().replace();
     tour.look("replace", tour.window());

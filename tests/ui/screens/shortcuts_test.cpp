@@ -269,13 +269,13 @@ void valueShortcuts(Typist& user) {
     user.send("Ctrl+1");
 
     user.open("/app/config/db");
-    user.focus(editor.edit());
+    user.focus(page.editor().edit());
     user.expectMenu("Alt+F");
-    user.expect("Alt+2", [&] { return editor.hex().isVisible(); });
-    user.expect("Alt+1", [&] { return editor.edit().isVisible(); });
+    user.expect("Alt+2", [&] { return page.editor().hex().isVisible(); });
+    user.expect("Alt+1", [&] { return page.editor().edit().isVisible(); });
     for (const char* keys : {"Esc", "Shift+Esc"}) {
-        user.focus(editor.edit());
-        user.expect(keys, [&] { return !editor.edit().hasFocus(); });
+        user.focus(page.editor().edit());
+        user.expect(keys, [&] { return !page.editor().edit().hasFocus(); });
     }
 }
 
@@ -323,6 +323,23 @@ void tabShortcuts(Typist& user) {
     user.focus(user.page().editor().edit());
     user.expect("Ctrl+PgDown", shows(1));
     user.expect("Ctrl+PgUp", shows(0));
+}
+
+void valueTabShortcuts(Typist& user) {
+    user.startLab();
+    for (const char* path : {"/app/config/db", "/app"}) {
+        user.open(path);
+        user.page().edit()->type("{}");
+    }
+
+    const auto shows = [&user](const char* path) {
+        return [&user, path] { return user.page().path() == path; };
+    };
+    user.expect("Alt+PgUp", shows("/app/config/db"));
+    user.expect("Alt+PgDown", shows("/app"));
+    user.page().discard();
+    user.expect("Ctrl+Shift+W", shows("/app/config/db"));
+    user.expect("Alt+Shift+S", [&] { return user.visible<ReviewDialog>() != nullptr; });
 }
 
 void readAsShortcut(Typist& user) {
@@ -512,6 +529,7 @@ const ShortcutGroup kShortcutGroups[] = {
      "Ctrl+F Ctrl+H F3 Shift+F3 Ctrl+Shift+S Ctrl+S Ctrl+Z Ctrl+Shift+P Alt+F Alt+1 Alt+2 Shift+Esc"},
     {"Views", viewShortcuts, "Alt+3 Alt+4"},
     {"Tabs", tabShortcuts, "Alt+0 Alt+5 Alt+6 Alt+7 Alt+8 Alt+9 Ctrl+PgDown Ctrl+PgUp"},
+    {"ValueTabs", valueTabShortcuts, "Alt+PgUp Alt+PgDown Ctrl+Shift+W Alt+Shift+S"},
     {"Settings", settingShortcuts, "Ctrl+0 Ctrl+Alt+Y F7"},
     {"SavedList", savedListShortcuts, "Ctrl+Shift+Down Ctrl+Shift+Up"},
     {"ReadAs", readAsShortcut, "Alt+R"},

@@ -177,9 +177,8 @@ void RandomUser::editValue() {
         runCommand("value.save");
     } else if (choice == 6) {
         runCommand("value.collect");
-    } else if (choice == 7 && desktop_.click(desktop_.find("discardEdits"))) {
-        desktop_.note("Click Discard");
-        audit().discarded(path);
+    } else if (choice == 7 && desktop_.window().page().mayDo("discard")) {
+        runCommand("value.discard");
     }
 }
 
@@ -271,6 +270,8 @@ void RandomUser::runCommand(const std::string& id) {
     if (!desktop_.runCommand(id)) return desktop_.note("    The command is unavailable");
     if (const ZnodeEdit* edit = desktop_.window().page().activeEdit(); edit && id == "changes.undo")
         audit().composed(edit->path(), *edit->shown());
+    if (id == "valueTab.close" && desktop_.dialog() != nullptr) desktop_.press("Return");
+    if (id == "valueTab.close" && desktop_.window().page().path().empty()) desktop_.goTo(commandPath_);
     if (id == "connection.lock") audit().setLocked(true);
 }
 
@@ -294,6 +295,12 @@ void RandomUser::recordRequest(const std::string& id) {
         audit().composed(page.path(), page.editor().edit().text());
     }
     if (id == "value.collect" && pending.rowOf(editedPath()) >= 0) audit().discarded(editedPath());
+    if (id == "value.saveAll")
+        for (const ZnodeEdit* edit : ZnodeEdits::of(desktop_.session(desktop_.tab())).modified()) {
+            audit().requestedSave(edit->path());
+            audit().composed(edit->path(), *edit->shown());
+        }
+    if (id == "value.discard" || id == "valueTab.close") audit().discarded(page.path());
     if (id == "changes.discard")
         for (int row = 0; row < pending.rowCount(); ++row)
             audit().discarded(pending.pathAt(row));

@@ -9,6 +9,8 @@
 
 #include <QMenu>
 
+#include <QClipboard>
+
 namespace viv::test {
 namespace {
 
@@ -93,7 +95,7 @@ TEST_F(Slips, UndoAsksOnceBeforeItChangesAnotherZnode) {
     putOnServer("/app/b", "password=1");
     save("/app/a", "new");
     open("/app/b");
-    desktop.click(&page().editor().edit());
+    desktop.window().tree().view().setFocus();
     desktop.press("Ctrl+Z");
     pressAndWait("Ctrl+Z");
     EXPECT_EQ(desktop.textOf("heading"), "Restore the previous value of staging: /app/a?");
@@ -201,6 +203,8 @@ TEST_F(Slips, TheEditorWarnsWhenAMaskIsCopiedAndBeforeItIsSaved) {
         std::ranges::any_of(desktop.window().findChildren<SuccessMessage*>(),
                             [](const auto* message) { return message->sentence().contains(u"***"); }));
 
+    // The text returns from another program, so it has no chips.
+    QGuiApplication::clipboard()->setText(QGuiApplication::clipboard()->text());
     replaceValue("/app/a", "");
     desktop.press("Ctrl+V");
     for (const char* keys : {"Ctrl+S", "Ctrl+Shift+S", "Ctrl+Shift+P"}) {

@@ -182,8 +182,8 @@ TEST_F(SlowLink, AnAclDraftIsRecoveredWithoutItsPlainPassword) {
     desktop.restart();
     open("/app/a");
     EXPECT_EQ(page().aclPage().model().acl().back().id.id, zk::tree::digestId("bob:plain"));
-    ASSERT_EQ(Drafts::of(session()).rowCount(), 1);
-    Drafts::of(session()).discard(Drafts::of(session()).at(0));
+    ASSERT_EQ(Drafts::of(session()).count(), 1);
+    ZnodeEdits::of(session()).discardAclDraft("/app/a");
     EXPECT_FALSE(page().aclPage().modified());
 }
 
@@ -243,8 +243,6 @@ TEST_F(SlowLink, DraftsAreRecoveredMarkedListedAndStillDetectConflicts) {
     EXPECT_EQ(PendingChanges::of(session()).values(0).second, "pending");
 
     ASSERT_TRUE(desktop.click(desktop.find("showDrafts")));
-    desktop.runFor(100);
-    ASSERT_TRUE(desktop.click(desktop.find("openDraft")));
     desktop.runFor(1000);
     EXPECT_EQ(page().editor().edit().text(), "draft");
     EXPECT_TRUE(desktop.window().tree().model().indexOf("/app/b").data(TreeModel::DraftRole).toBool());
@@ -252,8 +250,10 @@ TEST_F(SlowLink, DraftsAreRecoveredMarkedListedAndStillDetectConflicts) {
     desktop.press("Ctrl+S");
     ASSERT_TRUE(desktop.runUntil([&] { return desktop.find("overwrite") != nullptr; }));
     desktop.press("Esc");
-    ASSERT_TRUE(desktop.click(desktop.find("discardDraft")));
+    desktop.runCommand("valueTab.close");
     desktop.press("Return");
+    open("/app/b");
+    desktop.runCommand("panel.changes");
 
     desktop.runCommand("changes.commit");
     ASSERT_TRUE(desktop.runUntil([&] { return desktop.click(desktop.find("commit")); }));
@@ -263,11 +263,22 @@ TEST_F(SlowLink, DraftsAreRecoveredMarkedListedAndStillDetectConflicts) {
     EXPECT_TRUE(draftFiles().empty());
 }
 
-TEST_F(SlowLink, QuittingNamesTheDraftsAndDeletesThemAfterConfirmation) {
+TEST_F(SlowLink, QuittingNamesTheDraftsAndKeepsThemInTheirTabs) {
     replaceValue("/app/b", "draft");
     desktop.runFor(2 * Drafts::kStoreDelayMs);
     desktop.window().close();
-    EXPECT_TRUE(noticeHas("staging: /app/b"));
+    EXPECT_TRUE(noticeHas("kept until you open this connection again (staging: /app/b"));
+    desktop.window().notices().findChild<QPushButton*>()->click();
+    desktop.restart();
+    ASSERT_NE(ZnodeEdits::of(session()).tabs().find("/app/b"), nullptr);
+    EXPECT_EQ(*ZnodeEdits::of(session()).editOf("/app/b").shown(), "draft");
+}
+
+TEST_F(SlowLink, ClosingAConnectionDeletesItsDraftsAfterConfirmation) {
+    replaceValue("/app/b", "draft");
+    desktop.runFor(2 * Drafts::kStoreDelayMs);
+    desktop.runCommand("connection.close");
+    EXPECT_TRUE(noticeHas("will be lost (staging: /app/b"));
     desktop.window().notices().findChild<QPushButton*>()->click();
     desktop.restart();
     EXPECT_EQ(page().unsaved(), 0);

@@ -26,6 +26,7 @@
 #include <QGuiApplication>
 #include <QLabel>
 #include <QSplitter>
+#include <QTreeView>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -91,9 +92,9 @@ void Browser::showEvent(QShowEvent* event) {
 
 void Browser::createPage() {
     page_ = new NodePage(across_);
-    across_->setSizes({330, 660});
+    across_->setSizes({280, 780});
     across_->setStretchFactor(0, 1);
-    across_->setStretchFactor(1, 2);
+    across_->setStretchFactor(1, 1);
 
     const TreeModel* const model = &tree_->model();
     connect(page_, &NodePage::said, this, &Browser::say);
@@ -102,6 +103,15 @@ void Browser::createPage() {
     connect(&page_->aclPage(), &AclPage::unsavedChanged, this, &Browser::unsavedChanged);
     connect(page_, &NodePage::authenticateAsked, tree_, &NodeTree::authenticate);
     connect(page_, &NodePage::statRead, &tree_->model(), &TreeModel::takeStat);
+
+    // The tab of the tree's current znode may have been closed.
+    const auto openCurrent = [this] {
+        if (const std::string path = tree_->currentPath(); !path.empty()) page_->open(path);
+    };
+    connect(&tree_->view(), &QTreeView::clicked, page_, openCurrent);
+    connect(&tree_->view(), &QTreeView::doubleClicked, page_, &NodePage::keepTab);
+    connect(tree_, &NodeTree::editorRequested, page_, openCurrent);
+
     connect(tree_, &NodeTree::editorRequested, page_, &NodePage::focusEditor);
     connect(tree_, &NodeTree::admitted, page_, [this] { page_->reload(); });
     connect(tree_, &NodeTree::refreshed, page_, &NodePage::reload);
@@ -178,11 +188,11 @@ void Browser::followDrafts() {
             layout()->addWidget(new PendingBar(*this));
         Q_EMIT unsavedChanged();
     };
-    connect(drafts, &Drafts::modelReset, this, mark);
+    connect(drafts, &Drafts::changed, this, mark);
     connect(pending, &PendingChanges::rowsInserted, this, mark);
     connect(pending, &PendingChanges::rowsRemoved, this, mark);
     connect(pending, &PendingChanges::dataChanged, this, mark);
-    if (drafts->rowCount() + pending->rowCount() > 0) mark();
+    if (drafts->count() + pending->rowCount() > 0) mark();
     connect(drafts, &Drafts::storageFailed, this, &Browser::say);
     connect(drafts, &Drafts::recovered, this, [this](int count) {
         notices_

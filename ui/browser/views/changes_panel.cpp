@@ -2,7 +2,6 @@
 
 #include "ui/bridge/text.h"
 #include "ui/browser/views/browser.h"
-#include "ui/changes/models/drafts.h"
 #include "ui/changes/models/journal.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/views/undo_confirmation.h"
@@ -14,7 +13,6 @@
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/transfer.h"
 #include "ui/value/models/acl_model.h"
-#include "ui/znode/views/node_page.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -72,14 +70,13 @@ class ListedChanges : public QSortFilterProxyModel {
 
 ChangesPanel::ChangesPanel(QWidget* parent)
     : QWidget(parent), sections_(new QTabBar(this)), buttons_(new QStackedWidget(this)),
-      tables_(new QStackedWidget(this)), draftRows_(new QIdentityProxyModel(this)),
-      pendingRows_(new QIdentityProxyModel(this)), journalRows_(new ListedChanges(this)) {
+      tables_(new QStackedWidget(this)), pendingRows_(new QIdentityProxyModel(this)),
+      journalRows_(new ListedChanges(this)) {
     sections_->setAccessibleName(tr("Kinds of change"));
     sections_->setDrawBase(false);
     sections_->setExpanding(false);
     makeJournal();
     makePending();
-    makeDrafts();
     sections_->setTabText(History, tr("History"));
     connect(sections_, &QTabBar::currentChanged, buttons_, &QStackedWidget::setCurrentIndex);
     connect(sections_, &QTabBar::currentChanged, tables_, &QStackedWidget::setCurrentIndex);
@@ -109,50 +106,11 @@ QHBoxLayout* ChangesPanel::addSection(Table* table) {
 }
 
 void ChangesPanel::showEvent(QShowEvent* event) {
-    if (!event->spontaneous()) showUnwritten();
+    if (!event->spontaneous()) showPending();
 }
 
-void ChangesPanel::showUnwritten() {
-    for (const Section section : {Pending, Unsaved})
-        if (sections_->isTabVisible(section)) sections_->setCurrentIndex(section);
-}
-
-void ChangesPanel::makeDrafts() {
-    drafts_ = makeTable(tr("Unsaved edits"), Drafts::Path, *draftRows_);
-    drafts_->setObjectName(QStringLiteral("drafts"));
-    drafts_->header()->setDefaultSectionSize(80);
-    drafts_->header()->setStretchLastSection(false);
-    connect(draftRows_, &QAbstractItemModel::modelReset, this, [this] {
-        if (draftRows_->rowCount() == 0) return;
-        drafts_->header()->setSectionResizeMode(Drafts::Path, QHeaderView::Stretch);
-        drafts_->setCurrentIndex(draftRows_->index(0, 0));
-    });
-    connect(drafts_, &Table::activated, this, &ChangesPanel::openDraft);
-    QHBoxLayout* const row = addSection(drafts_);
-    connect(appendButton(*row, tr("Open"), "openDraft"), &QPushButton::clicked, this,
-            &ChangesPanel::openDraft);
-    connect(appendButton(*row, tr("Discard…"), "discardDraft"), &QPushButton::clicked, this,
-            &ChangesPanel::discardDraft);
-}
-
-void ChangesPanel::openDraft() {
-    if (!drafts_->currentIndex().isValid()) return;
-    const Drafts::Row draft = Drafts::of(*session_).at(drafts_->currentIndex().row());
-    NodePage& page = browser_->page();
-    if (!draft.isAcl) return page.openInEditor(draft.path);
-    page.tabs().setCurrentWidget(&page.aclPage());
-    browser_->tree().goExactly(draft.path);
-}
-
-void ChangesPanel::discardDraft() {
-    if (!drafts_->currentIndex().isValid()) return;
-    const QPointer<Drafts> drafts = &Drafts::of(*session_);
-    const Drafts::Row draft = drafts->at(drafts_->currentIndex().row());
-    QDialog* const dialog = openConfirmation(*this, tr("Discard your unsaved edit of this znode?"),
-                                             tr("Discard edit"), [drafts, draft] {
-                                                 if (drafts) drafts->discard(draft);
-                                             });
-    addWriteTarget(*dialog, *session_, draft.path);
+void ChangesPanel::showPending() {
+    if (sections_->isTabVisible(Pending)) sections_->setCurrentIndex(Pending);
 }
 
 void ChangesPanel::makePending() {
@@ -207,7 +165,6 @@ void ChangesPanel::setBrowser(Browser* browser) {
     session_ = session;
     if (session != nullptr) connect(session, &Session::availabilityChanged, this, &ChangesPanel::enable);
     PendingChanges* const pending = session != nullptr ? &PendingChanges::of(*session) : nullptr;
-    draftRows_->setSourceModel(session != nullptr ? &Drafts::of(*session) : nullptr);
     pendingRows_->setSourceModel(pending);
     journalRows_->setSourceModel(session != nullptr ? &Journal::of(*session) : nullptr);
     const std::vector widths{110, 200, 180};
@@ -271,13 +228,9 @@ Table* ChangesPanel::makeTable(const QString& name, int pathColumn, QAbstractIte
 
 void ChangesPanel::enable() {
     const int pending = session_ ? pending_->model()->rowCount() : 0;
-    const auto showTab = [this](Section section, const QString& text, int rows) {
-        if (rows == 0 && sections_->currentIndex() == section) sections_->setCurrentIndex(History);
-        sections_->setTabVisible(section, rows > 0);
-        sections_->setTabText(section, text.arg(rows));
-    };
-    showTab(Pending, tr("Pending (%1)"), pending);
-    showTab(Unsaved, tr("Unsaved (%1)"), session_ ? draftRows_->rowCount() : 0);
+    if (pending == 0) sections_->setCurrentIndex(History);
+    sections_->setTabVisible(Pending, pending > 0);
+    sections_->setTabText(Pending, tr("Pending (%1)").arg(pending));
 
     const bool busy = session_ && PendingChanges::of(*session_).underWay();
     const bool chosen = pending > 0 && pending_->currentIndex().isValid();

@@ -1,5 +1,5 @@
-// ChangesPanel shows one of three lists of the connection in front: its undo history, its pending changes or
-// its unsaved edits. The tabs of the last two appear only while they have rows.
+// ChangesPanel shows the undo history or the pending changes of the connection in front. The tab of the
+// pending changes appears only while there are some.
 #pragma once
 
 #include <QPointer>
@@ -27,8 +27,8 @@ class ChangesPanel : public QWidget {
     explicit ChangesPanel(QWidget* parent = nullptr);
     // The connection in front.
     void setBrowser(Browser* browser);
-    // Shows the unsaved edits, or else the pending changes, if there are any.
-    void showUnwritten();
+    // Shows the pending changes, if there are any.
+    void showPending();
     Table& journal() { return *journal_; }
     Table& pending() { return *pending_; }
 
@@ -37,12 +37,9 @@ class ChangesPanel : public QWidget {
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
-    enum Section { History, Pending, Unsaved };
+    enum Section { History, Pending };
 
     QHBoxLayout* addSection(Table* table);
-    void makeDrafts();
-    void openDraft();
-    void discardDraft();
     void makePending();
     void makeJournal();
     Table* makeTable(const QString& name, int pathColumn, QAbstractItemModel& rows);
@@ -55,9 +52,9 @@ class ChangesPanel : public QWidget {
     QPointer<Session> session_;
     QTabBar* sections_;
     QStackedWidget *buttons_, *tables_;
-    QIdentityProxyModel *draftRows_, *pendingRows_;
+    QIdentityProxyModel* pendingRows_;
     QSortFilterProxyModel* journalRows_;
-    Table *drafts_ = nullptr, *pending_ = nullptr, *journal_ = nullptr;
+    Table *pending_ = nullptr, *journal_ = nullptr;
     QPushButton *commit_ = nullptr, *remove_ = nullptr, *clear_ = nullptr, *undo_ = nullptr,
                 *lookBack_ = nullptr;
 };

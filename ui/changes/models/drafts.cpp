@@ -10,7 +10,7 @@ namespace viv {
 
 using zk::undo::Draft;
 
-Drafts::Drafts(Session& session, QObject* parent) : TableModel(ColumnCount, parent), session_(session) {
+Drafts::Drafts(Session& session, QObject* parent) : QObject(parent), session_(session) {
     delay_.setSingleShot(true);
     delay_.setInterval(kStoreDelayMs);
     connect(&delay_, &QTimer::timeout, this, &Drafts::store);
@@ -29,35 +29,13 @@ Drafts& Drafts::of(Session& session) {
 void Drafts::refresh() {
     if (store_ && !delay_.isActive()) delay_.start();
     const ZnodeEdits& edits = ZnodeEdits::of(session_);
-    std::vector<Row> rows;
+    std::multiset<std::string> paths;
     for (const ZnodeEdit* edit : edits.modified())
-        rows.push_back({edit->path(), false});
+        paths.insert(edit->path());
     for (const auto& [path, draft] : edits.aclDrafts())
-        rows.push_back({path, true});
-    if (rows == rows_) return;
-    beginResetModel();
-    rows_ = std::move(rows);
-    endResetModel();
-}
+        paths.insert(path);
 
-std::set<std::string> Drafts::paths() const {
-    std::set<std::string> paths;
-    for (const Row& row : rows_)
-        paths.insert(row.path);
-    return paths;
-}
-
-void Drafts::discard(const Row& row) {
-    ZnodeEdits& edits = ZnodeEdits::of(session_);
-    const std::string path = row.path; // Discarding removes the row.
-    if (row.isAcl) return edits.discardAclDraft(path);
-    edits.editOf(path).discard();
-}
-
-QVariant Drafts::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || role != Qt::DisplayRole) return {};
-    if (index.column() == Path) return fromUtf8(at(index.row()).path);
-    return at(index.row()).isAcl ? tr("ACL") : tr("Value");
+    if (std::exchange(paths_, paths) != paths) Q_EMIT changed();
 }
 
 void Drafts::storeIn(HistoryFolder& folder, const std::string& key) {
@@ -121,8 +99,9 @@ void Drafts::stopStoring() {
     store_.reset();
 }
 
-bool Drafts::shouldOutliveTab() const {
-    return folder_ && store_ && storage_ == Storage::Complete && !session_.connected();
+bool Drafts::shouldOutlive(Closing closing) const {
+    const bool isOnDisk = folder_ && store_ && storage_ == Storage::Complete;
+    return isOnDisk && (closing == Closing::Console || !session_.connected());
 }
 
 void Drafts::finishClosing() {

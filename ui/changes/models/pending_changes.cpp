@@ -138,6 +138,8 @@ bool PendingChanges::underWay() const {
 }
 
 void PendingChanges::markAsSent(const plan::Plan& commit) {
+    if (commit.transaction.empty()) return; // The plan saves edited values, not the pending changes.
+
     for (std::size_t at = 0; at < std::min(all_.size(), commit.rows.size()); ++at)
         all_[at].isSent = commit.rows[at].isApplied();
     Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));

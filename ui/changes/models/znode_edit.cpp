@@ -188,8 +188,7 @@ zk::undo::Draft ZnodeEdit::draft() const {
 }
 
 // The value is decoded at once, even if it is large, so that draft() never returns a partly restored edit.
-void ZnodeEdit::restore(const zk::undo::Draft& draft, bool isSeen) {
-    if (isSeen) hasUserTyped_ = true;
+void ZnodeEdit::restore(const zk::undo::Draft& draft) {
     ++decoding_; // A job in progress must not replace the draft.
     job_ = Job::None;
 
@@ -202,7 +201,11 @@ void ZnodeEdit::restore(const zk::undo::Draft& draft, bool isSeen) {
         if (draft.typed) reading.face = draft.kind == zk::undo::Draft::Kind::Bytes ? Face::Hex : Face::Text;
         document_ = std::make_shared<ValueDocument>(draft.wanted.data, reading);
     }
-    if (draft.typed) typed_ = std::make_shared<const std::string>(*draft.typed);
+    if (draft.typed) {
+        typed_ = std::make_shared<const std::string>(*draft.typed);
+        if (isText() && !document_->isKnownToHaveNoSecret())
+            setConcealed(zk::values::displacedSecrets(document_->text(), *typed_));
+    }
     setDocument(document_, typed_);
 }
 
@@ -260,7 +263,6 @@ void ZnodeEdit::updateOrigin() {
 }
 
 void ZnodeEdit::type(std::string now) {
-    hasUserTyped_ = true;
     discarded_.reset();
     stopMerging();
     const bool before = modified();
@@ -269,6 +271,16 @@ void ZnodeEdit::type(std::string now) {
     if (writing_) updateOrigin();
     if (modified() != before) Q_EMIT changed();
     Q_EMIT textEdited();
+}
+
+void ZnodeEdit::setConcealed(SecretRanges ranges) {
+    concealed_ = std::move(ranges);
+    concealedIn_ = typed_;
+}
+
+bool ZnodeEdit::exposesSecret() const {
+    const SecretRanges hidden = concealed();
+    return !hidden.empty() && !zk::values::covers(secretRangesOf(*document_, *typed_), hidden);
 }
 
 std::size_t ZnodeEdit::rereadingCost() const {

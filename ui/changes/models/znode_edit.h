@@ -50,9 +50,14 @@ class ZnodeEdit : public QObject {
     // Returns the editor's contents: the text, or the bytes in the hex view.
     Text shown() const;
     bool isTyped() const { return typed_ != nullptr; }
-    // Returns true if the user has seen the typed text. That is not so for a draft that has only been
-    // recovered.
-    bool isTypedTextSeen() const { return isTyped() && hasUserTyped_; }
+    // Returns the parts of the typed text that are hidden from the user. They remain hidden even
+    // if the edit has removed the name that identifies them as secrets.
+    SecretRanges concealed() const {
+        return concealedIn_.lock() == typed_ && typed_ ? concealed_ : SecretRanges();
+    }
+    void setConcealed(SecretRanges ranges);
+    // Returns true if one of those parts is not recognised as a secret, so that other views would show it.
+    bool exposesSecret() const;
 
     bool modified() const { return typed_ != nullptr || origin_ == Origin::Edit; }
     // Returns true if another client has changed the value since base() was read.
@@ -69,10 +74,9 @@ class ZnodeEdit : public QObject {
     void reload();
     // Uses a value that the user has seen elsewhere as the base, unless the edit is modified or more recent.
     void startFrom(const zk::client::Data& seen);
-    // These convert an unsaved edit to and from its stored form. The secrets of a restored edit stay masked
-    // unless `isSeen` is true.
+    // These convert an unsaved edit to and from its stored form.
     zk::undo::Draft draft() const;
-    void restore(const zk::undo::Draft& draft, bool isSeen = false);
+    void restore(const zk::undo::Draft& draft);
     void readAcl();
     struct AclRead {
         zk::Result<zk::client::AclAndStat> acl;
@@ -241,7 +245,8 @@ class ZnodeEdit : public QObject {
     Text typed_;                                            // Null if nothing has been typed.
     Text accepted_;                                         // The text whose syntax error was last reported.
     std::optional<zk::undo::Draft> discarded_;
-    bool hasUserTyped_ = false;
+    SecretRanges concealed_;
+    std::weak_ptr<const std::string> concealedIn_; // The text to which concealed_ refers.
     BaseState baseState_ = BaseState::Unread;
     ServerState server_ = ServerState::SameAsBase;
     ReadState read_ = ReadState::Normal;

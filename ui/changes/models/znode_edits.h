@@ -1,13 +1,17 @@
-// ZnodeEdits owns the edits of one session: the edit of the open znode, and those with unsaved changes. The
-// open znode is read again when it changes and after a reconnection. Unapplied ACL edits are kept here too.
-// GUI thread only.
+// ZnodeEdits owns the tabs of one session and their edits. Every unsaved value or ACL has a tab that is kept,
+// except while it is edited or saved from the Children tab. The displayed znodes are read again when they
+// change and after a reconnection. GUI thread only.
 #pragma once
 
 #include "ui/changes/models/znode_edit.h"
+#include "values/tab_list.h"
 
 #include <map>
+#include <set>
 
 namespace viv {
+
+using zk::values::TabList;
 
 struct AclDraft {
     std::vector<zk::jute::Acl> acl;
@@ -25,10 +29,17 @@ class ZnodeEdits : public QObject {
     // Sets the "Read as" settings for edits that are created later.
     void setChoices(ViewChoices* choices) { choices_ = choices; }
     ViewChoices* choices() const { return choices_; }
-    // Opens and reads the znode. The edit is deleted when another znode is opened, unless it is unsaved.
+    // Opens the znode in its tab or as the preview, and reads it. The edit is deleted with its tab.
     ZnodeEdit& open(const std::string& path);
-    void close();
-    // Like open() and close(), but for the child znode that is edited in the Children tab.
+    // Returns the znode that was opened last, or an empty string if its tab has been closed.
+    std::string openPath() const { return open_ != nullptr ? open_->path() : std::string(); }
+    const TabList& tabs() const { return tabs_; }
+    // See TabList for these two.
+    void keepTab(const std::string& path);
+    void setBeside(const std::string& path);
+    // Closes the tab, and discards its unsaved value and ACL.
+    void closeTab(const std::string& path);
+    // These open and close the child znode that is edited in the Children tab.
     ZnodeEdit& openChild(const std::string& path);
     void closeChild();
     // Returns the znode's edit, which is created if necessary. Nothing is read.
@@ -51,17 +62,23 @@ class ZnodeEdits : public QObject {
   Q_SIGNALS:
     void refused(const QString& sentence); // Emitted when a write of any edit fails.
     void edited();                         // Emitted when an unsaved value or ACL may have changed.
+    void tabsChanged();                    // Emitted when tabs() or openPath() may have changed.
     void aclDraftDiscarded(const std::string& path);
     void aclDraftAdopted(const std::string& path); // Emitted when a draft has followed its znode to `path`.
 
   private:
+    std::set<ZnodeEdit*> displayed() const;
+    void changeTabs(const std::function<void()>& change);
+    void closeTabIfUnused(const std::string& path);
+    void keepIfUnsaved(ZnodeEdit& edit);
     void dropIfDone(ZnodeEdit* edit);
-    void adoptValue(ZnodeEdits& source, const std::string& from, const std::string& to);
+    void adoptValue(ZnodeEdits& edits, const std::string& from, const std::string& to);
     void adoptAcl(ZnodeEdits& source, const std::string& from, const std::string& to);
 
     Session& session_;
     ViewChoices* choices_ = nullptr;
     ZnodeEdit *open_ = nullptr, *child_ = nullptr;
+    TabList tabs_;
     std::map<std::string, ZnodeEdit*> all_; // The keys are znode paths.
     std::map<std::string, AclDraft> aclDrafts_;
 };

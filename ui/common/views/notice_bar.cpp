@@ -3,6 +3,7 @@
 #include "ui/bridge/session.h"
 #include "ui/common/views/banner.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/plain_text.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -24,6 +25,7 @@ NoticeBar::NoticeBar(QWidget* parent)
     setAccessibleName(tr("Notice"));
     QWidget* const sign = makeWarningIcon(20, this);
     text_->setWordWrap(true);
+    text_->setMinimumWidth(200); // A long path must not widen the window.
     text_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     close_->setIcon(icon(QStringLiteral("close")));
     close_->setAccessibleName(tr("Close the notice"));
@@ -111,7 +113,8 @@ void NoticeBar::refresh() {
         return hide();
     }
 
-    text_->setText(notice->sentence);
+    constexpr int kLongWord = 80; // A shorter path can be copied without invisible break points.
+    text_->setText(breakableText(notice->sentence, kLongWord));
     setAccessibleDescription(notice->sentence);
     button_->setText(notice->button);
     button_->setVisible(!notice->button.isEmpty());
@@ -131,7 +134,7 @@ void NoticeBar::returnFocus() {
 }
 
 QString NoticeBar::sentence() const {
-    return isHidden() ? QString() : text_->text();
+    return isHidden() ? QString() : accessibleDescription();
 }
 
 void NoticeBar::keyPressEvent(QKeyEvent* event) {

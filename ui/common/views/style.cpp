@@ -109,7 +109,9 @@ QScrollBar::add-line, QScrollBar::sub-line, QScrollBar::add-page, QScrollBar::su
   width: 0; height: 0; }
 QProgressBar { background: %line; border: 0; border-radius: 3px; max-height: 6px; min-height: 6px; }
 QProgressBar::chunk { background: %accent; border-radius: 3px; }
-#toolbar { background: %raised; border-bottom: 1px solid %line; }
+#toolbar, #valueTabs { background: %raised; border-bottom: 1px solid %line; }
+#znodePages > QTabBar::tab { padding: 11px 12px 9px; }
+viv--ValueEditor QsciScintilla:!focus { border-color: transparent; }
 #panel, #page { background: %ground; }
 #panelButtons QToolButton { background: %ground; border-color: %line; padding: 3px 8px; }
 #panelButtons QToolButton:checked { background: %accent; border-color: %accent; color: %onAccent; }

@@ -10,20 +10,20 @@
 #include "ui/value/models/acl_model.h"
 #include "ui/znode/views/acl_table.h"
 #include "ui/znode/views/stat_page.h"
+#include "ui/znode/views/value_bar.h"
 #include "ui/znode/views/value_editor.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QTabBar>
-#include <QToolButton>
 #include <QVBoxLayout>
 
 namespace viv {
 
 PastZnodePane::PastZnodePane(OpenDirectory& directory, QWidget* parent) : QWidget(parent), open_(directory) {
-    makeHead();
     makePages();
+    makeHead();
     auto* column = makeInnerColumn(this, 0);
     column->addWidget(head_);
     column->addWidget(pages_, 1);
@@ -71,6 +71,10 @@ void PastZnodePane::makeHead() {
     summary_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     makeQuiet(*summary_);
 
+    valueBar_ = new ValueBar(*editor_, head_);
+    connect(pages_, &QStackedWidget::currentChanged, this,
+            [this] { valueBar_->setVisible(pages_->currentWidget() == editor_); });
+
     auto* hairline = new QFrame(head_);
     hairline->setObjectName(QStringLiteral("hairline"));
     hairline->setFixedHeight(1);
@@ -85,6 +89,7 @@ void PastZnodePane::makeHead() {
     second->setContentsMargins(0, 0, 12, 0);
     second->addWidget(tabs_);
     second->addWidget(summary_, 1);
+    second->addWidget(valueBar_);
 
     auto* column = makeInnerColumn(head_, 0);
     column->addLayout(first);
@@ -98,13 +103,6 @@ void PastZnodePane::makePages() {
     pages_->setMinimumHeight(2 * zoomed(kRowHeight) + 8);
 
     editor_ = new ValueEditor(pages_);
-    // In Operate, Alt with a digit chooses a page, so the editor's view modes must not use these keys.
-    const auto* modes = editor_->findChild<QWidget*>(QStringLiteral("viewModes"));
-    qDeleteAll(modes->actions());
-    for (QToolButton* button : modes->findChildren<QToolButton*>()) {
-        button->setToolTip(button->toolTip().section(QLatin1Char('('), 0, 0).trimmed());
-        button->setAccessibleName(button->toolTip());
-    }
 
     stat_ = new StatPage(pages_);
     connect(stat_, &StatPage::openAsked, this, &PastZnodePane::znodeRequested);

@@ -19,6 +19,7 @@ namespace viv {
 class AclModel;
 class OpenDirectory;
 class StatPage;
+class ValueBar;
 class ValueEditor;
 class VersionsPage;
 class ViewChoices;
@@ -75,6 +76,7 @@ class PastZnodePane : public QWidget {
     QTabBar* tabs_ = nullptr;
     QStackedWidget* pages_ = nullptr;
     ValueEditor* editor_ = nullptr;
+    ValueBar* valueBar_ = nullptr;
     StatPage* stat_ = nullptr;
     AclModel* acl_ = nullptr;
     VersionsPage* versions_ = nullptr;

@@ -226,7 +226,7 @@ std::vector<int> TreeView::columns() const {
 int TreeView::missingWidth(const std::vector<QModelIndex>& rows) const {
     if (!isHeaderHidden()) return 0; // With columns, the user sets the width of the names.
     const auto* delegate = static_cast<const NodeDelegate*>(itemDelegate());
-    int missing = 0;
+    int missing = -viewport()->width();
     for (const QModelIndex& row : rows) {
         const QRect place = visualRect(row);
         if (place.top() >= viewport()->height()) break;

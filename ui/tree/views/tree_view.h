@@ -33,6 +33,7 @@ class TreeView : public QTreeView {
     void setColumns(const std::vector<int>& columns);
     std::vector<int> columns() const;
     // Returns how many pixels wider the view must be to show the whole names of the visible ones of `rows`.
+    // The result is negative if it could be narrower.
     int missingWidth(const std::vector<QModelIndex>& rows) const;
     // From one row to the other, as they stand in sight.
     std::vector<QModelIndex> rowsBetween(const QModelIndex& one, const QModelIndex& other) const;

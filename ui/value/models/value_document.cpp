@@ -184,6 +184,12 @@ std::string maskedText(const ValueDocument& document, std::string_view text) {
     return isMaskedWhole(document) ? std::string(zk::summary::kMask) : zk::summary::withoutSecrets(text);
 }
 
+SecretRanges secretRangesOf(const ValueDocument& document, std::string_view text) {
+    const bool isNamedSecret = document.reading().isSecret && !zk::summary::isFlagValue(zk::trimmed(text));
+    if (!text.empty() && (isNamedSecret || isMaskedWhole(document))) return {{0, text.size()}};
+    return zk::summary::secretRanges(text);
+}
+
 std::size_t countSecrets(const ValueDocument& document, std::string_view text) {
     return isMaskedWhole(document) ? 1 : zk::summary::secretRanges(text).size();
 }

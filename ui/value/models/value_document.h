@@ -12,10 +12,12 @@
 #include "ui/value/models/syntax_text.h"
 #include "ui/value/models/text_encoding.h"
 #include "values/displayed_text.h"
+#include "values/secret_chips.h"
 
 namespace viv {
 
 using zk::formats::Packing;
+using zk::values::SecretRanges;
 
 struct LoadedRule;
 
@@ -120,6 +122,8 @@ ValueDocument documentOf(const zk::Buffer& bytes, std::string_view path, const R
 
 // Returns `text` with its secrets masked. `text` must be a rendering of the document's value.
 std::string maskedText(const ValueDocument& document, std::string_view text);
+// Returns the places of the secrets in the document's text, or in an edit of it.
+SecretRanges secretRangesOf(const ValueDocument& document, std::string_view text);
 // Returns the number of secrets that maskedText() masks.
 std::size_t countSecrets(const ValueDocument& document, std::string_view text);
 

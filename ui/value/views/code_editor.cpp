@@ -30,12 +30,13 @@ std::string_view contentOf(const QsciScintilla& view) {
     return bytes == nullptr ? std::string_view() : std::string_view(bytes, length);
 }
 
+} // namespace
+
 // Says when an event is over, which may have changed the text.
-class TextView : public QsciScintilla {
+class CodeEditor::TextView : public QsciScintilla {
   public:
-    TextView(QWidget* parent, std::function<void()> afterEvent,
-             std::function<QByteArray(const QByteArray&)> textToCopy)
-        : QsciScintilla(parent), afterEvent_(std::move(afterEvent)), textToCopy_(std::move(textToCopy)) {
+    explicit TextView(CodeEditor& editor)
+        : QsciScintilla(&editor), editor_(editor), afterEvent_([&editor] { editor.tellChange(); }) {
         QAccessible::installFactory(&TextView::largeToReaders);
         // An edit that the input method did not make outdates the text from before the composition.
         connect(this, &QsciScintilla::SCN_MODIFIED, this, [this](int, int what) {
@@ -63,7 +64,16 @@ class TextView : public QsciScintilla {
 
   protected:
     QMimeData* toMimeData(const QByteArray& text, bool rectangular) const override {
-        return QsciScintilla::toMimeData(rectangular ? text : textToCopy_(text), rectangular);
+        return editor_.dataToCopy(
+            rectangular ? text : editor_.textToCopy(text),
+            [&](const QByteArray& masked) { return QsciScintilla::toMimeData(masked, rectangular); });
+    }
+    QByteArray fromMimeData(const QMimeData* source, bool& rectangular) const override {
+        return editor_.textToPaste(QsciScintilla::fromMimeData(source, rectangular), *source);
+    }
+    void paintEvent(QPaintEvent* event) override {
+        QsciScintilla::paintEvent(event);
+        editor_.paintChips();
     }
     bool event(QEvent* event) override {
         const bool taken = QsciScintilla::event(event);
@@ -95,8 +105,8 @@ class TextView : public QsciScintilla {
         const int key = event->key();
         const bool letterOrDigit =
             (key >= Qt::Key_A && key <= Qt::Key_Z) || (key >= Qt::Key_0 && key <= Qt::Key_9);
-        if (event->modifiers() == Qt::AltModifier && letterOrDigit && event->text().toUpper() == QChar(key))
-            return event->ignore();
+        const bool hasOnlyAlt = (event->modifiers() & ~Qt::ShiftModifier) == Qt::AltModifier;
+        if (hasOnlyAlt && letterOrDigit && event->text().toUpper() == QChar(key)) return event->ignore();
         if (isReadOnly() && (key == Qt::Key_Escape || key == Qt::Key_Return || key == Qt::Key_Enter))
             return event->ignore();                                       // These keys belong to the dialog.
         if (isReadOnly() && key == Qt::Key_Space) return event->ignore(); // It toggles a check box.
@@ -116,19 +126,15 @@ class TextView : public QsciScintilla {
         return new QAccessibleWidget(view, QAccessible::EditableText);
     }
 
+    CodeEditor& editor_;
     std::function<void()> afterEvent_;
-    const std::function<QByteArray(const QByteArray&)> textToCopy_;
     std::optional<std::string> beforeComposition_;
     bool isInInputMethodEvent_ = false;
     bool isLarge_ = false;
 };
 
-} // namespace
-
 CodeEditor::CodeEditor(const QString& accessibleName, QWidget* parent)
-    : QWidget(parent), sci_(new TextView(
-                           this, [this] { tellChange(); }, std::bind_front(&CodeEditor::textToCopy, this))),
-      letters_(unzoomedFixedFont()) {
+    : QWidget(parent), sci_(new TextView(*this)), letters_(unzoomedFixedFont()) {
     sci_->setUtf8(true);
     sci_->setAccessibleName(accessibleName);
     sci_->setMarginType(0, QsciScintilla::NumberMargin);
@@ -271,6 +277,7 @@ void CodeEditor::finish() {
     sci_->SendScintilla(QsciScintilla::SCI_EMPTYUNDOBUFFER);
     sci_->setReadOnly(isReadOnly_);
     fitMargin();
+    findYamlBlocks();
     for (const auto& act : std::exchange(onceWhole_, {}))
         act();
 }
@@ -303,6 +310,7 @@ void CodeEditor::replaceText(std::string_view utf8) {
         sci_->setReadOnly(isLocked);
     }
     fitMargin();
+    findYamlBlocks();
     Q_EMIT textChanged();
 }
 
@@ -411,7 +419,7 @@ void CodeEditor::clearMarks() {
 }
 
 QString CodeEditor::selectedText() const {
-    return sci_->selectedText();
+    return QString::fromStdString(chips_.mask(sci_->selectedText().toStdString()));
 }
 
 TextRange CodeEditor::selection() const {
@@ -451,6 +459,7 @@ void CodeEditor::tellChange() {
     if (!std::exchange(hasChanged_, false)) return;
     tellChange_.stop();
     fitMargin();
+    findYamlBlocks();
     Q_EMIT textChanged();
 }
 

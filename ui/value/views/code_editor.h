@@ -10,6 +10,7 @@
 #include "summary/secrets.h"
 #include "ui/value/models/syntax_text.h"
 #include "ui/value/models/text_search.h"
+#include "values/secret_chips.h"
 
 #include <functional>
 #include <memory>
@@ -17,6 +18,7 @@
 #include <string_view>
 #include <vector>
 
+class QMimeData;
 class QsciLexer;
 class QPushButton;
 class QsciScintilla;
@@ -95,6 +97,8 @@ class CodeEditor : public QWidget {
     void setCheckBoxes(std::vector<CheckBox> boxes);
     // Folds the block that contains the cursor, or unfolds it. It does nothing if the syntax has no blocks.
     void toggleFold();
+    // Unfolds all blocks if one is folded, and otherwise folds them.
+    void toggleAllFolds();
     // The cursor and the first line on screen. Lines and columns count from 0.
     struct Place {
         int line = 0, column = 0, topLine = 0;
@@ -112,6 +116,25 @@ class CodeEditor : public QWidget {
     void keepSelectionDuring(const std::function<void()>& update);
     // Runs the function as soon as isWhole() is true, unless setText() is called first.
     void onceWhole(std::function<void()> act);
+
+    // Makes room for chips and for markEditedLine(). Only such an editor accepts pasted chips.
+    void setUpForValues();
+    // Draws a bar in the margin of a line, counted from 0, until clearMarks().
+    void markEditedLine(int line);
+    // The text may have chips instead of secrets (values/secret_chips.h). Other programs receive a mask for a
+    // chip that is copied or dragged, and the value editors of this console receive the chip.
+    const zk::values::SecretChips& chips() const { return chips_; }
+    // Returns the text with chips, for setText() or replaceText(). See SecretChips::conceal().
+    std::optional<std::string> conceal(std::string_view utf8, zk::values::SecretRanges secrets);
+    // Forgets all chips. Call setText() next.
+    void forgetChips() { chips_ = {}; }
+    // These return text() with the secrets, or with a mask for each.
+    std::string revealedText() const { return chips_.size() == 0 ? text() : chips_.reveal(text()); }
+    std::string maskedText() const { return chips_.mask(text()); }
+    // Replaces the text and its undo steps with what `convert` returns for each, which must reveal to the
+    // same text. If that fails, the result is false, and the caller must call setText(). The text must be
+    // whole.
+    bool convertChips(const std::function<std::optional<std::string>(const std::string&)>& convert);
 
   Q_SIGNALS:
     void textChanged();
@@ -133,6 +156,9 @@ class CodeEditor : public QWidget {
     static constexpr int kCheckMargin = 1, kFoldMargin = 2;
     // These markers follow those of Mark. The grey background covers theirs.
     static constexpr int kGreyMarker = 3, kUncheckedMarker = 4, kCheckedMarker = 5;
+    static constexpr int kEditedMarker = 10;
+
+    class TextView;
 
     // The arguments of showMasked(), as the user's actions have changed them.
     struct Listing {
@@ -163,6 +189,11 @@ class CodeEditor : public QWidget {
     void finish();
     void tellChange();
     QByteArray textToCopy(const QByteArray& selected);
+    QMimeData* dataToCopy(const QByteArray& concealed,
+                          const std::function<QMimeData*(const QByteArray&)>& encode) const;
+    QByteArray textToPaste(const QByteArray& text, const QMimeData& source);
+    void paintChips();
+    void findYamlBlocks();
 
     QsciScintilla* sci_;
     std::function<std::string()> complete_; // It is null unless the text is a preview.
@@ -181,6 +212,8 @@ class CodeEditor : public QWidget {
     std::unique_ptr<QsciLexer> lexer_;
     Syntax syntax_ = Syntax::Plain;
     bool plainForSize_ = false;
+    zk::values::SecretChips chips_;
+    bool acceptsChips_ = false;
 };
 
 } // namespace viv

@@ -93,12 +93,20 @@ void CodeEditor::colour() {
         for (const auto& [style, tint] : coloursOf(syntax_, theme))
             lexer_->setColor(tint, style);
         sci_->setLexer(lexer_.get());
+        if (syntax_ == Syntax::Yaml) sci_->SendScintilla(QsciScintilla::SCI_SETPROPERTY, "fold", "0");
+        findYamlBlocks();
     }
 
     sci_->setFont(font);
     sci_->setColor(theme.text);
     sci_->setPaper(theme.ground);
     sci_->setMarginsFont(font);
+
+    // This style determines the width of a chip.
+    const auto chipStyle = std::uintptr_t(QsciScintilla::STYLE_CONTROLCHAR);
+    sci_->SendScintilla(QsciScintilla::SCI_STYLESETFONT, chipStyle, font.family().toUtf8().constData());
+    sci_->SendScintilla(QsciScintilla::SCI_STYLESETSIZE, ulong(chipStyle), long(font.pointSize()));
+
     sci_->setMarginsForegroundColor(theme.quiet);
     sci_->setMarginsBackgroundColor(theme.ground);
 

@@ -1,6 +1,7 @@
 // The margins of CodeEditor that the user can click: check boxes, and the markers that fold blocks.
 #include "ui/value/views/code_editor.h"
 
+#include "syntax/yaml_folding.h"
 #include "ui/common/views/style.h"
 #include "ui/value/views/scintilla.h"
 
@@ -51,6 +52,7 @@ void CodeEditor::setUpMargins() {
 void CodeEditor::colourMargins() {
     const Theme& theme = themeOf(*this);
     sci_->setMarkerBackgroundColor(theme.raised, kGreyMarker);
+    sci_->setMarkerBackgroundColor(theme.looking, kEditedMarker);
     sci_->setIndicatorForegroundColor(theme.accent, kLinkIndicator);
     sci_->markerDefine(checkBoxImage(theme, false), kUncheckedMarker);
     sci_->markerDefine(checkBoxImage(theme, true), kCheckedMarker);
@@ -102,6 +104,45 @@ void CodeEditor::keyPressEvent(QKeyEvent* event) {
     if (event->key() != Qt::Key_Space) return QWidget::keyPressEvent(event);
     clickCheckBoxAt(place().line);
     expandOmittedLines(place().line);
+}
+
+void CodeEditor::markEditedLine(int line) {
+    onceWhole([this, line] { sci_->markerAdd(line, kEditedMarker); });
+}
+
+// QScintilla's lexer looks only at the indentation, so it would not fold a list that is not indented.
+void CodeEditor::findYamlBlocks() {
+    constexpr int kDeepest = QsciScintilla::SC_FOLDLEVELNUMBERMASK;
+    if (syntax_ != Syntax::Yaml || lexer_ == nullptr) return;
+
+    ulong number = 0;
+    for (const zk::syntax::FoldedLine& line : zk::syntax::yamlFolding(view())) {
+        long level = std::min(QsciScintilla::SC_FOLDLEVELBASE + line.depth, kDeepest);
+        if (line.startsBlock) level |= QsciScintilla::SC_FOLDLEVELHEADERFLAG;
+        if (line.isBlank) level |= QsciScintilla::SC_FOLDLEVELWHITEFLAG;
+        sci_->SendScintilla(QsciScintilla::SCI_SETFOLDLEVEL, number++, level);
+    }
+}
+
+void CodeEditor::toggleAllFolds() {
+    if (sci_->folding() == QsciScintilla::NoFoldStyle) return;
+    sci_->recolor();
+
+    if (sci_->SendScintilla(QsciScintilla::SCI_GETALLLINESVISIBLE) == 0) {
+        sci_->SendScintilla(QsciScintilla::SCI_FOLDALL, ulong(QsciScintilla::SC_FOLDACTION_EXPAND));
+        return;
+    }
+
+    // The root of JSON or XML remains open, so that its members are visible.
+    sci_->SendScintilla(QsciScintilla::SCI_GOTOLINE, 0UL);
+    for (ulong line = 0; line < ulong(sci_->lines()); ++line) {
+        const long level = sci_->SendScintilla(QsciScintilla::SCI_GETFOLDLEVEL, line);
+        const bool isRoot =
+            syntax_ != Syntax::Yaml && sci_->SendScintilla(QsciScintilla::SCI_GETFOLDPARENT, line) < 0;
+        if ((level & QsciScintilla::SC_FOLDLEVELHEADERFLAG) != 0 && !isRoot)
+            sci_->SendScintilla(QsciScintilla::SCI_FOLDLINE, line,
+                                long(QsciScintilla::SC_FOLDACTION_CONTRACT));
+    }
 }
 
 void CodeEditor::toggleFold() {

@@ -38,6 +38,7 @@ constexpr KeywordRow kKeywordRows[] = {
     {"znode.compare", QT_TRANSLATE_NOOP("SearchKeywords", "diff promote sync")},
     {"znode.search", QT_TRANSLATE_NOOP("SearchKeywords", "stale old unused age")},
     {"znode.track", QT_TRANSLATE_NOOP("SearchKeywords", "watch notify record versions")},
+    {"valueTab.beside", QT_TRANSLATE_NOOP("SearchKeywords", "split editor two panes")},
     {"window.quit", QT_TRANSLATE_NOOP("SearchKeywords", "exit")},
     {"help.manual", QT_TRANSLATE_NOOP("SearchKeywords", "manual documentation")},
 };

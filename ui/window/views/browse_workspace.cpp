@@ -68,9 +68,10 @@ static void addZnodeTabCommands(NodePage& page) {
     }
 
     for (int index = 0; index < tabs.count(); ++index) {
-        // Users' shortcuts refer to the History tab by the ID with which it was released.
+        // Users' shortcuts refer to two tabs by the IDs with which they were released.
         QString name = QString::fromLatin1(tabs.widget(index)->metaObject()->className()).section(u':', -1);
         if (name == u"HistoryTab") name = QStringLiteral("LabHistoryTab");
+        if (name == u"ValuePanes") name = QStringLiteral("ValueEditor");
 
         const QString id = QStringLiteral("znode.tab.") + name;
         const int digit = index == 0 ? 0 : index + 4;

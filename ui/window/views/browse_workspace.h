@@ -82,7 +82,7 @@ class BrowseWorkspace : public QStackedWidget, public Workspace {
 
   Q_SIGNALS:
     void startLabRequested();
-    void draftsRequested(); // Emitted when the user wants to see the list of unsaved changes.
+    void draftsRequested(); // Emitted when the user wants to see the unsaved changes.
     void labRequested(viv::OpenLab* lab);
     void closeSessionRequested(viv::Session* session);
     // These signals request details that another workspace shows.

@@ -90,14 +90,13 @@ void StatusLine::setSession(Session* session) {
     session_ = session;
     lock_->setSession(session);
     if (session != nullptr) connect(session, &Session::statusChanged, this, &StatusLine::refresh);
-    if (session != nullptr)
-        connect(&Drafts::of(*session), &Drafts::modelReset, this, &StatusLine::showDrafts);
+    if (session != nullptr) connect(&Drafts::of(*session), &Drafts::changed, this, &StatusLine::showDrafts);
     showDrafts();
     refresh();
 }
 
 void StatusLine::showDrafts() {
-    const int count = session_ ? Drafts::of(*session_).rowCount() : 0;
+    const int count = session_ ? Drafts::of(*session_).count() : 0;
     drafts_->setText(tr("%Ln unsaved edits", nullptr, count));
     drafts_->setVisible(count > 0);
 }

@@ -10,7 +10,7 @@
 namespace viv {
 
 ChangeLink::ChangeLink(ValueEditor& editor, QWidget* parent)
-    : QPushButton(tr("Show difference"), parent), editor_(editor) {
+    : QPushButton(tr("Show difference"), parent), editor_(&editor) {
     setObjectName(QStringLiteral("showChange"));
     setToolTip(tr("Show what has changed since you last saw this znode"));
     makeLink(*this);
@@ -39,9 +39,9 @@ void ChangeLink::compareVersions() {
     if (!seen_.value || current_.isOwn) seen_ = current_;
 
     const bool differs = seen_.value != current_.value && *seen_.value != *current_.value;
-    if (!differs && hasFocus()) editor_.focusValue();
+    if (!differs && hasFocus()) editor_->focusValue();
     setVisible(differs);
-    editor_.markChangesSince(differs ? seen_.value : nullptr);
+    editor_->markChangesSince(differs ? seen_.value : nullptr);
 }
 
 void ChangeLink::showDifference() {

@@ -19,6 +19,8 @@ class ChangeLink : public QPushButton {
   public:
     ChangeLink(ValueEditor& editor, QWidget* parent);
 
+    // Sets the editor that marks the lines. Call it while the link follows no znode.
+    void setEditor(ValueEditor& editor) { editor_ = &editor; }
     // Follows this znode. If the session is null, it follows none.
     void follow(Session* session, const std::string& path);
 
@@ -26,7 +28,7 @@ class ChangeLink : public QPushButton {
     void compareVersions();
     void showDifference();
 
-    ValueEditor& editor_;
+    ValueEditor* editor_;
     QPointer<Session> session_;
     std::string path_;
     KnownVersion seen_, current_;

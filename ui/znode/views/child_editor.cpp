@@ -35,6 +35,11 @@ void ChildEditor::open(Session& session, int row) {
     if (const auto displayed = model_.dataAt(row)) edit_->startFrom(*displayed);
     connectEdit();
     createField();
+
+    // The field has no chips, so it would show the secrets of an edit that was made in a tab.
+    const bool hasSecret = edit_->modified() && (edit_->exposesSecret() ||
+                                                 !secretRangesOf(edit_->document(), *edit_->shown()).empty());
+    if (hasSecret && !model_.isRevealed()) return continueInEditor();
     showText();
 }
 

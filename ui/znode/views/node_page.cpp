@@ -3,7 +3,6 @@
 #include "acts/znode_kind.h"
 #include "ui/bridge/login_name.h"
 #include "ui/bridge/text.h"
-#include "ui/common/models/name_display.h"
 #include "ui/common/models/settings.h"
 #include "ui/common/views/banner.h"
 #include "ui/common/views/buttons.h"
@@ -20,6 +19,8 @@
 #include "ui/znode/views/history_tab.h"
 #include "ui/znode/views/loading_cover.h"
 #include "ui/znode/views/summary_tab.h"
+#include "ui/znode/views/value_bar.h"
+#include "ui/znode/views/value_tabs.h"
 
 #include <QDateTime>
 #include <QHBoxLayout>
@@ -30,6 +31,8 @@
 #include <QTabBar>
 #include <QTabWidget>
 #include <QToolButton>
+
+#include <algorithm>
 
 namespace viv {
 
@@ -44,9 +47,28 @@ static QString lastChangeText(zk::WallTime time, qint64 ageMs) {
     return NodePage::tr("changed %Ln minutes ago", nullptr, int(ageMs / kMinuteMs));
 }
 
+namespace {
+
+// The corner widget of a tab widget. It takes all the width that the tabs leave.
+class RowAfterTabs : public QWidget {
+  public:
+    explicit RowAfterTabs(QTabWidget& tabs) : QWidget(&tabs), tabs_(tabs) {}
+
+    QSize sizeHint() const override {
+        const QSize bar = tabs_.tabBar()->sizeHint();
+        return {std::max(minimumSizeHint().width(), tabs_.width() - bar.width()), bar.height()};
+    }
+
+  private:
+    const QTabWidget& tabs_;
+};
+
+} // namespace
+
 NodePage::NodePage(QWidget* parent)
-    : QWidget(parent), empty_(new QLabel(this)), editor_(new ValueEditor(this)), stats_(new StatPage(this)),
-      acl_(new AclPage(this)), quota_(new QuotaPage(this)) {
+    : QWidget(parent), empty_(new QLabel(this)), valueTabs_(new ValueTabs(this)),
+      panes_(new ValuePanes(this)), stats_(new StatPage(this)), acl_(new AclPage(this)),
+      quota_(new QuotaPage(this)) {
     setObjectName(QStringLiteral("page"));
     setAttribute(Qt::WA_StyledBackground);
     empty_->setWordWrap(true);
@@ -58,17 +80,24 @@ NodePage::NodePage(QWidget* parent)
     tabs_ = new QTabWidget(page);
     makeTabs();
     addChildrenTab();
-    makeSaving();
-    loading_ = new LoadingCover(*editor_->parentWidget());
+    tabs_->setCornerWidget(makeHead());
+    loading_ = new LoadingCover(*panes_->parentWidget());
     connect(loading_, &LoadingCover::typingIgnored, this, [this] {
         Q_EMIT said(tr("Your typing was ignored, because %1 was still loading.").arg(fromUtf8(path())));
     });
 
     auto* column = makeInnerColumn(page, 0);
-    column->addWidget(makeHead());
     column->addWidget(makeDeletedBar());
     column->addWidget(tabs_, 1);
-    stack_ = new QStackedLayout(this);
+
+    auto* whole = makeInnerColumn(this, 0);
+    stack_ = new QStackedLayout;
+    whole->addWidget(valueTabs_);
+    whole->addLayout(stack_, 1);
+    connect(valueTabs_, &ValueTabs::openRequested, this, &NodePage::activate);
+    connect(valueTabs_, &ValueTabs::saveAllRequested, this, &NodePage::saveAll);
+    connect(panes_, &ValuePanes::openRequested, this, &NodePage::activate);
+
     authenticate_ = new QPushButton(icon(QStringLiteral("padlock")), tr("&Authenticate\u2026"), this);
     authenticate_->setObjectName(QStringLiteral("authenticateHere"));
     connect(authenticate_, &QPushButton::clicked, this, &NodePage::authenticateAsked);
@@ -83,30 +112,46 @@ NodePage::NodePage(QWidget* parent)
     setSession(nullptr);
 }
 
-void NodePage::makeSaving() {
-    save_ = new QPushButton(icon(QStringLiteral("save")), tr("&Save"), this);
+// These controls appear only with the Value page.
+QWidget* NodePage::makeValueControls(QWidget* parent) {
+    auto* controls = new QWidget(parent);
+    valueBar_ = new ValueBar(editor(), controls);
+    valueBar_->addViewCommands(*panes_);
+    lock_ = new LockButton(controls);
+    lock_->setToolButtonStyle(Qt::ToolButtonIconOnly);
+
+    save_ = new QPushButton(tr("&Save"), controls);
+    makePrimary(*save_);
+    connect(save_, &QPushButton::clicked, this, &NodePage::save);
     save_->setObjectName(QStringLiteral("save"));
     save_->setToolTip(tr("Save the value, unless another client has changed it (Ctrl+S)"));
-    discard_ = new QPushButton(icon(QStringLiteral("undo")), tr("Dis&card"), this);
-    discard_->setObjectName(QStringLiteral("discardEdits"));
-    discard_->setToolTip(tr("Discard the edits and show the value on the server"));
-    // The button keeps its space, so that the bar does not wrap when the user starts typing.
-    QSizePolicy policy = discard_->sizePolicy();
-    policy.setRetainSizeWhenHidden(true);
-    discard_->setSizePolicy(policy);
-    stopMerging_ = new QPushButton(tr("S&top"), this);
+
+    stopMerging_ = new QPushButton(tr("S&top"), controls);
     stopMerging_->setObjectName(QStringLiteral("stopMerging"));
     stopMerging_->setToolTip(tr("Stop merging and keep the edits"));
     stopMerging_->hide();
     connect(stopMerging_, &QPushButton::clicked, this, [this] {
         if (edit_) edit_->stopMerging();
     });
-    saveOtherwise_ = new QToolButton(this);
+
+    saveOtherwise_ = new QToolButton(controls);
     saveOtherwise_->setText(QStringLiteral("\u25be"));
     saveOtherwise_->setObjectName(QStringLiteral("saveOtherwise"));
     saveOtherwise_->setToolTip(tr("Other ways to save"));
     saveOtherwise_->setAccessibleName(tr("Other ways to save"));
     saveOtherwise_->setPopupMode(QToolButton::InstantPopup);
+    saveOtherwise_->setMenu(makeSaveMenu());
+
+    auto* row = makeInnerRow(controls, 4);
+    for (QWidget* control :
+         std::initializer_list<QWidget*>{valueBar_, lock_, stopMerging_, save_, saveOtherwise_})
+        row->addWidget(control);
+    connect(tabs_, &QTabWidget::currentChanged, controls,
+            [this, controls] { controls->setVisible(tabs_->currentWidget() == panes_); });
+    return controls;
+}
+
+QMenu* NodePage::makeSaveMenu() {
     auto* menu = new QMenu(saveOtherwise_);
     CommandSet set{*this, MenuSection::EditPending, CommandContext::Visible};
     const auto add = [&](const char* name, const QString& text, void (NodePage::*run)()) {
@@ -117,39 +162,37 @@ void NodePage::makeSaving() {
     };
     add("collectDeletion", tr("Add this znode's deletion to pending changes"), &NodePage::collectDeletion);
     menu->addSeparator();
+    set.section = MenuSection::None;
+    set.group = ValueBar::tr("Value");
+    add("discard", tr("Discard the edit"), &NodePage::discard);
     set.section = MenuSection::EditValue;
-    set.group = ValueEditor::tr("Value");
     add("toFile", tr("Save to a file…"), &NodePage::saveToFile);
     add("fromFile", tr("Load from a file…"), &NodePage::takeFromFile);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] {
-        for (const char* id : {"value.collect", "value.review"}) // The workspace registers these.
-            if (QAction* command = findCommand(*this, id)) menu->insertAction(menu->actions()[0], command);
+        for (const char* id : {"value.collect", "value.saveAll", "value.review"}) // Others register these.
+            if (QAction* command = findCommand(*valueTabs_, id))
+                menu->insertAction(menu->actions()[0], command);
     });
     refreshOnShow(*menu);
-    saveOtherwise_->setMenu(menu);
-    connect(save_, &QPushButton::clicked, this, &NodePage::save);
-    connect(discard_, &QPushButton::clicked, this, [this] {
-        if (!edit_) return;
-        edit_->discardUndoably();
-        if (edit_->isWriting()) return; // The edit has reported that it could not be withdrawn.
-        Q_EMIT done(tr("The edit was discarded. Undo restores it while this znode is open."));
-    });
-    lock_ = new LockButton(this);
-    editor_->addToBar(lock_);
-    editor_->addToBar(discard_);
-    editor_->addToBar(stopMerging_);
-    editor_->addToBar(save_);
-    editor_->addToBar(saveOtherwise_);
+    return menu;
+}
+
+void NodePage::discard() {
+    if (!edit_) return;
+
+    edit_->discardUndoably();
+    if (edit_->isWriting()) return; // The edit has reported that it could not be withdrawn.
+    Q_EMIT done(tr("The edit was discarded. Undo restores it while this znode is open."));
 }
 
 void NodePage::setViewChoices(ViewChoices* choices) {
     choices_ = choices;
-    editor_->setChoices(choices);
+    panes_->setChoices(choices);
 }
 
 void NodePage::follow(Settings& settings) {
     settings_ = &settings;
-    editor_->follow(settings);
+    panes_->follow(settings);
 }
 
 QString NodePage::lock() const {
@@ -158,24 +201,23 @@ QString NodePage::lock() const {
 }
 
 QWidget* NodePage::makeHead() {
-    auto* head = new QWidget(this);
-    title_ = new ElidedLabel(head);
-    title_->setFont(scaled(fixedFont(), 1.1));
-    title_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    title_->setMinimumWidth(160);
-    title_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    title_->setAccessibleName(tr("Path"));
+    auto* head = new RowAfterTabs(*tabs_);
+    head->setObjectName(QStringLiteral("page")); // Its background covers a line that QTabWidget draws.
+    head->setAttribute(Qt::WA_StyledBackground);
     summary_ = new ElidedLabel(head);
     summary_->setObjectName(QStringLiteral("valueSummary"));
+    summary_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    summary_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     makeQuiet(*summary_);
-    auto* row = new QHBoxLayout(head);
-    row->setContentsMargins(12, 12, 12, 4);
-    row->setSpacing(12);
-    row->addWidget(title_, 1);
-    row->addWidget(summary_);
-    changeLink_ = new ChangeLink(*editor_, head);
-    changeLink_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored); // It must not move the editor.
+    changeLink_ = new ChangeLink(editor(), head);
+    valueControls_ = makeValueControls(head);
+
+    auto* row = makeInnerRow(head, 8);
+    row->setContentsMargins(4, 0, 12, 0);
+    row->addWidget(summary_, 1);
     row->addWidget(changeLink_);
+    row->addWidget(valueControls_);
+
     nextAge_.setSingleShot(true);
     connect(&nextAge_, &QTimer::timeout, this, &NodePage::showSummary);
     return head;
@@ -201,10 +243,11 @@ QWidget* NodePage::makeDeletedBar() {
 }
 
 void NodePage::makeTabs() {
+    tabs_->setObjectName(QStringLiteral("znodePages"));
     tabs_->setDocumentMode(true);
     tabs_->tabBar()->setDrawBase(false);
     tabs_->setAccessibleName(tr("Znode details"));
-    tabs_->addTab(editor_, tr("Value"));
+    tabs_->addTab(panes_, tr("Value"));
     tabs_->addTab(stats_, tr("Stat"));
     tabs_->addTab(acl_, tr("ACL"));
     tabs_->addTab(quota_, tr("Quota"));
@@ -245,7 +288,7 @@ ZnodeEdit* NodePage::activeEdit() const {
 
 bool NodePage::showsActiveEdit() const {
     if (activeEdit() != edit_) return children_->isVisible();
-    return !shownPath_.empty() && editor_->isVisible();
+    return !shownPath_.empty() && editor().isVisible();
 }
 
 bool NodePage::undoVisibleEdit() {
@@ -260,7 +303,7 @@ bool NodePage::undoVisibleEdit() {
 
     const ZnodeEdit::Text before = edit->shown();
     if (edit == edit_)
-        editor_->undo();
+        editor().undo();
     else
         children_->editor().undo();
     if (edit && edit->shown() == before)
@@ -277,12 +320,13 @@ bool NodePage::showsResultOf(const zk::undo::Change& change) const {
     if (change.origin.kind == Kind::SetValue && children_->showsAsCurrent(changed)) return true;
 
     // In an editor, one Ctrl+Z too many must not reach the server.
-    const bool isEditing = tabs_->currentWidget()->isAncestorOf(window()->focusWidget());
+    const QWidget* const focus = window()->focusWidget();
+    const bool isEditing = tabs_->currentWidget()->isAncestorOf(focus) || valueControls_->isAncestorOf(focus);
     if (changed != shownPath_ || isEditing) return false;
 
     switch (change.origin.kind) {
     case Kind::Create: return true;
-    case Kind::SetValue: return editor_->isVisible();
+    case Kind::SetValue: return editor().isVisible();
     case Kind::SetAcl: return acl_->isVisible();
     case Kind::SetQuota: return quota_->isVisible();
     default: return false;
@@ -300,18 +344,53 @@ void NodePage::setSession(Session* session) {
     acl_->setSession(session);
     quota_->setSession(session);
     lock_->setSession(session);
-    showNothing(tr("Select a znode in the tree to see its value, stat and ACL."));
+    valueTabs_->setSession(session);
+    followTabs();
     if (session == nullptr) return;
+
     ZnodeEdits& edits = ZnodeEdits::of(*session);
     edits.setChoices(choices_);
+    connect(&edits, &ZnodeEdits::tabsChanged, this, &NodePage::followTabs);
     connect(&edits, &ZnodeEdits::refused, this, &NodePage::said);
     connect(session, &Session::lockChanged, this, [this] {
         // What is typed already stays in the hands of who types it; saving it waits for the lock.
-        editor_->setLock(lock());
+        editor().setLock(lock());
+        followTabs();
         refreshHead();
     });
     connect(session, &Session::availabilityChanged, this, &NodePage::refreshHead);
     connect(session, &Session::availabilityChanged, this, [this] { loading_->setText(loadingText()); });
+}
+
+void NodePage::followTabs() {
+    ZnodeEdits* const edits = session_ ? &ZnodeEdits::of(*session_) : nullptr;
+    const std::string open = edits != nullptr ? edits->openPath() : std::string();
+    if (edit_ && edit_->path() != open) leave();
+    if (!edit_ && open.empty()) showNothing(tr("Select a znode in the tree to see its value, stat and ACL."));
+
+    panes_->arrange(edits, lock());
+    valueBar_->setEditor(editor());
+    changeLink_->setEditor(editor());
+}
+
+void NodePage::activate(const std::string& path) {
+    if (path != this->path()) Q_EMIT openAsked(path);
+    open(path);
+}
+
+void NodePage::keepTab() {
+    if (edit_) ZnodeEdits::of(*session_).keepTab(path());
+}
+
+bool NodePage::showNextUnsaved() {
+    const std::string next = valueTabs_->openNextUnsaved();
+    if (next.empty()) return false;
+
+    if (edit_ && edit_->modified())
+        focusEditor();
+    else
+        tabs_->setCurrentWidget(acl_);
+    return true;
 }
 
 void NodePage::showNothing(const QString& sentence, bool isProtected) {
@@ -319,7 +398,7 @@ void NodePage::showNothing(const QString& sentence, bool isProtected) {
     // Hiding the editor would pass the focus, and anything that the user types next, to another control.
     if (tabs_->isAncestorOf(window()->focusWidget())) setFocus();
     shownPath_.clear();
-    empty_->setText(sentence);
+    empty_->setText(breakableText(sentence));
     authenticate_->setVisible(isProtected);
     stack_->setCurrentIndex(0);
 }
@@ -335,7 +414,6 @@ void NodePage::leave() {
     edit_ = nullptr;
     shownPath_.clear();
     deletedBar_->hide();
-    editor_->freeze();
     acl_->freeze();
     children_->open(nullptr, {});
     history_->open(nullptr, {});
@@ -344,19 +422,19 @@ void NodePage::leave() {
 
 void NodePage::open(const std::string& path) {
     if (!session_ || path == this->path()) return;
-    ZnodeEdit& next = ZnodeEdits::of(*session_).open(path); // This takes over an edit from the Children tab.
-    leave();
-    edit_ = &next;
+
+    // This takes over an edit from the Children tab. followTabs() leaves the previous znode.
+    edit_ = &ZnodeEdits::of(*session_).open(path);
     connectEdit();
-    title_->setText(displayedName(path, false));
-    title_->setToolTip(title_->text());
     summary_->clear();
     stack_->setCurrentIndex(1);
-    loading_->begin(loadingText());
     if (tabs_->currentWidget() == quota_) quota_->open(path);
-    // A draft must be reachable even if the server does not respond.
-    if (tabs_->currentWidget() == editor_ && (edit_->isRead() || edit_->modified()))
+
+    // A tab that has been read appears at once, and a draft must be reachable even without a response.
+    if (tabs_->currentWidget() == panes_ && (edit_->isRead() || edit_->modified()))
         display(edit_->base().stat);
+    else
+        loading_->begin(loadingText());
 }
 
 QString NodePage::loadingText() const {
@@ -366,12 +444,12 @@ QString NodePage::loadingText() const {
 }
 
 void NodePage::openInEditor(const std::string& path) {
-    tabs_->setCurrentWidget(editor_);
-    editor_->focusValue();
+    tabs_->setCurrentWidget(panes_);
+    editor().focusValue();
     Q_EMIT openAsked(path);
     if (shownPath_ != path) return;
-    editor_->focusValue();
-    editor_->edit().goToEnd();
+    editor().focusValue();
+    editor().edit().goToEnd();
 }
 
 void NodePage::connectEdit() {
@@ -384,11 +462,11 @@ void NodePage::connectEdit() {
     connect(edit_, &ZnodeEdit::changed, this, &NodePage::refreshHead);
     connect(edit_, &ZnodeEdit::changed, this, [this] {
         // A pending value can return to the editor before the znode has been read.
-        if (!loading_->isHidden() && tabs_->currentWidget() == editor_ && edit_->modified())
+        if (!loading_->isHidden() && tabs_->currentWidget() == panes_ && edit_->modified())
             display(edit_->base().stat);
     });
     connect(edit_, &ZnodeEdit::saved, this, [this] {
-        editor_->setLock(lock());
+        editor().setLock(lock());
         showStat(edit_->base().stat);
     });
     connect(edit_, &ZnodeEdit::versionMismatch, this, [this] { edit_->compare(); });
@@ -407,11 +485,15 @@ void NodePage::reload() {
 void NodePage::display(const zk::jute::Stat& now) {
     showStat(now);
     if (std::exchange(shownPath_, path()) != path()) {
-        editor_->display(*edit_, lock());
+        editor().display(*edit_, lock());
         history_->open(session_, path());
         changeLink_->follow(session_, path());
         stack_->setCurrentIndex(1);
         loading_->end();
+
+        // Changing the page can return the focus to the other pane, where typing would edit another znode.
+        const QWidget* const focus = window()->focusWidget();
+        if (panes_->isAncestorOf(focus) && !editor().isAncestorOf(focus)) editor().focusValue();
     }
     refreshHead();
 }
@@ -471,13 +553,12 @@ void NodePage::refreshHead() {
     const bool maySave = (mayWrite || unlocks) && modified && !edit_->isDeleted();
     // A button that is disabled or hidden would pass the focus to the next button.
     const QWidget* focus = window()->focusWidget();
-    if ((focus == save_ && !maySave) || (focus == discard_ && !modified) ||
-        (focus == stopMerging_ && !merging) || (focus == recreate_ && !(mayWrite && edit_->isDeleted())))
-        editor_->focusValue();
+    if ((focus == save_ && !maySave) || (focus == stopMerging_ && !merging) ||
+        (focus == recreate_ && !(mayWrite && edit_->isDeleted())))
+        editor().focusValue();
     save_->setEnabled(maySave);
     save_->setVisible(!merging);
     stopMerging_->setVisible(merging);
-    discard_->setVisible(modified);
     save_->setToolTip(obstacle && !unlocks ? obstacle->text()
                                : tr("Save the value, unless another client has changed it (Ctrl+S)"));
     const zk::jute::Stat& stat = edit_->base().stat;
@@ -509,44 +590,43 @@ void NodePage::showSummary() {
         const qint64 ageMs = QDateTime::currentMSecsSinceEpoch() - stat.mtime;
         if (stat.mtime != 0) words += lastChangeText({stat.mtime}, ageMs);
         if (ageMs < kHourMs) nextAge_.start(int(kMinuteMs - ageMs % kMinuteMs));
-        words += sizeText(stat.dataLength);
-        if (!editor_->words().isEmpty()) words += editor_->words();
     }
-    if (edit_->modified()) words += tr("edited");
     summary_->setText(words.join(QStringLiteral(" \u00b7 ")));
 }
 
 // Reading a value into a file needs no lock to be lifted.
 bool NodePage::mayDo(std::string_view way) const {
-    if (!edit_ || shownPath_.empty() || (way != "toFile" && !lock().isEmpty())) return false;
+    if (!edit_ || shownPath_.empty()) return false;
+    if (way == "discard") return edit_->modified();
+    if (way != "toFile" && !lock().isEmpty()) return false;
     if (way == "collectDeletion") return path() != "/";
     // If the editor is hidden, another tab may have edits of its own.
-    return way == "toFile" || way == "fromFile" || edit_->modified() || editor_->isHidden();
+    return way == "toFile" || way == "fromFile" || edit_->modified() || panes_->isHidden();
 }
 
 void NodePage::find() {
-    tabs_->setCurrentWidget(editor_);
-    editor_->find();
+    tabs_->setCurrentWidget(panes_);
+    editor().find();
 }
 
 void NodePage::replace() {
-    tabs_->setCurrentWidget(editor_);
-    editor_->replace();
+    tabs_->setCurrentWidget(panes_);
+    editor().replace();
 }
 
 void NodePage::focusEditor() {
     if (!tabs_->isVisible()) return;
 
-    tabs_->setCurrentWidget(editor_);
+    tabs_->setCurrentWidget(panes_);
     if (loading_->isHidden())
-        editor_->focusValue();
+        editor().focusValue();
     else
-        loading_->holdFocusFor(editor_->edit());
+        loading_->holdFocusFor(editor().edit());
 }
 
 void NodePage::showMatch(const TextPattern& pattern) {
-    tabs_->setCurrentWidget(editor_);
-    editor_->selectMatch(path(), pattern);
+    tabs_->setCurrentWidget(panes_);
+    editor().selectMatch(path(), pattern);
 }
 
 } // namespace viv

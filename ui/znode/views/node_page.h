@@ -1,5 +1,5 @@
-// NodePage: the open znode: its value, stat and ACL. What is edited, saved and left unsaved is in ZnodeEdits;
-// this shows it, and asks where somebody has to choose.
+// NodePage: the value tabs, and the open znode: its value, stat and ACL. What is edited, saved and left
+// unsaved is in ZnodeEdits; this shows it, and asks where somebody has to choose.
 #pragma once
 
 #include <QPointer>
@@ -11,6 +11,7 @@
 #include "ui/znode/views/quota_page.h"
 #include "ui/znode/views/stat_page.h"
 #include "ui/znode/views/value_editor.h"
+#include "ui/znode/views/value_panes.h"
 #include "undo/history.h"
 
 class QFrame;
@@ -29,7 +30,10 @@ class HistoryTab;
 class LoadingCover;
 class LockButton;
 class Settings;
+class ValueBar;
+class ValueTabs;
 class ViewChoices;
+struct EditedValue;
 
 class NodePage : public QWidget {
     Q_OBJECT
@@ -41,10 +45,18 @@ class NodePage : public QWidget {
     void open(const std::string& path);
     // Navigates to the znode, and puts the focus at the end of its value.
     void openInEditor(const std::string& path);
+    // Keeps the open znode's tab if it is the preview.
+    void keepTab();
+    // Navigates to the next tab that has an unsaved value or ACL. Returns false if there is none.
+    bool showNextUnsaved();
+    // Checks every edited value, and opens one review that saves them. It stops at the first problem.
+    void saveAll();
     void reload();
     void save(); // after a look at the changes where the settings want it
     // Shows what saving would change, and saves when that is said.
     void reviewAndSave();
+    // Discards the edit of the open znode, so that Undo can restore it.
+    void discard();
     void find(); // in the value
     // Opens the editor's bar for finding and replacing text.
     void replace();
@@ -87,7 +99,10 @@ class NodePage : public QWidget {
     // Returns true if the user is looking at the result of this saved change, and is not editing it.
     bool showsResultOf(const zk::undo::Change& change) const;
     ChildrenPage& childrenPage() { return *children_; }
-    ValueEditor& editor() { return *editor_; }
+    // Returns the editor of the open znode. Each tab has its own.
+    ValueEditor& editor() const { return panes_->current(); }
+    // Returns the page of tabs() that contains the editors.
+    QWidget& valuePage() { return *panes_; }
     AclPage& aclPage() { return *acl_; }
     StatPage& statPage() { return *stats_; }
     QuotaPage& quotaPage() { return *quota_; }
@@ -108,6 +123,9 @@ class NodePage : public QWidget {
     QWidget* makeHead();
     QWidget* makeDeletedBar();
     void recreate();
+    void activate(const std::string& path);
+    void followTabs();
+    void prepareAll(const std::vector<std::string>& paths, const std::vector<EditedValue>& prepared);
     void saveEdit(ZnodeEdit* edit);
     void review(ZnodeEdit& edit);
     void prepareWrite(ZnodeEdit& edit, const std::function<void(const ZnodeEdit::Ready&)>& then);
@@ -115,7 +133,8 @@ class NodePage : public QWidget {
                          const ConflictDialog& dialog);
     void confirmAndWrite(ZnodeEdit& edit, bool recreates);
     void makeTabs();
-    void makeSaving();
+    QWidget* makeValueControls(QWidget* parent);
+    QMenu* makeSaveMenu();
     void showNothing(const QString& sentence, bool isProtected = false);
     void leave();
     QString loadingText() const;
@@ -141,9 +160,9 @@ class NodePage : public QWidget {
     const Settings* settings_ = nullptr;
     ViewChoices* choices_ = nullptr;
     QStackedLayout* stack_;
-    QLabel *empty_, *title_, *summary_;
+    QLabel *empty_, *summary_;
     QPushButton* authenticate_;
-    QPushButton *save_, *discard_, *stopMerging_;
+    QPushButton *save_, *stopMerging_;
     QToolButton* saveOtherwise_;
     LockButton* lock_;
     LoadingCover* loading_;
@@ -151,7 +170,11 @@ class NodePage : public QWidget {
     QLabel* deleted_;
     QPushButton* recreate_;
     QTabWidget* tabs_;
-    ValueEditor* editor_;
+    ValueTabs* valueTabs_;
+    ValuePanes* panes_;
+    ValueBar* valueBar_;
+    QWidget* valueControls_;
+    QMetaObject::Connection problemOfSaveAll_;
     StatPage* stats_;
     AclPage* acl_;
     QuotaPage* quota_;

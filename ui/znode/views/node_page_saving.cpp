@@ -10,8 +10,10 @@
 #include "ui/bridge/text.h"
 #include "ui/bridge/write_file.h"
 #include "ui/changes/models/pending_changes.h"
+#include "ui/changes/models/save_all.h"
 #include "ui/changes/models/znode_edits.h"
 #include "ui/changes/views/mask_warning.h"
+#include "ui/changes/views/review_dialog.h"
 #include "ui/changes/views/undo_confirmation.h"
 #include "ui/changes/views/write_confirmation.h"
 #include "ui/common/models/settings.h"
@@ -112,12 +114,66 @@ void NodePage::recreate() {
     if (edit_ && edit_->isDeleted()) confirmAndWrite(*edit_, true);
 }
 
-// Encodes the edit and passes it to `then`. If it has a mask in place of a secret, the user must agree first.
+// Encodes the edit and passes it to `then`. The user must agree first if the edit has a mask in place of a
+// secret, or if a review would show a secret that the editor hides.
 void NodePage::prepareWrite(ZnodeEdit& edit, const std::function<void(const ZnodeEdit::Ready&)>& then) {
-    edit.prepare(this, [this, then, path = edit.path(), text = edit.shown(),
+    edit.prepare(this, [this, then, path = edit.path(), text = edit.shown(), exposes = edit.exposesSecret(),
                         before = edit.isDeleted() ? "" : edit.base().bytes.value_or("")](
                            const ZnodeEdit::Ready& ready) {
-        if (session_) confirmIfMasked(*this, *session_, path, *text, [then, ready] { then(ready); }, before);
+        const auto proceed = [=, this] {
+            if (session_)
+                confirmIfMasked(*this, *session_, path, *text, [then, ready] { then(ready); }, before);
+        };
+        if (!exposes || !session_) return proceed();
+
+        openWriteWarning(
+            *this, *session_, path,
+            tr("You have moved a secret or changed its name, so the console no longer recognises it. "
+               "If you continue, reviews and the saved value will show it."),
+            tr("Continue and show the secret"), proceed);
+    });
+}
+
+void NodePage::saveAll() {
+    if (!session_) return;
+
+    std::vector<std::string> paths;
+    for (const ZnodeEdit* edit : ZnodeEdits::of(*session_).modified())
+        if (!edit->isWriting() && !edit->isMerging()) paths.push_back(edit->path());
+    if (!paths.empty()) prepareAll(paths, {});
+}
+
+// Prepares the first of `paths` that is not in `prepared`, and opens the review after the last one.
+void NodePage::prepareAll(const std::vector<std::string>& paths, const std::vector<EditedValue>& prepared) {
+    disconnect(problemOfSaveAll_);
+    if (!session_) return;
+
+    ZnodeEdits& edits = ZnodeEdits::of(*session_);
+    if (prepared.size() == paths.size()) {
+        ReviewRequest request = saveAllRequest(*session_, prepared);
+        if (!edits.aclDrafts().empty())
+            request.notes += tr("Unsaved ACLs are not included. Apply each one on its ACL tab.");
+        return (new ReviewDialog(std::make_unique<Review>(*session_, std::move(request)), this))->open();
+    }
+
+    const std::string& path = paths[prepared.size()];
+    ZnodeEdit& edit = edits.editOf(path);
+    if (edit.isDeleted()) {
+        openInEditor(path);
+        return Q_EMIT said(
+            tr("Nothing was saved, because %1 has been deleted. Recreate it, or close its tab.")
+                .arg(fromUtf8(path)));
+    }
+
+    problemOfSaveAll_ =
+        connect(&edit, &ZnodeEdit::validationFailed, this, [this, path](const ValueProblem& problem) {
+            openInEditor(path);
+            editor().showProblem(problem);
+        });
+    prepareWrite(edit, [this, paths, prepared, path, base = edit.base().stat](const ZnodeEdit::Ready& ready) {
+        std::vector<EditedValue> values = prepared;
+        values.push_back({path, base, ready->bytes});
+        prepareAll(paths, values);
     });
 }
 
@@ -276,9 +332,9 @@ void NodePage::compare(ZnodeEdit& edit, const ZnodeEdit::Conflict& conflict) {
     ConflictDialog::Sides sides{baseText, mineText, theirText, isText};
     sides.theirStorageChanges = storageComparison(*session_, edit.path(), edit.base().bytes, current.bytes);
     sides.isWhollySecret = [base = edit.base().bytes, theirs = current.bytes, mine = edit.shown(),
-                            reading = edit.reading(), isMerged = isText] {
+                            reading = edit.reading(), isMerged = isText, exposes = edit.exposesSecret()] {
         const Reading decoded{.isSecret = reading.isSecret};
-        return needsWholeMask({{base, reading}, {*mine, decoded}, {theirs, reading}}, isMerged);
+        return exposes || needsWholeMask({{base, reading}, {*mine, decoded}, {theirs, reading}}, isMerged);
     };
     auto* dialog =
         new ConflictDialog(fromUtf8(edit.path()), std::move(sides), edit.base().stat, current.stat, this);

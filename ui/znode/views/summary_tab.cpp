@@ -48,7 +48,7 @@ SummaryTab::SummaryTab(NodePage& page)
         const bool wasModified = std::exchange(modified_, page_.editor().modified());
         const QWidget* const current = page_.tabs().currentWidget();
         if (modified_ && !wasModified && (current == this || current == &page_.childrenPage()))
-            page_.tabs().setCurrentWidget(&page_.editor());
+            page_.tabs().setCurrentWidget(&page_.valuePage());
     });
 
     page.tabs().insertTab(page.tabs().indexOf(&page.historyTab()), this, tr("Summary"));
@@ -67,12 +67,12 @@ QWidget* SummaryTab::tabFor(const zk::jute::Stat& stat) {
     if (current == &page_.childrenPage()) {
         const bool wasSelectedByUser = autoSelection_ == AutoSelection::None;
         if (wasSelectedByUser && isParent) return nullptr;
-    } else if (current != this && current != &page_.editor()) {
+    } else if (current != this && current != &page_.valuePage()) {
         return nullptr;
     }
     if (hasUrl_ && !page_.edit()->modified()) return this;
     if (isParent && stat.dataLength == 0 && !page_.edit()->modified()) return &page_.childrenPage();
-    return &page_.editor();
+    return &page_.valuePage();
 }
 
 // A leaf has no tabs about its descendants, unless a command selects one of them.
@@ -138,7 +138,7 @@ void SummaryTab::showLoaded() {
 }
 
 void SummaryTab::editValue() {
-    page_.tabs().setCurrentWidget(&page_.editor());
+    page_.tabs().setCurrentWidget(&page_.valuePage());
     page_.editor().focusValue();
 }
 

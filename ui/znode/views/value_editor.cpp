@@ -1,11 +1,12 @@
 #include "ui/znode/views/value_editor.h"
 
+#include "lines/line_diff.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/settings.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/page_layout.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/java_stream.h"
-#include "lines/line_diff.h"
 #include "ui/value/models/timestamp_text.h"
 #include "ui/value/models/value_display.h"
 #include "ui/value/models/view_choices.h"
@@ -14,18 +15,15 @@
 #include "ui/value/views/hex_view.h"
 #include "ui/value/views/image_view.h"
 
-#include <QActionGroup>
-#include <QButtonGroup>
 #include <QHBoxLayout>
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QStackedWidget>
+#include <QStyle>
 #include <QTextBlock>
-#include <QToolButton>
 #include <QToolTip>
 
 namespace viv {
@@ -65,11 +63,11 @@ std::string_view beginningOf(std::string_view text, std::size_t most) {
 ValueEditor::ValueEditor(QWidget* parent)
     : QWidget(parent), text_(new CodeEditor(tr("Value as text"), this)), hex_(new HexView(this)),
       image_(new ImageView(this)), java_(new JavaOutlineView(this)), stack_(new QStackedWidget(this)),
-      faces_(new QButtonGroup(this)), reading_(new QToolButton(this)), format_(new QToolButton(this)),
-      showWhole_(new QPushButton(tr("Show &all"), this)),
-      reveal_(new QPushButton(tr("Reveal secrets"), this)), note_(new QLabel(this)), bar_(new QWidget(this)),
+      showWhole_(new QPushButton(tr("Show &all"), this)), caption_(new ElidedLabel(this)),
+      note_(new QLabel(this)),
       shownAtOnce_(std::size_t(Settings::ruleOf(Choice::LargeValue).usual.toInt()) * 1024) {
     text_->setObjectName(QStringLiteral("value"));
+    text_->setUpForValues();
     java_->setFont(fixedFont());
     java_->setReadOnly(true);
     java_->setLineWrapMode(QPlainTextEdit::NoWrap);
@@ -80,34 +78,37 @@ ValueEditor::ValueEditor(QWidget* parent)
     note_->setWordWrap(true);
     note_->setObjectName(QStringLiteral("note"));
     showWhole_->setObjectName(QStringLiteral("showWhole"));
-    reveal_->setObjectName(QStringLiteral("revealSecrets"));
-    makeBar();
+    note_->setContentsMargins(12, 6, 12, 6);
+    caption_->setContentsMargins(12, 6, 12, 2);
+    caption_->hide();
     find_ = new FindBar(*text_, this);
     text_->focusProxy()->installEventFilter(this);
     hex_->installEventFilter(this);
+    find_->setContentsMargins(12, 6, 12, 2);
     pause_.setSingleShot(true);
     pause_.setInterval(kPauseMs);
     connect(&pause_, &QTimer::timeout, this, &ValueEditor::lookForFaults);
+    connect(&pause_, &QTimer::timeout, this, &ValueEditor::lookForTypedSecrets);
+    connect(&pause_, &QTimer::timeout, this, &ValueEditor::markChangedLines);
     connect(text_, &CodeEditor::textChanged, this, &ValueEditor::edited);
     connect(hex_, &HexView::edited, this, &ValueEditor::edited);
     connect(text_, &CodeEditor::copiedWhole, this, &ValueEditor::warnIfDecoded);
     connect(hex_, &HexView::copiedWhole, this, &ValueEditor::warnIfDecoded);
     connect(hex_, &HexView::placeChanged, this, &ValueEditor::refresh);
     connect(showWhole_, &QPushButton::clicked, this, &ValueEditor::showWhole);
-    connect(reveal_, &QPushButton::clicked, this, &ValueEditor::revealSecrets);
+
     auto* notes = new QHBoxLayout;
     notes->setSpacing(8);
     notes->addWidget(note_, 1);
-    notes->addWidget(reveal_);
     notes->addWidget(showWhole_);
     shrinkBeforePageScrolls(*stack_, 56);
     auto* column = makeScrollingColumn(*this);
-    column->setContentsMargins(12, 8, 12, 12);
-    column->setSpacing(8);
-    column->addWidget(bar_);
-    column->addLayout(notes);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(caption_);
     column->addWidget(find_);
     column->addWidget(stack_, 1);
+    column->addLayout(notes);
     arrange();
 }
 
@@ -152,12 +153,16 @@ void ValueEditor::display(ZnodeEdit& edit, const QString& lock) {
     freeze();
     edit_ = &edit;
     whole_ = edit.modified();
-    revealed_ = edit.isTypedTextSeen(); // Any other value may have secrets that the user has not seen.
+    revealed_ = false;
     lock_ = edit.modified() ? QString() : lock;
     connect(&edit, &ZnodeEdit::documentChanged, this, [this] {
         if (edit_->isTyped()) whole_ = true; // A draft has been restored.
-        if (edit_->isTypedTextSeen()) revealed_ = true;
-        text_->keepSelectionDuring([this] { showDocument(); });
+        if (isUpToDate()) {
+            forgetFault();
+            noticeNewText();
+        } else {
+            text_->keepSelectionDuring([this] { showDocument(); });
+        }
         restorePlace();
         selectWantedMatch();
     });
@@ -166,31 +171,61 @@ void ValueEditor::display(ZnodeEdit& edit, const QString& lock) {
         // The first text that is saved in an empty znode determines its syntax.
         if (reading().codecs.format == nullptr && !large()) text_->setSyntax(reading().syntax);
         forgetFault();
-    });
-    connect(&edit, &ZnodeEdit::decodingFailed, this, [this](const QString& why) {
-        said_ = why;
-        saidIsProblem_ = true;
+        markChangedLines();
         refresh();
     });
-    connect(&edit, &ZnodeEdit::validationFailed, this, [this](const ValueProblem& problem) {
-        pause_.stop(); // The pending check would replace this message.
-        showFault(problem.fault, notSavedText(problem, reading().syntax));
-        saidIsProblem_ = true;
-        refresh();
-    });
+    connect(&edit, &ZnodeEdit::decodingFailed, this, &ValueEditor::showMessage);
+    connect(&edit, &ZnodeEdit::validationFailed, this, &ValueEditor::showProblem);
     hex_->goToStart();
     showDocument();
     restorePlace();
     selectWantedMatch();
 }
 
+// Returns true if the text view already has the edit's text, as after "Save all". It then keeps its undo
+// steps.
+bool ValueEditor::isUpToDate() const {
+    const bool isSmall = edit_->shown()->size() <= CodeEditor::kColouredBytes && text_->isWhole();
+    return usesChips_ && isSmall && reading() == shownReading_ && text_->revealedText() == *edit_->shown();
+}
+
+void ValueEditor::showMessage(const QString& problem) {
+    said_ = problem;
+    saidIsProblem_ = true;
+    refresh();
+}
+
+void ValueEditor::showProblem(const ValueProblem& problem) {
+    pause_.stop(); // The pending check would replace this message.
+    lookForTypedSecrets();
+
+    ValueProblem shown = problem;
+    shown.fault = onScreen(problem.fault);
+    showFault(shown.fault, {});
+    showMessage(notSavedText(shown, reading().syntax));
+}
+
+std::optional<Fault> ValueEditor::onScreen(const std::optional<Fault>& fault) const {
+    if (!fault || text_->chips().size() == 0) return fault;
+    return text_->chips().concealedFault(text_->text(), *fault);
+}
+
+void ValueEditor::setCaption(const QString& text, bool isEmphasised) {
+    caption_->setText(text);
+    caption_->setVisible(!text.isEmpty());
+    if (text.isEmpty()) return;
+
+    caption_->setProperty("quiet", !isEmphasised);
+    caption_->style()->polish(caption_);
+}
+
 void ValueEditor::rememberPlace() {
     constexpr std::size_t kMaxPlaces = 200;
     if (!edit_ || underWay()) return;
 
-    std::erase_if(places_, [this](const auto& each) { return each.first == edit_->path(); });
-    if (places_.size() == kMaxPlaces) places_.erase(places_.begin());
-    places_.emplace_back(edit_->path(), text_->place());
+    std::erase_if(*places_, [this](const auto& each) { return each.first == edit_->path(); });
+    if (places_->size() == kMaxPlaces) places_->erase(places_->begin());
+    places_->emplace_back(edit_->path(), text_->place());
 }
 
 // A place is used once, as soon as the text of its znode is displayed.
@@ -198,10 +233,10 @@ void ValueEditor::restorePlace() {
     if (underWay() || edit_->replacesUnseen()) return;
 
     const auto left =
-        std::ranges::find_if(places_, [this](const auto& each) { return each.first == edit_->path(); });
-    if (left == places_.end()) return;
+        std::ranges::find_if(*places_, [this](const auto& each) { return each.first == edit_->path(); });
+    if (left == places_->end()) return;
     text_->setPlace(left->second);
-    places_.erase(left);
+    places_->erase(left);
 }
 
 void ValueEditor::markChangesSince(std::shared_ptr<const zk::Buffer> earlier) {
@@ -210,29 +245,43 @@ void ValueEditor::markChangesSince(std::shared_ptr<const zk::Buffer> earlier) {
     markChangedLines();
 }
 
+// An edit is compared with its base, and an unedited value with the version from markChangesSince().
 void ValueEditor::markChangedLines() {
     constexpr std::size_t kMaxMarkedLines = 5000;
-    text_->clearMarks();
-    if (!earlier_ || !edit_ || modified() || !edit_->isText()) return;
+    const bool isEdit = modified();
+    const bool isComparable =
+        edit_ && edit_->isText() &&
+        (isEdit ? edit_->shown()->size() <= CodeEditor::kColouredBytes : earlier_ != nullptr);
+    if (!isComparable) return text_->clearMarks();
 
-    const auto compare = [earlier = earlier_, now = edit_->sharedDocument()] {
-        const ValueDocument before(*earlier, now->reading());
-        return changesBetween(linesOf(before.text()), linesOf(now->text()));
+    const auto earlier = isEdit ? std::make_shared<const zk::Buffer>(base()) : earlier_;
+    const auto compare = [earlier, as = reading(), now = edit_->shown()] {
+        const ValueDocument before(*earlier, as);
+        return changesBetween(linesOf(before.text()), linesOf(*now));
     };
-    const auto mark = [this, earlier = earlier_,
-                       now = edit_->sharedDocument()](const std::vector<Change>& changes) {
-        if (earlier != earlier_ || now.get() != &document() || modified()) return;
+    const auto mark = [this, isEdit, earlier, now = edit_->shown()](const std::vector<Change>& changes) {
+        if (!edit_ || now != edit_->shown() || (!isEdit && earlier != earlier_)) return;
+
+        const std::vector<int> lines =
+            text_->chips().size() > 0 ? text_->chips().concealedLines(text_->text()) : std::vector<int>();
+        const auto markLine = [&](std::size_t number, CodeEditor::Mark kind) {
+            const int line = number < lines.size() ? lines[number] : int(number);
+            if (isEdit)
+                text_->markEditedLine(line);
+            else
+                text_->markLine(line, kind);
+        };
 
         // If lines were only removed, the line after them is marked.
+        text_->clearMarks();
         std::size_t marked = 0;
         for (const Change& change : changes) {
-            if (change.bFrom == change.bTo) text_->markLine(int(change.bFrom), CodeEditor::Mark::Removed);
+            if (change.bFrom == change.bTo) markLine(change.bFrom, CodeEditor::Mark::Removed);
             for (std::size_t line = change.bFrom; line < change.bTo && ++marked <= kMaxMarkedLines; ++line)
-                text_->markLine(int(line), CodeEditor::Mark::Conflict);
+                markLine(line, CodeEditor::Mark::Conflict);
         }
     };
-    BackgroundTask::run(decodingCostOf(earlier_->value_or("")) + document().text().size(), this, compare,
-                        mark);
+    BackgroundTask::run(decodingCostOf(earlier->value_or("")) + edit_->shown()->size(), this, compare, mark);
 }
 
 // Pasting stores the same bytes only if the destination has the same codecs.
@@ -242,11 +291,9 @@ void ValueEditor::warnIfDecoded() {
     const bool isFormatted = codecs.format != nullptr && reading().face == Face::Text;
     if (!isUnwrapped && !isFormatted) return;
 
-    said_ = tr("This is the decoded value (%1). Pasted into a new znode, it would lose that encoding. To "
-               "copy the stored bytes, copy the znode, or choose Read as > Raw bytes.")
-                .arg(words());
-    saidIsProblem_ = true;
-    refresh();
+    showMessage(tr("This is the decoded value (%1). Pasted into a new znode, it would lose that encoding. To "
+                   "copy the stored bytes, copy the znode, or choose Read as > Raw bytes.")
+                    .arg(words()));
 }
 
 void ValueEditor::selectMatch(const std::string& path, const TextPattern& pattern) {
@@ -273,8 +320,16 @@ void ValueEditor::selectWantedMatch() {
     });
 }
 
-// The text and hex views handle the Undo key themselves, but their history ends at a discarded edit.
 bool ValueEditor::eventFilter(QObject*, QEvent* event) {
+    if (!edit_) return false;
+
+    // Qt sends ShortcutOverride before it looks up a shortcut.
+    const bool isClick = event->type() == QEvent::FocusIn &&
+                         static_cast<QFocusEvent*>(event)->reason() == Qt::MouseFocusReason;
+    if (isClick || event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress)
+        Q_EMIT used(std::string(edit_->path()));
+
+    // The text and hex views handle the Undo key themselves, but their history ends at a discarded edit.
     return event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->matches(QKeySequence::Undo) &&
            edit_ && edit_->undoDiscard();
 }
@@ -293,15 +348,6 @@ void ValueEditor::freeze() {
     hex_->setReadOnly(true);
 }
 
-// Returns the text to display, and records whether it hides anything.
-std::string ValueEditor::masked(std::string_view text) {
-    if (revealed_) return std::string(text);
-    std::string shown = maskedText(document(), text);
-    isMasked_ = isMasked_ || shown != text;
-    if (shown != text) maskedSecrets_ = int(countSecrets(document(), text));
-    return shown;
-}
-
 // Puts what was read into the widgets, and what is typed on top of it.
 void ValueEditor::showDocument() {
     said_.clear();
@@ -311,12 +357,19 @@ void ValueEditor::showDocument() {
         const ValueDocument& document = this->document();
         // The text of a format has "name: value" lines, which the YAML colours suit.
         text_->setSyntax(reading().codecs.format != nullptr ? Syntax::Yaml : reading().syntax);
-        isMasked_ = false;
+        shownReading_ = reading();
+        isMasked_ = hasTypedSecret_ = false;
+        maskedSecrets_ = 0;
+        text_->forgetChips();
+
         std::string_view text = document.text();
         if (!find_->isHidden()) whole_ = true; // Each match must be selectable.
         const bool isPreview = unbroken() || (large() && !whole_);
         if (isPreview) text = beginningOf(text, shownAtOnce_);
-        if (document.isKnownToHaveNoSecret())
+        usesChips_ = !isPreview && reading().face == Face::Text;
+        if (usesChips_)
+            text_->setText(withChips(text, {}));
+        else if (document.isKnownToHaveNoSecret())
             text_->setText(text);
         else
             text_->setText(masked(text));
@@ -332,7 +385,8 @@ void ValueEditor::showDocument() {
             java_->setPlainText(fromUtf8(masked(outlineText(document.content()).toStdString())));
         if (reading().face == Face::Image) image_->show(document.content());
         if (edit_ && edit_->isTyped()) {
-            const std::string typed = masked(*edit_->shown());
+            const std::string typed =
+                usesChips_ ? withChips(*edit_->shown(), edit_->concealed()) : masked(*edit_->shown());
             if (reading().face == Face::Hex)
                 hex_->setBytes(isMasked_ ? std::string() : typed);
             else
@@ -340,6 +394,12 @@ void ValueEditor::showDocument() {
         }
         if (edit_ && edit_->replacesUnseen()) text_->goToEnd(); // The user may still be typing.
     }
+    if (isMasked_) usesChips_ = false;
+    noticeNewText();
+}
+
+void ValueEditor::noticeNewText() {
+    text_->onceWhole([this] { noteChips(); });
     markChangedLines();
     find_->noticeNewText();
     arrange();
@@ -365,8 +425,7 @@ QString ValueEditor::lockedBecause() const {
         const QString hidden = reading().face == Face::Hex
                                    ? tr("The bytes are hidden, because they contain a secret.")
                                    : tr("%Ln secrets are masked.", nullptr, maskedSecrets_);
-        const QString other = reading().face == Face::Text ? textLock() : lock_;
-        return oneAfterTheOther({hidden, other.isEmpty() ? tr("To edit the value, click “Reveal secrets”.") : other});
+        return oneAfterTheOther({hidden, reading().face == Face::Text ? textLock() : lock_});
     }
     switch (reading().face) {
     case Face::Text: return textLock();
@@ -379,9 +438,6 @@ QString ValueEditor::lockedBecause() const {
 
 void ValueEditor::arrange() {
     const Face face = reading().face;
-    faces_->button(int(face))->setChecked(true);
-    faces_->button(int(Face::Image))->setVisible(face == Face::Image || document().isImage());
-    faces_->button(int(Face::Java))->setVisible(face == Face::Java || document().isJava());
     stack_->setCurrentIndex(int(face));
     const bool isTextEditable = edit_ && !isMasked_ && textLock().isEmpty();
     text_->setReadOnly(!isTextEditable);
@@ -389,6 +445,32 @@ void ValueEditor::arrange() {
     hex_->setReadOnly(!edit_ || isMasked_ || underWay() || !lock_.isEmpty() ||
                       !document().bytesLockedBecause().isEmpty());
     refresh();
+}
+
+void ValueEditor::refresh() {
+    showWhole_->setVisible(reading().face == Face::Text && large() && !whole_ && !unbroken());
+
+    QString note = said_.isEmpty() ? lockedBecause() : said_;
+    if (reading().face == Face::Hex && note.isEmpty()) note = hex_->place();
+    if (reading().face == Face::Hex && said_.isEmpty() && document().isDecoded())
+        for (const zk::codecs::Codec* codec : {reading().codecs.framing, reading().codecs.compression})
+            if (codec != nullptr)
+                note += QStringLiteral(" \u00b7 ") + tr("Decoded from %1").arg(fromCore(codec->name));
+    const auto number = reading().face == Face::Hex ? integerTextOf(hex_->bytes()) : std::nullopt;
+    hex_->setToolTip(number ? timestampText(*number, 0) : QString());
+    if (number) note += QStringLiteral(" \u00b7 ") + tr("Big-endian integer: %1").arg(fromUtf8(*number));
+    if (said_.isEmpty() && !document().notice().isEmpty())
+        note = note.isEmpty() ? document().notice() : document().notice() + QLatin1Char('\n') + note;
+
+    if (const bool problem = !said_.isEmpty() && saidIsProblem_;
+        problem != note_->property("problem").toBool()) {
+        note_->setProperty("quiet", !problem);
+        markAsProblem(*note_, problem);
+    }
+
+    note_->setText(note);
+    note_->setVisible(!note.isEmpty());
+    Q_EMIT stateChanged();
 }
 
 void ValueEditor::focusValue() {
@@ -414,21 +496,23 @@ void ValueEditor::forgetFault() {
 
 void ValueEditor::edited() {
     if (!edit_ || isMasked_) return;
-    revealed_ = true; // The user has seen whatever is typed.
     forgetFault();
     pause_.start();
-    edit_->type(reading().face == Face::Hex ? hex_->bytes() : text_->text());
+    edit_->type(reading().face == Face::Hex ? hex_->bytes() : text_->revealedText());
+
+    const int before = maskedSecrets_;
+    noteChips();
+    if (maskedSecrets_ != before) refresh();
 }
 
 void ValueEditor::lookForFaults() {
     if (reading().face != Face::Text || !modified()) return;
     edit_->analyse(
         this, [as = reading()](const std::string& text) { return faultOf(text, as); },
-        [this](const std::optional<Fault>& fault) {
+        [this](const std::optional<Fault>& found) {
+            const std::optional<Fault> fault = onScreen(found);
             text_->markFault(fault);
-            said_ = fault ? sentenceOf(*fault) : QString();
-            saidIsProblem_ = true;
-            refresh();
+            showMessage(fault ? sentenceOf(*fault) : QString());
         });
 }
 
@@ -441,7 +525,7 @@ void ValueEditor::showFault(const std::optional<Fault>& fault, const QString& no
 }
 
 QString ValueEditor::text() const {
-    if (!edit_) return QString::fromStdString(text_->text());
+    if (!edit_) return QString::fromStdString(text_->maskedText());
     return reading().face == Face::Text ? QString::fromStdString(*edit_->shown())
                                         : fromUtf8(document().text());
 }
@@ -449,7 +533,7 @@ QString ValueEditor::text() const {
 void ValueEditor::read(const Reading& wanted, const ReadingChoice& chosen) {
     Reading next = wanted;
     next.isSecret = reading().isSecret;
-    if (edit_) edit_->readAs(next, chosen);
+    if (edit_ && !refusesToExposeSecret()) edit_->readAs(next, chosen);
 }
 
 void ValueEditor::takeText(std::string_view text) {
@@ -457,13 +541,6 @@ void ValueEditor::takeText(std::string_view text) {
     whole_ = true;
     arrange();
     text_->replaceText(text);
-}
-
-void ValueEditor::revealSecrets() {
-    if (!edit_) return;
-    revealed_ = true;
-    showDocument();
-    focusValue();
 }
 
 void ValueEditor::showWhole() {

@@ -1,6 +1,7 @@
 // ValueEditor: shows the edit of a znode's value as text, in hex, as a picture or as an outline of Java
 // objects, and tells it what is typed. What cannot be given back exactly is not edited, and a note says why.
-// A value with secrets is masked and read-only until the user reveals them.
+// Until the user reveals them, the secrets of a text are chips, around which it can be edited. ValueBar has
+// the editor's controls.
 #pragma once
 
 #include <QPointer>
@@ -10,14 +11,12 @@
 #include "ui/changes/models/znode_edit.h"
 #include "ui/value/views/code_editor.h"
 
-class QButtonGroup;
-class QHBoxLayout;
+class QAction;
 class QLabel;
 class QMenu;
 class QPlainTextEdit;
 class QPushButton;
 class QStackedWidget;
-class QToolButton;
 
 namespace viv {
 
@@ -58,7 +57,19 @@ class ValueEditor : public QWidget {
     CodeEditor& edit() { return *text_; }
     HexView& hex() { return *hex_; }
     QString note() const;
-    void addToBar(QWidget* widget);
+    const ValueDocument& document() const;
+    // Shows a heading above the value, or removes it if the text is empty.
+    void setCaption(const QString& text, bool isEmphasised);
+    // Makes both editors remember the cursor in the same znodes.
+    void sharePlacesWith(const ValueEditor& other) { places_ = other.places_; }
+    // Appends the choices of syntax, encoding and codecs. `ruleCommand` must call editCodecRules().
+    void addReadingChoices(QMenu& menu, QAction& ruleCommand);
+    // Explains why the edit was not saved, and goes to the fault.
+    void showProblem(const ValueProblem& problem);
+    // Returns the number of secrets that are hidden.
+    int maskedSecrets() const { return maskedSecrets_; }
+    // Returns true if the user has revealed the secrets, or has typed a new one.
+    bool showsSecrets() const { return revealed_ || hasTypedSecret_; }
     // Moves the keyboard focus to the view that shows the value.
     void focusValue();
     // Undoes one step of typing. The value gets the focus, so that further undo and redo keys apply to it.
@@ -79,8 +90,17 @@ class ValueEditor : public QWidget {
     void find(); // in the text
     void replace();
     void showWhole();
-    // Shows the secrets and allows editing, until another znode is displayed.
+    void closeFindBar();
+    void editCodecRules();
+    // Shows the secrets, until hideSecrets() is called or another znode is displayed.
     void revealSecrets();
+    void hideSecrets();
+
+  Q_SIGNALS:
+    // Emitted when the document, its reading, its secrets or its lock may have changed.
+    void stateChanged();
+    // Emitted before the editor handles a click or a key.
+    void used(const std::string& path);
 
   protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -96,33 +116,42 @@ class ValueEditor : public QWidget {
     void restorePlace();
     void markChangedLines();
     void warnIfDecoded();
-    void makeBar();
-    QWidget* makeViewModes();
-    void fillReadingMenu();
     void addCodecMenu(QMenu& menu, zk::codecs::Layer layer);
     void readAsBase64(bool decodes);
-    void editCodecRules();
     void showDocument();
+    bool isUpToDate() const;
+    void noticeNewText();
     std::string masked(std::string_view text);
+    std::string withChips(std::string_view text, SecretRanges hidden);
+    void noteChips();
+    void lookForTypedSecrets();
+    bool refusesToExposeSecret();
+    bool canConvertChips() const;
+    void convertChips(const std::function<std::optional<std::string>(const std::string&)>& convert);
+    std::optional<Fault> onScreen(const std::optional<Fault>& fault) const;
+    void showMessage(const QString& problem);
     void arrange();
     void refresh();
     void edited();
     void lookForFaults();
     void forgetFault();
     void showFault(const std::optional<Fault>& fault, const QString& note);
-    const ValueDocument& document() const;
     bool large() const;
     bool unbroken() const; // a line is longer than a text view can take
     QString textLock() const;
 
     QPointer<ZnodeEdit> edit_;
     std::optional<WantedMatch> wantedMatch_;
-    std::vector<std::pair<std::string, CodeEditor::Place>> places_; // The paths that were left, oldest first.
+    using Places = std::vector<std::pair<std::string, CodeEditor::Place>>;
+    std::shared_ptr<Places> places_ = std::make_shared<Places>();   // The paths that were left, oldest first.
     std::shared_ptr<const zk::Buffer> earlier_;                     // See markChangesSince().
     ViewChoices* choices_ = nullptr;
     QString lock_, said_;
     bool whole_ = false;
-    bool revealed_ = false, isMasked_ = false; // isMasked_ is true while the view differs from the value.
+    bool revealed_ = false, hasTypedSecret_ = false;
+    bool isMasked_ = false;  // True if the view has masks instead of chips, and therefore cannot be edited.
+    bool usesChips_ = false; // True if the text view has the whole text, with chips for any secrets.
+    Reading shownReading_;   // The reading with which showDocument() was last called.
     bool saidIsProblem_ = true;                // Whether said_ reports an error.
     int maskedSecrets_ = 0;                    // The number of secrets in the text that is masked.
     CodeEditor* text_;
@@ -130,14 +159,10 @@ class ValueEditor : public QWidget {
     ImageView* image_;
     QPlainTextEdit* java_;
     QStackedWidget* stack_;
-    QButtonGroup* faces_;
-    QToolButton *reading_, *format_;
-    QPushButton *showWhole_, *reveal_;
-    QLabel* note_;
+    QPushButton* showWhole_;
+    QLabel *caption_, *note_;
     FindBar* find_;
     QTimer pause_; // in the typing, to look for faults
-    QWidget* bar_;
-    QHBoxLayout* actions_ = nullptr; // The right part of the bar.
     std::size_t shownAtOnce_;        // bytes of the text
 };
 

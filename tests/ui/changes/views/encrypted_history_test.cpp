@@ -62,7 +62,7 @@ class EncryptedHistory : protected OwnKeychain, public ShopWindow {
                                     "token=typed4711"};
         settle();
         ZnodeEdits::of(*console->session()).editOf("/app/b").restore(draft);
-        ASSERT_TRUE(wait([this] { return drafts().rowCount() == 1; }));
+        ASSERT_TRUE(wait([this] { return drafts().count() == 1; }));
         drafts().flush();
     }
     void tryAgain() {
@@ -86,7 +86,7 @@ TEST_F(EncryptedHistory, TheKeyIsRequestedForTheFirstSecretWhichSurvivesARestart
     restart();
     ASSERT_EQ(journal().rowCount(), 2);
     EXPECT_EQ(stateBefore(journal().changeAt(0)).value, "password=hunter2");
-    EXPECT_EQ(drafts().rowCount(), 1);
+    EXPECT_EQ(drafts().count(), 1);
     EXPECT_EQ(keychain.secrets.size(), 1);
 }
 
@@ -113,11 +113,11 @@ TEST_F(EncryptedHistory, ALockedKeychainKeepsItsKeyAndTheRecords) {
     keychain.problem = QStringLiteral("it is locked");
     restart();
     EXPECT_TRUE(notifies("2 stored records")) << notice().toStdString();
-    EXPECT_EQ(journal().rowCount() + drafts().rowCount(), 0);
+    EXPECT_EQ(journal().rowCount() + drafts().count(), 0);
 
     tryAgain();
     EXPECT_EQ(journal().rowCount(), 1);
-    EXPECT_EQ(drafts().rowCount(), 1);
+    EXPECT_EQ(drafts().count(), 1);
     EXPECT_EQ(keychain.secrets, items);
 }
 

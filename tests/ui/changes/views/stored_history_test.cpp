@@ -151,8 +151,8 @@ TEST_F(StoredHistory, AnEarlierHistoryOfSeveralRoutesOpensWholeForEach) {
         pressNoticeButton();
         EXPECT_TRUE(wait([this] { return journal().rowCount() == 1; }));
         Drafts& drafts = Drafts::of(*console->session());
-        ASSERT_TRUE(wait([&drafts] { return drafts.rowCount() == 1; }));
-        drafts.discard(drafts.at(0));
+        ASSERT_TRUE(wait([&drafts] { return drafts.count() == 1; }));
+        ZnodeEdits::of(*console->session()).closeTab(*drafts.paths().begin());
     }
     EXPECT_EQ(console->settings().problem().toStdString(), "");
 }

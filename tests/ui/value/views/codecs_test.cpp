@@ -71,7 +71,6 @@ TEST_F(ValueCodecs, AValueThatIsCopiedInHexReplacesAnotherOneExactly) {
         std::generate(bytes.begin() + 2, bytes.end(), [&] { return char(random()); });
         return bytes;
     };
-    HexView& hex = editor().hex();
 
     for (int round = 0; round < 8; ++round) {
         const std::string from = "/from" + std::to_string(round), to = "/to" + std::to_string(round);
@@ -79,16 +78,16 @@ TEST_F(ValueCodecs, AValueThatIsCopiedInHexReplacesAnotherOneExactly) {
         make(to, randomBytes());
 
         ASSERT_TRUE(go(from));
-        QTest::keyClick(&hex, Qt::Key_A, Qt::ControlModifier);
-        QTest::keyClick(&hex, Qt::Key_C, Qt::ControlModifier);
-        QTest::keyClick(&hex, Qt::Key_End);
+        QTest::keyClick(&editor().hex(), Qt::Key_A, Qt::ControlModifier);
+        QTest::keyClick(&editor().hex(), Qt::Key_C, Qt::ControlModifier);
+        QTest::keyClick(&editor().hex(), Qt::Key_End);
 
         ASSERT_TRUE(go(to));
         EXPECT_TRUE(editor().note().startsWith(QStringLiteral("Byte 0 of"))) << editor().note().toStdString();
-        if (random() % 2 == 0) QTest::keyClick(&hex, Qt::Key_Insert);
-        if (random() % 2 == 0) QTest::keyClick(&hex, Qt::Key_End);
-        QTest::keyClick(&hex, Qt::Key_A, Qt::ControlModifier);
-        QTest::keyClick(&hex, Qt::Key_V, Qt::ControlModifier);
+        if (random() % 2 == 0) QTest::keyClick(&editor().hex(), Qt::Key_Insert);
+        if (random() % 2 == 0) QTest::keyClick(&editor().hex(), Qt::Key_End);
+        QTest::keyClick(&editor().hex(), Qt::Key_A, Qt::ControlModifier);
+        QTest::keyClick(&editor().hex(), Qt::Key_V, Qt::ControlModifier);
         saveAndExpect(to, bytesOf(from));
     }
 }
@@ -206,19 +205,15 @@ TEST_F(ValueCodecs, ASecretIsMaskedAndTheMaskIsNeverSaved) {
     make("/db", stored);
     make("/other");
     ASSERT_TRUE(go("/db"));
-    EXPECT_EQ(editor().edit().text(), "user=ann\npassword=***\n");
-    EXPECT_TRUE(editor().edit().isReadOnly());
-    editor().edit().replaceText("user=bob\npassword=***\n");
-    EXPECT_FALSE(editor().modified());
-
-    child<QPushButton>("revealSecrets")->click();
-    EXPECT_FALSE(editor().edit().isReadOnly());
+    EXPECT_EQ(editor().edit().maskedText(), "user=ann\npassword=***\n");
     editor().edit().replaceText(replaced(editor().edit().text(), "ann", "bob"));
+    child<QToolButton>("revealSecrets")->click();
+    EXPECT_EQ(editor().edit().text(), "user=bob\npassword=s3cret\n");
     saveAndExpect("/db", "user=bob\npassword=s3cret\n");
     ASSERT_TRUE(go("/other"));
-    EXPECT_TRUE(child<QPushButton>("revealSecrets")->isHidden());
+    EXPECT_TRUE(child<QToolButton>("revealSecrets")->isHidden());
     ASSERT_TRUE(go("/db"));
-    EXPECT_EQ(editor().edit().text(), "user=bob\npassword=***\n");
+    EXPECT_EQ(editor().edit().maskedText(), "user=bob\npassword=***\n");
 }
 
 TEST_F(ValueCodecs, AComparisonMasksSecretsUntilTheyAreRevealed) {
@@ -231,14 +226,15 @@ TEST_F(ValueCodecs, AComparisonMasksSecretsUntilTheyAreRevealed) {
 TEST_F(ProtobufValues, ALedgerPasswordIsMaskedInEveryView) {
     make("/L0001", codec_samples::kLedger);
     ASSERT_TRUE(go("/L0001"));
-    EXPECT_NE(editor().edit().text().find("password: \"***\""), std::string::npos) << editor().edit().text();
+    EXPECT_NE(editor().edit().maskedText().find("password: \"***\""), std::string::npos)
+        << editor().edit().text();
     editor().showFace(int(Face::Hex));
     EXPECT_EQ(editor().hex().bytes(), "");
     Reading numbered{editor().reading().codecs};
     numbered.codecs.format = zk::codecs::findCodec("protobuf-raw");
     editor().read(numbered);
-    EXPECT_EQ(editor().edit().text(), "***");
-    child<QPushButton>("revealSecrets")->click();
+    EXPECT_EQ(editor().edit().maskedText(), "***");
+    child<QToolButton>("revealSecrets")->click();
     editor().takeText(replaced(editor().edit().text(), "9: 2", "9: 1"));
     saveAndExpect("/L0001", replaced(codec_samples::kLedger, "H\x02", "H\x01"));
 }
@@ -263,7 +259,7 @@ TEST_F(ProtobufValues, ARuleFromTheDialogGivesFieldsTheirNames) {
     ASSERT_TRUE(go("/job-1"));
     EXPECT_EQ(editor().text().toStdString(), "1: 7\n");
     Q_EMIT child<QToolButton>("reading")->menu()->aboutToShow();
-    findCommand(editor(), "value.codecRule")->trigger();
+    child<QAction>("value.codecRule")->trigger();
     auto* dialog = shown<CodecRulesDialog>();
     ASSERT_NE(dialog, nullptr);
     EXPECT_EQ(child<QLineEdit>("pattern", dialog)->text().toStdString(), "/job-*");

@@ -35,13 +35,16 @@ TEST_F(Closing, EveryWayNamesTheSameUnsavedChanges) {
     ASSERT_EQ(
         PendingChanges::of(session()).add(zk::client::CreateOp{"/pending", "", zk::jute::openAcl()}, {}),
         QString());
-    const char* const loss = "2 unsaved changes will be lost (lab: /app/config";
 
     for (const auto& [id, question] : {std::pair("connection.close", "Close the connection “lab”?"),
                                        {"lab.close", "Close the lab “lab”?"},
                                        {"window.quit", "Quit Vivarium?"}}) {
         runCommand(*command(id));
         EXPECT_TRUE(notifies(question)) << notice().toStdString();
+        const char* const loss =
+            id == std::string_view("window.quit")
+                ? "2 unsaved changes will be kept until you open this connection again (lab: /app/config"
+                : "2 unsaved changes will be lost (lab: /app/config";
         EXPECT_TRUE(notice().contains(QLatin1String(loss))) << notice().toStdString();
         ASSERT_NE(console->session(), nullptr);
     }

@@ -86,7 +86,7 @@ TEST_F(Notices, TheUnsavedEditsPromptClearsWithTheLastEdit) {
     page().editor().edit().setPlainText(QStringLiteral("newer"));
     console->window().close();
     ASSERT_TRUE(says("1 unsaved change"));
-    child<QPushButton>(&page(), "discardEdits")->click();
+    page().discard();
     EXPECT_TRUE(saysNothing()) << notice().toStdString();
 }
 

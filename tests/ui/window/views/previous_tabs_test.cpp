@@ -49,6 +49,23 @@ TEST_F(ReopenedTabs, KeepTheirOrderPathsAndLocks) {
     EXPECT_TRUE(child<QWidget>(&console->window(), "reopenTabs")->isHidden());
 }
 
+TEST_F(ReopenedTabs, HaveTheirValueTabsExceptThoseWithASecretInThePath) {
+    startLab();
+    for (const char* path : {"/b, c", "/x%3A%2F%2Fhost%3Fpassword%3Dhunter2", "/a"}) {
+        make(path);
+        ASSERT_TRUE(go(path));
+        page().keepTab();
+    }
+    ASSERT_TRUE(go("/zookeeper"));
+
+    reopen();
+    EXPECT_EQ(console->settings().problem().toStdString(), "");
+    press("reopenTabs");
+    ASSERT_TRUE(connected() && wait([this] { return page().path() == "/zookeeper"; }));
+    EXPECT_EQ(ZnodeEdits::of(*console->session()).tabs().all(),
+              (std::vector<TabList::Tab>{{"/b, c", true}, {"/a", true}, {"/zookeeper", false}}));
+}
+
 TEST_F(ReopenedTabs, AnUnsavedTlsConnectionOpensTheDialog) {
     Connection secured = production();
     secured.tls.on = true;

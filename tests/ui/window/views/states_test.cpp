@@ -265,7 +265,7 @@ TEST_F(States, DiscardAndCancelWithdrawWhatHasNotBeenSent) {
     type("edited");
     page().save();
     ASSERT_TRUE(wait([this] { return child<QLabel>("valueSummary")->text().contains(u"saving"); }));
-    press("discardEdits");
+    page().discard();
     EXPECT_FALSE(child<QLabel>("valueSummary")->text().contains(u"saving"));
 
     ASSERT_EQ(
@@ -303,7 +303,7 @@ TEST_F(States, AReturnToTheStoredValueWithdrawsTheSaveInEachView) {
         QTest::keyClick(field, Qt::Key_Return);
     }
 
-    page().tabs().setCurrentWidget(&editor());
+    page().tabs().setCurrentWidget(&page().valuePage());
     type("new");
     page().save();
     ASSERT_TRUE(wait([this] { return child<QLabel>("valueSummary")->text().contains(u"saving"); }));

@@ -58,12 +58,13 @@ TEST_F(Editing, ReplaceAllIncludesMatchesThatAreNotHighlighted) {
     EXPECT_TRUE(editorShows(std::string(FindBar::kMaxMatches + 1, 'b')));
 }
 
-TEST_F(Editing, ReplaceNeedsRevealedSecretsAndTheTextView) {
+TEST_F(Editing, ReplaceSparesHiddenSecretsAndNeedsTheTextView) {
     edit("host=old\npassword=golden\n");
     fillReplaceBar("old", "new");
     EXPECT_EQ(child<QLabel>("foundCount")->text(), u"1 of 1");
     send("Ctrl+Return");
-    EXPECT_EQ(editor().edit().text(), "host=old\npassword=***\n");
+    EXPECT_EQ(editor().text(), u"host=new\npassword=golden\n");
+    send("Ctrl+Z");
 
     editor().revealSecrets();
     editor().showFace(int(Face::Hex));
@@ -144,7 +145,7 @@ TEST_F(Editing, UndoRestoresADiscardedEditWithItsOriginalBase) {
     editor().takeText("mine");
     setByOther("/a", "2");
     for (QWidget* focused : std::initializer_list<QWidget*>{&editor().edit(), &tree().view()}) {
-        press("discardEdits");
+        page().discard();
         ASSERT_TRUE(editorShows("2"));
         focus(*focused);
         send("Ctrl+Z");
@@ -169,7 +170,7 @@ TEST_F(Editing, DraftsFollowARename) {
     ASSERT_TRUE(wait([&] { return edits.aclDraft("/z/b") && page().shownPath() == "/z"; }));
     EXPECT_EQ(edits.aclDraft("/z/b")->read.stat.czxid, aclOf("/z/b").stat.czxid);
     EXPECT_EQ(page().unsaved(), 3);
-    EXPECT_TRUE(editorShows("password=2") && !editor().edit().isReadOnly());
+    EXPECT_TRUE(editor().text() == u"password=2" && !editor().edit().isReadOnly());
 
     page().save();
     edits.editOf("/z/b").save();

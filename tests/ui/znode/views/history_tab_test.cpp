@@ -214,7 +214,7 @@ TEST_F(ValueHistoryWindow, AnOverwrittenValueIsBackInThreeActionsWithoutRevealin
     EXPECT_EQ(aclOf("/config").stat.version, 1);
 
     ASSERT_TRUE(go("/other") && go("/config"));
-    EXPECT_EQ(editor().edit().text(), "size: 10\npassword: ***\n");
+    EXPECT_EQ(editor().edit().maskedText(), "size: 10\npassword: ***\n");
     press("save"); // Action 3.
     EXPECT_TRUE(wait([&] { return bytesOf("/config") == good; }));
 }

@@ -55,7 +55,7 @@ TEST_F(ZnodePages, AltROpensReadAs) {
 
 TEST_F(ZnodePages, TheShortcutOfAnUnavailableButtonTypesNothing) {
     openValue("plain text");
-    ASSERT_FALSE(child<QToolButton>("format")->isEnabled());
+    ASSERT_FALSE(child<QMenu>("format")->menuAction()->isEnabled());
     for (const char key : {'f', '3', '4', 's', 'c'})
         QTest::keyClick(textView(), key, Qt::AltModifier);
     EXPECT_EQ(editor().edit().text(), "plain text");
@@ -73,11 +73,11 @@ TEST_F(ZnodePages, EnterInsertsTheLineEndOfTheValue) {
     }
 }
 
-TEST_F(ZnodePages, DiscardReturnsTheFocusToTheValue) {
+TEST_F(ZnodePages, DiscardLeavesTheFocusInTheValue) {
     openValue("old");
     editor().takeText("new");
-    child<QPushButton>("discardEdits")->setFocus();
-    press("discardEdits");
+    page().discard();
+    EXPECT_FALSE(editor().modified());
     EXPECT_EQ(console->window().focusWidget(), textView());
 }
 
@@ -164,7 +164,7 @@ TEST_F(ZnodePages, FitASmallWindowWithEveryBarShowing) {
     page().setFixedSize(400, 230);
     for (QWidget* tab : std::initializer_list<QWidget*>{&editor(), &page().statPage(), &page().aclPage(),
                                                         &page().quotaPage()}) {
-        page().tabs().setCurrentWidget(tab);
+        page().tabs().setCurrentWidget(tab == &editor() ? &page().valuePage() : tab);
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         EXPECT_EQ(tab->findChild<QScrollArea*>(QString(), Qt::FindDirectChildrenOnly)
                       ->horizontalScrollBar()

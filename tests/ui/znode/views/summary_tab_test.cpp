@@ -65,7 +65,7 @@ TEST_F(Summaries, ADubboProviderOpensOnItsParameters) {
     EXPECT_TRUE(inFront());
     EXPECT_EQ(table().model()->index(0, 1).data().toString().toStdString(), "3000");
 
-    page().tabs().setCurrentWidget(&editor());
+    page().tabs().setCurrentWidget(&page().valuePage());
     EXPECT_TRUE(page().tabs().isTabVisible(page().tabs().indexOf(&tab())));
 
     page().tabs().setCurrentWidget(&tab());
