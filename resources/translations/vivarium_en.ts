@@ -1321,6 +1321,16 @@
     </message>
 </context>
 <context>
+    <name>viv::ValueBar</name>
+    <message numerus="yes">
+        <source>%Ln secrets</source>
+        <translation>
+            <numerusform>%Ln secret</numerusform>
+            <numerusform>%Ln secrets</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::ValueEditor</name>
     <message numerus="yes">
         <source>%Ln secrets are masked.</source>

@@ -16249,6 +16249,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <source>watch notify record versions</source>
         <translation>监听 通知 记录 版本</translation>
     </message>
+    <message>
+        <source>split editor two panes</source>
+        <translation>拆分 编辑器 分屏 并排</translation>
+    </message>
 </context>
 <context>
     <name>ServerCommands</name>
@@ -18173,26 +18177,6 @@ The rest of the value cannot be shown. %1</source>
         <translation>放弃待提交的更改</translation>
     </message>
     <message>
-        <source>Unsaved edits</source>
-        <translation>未保存的编辑</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>打开</translation>
-    </message>
-    <message>
-        <source>Discard…</source>
-        <translation>放弃…</translation>
-    </message>
-    <message>
-        <source>Discard your unsaved edit of this znode?</source>
-        <translation>要放弃对此节点未保存的编辑吗？</translation>
-    </message>
-    <message>
-        <source>Discard edit</source>
-        <translation>放弃编辑</translation>
-    </message>
-    <message>
         <source>Kinds of change</source>
         <translation>更改的类别</translation>
     </message>
@@ -18207,10 +18191,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Pending (%1)</source>
         <translation>待提交（%1）</translation>
-    </message>
-    <message>
-        <source>Unsaved (%1)</source>
-        <translation>未保存（%1）</translation>
     </message>
     <message>
         <source>Discard all pending changes? This cannot be undone.</source>
@@ -21176,24 +21156,8 @@ What to do: %2</source>
 <context>
     <name>viv::Drafts</name>
     <message>
-        <source>ACL</source>
-        <translation>ACL</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>值</translation>
-    </message>
-    <message>
         <source>Your unsaved edits could not be stored on disk, so they would not survive a crash. Cause: %1</source>
         <translation>无法把未保存的编辑写入磁盘，程序崩溃时它们会丢失。原因：%1</translation>
-    </message>
-    <message>
-        <source>Path</source>
-        <translation>路径</translation>
-    </message>
-    <message>
-        <source>Edit</source>
-        <translation>编辑</translation>
     </message>
     <message>
         <source>Unsaved edits of secrets and protected values would not survive a crash. They cannot be encrypted, because %1.</source>
@@ -25135,20 +25099,8 @@ Uses Qt %1.</source>
         <translation>保存(&amp;S)</translation>
     </message>
     <message>
-        <source>Dis&amp;card</source>
-        <translation>放弃(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Discard the edits and show the value on the server</source>
-        <translation>放弃编辑，显示服务器上的值</translation>
-    </message>
-    <message>
         <source>Other ways to save</source>
         <translation>其他保存方式</translation>
-    </message>
-    <message>
-        <source>Path</source>
-        <translation>路径</translation>
     </message>
     <message>
         <source>Value</source>
@@ -25169,10 +25121,6 @@ Uses Qt %1.</source>
     <message>
         <source>changed on the server</source>
         <translation>已在服务器上被修改</translation>
-    </message>
-    <message>
-        <source>edited</source>
-        <translation>已编辑</translation>
     </message>
     <message>
         <source>Save the value of %1 to a file</source>
@@ -25373,6 +25321,26 @@ Uses Qt %1.</source>
     <message>
         <source>%1 has been deleted. Its value is still in the editor.</source>
         <translation>%1 已被删除。它的值仍保留在编辑器中。</translation>
+    </message>
+    <message>
+        <source>Discard the edit</source>
+        <translation>放弃编辑</translation>
+    </message>
+    <message>
+        <source>You have moved a secret or changed its name, so the console no longer recognises it. If you continue, reviews and the saved value will show it.</source>
+        <translation>您移动了敏感信息或更改了它的名称，控制台已无法识别它。如果继续，核对窗口和保存后的值都会显示它。</translation>
+    </message>
+    <message>
+        <source>Continue and show the secret</source>
+        <translation>继续并显示敏感信息</translation>
+    </message>
+    <message>
+        <source>Unsaved ACLs are not included. Apply each one on its ACL tab.</source>
+        <translation>不包括未保存的 ACL。请在各自的 ACL 标签页中应用。</translation>
+    </message>
+    <message>
+        <source>Nothing was saved, because %1 has been deleted. Recreate it, or close its tab.</source>
+        <translation>未保存任何内容，因为 %1 已被删除。请重新创建该节点，或关闭它的标签页。</translation>
     </message>
 </context>
 <context>
@@ -28068,6 +28036,10 @@ You see a preview before anything is written.</source>
     <message>
         <source>version %1</source>
         <translation>版本 %1</translation>
+    </message>
+    <message>
+        <source>Save the edited values of %1</source>
+        <translation>保存 %1 中已编辑的值</translation>
     </message>
 </context>
 <context>
@@ -31504,34 +31476,46 @@ An address appears if Operate has recorded the session.</source>
     </message>
 </context>
 <context>
-    <name>viv::ValueEditor</name>
+    <name>viv::ValueBar</name>
     <message>
-        <source>Value as text</source>
-        <translation>以文本显示的值</translation>
+        <source>For&amp;mat</source>
+        <translation>格式(&amp;M)</translation>
     </message>
     <message>
-        <source>Value as an outline of Java objects</source>
-        <translation>以 Java 对象大纲显示的值</translation>
+        <source>Read as: choose the view, syntax, encoding and codecs (Alt+R)</source>
+        <translation>读取为：选择视图、语法、编码和编解码器 (Alt+R)</translation>
     </message>
     <message>
-        <source>Reading %1…</source>
-        <translation>正在读取 %1…</translation>
+        <source>Syntax, encoding and codecs</source>
+        <translation>语法、编码和编解码器</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Read as</source>
+        <translation>读取为</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>格式</translation>
+    </message>
+    <message>
+        <source>Codec &amp;rule for this path…</source>
+        <translation>此路径的编解码规则(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Reveal or hide the secrets</source>
+        <translation>显示或隐藏敏感信息</translation>
     </message>
     <message>
         <source>Text</source>
         <translation>文本</translation>
     </message>
     <message>
-        <source>Show the value as text (Alt+1)</source>
-        <translation>以文本显示值 (Alt+1)</translation>
-    </message>
-    <message>
         <source>Hex</source>
         <translation>十六进制</translation>
-    </message>
-    <message>
-        <source>Show the value&apos;s bytes in hex (Alt+2)</source>
-        <translation>以十六进制显示值的字节 (Alt+2)</translation>
     </message>
     <message>
         <source>Image</source>
@@ -31540,14 +31524,6 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>Java</source>
         <translation>Java</translation>
-    </message>
-    <message>
-        <source>Show the Java objects in the value (Alt+4)</source>
-        <translation>显示值中的 Java 对象 (Alt+4)</translation>
-    </message>
-    <message>
-        <source>Format</source>
-        <translation>格式</translation>
     </message>
     <message>
         <source>&amp;Indent</source>
@@ -31562,16 +31538,53 @@ An address appears if Operate has recorded the session.</source>
         <translation>检查错误(&amp;H)</translation>
     </message>
     <message>
+        <source>&amp;Fold or unfold this block</source>
+        <translation>折叠或展开此块(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Fold or unfold &amp;all blocks</source>
+        <translation>折叠或展开所有块(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Show as &amp;stored</source>
+        <translation>按存储的原样显示(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Hide secrets</source>
+        <translation>隐藏敏感信息</translation>
+    </message>
+    <message>
+        <source>Reveal secrets</source>
+        <translation>显示敏感信息</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln secrets</source>
+        <translation>
+            <numerusform>%Ln 项敏感信息</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ValueEditor</name>
+    <message>
+        <source>Value as text</source>
+        <translation>以文本显示的值</translation>
+    </message>
+    <message>
+        <source>Value as an outline of Java objects</source>
+        <translation>以 Java 对象大纲显示的值</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>正在读取 %1…</translation>
+    </message>
+    <message>
         <source>&amp;Syntax</source>
         <translation>语法(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Encoding</source>
         <translation>编码(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Read as</source>
-        <translation>读取为</translation>
     </message>
     <message>
         <source>No errors: this is valid %1.</source>
@@ -31594,22 +31607,6 @@ An address appears if Operate has recorded the session.</source>
         <translation>Java 对象大纲是只读的。</translation>
     </message>
     <message>
-        <source>Show the value as an image (Alt+3)</source>
-        <translation>以图片显示值 (Alt+3)</translation>
-    </message>
-    <message>
-        <source>Format the text or check its syntax (Alt+F)</source>
-        <translation>格式化文本或检查语法 (Alt+F)</translation>
-    </message>
-    <message>
-        <source>Format the text or check its syntax</source>
-        <translation>格式化文本或检查语法</translation>
-    </message>
-    <message>
-        <source>Show as &amp;stored</source>
-        <translation>按存储的原样显示(&amp;S)</translation>
-    </message>
-    <message>
         <source>&amp;Forget the settings for %1</source>
         <translation>清除 %1 的设置(&amp;F)</translation>
     </message>
@@ -31622,36 +31619,16 @@ An address appears if Operate has recorded the session.</source>
         <translation>未格式化文本，因为格式化后会有一行过长（%1），无法显示。</translation>
     </message>
     <message>
-        <source>Choose the syntax, encoding and codecs of the value (Alt+R)</source>
-        <translation>选择值的语法、编码和编解码器 (Alt+R)</translation>
-    </message>
-    <message>
-        <source>Syntax, encoding and codecs</source>
-        <translation>语法、编码和编解码器</translation>
-    </message>
-    <message>
         <source>Raw &amp;bytes</source>
         <translation>原始字节(&amp;B)</translation>
-    </message>
-    <message>
-        <source>Codec &amp;rule for this path…</source>
-        <translation>此路径的编解码规则(&amp;R)…</translation>
     </message>
     <message>
         <source>Big-endian integer: %1</source>
         <translation>大端整数：%1</translation>
     </message>
     <message>
-        <source>Reveal secrets</source>
-        <translation>显示敏感信息</translation>
-    </message>
-    <message>
         <source>The bytes are hidden, because they contain a secret.</source>
         <translation>这些字节包含敏感信息，因此已隐藏。</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>值</translation>
     </message>
     <message>
         <source>This is the decoded value (%1). Pasted into a new znode, it would lose that encoding. To copy the stored bytes, copy the znode, or choose Read as &gt; Raw bytes.</source>
@@ -31660,10 +31637,6 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>Decoded from %1</source>
         <translation>已从 %1 解码</translation>
-    </message>
-    <message>
-        <source>&amp;Fold or unfold this block</source>
-        <translation>折叠或展开此块(&amp;F)</translation>
     </message>
     <message>
         <source>Base&amp;64</source>
@@ -31676,8 +31649,75 @@ An address appears if Operate has recorded the session.</source>
         </translation>
     </message>
     <message>
-        <source>To edit the value, click “Reveal secrets”.</source>
-        <translation>要编辑该值，请单击“显示敏感信息”。</translation>
+        <source>This would show a secret that you have moved or whose name you have changed. Reveal the secrets first.</source>
+        <translation>此操作会显示已被您移动或改名的敏感信息。请先显示敏感信息。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ValueTabs</name>
+    <message>
+        <source>Znode %1, unsaved</source>
+        <translation>节点 %1，未保存</translation>
+    </message>
+    <message>
+        <source>Znode %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>Save all</source>
+        <translation>全部保存</translation>
+    </message>
+    <message>
+        <source>Open values</source>
+        <translation>已打开的值</translation>
+    </message>
+    <message>
+        <source>Review all edited values, and save them together (Alt+Shift+S)</source>
+        <translation>核对所有已编辑的值，并一起保存 (Alt+Shift+S)</translation>
+    </message>
+    <message>
+        <source>Save all values…</source>
+        <translation>保存所有值…</translation>
+    </message>
+    <message>
+        <source>Value tab</source>
+        <translation>值标签页</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一个</translation>
+    </message>
+    <message>
+        <source>Previous</source>
+        <translation>上一个</translation>
+    </message>
+    <message>
+        <source>Keep open</source>
+        <translation>保持打开</translation>
+    </message>
+    <message>
+        <source>Start or stop showing side by side</source>
+        <translation>开始或停止并排显示</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Discard your unsaved edit of this znode?</source>
+        <translation>要放弃对此节点未保存的编辑吗？</translation>
+    </message>
+    <message>
+        <source>Discard edit</source>
+        <translation>放弃编辑</translation>
+    </message>
+    <message>
+        <source>Stop showing side by side</source>
+        <translation>停止并排显示</translation>
+    </message>
+    <message>
+        <source>Show side by side</source>
+        <translation>并排显示</translation>
     </message>
 </context>
 <context>
