@@ -10,6 +10,7 @@
 #include <QMenu>
 
 #include <QClipboard>
+#include <QGuiApplication>
 
 namespace viv::test {
 namespace {
