@@ -103,6 +103,7 @@ class SecretScanner {
         const bool startsRecord = line_.isListItem || margin.ends_with('[');
         const std::size_t endedColumn = margin.ends_with('[') ? 0 : line_.column + (startsRecord ? 0 : 1);
         if (line_.isComment && !line_.isListItem) return;
+        if (passwordsColumn_ >= line_.column) passwordsColumn_.reset();
         if (startsRecord) previous_ = {};
         while (!mappings_.empty() && mappings_.back().column >= endedColumn)
             mappings_.pop_back();
@@ -165,7 +166,7 @@ class SecretScanner {
                         (name == "name" || name == "key" || (namesElement_ && text_.has(word.end, ":")));
         if (name.ends_with("LoginModule")) sawLoginModule_ = true;
 
-        if (text_.has(word.end, "://")) return maskUrlPassword(word.end + 3, ':');
+        if (text_.has(word.end, "://")) return maskUrlPassword(word.end + 3, ':', name.starts_with("redis"));
         // Oracle's URLs have the form jdbc:oracle:DRIVER:user/password@host.
         if (text_.has(word.start, "jdbc:oracle:")) return maskUrlPassword(word.end, '/');
         if (name.ends_with("-----BEGIN")) return maskPrivateKey(word.end);
@@ -201,6 +202,8 @@ class SecretScanner {
         const std::string last = lastWordOf(name);
         const std::string_view prefix = name.substr(0, name.size() - last.size());
         Secrecy secrecy = isJaasUser(word) ? Secrecy::Certain : secrecyOf(name);
+        if (passwordsColumn_ && word.startsLine())
+            secrecy = std::max(secrecy, secrecyOf("password." + std::string(name)));
         if (last == "name" || last == "key") afterNameField(word, sign, prefix);
         if (last == "value") secrecy = std::max(secrecy, secrecyOfValueField(word, prefix));
         if (text_.has(sign, ":") && (name == "kty" || isOneOf(name, kWebKeySecrets))) afterWebKeyMember(word);
@@ -325,6 +328,11 @@ class SecretScanner {
         if (secrecy == Secrecy::Possible && (isStructure || !isSecretValue(wordsFrom(start), secrecy)))
             return start;
 
+        if (stops == "\r\n" && text_.opensNothing(start)) {
+            mask({start, text_.endOfUnquoted(start, stops)});
+            return start;
+        }
+
         // In a properties file, a quotation mark is an ordinary character, so the value may continue.
         if (std::optional<SecretRange> string = text_.quoted(start)) {
             if (stops == "\r\n" && isLetterOrDigit(text_[string->end + 1])) {
@@ -365,7 +373,8 @@ class SecretScanner {
         return line.ends_with(':') || line.find(separator) != std::string_view::npos;
     }
 
-    // A value can start on a later line. If that line starts a nested mapping instead, its own names decide.
+    // A value can start on a later line. If that line starts a nested mapping instead, its own names decide,
+    // unless it is a mapping of passwords.
     void maskNextLines(const Word& word, std::size_t at, Secrecy secrecy) {
         const std::size_t lineEnd = text_.endOfLine(at);
         std::size_t value = text_.skip(lineEnd, kWhiteSpace);
@@ -378,6 +387,11 @@ class SecretScanner {
             if (!text_.has(text_.skip(string.end + 1, kWhiteSpace), ":")) mask(string, secrecy);
             return;
         }
+
+        const std::string last = lastWordOf(textOf(word));
+        const bool listsPasswords = word.startsLine() && !word.line.isComment && isMappingEntry(value) &&
+                                    (last == "password" || last == "passwords");
+        if (listsPasswords && !passwordsColumn_) passwordsColumn_ = word.line.column;
 
         const bool isScalar = !word.line.isComment && secrecy == Secrecy::Certain && !isMappingEntry(value) &&
                               !isFlagValue(text_.between(value, text_.endOfLine(value)));
@@ -452,14 +466,22 @@ class SecretScanner {
     }
 
     // The last @ before the query ends the credentials, because a password may contain @ and / unescaped.
-    void maskUrlPassword(std::size_t start, char separator) {
+    // Without a separator, the credentials are a user's name, except for Redis.
+    void maskUrlPassword(std::size_t start, char separator, bool mayLackUser = false) {
         std::size_t end = start;
         while (!text_.hasAny(end, "? \"<\n") && !text_.has(end, "://") && !text_.has(end, "jdbc:"))
             ++end;
 
         const std::string_view url = text_.between(start, end);
         const std::size_t userEnd = url.find(separator), at = url.rfind('@');
-        if (at != std::string_view::npos && userEnd < at) mask({start + userEnd + 1, start + at});
+        const bool hasQuotedPassword = separator == '/' && url.ends_with('/') && text_.has(end, "\"");
+        if (at == std::string_view::npos && hasQuotedPassword) return mask(text_.quoted(end).value());
+        if (at == std::string_view::npos) return;
+
+        if (userEnd < at)
+            mask({start + userEnd + 1, start + at});
+        else if (mayLackUser)
+            mask({start, start + at});
     }
 
     // A user of Redis is defined as "user NAME on >password".
@@ -509,6 +531,7 @@ class SecretScanner {
     Line line_;
     bool lineHasBrace_ = false; // True after an opening brace, until a closing one or the end of the line.
     bool isInUserList_ = false, sawLoginModule_ = false;
+    std::optional<std::size_t> passwordsColumn_; // The column of the key whose mapping of passwords is open.
 
     // These describe the XML start tag that is being read.
     std::string_view element_;

@@ -68,6 +68,22 @@ std::size_t SettingText::endOfIndentedLines(std::size_t lineEnd, std::size_t col
     }
 }
 
+bool SettingText::opensNothing(std::size_t at) const {
+    const std::size_t lineEnd = endOfLine(at);
+    const bool isTripleQuote = has(at, "'''") || has(at, R"(""")");
+    if (!hasAny(at, "{[\"'") || isTripleQuote || skip(at + 1, " \t") >= lineEnd) return false;
+
+    const SettingText line(between(at, lineEnd + 1));
+    const std::optional<SecretRange> string = line.quoted(0);
+    if ((string ? string->end : line.endOfBrackets(0)) < line.size()) return false;
+
+    const std::size_t next = skip(endOfUnquoted(at, "\r\n"), "\r\n"), nameEnd = endOfName(next);
+    const std::size_t sign = skip(nameEnd, " \t");
+    const bool isEndOfBase64 =
+        between(next, nameEnd).find('.') == std::string_view::npos && hasAny(skip(sign, "=\"';"), "\r\n");
+    return has(next, "#") || (nameEnd > next && has(sign, "=") && !isEndOfBase64);
+}
+
 std::optional<SecretRange> SettingText::quoted(std::size_t at) const {
     // The content of a multi-line string of TOML may end with its own quotation mark.
     const bool isMultiLineLiteral = has(at, "'''") && find("'''", at + 3) < size();

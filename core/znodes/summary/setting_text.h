@@ -49,6 +49,9 @@ class SettingText {
     // Returns the end of the lines after `lineEnd` that belong to a YAML key in this column.
     std::size_t endOfIndentedLines(std::size_t lineEnd, std::size_t column) const;
 
+    // Returns true if the quotation mark or bracket at `at` is an ordinary character, as in properties: its
+    // line does not close it, and the next line is a comment or another setting.
+    bool opensNothing(std::size_t at) const;
     // Returns the content of the string whose quotation mark is at `at`, or nothing if there is no such mark.
     std::optional<SecretRange> quoted(std::size_t at) const;
     // Returns the text of the XML element `name`, whose start tag ends before `start`. Returns nothing if the
