@@ -10,14 +10,37 @@ namespace {
 
 using ChangeKind = TrackedChange::Kind;
 
+SharedVersion currentVersionOf(const Timeline& timeline, const std::string& path) {
+    const auto found = timeline.znodes().find(path);
+    return found != timeline.znodes().end() ? found->second.current : nullptr;
+}
+
+bool changesOnlyValue(const TrackedChange& change) {
+    return change.kind() == ChangeKind::Changed &&
+           change.before->stat.aversion == change.version->stat.aversion;
+}
+
+// Like an undo, the restoration expects what the change has left, so that it reverts no later change. If the
+// later changes have been reverted already, the znode has that state under a new revision.
+plan::Expected resultOfChange(const Timeline& timeline, const TrackedChange& change) {
+    if (!change.version) return plan::Missing();
+
+    const SharedVersion current = currentVersionOf(timeline, change.path);
+    const bool isBack = current && current->value && current->value == change.version->value &&
+                        (changesOnlyValue(change) || current->acl == change.version->acl);
+    const writes::Revision left = (isBack ? current : change.version)->revision();
+    if (changesOnlyValue(change)) return plan::Versions{left.czxid, left.version};
+    return plan::unchangedSince(left, plan::Goal::Write);
+}
+
 // `wanted` has the version that each znode should get, which is null if it should be deleted.
-Restoration restorationTo(const Timeline& timeline, const Versions& wanted) {
+Restoration restorationTo(const Timeline& timeline, const Versions& wanted,
+                          const plan::Expectations& expected = {}) {
     Restoration restoration;
     acts::Images images;
     plan::WantedZnodes deletions;
     for (const auto& [path, version] : wanted) {
-        const auto found = timeline.znodes().find(path);
-        const SharedVersion current = found != timeline.znodes().end() ? found->second.current : nullptr;
+        const SharedVersion current = currentVersionOf(timeline, path);
         const SharedVersion& affected = version ? version : current;
         if (!affected) continue;
 
@@ -35,13 +58,18 @@ Restoration restorationTo(const Timeline& timeline, const Versions& wanted) {
 
     plan::WantedZnodes znodes = plan::writesOf(std::move(images));
     znodes.insert(znodes.end(), deletions.begin(), deletions.end());
+    for (plan::Wanted& znode : znodes)
+        if (const auto known = expected.find(znode.path); known != expected.end())
+            znode.expected = known->second;
+
     restoration.write.znodes = std::make_shared<const plan::WantedZnodes>(std::move(znodes));
     restoration.write.choices.acls = plan::AclRule::Reproduce;
     return restoration;
 }
 
 // A recursive deletion removes the children first, and may take several rounds.
-void addDeletedDescendants(const Timeline& timeline, const TrackedChange& deletion, Versions& wanted) {
+void addDeletedDescendants(const Timeline& timeline, const TrackedChange& deletion, Versions& wanted,
+                           plan::Expectations& expected) {
     std::vector<SharedChange> removals;
     for (auto [each, end] = descendantsIn(timeline.znodes(), deletion.path); each != end; ++each)
         for (const SharedChange& change : each->second.changes) {
@@ -56,6 +84,7 @@ void addDeletedDescendants(const Timeline& timeline, const TrackedChange& deleti
         if (std::chrono::milliseconds(laterMs - removal->atMs) > kDeletionPause) break;
         laterMs = removal->atMs;
         wanted.try_emplace(removal->path, removal->before);
+        expected.try_emplace(removal->path, resultOfChange(timeline, *removal));
     }
 }
 
@@ -73,23 +102,21 @@ void addDeletedAncestors(const Timeline& timeline, std::string_view path, Versio
 
 Restoration restorationOf(const Timeline& timeline, const TrackedChange& change) {
     Versions wanted{{change.path, change.before}};
+    plan::Expectations expected{{change.path, resultOfChange(timeline, change)}};
     if (!change.before) {
         for (auto [each, end] = descendantsIn(timeline.znodes(), change.path); each != end; ++each)
             wanted.emplace(each->first, nullptr);
-        return restorationTo(timeline, wanted);
+        return restorationTo(timeline, wanted, expected);
     }
 
     const ChangeKind kind = change.kind();
     if (kind == ChangeKind::Deleted || kind == ChangeKind::Recreated)
-        addDeletedDescendants(timeline, change, wanted);
+        addDeletedDescendants(timeline, change, wanted, expected);
     addDeletedAncestors(timeline, change.path, wanted);
-    Restoration restoration = restorationTo(timeline, wanted);
+    Restoration restoration = restorationTo(timeline, wanted, expected);
 
     // Restoring a value must not revert an ACL that was set afterwards.
-    const auto found = timeline.znodes().find(change.path);
-    const bool exists = found != timeline.znodes().end() && found->second.current;
-    if (exists && kind == ChangeKind::Changed &&
-        change.before->stat.aversion == change.version->stat.aversion)
+    if (currentVersionOf(timeline, change.path) && changesOnlyValue(change))
         restoration.write.choices.acls = plan::AclRule::Protect;
     return restoration;
 }

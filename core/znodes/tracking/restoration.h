@@ -20,7 +20,7 @@ struct Restoration {
 
 // Returns what gives a znode the version that it had before this change. A created znode is deleted with its
 // descendants. A deleted one returns with the descendants that were deleted with it, and with any missing
-// ancestors.
+// ancestors. A znode that has changed again since gets plan::Caution::Changed.
 Restoration restorationOf(const Timeline& timeline, const TrackedChange& change);
 
 // Returns what reverts all changes at or after this time, which is in milliseconds since 1970.

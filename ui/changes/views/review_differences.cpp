@@ -34,7 +34,8 @@ ComparedValues compareByLine(const PerSide<ValueDocument>& values) {
 
 ReviewDifferences::ReviewDifferences(Review& review, const ReviewValues& values, QWidget* parent)
     : CodeEditor(tr("Changes, line by line"), parent), session_(review.session()), model_(review.model()),
-      values_(values), replacement_(dynamic_cast<const ReplaceReview*>(&review)) {
+      values_(values), replacement_(dynamic_cast<const ReplaceReview*>(&review)),
+      restores_(review.request().kind == Review::Kind::Restore) {
     setReadOnly(true);
     connect(this, &CodeEditor::checkBoxClicked, this, &ReviewDifferences::toggleChange);
     connect(&model_, &ReviewModel::totalsChanged, this, &ReviewDifferences::showChosenChanges);
@@ -73,7 +74,7 @@ void ReviewDifferences::showRow(std::optional<std::size_t> index) {
         return setText(text.toStdString());
     }
 
-    const bool offersLines = model_.plan().isComparison || model_.plan().isUndo;
+    const bool offersLines = model_.plan().isComparison || model_.plan().isUndo || restores_;
     if (offersLines && row.action == plan::Action::Change) return compareValues(*index, **now);
     decodeChange(*session_, row.path, (*now)->bytes,
                  row.action == plan::Action::Delete ? zk::Buffer() : row.value(), comparison_.get(), compare);

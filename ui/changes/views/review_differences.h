@@ -50,7 +50,8 @@ class ReviewDifferences : public CodeEditor {
     const QPointer<Session> session_;
     ReviewModel& model_;
     const ReviewValues& values_;
-    const ReplaceReview* replacement_;    // It is null in any other review.
+    const ReplaceReview* replacement_; // It is null in any other review.
+    const bool restores_;
     std::unique_ptr<QObject> comparison_; // It receives the differences of the current row.
     std::optional<Divisible> divisible_;
     std::map<std::string, ChosenLines> chosenLines_; // By path. An entry applies while its row is partial.

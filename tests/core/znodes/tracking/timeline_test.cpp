@@ -1,6 +1,7 @@
 // Tests the limits of a timeline, its restorations and its files, without a server.
 #include "base/path.h"
 #include "tests/core/znodes/undo/scratch_folder.h"
+#include "tests/seeds.h"
 #include "tracking/restoration.h"
 #include "tracking/timeline_store.h"
 #include "undo/history_copy.h"
@@ -8,6 +9,7 @@
 #include <gtest/gtest.h>
 
 #include <fstream>
+#include <random>
 
 namespace zk::tracking {
 namespace {
@@ -125,6 +127,23 @@ TEST_F(TimelineTest, ADeletedZnodeReturnsWithWhatWasDeletedWithIt) {
 
     EXPECT_EQ(listed(restorationOf(timeline, *timeline.changes().back())), "/app/db=good;/app/db/user=x;");
     EXPECT_EQ(listed(restorationOf(timeline, *timeline.changes().front())), "/app/db=good;/app/db/old=x;");
+}
+
+TEST_F(TimelineTest, RestoringOneChangeConflictsWithEachLaterValue) {
+    for (const unsigned seed : zk::test::SeedRange(20)) {
+        std::mt19937 random(seed);
+        const std::string path = "/app/" + std::to_string(seed);
+        write(path, "first", Source::Baseline);
+        for (int step = 0; step < 5; ++step)
+            write(path, std::to_string(random() % 3));
+
+        const Timeline::Znode& znode = timeline.znodes().at(path);
+        for (const SharedChange& change : znode.changes) {
+            const plan::Expected expected = restorationOf(timeline, *change).write.znodes->front().expected;
+            EXPECT_EQ(matches(expected, znode.current->revision()),
+                      change->version->value == znode.current->value);
+        }
+    }
 }
 
 TEST_F(TimelineTest, UnseenChangesMarkTheirAncestorsAndSurviveARestart) {
