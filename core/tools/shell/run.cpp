@@ -230,6 +230,7 @@ static void deleteAll(const Task& task, std::size_t batch) {
         [task, progress](const acts::OrFailure<std::size_t>& deleted) {
             if (!deleted) return failDeletion(task, deleted.error(), *progress);
 
+            task.noteFollowUp({});
             const std::size_t count = *deleted;
             Outcome outcome = done("", {{"path", task.path}, {"deleted", count}}, task.json);
             if (task.path == "/")

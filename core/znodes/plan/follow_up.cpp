@@ -41,12 +41,22 @@ Sentence kafkaFollowUp(std::string_view path, std::string_view value) {
 
     const bool isKafkaValue = value.find(R"("version")") != std::string_view::npos &&
                               value.find(R"("config")") != std::string_view::npos;
-    if (!isKafkaValue && !setting->rootMentions("kafka")) return {};
+    const bool mayBeKafka = value.empty() || isKafkaValue || setting->rootMentions("kafka");
+    if (!mayBeKafka) return {};
 
-    return Core::tr("Running Kafka brokers ignore this change until they are notified. After the change, "
-                    "create the persistent sequential znode %1 with the value %2",
-                    std::string(setting->root) + "/config/changes/config_change_",
-                    R"({"version":2,"entity_path":")" + std::string(setting->belowFolder) + "\"}");
+    return Core::tr(
+        "If Kafka uses this znode, running brokers ignore the change until they are notified. After "
+        "the change, create the persistent sequential znode %1 with the value %2",
+        std::string(setting->root) + "/config/changes/config_change_",
+        R"({"version":2,"entity_path":")" + std::string(setting->belowFolder) + "\"}");
+}
+
+// Source: Kafka's AclAuthorizer.
+Sentence kafkaAclFollowUp(std::string_view path) {
+    if (!settingBelow("/kafka-acl/", path) && !settingBelow("/kafka-acl-extended/", path)) return {};
+
+    return Core::tr("Running Kafka brokers keep using the ACLs that they have cached. Use kafka-acls.sh "
+                    "instead, or restart each broker after the change.");
 }
 
 // Solr watches the znode of a configset, but not all of its files. Source: Solr's ZkController.
@@ -93,6 +103,7 @@ bool changesSetting(const Plan& plan, const Row& row) {
 
 Sentence followUpOf(std::string_view path, std::string_view value) {
     if (Sentence note = kafkaFollowUp(path, value)) return note;
+    if (Sentence note = kafkaAclFollowUp(path)) return note;
     if (Sentence note = solrFollowUp(path)) return note;
     if (Sentence note = solrSecurityFollowUp(path, value)) return note;
     return dubboFollowUp(path);

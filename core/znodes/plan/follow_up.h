@@ -12,7 +12,7 @@ namespace zk::plan {
 inline constexpr std::size_t kMaxFollowUps = 3;
 
 // Returns the follow-up for a change to a znode, or an empty message. `value` is the old or the new value, in
-// any layout. It only helps to recognise the application, and may be empty.
+// any layout. It can only rule out an application, so an empty value never hides a follow-up of Kafka.
 Sentence followUpOf(std::string_view path, std::string_view value);
 
 // Returns the different follow-ups of the rows that will be applied. A znode that is created or deleted

@@ -187,7 +187,7 @@ class Journal : public TableModel {
     // journal_undo.cpp
     void startUndo(int row, Confirmation confirmation);
     void setStage(int id, Stage stage);
-    void undoAlone(const Entry& entry, bool asks);
+    void undoAlone(const Entry& entry, Confirmation confirmation);
     void applyAlone(int id, zk::plan::Plan made);
     void undoQuota(const Entry& entry);
     void fail(int id, const QString& sentence);

@@ -1,6 +1,7 @@
 // Starts undos, applies those that need no review, and records their results.
 #include "ui/changes/models/journal.h"
 
+#include "plan/follow_up.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/known_folders.h"
 #include "ui/changes/models/plan_run.h"
@@ -62,7 +63,7 @@ void Journal::startUndo(int row, Confirmation confirmation) {
 
     setStage(entry.id, Stage::InProgress);
     if (entry.quota) return undoQuota(entry);
-    undoAlone(entry, needsConfirmation);
+    undoAlone(entry, needsConfirmation ? Confirmation::Required : confirmation);
 }
 
 void Journal::setStage(int id, Stage stage) {
@@ -82,9 +83,9 @@ void Journal::fail(int id, const Failure& failure) {
     Q_EMIT refused(failureSentence(tr("The change was not undone."), failure));
 }
 
-void Journal::undoAlone(const Entry& entry, bool asks) {
+void Journal::undoAlone(const Entry& entry, Confirmation confirmation) {
     auto* planning = new QObject(this);
-    const auto planned = guarded(planning, [this, planning, asks, id = entry.id](OrFailure<plan::Plan> made) {
+    const auto planned = guarded(planning, [this, planning, confirmation, id = entry.id](OrFailure<plan::Plan> made) {
         delete planning; // Only the first result counts.
         if (!made) return fail(id, made.error());
 
@@ -92,10 +93,12 @@ void Journal::undoAlone(const Entry& entry, bool asks) {
         const plan::Row& row = made->rows.back();
         const bool affectsCounters = !made->summary.advances.empty() || !made->summary.lowCounters.empty();
         const bool isPlain = row.isApplied() && !row.isExpectedToFail() && !affectsCounters;
-        if (isPlain && !asks) return applyAlone(id, std::move(*made));
+        const bool asks = confirmation == Confirmation::Required;
+        const bool hasUnseenFollowUp = confirmation != Confirmation::Given && !followUpsOf(*made).empty();
+        if (isPlain && !asks && !hasUnseenFollowUp) return applyAlone(id, std::move(*made));
 
         setStage(id, Stage::Done);
-        if (isPlain) return Q_EMIT confirmationRequested(id);
+        if (isPlain && asks) return Q_EMIT confirmationRequested(id);
         Q_EMIT previewAsked(id);
     });
 

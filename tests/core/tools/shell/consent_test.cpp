@@ -125,7 +125,8 @@ TEST_F(ShellWrites, SingleWritesPrintTheirFollowUpIfTheySucceed) {
     constexpr std::string_view kNotification = R"("entity_path":"topics/orders")";
     EXPECT_FALSE(mentions(run("create /kafka/config/topics/orders {}", kStatusFailed), kNotification));
     for (const char* line : {"create -p /kafka/config/topics/orders {}", "set /kafka/config/topics/orders []",
-                             "delete /kafka/config/topics/orders"}) {
+                             "delete /kafka/config/topics/orders", "create /kafka/config/topics/orders {}",
+                             "deleteall /kafka/config/topics/orders"}) {
         const Outcome outcome = runOn(*session, line);
         EXPECT_EQ(outcome.status, kStatusOk) << line;
         EXPECT_TRUE(mentions(outcome.err, kNotification)) << line;

@@ -20,6 +20,12 @@ TEST(FollowUp, NamesKafkasNotificationBelowAnyRoot) {
     EXPECT_TRUE(followUpMentions("/kafka/config/users/ann/clients/a", "", R"("users/ann/clients/a")"));
 }
 
+TEST(FollowUp, RecognisesKafkaWithoutAValueOrATellingRoot) {
+    EXPECT_TRUE(followUpMentions("/config/users/bob", "", R"("users/bob")"));
+    EXPECT_TRUE(followUpMentions("/kafka-acl/Topic/orders", "", "kafka-acls.sh"));
+    EXPECT_TRUE(followUpMentions("/eu/kafka-acl-extended/prefixed/Topic/o", "", "kafka-acls.sh"));
+}
+
 TEST(FollowUp, NamesSolrsConfigsetAndDubbosRestart) {
     EXPECT_TRUE(followUpMentions("/configs/shop/solrconfig.xml", "", "the configset shop,"));
     EXPECT_TRUE(followUpMentions("/solr/configs/shop/lang/stopwords_en.txt", "", "action=RELOAD"));

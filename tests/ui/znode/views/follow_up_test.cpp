@@ -2,6 +2,7 @@
 #include "tests/ui/support/lab_window.h"
 
 #include "tests/ui/support/reviews.h"
+#include "ui/changes/models/journal.h"
 #include "ui/value/views/conflict_dialog.h"
 #include "ui/value/views/diff_dialog.h"
 
@@ -40,6 +41,19 @@ TEST_F(FollowUps, SaveOpensAReviewAndSoDoesItsUndoInProduction) {
     console->session()->setLabel(QStringLiteral("Shop"), true);
     console->window().undoChange();
     EXPECT_TRUE(namesNotification(shown<DiffDialog>()));
+}
+
+TEST_F(FollowUps, AnUndoShowsTheNoteBeforeItWrites) {
+    editor().takeText(kAfter);
+    page().save();
+    ASSERT_NE(shown<DiffDialog>(), nullptr);
+    press("act");
+    ASSERT_TRUE(wait([this] { return bytesOf(kTopic) == kAfter && !editor().modified(); }));
+
+    Journal& journal = Journal::of(*console->session());
+    journal.undo(journal.newest());
+    EXPECT_TRUE(reviewShows("topics/orders\"}"));
+    EXPECT_EQ(bytesOf(kTopic), kAfter);
 }
 
 TEST_F(FollowUps, AConflictRepeatsTheNote) {
