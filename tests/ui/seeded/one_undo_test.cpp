@@ -587,6 +587,25 @@ TEST(OneUndo, AMoveOntoAnEarlierCopyIsUndoneInsteadOfThatCopy) {
     }
 }
 
+TEST(OneUndo, TheUndoOfALaterMoveIsNotTakenForAPartOfAnEarlierOne) {
+    TwoTabUser user(1, 2);
+    user.showTab(Desktop::kStaging);
+    const std::string before = user.state();
+    NodeTree& tree = user.treeOf(Desktop::kStaging);
+    for (const auto& [from, to] : {std::pair("/app/a", "/app/first"), {"/app/first", "/app/second"}}) {
+        reviewTransfer(tree, tree, {{from, to}}, true);
+        ASSERT_TRUE(user.confirm());
+        user.finish();
+    }
+
+    for (int move = 0; move < 2; ++move) {
+        user.pressUndo();
+        ASSERT_TRUE(user.confirm());
+        user.finish();
+    }
+    EXPECT_EQ(user.state(), before) << user.desktop.steps();
+}
+
 TEST(OneUndo, ACommitIsRevertedInOneTransaction) {
     TwoTabUser user(1, 2);
     const std::string before = user.state();

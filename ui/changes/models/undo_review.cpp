@@ -27,15 +27,16 @@ std::vector<RecordedChange> findChanges(const std::vector<Session*>& sessions,
 
 // Returns the changes that may have removed the source of a copy. Each attempt of a move can add one.
 std::vector<RecordedChange> removalsOf(const RecordedChange& copy, const std::vector<Session*>& sessions) {
-    const auto concernsDestination = [&](const zk::undo::Change& removal) {
-        const auto isNamed = [&](const zk::undo::Change& each) { return each.name == removal.copy; };
-        return removal.copy.empty() || !findChanges({copy.session.data()}, isNamed).empty();
+    const zk::undo::Change& written = *copy.find();
+    const auto isOfSameMove = [&](const zk::undo::Change& removal) {
+        const auto isItsCopy = [&](const zk::undo::Change& each) {
+            return each.name == removal.copy && each.origin.source == written.origin.source;
+        };
+        return removal.copy.empty() || !findChanges({copy.session.data()}, isItsCopy).empty();
     };
 
-    const zk::undo::Change& written = *copy.find();
     return findChanges(sessions, [&](const zk::undo::Change& each) {
-        return each.copy == written.name ||
-               (mayHaveRemovedSource(each, written) && concernsDestination(each));
+        return each.copy == written.name || (mayHaveRemovedSource(each, written) && isOfSameMove(each));
     });
 }
 
