@@ -7679,8 +7679,12 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>协议</translation>
     </message>
     <message>
-        <source>Running Kafka brokers ignore this change until they are notified. After the change, create the persistent sequential znode %1 with the value %2</source>
-        <translation>运行中的 Kafka broker 在收到通知之前会忽略此更改。更改之后，请创建持久顺序节点 %1，其值为 %2</translation>
+        <source>Running Kafka brokers keep using the ACLs that they have cached. Use kafka-acls.sh instead, or restart each broker after the change.</source>
+        <translation>运行中的 Kafka broker 会继续使用已缓存的 ACL。请改用 kafka-acls.sh，或在更改后逐个重启 broker。</translation>
+    </message>
+    <message>
+        <source>If Kafka uses this znode, running brokers ignore the change until they are notified. After the change, create the persistent sequential znode %1 with the value %2</source>
+        <translation>如果 Kafka 使用此节点，运行中的 Kafka broker 在收到通知之前会忽略此更改。更改之后，请创建持久顺序节点 %1，其值为 %2</translation>
     </message>
     <message>
         <source>Solr reads a configset when it loads a collection. After the change, reload each collection that uses the configset %1, with the request /solr/admin/collections?action=RELOAD&amp;name=COLLECTION</source>
@@ -27792,8 +27796,8 @@ You see a preview before anything is written.</source>
         </translation>
     </message>
     <message>
-        <source>The change was one transaction, but this undo does not revert all of it at once. Applications can see a mixture of old and new values.</source>
-        <translation>该更改是一个事务，但此次撤销不会一次性还原全部内容。应用可能会看到新旧值混杂的状态。</translation>
+        <source>These changes belong together, but not all of them are applied at once. Applications can see a mixture of old and new values.</source>
+        <translation>这些更改是一个整体，但不会一次性全部生效。应用可能会看到新旧值混杂的状态。</translation>
     </message>
     <message>
         <source>&amp;Undo the move</source>

@@ -60,6 +60,21 @@ class UnlockAndApply : public SlowLink {
     }
 };
 
+TEST_F(UnlockAndApply, AConflictOffersOnlyWhatCanBeUnlocked) {
+    replaceValue("/app/a", "new");
+    desktop.server().changeLater({}, "/app/a", "theirs");
+    desktop.runFor(3000);
+    desktop.press("Ctrl+S");
+    ASSERT_TRUE(desktop.runUntil([&] { return desktop.find("merge") != nullptr; }));
+    EXPECT_EQ(desktop.find("mergeAndSave"), nullptr);
+
+    ASSERT_TRUE(desktop.click(desktop.find("overwrite")));
+    ASSERT_TRUE(desktop.runUntil([&] { return desktop.find("unlock") != nullptr; }));
+    EXPECT_EQ(stored().at("/app/a"), "theirs");
+    ASSERT_TRUE(desktop.click(desktop.find("unlock")));
+    EXPECT_TRUE(desktop.runUntil([&] { return stored().at("/app/a") == "new"; }));
+}
+
 TEST_F(UnlockAndApply, OnlyTheReviewedPlanWritesWhileItIsInFlight) {
     Review second(session(), deletionRequest({"/app/a"}));
     second.start();

@@ -76,8 +76,8 @@ QString conflictsText(const Review& review) {
         sentences += Review::tr("The move overwrites %Ln znodes that exist at the destination.", nullptr,
                                 int(shown.summary.changes));
     if (shown.summary.splitsTransaction)
-        sentences += Review::tr("The change was one transaction, but this undo does not revert all of it at "
-                                "once. Applications can see a mixture of old and new values.");
+        sentences += Review::tr("These changes belong together, but not all of them are applied at once. "
+                                "Applications can see a mixture of old and new values.");
     return oneAfterTheOther(sentences);
 }
 

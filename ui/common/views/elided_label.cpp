@@ -17,7 +17,7 @@ QSize ElidedLabel::minimumSizeHint() const {
 }
 
 QString ElidedLabel::shown() const {
-    return fontMetrics().elidedText(text(), Qt::ElideMiddle, contentsRect().width());
+    return fontMetrics().elidedText(text(), elideMode_, contentsRect().width());
 }
 
 bool ElidedLabel::event(QEvent* event) {

@@ -11,6 +11,8 @@ class ElidedLabel : public QLabel {
 
   public:
     using QLabel::QLabel;
+    // Chooses the part of the text that is left out. The default is the middle.
+    void setElideMode(Qt::TextElideMode mode) { elideMode_ = mode; }
     QSize minimumSizeHint() const override;
 
   protected:
@@ -19,6 +21,8 @@ class ElidedLabel : public QLabel {
 
   private:
     QString shown() const;
+
+    Qt::TextElideMode elideMode_ = Qt::ElideMiddle;
 };
 
 } // namespace viv

@@ -436,8 +436,9 @@ void Shell::showFirst(const std::string& path, SeenVersions::Part part, const zk
                                             "it, then enter the command again to overwrite it.")
                                        : tr("The current value of %1 (version %2) is shown above. "
                                             "Review it, then enter the command again to overwrite it."))
-                                      .arg(fromUtf8(path))
-                                      .arg(part == SeenVersions::Part::Acl ? stat.aversion : stat.version));
+                                      .arg(fromUtf8(path), QString::number(part == SeenVersions::Part::Acl
+                                                                               ? stat.aversion
+                                                                               : stat.version)));
     setBusy(false);
 }
 

@@ -129,7 +129,7 @@ QWidget* NodeTree::makeHead() {
     title_->setObjectName(QStringLiteral("treeTitle"));
     title_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     makeCaption(*title_);
-    marks_ = new QLabel(head);
+    marks_ = new ElidedLabel(head);
     marks_->setObjectName(QStringLiteral("marks"));
     makeQuiet(*marks_);
     marks_->hide();
@@ -137,7 +137,7 @@ QWidget* NodeTree::makeHead() {
     row->setContentsMargins(12, 8, 8, 4);
     row->setSpacing(0);
     row->addWidget(title_, 1);
-    row->addWidget(marks_, 1);
+    row->addWidget(marks_);
     const auto button = [&](const QString& name, const QString& text, auto slot) {
         auto* made = makeIconButton(name, text, head);
         connect(made, &QToolButton::clicked, this, slot);

@@ -85,7 +85,8 @@ ComparedSides compared(ConflictDialog::Sides sides) {
 
 ConflictDialog::ConflictDialog(const QString& path, Sides sides, const zk::jute::Stat& read,
                                const zk::jute::Stat& theirs, QWidget* parent)
-    : QDialog(parent), column_(makeDialogColumn(*this)), buttons_(new QHBoxLayout), isAcl_(sides.isAcl) {
+    : QDialog(parent), column_(makeDialogColumn(*this)), buttons_(new QHBoxLayout), isAcl_(sides.isAcl),
+      isLocked_(sides.isLocked) {
     setWindowTitle(tr("%1 was changed by another client").arg(path));
     setAttribute(Qt::WA_DeleteOnClose);
     resize(QSize(900, 620).boundedTo(screen()->availableSize() - QSize(20, 40)));
@@ -143,7 +144,7 @@ QPushButton* ConflictDialog::makeButton(const QString& text, std::optional<Choic
 }
 
 void ConflictDialog::addAnyVersionOption() {
-    if (isAcl_) return;
+    if (isAcl_ || isLocked_) return;
 
     anyVersion_ = new QCheckBox(tr("Overwrite &even if it changes again"), this);
     anyVersion_->setObjectName(QStringLiteral("anyVersion"));
@@ -176,7 +177,7 @@ void ConflictDialog::display(ComparedSides found) {
     addAnyVersionOption();
     take_ = makeButton(tr("Edit the &merged text"), Choice::TakeMerged, QStringLiteral("merge"));
     chainTabOrder({take_, discard_, overwrite_, keep_, take_}); // All buttons now follow the merged text.
-    if (isAcl_) {
+    if (isAcl_ || isLocked_) {
         take_->setDefault(true);
     } else {
         // This is not the default button: the dialog can open while the user is typing, and Enter must not
@@ -187,7 +188,7 @@ void ConflictDialog::display(ComparedSides found) {
     }
     showMerge(found.merged);
     enableMerging();
-    makePrimary(isAcl_ ? *take_ : *save_);
+    makePrimary(save_ != nullptr ? *save_ : *take_);
 }
 
 QWidget* ConflictDialog::makeSides(const QString& theirVersion) {

@@ -41,6 +41,7 @@ class ConflictDialog : public QDialog {
         std::string base, mine, theirs;
         bool isText = true;
         bool isAcl = false;
+        bool isLocked = false; // If true, each write needs a confirmation, so SaveMerged is not offered.
         // If set, it describes how the other client changed the storage. It may be called on any thread.
         std::function<QStringList()> theirStorageChanges = {};
         // If set, it returns true if the texts must be masked as a whole, as the hex dump of a secret must.
@@ -82,7 +83,7 @@ class ConflictDialog : public QDialog {
     std::vector<bool> decided_;       // of each conflict
     CodeEditor* result_ = nullptr;
     QPushButton *take_ = nullptr, *save_ = nullptr;
-    const bool isAcl_;
+    const bool isAcl_, isLocked_;
     std::function<Differences(const zk::lines::ValueMerge&)> listMerge_; // It may be called on any thread.
     std::size_t textBytes_ = 0;                               // The total size of the three versions.
     int choicesMade_ = 0;                                     // It identifies an outdated listing.

@@ -355,7 +355,7 @@ std::span<const HelpTopic> HelpWindow::topics() {
         {"viv::NodeTree", "browse.md#the-tree"},
         {"viv::SearchPanel", "browse.md#searching"},
         {"viv::NodePage", "browse.md#values"},
-        {"viv::ValueEditor", "browse.md#values"},
+        {"viv::ValuePanes", "browse.md#values"},
         {"viv::StatPage", "browse.md#values"},
         {"viv::ChildrenPage", "browse.md#children"},
         {"viv::SummaryView", "browse.md#summaries"},

@@ -204,7 +204,9 @@ QWidget* NodePage::makeHead() {
     auto* head = new RowAfterTabs(*tabs_);
     head->setObjectName(QStringLiteral("page")); // Its background covers a line that QTabWidget draws.
     head->setAttribute(Qt::WA_StyledBackground);
-    summary_ = new ElidedLabel(head);
+    auto* const summary = new ElidedLabel(head);
+    summary->setElideMode(Qt::ElideRight);
+    summary_ = summary;
     summary_->setObjectName(QStringLiteral("valueSummary"));
     summary_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     summary_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);

@@ -248,9 +248,10 @@ void NodePage::reviewAndSave() {
 void NodePage::review(ZnodeEdit& target) {
     prepareWrite(target, [this, edit = QPointer(&target)](const ZnodeEdit::Ready& ready) {
         if (!edit || (edit != edit_ && edit != children_->edit())) return; // Another znode has been opened.
-        showChanges(
-            *edit, tr("Changes to %1, version %2").arg(fromUtf8(edit->path())).arg(edit->base().stat.version),
-            edit->base().bytes, ready->bytes, tr("&Save these changes"), saverOf(edit, ready));
+        showChanges(*edit,
+                    tr("Changes to %1, version %2")
+                        .arg(fromUtf8(edit->path()), QString::number(edit->base().stat.version)),
+                    edit->base().bytes, ready->bytes, tr("&Save these changes"), saverOf(edit, ready));
     });
 }
 
@@ -330,6 +331,7 @@ bool NodePage::keep(const ZnodeEdit& edit, zk::client::Op op) {
 void NodePage::compare(ZnodeEdit& edit, const ZnodeEdit::Conflict& conflict) {
     const auto& [current, isText, baseText, mineText, theirText] = conflict;
     ConflictDialog::Sides sides{baseText, mineText, theirText, isText};
+    sides.isLocked = needsPermit(*session_);
     sides.theirStorageChanges = storageComparison(*session_, edit.path(), edit.base().bytes, current.bytes);
     sides.isWhollySecret = [base = edit.base().bytes, theirs = current.bytes, mine = edit.shown(),
                             reading = edit.reading(), isMerged = isText, exposes = edit.exposesSecret()] {
@@ -353,6 +355,11 @@ void NodePage::resolveConflict(ZnodeEdit& target, ConflictDialog::Choice choice,
     if (choice == ConflictDialog::Choice::Discard) return target.acceptTheirs(theirs);
     if (choice == ConflictDialog::Choice::TakeMerged) return target.acceptMerged(theirs, dialog.merged());
     if (!session_) return;
+
+    if (choice == ConflictDialog::Choice::Overwrite && needsPermit(*session_)) {
+        target.rebase(theirs);
+        return confirmAndWrite(target, false);
+    }
 
     // The user may have pasted a mask while the conflicting write was in flight.
     const bool merges = choice == ConflictDialog::Choice::SaveMerged;

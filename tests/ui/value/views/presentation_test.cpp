@@ -73,6 +73,7 @@ class Presentation : public LabWindow, public testing::WithParamInterface<int> {
     }
     static void expectValueCell(Table& table, const QModelIndex& cell, const PresentedZnode& znode) {
         table.setCurrentIndex(cell);
+        table.setFocus();
         ASSERT_TRUE(wait([&] { return !cell.data().toString().isEmpty(); }));
         EXPECT_EQ(cell.data().toString().toStdString(), znode.preview.toStdString());
         QTest::keyClick(&table, Qt::Key_C, Qt::ControlModifier);
