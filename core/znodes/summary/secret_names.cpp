@@ -79,6 +79,16 @@ Secrecy secrecyOf(std::string_view name) {
     return isOneOf(last, kAmbiguousEndings) ? Secrecy::Possible : Secrecy::None;
 }
 
+bool namesListOfSecrets(std::string_view name) {
+    const std::string last = lastWordOf(name);
+    const bool isList = last == "password" || (last.ends_with('s') && afterSecretWord(name) == "s");
+    return isList && last != "credentials"; // Those include the user's name.
+}
+
+Secrecy secrecyOfEntry(std::string_view name) {
+    return secrecyOf("secret." + std::string(name));
+}
+
 bool isSecretValue(std::string_view value, Secrecy secrecy) {
     if (secrecy != Secrecy::Possible) return secrecy == Secrecy::Certain;
 

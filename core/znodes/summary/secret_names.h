@@ -18,6 +18,10 @@ enum class Secrecy {
 
 // Classifies a name such as "ssl.key.password", "accessKey" or "DB_PASS".
 Secrecy secrecyOf(std::string_view name);
+// Returns true if a mapping, table or element with this name, such as "api_keys", has secrets as its entries.
+bool namesListOfSecrets(std::string_view name);
+// Classifies the name of such an entry.
+Secrecy secrecyOfEntry(std::string_view name);
 // Returns true if this is a secret when it is the value of a name with that secrecy.
 bool isSecretValue(std::string_view value, Secrecy secrecy);
 

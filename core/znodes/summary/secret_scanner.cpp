@@ -44,6 +44,7 @@ struct Record {
     std::string_view nameField = {}, prefix = {};
     Secrecy secrecy = Secrecy::None;
     std::optional<Word> valueField = {};
+    bool listsSecrets = false; // True for an element whose children are secrets.
 
     bool isWebKey = false;                // True once the member "kty" has been read.
     std::vector<Word> webKeyMembers = {}; // The members before "kty" that are secret in a JSON Web Key.
@@ -103,7 +104,9 @@ class SecretScanner {
         const bool startsRecord = line_.isListItem || margin.ends_with('[');
         const std::size_t endedColumn = margin.ends_with('[') ? 0 : line_.column + (startsRecord ? 0 : 1);
         if (line_.isComment && !line_.isListItem) return;
-        if (passwordsColumn_ >= line_.column) passwordsColumn_.reset();
+        if (secretMappingColumn_ >= line_.column) secretMappingColumn_.reset();
+        if (margin.ends_with('[') && text_.has(wordEnd, "]"))
+            isInSecretTable_ = namesListOfSecrets(text_.between(word, wordEnd));
         if (startsRecord) previous_ = {};
         while (!mappings_.empty() && mappings_.back().column >= endedColumn)
             mappings_.pop_back();
@@ -144,6 +147,8 @@ class SecretScanner {
         tagSecrecy_ = Secrecy::None;
         namesElement_ = !element_.empty();
         if (namesElement_) open(elements_);
+        // A singular name may be only a placeholder, as in "AUTH <PASSWORD>".
+        if (element_.ends_with('s')) elements_.back().listsSecrets = namesListOfSecrets(element_);
         if (text_.has(at, "</")) close(elements_);
     }
 
@@ -154,9 +159,15 @@ class SecretScanner {
             close(elements_);
             previous_ = {};
         } else {
-            maskElementText(at + 1, element_, tagSecrecy_);
+            const Secrecy ofEntry = isInSecretElement() ? secrecyOfEntry(element_) : Secrecy::None;
+            maskElementText(at + 1, element_, std::max(tagSecrecy_, ofEntry));
         }
         element_ = {};
+    }
+
+    // Returns true if the parent of the current element lists secrets.
+    bool isInSecretElement() const {
+        return elements_.size() > 1 && elements_[elements_.size() - 2].listsSecrets;
     }
 
     void afterWord(const Word& word) {
@@ -202,8 +213,10 @@ class SecretScanner {
         const std::string last = lastWordOf(name);
         const std::string_view prefix = name.substr(0, name.size() - last.size());
         Secrecy secrecy = isJaasUser(word) ? Secrecy::Certain : secrecyOf(name);
-        if (passwordsColumn_ && word.startsLine())
-            secrecy = std::max(secrecy, secrecyOf("password." + std::string(name)));
+        const bool isSecretEntry = word.element.empty()
+                                       ? word.startsLine() && (secretMappingColumn_ || isInSecretTable_)
+                                       : name == "value" && isInSecretElement();
+        if (isSecretEntry) secrecy = std::max(secrecy, secrecyOfEntry(name));
         if (last == "name" || last == "key") afterNameField(word, sign, prefix);
         if (last == "value") secrecy = std::max(secrecy, secrecyOfValueField(word, prefix));
         if (text_.has(sign, ":") && (name == "kty" || isOneOf(name, kWebKeySecrets))) afterWebKeyMember(word);
@@ -374,7 +387,7 @@ class SecretScanner {
     }
 
     // A value can start on a later line. If that line starts a nested mapping instead, its own names decide,
-    // unless it is a mapping of passwords.
+    // unless it is a mapping of secrets.
     void maskNextLines(const Word& word, std::size_t at, Secrecy secrecy) {
         const std::size_t lineEnd = text_.endOfLine(at);
         std::size_t value = text_.skip(lineEnd, kWhiteSpace);
@@ -388,10 +401,9 @@ class SecretScanner {
             return;
         }
 
-        const std::string last = lastWordOf(textOf(word));
-        const bool listsPasswords = word.startsLine() && !word.line.isComment && isMappingEntry(value) &&
-                                    (last == "password" || last == "passwords");
-        if (listsPasswords && !passwordsColumn_) passwordsColumn_ = word.line.column;
+        const bool listsSecrets = word.startsLine() && !word.line.isComment && isMappingEntry(value) &&
+                                  namesListOfSecrets(textOf(word));
+        if (listsSecrets && !secretMappingColumn_) secretMappingColumn_ = word.line.column;
 
         const bool isScalar = !word.line.isComment && secrecy == Secrecy::Certain && !isMappingEntry(value) &&
                               !isFlagValue(text_.between(value, text_.endOfLine(value)));
@@ -530,8 +542,9 @@ class SecretScanner {
     std::string_view previous_; // The previous word.
     Line line_;
     bool lineHasBrace_ = false; // True after an opening brace, until a closing one or the end of the line.
-    bool isInUserList_ = false, sawLoginModule_ = false;
-    std::optional<std::size_t> passwordsColumn_; // The column of the key whose mapping of passwords is open.
+    bool isInUserList_ = false, isInSecretTable_ = false, sawLoginModule_ = false;
+    std::optional<std::size_t>
+        secretMappingColumn_; // The column of the key whose mapping of secrets is open.
 
     // These describe the XML start tag that is being read.
     std::string_view element_;

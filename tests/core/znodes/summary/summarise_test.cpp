@@ -103,8 +103,9 @@ TEST(Secrets, AreMaskedInTheFormatsOfApplications) {
     for (const auto& [text, masked] : cases)
         EXPECT_EQ(withoutSecrets(text), masked);
 
-    for (const char* text : {"password: \"\"", "{\"tokenizer\":\"standard\",\"useToken\":true}",
-                             "passwordFile=/a", "url=http://h:80\nmail=a@b", "<secrets>\n<a>b</a></secrets>"})
+    for (const char* text :
+         {"password: \"\"", "{\"tokenizer\":\"standard\",\"useToken\":true}", "passwordFile=/a",
+          "url=http://h:80\nmail=a@b", "<password>\n<a>b</a></password>"})
         EXPECT_EQ(withoutSecrets(text), text);
 }
 
@@ -130,7 +131,7 @@ TEST(Secrets, SettingsThatOnlyDescribeOneAreNotMasked) {
           "<f maxTokenLength=\"255\" tokenSeparator=\" \" tokenizerFactory=\"a\">b</f>",
           "password.min.length=8", "token_type: Bearer", "user_id=\"7\"", "<a user_level=\"7\"/>",
           "http://auth-token:8080/", "token-1:2181,token-2:2181", "bypass=3", "jdbc:oracle:thin:@//db:1521/a",
-          "<secrets a=\"b\">\n<c>d</c></secrets>"})
+          "<secrets a=\"b\">\n<file>d</file></secrets>"})
         EXPECT_EQ(withoutSecrets(text), text);
     for (const char* path : {"/config/password", "/db.password", "/API_KEY", "/api%2Dkey"})
         EXPECT_TRUE(isSecretZnode(path)) << path;
