@@ -61,11 +61,20 @@ std::vector<Draft> readDrafts(const std::string& folder, const KeyRing& keys) {
     return records && !records->empty() ? decodeDrafts(records->front()) : std::vector<Draft>();
 }
 
+bool isPendingDraft(const Draft& draft) {
+    return draft.kind >= Draft::Kind::PendingSet;
+}
+
+bool containsDraft(const std::vector<Draft>& drafts, const Draft& draft) {
+    return std::ranges::any_of(drafts, [&draft](const Draft& each) {
+        return each.wanted.path == draft.wanted.path && encodeDrafts({each}) == encodeDrafts({draft});
+    });
+}
+
 // A console has one edit of each value and ACL. Its pending changes form one transaction, which must not be
 // mixed with that of another console.
 bool excludeEachOther(const Draft& one, const Draft& other) {
-    const auto isPending = [](const Draft& draft) { return draft.kind >= Draft::Kind::PendingSet; };
-    if (isPending(one) || isPending(other)) return isPending(one) && isPending(other);
+    if (isPendingDraft(one) || isPendingDraft(other)) return isPendingDraft(one) && isPendingDraft(other);
     return one.wanted.path == other.wanted.path &&
            (one.kind == Draft::Kind::Acl) == (other.kind == Draft::Kind::Acl);
 }
@@ -160,22 +169,29 @@ Result<void> DraftStore::save(const std::vector<Draft>& drafts) {
     return saved || saved.error().code != KeyErrc::Missing ? saved : saveWithoutKey(drafts);
 }
 
-// Stores the public drafts. A confidential one is replaced by its inherited version, if it has one.
+// Stores the drafts that are public, or inherited and unchanged. Another one is replaced by its inherited
+// version, if it has one.
 Result<void> DraftStore::saveWithoutKey(const std::vector<Draft>& drafts) {
-    std::vector<Draft> confidential, stored, withheld;
-    std::ranges::copy_if(drafts, std::back_inserter(confidential), isConfidentialDraft);
-    const auto isWithheld = [&confidential](const Draft& draft) { return excludesAny(draft, confidential); };
-    std::ranges::partition_copy(drafts, std::back_inserter(withheld), std::back_inserter(stored), isWithheld);
+    std::vector<Draft> needsKey, stored;
+    std::ranges::copy_if(drafts, std::back_inserter(needsKey), [this](const Draft& draft) {
+        return isConfidentialDraft(draft) && !containsDraft(inherited_, draft);
+    });
+    const auto isWithheld = [&needsKey](const Draft& draft) { return excludesAny(draft, needsKey); };
 
-    std::erase_if(inherited_, std::not_fn(isWithheld));
-    stored.insert(stored.end(), inherited_.begin(), inherited_.end());
-    Result<void> saved = inherited_.empty() ? save(stored)
-                                            : replaceRecordFile(folder_ + kDraftsName, encodeDrafts(stored),
-                                                                Secrecy::Inherited, *history_.keys());
-    const auto isUnchanged = [](const Draft& one, const Draft& other) {
-        return encodeDrafts({one}) == encodeDrafts({other});
-    };
-    if (!saved || std::ranges::is_permutation(withheld, inherited_, isUnchanged)) return saved;
+    // An earlier transaction must not return if the user has withdrawn a part of it.
+    const bool isTransactionOutdated = std::ranges::any_of(inherited_, [&drafts](const Draft& draft) {
+        return isPendingDraft(draft) && !containsDraft(drafts, draft);
+    });
+    for (const Draft& draft : inherited_)
+        if (isWithheld(draft) && !(isPendingDraft(draft) && isTransactionOutdated)) stored.push_back(draft);
+    std::ranges::remove_copy_if(drafts, std::back_inserter(stored), isWithheld);
+    std::erase_if(inherited_, [&stored](const Draft& draft) { return !containsDraft(stored, draft); });
+
+    Result<void> saved = secrecyOf(stored) == Secrecy::Public
+                             ? save(stored)
+                             : replaceRecordFile(folder_ + kDraftsName, encodeDrafts(stored),
+                                                 Secrecy::Inherited, *history_.keys());
+    if (!saved || needsKey.empty()) return saved;
     return Error{KeyErrc::Missing, {}};
 }
 

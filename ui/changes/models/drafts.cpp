@@ -73,7 +73,8 @@ void Drafts::reportDraftsInMemory() {
     if (!folder_ || storage_ != Storage::LacksKey || folder_->keys().problem().isEmpty()) return;
     Q_EMIT folder_->keys().missing(&session_,
                                    tr("Unsaved edits of secrets and protected values would not survive a "
-                                      "crash. They cannot be encrypted, because %1.")
+                                      "crash, nor would a list of pending changes that contains one. They "
+                                      "cannot be encrypted, because %1.")
                                        .arg(folder_->keys().problem()));
 }
 

@@ -16,6 +16,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <set>
 
 namespace zk::undo {
 namespace {
@@ -242,6 +243,46 @@ TEST_F(Encryption, APartOfATransactionIsNeverStored) {
     const std::vector<Draft> recovered = DraftStore(history, 2).recover();
     ASSERT_EQ(recovered.size(), 1U);
     EXPECT_EQ(recovered[0].wanted.path, "/other");
+}
+
+TEST_F(Encryption, WithoutAKeyAWithdrawnPendingChangeNeverReturns) {
+    const auto pathsOf = [](const std::vector<Draft>& drafts) {
+        std::set<std::string> paths;
+        for (const Draft& draft : drafts)
+            paths.insert(draft.wanted.path);
+        return paths;
+    };
+    const auto pending = [](const std::string& path, const char* value) {
+        return editOf({path, value, jute::openAcl(), {}}, Draft::Kind::PendingSet);
+    };
+
+    for (const unsigned seed : zk::test::SeedRange(40)) {
+        Rng random(seed);
+        const ChangeHistory history = historyWith({});
+        ASSERT_TRUE(DraftStore(historyWith({key}), 1)
+                        .save({pending("/a", "1"), pending("/b", "password=old"), pending("/c", "2")}));
+        const std::string file = entriesOf(entriesOf(history.folder(), kDraftsSuffix).at(0), "drafts").at(0);
+        const std::string record = readRecords(file, *ringWith({key})).value().at(0);
+        ASSERT_TRUE(replaceRecordFile(file, record, Secrecy::Inherited, *history.keys()));
+
+        std::vector<Draft> drafts;
+        const bool addsSecret = random.chance(0.3);
+        {
+            DraftStore store(history, 2);
+            drafts = store.recover();
+            std::erase_if(drafts, [&random](const Draft&) { return random.chance(0.3); });
+            if (random.chance(0.5)) drafts.push_back(pending("/d", "3"));
+            if (addsSecret) drafts.push_back(pending("/e", "password=hunter2"));
+            EXPECT_EQ(store.save(drafts).has_value(), !addsSecret);
+        }
+
+        DraftStore next(history, 3);
+        const std::set<std::string> recovered = pathsOf(next.recover());
+        EXPECT_TRUE(addsSecret ? std::ranges::includes(pathsOf(drafts), recovered)
+                               : recovered == pathsOf(drafts));
+        EXPECT_FALSE(isOnDisk("hunter2"));
+        ASSERT_TRUE(next.save({}));
+    }
 }
 
 TEST_F(Encryption, APlanIsLoggedWhenItsKeyArrives) {
