@@ -32,11 +32,11 @@ constexpr Spec kSpecs[] = {
      "s e c t=long p b file=text no-check", 1, 3, true},
     {Verb::Delete, "delete", "[-v version] [--erase-indexes] path",
      "Delete a znode that has no children. -v requires the znode to have the given version. "
-     "--erase-indexes allows removing replicas from a running Solr.",
+     "--erase-indexes allows removing replicas from a Solr collection.",
      "v=int erase-indexes", 1, 1, true},
     {Verb::DeleteAll, "deleteall", "path [-b batch size] [--yes] [--erase-indexes]",
      "Delete a znode and all its descendants. -b limits the number of requests in flight, --yes allows the "
-     "path /. --erase-indexes allows removing replicas from a running Solr.",
+     "path /. --erase-indexes allows removing replicas from a Solr collection.",
      "b=int yes erase-indexes", 1, 1, true},
     {Verb::DelQuota, "delquota", "[-n|-b|-N|-B] path",
      "Remove a subtree's quota. To remove only one limit, use -n (znode count), -b (bytes), -N (hard count) "
@@ -79,7 +79,7 @@ constexpr Spec kSpecs[] = {
     {Verb::Set, "set", "path data|-file file [-s] [-v version] [-b] [--no-check] [--erase-indexes]",
      "Set a znode's data. -s prints the stat, -v requires the given version, -b decodes the data from "
      "Base64, -file reads it from a file. --no-check allows an invalid value. "
-     "--erase-indexes allows removing replicas from a running Solr.",
+     "--erase-indexes allows removing replicas from a Solr collection.",
      "s b v=int file=text no-check erase-indexes", 2, 2, true},
     {Verb::SetAcl, "setAcl",
      "[-s] [-v version] [-R [--keep-acls|--replace-acls] [--yes]] [--no-check] path acl",
@@ -117,7 +117,7 @@ constexpr Spec kSpecs[] = {
      "--replace-acls writes the source's, and --prefer-acl chooses between two protected ones. --no-check "
      "allows invalid values, and writes that may exceed a quota or the request limit. "
      "--no-counters advances no sequence counters, and --all-counters also advances "
-     "those of existing empty znodes. --erase-indexes allows removing replicas from a running Solr.",
+     "those of existing empty znodes. --erase-indexes allows removing replicas from a Solr collection.",
      "r f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters values-only erase-indexes",
      2, 2, true},
     {Verb::Diff, "diff", "path|file|folder path|file|folder",
@@ -155,14 +155,14 @@ constexpr Spec kSpecs[] = {
      "ACLs, --replace-acls writes the source's (for a restore), and --prefer-acl chooses between two protected ones (parent, for a promotion). "
      "--no-check allows invalid values (for an exact restore), and writes that may exceed a quota or the request limit. --no-counters advances no sequence counters, and "
      "--all-counters also advances those of existing empty znodes. "
-     "--erase-indexes allows removing replicas from a running Solr.",
+     "--erase-indexes allows removing replicas from a Solr collection.",
      "f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters erase-indexes",
      1, 2, false},
     {Verb::Replace, "replace", "[-n] [-i] [-regex] [--secrets] [--no-check] [--yes] [--erase-indexes] path old new",
      "Replace text in all values of a subtree. -n (or --dry-run) only prints the lines that would change, -i "
      "ignores case. -regex makes old a regular expression, and $1 in new is its first group. --secrets "
      "also replaces text in passwords and other secrets, --no-check allows invalid results, and --yes "
-     "allows the path /. --erase-indexes allows removing replicas from a running Solr.",
+     "allows the path /. --erase-indexes allows removing replicas from a Solr collection.",
      "n i regex secrets no-check yes erase-indexes", 3, 3, true},
     {Verb::Summary, "summary", "path",
      "Explain a known structure, such as a lock, a queue or an application's cluster. For any other znode, "

@@ -12,8 +12,8 @@
 namespace zk::plan {
 namespace {
 
-// Solr can compress a state with zlib, whose streams start with this byte.
-constexpr char kCompressedStateStart = 0x78;
+// Solr can compress a state with zlib at its fastest level, whose streams start with these bytes.
+constexpr std::string_view kCompressedStateStart = "\x78\x01";
 
 // Each element has the name of a shard and that of a replica.
 using Replicas = std::set<std::pair<std::string, std::string>>;
@@ -34,7 +34,11 @@ std::optional<Replicas> replicasOf(std::string_view path, std::string_view state
     if (error) return {};
 
     Replicas replicas;
-    const boost::json::object& collection = memberOf(parsed, tree::nameOf(tree::parentOf(path)));
+    std::string_view name = tree::nameOf(tree::parentOf(path));
+    const bool isNameInChroot = path == "/state.json" && parsed.is_object() && !parsed.get_object().empty();
+    if (isNameInChroot) name = parsed.get_object().begin()->key();
+
+    const boost::json::object& collection = memberOf(parsed, name);
     if (const auto* shards = collection.if_contains("shards"); shards != nullptr && shards->is_object())
         for (const auto& shard : shards->get_object())
             for (const auto& replica : memberOf(shard.value(), "replicas"))
@@ -42,8 +46,8 @@ std::optional<Replicas> replicasOf(std::string_view path, std::string_view state
     return replicas;
 }
 
-std::string liveNodesOf(std::string_view state) {
-    return tree::join(tree::parentOf(tree::parentOf(tree::parentOf(state))), "live_nodes");
+bool isInCollectionsFolder(std::string_view state) {
+    return tree::parentOf(state) != "/" && tree::parentOf(tree::parentOf(state)).ends_with("/collections");
 }
 
 bool isMissingZnode(const Result<client::Data>& read) {
@@ -75,8 +79,8 @@ bool isMarkedState(const Row& row) {
 } // namespace
 
 bool isSolrState(std::string_view path) {
-    return path.ends_with("/state.json") && path != "/state.json" &&
-           tree::parentOf(tree::parentOf(path)).ends_with("/collections");
+    if (!path.ends_with("/state.json")) return false;
+    return isInCollectionsFolder(path) || std::ranges::count(path, '/') <= 2;
 }
 
 bool removesReplicas(std::string_view path, std::string_view before, std::string_view after) {
@@ -102,38 +106,22 @@ Sentence replicaLossWarning(std::string_view path) {
 
 void findReplicaLosses(client::Client& client, NewValues writes,
                        std::function<void(const subtrees::PathSet& paths)> done) {
-    struct Search {
-        std::vector<std::string> states, liveNodes; // They have one element for each write to a state.
-        std::vector<std::string> used = {};         // The states whose clusters may have a live node.
-        subtrees::PathSet losses = {};
-    };
-    const auto search = std::make_shared<Search>();
-    for (const auto& [path, value] : writes) {
-        if (!isSolrState(path)) continue;
-        search->states.push_back(path);
-        search->liveNodes.push_back(liveNodesOf(path));
-    }
-    if (search->states.empty()) return done({});
+    std::vector<std::string> states;
+    for (const auto& [path, value] : writes)
+        if (isSolrState(path) && isInCollectionsFolder(client.status().chroot + path)) states.push_back(path);
+    if (states.empty()) return done({});
 
-    subtrees::ZnodeReading states;
-    states.maxValueBytes = std::numeric_limits<std::int32_t>::max();
-    states.read = [search, writes = std::move(writes)](std::size_t index, const Result<client::Data>& now) {
-        const std::string& path = search->used[index];
+    const auto losses = std::make_shared<subtrees::PathSet>();
+    subtrees::ZnodeReading reading;
+    reading.maxValueBytes = std::numeric_limits<std::int32_t>::max();
+    reading.read = [states, losses, writes = std::move(writes)](std::size_t index,
+                                                                const Result<client::Data>& now) {
+        const std::string& path = states[index];
         if (isMissingZnode(now)) return;
-        if (!now || removesReplicas(path, now->bytes.value_or(""), writes.at(path)))
-            search->losses.insert(path);
+        if (!now || removesReplicas(path, now->bytes.value_or(""), writes.at(path))) losses->insert(path);
     };
-    states.ended = [search, done = std::move(done)] { done(search->losses); };
-
-    subtrees::ZnodeReading clusters;
-    clusters.read = [search](std::size_t index, const Result<client::Data>& liveNodes) {
-        const bool mayRun = liveNodes ? liveNodes->stat.numChildren > 0 : !isMissingZnode(liveNodes);
-        if (mayRun) search->used.push_back(search->states[index]);
-    };
-    clusters.ended = [&client, search, states = std::move(states)] {
-        subtrees::readZnodes(client, search->used, states);
-    };
-    subtrees::readZnodes(client, search->liveNodes, std::move(clusters));
+    reading.ended = [losses, done = std::move(done)] { done(*losses); };
+    subtrees::readZnodes(client, std::move(states), std::move(reading));
 }
 
 void markReplicaLosses(client::Client& client, Plan& plan, std::function<void()> done) {
@@ -156,7 +144,7 @@ void markReplicaLosses(client::Client& client, Plan& plan, std::function<void()>
 void deselectReplicaLosses(Plan& plan) {
     if (!possibleReplicaLossOf(plan)) return;
 
-    // The rest of a deleted subtree may include live_nodes, without which Solr would seem to have stopped.
+    // A collection is of no use without the rest of its subtree, such as its configset.
     subtrees::PathSet deletedRoots;
     for (const Row& row : plan.rows) {
         if (!isMarkedState(row) || row.action != Action::Delete) continue;

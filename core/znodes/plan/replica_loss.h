@@ -9,7 +9,7 @@
 
 namespace zk::plan {
 
-// Returns true if the path has the form of a Solr collection's state.
+// Returns true if the path has the form of a Solr collection's state, or would have it below some chroot.
 bool isSolrState(std::string_view path);
 
 // Returns true if the path is a Solr collection's state, and `after` lacks a replica that `before` has.
@@ -21,8 +21,9 @@ Sentence replicaLossWarning(std::string_view path);
 
 // New values by their paths. The value of a deletion is empty.
 using NewValues = std::map<std::string, std::string>;
-// Finds the writes that would remove replicas while their Solr cluster has a live node. If a znode cannot be
-// read, the worst is assumed. No request is sent unless a path is a Solr collection's state.
+// Finds the writes that would remove replicas. Solr may be running even if it has no live node, so that is
+// not checked. If a znode cannot be read, the worst is assumed. No request is sent unless a path is a Solr
+// collection's state.
 void findReplicaLosses(client::Client& client, NewValues writes,
                        std::function<void(const subtrees::PathSet& paths)> done);
 

@@ -112,12 +112,12 @@ TEST(ShellConsent, OnlyItsOwnOptionRemovesAReplicaFromARunningSolr) {
         }
 }
 
-TEST(ShellConsent, ASolrWithoutLiveNodesNeedsNone) {
+TEST(ShellConsent, ASolrWithoutLiveNodesNeedsItToo) {
     for (const char* const line : kReplicaRemovals) {
         ShellWithSolr shell;
         shell.run("delete /solr/live_nodes/a");
-        shell.run(line);
-        EXPECT_FALSE(mentions(shell.values(shell.state)[""], "core_node2")) << line;
+        shell.run(line, kStatusFailed);
+        EXPECT_TRUE(mentions(shell.values(shell.state)[""], "core_node2")) << line;
     }
 }
 

@@ -23,7 +23,7 @@ TEST(SolrState, LosesAReplicaIfItsCollectionShardOrNameIsMissing) {
 
     for (const std::string& after : {booksState(3), booksState(2, "down"), state + "}"})
         EXPECT_FALSE(removesReplicas(kBooksState, state, after)) << after;
-    for (const char* path : {"/state.json", "/books/state.json", "/collections/films/state.json"})
+    for (const char* path : {"/shop/books/state.json", "/collections/films/state.json"})
         EXPECT_FALSE(removesReplicas(path, state, "")) << path;
 }
 
@@ -58,6 +58,20 @@ TEST_F(ReplicaLosses, NoDeletionOrWriteSelectsThem) {
     EXPECT_EQ(plan(deleting("/solr/collections/books/terms")).summary.applied(), 1U);
 }
 
+TEST_F(ReplicaLosses, AreFoundBelowEveryChroot) {
+    for (const std::string chroot : {"/solr", "/solr/collections", "/solr/collections/books"}) {
+        openSession(chroot);
+        const Plan planned = plan(deleting(std::string(kBooksState).substr(chroot.size())));
+        EXPECT_EQ(planned.summary.applied(), 0U) << chroot;
+        EXPECT_FALSE(possibleReplicaLossOf(planned).empty()) << chroot;
+    }
+
+    openSession();
+    create("/books");
+    create("/books/state.json", booksState(2));
+    EXPECT_EQ(plan(deleting("/books")).summary.applied(), 2U);
+}
+
 TEST_F(ReplicaLosses, AnUndoDoesNotSelectThem) {
     perform(planState(booksState(3)));
     expectWithheld(plan(undoing(record->steps)));
@@ -81,11 +95,11 @@ TEST_F(ReplicaLosses, AReplicaThatIsAddedDuringTheReviewIsNoticed) {
     expectWithheld(planned);
 }
 
-TEST_F(ReplicaLosses, DoNotOccurWithoutALiveNode) {
+TEST_F(ReplicaLosses, AreAssumedEvenIfNoNodeIsLive) {
     for (const char* path : {"/solr/live_nodes/a", "/solr/live_nodes"}) {
         perform(plan(deleting(path)));
-        EXPECT_EQ(plan(deleting("/solr/collections")).summary.applied(), 4U);
-        EXPECT_EQ(planState(booksState(1)).summary.applied(), 1U);
+        expectWithheld(plan(deleting("/solr/collections")));
+        expectWithheld(planState(booksState(1)));
     }
 }
 

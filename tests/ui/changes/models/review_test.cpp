@@ -97,7 +97,7 @@ class Reviews : public AppZnodes {
     std::unique_ptr<Review> review;
 };
 
-TEST_F(Reviews, ACollectionOfARunningSolrIsNotRemovedByDefault) {
+TEST_F(Reviews, ACollectionOfSolrIsNotRemovedByDefault) {
     for (const char* path : {"/solr", "/solr/live_nodes", "/solr/live_nodes/a", "/solr/collections",
                              "/solr/collections/books", zk::test::kBooksState})
         make(path);
@@ -114,10 +114,6 @@ TEST_F(Reviews, ACollectionOfARunningSolrIsNotRemovedByDefault) {
     begin<MoveReview>("/solr/collections/books", "/solr/collections/films");
     ASSERT_TRUE(wait([this] { return review->warning().contains(u"Collections API"); }));
     EXPECT_FALSE(review->canApply());
-
-    remove("/solr/live_nodes/a");
-    restart();
-    EXPECT_EQ(apply(), "done");
 }
 
 TEST_F(Reviews, ADeletionCountsEachZnodeOnceAndCanBeUndone) {
