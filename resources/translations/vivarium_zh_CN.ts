@@ -16722,6 +16722,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         </translation>
     </message>
     <message>
+        <source>A deleted znode returns with its last recorded ACL. Servers do not report changes to ACLs, so check that it is still right.</source>
+        <translation>已删除的节点会以最后记录的 ACL 恢复。服务器不会报告 ACL 的更改，请确认该 ACL 仍然正确。</translation>
+    </message>
+    <message>
         <source>Znodes that existed only briefly at that time may not be restored.</source>
         <translation>当时只短暂存在的节点可能不会恢复。</translation>
     </message>
@@ -21164,8 +21168,8 @@ What to do: %2</source>
         <translation>无法把未保存的编辑写入磁盘，程序崩溃时它们会丢失。原因：%1</translation>
     </message>
     <message>
-        <source>Unsaved edits of secrets and protected values would not survive a crash. They cannot be encrypted, because %1.</source>
-        <translation>对敏感信息和受保护的值的未保存编辑会在崩溃时丢失。无法加密它们，因为%1。</translation>
+        <source>Unsaved edits of secrets and protected values would not survive a crash, nor would a list of pending changes that contains one. They cannot be encrypted, because %1.</source>
+        <translation>对敏感信息和受保护的值的未保存编辑会在崩溃时丢失，包含这类值的待提交更改列表也是如此。无法加密它们，因为%1。</translation>
     </message>
 </context>
 <context>
@@ -30966,6 +30970,10 @@ Click or drag to choose a moment. Scroll to zoom.</source>
     <message>
         <source>Tracked</source>
         <translation>跟踪</translation>
+    </message>
+    <message>
+        <source>The recorded changes cannot be read.</source>
+        <translation>无法读取已记录的更改。</translation>
     </message>
     <message>
         <source>No changes have been recorded.</source>

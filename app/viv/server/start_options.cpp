@@ -49,10 +49,9 @@ Result<boost::property_tree::ptree> readStartOptions(const std::string& file) {
     const auto text = readBytes(file, kSmallFileLimit);
     if (!text) return text.error();
 
-    const Error invalid{
-        Errc::Malformed,
-        Sentence::data("The server was not restarted, because the options of its last start in " + file +
-                       " are invalid. Use \"viv server stop\" and \"viv server start\".")};
+    Error invalid{Errc::Malformed,
+                  Sentence::data("The server was not restarted, because the options of its last start in " +
+                                 file + " are invalid. Use \"viv server stop\" and \"viv server start\".")};
     try {
         boost::property_tree::ptree options;
         std::istringstream stream(*text);

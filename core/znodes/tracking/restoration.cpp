@@ -44,6 +44,7 @@ Restoration restorationTo(const Timeline& timeline, const Versions& wanted,
         const SharedVersion& affected = version ? version : current;
         if (!affected) continue;
 
+        restoration.recreates = restoration.recreates || !current;
         if (acts::isEphemeral(affected->stat))
             ++restoration.ephemerals;
         else if (!version)

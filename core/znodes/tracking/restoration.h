@@ -15,6 +15,7 @@ struct Restoration {
     // These znodes are left as they are, because the version to restore is not recorded.
     std::vector<std::string> unknown = {};
     std::size_t ephemerals = 0; // The number of znodes that are left as they are because they are ephemeral.
+    bool recreates = false;     // True if a znode that no longer exists is restored.
     bool mayLackShortLived = false; // True if znodes that existed only briefly may have been dropped.
 };
 

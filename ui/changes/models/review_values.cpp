@@ -4,6 +4,7 @@
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
+#include "ui/changes/models/value_history.h"
 #include "ui/changes/models/znode_edits.h"
 #include "ui/value/models/compare_text.h"
 
@@ -153,10 +154,13 @@ void ReviewValues::receive(const Results& results) {
     isReading_ = false;
     if (!model_.isEditable()) return;
 
+    const bool isFromServer = session_ && !review_.valueReader();
     std::map<std::size_t, const Image*> states;
     for (const auto& [index, image] : results) {
         if (image || zk::client::is(image.error(), zk::jute::ErrorCode::NoNode))
             states[index] = image ? &*image : nullptr;
+        if (image && isFromServer)
+            ValueHistory::of(*session_).recordListed(image->path, image->bytes, image->stat);
         results_.insert_or_assign(index, image);
         previews_.erase(index);
     }

@@ -21,6 +21,7 @@ ValueHistory& ValueHistory::of(Session& session) {
 }
 
 void ValueHistory::record(const std::string& path, const zk::Buffer& value, const zk::jute::Stat& stat) {
+    Q_EMIT read(path, stat);
     if (versions_.record(path, value, stat)) Q_EMIT changed();
 }
 

@@ -37,6 +37,8 @@ class ValueHistory : public QObject {
   Q_SIGNALS:
     // Emitted when versionsOf() may have another result.
     void changed();
+    // Emitted by record().
+    void read(const std::string& path, const zk::jute::Stat& stat);
 
   private:
     Session& session_;

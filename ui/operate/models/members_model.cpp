@@ -48,7 +48,10 @@ QString MembersModel::text(const zk::health::Member& member, int column) {
     case Restarts:
         return member.pod && member.pod->restarts ? QString::number(*member.pod->restarts) : QString();
     case Zxid: return member.zxid ? zxidText(*member.zxid) : QString();
-    case Version: return fromUtf8(member.version);
+    case Version: {
+        const bool isOurs = member.product == zk::health::Product::Vivarium && !member.version.empty();
+        return fromUtf8((isOurs ? "Vivarium " : "") + member.version);
+    }
     case Uptime: return member.uptime ? fromCore(zk::durationText(*member.uptime)) : QString();
     default: break;
     }

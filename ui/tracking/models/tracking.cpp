@@ -36,7 +36,10 @@ Tracking::Tracking(Session& session) : QObject(&session), session_(session) {
     connect(&Journal::of(session), &Journal::entered, this, [this] {
         for (TrackedSubtree* subtree : subtrees_)
             markOwnChanges(*subtree);
+        compareAfterOwnAcls();
     });
+    connect(&Journal::of(session), &Journal::undone, this, &Tracking::compareAfterOwnAcls);
+    connect(&ValueHistory::of(session), &ValueHistory::read, this, &Tracking::compareIfAclIsNewer);
 }
 
 TrackedSubtree* Tracking::find(const std::string& path) const {
@@ -179,6 +182,31 @@ void Tracking::markOwnChanges(TrackedSubtree& subtree) {
     for (int row = 0; row < std::min(journal.rowCount(), kLatestChanges); ++row)
         if (const zk::undo::Change& change = journal.changeAt(row); change.steps && change.atMs >= sinceMs)
             subtree.markSeen(subtree.timeline().seenResultsOf(*change.steps));
+}
+
+// No watch reports a new ACL, or a value that was written while the ACL denied reading.
+void Tracking::compareAfterOwnAcls() {
+    const Journal& journal = Journal::of(session_);
+    const zk::undo::Change* const change = journal.change(journal.lastId());
+    if (change == nullptr || !change->steps) return;
+
+    for (TrackedSubtree* subtree : subtrees_) {
+        const auto replacesTrackedAcl = [&](const zk::plan::Step& step) {
+            return step.before && step.hasSetAcl() && find(step.path) == subtree;
+        };
+        if (std::ranges::any_of(*change->steps, replacesTrackedAcl)) subtree->compare();
+    }
+}
+
+void Tracking::compareIfAclIsNewer(const std::string& path, const zk::jute::Stat& shown) {
+    TrackedSubtree* const subtree = find(path);
+    if (subtree == nullptr) return;
+
+    const tracking::Timeline::Znodes& znodes = subtree->timeline().znodes();
+    const auto known = znodes.find(path);
+    if (known != znodes.end() && known->second.current &&
+        known->second.current->stat.aversion < shown.aversion)
+        subtree->compare();
 }
 
 // --- Storage ---

@@ -61,6 +61,8 @@ class Tracking : public QObject {
     void useNewKey();
     void openWatches();
     void markOwnChanges(TrackedSubtree& subtree);
+    void compareAfterOwnAcls();
+    void compareIfAclIsNewer(const std::string& path, const zk::jute::Stat& shown);
 
     Session& session_;
     QPointer<Session> watches_;

@@ -160,6 +160,11 @@ ReviewRequest restorationRequest(tracking::Restoration restoration, const std::s
         request.notes +=
             TrackingText::tr("Znodes that existed only briefly at that time may not be restored.");
 
+    if (restoration.recreates)
+        request.notes +=
+            TrackingText::tr("A deleted znode returns with its last recorded ACL. Servers do not report "
+                             "changes to ACLs, so check that it is still right.");
+
     request.produce = producerOf(std::move(restoration.write));
     return request;
 }

@@ -95,10 +95,13 @@ void TrackedPanel::makeTable() {
         });
     });
 
-    // If the user has scrolled down, the rows in view stay there while new ones are added above.
+    // If the user has scrolled down, the rows in view stay there while new ones are added above. A hidden
+    // panel opens at the newest row.
     connect(model_, &QAbstractItemModel::rowsInserted, this, [this](const QModelIndex&, int, int last) {
         QScrollBar* const bar = table_->verticalScrollBar();
+        if (!isVisible()) return table_->setCurrentIndex(model_->index(0, 0));
         if (bar->value() == 0) return;
+
         const int top = bar->value() + last + 1;
         table_->scrollTo(model_->index(top, 0), QAbstractItemView::PositionAtTop);
     });
@@ -194,9 +197,15 @@ void TrackedPanel::refresh() {
     const bool hasSubtrees = tracking_ && !tracking_->subtrees().empty();
     compare_->setVisible(hasSubtrees && std::ranges::any_of(tracking_->subtrees(), needsRequest));
     status_->setText(hasSubtrees ? trackingStatusText(*tracking_) : QString());
-    table_->setEmptyText(hasSubtrees ? tr("No changes have been recorded.")
-                                     : tr("To record the versions of a subtree, right-click its root and "
-                                          "choose Track changes."));
+
+    const auto isUnreadable = [](const TrackedSubtree* subtree) { return subtree->loadError().has_value(); };
+    if (!hasSubtrees)
+        table_->setEmptyText(
+            tr("To record the versions of a subtree, right-click its root and choose Track changes."));
+    else if (std::ranges::any_of(tracking_->subtrees(), isUnreadable))
+        table_->setEmptyText(tr("The recorded changes cannot be read."));
+    else
+        table_->setEmptyText(tr("No changes have been recorded."));
 
     if (!table_->currentIndex().isValid()) table_->setCurrentIndex(model_->index(0, 0));
     table_->viewport()->update();

@@ -2,11 +2,13 @@
 #include "tests/ui/support/lab_window.h"
 #include "tests/ui/support/reviews.h"
 #include "ui/changes/models/journal.h"
+#include "ui/changes/models/review_requests.h"
 #include "ui/changes/models/value_history.h"
 #include "ui/common/views/command.h"
 #include "ui/tracking/models/change_notifier.h"
 #include "ui/tracking/views/track_dialog.h"
 #include "ui/tracking/views/tracked_panel.h"
+#include "ui/tree/views/transfer.h"
 #include "ui/value/views/diff_dialog.h"
 
 #include <QSignalSpy>
@@ -104,6 +106,28 @@ class TrackingWindow : public LabWindow {
   private:
     std::string hosts_;
 };
+
+TEST_F(TrackingWindow, TheUsersOwnChangeOfAnAclIsRecorded) {
+    track();
+    const std::string path = "/config/orders/retry.max";
+    const plan::Acl acl{zk::jute::openAcl().front(), {zk::jute::kPermRead, {"ip", "10.0.0.1"}}};
+    openReview(tree(), recursiveAclRequest(path, acl));
+    settledReview().review().apply();
+
+    const tracking::Timeline& timeline = tracked().find(path)->timeline();
+    EXPECT_TRUE(wait([&] { return timeline.current().at(path)->acl == acl; }));
+}
+
+TEST_F(TrackingWindow, AnotherClientsAclIsRecordedWhenItsZnodeIsOpened) {
+    track();
+    const std::string path = "/config/orders/retry.max";
+    const plan::Acl acl{zk::jute::openAcl().front(), {zk::jute::kPermRead, {"ip", "10.0.0.1"}}};
+    ASSERT_TRUE(ask<zk::jute::Stat>([&](auto& client, auto done) { client.setAcl(path, acl, -1, done); }));
+    ASSERT_TRUE(go(path));
+
+    const tracking::Timeline& timeline = tracked().find(path)->timeline();
+    EXPECT_TRUE(wait([&] { return timeline.current().at(path)->acl == acl; }));
+}
 
 TEST_F(TrackingWindow, AChangeIsMarkedListedAndRestoredWithAnUndo) {
     track();

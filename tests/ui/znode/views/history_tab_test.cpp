@@ -177,6 +177,14 @@ TEST_F(ValueHistoryWindow, KeepsAValueThatOnlyTheChildrenTabHasShown) {
     EXPECT_TRUE(lists(QStringLiteral("1 8 → 80\n0 created\n")));
 }
 
+TEST_F(ValueHistoryWindow, KeepsAValueThatOnlyAReviewHasShown) {
+    make("/app", "");
+    make("/app/size", "8");
+    tree().confirmDelete({"/app"});
+    const ValueHistory& history = ValueHistory::of(*console->session());
+    EXPECT_TRUE(wait([&] { return !history.versionsOf("/app/size").empty(); }));
+}
+
 TEST_F(ValueHistoryWindow, AnEarlierVersionIsEditedWithItsOwnCodec) {
     const std::string compressed =
         zk::fromHex("1f8b08000000000002032bceac4ab535340000d8f5ba1c07000000").value();
