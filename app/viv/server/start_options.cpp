@@ -13,6 +13,7 @@
 #include <filesystem>
 #include <iostream>
 #include <map>
+#include <set>
 #include <sstream>
 
 namespace zk::viv {
@@ -45,6 +46,15 @@ std::map<std::string, std::string> storableProperties(const ServerArguments& arg
     return properties;
 }
 
+// Returns the names of the system properties that the command line sets.
+std::set<std::string> propertiesOfOptions(const ServerArguments& arguments) {
+    std::set<std::string> names;
+    for (const std::string& text : arguments.definitions)
+        names.insert(config::definition(text).key);
+    if (!arguments.jaas.empty()) names.emplace(config::kJaasProperty);
+    return names;
+}
+
 Result<boost::property_tree::ptree> readStartOptions(const std::string& file) {
     const auto text = readBytes(file, kSmallFileLimit);
     if (!text) return text.error();
@@ -72,9 +82,13 @@ bool isSetInFile(const config::ServerConfig& config, const std::string& property
 } // namespace
 
 Result<void> saveStartOptions(const ServerArguments& arguments, const config::ServerConfig& config) {
-    boost::property_tree::ptree options, properties;
+    boost::property_tree::ptree options, properties, fromOptions;
     for (const auto& [name, value] : storableProperties(arguments, config))
         properties.push_back({name, boost::property_tree::ptree(value)});
+    for (const std::string& name : propertiesOfOptions(arguments))
+        fromOptions.push_back({name, boost::property_tree::ptree("true")});
+
+    if (!fromOptions.empty()) options.put_child("fromOptions", fromOptions);
     if (!properties.empty()) options.put_child("properties", properties);
     if (!arguments.logFile.empty()) options.put("logFile", absoluteOptionPath(arguments.logFile));
     if (!arguments.pidFile.empty()) options.put("pidFile", absoluteOptionPath(arguments.pidFile));
@@ -101,9 +115,14 @@ Result<ServerArguments> withStartOptions(ServerArguments given, const config::Se
 
     std::string kept;
     const auto current = storableProperties(given, config);
+    const std::set<std::string> repeated = propertiesOfOptions(given);
     const boost::property_tree::ptree none;
+    const boost::property_tree::ptree& fromOptions = options->get_child("fromOptions", none);
     for (const auto& [name, value] : options->get_child("properties", none)) {
-        if (current.contains(name) || isSetInFile(config, name)) continue;
+        // As at the start, an option overrides the environment.
+        const bool overridesEnvironment = fromOptions.count(name) > 0 && !config::isSecret(name);
+        const bool isReplaced = overridesEnvironment ? repeated.contains(name) : current.contains(name);
+        if (isReplaced || isSetInFile(config, name)) continue;
         if (config::isSecret(name))
             return Error{config::Errc::Contradiction,
                          Sentence::data("The server was not restarted, because it was started with -D" +

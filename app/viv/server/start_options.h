@@ -9,8 +9,9 @@ namespace zk::viv {
 // Stores the options, and the system properties from the environment. If there are none, the file is deleted.
 Result<void> saveStartOptions(const ServerArguments& arguments, const config::ServerConfig& config);
 
-// Returns `given` with those options of the last start that neither it nor the environment sets, and lists
-// them on standard error. Fails if the file is invalid, or if a secret of that start is not set any more.
+// Returns `given` with those options of the last start that it does not set, and with the system
+// properties that the environment no longer sets. It lists them on standard error. Fails if the file is
+// invalid, or if a secret of that start is not set any more.
 Result<ServerArguments> withStartOptions(ServerArguments given, const config::ServerConfig& config);
 
 } // namespace zk::viv

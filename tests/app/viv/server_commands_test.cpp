@@ -219,6 +219,31 @@ TEST_F(ServerCommands, RestartKeepsTheOptionsOfTheLastStart) {
     EXPECT_FALSE(has(runViv({"server", "restart", file}).err, "Keeping"));
 }
 
+TEST_F(ServerCommands, TheEnvironmentOfARestartDoesNotOverrideAnOption) {
+    const auto jaasFor = [this](const std::string& user) {
+        return write(user + ".conf",
+                     "Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_" + user +
+                         "=\"secret\"; };");
+    };
+    const std::string file =
+        standalone("a", "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n");
+    const std::string client =
+        write("client.conf", "Client { org.apache.zookeeper.server.auth.DigestLoginModule "
+                             "required username=\"ann\" password=\"secret\"; };");
+    started.push_back(file);
+    ASSERT_EQ(runViv({"server", "start", "--jaas", jaasFor("ann"), file}).status, 0);
+
+    for (const char* variable : {"KAFKA_OPTS", "SERVER_JVMFLAGS"}) {
+        {
+            const Variable flags(variable, "-Djava.security.auth.login.config=" + jaasFor("bob"));
+            ASSERT_EQ(runViv({"server", "restart", file}).status, 0);
+        }
+        const Ran login =
+            runViv({"shell", "-server", "127.0.0.1:" + std::to_string(port), "--jaas", client, "whoami"});
+        EXPECT_TRUE(has(login.out, "ann")) << variable << ": " << login.out << login.err;
+    }
+}
+
 TEST_F(ServerCommands, RestartNeedsASecretAgainBecauseItIsNotStored) {
     const std::string file = standalone("a");
     const std::string secret = "-Dzookeeper.SASLAuthenticationProvider.superPassword=hush";
