@@ -7683,6 +7683,10 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>运行中的 Kafka broker 会继续使用已缓存的 ACL。请改用 kafka-acls.sh，或在更改后逐个重启 broker。</translation>
     </message>
     <message>
+        <source>Kafka&apos;s controller can write only while this znode has the version that it knows. After the change, delete %1 to elect a new controller.</source>
+        <translation>只有此节点的版本与 Kafka 控制器所知的一致时，控制器才能写入。更改之后，请删除 %1 以选出新的控制器。</translation>
+    </message>
+    <message>
         <source>If Kafka uses this znode, running brokers ignore the change until they are notified. After the change, create the persistent sequential znode %1 with the value %2</source>
         <translation>如果 Kafka 使用此节点，运行中的 Kafka broker 在收到通知之前会忽略此更改。更改之后，请创建持久顺序节点 %1，其值为 %2</translation>
     </message>

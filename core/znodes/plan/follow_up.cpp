@@ -59,6 +59,15 @@ Sentence kafkaAclFollowUp(std::string_view path) {
                     "instead, or restart each broker after the change.");
 }
 
+// The controller makes each of its writes conditional on this znode's version. Source: Kafka's KafkaZkClient.
+Sentence kafkaControllerFollowUp(std::string_view path) {
+    if (!path.ends_with("/controller_epoch")) return {};
+
+    return Core::tr("Kafka's controller can write only while this znode has the version that it knows. After "
+                    "the change, delete %1 to elect a new controller.",
+                    tree::join(tree::parentOf(path), "controller"));
+}
+
 // Solr watches the znode of a configset, but not all of its files. Source: Solr's ZkController.
 Sentence solrFollowUp(std::string_view path) {
     const auto setting = settingBelow("/configs/", path);
@@ -104,6 +113,7 @@ bool changesSetting(const Plan& plan, const Row& row) {
 Sentence followUpOf(std::string_view path, std::string_view value) {
     if (Sentence note = kafkaFollowUp(path, value)) return note;
     if (Sentence note = kafkaAclFollowUp(path)) return note;
+    if (Sentence note = kafkaControllerFollowUp(path)) return note;
     if (Sentence note = solrFollowUp(path)) return note;
     if (Sentence note = solrSecurityFollowUp(path, value)) return note;
     return dubboFollowUp(path);

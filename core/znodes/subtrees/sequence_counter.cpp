@@ -115,7 +115,8 @@ std::int64_t counterOf(const jute::Stat& stat) {
 
 bool countsWrites(std::string_view path) {
     const bool isPartitionState = path.ends_with("/state") && path.find("/brokers/topics/") != path.npos;
-    return isPartitionState || path.ends_with("/brokers/seqid") || path.ends_with("/aliases.json");
+    return isPartitionState || path.ends_with("/brokers/seqid") || path.ends_with("/controller_epoch") ||
+           path.ends_with("/aliases.json");
 }
 
 std::int64_t counterOf(std::string_view path, const jute::Stat& stat) {

@@ -81,14 +81,16 @@ TEST_F(SequenceCounters, TheVersionThatNumbersKafkasBrokersSurvivesCopiesAndUndo
     EXPECT_EQ(find("/kafka/brokers/seqid")->stat().version, 100);
 }
 
-TEST_F(SequenceCounters, AnUndoRestoresTheVersionOfSolrsAliases) {
-    create("/aliases.json", "{}");
-    for (int alias = 0; alias < 3; ++alias)
-        asOther([](client::Client& client) { client.setData("/aliases.json", "{}", -1, {}); });
+TEST_F(SequenceCounters, AnUndoRestoresTheVersionOfSolrsAliasesAndKafkasController) {
+    for (const char* path : {"/aliases.json", "/controller_epoch"}) {
+        create(path, "1");
+        for (int write = 0; write < 3; ++write)
+            asOther([path](client::Client& client) { client.setData(path, "1", -1, {}); });
 
-    perform(plan(deleting("/aliases.json")));
-    undo();
-    EXPECT_EQ(find("/aliases.json")->stat().version, 3);
+        perform(plan(deleting(path)));
+        undo();
+        EXPECT_EQ(find(path)->stat().version, 3) << path;
+    }
 }
 
 TEST_F(SequenceCounters, AnUndoRestoresTheEpochOfAKafkaPartition) {

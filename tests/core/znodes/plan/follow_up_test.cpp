@@ -22,6 +22,7 @@ TEST(FollowUp, NamesKafkasNotificationBelowAnyRoot) {
 
 TEST(FollowUp, RecognisesKafkaWithoutAValueOrATellingRoot) {
     EXPECT_TRUE(followUpMentions("/config/users/bob", "", R"("users/bob")"));
+    EXPECT_TRUE(followUpMentions("/controller_epoch", "", "delete /controller to"));
     EXPECT_TRUE(followUpMentions("/kafka-acl/Topic/orders", "", "kafka-acls.sh"));
     EXPECT_TRUE(followUpMentions("/eu/kafka-acl-extended/prefixed/Topic/o", "", "kafka-acls.sh"));
 }
