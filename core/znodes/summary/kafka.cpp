@@ -75,9 +75,9 @@ std::set<std::string> requestedReassignments(const KafkaCluster& cluster, std::s
     return partitions;
 }
 
-// A partition is offline if it has no live leader. A new one has no state yet, and is offline only if none of
-// its replicas is live. As in Kafka's metrics, the replicas that a reassignment adds need not be in sync, and
-// a topic that is being deleted is not checked.
+// A partition is offline if it has no live leader. That includes one without a state, which the controller
+// has yet to create. As in Kafka's metrics, the replicas that a reassignment adds need not be in sync, and a
+// topic that is being deleted is not checked.
 PartitionCounts checkKafkaTopic(Reader& reader, const std::string& topic, const KafkaCluster& cluster,
                                 std::vector<Row>& problems) {
     const auto assignment = reader.json(topic);
@@ -92,7 +92,6 @@ PartitionCounts checkKafkaTopic(Reader& reader, const std::string& topic, const 
     const JsonObject* const adding = objectAt(assignment.item, "adding_replicas");
     const JsonObject* const removing = objectAt(assignment.item, "removing_replicas");
     const std::set<std::string> requested = requestedReassignments(cluster, tree::nameOf(topic));
-    const auto mayBeLive = [&](const std::string& broker) { return cluster.mayBeLive(broker); };
     for (const auto& partition : *partitions) {
         const auto number = parseInteger(partition.key());
         const std::string path = topic + "/partitions/" + std::to_string(number.value_or(0)) + "/state";
@@ -112,8 +111,7 @@ PartitionCounts checkKafkaTopic(Reader& reader, const std::string& topic, const 
         counts.reassigning +=
             added > 0 || movesUnknownReplicas || !listAt(removing, partition.key()).value_or(Names()).empty();
 
-        const bool offline = leader ? *leader < 0 || !mayBeLive(std::to_string(*leader))
-                                    : std::ranges::none_of(*replicas, mayBeLive);
+        const bool offline = !leader || *leader < 0 || !cluster.mayBeLive(std::to_string(*leader));
         const bool underReplicated =
             inSync && !movesUnknownReplicas && inSync->size() + added < replicas->size();
         if (!offline && !underReplicated) continue;

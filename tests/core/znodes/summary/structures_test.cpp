@@ -204,14 +204,14 @@ TEST(KafkaSummary, ReplicasThatAreBeingAddedNeedNotBeInSync) {
     EXPECT_EQ(fact(tree.at("/k"), "reassigning"), "1");
 }
 
-TEST(KafkaSummary, CreatingAndDeletingTopicsRaisesNoAlarm) {
+TEST(KafkaSummary, APartitionWithoutAStateIsOfflineUnlessItsTopicIsBeingDeleted) {
     SummaryTree tree;
     addKafkaCluster(tree);
     tree.add("/k/admin/delete_topics/t");
-    tree.add("/k/brokers/topics/new", R"({"partitions":{"0":[1,3]}})");
     EXPECT_EQ(column(tree.at("/k"), "topic", 2), "");
     EXPECT_EQ(fact(tree.at("/k"), "deleting"), "1");
-    tree.add("/k/brokers/topics/new", R"({"partitions":{"0":[3]}})");
+
+    tree.add("/k/brokers/topics/new", R"({"partitions":{"0":[1,3]}})");
     EXPECT_EQ(fact(tree.at("/k"), "offline"), "1");
 }
 
