@@ -231,6 +231,9 @@ class PastTrees(unittest.TestCase):
             client.ask(SET, text(path) + buffer(b"in flight") + ANY_VERSION)
         client.receive()
         leader.kill()
+        for log in leader.data.rglob("log.*"):
+            if log.stat().st_size == 0:  # Apache cannot start if it was killed before it wrote a new log's header.
+                log.unlink()
         leader.start()
         for path, line in read_znodes(connect(cls.ensemble.wait_serving()), paths).items():
             if line != before[path]:
