@@ -8,6 +8,7 @@
 #include <map>
 #include <numeric>
 #include <set>
+#include <span>
 
 namespace zk::lines {
 namespace {
@@ -44,6 +45,42 @@ std::vector<MergePlace> withSingleInsertions(const std::vector<MergePlace>& plac
 
             (divided.back().*inserted).to = line;
             (divided.emplace_back(place).*inserted).from = line;
+        }
+    }
+    return divided;
+}
+
+// Returns true if each line of the place has the same setting in all three versions.
+bool keepsSettingsInPlace(const MergePlace& place, const PerVersion<MergeKeys>& keys) {
+    const auto subjectsIn = [](const MergeKeys& version, MergePlace::Lines lines) {
+        return std::span(version.subjects).subspan(lines.from, lines.to - lines.from);
+    };
+    const auto& [baseKeys, myKeys, theirKeys] = keys;
+    const auto subjects = subjectsIn(baseKeys, place.base);
+    return std::ranges::count(subjects, 0U) == 0 &&
+           std::ranges::equal(subjects, subjectsIn(myKeys, place.mine)) &&
+           std::ranges::equal(subjects, subjectsIn(theirKeys, place.theirs));
+}
+
+// Divides the places in which the sides have only changed values, so that adjacent settings do not conflict.
+std::vector<MergePlace> withSingleSettings(const std::vector<MergePlace>& places,
+                                           const PerVersion<MergeKeys>& keys,
+                                           const PerVersion<Lines>& lines) {
+    const auto& [baseLines, myLines, theirLines] = lines;
+    std::vector<MergePlace> divided;
+    for (const MergePlace& place : places) {
+        if (!place.byMine || !place.byTheirs || !keepsSettingsInPlace(place, keys)) {
+            divided.push_back(place);
+            continue;
+        }
+
+        std::size_t mine = place.mine.from, theirs = place.theirs.from;
+        for (std::size_t base = place.base.from; base < place.base.to; ++base, ++mine, ++theirs) {
+            const bool byMine = myLines[mine] != baseLines[base],
+                       byTheirs = theirLines[theirs] != baseLines[base];
+            if (byMine || byTheirs)
+                divided.push_back(
+                    {{base, base + 1}, {mine, mine + 1}, {theirs, theirs + 1}, byMine, byTheirs});
         }
     }
     return divided;
@@ -143,10 +180,11 @@ LineMerge::LineMerge(std::string_view base, std::string_view mine, std::string_v
     const PerVersion<MergeKeys> keys =
         mergeKeysOf({baseLines, mineLines, theirLines}, syntax::syntaxOf(base, {}));
     const auto& [baseKeys, myKeys, theirKeys] = keys;
-    const std::vector<MergePlace> places = withSingleInsertions(
+    std::vector<MergePlace> places = withSingleInsertions(
         placesThatDiffer(changesByKey({baseLines, mineLines}, {baseKeys.keys, myKeys.keys}),
                          changesByKey({baseLines, theirLines}, {baseKeys.keys, theirKeys.keys})),
         keys);
+    places = withSingleSettings(places, keys, {baseLines, mineLines, theirLines});
     const std::vector<std::size_t> groups = groupsOfPlaces(places, keys);
 
     std::vector<MergePiece> changed;

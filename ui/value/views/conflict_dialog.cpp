@@ -26,7 +26,7 @@ namespace viv {
 struct ComparedSides {
     Differences mine, theirs;
     std::optional<ValueMerge> merge; // of texts with as many conflicts as somebody would go through
-    Differences merged;              // The changes of both sides in the merged text.
+    Differences merged;              // The merged text, compared with the base or with theirs.
     std::function<Differences(const ValueMerge&)> listMerge;
 };
 
@@ -70,8 +70,11 @@ ComparedSides compared(ConflictDialog::Sides sides) {
         return hidesAll ? DisplayText(text, std::string(zk::summary::kMask)) : DisplayText(text);
     };
     const auto base = std::make_shared<const DisplayText>(masked(sides.base));
-    const auto listMerge = [base, masked](const ValueMerge& now) {
-        return withConflictsMarked(differencesOf(*base, masked(now.displayed(now.text()))), now);
+    // A choice can revert the other client's change, which only a comparison with its value shows.
+    const bool hasChoices = merge && merge->conflicts() > 0;
+    const auto previous = hasChoices ? std::make_shared<const DisplayText>(masked(sides.theirs)) : base;
+    const auto listMerge = [previous, masked](const ValueMerge& now) {
+        return withConflictsMarked(differencesOf(*previous, masked(now.displayed(now.text()))), now);
     };
 
     Differences merged = merge ? listMerge(*merge) : Differences();

@@ -2,8 +2,12 @@
 #include "lines/line_merge.h"
 
 #include "base/rng.h"
+#include "tests/seeds.h"
 
 #include <gtest/gtest.h>
+
+#include <array>
+#include <random>
 
 namespace zk::lines {
 namespace {
@@ -59,6 +63,28 @@ TEST(LineDiff, TooManyDifferencesAreOne) {
     }
     EXPECT_EQ(between(a, b).size(), 1u);
     EXPECT_EQ(applied(a, b), b);
+}
+
+TEST(LineMerge, ChangesToTheValuesOfAdjacentSettingsConflictOnlyOnTheSameLine) {
+    for (const unsigned seed : zk::test::SeedRange(300)) {
+        std::mt19937 random(seed);
+        const char* const sign = std::array{"=", " = ", ": "}[seed % 3];
+        std::string base, mine, theirs, expected;
+        std::size_t conflicts = 0;
+        for (int key = 0; key < 6; ++key) {
+            const std::string start = "key" + std::to_string(key) + sign;
+            const bool byMine = random() % 2 == 0, byTheirs = random() % 2 == 0;
+            base += start + "old\n";
+            mine += start + (byMine ? "mine\n" : "old\n");
+            theirs += start + (byTheirs ? "theirs\n" : "old\n");
+            expected += start + (byMine ? "mine\n" : byTheirs ? "theirs\n" : "old\n");
+            conflicts += byMine && byTheirs ? 1 : 0;
+        }
+
+        const LineMerge merge(base, mine, theirs);
+        EXPECT_EQ(merge.text(), expected);
+        EXPECT_EQ(merge.conflicts(), conflicts);
+    }
 }
 
 TEST(LineMerge, TakesWhatOnlyOneSideChanged) {

@@ -122,8 +122,8 @@ TEST_F(MergeAndSave, MasksASecretZnodeUntilOneButtonRevealsAllViews) {
 
     child<CodeEditor>("mine", dialog)->findChild<QPushButton*>()->click();
     EXPECT_EQ(conflictChanges(*dialog, "theirs"), "+ hidden2\n");
-    child<QComboBox>("conflict0", dialog)->setCurrentText(QStringLiteral("Theirs"));
-    EXPECT_EQ(conflictChanges(*dialog, "merged"), "+ hidden2\n");
+    child<QComboBox>("conflict0", dialog)->setCurrentText(QStringLiteral("Mine"));
+    EXPECT_EQ(conflictChanges(*dialog, "merged"), "- hidden2\n+ hidden1\n");
 }
 
 TEST_F(MergeAndSave, MasksTheHexDumpOfASecret) {
