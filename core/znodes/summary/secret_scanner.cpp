@@ -448,8 +448,17 @@ class SecretScanner {
         } else if (isArgument) {
             if (!text_.has(value, "$")) maskValue(value, ";\r\n", secrecy);
         } else if (isProperty || isOnlyArgument(word, value)) {
-            maskValue(value, "\r\n", secrecy);
+            maskValue(value, endsWithSemicolon(value) ? ";\r\n" : "\r\n", secrecy);
         }
+    }
+
+    // Returns true if only a comment follows the first semicolon of this line, as in a statement of nginx.
+    bool endsWithSemicolon(std::size_t start) const {
+        const std::size_t semicolon = text_.find(";", start);
+        if (semicolon >= text_.endOfLine(start)) return false;
+
+        const std::size_t rest = text_.skip(semicolon + 1, " \t");
+        return text_.hasAny(rest, "\r\n") || (rest > semicolon + 1 && text_.has(rest, "#"));
     }
 
     // Returns true if the line has one more word or string, and does not look like a sentence.
@@ -491,9 +500,25 @@ class SecretScanner {
         if (at == std::string_view::npos) return;
 
         if (userEnd < at)
-            mask({start + userEnd + 1, start + at});
+            maskPasswordOfEachHost(start, url.substr(0, at), userEnd + 1);
         else if (mayLackUser)
             mask({start, start + at});
+    }
+
+    // A URL may list several hosts, and repeat the user for each: user:password@host,user:password@host.
+    // `url` is at `start` in the text, and ends with the last password.
+    void maskPasswordOfEachHost(std::size_t start, std::string_view url, std::size_t userBytes) {
+        const std::string nextUser = "," + std::string(url.substr(0, userBytes));
+        std::size_t password = userBytes;
+        for (std::size_t at = password; (at = url.find('@', at)) != std::string_view::npos;) {
+            const std::size_t hostEnd = text_.skip(text_.endOfName(start + at + 1), ":0123456789") - start;
+            if (text_.has(start + hostEnd, nextUser) && hostEnd + nextUser.size() <= url.size()) {
+                mask({start + password, start + at});
+                password = hostEnd + nextUser.size();
+            }
+            at = std::max(password, at + 1);
+        }
+        mask({start + password, start + url.size()});
     }
 
     // A user of Redis is defined as "user NAME on >password".

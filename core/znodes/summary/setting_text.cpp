@@ -99,7 +99,8 @@ std::optional<SecretRange> SettingText::quoted(std::size_t at) const {
 
 std::optional<SecretRange> SettingText::elementText(std::size_t start, std::string_view name) const {
     const std::size_t content = skip(start, " \t\r\n");
-    if (has(content, "<![CDATA[")) return SecretRange{content, find("]]>", content)};
+    constexpr std::string_view kSection = "<![CDATA[";
+    if (has(content, kSection)) return SecretRange{content + kSection.size(), find("]]>", content)};
 
     // The number is limited, because each comment may contain a start tag that leads here again.
     constexpr int kMaxInnerSections = 8;

@@ -47,6 +47,11 @@ SecretRanges withoutOverlaps(SecretRanges ranges) {
     return joined;
 }
 
+std::string_view lineAround(std::string_view text, std::size_t offset) {
+    const std::size_t start = text.rfind('\n', offset) + 1; // It is 0 in the first line.
+    return text.substr(start, text.find('\n', start) - start);
+}
+
 bool startsCharacter(char byte) {
     return (std::uint8_t(byte) & 0xC0) != kContinuation;
 }
@@ -184,23 +189,22 @@ bool covers(SecretRanges outer, const SecretRanges& inner) {
 SecretRanges displacedSecrets(std::string_view before, std::string_view after) {
     constexpr std::size_t kShortestSecret = 4;
 
-    std::set<std::string_view> missing;
-    for (const auto& [start, end] : summary::secretRanges(before))
+    const auto lines = splitAt(before, '\n');
+    std::set<std::string_view> missing, plainLines(lines.begin(), lines.end());
+    for (const auto& [start, end] : summary::secretRanges(before)) {
         if (end - start >= kShortestSecret) missing.insert(before.substr(start, end - start));
+        plainLines.erase(lineAround(before, start));
+    }
     if (missing.empty()) return {};
     for (const auto& [start, end] : summary::secretRanges(after))
         missing.erase(after.substr(start, end - start));
 
-    const auto lines = splitAt(before, '\n');
-    const std::set<std::string_view> oldLines(lines.begin(), lines.end());
-
     SecretRanges places;
     for (const std::string_view secret : missing)
         for (auto at = after.find(secret); at != std::string_view::npos; at = after.find(secret, at + 1)) {
-            const std::size_t start = after.rfind('\n', at) + 1; // It is 0 in the first line.
-            const std::string_view line = after.substr(start, after.find('\n', start) - start);
             const bool hasSeveralLines = secret.find('\n') != std::string_view::npos;
-            if (hasSeveralLines || !oldLines.contains(line)) places.push_back({at, at + secret.size()});
+            if (hasSeveralLines || !plainLines.contains(lineAround(after, at)))
+                places.push_back({at, at + secret.size()});
         }
     return places;
 }

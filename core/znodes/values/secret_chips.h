@@ -57,7 +57,7 @@ class SecretChips {
 bool covers(SecretRanges outer, const SecretRanges& inner);
 
 // Returns the places where an edit has put secrets of `before` without a name that identifies them, as
-// renaming their key does. Only lines that `before` lacks are searched. Very short secrets are ignored,
+// renaming their key does. Unchanged lines without a secret are not searched. Very short secrets are ignored,
 // because they also occur by chance.
 SecretRanges displacedSecrets(std::string_view before, std::string_view after);
 

@@ -135,6 +135,15 @@ TEST(SecretNotations, RandomSecretsAreMaskedAndCountedAndNothingElseIs) {
     }
 }
 
+// Replacing a secret in the editor deletes everything in its range.
+TEST(SecretNotations, ASecretIncludesNoHostsOrPunctuation) {
+    for (const std::string text : {"url = rabbit://nova:HIDE@mq1:5672,nova:HIDE@mq2,nova:HIDE@mq3:5672/",
+                                   "  secure_link_secret HIDE; # Rotated in May.\n",
+                                   "secure_link_secret HIDE;\r\n", "<password><![CDATA[HIDE]]></password>"})
+        for (const char* secret : {"Z1", "Z@Z,Z:Z"})
+            EXPECT_EQ(withoutSecrets(substituted(text, "HIDE", secret)), substituted(text, "HIDE", kMask));
+}
+
 TEST(SecretNotations, EveryPrivateMemberOfAWebKeyIsMasked) {
     const std::string key = R"({
   "d": "HIDE",

@@ -90,7 +90,7 @@ TEST(Secrets, AreMaskedInTheFormatsOfApplications) {
          "{\"credentials\": ***\n***\n***, \"n\": 1}"},
         {"\"salt=a,stored_key=b,server_key=c\"", "\"salt=a,stored_key=***"},
         {"<password>a</password><user>b</user>", "<password>***</password><user>b</user>"},
-        {"<str name=\"secret\"><![CDATA[a<b]]></str>", "<str name=\"secret\">***]]></str>"},
+        {"<str name=\"secret\"><![CDATA[a<b]]></str>", "<str name=\"secret\"><![CDATA[***]]></str>"},
         {"<name>s3.secret.key</name>\n<value>a</value>", "<name>s3.secret.key</name>\n<value>***</value>"},
         {"<p name=\"password\" value=\"a\"/>", "<p name=\"password\" value=\"***\"/>"},
         {"token: |\n  a\n  b\nuser: c\n", "token: ***\n***\n***\nuser: c\n"},

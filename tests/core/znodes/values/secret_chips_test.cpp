@@ -38,6 +38,14 @@ TEST(SecretChips, HaveALimit) {
     EXPECT_FALSE(chips.conceal("new", {{0, 3}}));
 }
 
+TEST(SecretChips, ASecretWhoseNameOnAnotherLineHasChangedIsFound) {
+    const std::string after = "<p>\n<name>db.passord</name>\n<value>hunter2</value>\n</p>\n";
+    const SecretRanges found =
+        displacedSecrets("<p>\n<name>db.password</name>\n<value>hunter2</value>\n</p>\n", after);
+    ASSERT_EQ(found.size(), 1U);
+    EXPECT_EQ(found[0].start, after.find("hunter2"));
+}
+
 TEST(SecretChips, ASecretWhoseNameHasChangedIsFound) {
     const std::string before = "user=admin\npassword=admin\n";
     EXPECT_TRUE(displacedSecrets(before, "user=admin\npassword=admin\nrole=admin\n").empty());
