@@ -209,10 +209,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The console reads %Ln znodes with %1 of values now, and compares them whenever it connects. It uses one more session and one watch.</source>
+        <source>The console reads %Ln znodes with %1 of values now, and compares them whenever it connects. It uses one more session, and one watch on ZooKeeper 3.6 or later.</source>
         <translation>
-            <numerusform>The console reads %Ln znode with %1 of values now, and compares it whenever it connects. It uses one more session and one watch.</numerusform>
-            <numerusform>The console reads %Ln znodes with %1 of values now, and compares them whenever it connects. It uses one more session and one watch.</numerusform>
+            <numerusform>The console reads %Ln znode with %1 of values now, and compares it whenever it connects. It uses one more session, and one watch on ZooKeeper 3.6 or later.</numerusform>
+            <numerusform>The console reads %Ln znodes with %1 of values now, and compares them whenever it connects. It uses one more session, and one watch on ZooKeeper 3.6 or later.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -16698,9 +16698,9 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         </translation>
     </message>
     <message numerus="yes">
-        <source>The console reads %Ln znodes with %1 of values now, and compares them whenever it connects. It uses one more session and one watch.</source>
+        <source>The console reads %Ln znodes with %1 of values now, and compares them whenever it connects. It uses one more session, and one watch on ZooKeeper 3.6 or later.</source>
         <translation>
-            <numerusform>控制台现在会读取 %Ln 个节点（值共 %1），以后每次连接时都会比较它们。这需要额外的一个会话和一个监听器。</numerusform>
+            <numerusform>控制台现在会读取 %Ln 个节点（值共 %1），以后每次连接时都会比较它们。这需要额外的一个会话；在 ZooKeeper 3.6 及更高版本上还需要一个监听器。</numerusform>
         </translation>
     </message>
     <message>

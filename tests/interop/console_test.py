@@ -24,7 +24,7 @@ ZKCLI = [*peers.JAVA, "-Xmx128m", "-cp", peers.JAVA_CLASSPATH, "-Djline.terminal
          "org.apache.zookeeper.ZooKeeperMain", "-waitforconnection"]
 # The subset that tests/applications/apache runs on each release.
 EVERYDAY = {"tree": "NewZnode.*:Finding.*", "znode": "ZnodePages.*:Access.*", "value": "Writes.*", "changes": "Changes.*",
-            "operate": "SessionsLive.*:SpaceOnAServer.*"}
+            "operate": "SessionsLive.*:SpaceOnAServer.*", "tracking": "TrackingWindow.TheUsersOwnSave*"}
 if peers.APACHE < (3, 7):  # Without whoAmI, the console cannot recognise its own address in an ACL, and asks for confirmation.
     EVERYDAY["znode"] += "-Access.OneAclForAllBelowAfterAPreview:Access.WhatCouldNotBeChangedIsReported"
 if peers.APACHE < (3, 5):  # There are no containers.

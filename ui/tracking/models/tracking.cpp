@@ -36,9 +36,9 @@ Tracking::Tracking(Session& session) : QObject(&session), session_(session) {
     connect(&Journal::of(session), &Journal::entered, this, [this] {
         for (TrackedSubtree* subtree : subtrees_)
             markOwnChanges(*subtree);
-        compareAfterOwnAcls();
+        compareAfterOwnChange();
     });
-    connect(&Journal::of(session), &Journal::undone, this, &Tracking::compareAfterOwnAcls);
+    connect(&Journal::of(session), &Journal::undone, this, &Tracking::compareAfterOwnChange);
     connect(&ValueHistory::of(session), &ValueHistory::read, this, &Tracking::compareIfAclIsNewer);
 }
 
@@ -184,17 +184,19 @@ void Tracking::markOwnChanges(TrackedSubtree& subtree) {
             subtree.markSeen(subtree.timeline().seenResultsOf(*change.steps));
 }
 
-// No watch reports a new ACL, or a value that was written while the ACL denied reading.
-void Tracking::compareAfterOwnAcls() {
+// No watch reports a new ACL, or a value that was written while the ACL denied reading. Older servers
+// report nothing. The next comparison would mix such a change with those of other clients.
+void Tracking::compareAfterOwnChange() {
     const Journal& journal = Journal::of(session_);
     const zk::undo::Change* const change = journal.change(journal.lastId());
     if (change == nullptr || !change->steps) return;
 
     for (TrackedSubtree* subtree : subtrees_) {
-        const auto replacesTrackedAcl = [&](const zk::plan::Step& step) {
-            return step.before && step.hasSetAcl() && find(step.path) == subtree;
+        const bool lacksWatch = subtree->status().stage == tracking::Tracker::Stage::OnRequest;
+        const auto isUnreported = [&](const zk::plan::Step& step) {
+            return (lacksWatch || (step.before && step.hasSetAcl())) && find(step.path) == subtree;
         };
-        if (std::ranges::any_of(*change->steps, replacesTrackedAcl)) subtree->compare();
+        if (std::ranges::any_of(*change->steps, isUnreported)) subtree->compare();
     }
 }
 

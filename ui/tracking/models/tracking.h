@@ -61,7 +61,7 @@ class Tracking : public QObject {
     void useNewKey();
     void openWatches();
     void markOwnChanges(TrackedSubtree& subtree);
-    void compareAfterOwnAcls();
+    void compareAfterOwnChange();
     void compareIfAclIsNewer(const std::string& path, const zk::jute::Stat& shown);
 
     Session& session_;

@@ -119,7 +119,8 @@ QString trackingCostText(const Tracking& tracking, const tracking::Cost& cost, b
 
     QStringList reading{
         TrackingText::tr("The console reads %Ln znodes with %1 of values now, and compares them whenever it "
-                         "connects. It uses one more session and one watch.",
+                         "connects. It uses one more session, and one watch on "
+                         "ZooKeeper 3.6 or later.",
                          nullptr, int(znodes))
             .arg(sizeText(qint64(bytes)))};
     if (cost.unreadable > 0)

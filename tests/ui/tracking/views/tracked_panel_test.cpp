@@ -107,6 +107,19 @@ class TrackingWindow : public LabWindow {
     std::string hosts_;
 };
 
+// This also runs on servers without recursive watches.
+TEST_F(TrackingWindow, TheUsersOwnSaveIsRecordedAsSeen) {
+    const std::string path = "/config/orders/retry.max";
+    tracked().track("/config", false);
+    ASSERT_TRUE(wait([&] { return tracked().find(path) != nullptr && !tracked().find(path)->isNew(); }));
+
+    ASSERT_TRUE(go(path));
+    editor().takeText("4");
+    page().save();
+    const tracking::Timeline& timeline = tracked().find(path)->timeline();
+    EXPECT_TRUE(wait([&] { return timeline.changes().size() == 1 && timeline.unseen() == 0; }));
+}
+
 TEST_F(TrackingWindow, TheUsersOwnChangeOfAnAclIsRecorded) {
     track();
     const std::string path = "/config/orders/retry.max";
