@@ -1,4 +1,4 @@
 # Tracked subtrees: recording their versions, storing them, and restoring them.
 zk_module(tracking
-  SOURCES observation.cpp restoration.cpp timeline.cpp timeline_store.cpp tracker.cpp
+  SOURCES observation.cpp operations.cpp restoration.cpp timeline.cpp timeline_store.cpp tracker.cpp
   DEPENDS queries undo)

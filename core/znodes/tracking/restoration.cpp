@@ -23,6 +23,8 @@ bool changesOnlyValue(const TrackedChange& change) {
 // Like an undo, the restoration expects what the change has left, so that it reverts no later change. If the
 // later changes have been reverted already, the znode has that state under a new revision.
 plan::Expected resultOfChange(const Timeline& timeline, const TrackedChange& change) {
+    if (const SharedChange recreation = recreationAfter(timeline, change))
+        return resultOfChange(timeline, *recreation);
     if (!change.version) return plan::Missing();
 
     const SharedVersion current = currentVersionOf(timeline, change.path);

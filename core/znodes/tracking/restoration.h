@@ -3,12 +3,9 @@
 #pragma once
 
 #include "plan/producers.h"
-#include "tracking/timeline.h"
+#include "tracking/operations.h"
 
 namespace zk::tracking {
-
-// Deletions count as one operation if no pause between them is longer than this.
-inline constexpr std::chrono::minutes kDeletionPause{1};
 
 struct Restoration {
     plan::WriteRequest write;

@@ -487,7 +487,7 @@ void ReviewDialog::showButtons() {
     const bool hasWarning = isReady && assurance_->text() != reviewAssuranceText(*review_);
     markAsProblem(*assurance_, hasWarning || review_->undoability() != Review::Undoability::Complete);
 
-    const bool isBlocked = kind == Review::Kind::Commit && !review_->model().dropped().empty();
+    const bool isBlocked = !review_->plan().transaction.empty() && !review_->model().dropped().empty();
     const bool asks = isReady && !isBlocked && review_->needsTypedCount();
     const QString number = QString::number(review_->count());
     prompt_->setText(tr("Type %1 to confirm").arg(number));

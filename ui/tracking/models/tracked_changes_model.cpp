@@ -1,5 +1,6 @@
 #include "ui/tracking/models/tracked_changes_model.h"
 
+#include "tracking/operations.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/znode_edits.h"
@@ -66,7 +67,8 @@ void TrackedChangesModel::reload() {
             const auto merged = std::ptrdiff_t(rows_.size());
             const QPointer owner(subtree);
             for (const tracking::SharedChange& change : subtree->timeline().changes())
-                rows_.push_back({owner, change});
+                if (auto listed = tracking::asListed(subtree->timeline(), change))
+                    rows_.push_back({owner, std::move(listed)});
             std::ranges::inplace_merge(rows_, rows_.begin() + merged, {},
                                        [](const Row& row) { return row.change->atMs; });
         }
@@ -75,11 +77,34 @@ void TrackedChangesModel::reload() {
 }
 
 void TrackedChangesModel::append(TrackedSubtree* subtree, std::size_t first) {
-    const auto added = std::span(subtree->timeline().changes()).subspan(first);
+    constexpr std::size_t kMaxSingleRemovals = 50;
+    std::vector<Row> added;
+    std::vector<tracking::SharedChange> recreations; // Each replaces the row of a deletion.
+    for (const tracking::SharedChange& change : std::span(subtree->timeline().changes()).subspan(first)) {
+        const tracking::SharedChange listed = tracking::asListed(subtree->timeline(), change);
+        if (listed) added.push_back({subtree, listed});
+        if (listed && listed != change) recreations.push_back(listed);
+    }
+    if (recreations.size() > kMaxSingleRemovals) return reload();
+
+    for (const tracking::SharedChange& recreation : recreations)
+        removeLatestRowOf(recreation->path);
+    if (added.empty()) return;
+
     beginInsertRows({}, 0, int(added.size()) - 1);
-    for (const tracking::SharedChange& change : added)
-        rows_.push_back({subtree, change});
+    rows_.insert(rows_.end(), added.begin(), added.end());
     endInsertRows();
+}
+
+void TrackedChangesModel::removeLatestRowOf(const std::string& path) {
+    const auto found = std::find_if(rows_.rbegin(), rows_.rend(),
+                                    [&path](const Row& row) { return row.change->path == path; });
+    if (found == rows_.rend()) return;
+
+    const int row = int(found - rows_.rbegin());
+    beginRemoveRows({}, row, row);
+    rows_.erase(std::next(found).base());
+    endRemoveRows();
 }
 
 TrackedChangesModel::Row TrackedChangesModel::at(int row) const {

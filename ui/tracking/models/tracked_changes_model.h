@@ -35,6 +35,7 @@ class TrackedChangesModel : public TableModel {
     QStringList titles() const override;
     void reload();
     void append(TrackedSubtree* subtree, std::size_t first);
+    void removeLatestRowOf(const std::string& path);
     QString summaryOf(const tracking::SharedChange& change) const;
     QString valueSummaryOf(const tracking::SharedChange& change) const;
 

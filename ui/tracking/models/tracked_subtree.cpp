@@ -1,5 +1,7 @@
 #include "ui/tracking/models/tracked_subtree.h"
 
+#include "tracking/operations.h"
+
 #include <QDateTime>
 
 namespace viv {
@@ -51,6 +53,7 @@ void TrackedSubtree::receive(const tracking::Tracker::Update& update) {
         isNew_ = false;
         storeAll();
     }
+    markSeen(tracking::seenPartsOfRecreations(timeline_, std::span(timeline_.changes()).subspan(first)));
     if (timeline_.changes().size() > first) Q_EMIT recorded(first);
 
     const std::int64_t droppedUntilMs = timeline_.coverage().droppedUntilMs;

@@ -1,5 +1,6 @@
 #include "ui/tracking/views/tracked_panel.h"
 
+#include "tracking/operations.h"
 #include "tree/acl.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/views/undo_confirmation.h"
@@ -114,7 +115,10 @@ void TrackedPanel::makeRowActions() {
     rowActions_ = new TrackedRowActions(table_->viewport());
     rowActions_->hide();
     QHBoxLayout* const row = makeInnerRow(rowActions_, 2);
-    row->setContentsMargins(6, 0, 6, 0);
+    row->setContentsMargins(0, 0, 6, 0);
+    ellipsis_ = new QLabel(QStringLiteral("…"), rowActions_);
+    row->addWidget(ellipsis_);
+    row->addSpacing(6);
 
     const auto add = [this, row](const QString& text, const char* name,
                                  void (TrackedPanel::*run)(const Row&)) {
@@ -135,6 +139,7 @@ void TrackedPanel::makeRowActions() {
     });
     for (const QScrollBar* bar : {table_->verticalScrollBar(), table_->horizontalScrollBar()})
         connect(bar, &QScrollBar::valueChanged, this, &TrackedPanel::placeRowActions, Qt::QueuedConnection);
+    connect(model_, &QAbstractItemModel::dataChanged, this, &TrackedPanel::placeRowActions);
     table_->viewport()->installEventFilter(this);
 }
 
@@ -222,7 +227,13 @@ void TrackedPanel::placeRowActions() {
     rowActions_->setVisible(current.isValid());
     if (!current.isValid()) return;
 
-    const QRect cell = table_->visualRect(current);
+    // A summary that ends below the buttons must not look complete.
+    const QModelIndex summary = current.siblingAtColumn(TrackedChangesModel::Summary);
+    const QRect cell = table_->visualRect(summary);
+    const int textEnd = cell.left() + table_->sizeHintForIndex(summary).width();
+    ellipsis_->hide();
+    ellipsis_->setVisible(textEnd > table_->viewport()->width() - rowActions_->sizeHint().width());
+
     const int width = rowActions_->sizeHint().width();
     rowActions_->setGeometry(table_->viewport()->width() - width, cell.top(), width, cell.height());
 }
@@ -281,7 +292,7 @@ void TrackedPanel::restore(const Row& row) {
 void TrackedPanel::restoreSubtree(const Row& row) {
     if (!row.subtree || !tree_ || row.subtree->parent() != tracking_) return;
 
-    const std::int64_t atMs = row.change->atMs;
+    const std::int64_t atMs = tracking::startOfOperation(row.subtree->timeline(), row.change->atMs);
     openReview(*tree_, restorationRequest(tracking::restorationBefore(row.subtree->timeline(), atMs),
                                           row.subtree->root(), atMs));
 }

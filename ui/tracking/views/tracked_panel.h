@@ -48,6 +48,7 @@ class TrackedPanel : public QWidget {
     TrackedChangesModel* const model_;
     Table* const table_;
     QLabel* const status_;
+    QLabel* ellipsis_ = nullptr;
     QWidget* rowActions_ = nullptr; // It covers the end of the current row.
     QPushButton *markSeen_ = nullptr, *compare_ = nullptr;
     tracking::SharedChange selected_; // It is selected again after changes have been dropped.

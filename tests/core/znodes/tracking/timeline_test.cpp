@@ -146,6 +146,52 @@ TEST_F(TimelineTest, RestoringOneChangeConflictsWithEachLaterValue) {
     }
 }
 
+TEST_F(TimelineTest, ADeploymentThatRecreatesASubtreeIsOneOperation) {
+    const std::vector<std::string> paths{"/app/s", "/app/s/a", "/app/s/db", "/app/s/db/pool", "/app/s/z"};
+    for (const std::string& path : paths)
+        write(path, "good", Source::Baseline);
+
+    for (const unsigned seed : zk::test::SeedRange(20)) {
+        std::mt19937 random(seed);
+        nowMs += 3 * std::chrono::milliseconds(kDeletionPause).count();
+        timeline.apply({{}, nullptr, Source::Seen, nowMs});
+        const std::size_t first = timeline.changes().size();
+        const Versions before = timeline.current();
+
+        const std::string& broken = paths[random() % paths.size()];
+        for (auto path = paths.rbegin(); path != paths.rend(); ++path)
+            erase(*path);
+        nowMs += static_cast<std::int64_t>(random() % 5000);
+        for (const std::string& path : paths)
+            write(path, path == broken ? std::to_string(seed) : before.at(path)->value.value().value());
+
+        const auto changes = std::span(timeline.changes()).subspan(first);
+        for (const Observation& seen : seenPartsOfRecreations(timeline, changes))
+            timeline.apply(seen);
+        EXPECT_EQ(timeline.unseen(), 1U);
+
+        std::size_t rows = 0;
+        for (const SharedChange& change : changes) {
+            EXPECT_EQ(startOfOperation(timeline, change->atMs), changes.front()->atMs) << change->path;
+            const SharedChange row = asListed(timeline, change);
+            if (!row) continue;
+
+            ++rows;
+            EXPECT_EQ(row->before, before.at(row->path));
+            EXPECT_EQ(timeline.isSeen(*row), row->path != broken);
+        }
+        EXPECT_EQ(rows, paths.size());
+    }
+}
+
+TEST_F(TimelineTest, ConsumedQueueEntriesAreNotOneOperation) {
+    for (const char* path : {"/app/1", "/app/2"})
+        write(path, "job");
+    erase("/app/1");
+    const std::int64_t lastMs = erase("/app/2").atMs;
+    EXPECT_EQ(startOfOperation(timeline, lastMs), lastMs);
+}
+
 TEST_F(TimelineTest, UnseenChangesMarkTheirAncestorsAndSurviveARestart) {
     const Observation seen = write("/app/db", "bad");
     write("/app/db-2", "new");

@@ -204,6 +204,19 @@ TEST_F(TrackingWindow, ADeletedSubtreeIsRestoredFromTheRowOfItsRoot) {
     EXPECT_EQ(bytesOf("/config/payment/limits.json"), "{}");
 }
 
+TEST_F(TrackingWindow, ARecreatedZnodeHasOneRowThatRestoresItsPreviousValue) {
+    track();
+    remove("/config/orders/retry.max");
+    ASSERT_TRUE(statusHas(u"(5 znodes)"));
+    make("/config/orders/retry.max", "30");
+    ASSERT_TRUE(lists("● Recreated /config/orders/retry.max 3 → 30\n"));
+
+    select(0);
+    press("restoreTracked");
+    ASSERT_TRUE(applyReview("write"));
+    EXPECT_EQ(bytesOf("/config/orders/retry.max"), "3");
+}
+
 TEST_F(TrackingWindow, SecretsAreMaskedAndWithoutAKeychainTheGapIsStated) {
     track();
     EXPECT_TRUE(statusHas(u"Secrets and protected values are kept only until you close this connection"));
