@@ -95,13 +95,31 @@ steps:
     do: resume 2
     until: [all have the same log, all have committed /x]
   - title:
-      en: Each write has a number, its zxid, and later writes have larger numbers.
-      zh: 每次写入都有一个编号，叫做 zxid。写入越晚，编号越大。
-    show: overview
-    draw: [clients, values, states, zxids]
-  - title:
       en: "This protocol is called Zab: propose, wait for a quorum, and commit."
       zh: 先提议，过半确认，再提交：这套协议就叫 Zab。
     show: overview
+    draw: [values, states]
+  - title: {en: Write while a server is down, zh: 在一台服务器宕机时写入}
     draw: [clients, values, states]
+    setup: [start all, "A@3: create /x 5"]
+    goals:
+      - text:
+          en: Crash server 1.
+          zh: 让服务器 1 宕机。
+        when: [1 is CRASHED]
+      - text:
+          en: Commit x = 8 on the other two servers.
+          zh: 在另外两台服务器上提交 x = 8。
+        when: [2 and 3 have committed /x, 2 is ahead of 1]
+    hints:
+      - en: Click server 1, and then choose the command under Write.
+        zh: 先单击服务器 1，再从“写入”中选择命令。
+      - en: If you wrote first or crashed a second server, click Start again.
+        zh: 如果先写入了，或者让两台服务器宕机了，请单击“重新开始”。
+    allow: [crash, "A: set /x 8"]
+    fewest: 2
+    solution: [crash 1, "A: set /x 8"]
+    success:
+      en: Two of three servers are a quorum, so the write did not need server 1.
+      zh: 三台中有两台就已过半，这次写入用不着服务器 1。
 end: [3 is LEADING, all have the same log, A receives dataVersion = 1]

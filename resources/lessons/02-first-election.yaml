@@ -63,8 +63,33 @@ steps:
     do: "A@1+: create /x 5"
     until: [A receives Created, all have committed /x]
   - title:
-      en: "A zxid has two parts: the epoch, and a counter within that epoch."
-      zh: zxid 由两部分组成：前面是纪元，后面是这个纪元内的计数。
+      en: "Each change has a number, its zxid: here epoch 1, and the second change."
+      zh: 每次变更都有一个编号，叫做 zxid：这里是纪元 1 的第二次变更。
     show: overview
     draw: [clients, states, values, zxids]
+  - title:
+      en: Connecting the client was the first change, and this new write is the third.
+      zh: 客户端建立连接是第一次变更，现在这次写入是第三次。
+    show: overview
+    do: "A: set -s /x 8"
+    until: [A receives dataVersion = 1, all have the same log, all have committed /x]
+  - title: {en: Make server 2 the leader, zh: 让服务器 2 当选}
+    draw: [states, epochs]
+    setup: []
+    goals:
+      - text:
+          en: Start servers so that server 2 wins the election.
+          zh: 启动服务器，让服务器 2 赢得选举。
+        when: [2 is LEADING, 2 serves]
+    hints:
+      - en: An election needs a quorum, but not every server.
+        zh: 选举只要过半就行，不必每台都参加。
+      - en: Server 3 wins every tie, so leave it stopped.
+        zh: 数据一样新时总是服务器 3 获胜，所以别启动它。
+    allow: [start]
+    fewest: 2
+    solution: [start 1, start 2]
+    success:
+      en: Two servers are a quorum, and server 2 has the larger ID of the two.
+      zh: 两台已经过半，其中服务器 2 的 ID 更大。
 end: [3 is LEADING, all serve, epoch is 1]

@@ -86,4 +86,27 @@ steps:
     show: overview
     do: [heal all, start 3]
     until: [3 is FOLLOWING, all serve]
+  - title: {en: Make server 1 the leader, zh: 让服务器 1 当选}
+    draw: [clients, values, states, zxids, epochs]
+    setup: [start all, "A@1: create /x 5"]
+    goals:
+      - text:
+          en: Give server 1 a write that server 2 lacks.
+          zh: 让服务器 1 拥有一次服务器 2 没有的写入。
+        when: [1 is ahead of 2]
+      - text:
+          en: Let server 1 win an election.
+          zh: 让服务器 1 赢得选举。
+        when: [1 is LEADING, 1 serves]
+    hints:
+      - en: A server that is down misses every write.
+        zh: 宕机的服务器会错过所有写入。
+      - en: Crash the leader before server 2 returns, or server 2 will catch up.
+        zh: 先让 Leader 宕机，再启动服务器 2，否则它会赶上来。
+    allow: [crash, start, "A: set /x 8"]
+    fewest: 4
+    solution: [crash 2, "A: set /x 8", crash 3, start 2]
+    success:
+      en: Server 1 had the larger zxid, and newer data counts before a larger ID.
+      zh: 服务器 1 的 zxid 更大，而选举先比数据，再比 ID。
 end: [1 is LEADING, all serve, all have the same log]

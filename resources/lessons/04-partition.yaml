@@ -42,8 +42,8 @@ steps:
     show: overview
     until: 1 and 2 are in round 2
   - title:
-      en: Together they are a quorum, so they can elect server 2.
-      zh: 它们两台加起来已经过半，于是选出了服务器 2。
+      en: They elect server 2, so two servers lead, but only one has a quorum.
+      zh: 它们选出了服务器 2。现在有两个 Leader，但只有一个得到过半支持。
     show: overview
     until: [2 is LEADING, 1 and 2 serve, 500 ms have passed]
   - title:
@@ -71,8 +71,35 @@ steps:
     messages: [TRUNC]
     until: [all serve, all have the same log, all have committed /x]
   - title:
-      en: Two sides can never both have a quorum, which prevents a split brain.
-      zh: 两边不可能同时过半，所以不会各写各的，也就不会“脑裂”。
+      en: Both sides committing different writes is called a split brain, and quorums prevent it.
+      zh: 两边各自提交不同的写入，叫做“脑裂”。必须过半，就杜绝了脑裂。
     show: overview
     until: 1000 ms have passed
+  - title: {en: Make a logged write disappear, zh: 让已存下的写入消失}
+    draw: [clients, values, states]
+    setup: [start all, "A@3: create /x 5"]
+    goals:
+      - text:
+          en: Let only server 3 store y = 7.
+          zh: 只让服务器 3 存下 y = 7。
+        when: [3 has logged /y, 1 and 2 have not logged /y]
+      - text:
+          en: Let the other two elect a new leader.
+          zh: 让另外两台选出新的 Leader。
+        when: [2 is LEADING, 1 and 2 serve, 1 and 2 have not logged /y]
+      - text:
+          en: Make server 3 discard y = 7.
+          zh: 让服务器 3 丢弃 y = 7。
+        when: [all serve, all have not logged /y]
+    hints:
+      - en: Separate the leader from its followers, and write before it notices.
+        zh: 把 Leader 和 Follower 隔开，趁它还没察觉时写入。
+      - en: Servers need time to notice a partition, and to find each other again.
+        zh: 服务器发现分区、重新找到彼此都需要时间，请等一等。
+    allow: [split, heal, "A: create /y 7"]
+    fewest: 3
+    solution: [split 3, "A: create /y 7", wait, heal all, wait]
+    success:
+      en: No quorum had stored y = 7, so it was never committed.
+      zh: 存下 y = 7 的服务器没有过半，所以它从未提交。
 end: [2 is LEADING, all serve, all have the same log]

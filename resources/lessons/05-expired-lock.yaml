@@ -8,8 +8,8 @@ about:
 servers: 3
 steps:
   - title:
-      en: Two clients must never edit a file at once, so they need a lock.
-      zh: 两个客户端不能同时修改一个文件，所以需要一把锁。
+      en: Two clients must never run the same job at once, so they need a lock.
+      zh: 两个客户端不能同时执行同一项任务，所以需要一把锁。
     show: overview
     draw: [clients, states]
     do: [start all, "A@3+: ls /", "B@2+: ls /"]
@@ -74,8 +74,8 @@ steps:
     until: [B receives Created, all have committed /lock]
     holders: [B]
   - title:
-      en: Client A wakes up, and may still edit the file as the lock's holder.
-      zh: 客户端 A 醒了过来，还以为锁在自己手里，可能会接着改文件。
+      en: Client A wakes up, and may still run the job as the lock's holder.
+      zh: 客户端 A 醒了过来，还以为锁在自己手里，可能会接着执行任务。
     show: overview
     do: resume A
     labels:
@@ -88,8 +88,38 @@ steps:
     labels:
       A: ""
   - title:
-      en: So the file's storage should check the lock's zxid, and reject older holders.
-      zh: 所以，存文件的一方应当核对锁的 zxid，拒绝旧的持有者。
-    show: overview
-    draw: [clients, values, states, zxids]
+      en: Locks and settings are all znodes, which form a tree like files in folders.
+      zh: 锁和配置都是节点。节点组成一棵树，就像文件夹里的文件。
+    show: clients
+    do: ["B: create /app", "B: create /app/x 5", "B: create /app/y 8"]
+    until: [B receives Created /app/y, all have committed /app/y]
+    labels:
+      B: {en: holds the lock, zh: 持有锁}
+  - title:
+      en: "That completes the course: quorums keep writes safe, and sessions free abandoned locks."
+      zh: 入门课到此结束：过半确认保住了写入，会话过期释放了无主的锁。
+    show: clients
+  - title: {en: Free a lock without its holder, zh: 不靠持有者释放锁}
+    draw: [clients, values, states]
+    setup: [start all, "A@1: create -e /lock A", "B@2: stat -w /lock"]
+    goals:
+      - text:
+          en: Make the lock of client A disappear.
+          zh: 让客户端 A 的锁消失。
+        when: [B receives NodeDeleted]
+      - text:
+          en: Give the lock to client B.
+          zh: 让客户端 B 拿到锁。
+        when: [B receives Created]
+    hints:
+      - en: Client A knows only server 1, so all its heartbeats go there.
+        zh: 客户端 A 只知道服务器 1，心跳都发往那里。
+      - en: Crash server 1, and wait for the session to expire.
+        zh: 让服务器 1 宕机，然后等会话过期。
+    allow: [crash, start, "B: create -e /lock B"]
+    fewest: 2
+    solution: [crash 1, wait, "B: create -e /lock B"]
+    success:
+      en: The session of client A expired, which deleted its ephemeral znode.
+      zh: 客户端 A 的会话过期，它的临时节点也就被删除了。
 end: [A receives Expired, B receives Created /lock, all have the same log]

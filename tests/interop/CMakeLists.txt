@@ -47,7 +47,7 @@ zk_program(past_trees SOURCES past_trees.cpp DEPENDS inspect)
 add_library(slow_disk MODULE slow_disk.cpp)
 set_target_properties(slow_disk PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
-set(suites secure_quorum sasl_server sasl_client secure_lab audit incidents health keeper limits inspect_tree histories configuration reconfig returning releases names kazoo tls read_only crowd kazoo_recipes recipes node c_client java_client java_shell shell data operators bad_input inspect_log mixed znodes differential inspect_check words faults summary lessons)
+set(suites secure_quorum sasl_server sasl_client secure_lab audit incidents health keeper limits inspect_tree histories configuration reconfig returning releases names kazoo tls read_only crowd kazoo_recipes recipes node c_client java_client java_shell shell data operators bad_input inspect_log mixed znodes differential inspect_check words faults summary lessons own_ensemble)
 function(interop_test name suite)
   cmake_parse_arguments(arg "" "" "CASES;ENVIRONMENT" ${ARGN})
   add_test(NAME interop.${name} COMMAND ${INTEROP_PYTHON} -W ignore ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py ${arg_CASES})

@@ -1,7 +1,7 @@
 """Runs built-in lessons on Apache ZooKeeper servers, and checks the conditions of every step.
 
 By default, only the two lessons about TRUNC run. LESSONS is a pattern for the file names: LESSONS='*' runs every lesson except the
-introductory ones, which need exact timing, and the one about the older election, which Apache has removed.
+exercises, the introductory ones, which need exact timing, and the one about the older election, which Apache has removed.
 Real servers do not stop at the end of a step, so each condition is awaited
 separately, and a message, a vote or the LOOKING state counts if it occurred after the latest step with actions began.
 """
@@ -245,7 +245,7 @@ class OnApache(unittest.TestCase):
         self.assertTrue(files)
         for file in files:
             lesson = yaml.safe_load(file.read_text(encoding="utf-8"))
-            if lesson.get("election") != "older" and lesson["group"]["en"] != "Start here":
+            if lesson.get("election") != "older" and lesson["group"]["en"] not in ("Start here", "Exercises"):
                 with self.subTest(file.name):
                     self.play(lesson)
                     print(file.name, "passed on Apache ZooKeeper", ".".join(map(str, peers.APACHE)), flush=True)

@@ -21,7 +21,7 @@ import unittest
 from cli_reference import subcommands_in
 
 SOURCE, PROGRAMS = (pathlib.Path(argument).resolve() for argument in sys.argv[1:3])
-ENDLESS = "viv server run", "viv ensemble trace", "viv bench ceiling"  # These run until Ctrl+C.
+ENDLESS = "viv server run", "viv ensemble trace", "viv bench ceiling", "viv lesson watch"  # These run until Ctrl+C.
 WINDOWS_ONLY = "viv server install", "viv server uninstall"
 
 
@@ -52,6 +52,7 @@ class Home:
         (self.path / "test.sh").write_text("#!/bin/sh\nviv shell ls / || viv shell ls /\n")
         (self.path / "test.sh").chmod(0o700)
         shutil.copy(SOURCE / "resources/lessons/08-leader-killed.yaml", self.path / "lesson.yaml")
+        (self.path / "attempt.json").write_text('{"vivarium":"attempt","version":1,"exercise":"Read a stale value","actions":[]}')
         stack.callback(self.stop_all)
 
     def run(self, line, check=True):
@@ -75,6 +76,9 @@ class Home:
             owner = self.start("viv shell --lab shop", stdin=subprocess.PIPE)
             print("create -e /leader", file=owner.stdin, flush=True)
             owner.stdout.readline()
+        if example.startswith("viv lesson watch"):
+            for number in 1, 2, 3:
+                (self.path / f"zoo{number}.cfg").write_text(f"dataDir=data{number}\nclientPort={free_port()}\n")
         if example.startswith(("viv inspect", "viv explain")):
             (self.path / "changes").write_text("create /app a\nset /app b\ncreate /lock\ndelete /lock\n")
             (self.path / "fill.sh").write_text("viv shell < changes")

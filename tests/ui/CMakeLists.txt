@@ -1,5 +1,5 @@
 # The tests of the console. The folders mirror ui/: bridge_test has bridge/, models_test has every FEATURE/models/, and
-# window_FEATURE_test has FEATURE/views/, except the four of the classroom, which need no server and form classroom_test.
+# window_FEATURE_test has FEATURE/views/, except the four of the classroom, which need no lab window and form classroom_test.
 # support/ has the fakes and fixtures that they share.
 zk_glob(bridge bridge/*.cpp)
 zk_glob(models */models/*.cpp)
@@ -24,7 +24,7 @@ set(random ClassroomTruth.HoldsInSimulations:ClassroomTruth.HoldsInRealLabs)
 zk_test(models SOURCES ${models} DEPENDS local models sim EXTERNAL ui_test_support SLOW ${random})
 add_short_version(models ${random} 4)
 
-zk_test(classroom SOURCES ${classroom} DEPENDS views sim EXTERNAL ui_test_support SLOW Screens/*)
+zk_test(classroom SOURCES ${classroom} DEPENDS views local sim EXTERNAL ui_test_support SLOW Screens/*)
 # The layout of slides is checked in both languages.
 set(chinese ${PROJECT_SOURCE_DIR}/resources/translations/vivarium_zh_CN.ts)
 add_custom_command(OUTPUT zh_CN.qm COMMAND ${LRELEASE} -silent ${chinese} -qm zh_CN.qm DEPENDS ${chinese} VERBATIM)

@@ -115,7 +115,7 @@ std::vector<Candidate> valuesFor(const CLI::Option& parameter, CompletionContext
                                           : LabChoice{{}, context.values["--dir"]});
     if (name == "--faults") return faultKinds(typed);
     if (name == "--set") return labSettings();
-    if (name == "LESSON") return lessonNames();
+    if (name == "LESSON" || name == "EXERCISE") return lessonNames();
     if (name == "COMMAND" && context.positionals.empty()) return programNames(typed);
 
     std::vector<Candidate> choices;

@@ -112,6 +112,8 @@ constexpr CommandTopic kCommandTopics[] = {
     {"viv lesson list", kOnlyTopic, "viv lesson list --long"},
     {"viv lesson check", kOnlyTopic, "viv lesson check lesson.yaml"},
     {"viv lesson run", kOnlyTopic, "viv lesson run leader-killed"},
+    {"viv lesson grade", kOnlyTopic, "viv lesson grade stale-read attempt.json"},
+    {"viv lesson watch", kOnlyTopic, "viv lesson watch zoo1.cfg zoo2.cfg zoo3.cfg"},
 };
 
 } // namespace

@@ -1,12 +1,19 @@
-// viv lesson: lists, checks and runs the same lesson files that the classroom opens.
+// viv lesson: lists, checks and runs the same lesson files that the classroom opens, and marks attempts at
+// their exercises.
 #include "viv/commands.h"
 
 #include "base/bytes.h"
+#include "base/error_message.h"
+#include "health/csv.h"
+#include "lesson/attempt_file.h"
+#include "lesson/exercise.h"
+#include "lesson/own_ensemble.h"
 #include "lesson/player.h"
 #include "lesson/reader.h"
 #include "lesson/shipped.h"
 #include "local/lab.h"
 #include "sim/sim_ensemble.h"
+#include "viv/lesson/watch.h"
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
@@ -15,6 +22,9 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <functional>
+#include <optional>
+#include <utility>
 
 namespace zk::viv {
 
@@ -24,7 +34,7 @@ struct LessonArguments {
     std::vector<std::string> files;
     std::string lesson; // a name or a file
     int times = 1;
-    bool live = false, json = false, describe = false;
+    bool live = false, json = false, describe = false, csv = false;
 };
 
 // A lesson may come from a stranger, so its texts must not be able to control the terminal.
@@ -65,7 +75,10 @@ boost::json::array faultsJson(const std::vector<lesson::Fault>& faults) {
 int checkLessons(const LessonArguments& arguments) {
     int status = 0;
     for (const std::string& file : arguments.files) {
-        const lesson::Read made = lesson::readFile(file);
+        lesson::Read made = lesson::readFile(file);
+        if (made.faults.empty() && made.lesson.exercise)
+            if (const auto proven = lesson::checkExercise(made.lesson, sim::openSimulation); !proven)
+                made.faults.push_back({made.lesson.exercise->line, proven.error().sentence()});
         if (!made.faults.empty()) status = 1;
 
         if (arguments.json) {
@@ -79,15 +92,11 @@ int checkLessons(const LessonArguments& arguments) {
 
         printFaults(made.faults, file);
         printFaults(made.warnings, file, "warning: ");
-        if (made.faults.empty()) std::cout << file << " is a valid lesson\n";
+        if (!made.faults.empty()) continue;
+        std::cout << file << " is a valid lesson\n";
+        if (made.lesson.exercise) std::cout << "Its solution meets the goals, and doing nothing does not.\n";
     }
     return status;
-}
-
-Result<ensemble::Stage::Opened> open(const lesson::Lesson& lesson, std::uint64_t seed, bool live) {
-    auto options = lesson.simulation();
-    options.seed = seed;
-    return live ? local::openReal(options) : sim::openSimulation(options);
 }
 
 std::string clock(const lesson::StepResult& step, Instant begin) {
@@ -124,26 +133,39 @@ void printJson(const lesson::Read& made, const lesson::LessonResult& story, std:
               << std::endl;
 }
 
-int runLesson(const LessonArguments& arguments) {
-    const auto& name = arguments.lesson;
+// Reads a built-in lesson or a file. If that fails, prints the errors and returns nothing.
+std::optional<lesson::Read> loadLesson(const std::string& name) {
     const auto known = std::ranges::find(lesson::shipped(), name, &lesson::Shipped::name);
-    if (known == lesson::shipped().end() && !std::filesystem::exists(name))
-        return fail(fmt::format(
+    if (known == lesson::shipped().end() && !std::filesystem::exists(name)) {
+        fail(fmt::format(
             "No file or built-in lesson is named \"{}\". To list the built-in lessons, run: viv lesson list",
             name));
+        return std::nullopt;
+    }
 
-    const lesson::Read made =
-        known == lesson::shipped().end() ? lesson::readFile(name) : lesson::read(known->text);
+    lesson::Read made = known == lesson::shipped().end() ? lesson::readFile(name) : lesson::read(known->text);
     printFaults(made.faults, name);
-    if (!made.faults.empty()) return 1;
+    if (!made.faults.empty()) return std::nullopt;
+    return made;
+}
+
+int runLesson(const LessonArguments& arguments) {
+    const auto loaded = loadLesson(arguments.lesson);
+    if (!loaded) return 1;
+    const lesson::Read& made = *loaded;
+    const lesson::OpenEnsemble open = arguments.live ? local::openReal : sim::openSimulation;
 
     int failed = 0;
     for (int each = 0; each < arguments.times; ++each) {
         const std::uint64_t seed = made.lesson.seed + static_cast<std::uint64_t>(each);
-        const auto on = open(made.lesson, seed, arguments.live);
+        lesson::Lesson seeded = made.lesson;
+        seeded.seed = seed;
+        auto on = open(seeded.simulation());
         if (!on) return fail(on.error().message());
 
-        const lesson::LessonResult story = lesson::play(made.lesson, *on);
+        lesson::LessonResult story = lesson::play(made.lesson, std::move(*on));
+        if (!story.problem && seeded.exercise)
+            story.problem = errorMessage(lesson::checkSolution(seeded, open));
         if (arguments.json)
             printJson(made, story, seed);
         else if (arguments.times == 1)
@@ -158,6 +180,66 @@ int runLesson(const LessonArguments& arguments) {
     if (arguments.times > 1 && !arguments.json)
         std::cout << arguments.times - failed << " of " << arguments.times << " runs passed\n";
     return failed == 0 ? 0 : 1;
+}
+
+// The result for one file. A number that is unknown is empty.
+struct Grade {
+    std::string result = "invalid", goalsMet{}, actions{}, note{};
+};
+
+Grade gradeAttempt(const lesson::Lesson& task, const std::string& file) {
+    const auto lines = lesson::readAttempt(file, task);
+    if (!lines) return {.note = lines.error().sentence().english()};
+    const auto mark = lesson::mark(task, *lines, sim::openSimulation);
+    if (!mark) return {.note = mark.error().sentence().english()};
+    return {mark->isSolved ? "solved" : "unsolved", std::to_string(mark->goalsMet),
+            std::to_string(mark->actions)};
+}
+
+Grade gradeReport(const std::string& file) {
+    const auto goals = lesson::readReport(file);
+    if (!goals) return {.note = goals.error().sentence().english()};
+    return {"reported", std::to_string(*goals), "", "Reported by the student, and not verified."};
+}
+
+// A row is always one line, so that a file name or an action cannot imitate another student's row.
+int printGrades(const LessonArguments& arguments, std::size_t goals,
+                const std::function<Grade(const std::string& file)>& gradeOf) {
+    std::cout << (arguments.csv ? "\ufefffile,result,goals_met,goals,actions,note\r\n"
+                                : "RESULT    GOALS   ACTIONS  FILE\n");
+    int status = 0;
+    for (const std::string& file : arguments.files) {
+        const Grade grade = gradeOf(file);
+        if (grade.goalsMet.empty()) status = 1;
+
+        if (arguments.csv) {
+            std::cout << fmt::format("{},{},{},{},{},{}\r\n", health::csvTextField(file), grade.result,
+                                     grade.goalsMet, goals, grade.actions, health::csvTextField(grade.note));
+            continue;
+        }
+        const std::string met = grade.goalsMet.empty() ? "" : fmt::format("{} of {}", grade.goalsMet, goals);
+        std::cout << fmt::format("{:<8}  {:<6}  {:>7}  {}\n", grade.result, met, grade.actions,
+                                 withoutControls(grade.note.empty() ? file : file + ": " + grade.note));
+    }
+    return status;
+}
+
+int gradeAttempts(const LessonArguments& arguments) {
+    if (arguments.lesson == lesson::OwnEnsemble::kName)
+        return printGrades(arguments, lesson::OwnEnsemble::kGoals.size(), gradeReport);
+
+    const auto loaded = loadLesson(arguments.lesson);
+    if (!loaded) return 1;
+    const lesson::Lesson& task = loaded->lesson;
+    if (!task.exercise)
+        return fail(
+            fmt::format("The lesson \"{}\" has no exercise. Add a step with goals.", arguments.lesson));
+    // A mistake in the exercise must not be reported as that of every student.
+    if (const auto start = lesson::mark(task, {}, sim::openSimulation); !start)
+        return fail(printableLessonText(start.error().sentence().english()));
+
+    return printGrades(arguments, task.exercise->goals.size(),
+                       [&task](const std::string& file) { return gradeAttempt(task, file); });
 }
 
 std::string linesOf(const char* title, std::span<const lesson::Form> forms) {
@@ -194,6 +276,15 @@ void addLessonCommand(CLI::App& program, Action& chosen) {
         ->capture_default_str();
     run->add_flag("--json", arguments->json, "Print one line of JSON for each run");
     run->callback([&chosen, arguments] { chosen = [arguments] { return runLesson(*arguments); }; });
+
+    CLI::App* const grade = command->add_subcommand(
+        "grade", "Replay students' attempts, and print the goals met and actions used");
+    grade->add_option("EXERCISE", arguments->lesson, "Name of a built-in lesson, or path of a lesson file")
+        ->required();
+    grade->add_option("FILE", arguments->files, "Saved attempts")->required();
+    grade->add_flag("--csv", arguments->csv, "Print CSV instead of a table");
+    grade->callback([&chosen, arguments] { chosen = [arguments] { return gradeAttempts(*arguments); }; });
+    addLessonWatchCommand(*command, chosen);
 
     // Set last, so that the subcommands do not inherit it.
     command->footer(

@@ -24,6 +24,8 @@ ${rows}    };
 } // namespace zk::lesson
 ")
 zk_module(lesson
-  SOURCES actions.cpp client_tracker.cpp clients.cpp conditions.cpp fields.cpp phrase.cpp player.cpp reader.cpp
+  SOURCES actions.cpp attempt_file.cpp client_tracker.cpp clients.cpp conditions.cpp exercise.cpp fields.cpp
+          own_ensemble.cpp phrase.cpp player.cpp reader.cpp
           spelling.cpp values.cpp views.cpp znodes.cpp ${shipped}
-  DEPENDS shell ensemble yaml)
+  DEPENDS shell config ensemble health yaml
+  EXTERNAL Boost::json)

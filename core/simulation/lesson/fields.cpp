@@ -13,21 +13,25 @@ namespace zk::lesson {
 
 namespace {
 
-constexpr std::array kSections{Section::Lesson, Section::Step, Section::Question, Section::Text};
+constexpr std::array kSections{Section::Lesson, Section::Step, Section::Question, Section::Goal,
+                               Section::Text};
 
 std::span<const std::string_view> keysOf(Section section) {
     static constexpr std::string_view kLesson[] = {"title", "about",    "group", "servers", "observers",
                                                    "seed",  "election", "steps", "end"};
-    static constexpr std::string_view kStep[] = {"title",    "text",   "do",      "until",
-                                                 "within",   "slower", "show",    "draw",
-                                                 "messages", "labels", "holders", "question"};
+    static constexpr std::string_view kStep[] = {"title",   "text",     "do",       "until",    "within",
+                                                 "slower",  "show",     "draw",     "messages", "labels",
+                                                 "holders", "question", "setup",    "goals",    "hints",
+                                                 "allow",   "fewest",   "solution", "success"};
     static constexpr std::string_view kQuestion[] = {"ask", "answers", "right", "why"};
+    static constexpr std::string_view kGoal[] = {"text", "when"};
     static constexpr std::string_view kText[] = {"en", "zh"};
 
     switch (section) {
     case Section::Lesson: return kLesson;
     case Section::Step: return kStep;
     case Section::Question: return kQuestion;
+    case Section::Goal: return kGoal;
     case Section::Text: break;
     }
     return kText;
@@ -48,6 +52,8 @@ Sentence misplacedKey(const std::string& key, Section home) {
         return Core::tr("The key “%1” belongs to a step. Check the indentation of this line.", key);
     case Section::Question:
         return Core::tr("The key “%1” belongs to a question. Check the indentation of this line.", key);
+    case Section::Goal:
+        return Core::tr("The key “%1” belongs to a goal. Check the indentation of this line.", key);
     case Section::Text: break;
     }
     return Core::tr("The key “%1” belongs to a text in two languages. Check the indentation of this line.",

@@ -18,7 +18,7 @@ using yaml::Fault;
 using yaml::YamlNode;
 
 // The kinds of mapping in a lesson file.
-enum class Section { Lesson, Step, Question, Text };
+enum class Section { Lesson, Step, Question, Goal, Text };
 
 // Returns the keys of all sections.
 std::vector<std::string_view> allKeys();

@@ -45,6 +45,20 @@ struct Drawing {
     bool has(Part part) const { return parts.contains(part); }
 };
 
+// A goal of an exercise. It is met when all its conditions are true at the end of a turn, provided that the
+// earlier goals have been met. It then stays met.
+struct Goal {
+    Text text;
+    std::vector<Condition> when;
+};
+
+// A turn is a step of an attempt at an exercise. It lasts for a fixed time, and then the goals are checked.
+struct Turn {
+    std::string line;        // The student's action or wait. It is empty for the exercise's set-up.
+    Duration length{};       // The time that passes after the step's actions.
+    std::vector<Goal> goals; // The set-up has none.
+};
+
 struct Step {
     Text title, text;
     std::vector<Action> actions;
@@ -65,9 +79,25 @@ struct Step {
     // event sent can arrive. read() sets it if followsProtocol() is true for this step or the next one,
     // or if the step shows the overview.
     bool precise = false;
+    std::optional<Turn> turn;
 
     // Returns true if the title is the whole caption, which is then one large sentence.
-    bool isSentence() const { return view == View::Overview && text.empty(); }
+    bool isSentence() const { return (view == View::Overview || view == View::Clients) && text.empty(); }
+};
+
+// The task at the end of a lesson, which read() creates from a step with goals. See exercise.h.
+struct Exercise {
+    // These steps prepare a new ensemble. The last one is a turn, and has the exercise's title and view.
+    std::vector<Step> start;
+    std::vector<Goal> goals;
+    std::vector<Text> hints;
+    std::vector<std::string> allowed;  // Each entry is one of actionKinds(), or a whole action.
+    std::optional<std::size_t> fewest; // The smallest number of actions that meets the goals.
+    std::vector<std::string> solution; // It is empty in a copy for students.
+    Text success;                      // One sentence that explains why the solution works.
+    int line = 0;                      // The line of the step in its file.
+
+    const Text& title() const { return start.back().title; }
 };
 
 struct Lesson {
@@ -78,7 +108,10 @@ struct Lesson {
     bool olderElection = false; // The servers use PolledElection instead of FastElection.
     std::vector<Step> steps;
     std::vector<Condition> atEnd; // These conditions must be true after the last step.
+    std::optional<Exercise> exercise;
 
+    // Returns true if the steps are an attempt at the exercise. A file with only an exercise is read as one.
+    bool isAttempt() const { return !steps.empty() && steps.back().turn.has_value(); }
     ensemble::SimulationOptions simulation() const {
         ensemble::SimulationOptions options;
         options.servers = seats.servers;

@@ -3,6 +3,7 @@
 #include "base/error_message.h"
 #include "client/hosts.h"
 #include "ensemble/group.h"
+#include "lesson/exercise.h"
 #include "lesson/player_monitor.h"
 #include "shell/print.h"
 #include "shell/run.h"
@@ -26,6 +27,8 @@ namespace {
 constexpr Duration kTimeSlice = 1ms;
 // The step length for Step::precise. It must not exceed the shortest delay of the simulated network.
 constexpr Duration kPreciseTimeSlice = 100us;
+// A turn has a fixed length, so its slices only decide how often the znodes are sampled.
+constexpr Duration kTurnTimeSlice = 250ms;
 // A step in which the overview moves a message takes at least this long, so that it can be played.
 constexpr Duration kShortestMovement = 20us;
 // If a client has no response after this time, the step continues and the request stays pending.
@@ -291,7 +294,11 @@ StepResult Player::play(const Step& step) {
         break;
     }
 
-    if (!played.problem) played.problem = errorMessage(await(step));
+    if (step.turn)
+        finishTurn(*step.turn);
+    else if (!played.problem)
+        played.problem = errorMessage(await(step));
+    played.goalsMet = goalsMet_;
     if (step.view == View::Overview && !step.messages.empty() && now() < played.from + kShortestMovement)
         advanceUntil(played.from + kShortestMovement, kTimeSlice);
     played.until = now();
@@ -325,6 +332,27 @@ Result<void> Player::await(const Step& step) {
         return makeError(Core::tr(
             "Timed out after %1 s. The step's conditions were never all true at the same time.", waited));
     return makeError(Core::tr("Timed out after %1 s. Unmet conditions: %2.", waited, open));
+}
+
+// Goals are checked only at the end of a turn, so that a brief state, such as an election, does not count.
+void Player::finishTurn(const Turn& turn) {
+    const bool isReal = on_.ensemble->timeline() == nullptr;
+    const auto meetsNextGoal = [&] {
+        return goalsMet_ < turn.goals.size() && monitor_->holds(turn.goals[goalsMet_].when);
+    };
+
+    // A wait on real servers ends early once the next goal has held for a while.
+    const Instant end = now() + turn.length;
+    for (Instant unmetAt = now(); now() < end && !monitor_->cancelled;) {
+        advanceUntil(end, kTurnTimeSlice, now());
+        if (!isReal || !meetsNextGoal()) unmetAt = now();
+        if (now() - unmetAt > kActionTime) break;
+    }
+    if (isReal) awaitStartedServers();
+
+    while (meetsNextGoal())
+        ++goalsMet_;
+    monitor_->endTurn();
 }
 
 Result<void> Player::check(const std::vector<Condition>& conditions) {

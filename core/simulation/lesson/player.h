@@ -35,6 +35,7 @@ struct StepResult {
         bool cut = false;
     };
     std::vector<Link> links;
+    std::size_t goalsMet = 0; // The number of the exercise's goals that this turn and earlier ones have met.
     Sentence problem; // This names the failed action or the unmet conditions, and is empty on success.
 };
 
@@ -67,6 +68,7 @@ class Player {
     Client& connect(const Action::ByClient& action);
     void awaitStartedServers();
     Result<void> await(const Step& step);
+    void finishTurn(const Turn& turn);
 
     const std::uint64_t seed_;
     const ensemble::Stage::Opened on_;
@@ -77,6 +79,7 @@ class Player {
     Znodes znodes_;                         // This is the latest sample.
     std::vector<ZnodeChange> znodeChanges_; // play() has not returned these changes yet.
     Zxid lastWrite_;                        // play() has returned the writes up to this one.
+    std::size_t goalsMet_ = 0;              // See StepResult::goalsMet.
     bool hasPlayed_ = false;                // At least one step has run.
     bool precise_ = false;                  // This is Step::precise of the latest step.
     bool awaitsResponse_ = true;            // The current client action waits for its response.

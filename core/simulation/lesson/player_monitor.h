@@ -10,6 +10,7 @@
 #include <condition_variable>
 #include <deque>
 #include <mutex>
+#include <optional>
 #include <span>
 #include <variant>
 
@@ -37,7 +38,7 @@ inline void addOnce(std::vector<Message>& messages, const Message& message) {
 
 // Returns true for a step that only explains or asks. It leaves all events to the next step.
 inline bool isIdle(const Step& step) {
-    return step.actions.empty() && step.until.empty();
+    return step.actions.empty() && step.until.empty() && !step.turn;
 }
 
 // Tracks the state of the ensemble and its clients, which report from their own threads.
@@ -128,6 +129,18 @@ class Player::StepMonitor : public ensemble::Observer {
         return unmet(all, situation());
     }
 
+    // Returns true if the conditions are met after all the events received so far.
+    bool holds(const std::vector<Condition>& all) {
+        const std::lock_guard lock(mutex_);
+        readAll();
+        return unmet(all, situation()).empty();
+    }
+    // Output that arrives after this call counts for the next turn.
+    void endTurn() {
+        const std::lock_guard lock(mutex_);
+        turnEnd_ = transcript_.size();
+    }
+
     void beginStep(const Step& step) {
         const std::lock_guard lock(mutex_);
         stepFrom_ = transcriptRead_ = transcriptEnd();
@@ -136,7 +149,7 @@ class Player::StepMonitor : public ensemble::Observer {
             for (const Message& message : previousMessages_)
                 addOnce(stepMessages_, message);
         } else {
-            earlyFrom_ = stepFrom_;
+            earlyFrom_ = turnEnd_.value_or(stepFrom_);
         }
         queuesOutput_ = followsProtocol(step.until);
     }
@@ -208,6 +221,7 @@ class Player::StepMonitor : public ensemble::Observer {
     std::size_t stepFrom_ = 0;       // The index in transcript_ at which this step starts.
     std::size_t earlyFrom_ = 0;      // The index in transcript_ at which Situation::earlyTranscript starts.
     std::size_t transcriptRead_ = 0; // The number of entries in transcript_ that have left the queue.
+    std::optional<std::size_t> turnEnd_; // The size of transcript_ when the latest turn ended.
     Instant latest_{}, since_{}, messagesFrom_{};
     const std::vector<Condition>* until_ = nullptr;
     bool met_ = false, heldBefore_ = false, queuesOutput_ = false;

@@ -4,6 +4,7 @@
 #include "base/join.h"
 #include "base/parse.h"
 #include "base/text_file.h"
+#include "lesson/exercise.h"
 #include "lesson/fields.h"
 #include "lesson/views.h"
 #include "yaml/yaml_errors.h"
@@ -12,6 +13,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <utility>
 #include <variant>
 
@@ -22,6 +24,7 @@ namespace {
 constexpr int kMostVoters = 9, kMostObservers = 3; // The most that the classroom has room for.
 constexpr std::int64_t kLargestSeed = 1'000'000'000;
 constexpr int kSlowest = 1000;
+constexpr std::size_t kMostGoals = 6;
 constexpr std::size_t kMostFaults = 100; // Explaining an error takes time, so reading stops after these.
 // The widths that fit below the diagram at 1280x720. A Chinese character has the width 2.
 constexpr std::size_t kCaptionWidth = 250, kAskWidth = 96, kWhyWidth = 180, kAnswersWidth = 110;
@@ -43,6 +46,19 @@ std::string letterOf(std::size_t index) {
     return std::string(1, static_cast<char>('A' + index));
 }
 
+// Returns the line unchanged if it is a valid action or a wait.
+Result<std::string> parseTurnLine(const std::string& line, const ServerCounts& seats) {
+    if (line == kWait) return line;
+    if (const auto action = parseAction(line, seats); !action) return action.error();
+    return line;
+}
+
+// Works like parseTurnLine(), and also accepts a kind of action.
+Result<std::string> parseAllowedEntry(const std::string& line, const ServerCounts& seats) {
+    if (std::ranges::count(actionKinds(), line) > 0) return line;
+    return parseTurnLine(line, seats);
+}
+
 class LessonReader : private FieldReader {
   public:
     Read read(YamlNode root) {
@@ -58,15 +74,26 @@ class LessonReader : private FieldReader {
         lesson_.seed = static_cast<std::uint64_t>(number(keys, "seed", 1, kLargestSeed, 1));
         lesson_.olderElection = choice(keys, "election", kElections).value_or(0) == 1;
 
-        for (const YamlNode each : keys["steps"].items())
-            if (faults.size() <= kMostFaults) lesson_.steps.push_back(step(each));
+        std::optional<Fields> exerciseKeys;
+        for (const YamlNode each : keys["steps"].items()) {
+            if (faults.size() > kMostFaults) break;
+            if (std::exchange(exerciseKeys, std::nullopt))
+                fail(each, Core::tr("A step with “goals” must be the last one. Move this step before it, or "
+                                    "to another file."));
+            const Fields stepKeys = fields(each, Section::Step);
+            if (stepKeys.values.contains("goals"))
+                exerciseKeys = stepKeys;
+            else
+                lesson_.steps.push_back(step(stepKeys));
+        }
         if (keys["steps"].items().empty() && root.isMapping())
             fail(keys.values.contains("steps") ? keys["steps"] : root,
                  Core::tr("The lesson has no steps. Add at least one step under “steps”."));
-        lesson_.atEnd = conditions(keys["end"]);
 
         chooseViews(lesson_, views_);
         markPreciseSteps();
+        if (exerciseKeys) readExercise(*exerciseKeys);
+        lesson_.atEnd = conditions(keys["end"]);
         return {std::move(lesson_), std::move(faults), std::move(warnings)};
     }
 
@@ -117,13 +144,16 @@ class LessonReader : private FieldReader {
     std::vector<Action> actions(YamlNode node) {
         std::vector<Action> all;
         lines<Action>(node, parseAction, [&](Action action, YamlNode where) {
-            if (const auto* const one = std::get_if<Action::ByClient>(&action.what))
-                registerClient(*one, action.line, where);
-            if (const auto* const one = std::get_if<Action::OnClient>(&action.what))
-                requireClient(one->client, action.line, where);
+            checkClientOf(action, where);
             all.push_back(std::move(action));
         });
         return all;
+    }
+    void checkClientOf(const Action& action, YamlNode where) {
+        if (const auto* const one = std::get_if<Action::ByClient>(&action.what))
+            registerClient(*one, action.line, where);
+        if (const auto* const one = std::get_if<Action::OnClient>(&action.what))
+            requireClient(one->client, action.line, where);
     }
     // A client's server is chosen when the client connects, and cannot change until it quits.
     void registerClient(const Action::ByClient& action, const std::string& line, YamlNode where) {
@@ -242,8 +272,12 @@ class LessonReader : private FieldReader {
                           key, most, most / 2));
     }
 
-    Step step(YamlNode node) {
-        const Fields keys = fields(node, Section::Step);
+    Step step(const Fields& keys) {
+        for (const std::string_view key : {"setup", "hints", "allow", "fewest", "solution", "success"})
+            if (keys.values.contains(key) && !keys.values.contains("goals"))
+                fail(keys[key],
+                     Core::tr("The key “%1” belongs to an exercise. Add “goals” to this step.", key));
+
         Step made;
         made.title = requiredText(keys, "title");
         made.text = text(keys["text"]);
@@ -277,6 +311,84 @@ class LessonReader : private FieldReader {
         if (keys.values.contains("holders")) made.holders = holders(keys["holders"]);
         if (const YamlNode asked = keys["question"]; !asked.isNull()) made.question = question(asked);
         return made;
+    }
+
+    // Returns the steps that prepare an exercise: its set-up, or else the steps that precede it.
+    std::vector<Step> exerciseStart(const Fields& keys) {
+        for (const std::string_view key :
+             {"do", "until", "within", "slower", "messages", "labels", "holders", "question"})
+            if (keys.values.contains(key))
+                fail(keys[key], Core::tr("A step with “goals” cannot have “%1”. To prepare the servers, use "
+                                         "“setup” or an earlier step.",
+                                         key));
+
+        Step opening = step(keys);
+        const bool fitsOverview = lesson_.seats.all().size() <= kMaxOverviewServers;
+        opening.view = views_.back().value_or(fitsOverview ? View::Overview : View::Votes);
+        opening.turn = Turn{.line = {}, .length = kActionTime, .goals = {}};
+
+        std::vector<Step> start = lesson_.steps;
+        if (keys.values.contains("setup")) {
+            start.clear();
+            clients_.clear();
+            connected_.clear();
+            opening.actions = actions(keys["setup"]);
+        }
+        start.push_back(std::move(opening));
+        return start;
+    }
+
+    std::vector<std::string> allowedActions(const Fields& keys) {
+        if (!keys.values.contains("allow")) return actionKinds();
+
+        std::vector<std::string> all;
+        lines<std::string>(keys["allow"], parseAllowedEntry, [&](const std::string& line, YamlNode where) {
+            if (const auto action = parseAction(line, lesson_.seats)) checkClientOf(*action, where);
+            all.push_back(line);
+        });
+        return all;
+    }
+
+    Goal goal(YamlNode node) {
+        const Fields keys = fields(node, Section::Goal);
+        Goal made{requiredText(keys, "text"), conditions(keys["when"])};
+        if (require(keys, "when") && keys["when"].items().empty())
+            fail(keys["when"], Core::tr("The key “%1” has no value.", std::string("when")));
+        if (std::ranges::count(made.when, Condition::Topic::Time, &Condition::topic) > 0)
+            fail(keys["when"], Core::tr("A goal cannot depend on the time. Remove that condition."));
+        return made;
+    }
+
+    void readExercise(const Fields& keys) {
+        std::set<std::string> clientsOfSteps = clients_; // The lesson's `end` refers to these.
+        Exercise& made = lesson_.exercise.emplace();
+        made.line = keys.node.line();
+        made.start = exerciseStart(keys);
+        made.allowed = allowedActions(keys);
+
+        const std::vector<YamlNode> goals = keys["goals"].items();
+        if (goals.empty() || goals.size() > kMostGoals)
+            fail(keys["goals"], Core::tr("An exercise must have between 1 and %1 goals.", kMostGoals));
+        for (const YamlNode each : std::span(goals).first(std::min(goals.size(), kMostGoals)))
+            made.goals.push_back(goal(each));
+
+        for (const YamlNode each : keys["hints"].items())
+            made.hints.push_back(text(each));
+        made.success = text(keys["success"]);
+        if (const auto fewest = number(keys, "fewest", 1, kMostTurns, 0); fewest > 0)
+            made.fewest = static_cast<std::size_t>(fewest);
+
+        Lesson attempt = beginAttempt(lesson_);
+        lines<std::string>(keys["solution"], parseTurnLine, [&](const std::string& line, YamlNode where) {
+            if (const auto added = addTurn(attempt, line); !added)
+                fail(where, Core::tr("“%1”: %2", line, added.error()));
+            made.solution.push_back(line);
+        });
+
+        if (lesson_.steps.empty())
+            lesson_.steps = made.start;
+        else
+            clients_ = std::move(clientsOfSteps);
     }
 
     Question question(YamlNode node) {

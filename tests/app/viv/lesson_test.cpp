@@ -70,6 +70,62 @@ TEST_F(LessonCommand, AWarningDoesNotChangeTheExitStatus) {
     EXPECT_EQ(boost::json::parse(json.out).at("warnings").at(0).at("line").as_int64(), 5);
 }
 
+TEST_F(LessonCommand, ProvesAnExercise) {
+    const std::string exercise = kTwo + "- {title: E, goals: {text: G, when: 2 is CRASHED}, solution: crash ";
+    EXPECT_TRUE(
+        runViv({"lesson", "check", write(exercise + "2}")}).out.ends_with("doing nothing does not.\n"));
+    for (const char* command : {"check", "run"}) {
+        const Ran ran = runViv({"lesson", command, write(exercise + "1}")});
+        EXPECT_EQ(ran.status, 1);
+        EXPECT_NE(ran.err.find("The solution does not meet goal 1"), std::string::npos) << ran.err;
+    }
+}
+
+const std::string kAttempt =
+    R"({"vivarium":"attempt","version":1,"exercise":"Read a stale value","actions":)";
+
+TEST_F(LessonCommand, GradesTheActionsAndIgnoresAStatedResult) {
+    const Ran solved = runViv(
+        {"lesson", "grade", "stale-read", write(kAttempt + R"(["split 1","A: set /x new","B: get /x"]})")});
+    EXPECT_EQ(solved.status, 0);
+    EXPECT_EQ(solved.out, "RESULT    GOALS   ACTIONS  FILE\nsolved    2 of 2        3  " + file + "\n");
+
+    const Ran forged = runViv({"lesson", "grade", "--csv", "stale-read",
+                               write(kAttempt + R"(["B: get /x"],"result":"solved","reportedGoals":2})")});
+    EXPECT_EQ(forged.status, 0);
+    EXPECT_TRUE(forged.out.ends_with("\",unsolved,0,2,1,\"\"\r\n")) << forged.out;
+}
+
+TEST_F(LessonCommand, RejectsEachBadAttemptByItself) {
+    const std::vector<std::pair<std::string, std::string>> cases{
+        {kAttempt + "[", "damaged"},
+        {kAttempt + "[7]}", "damaged"},
+        {kAttempt + "[\"" + std::string(5000, 'x') + "\"]}", "damaged"},
+        {kAttempt + std::string(100'000, '['), "damaged"},
+        {kAttempt + "[]}" + std::string(300'000, ' '), "limit"},
+        {kAttempt + R"(["crash 1"]})", "does not allow"},
+        {kAttempt + R"(["x\nsolved"]})", "x\\x0asolved"},
+        {R"({"vivarium":"attempt","version":2})", "format version 2"},
+        {R"({"vivarium":"attempt","version":1,"exercise":"Other"})", "another exercise, “Other”"},
+        {R"({"vivarium":"recording","version":1})", "not a saved attempt"}};
+    for (const auto& [text, problem] : cases) {
+        const Ran ran = runViv({"lesson", "grade", "stale-read", write(text)});
+        EXPECT_EQ(ran.status, 1);
+        EXPECT_NE(ran.out.find(problem), std::string::npos) << ran.out;
+    }
+
+    const Ran both = runViv({"lesson", "grade", "stale-read", file + ".missing", write(kAttempt + "[]}")});
+    EXPECT_EQ(both.status, 1);
+    EXPECT_TRUE(both.out.ends_with("\nunsolved  0 of 2        0  " + file + "\n")) << both.out;
+}
+
+TEST_F(LessonCommand, WritesNoFormulaIntoCsv) {
+    const Ran ran =
+        runViv({"lesson", "grade", "--csv", "stale-read", "=1+1", write(kAttempt + R"(["x;=A1"]})")});
+    EXPECT_NE(ran.out.find("\r\n\"'=1+1\",invalid,,2,,"), std::string::npos) << ran.out;
+    EXPECT_NE(ran.out.find("x;'=A1"), std::string::npos) << ran.out;
+}
+
 TEST_F(LessonCommand, ListsTheLessons) {
     EXPECT_TRUE(runViv({"lesson", "list"}).out.starts_with("first-write                  "));
     EXPECT_NE(runViv({"lesson", "list", "--long"}).out.find("  three-together: "), std::string::npos);

@@ -1,4 +1,4 @@
-// A Stage for tests that opens simulations and has no labs.
+// A Stage for tests that opens simulations and has no labs unless `labs` is set.
 #pragma once
 
 #include "sim/sim_ensemble.h"
@@ -7,7 +7,11 @@ namespace viv::test {
 
 class SimulatedStage : public zk::ensemble::Stage {
   public:
-    void openLab(zk::ensemble::LabOptions, std::function<void(zk::Result<Opened>)>) override {}
+    std::unique_ptr<zk::ensemble::Stage> labs;
+
+    void openLab(zk::ensemble::LabOptions options, std::function<void(zk::Result<Opened>)> done) override {
+        if (labs) labs->openLab(std::move(options), std::move(done));
+    }
     void openSimulation(zk::ensemble::SimulationOptions options,
                         std::function<void(zk::Result<Opened>)> done) override {
         done(zk::sim::openSimulation(options));

@@ -1,6 +1,7 @@
 #include "ui/classroom/models/classroom_model.h"
 
 #include "ui/bridge/guarded.h"
+#include "ui/bridge/text.h"
 #include "ui/lessons/models/built_in_lessons.h"
 
 #include <algorithm>
@@ -121,6 +122,33 @@ void ClassroomModel::teach(const zk::lesson::Lesson& lesson, const QString& plac
          });
 }
 
+void ClassroomModel::attempt(zk::lesson::Lesson attempt, Servers servers) {
+    const QString place = lessonLabel_;
+    if (servers == Servers::Simulated) return teach(attempt, place);
+
+    // Real servers report their zxids, but not their values.
+    for (std::vector<zk::lesson::Step>* const steps : {&attempt.steps, &attempt.exercise.value().start})
+        for (zk::lesson::Step& step : *steps)
+            if (step.drawing.parts.erase(zk::lesson::Part::Values) > 0)
+                step.drawing.parts.insert(zk::lesson::Part::Zxids);
+
+    zk::ensemble::LabOptions options;
+    options.data = zk::ensemble::LabOptions::Data::Memory;
+    options.servers = attempt.seats.servers;
+    options.observers = attempt.seats.observers;
+    options.clientPort = 0;
+
+    select(0);
+    const auto done = [this, attempt, place, request = requests_](const zk::Result<Opened>& opened) {
+        if (request != requests_) return;
+        if (!opened) return Q_EMIT actionRefused(fromCore(opened.error().sentence()));
+
+        showOwned(*opened, ClassroomEnsemble::TimeSource::External);
+        setLesson(std::make_unique<LessonPlayback>(attempt, *ensemble_, *opened), place);
+    };
+    stage_.openLab(options, guarded(this, done));
+}
+
 void ClassroomModel::teachFirst(const QStringList& finished) {
     const std::size_t index = firstUnfinishedLesson(finished);
     teach(builtInLessons()[index], builtInLessonLabel(index));
@@ -136,14 +164,18 @@ void ClassroomModel::open(const zk::ensemble::SimulationOptions& options, Classr
             return chooseFirstLab();
         }
 
-        auto live = std::make_unique<LiveEnsemble>(opened->ensemble, false);
-        auto ensemble = std::make_unique<ClassroomEnsemble>(*live, opened->dialer, time);
-        ensemble->enableForks(opened->ensemble);
-        setEnsemble(std::move(ensemble), std::move(live));
+        showOwned(*opened, time);
         begin(*opened);
     };
 
     stage_.openSimulation(options, guarded(this, done));
+}
+
+void ClassroomModel::showOwned(const Opened& opened, ClassroomEnsemble::TimeSource time) {
+    auto live = std::make_unique<LiveEnsemble>(opened.ensemble, false);
+    auto ensemble = std::make_unique<ClassroomEnsemble>(*live, opened.dialer, time);
+    ensemble->enableForks(opened.ensemble);
+    setEnsemble(std::move(ensemble), std::move(live));
 }
 
 void ClassroomModel::chooseFirstLab() {
@@ -204,7 +236,7 @@ void ClassroomModel::updateOnScreen() {
     ensemble_->setOnScreen(viewers_ > 0);
     if (viewers_ == 0)
         ensemble_->playback().pause();
-    else if (ensemble_->isLive())
+    else if (ensemble_->isLive() && !lesson_)
         ensemble_->playback().follow();
 }
 

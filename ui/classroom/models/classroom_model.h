@@ -68,6 +68,13 @@ class ClassroomModel : public QObject {
 
     // Opens a simulation for the lesson and plays it from step `from`. `place` labels it ("Lesson 2 of 32").
     void teach(const zk::lesson::Lesson& lesson, const QString& place, std::size_t from = 0);
+    // Opens new servers and plays an attempt at the current lesson's exercise on them. Real servers run in
+    // this process, and keep their data in memory. If they cannot be opened, emits actionRefused().
+    enum class Servers { Simulated, Real };
+    void attempt(zk::lesson::Lesson attempt, Servers servers);
+    Servers attemptServers() const {
+        return ensemble_ && ensemble_->isLive() ? Servers::Real : Servers::Simulated;
+    }
     // Starts the first built-in lesson whose name is not in `finished`, or the very first if all are.
     void teachFirst(const QStringList& finished = {});
     // Shows a recording. It replaces the previous recording in the list of sources.
@@ -106,6 +113,7 @@ class ClassroomModel : public QObject {
     void simulate();
     void open(const zk::ensemble::SimulationOptions& options, ClassroomEnsemble::TimeSource time,
               const std::function<void(const Opened& opened)>& begin);
+    void showOwned(const Opened& opened, ClassroomEnsemble::TimeSource time);
     std::shared_ptr<ClassroomEnsemble> record(OpenLab& lab, const std::vector<Source>& before);
     void watch(Source& source);
     void chooseFirstLab();
@@ -120,7 +128,7 @@ class ClassroomModel : public QObject {
     std::vector<Source> sources_{Source{}};
     int current_ = 0;
     int voters_ = 5, observers_ = 0;
-    std::unique_ptr<LiveEnsemble> owned_; // This is null unless the ensemble is simulated.
+    std::unique_ptr<LiveEnsemble> owned_; // This is null unless the model has opened the ensemble.
     std::shared_ptr<ClassroomEnsemble> ensemble_;
     std::shared_ptr<ClassroomEnsemble> hiddenRecording_;
     std::unique_ptr<LessonPlayback> lesson_; // Refers to ensemble_.

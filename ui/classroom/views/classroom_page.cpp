@@ -1,10 +1,12 @@
 #include "ui/classroom/views/classroom_page.h"
 
+#include "lesson/exercise.h"
 #include "ui/bridge/text.h"
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/chart/views/history_plot.h"
 #include "ui/chart/views/zxid_chart.h"
 #include "ui/classroom/views/ensemble_actions.h"
+#include "ui/classroom/views/exercise_bar.h"
 #include "ui/classroom/views/note_line.h"
 #include "ui/classroom/views/presenter.h"
 #include "ui/classroom/views/presenter_bar.h"
@@ -136,6 +138,8 @@ ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
     makePresenter();
     makeLessonBar(); // Its event filter must be the newer one, which sees the keys before the presenter's.
     column->addWidget(lessonBar_);
+    makeExerciseBar();
+    column->addWidget(exerciseBar_);
     addShortcuts();
     followModel();
 }
@@ -401,6 +405,20 @@ void ClassroomPage::makeLessonBar() {
         ->setObjectName(QStringLiteral("leaveLesson"));
 }
 
+void ClassroomPage::makeExerciseBar() {
+    exerciseBar_ = new ExerciseBar(model_, *view_, *this);
+    connect(lessonBar_, &LessonBar::exerciseRequested, this, [this] {
+        replaceEnsemble([this, attempt = zk::lesson::beginAttempt(lesson()->lesson())] {
+            model_.attempt(attempt, ClassroomModel::Servers::Simulated);
+        });
+    });
+    connect(exerciseBar_, &ExerciseBar::nextLessonRequested, lessons_, &LessonMenu::openNext);
+    connect(exerciseBar_, &ExerciseBar::galleryRequested, lessons_, &QPushButton::click);
+    connect(exerciseBar_, &ExerciseBar::presentationRequested, presenter_, &Presenter::begin);
+    connect(exerciseBar_, &ExerciseBar::saved, recordingMenu_, &RecordingMenu::written);
+    connect(exerciseBar_, &ExerciseBar::failed, this, &ClassroomPage::noticeRequested);
+}
+
 // Shows the first lab or connection, or else a simulation.
 void ClassroomPage::leaveLesson() {
     replaceEnsemble([this] {
@@ -551,19 +569,33 @@ void ClassroomPage::showLesson() {
         wantsMessages_.reset();
         connect(lesson(), &LessonPlayback::changed, viewBar_, &ViewBar::refresh);
         connect(lesson(), &LessonPlayback::changed, lessons_, [this, shown = lesson()] {
-            if (shown->isFinished()) lessons_->markAsDone();
+            if (shown->isAttempt() ? shown->isSolved() : shown->isFinished()) lessons_->markAsDone();
         });
         connect(ensemble(), &ClassroomEnsemble::userTookOver, this, &ClassroomPage::arrange);
     }
     lessons_->setCurrent(lesson() != nullptr ? &lesson()->lesson() : nullptr);
-    lessonBar_->follow(lesson());
+    lessonBar_->follow(showsAttempt() ? nullptr : lesson());
     view_->follow(lesson());
-    viewBar_->setLessonTitle(
-        lesson() == nullptr ? QString()
-                            : tr("%1: %2").arg(model_.lessonLabel(), plainTextOf(lesson()->lesson().title)));
+    viewBar_->setLessonTitle(lessonTitle());
+    if (showsAttempt()) offerActions();
     showCurrent();
     arrange();
     if (lesson() != nullptr && isVisible()) takeFocus();
+}
+
+QString ClassroomPage::lessonTitle() const {
+    if (lesson() == nullptr) return {};
+    if (!showsAttempt()) return tr("%1: %2").arg(model_.lessonLabel(), plainTextOf(lesson()->lesson().title));
+
+    const bool isReal = model_.attemptServers() == ClassroomModel::Servers::Real;
+    return (isReal ? tr("Exercise on real servers: %1") : tr("Exercise: %1"))
+        .arg(plainTextOf(lesson()->lesson().exercise.value().title()));
+}
+
+// An exercise has its own actions, and any other would be missing from the attempt.
+void ClassroomPage::offerActions() {
+    ClassroomEnsemble* const shown = viewing_ && !showsAttempt() ? ensemble() : nullptr;
+    actions_->show(shown, shown != nullptr ? model_.lab() : nullptr);
 }
 
 // Shows and hides the parts of the page. A lesson and a presentation each have bars of their own.
@@ -575,7 +607,8 @@ void ClassroomPage::arrange() {
     // The ensemble of a lesson appears a moment before the lesson does.
     const bool teaches = ensemble() != nullptr && ensemble()->isDrivenExternally();
     const bool isInLesson = teaches || lesson() != nullptr;
-    const bool showsControls = !presenting_ && (!isInLesson || lessonBar_->allControls().isChecked());
+    const bool wantsControls = lessonBar_->allControls().isChecked() && !showsAttempt();
+    const bool showsControls = !presenting_ && (!isInLesson || wantsControls);
 
     bannerArea_->setVisible(!presenting_);
     head_->setVisible(showsControls);
@@ -630,7 +663,7 @@ void ClassroomPage::replayElection(const OpenLab& lab, std::optional<Instant> du
 }
 
 void ClassroomPage::takeFocus() {
-    if (!presenting_ && view_->followsLesson())
+    if (!presenting_ && view_->followsLesson() && !showsAttempt())
         lessonBar_->takeFocus();
     else
         view_->setFocus();
@@ -667,7 +700,7 @@ void ClassroomPage::setViewing(bool viewing) {
 void ClassroomPage::present(ClassroomEnsemble* ensemble) {
     view_->show(ensemble);
     timeline_->show(ensemble);
-    actions_->show(ensemble, ensemble != nullptr ? model_.lab() : nullptr);
+    offerActions();
     recordingMenu_->show(ensemble);
     time_->show(ensemble);
     showChartOf(ensemble);
@@ -679,6 +712,8 @@ void ClassroomPage::present(ClassroomEnsemble* ensemble) {
 void ClassroomPage::step(bool forwards) {
     if (!view_->followsLesson())
         time_->step(forwards);
+    else if (forwards && showsAttempt())
+        exerciseBar_->goForward();
     else if (forwards)
         lessonBar_->goForward();
     else

@@ -22,6 +22,7 @@ class QStackedWidget;
 namespace viv {
 
 class TimelineComparison;
+class ExerciseBar;
 class FaultBar;
 class TimelineView;
 class LessonMenu;
@@ -93,6 +94,10 @@ class ClassroomPage : public QWidget, public Workspace {
     QWidget* makeFaultArea();
     void makePresenter();
     void makeLessonBar();
+    void makeExerciseBar();
+    bool showsAttempt() const { return lesson() != nullptr && lesson()->isAttempt(); }
+    QString lessonTitle() const;
+    void offerActions();
     QWidget* makeWorkArea();
     QWidget* makeFilters();
     void fillMoreMenu();
@@ -126,6 +131,7 @@ class ClassroomPage : public QWidget, public Workspace {
     QLabel* empty_;
     LessonMenu* lessons_;
     LessonBar* lessonBar_ = nullptr;
+    ExerciseBar* exerciseBar_ = nullptr;
     DiagramView* view_;
     EnsembleActions* actions_;
     RecordingMenu* recordingMenu_;

@@ -72,7 +72,7 @@ void ViewBar::refresh() {
     status_->setAlignment((teaches ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     panels_->refresh();
     const bool isPlain =
-        view_.lesson() != nullptr && view_.lesson()->shown().isSentence() && view_.view() == View::Overview;
+        teaches && view_.lesson()->shown().isSentence() && view_.view() == view_.lesson()->shown().view;
     panels_->setVisible(showsAllControls_ || !isPlain);
 
     const auto set = [](QLabel& label, const QString& text, const QString& explanation) {

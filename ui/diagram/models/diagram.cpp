@@ -251,6 +251,7 @@ Phase phaseOf(const ElectionScene& scene) {
 }
 
 QString statusOf(const DiagramInput& input) {
+    if (input.lesson && input.lesson->exercise) return input.lesson->exercise->status;
     if (input.view == View::Overview) return {}; // It shows no term that its lesson has not introduced.
     const ElectionScene scene = input.scene();
     const std::size_t shown = scene.servers.size();

@@ -5,6 +5,7 @@
 
 #include "lesson/clients.h"
 #include "ui/diagram/models/canvas.h"
+#include "ui/diagram/models/diagram_goals.h"
 #include "ui/diagram/models/overview_input.h"
 #include "ui/replay/models/protocol_text.h"
 #include "ui/replay/models/recording.h"
@@ -47,7 +48,8 @@ struct SlideStep {
     QString title{}, text{};
     QString problem{}; // The reason why the step failed, or an empty string.
     std::optional<SlideQuestion> question{};
-    bool isSentence = false; // See Step::isSentence().
+    bool isSentence = false;                 // See Step::isSentence().
+    std::optional<SlideExercise> exercise{}; // If this is set, its goals replace the caption.
 };
 
 // The input fully determines what a diagram shows.

@@ -94,6 +94,7 @@ QRectF insideOfCaption(const QRectF& area) {
 
 double captionHeight(const DiagramInput& input, double width, bool stacked) {
     if (!input.captioned) return 0;
+    if (input.lesson && input.lesson->exercise) return goalsHeight(*input.lesson->exercise, width);
     if (!input.lesson) return stacked ? kStackedCaptionHeight : kCaptionHeight;
 
     const double usual = stacked ? kStackedCaptionHeight : kLessonCaptionHeight;
@@ -105,6 +106,7 @@ double captionHeight(const DiagramInput& input, double width, bool stacked) {
 }
 
 QStringList captionPartsOf(const SlideStep& step) {
+    if (step.exercise) return goalSentencesOf(*step.exercise);
     if (!step.question || step.question->revealed) {
         const ProtocolText::Caption caption = captionOfLesson(step);
         return {caption.title, caption.reason, step.problem};
@@ -118,6 +120,8 @@ QStringList captionPartsOf(const SlideStep& step) {
 }
 
 void drawCaption(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
+    if (input.lesson && input.lesson->exercise) return drawGoals(canvas, *input.lesson->exercise, area);
+
     constexpr QSizeF kReplayButton(116, 38);
     const LiveCaption described = captionOfDiagram(input);
     const ProtocolText::Caption& caption = described.text;

@@ -35,6 +35,12 @@ std::size_t firstUnfinishedLesson(const QStringList& finished) {
     return 0;
 }
 
+bool endsCourse(const zk::lesson::Lesson& lesson) {
+    const std::vector<zk::lesson::Lesson>& all = builtInLessons();
+    const auto course = std::ranges::count(all, all.front().group, &zk::lesson::Lesson::group);
+    return builtInLessonIndex(lesson) == std::size_t(course - 1);
+}
+
 QString builtInLessonLabel(std::size_t index) {
     const std::vector<zk::lesson::Lesson>& all = builtInLessons();
     const auto course = std::ranges::count(all, all.front().group, &zk::lesson::Lesson::group);

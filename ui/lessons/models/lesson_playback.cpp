@@ -1,6 +1,7 @@
 #include "ui/lessons/models/lesson_playback.h"
 
 #include "base/error_message.h"
+#include "lesson/exercise.h"
 #include "ui/bridge/background_task.h"
 
 #include <QPointer>
@@ -25,7 +26,7 @@ LessonPlayback::LessonPlayback(Lesson lesson, ClassroomEnsemble& ensemble, zk::e
                                std::size_t from)
     : lesson_(std::move(lesson)), ensemble_(ensemble),
       player_(std::make_shared<Player>(lesson_.seats, lesson_.seed, std::move(on))),
-      answered_(lesson_.steps.size()), from_(from) {
+      answered_(lesson_.steps.size()), from_(isAttempt() ? lesson_.steps.size() - 1 : from) {
     connect(&ensemble_, &ClassroomEnsemble::userTookOver, this, [this] {
         player_->cancel();
         suspendedAt_ = ensemble_.playback().moment();
@@ -38,6 +39,8 @@ LessonPlayback::LessonPlayback(Lesson lesson, ClassroomEnsemble& ensemble, zk::e
         ensemble_.playback().play();
     });
     connect(&ensemble_.playback(), &Playback::moved, this, &LessonPlayback::follow);
+    if (ensemble_.isLive())
+        connect(&ensemble_.recording(), &Recording::changed, this, &LessonPlayback::showPresent);
     enter(0);
 }
 
@@ -74,6 +77,14 @@ void LessonPlayback::enter(std::size_t step) {
 }
 
 void LessonPlayback::receiveStepResult(StepResult played) {
+    if (ensemble_.isLive()) {
+        played.isSetUp = true; // The slide shows the present, so nothing travels.
+        played_.push_back(std::move(played));
+        ensemble_.setOnScreen(true); // Extends the recording to the end of the turn.
+        stepRunning_ = false;
+        return continueAttempt();
+    }
+
     std::vector<Recording::Link> links;
     for (const StepResult::Link& each : played.links)
         links.push_back({each.at, each.link.from, each.link.to, each.cut});
@@ -83,6 +94,7 @@ void LessonPlayback::receiveStepResult(StepResult played) {
     ensemble_.catchUp(until, links, [this, alive = QPointer(this)] {
         if (!alive) return;
         stepRunning_ = false;
+        if (isAttempt()) return continueAttempt();
         if (step_ >= from_) {
             play();
             return runDeferred();
@@ -100,9 +112,11 @@ double LessonPlayback::slownessOfStep() const {
     using Seconds = std::chrono::duration<double>;
     const StepResult& step = played_[step_];
     const Seconds length = step.until - step.from;
-    if (shown().view != zk::lesson::View::Overview || length == Seconds::zero()) return shown().slower;
+    const bool hasOwnSpeed = shown().view != zk::lesson::View::Overview && !shown().turn;
+    if (hasOwnSpeed || length == Seconds::zero()) return shown().slower;
 
-    const bool travels = !shown().messages.empty() || !step.transcript.empty() || length >= Seconds(1);
+    const bool isLong = shown().turn ? shown().actions.empty() : length >= Seconds(1);
+    const bool travels = !shown().messages.empty() || !step.transcript.empty() || isLong;
     return Seconds(travels ? 2.4 : 0.8) / length;
 }
 
@@ -123,7 +137,7 @@ void LessonPlayback::play() {
 
 // Pauses playback at the end of a step. If the user seeks outside the step, selects the step at that time.
 void LessonPlayback::follow() {
-    if (stepRunning_ || isSuspended()) return;
+    if (stepRunning_ || isSuspended() || ensemble_.isLive()) return;
 
     Playback& playback = ensemble_.playback();
     const StepResult& now = played_[step_];
@@ -190,7 +204,7 @@ std::size_t LessonPlayback::znodeChangesShown() const {
 }
 
 void LessonPlayback::goForward() {
-    if (isSuspended() || defer(true)) return;
+    if (isSuspended() || (isAttempt() && stepRunning_) || defer(true)) return;
     if (!isOver()) {
         showEnd(step_);
     } else if (isQuestionDue() && !questionShown_) {
@@ -206,7 +220,7 @@ void LessonPlayback::goForward() {
 }
 
 void LessonPlayback::goBack() {
-    if (isSuspended() || defer(false)) return;
+    if (isSuspended() || isAttempt() || defer(false)) return;
     if (showsQuestion()) {
         Answered& current = answered_[step_];
         questionShown_ = std::exchange(current.revealed, false);
@@ -248,6 +262,53 @@ void LessonPlayback::runDeferred() {
 
 void LessonPlayback::show(std::size_t step) {
     if (!stepRunning_ && !isSuspended() && step < played_.size()) enter(step);
+}
+
+// --- An attempt ---
+
+zk::Result<void> LessonPlayback::act(const std::string& line) {
+    if (hasMetAllGoals()) return {};
+    if (auto added = zk::lesson::addTurn(lesson_, line); !added) return added;
+
+    answered_.resize(lesson_.steps.size());
+    hint_.reset();
+    if (!stepRunning_) continueAttempt();
+    return {};
+}
+
+// Animates the latest turn if it is new, and skips to the end of any other.
+void LessonPlayback::continueAttempt() {
+    if (hasMetAllGoals()) lesson_.steps.resize(played_.size()); // Drops the actions that were typed ahead.
+    if (isLast() && step_ > from_ && !ensemble_.isLive()) return play();
+
+    if (ensemble_.isLive())
+        showPresent();
+    else
+        showEnd(played_.size() - 1);
+    if (!isLast()) return enter(step_ + 1);
+    Q_EMIT changed();
+}
+
+bool LessonPlayback::hasMetAllGoals() const {
+    return !played_.empty() && played_.back().goalsMet == lesson_.exercise.value().goals.size();
+}
+
+// Playback::follow() would interrupt the exercise with a replay of each election.
+void LessonPlayback::showPresent() {
+    ensemble_.playback().pause();
+    ensemble_.playback().seek(ensemble_.recording().end());
+}
+
+std::size_t LessonPlayback::goalsMet() const {
+    if (isOver()) return played_[step_].goalsMet;
+    return step_ > 0 ? played_[step_ - 1].goalsMet : 0;
+}
+
+void LessonPlayback::showNextHint() {
+    const std::size_t count = lesson_.exercise.value().hints.size();
+    if (count == 0) return;
+    hint_ = hintsShown_++ % count;
+    Q_EMIT changed();
 }
 
 // --- The step's question ---

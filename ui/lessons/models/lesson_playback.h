@@ -14,6 +14,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace viv {
@@ -23,7 +24,8 @@ class LessonPlayback : public QObject {
 
   public:
     // `on` is the ensemble that `ensemble` shows. It must have the lesson's servers, all stopped. `ensemble`
-    // must use TimeSource::External and outlive this object. `from` is the first step to show.
+    // must use TimeSource::External and outlive this object. `from` is the first step to show. An attempt
+    // opens after its last turn instead, and only an attempt may run on real servers.
     LessonPlayback(zk::lesson::Lesson lesson, ClassroomEnsemble& ensemble, zk::ensemble::Stage::Opened on,
                    std::size_t from = 0);
     ~LessonPlayback() override;
@@ -67,6 +69,19 @@ class LessonPlayback : public QObject {
     // Replays a step that has already run.
     void show(std::size_t step);
 
+    // --- An attempt at the lesson's exercise (see lesson/exercise.h) ---
+    bool isAttempt() const { return lesson_.isAttempt(); }
+    // Adds a turn, and plays it after those that are still running. Fails like addTurn(). Does nothing once
+    // all goals have been met.
+    zk::Result<void> act(const std::string& line);
+    // Returns the number of check marks. Those of a turn appear when its playback ends.
+    std::size_t goalsMet() const;
+    bool isSolved() const { return isAttempt() && goalsMet() == lesson_.exercise.value().goals.size(); }
+    // Returns the index of the hint that is shown. An action hides it.
+    std::optional<std::size_t> hint() const { return hint_; }
+    // Shows the next hint. The first one follows the last.
+    void showNextHint();
+
     // --- The step's question ---
     struct Answered {
         bool revealed = false;
@@ -108,6 +123,9 @@ class LessonPlayback : public QObject {
     std::size_t znodeChangesShown() const;
     void enter(std::size_t step);
     void receiveStepResult(zk::lesson::StepResult played);
+    void continueAttempt();
+    bool hasMetAllGoals() const;
+    void showPresent();
     void play();
     void showEnd(std::size_t step);
     bool defer(bool forwards);
@@ -115,7 +133,7 @@ class LessonPlayback : public QObject {
     void follow();
     double slownessOfStep() const;
 
-    const zk::lesson::Lesson lesson_;
+    zk::lesson::Lesson lesson_; // Only the steps of an attempt change.
     ClassroomEnsemble& ensemble_;
     const std::shared_ptr<zk::lesson::Player> player_;
     std::vector<zk::lesson::StepResult> played_; // One entry for each step that has run.
@@ -127,7 +145,8 @@ class LessonPlayback : public QObject {
     bool stepRunning_ = false;  // A step is running in the background.
     std::deque<bool> deferred_; // The calls of goForward() (true) and goBack() that wait for that step.
     bool questionShown_ = false, countsHands_ = false;
-    std::size_t counted_ = 0;
+    std::size_t counted_ = 0, hintsShown_ = 0;
+    std::optional<std::size_t> hint_;
     bool replacesCount_ = true; // No digit has been typed for the counted answer yet.
     struct Shown {              // The state at the last changed() signal.
         std::size_t step = 0, said = 0;

@@ -202,8 +202,9 @@ void LessonBar::pressMainButton() {
 
 void LessonBar::goForward() {
     if (!lesson_) return;
-    if (lesson_->isFinished()) return Q_EMIT nextLessonRequested();
-    lesson_->goForward();
+    if (!lesson_->isFinished()) return lesson_->goForward();
+    if (lesson_->lesson().exercise) return Q_EMIT exerciseRequested();
+    Q_EMIT nextLessonRequested();
 }
 
 void LessonBar::takeFocus() {
@@ -249,7 +250,8 @@ QString LessonBar::statusText() const {
 QString LessonBar::forwardText() const {
     if (lesson_->isSuspended()) return tr("&Back to the lesson");
     if (lesson_->showsQuestion() && !lesson_->answered().revealed) return tr("Show the answer");
-    return lesson_->isFinished() ? tr("Next lesson") : tr("Next");
+    if (!lesson_->isFinished()) return tr("Next");
+    return lesson_->lesson().exercise ? tr("Start the exercise") : tr("Next lesson");
 }
 
 // While hands are counted, digits are counts and do not choose an answer.

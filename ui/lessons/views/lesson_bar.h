@@ -25,8 +25,8 @@ class LessonBar : public QWidget {
     LessonBar(QWidget& page, QWidget& view);
     // Shows the controls for a lesson. Null hides the bar.
     void follow(LessonPlayback* lesson);
-    // Moves to the lesson's next stop. At its end, emits nextLessonRequested() instead. It does nothing while
-    // the lesson is suspended.
+    // Moves to the lesson's next stop. At its end, requests its exercise or the next lesson. It does nothing
+    // while the lesson is suspended.
     void goForward();
     // Moves the keyboard focus to the slide if counts of hands can be typed, or else to the main button.
     void takeFocus();
@@ -43,6 +43,7 @@ class LessonBar : public QWidget {
     void playRequested();
     // The user has suspended the lesson and wants to return to the current step.
     void returnRequested();
+    void exerciseRequested();
     void nextLessonRequested();
     void galleryRequested();
 

@@ -174,9 +174,14 @@ LessonGallery::LessonGallery(const std::vector<zk::lesson::Lesson>& lessons,
     filter_->setFocus();
 }
 
+void LessonGallery::showEndOfCourse(const QString& nextGroup) {
+    title_->setText(tr("You have finished the course. Try an exercise next."));
+    filter_->setText(nextGroup);
+}
+
 QLayout* LessonGallery::makeHeader() {
-    auto* title = new QLabel(tr("Choose a lesson"), this);
-    title->setFont(inBold(scaled(title->font(), 1.4)));
+    title_ = new QLabel(tr("Choose a lesson"), this);
+    title_->setFont(inBold(scaled(title_->font(), 1.4)));
 
     filter_->setAccessibleName(tr("Filter the lessons"));
     filter_->setPlaceholderText(tr("Filter by topic or number"));
@@ -191,7 +196,7 @@ QLayout* LessonGallery::makeHeader() {
     });
 
     auto* row = new QHBoxLayout;
-    row->addWidget(title, 2);
+    row->addWidget(title_, 2);
     row->addWidget(filter_, 1);
     return row;
 }

@@ -31,6 +31,8 @@ class LessonGallery : public QDialog {
     // parent's window.
     LessonGallery(const std::vector<zk::lesson::Lesson>& lessons, std::optional<std::size_t> current,
                   const std::set<std::size_t>& done, const QStringList& files, QWidget& parent);
+    // Announces that the course is over, and filters the lessons by the name of the suggested group.
+    void showEndOfCourse(const QString& nextGroup);
 
   Q_SIGNALS:
     void lessonChosen(std::size_t index);
@@ -65,6 +67,7 @@ class LessonGallery : public QDialog {
     bool handleFilterKey(const QKeyEvent& event);
     bool handleCardKey(Card& card, QKeyEvent& event);
 
+    QLabel* title_ = nullptr;
     QLineEdit* filter_;
     QScrollArea* scroll_;
     QWidget* sheet_; // The content of scroll_.

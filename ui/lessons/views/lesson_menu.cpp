@@ -20,14 +20,14 @@ LessonMenu::LessonMenu(QWidget* parent) : QPushButton(parent) {
     setText(tr("&Lessons…"));
     setToolTip(tr("Choose a lesson, or experiment without one"));
     setFocusPolicy(Qt::TabFocus);
-    connect(this, &QPushButton::clicked, this, &LessonMenu::showGallery);
+    connect(this, &QPushButton::clicked, this, [this] { showGallery(); });
     connect(&files_, &LessonFiles::changed, this, [this](const QString& path) {
         if (isPlaying(path) || (problems_ && problems_->isVisible() && problems_->path() == path))
             load(path, true);
     });
 }
 
-void LessonMenu::showGallery() {
+LessonGallery& LessonMenu::showGallery() {
     std::set<std::size_t> done;
     const QStringList finished = files_.finished();
     for (std::size_t index = 0; index < builtInLessons().size(); ++index)
@@ -43,6 +43,7 @@ void LessonMenu::showGallery() {
     connect(gallery, &LessonGallery::fileRequested, this, &LessonMenu::askForFile);
     connect(gallery, &LessonGallery::exportRequested, this, &LessonMenu::courseExportRequested);
     gallery->open();
+    return *gallery;
 }
 
 // The position changes in setCurrent(), because the user may still cancel the choice to keep unsaved notes.
@@ -51,8 +52,12 @@ void LessonMenu::open(std::size_t index) {
 }
 
 void LessonMenu::openNext() {
-    if (latest_ + 1 == builtInLessons().size()) return showGallery();
-    open(latest_ + 1);
+    if (isLatestPlaying_ && endsCourse(builtInLessons()[latest_]))
+        showGallery().showEndOfCourse(textOf(builtInLessons().back().group));
+    else if (latest_ + 1 == builtInLessons().size())
+        showGallery();
+    else
+        open(latest_ + 1);
 }
 
 void LessonMenu::markAsDone() {

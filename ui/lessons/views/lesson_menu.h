@@ -14,6 +14,7 @@
 
 namespace viv {
 
+class LessonGallery;
 class LessonProblemsDialog;
 
 class LessonMenu : public QPushButton {
@@ -23,7 +24,7 @@ class LessonMenu : public QPushButton {
     explicit LessonMenu(QWidget* parent);
     // Opens a built-in lesson by its zero-based index.
     void open(std::size_t index);
-    // Opens the next built-in lesson. After the last one, it opens the gallery.
+    // Opens the next built-in lesson. After the course and after the last lesson, it opens the gallery.
     void openNext();
     // Marks the current lesson as finished in the gallery, if it is built in.
     void markAsDone();
@@ -54,7 +55,7 @@ class LessonMenu : public QPushButton {
     void courseExportRequested();
 
   private:
-    void showGallery();
+    LessonGallery& showGallery();
     void askForFile();
     void askForNewFile();
     bool isPlaying(const QString& path) const { return path == file_ && currentTitle_ == fileTitle_; }

@@ -3,6 +3,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/lesson_language.h"
+#include "ui/lessons/models/lesson_exercise.h"
 #include "ui/lessons/models/lesson_question.h"
 #include "ui/replay/models/replay_text.h"
 
@@ -136,6 +137,7 @@ DiagramInput diagramInputOf(const ClassroomEnsemble& ensemble, const LessonPlayb
     SlideStep& shown = input.lesson.emplace(SlideStep{plainTextOf(step.title)});
     if (input.clean) shown.text = input.caption;
     shown.isSentence = step.isSentence();
+    if (lesson->isAttempt()) shown.exercise = exerciseOf(*lesson);
     if (lesson->showsQuestion()) shown.question = questionOf(*lesson);
     if (lesson->isOver() && lesson->problem())
         shown.problem = LessonText::failed(fromCore(lesson->problem()));

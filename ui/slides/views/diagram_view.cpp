@@ -183,8 +183,8 @@ bool DiagramView::offersChart() const {
 }
 
 bool DiagramView::wantsChart() const {
-    return offersChart() &&
-           chartChoice_.value_or(ensemble_->isLive() && ensemble_->playback().replay() == nullptr);
+    return offersChart() && chartChoice_.value_or(!lesson_ && ensemble_->isLive() &&
+                                                  ensemble_->playback().replay() == nullptr);
 }
 
 void DiagramView::showChart(bool shown) {
@@ -331,7 +331,7 @@ QString DiagramView::playbackText() const {
 
 QString DiagramView::replayText() const {
     const Playback& playback = ensemble_->playback();
-    if (!ensemble_->isLive() || playback.isFollowing()) return {};
+    if (lesson_ || !ensemble_->isLive() || playback.isFollowing()) return {};
     if (const Replay* const election = playback.replay()) {
         const bool isLatest = ensemble_->replays().back() == election;
         return oneAfterTheOther(

@@ -47,7 +47,7 @@ class Lessons : public testing::TestWithParam<Shipped> {};
 
 TEST_P(Lessons, PassWithTwoSeeds) {
     Lesson lesson = lessonOf(GetParam());
-    EXPECT_FALSE(lesson.atEnd.empty());
+    EXPECT_TRUE(!lesson.atEnd.empty() || lesson.isAttempt());
     for (int run = 0; run < 2; ++run, ++lesson.seed) {
         const auto on = sim::openSimulation(lesson.simulation());
         ASSERT_TRUE(on) << on.error().message();
@@ -86,7 +86,7 @@ TEST_P(Lessons, FitOnASlideInBothLanguages) {
 
     for (const Step& step : lesson.steps) {
         expectTextFits(step.title, step.isSentence() ? 90 : 48);
-        if (!step.isSentence()) expectTextFits(step.text, 250);
+        if (!step.isSentence() && !step.turn) expectTextFits(step.text, 250);
         for (const auto& [client, label] : step.labels)
             if (!label.empty()) expectTextFits(label, 22);
 
@@ -110,7 +110,8 @@ TEST_P(Lessons, NameTheirSourceAndEachStepsView) {
     std::size_t views = 0;
     for (std::size_t at = 0; (at = text.find("\n    show: ", at)) != std::string_view::npos; ++at)
         ++views;
-    EXPECT_EQ(views, lessonOf(GetParam()).steps.size());
+    const Lesson lesson = lessonOf(GetParam());
+    EXPECT_EQ(views, lesson.isAttempt() ? 0 : lesson.steps.size());
 }
 
 // Returns the texts of a lesson's steps in the order in which the audience reads them. A step's title and

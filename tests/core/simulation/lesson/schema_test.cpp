@@ -39,6 +39,7 @@ TEST(Schema, HasTheWordsOfTheReader) {
     EXPECT_EQ(wordsOf(all), wordsAt("unknown: 1"));
     EXPECT_EQ(wordsOf(all.at("definitions").at("step")), wordsAt("steps: [{unknown: 1}]"));
     EXPECT_EQ(wordsOf(all.at("definitions").at("question")), wordsAt("steps: [{question: {unknown: 1}}]"));
+    EXPECT_EQ(wordsOf(all.at("definitions").at("goal")), wordsAt("steps: [{goals: {unknown: 1}}]"));
 }
 
 TEST(Schema, ListsEveryMessage) {

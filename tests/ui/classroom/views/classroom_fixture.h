@@ -7,6 +7,7 @@
 
 #include "lesson/reader.h"
 #include "ui/classroom/views/classroom_page.h"
+#include "ui/classroom/views/exercise_bar.h"
 #include "ui/classroom/views/presenter_bar.h"
 #include "ui/classroom/views/view_bar.h"
 #include "ui/common/views/style.h"
@@ -126,9 +127,9 @@ steps:
     // Returns the height of the bars that a presentation can have around the slide.
     int heightOfBars() const {
         int height = 0;
-        for (const QWidget* bar : std::initializer_list<QWidget*>{classroom->findChild<PresenterBar*>(),
-                                                                  classroom->findChild<LessonBar*>(),
-                                                                  classroom->findChild<ViewBar*>()})
+        for (const QWidget* bar : std::initializer_list<QWidget*>{
+                 classroom->findChild<PresenterBar*>(), classroom->findChild<LessonBar*>(),
+                 classroom->findChild<ExerciseBar*>(), classroom->findChild<ViewBar*>()})
             if (bar->isVisible()) height += bar->height();
         return height;
     }

@@ -5,7 +5,9 @@
 #include "ui/classroom/views/ensemble_actions.h"
 #include "ui/common/views/question.h"
 #include "ui/common/views/success_message.h"
+#include "ui/lessons/models/built_in_lessons.h"
 #include "ui/lessons/views/lesson_gallery.h"
+#include "ui/lessons/views/lesson_menu.h"
 
 #include <QAction>
 #include <QLabel>
@@ -24,12 +26,12 @@ class Presentation : public ClassroomFixture {
     QWidget& controls() const {
         return *classroom->findChild<QWidget*>(QStringLiteral("card"), Qt::FindDirectChildrenOnly);
     }
-    // Plays the whole course, which Page Down also leads from one lesson to the next.
+    // Plays the whole course, which Page Down also leads past each exercise to the next lesson.
     void pageThroughEveryLesson(bool countsHands) {
         for (const auto& shipped : zk::lesson::shipped()) {
             SCOPED_TRACE(std::string(shipped.name));
-            const QPointer<LessonPlayback> current = classroom->lesson();
-            ASSERT_EQ(lesson().countsHands(), countsHands);
+            QPointer<LessonPlayback> current = classroom->lesson();
+            ASSERT_EQ(lesson().countsHands(), countsHands && !lesson().isAttempt());
             ASSERT_EQ(lesson().lesson().title, zk::lesson::read(shipped.text).lesson.title);
             for (std::size_t left = 4 * lesson().lesson().steps.size(); !lesson().isFinished(); --left) {
                 ASSERT_GT(left, 0U) << "Stuck in step " << lesson().step();
@@ -41,8 +43,21 @@ class Presentation : public ClassroomFixture {
                     EXPECT_NEAR(itemWithKey(view, "card").bounds.height(), 112, 0.01) << lesson().step();
                 }
             }
+            if (lesson().lesson().exercise && !lesson().isAttempt()) {
+                press("PgDown");
+                ASSERT_TRUE(wait([&] { return isReady() && lesson().isAttempt(); }));
+                current = classroom->lesson();
+            }
+
+            const bool isEndOfCourse = endsCourse(lesson().lesson());
             press("PgDown");
             if (&shipped == &zk::lesson::shipped().back()) break;
+            if (isEndOfCourse) {
+                delete classroom->findChild<LessonGallery*>();
+                classroom->window()->activateWindow();
+                ASSERT_TRUE(wait([&] { return classroom->isActiveWindow(); }));
+                classroom->findChild<LessonMenu*>()->open(builtInLessonIndex(lesson().lesson()).value() + 1);
+            }
             ASSERT_TRUE(wait([&] { return current.isNull() && isReady(); }));
         }
         EXPECT_NE(classroom->findChild<LessonGallery*>(), nullptr) << "The gallery follows the last lesson.";

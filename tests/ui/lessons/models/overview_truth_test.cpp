@@ -104,6 +104,7 @@ TEST(ClassroomTruth, TheSolidValuesOfALessonAreTheTreesOfItsServers) {
             for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
                 SCOPED_TRACE(testing::Message() << name << ", seed " << lesson.seed << ", step " << step + 1);
                 ASSERT_TRUE(played.finish(step));
+                if (lesson.steps[step].view != View::Overview) continue;
                 for (const Sid sid : lesson.seats.all()) {
                     const auto tree = played.treeOf(sid);
                     if (!tree) continue; // Only a serving server has applied exactly what is committed.

@@ -1,0 +1,29 @@
+// The file in which a student submits an attempt: JSON with a version, the exercise's title and the actions.
+// It is untrusted, and holds no result unless it is a report on the student's own servers, which nobody can
+// replay. The functions may be called on any thread.
+#pragma once
+
+#include "base/result.h"
+#include "lesson/lesson.h"
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+namespace zk::lesson {
+
+inline constexpr int kAttemptVersion = 1;
+inline constexpr std::size_t kMostAttemptBytes = 256 * 1024;
+
+// Returns the contents of the file for an attempt. See beginAttempt().
+std::string attemptText(const Lesson& attempt);
+// Returns the lines in a file, for mark(). Unknown keys are ignored. Fails if the file is unreadable, too
+// large, damaged, of a later version, or for another exercise than that of `lesson`.
+Result<std::vector<std::string>> readAttempt(const std::string& file, const Lesson& lesson);
+
+// Returns the contents of the file for an attempt at OwnEnsemble that has met this many goals.
+std::string reportText(std::size_t goalsMet);
+// Returns the number of goals that such a file claims. Fails like readAttempt().
+Result<std::size_t> readReport(const std::string& file);
+
+} // namespace zk::lesson

@@ -1,0 +1,229 @@
+// Tests the rules of exercises, the built-in ones, and their check marks against the simulated servers.
+#include "lesson/exercise.h"
+
+#include "base/error_message.h"
+#include "lesson/player.h"
+#include "lesson/reader.h"
+#include "lesson/shipped.h"
+#include "local/lab.h"
+#include "sim/sim_ensemble.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <functional>
+#include <random>
+
+namespace zk::lesson {
+namespace {
+
+Lesson validExercise(std::string_view text) {
+    Read made = read(text);
+    for (const Fault& fault : made.faults)
+        ADD_FAILURE() << fault.line << ": " << fault.what;
+    return std::move(made.lesson);
+}
+
+std::vector<Shipped> shippedExercises() {
+    std::vector<Shipped> found;
+    for (const Shipped& each : shipped())
+        if (read(each.text).lesson.exercise) found.push_back(each);
+    return found;
+}
+
+class Exercises : public testing::TestWithParam<Shipped> {};
+
+TEST_P(Exercises, AreSolvedWithAHundredSeedsAndNotByWaiting) {
+    Lesson lesson = validExercise(GetParam().text);
+    ASSERT_EQ(errorMessage(checkExercise(lesson, sim::openSimulation)), "");
+    for (lesson.seed = 1; lesson.seed <= 100; ++lesson.seed)
+        ASSERT_EQ(errorMessage(checkSolution(lesson, sim::openSimulation)), "") << "seed " << lesson.seed;
+}
+
+TEST_P(Exercises, AreSolvedOnRealServers) {
+    EXPECT_EQ(errorMessage(checkSolution(validExercise(GetParam().text), local::openReal)), "");
+}
+
+TEST_P(Exercises, HaveHintsAndAnExplanationInBothLanguages) {
+    const Exercise exercise = validExercise(GetParam().text).exercise.value();
+    EXPECT_TRUE(exercise.fewest && !exercise.hints.empty());
+
+    std::vector<Text> texts = exercise.hints;
+    texts.insert(texts.end(), {exercise.title(), exercise.success});
+    for (const Goal& goal : exercise.goals)
+        texts.push_back(goal.text);
+    for (const Text& text : texts)
+        EXPECT_TRUE(!text.en.empty() && !text.zh.empty() && text.en != text.zh && text.en.size() <= 80)
+            << text.en;
+}
+
+INSTANTIATE_TEST_SUITE_P(All, Exercises, testing::ValuesIn(shippedExercises()), [](const auto& test) {
+    std::string name(test.param.name);
+    std::ranges::replace(name, '-', '_');
+    return name;
+});
+
+TEST(BuiltInCourse, EndsEachLessonWithAnExerciseAndHasTenInAll) {
+    EXPECT_EQ(shippedExercises().size(), 10U);
+    for (const Shipped& each : shipped().first(5))
+        EXPECT_TRUE(validExercise(each.text).exercise) << each.name;
+}
+
+const std::string kReplaceLeader = R"(title: T
+steps:
+  - {title: Servers start, do: start all, until: [3 is LEADING, all serve]}
+  - title: Replace the leader
+    goals:
+      - {text: First, when: 2 is LEADING}
+      - {text: Second, when: 3 is FOLLOWING}
+    allow: [crash, start, isolate, "A: create /x"]
+)";
+
+// Returns the goals met and the actions used, as in "1 2", or else the error.
+std::string markOf(const std::vector<std::string>& lines, const std::string& text = kReplaceLeader) {
+    const auto result = mark(validExercise(text), lines, sim::openSimulation);
+    if (!result) return result.error().sentence().english();
+    return std::to_string(result->goalsMet) + " " + std::to_string(result->actions);
+}
+
+TEST(Marking, MeetsGoalsInOrderAndKeepsThem) {
+    EXPECT_EQ(markOf({}), "0 0");
+    EXPECT_EQ(markOf({"crash 3"}), "1 1");
+    EXPECT_EQ(markOf({"crash 3", "crash 2"}), "1 2");
+    EXPECT_EQ(markOf({"crash 3", "start 3"}), "2 2");
+}
+
+TEST(Marking, CountsARefusedActionButNeitherAWaitNorAnActionAfterTheSuccess) {
+    EXPECT_EQ(markOf({"start 1", "wait", "crash 3", "start 3", "crash 1"}), "2 3");
+}
+
+TEST(Marking, LetsATimeoutExpireOnlyDuringAWait) {
+    EXPECT_EQ(markOf({"isolate 3"}), "0 1");
+    EXPECT_EQ(markOf({"isolate 3", "wait"}), "1 1");
+}
+
+TEST(Marking, IgnoresTheBriefStatesOfAnElection) {
+    EXPECT_EQ(markOf({"crash 3"},
+                     "title: T\nsteps: [{title: S, setup: start all, goals: {text: G, when: nobody "
+                     "is LEADING}}]"),
+              "0 1");
+}
+
+TEST(Marking, RejectsWhatTheExerciseDoesNotAllow) {
+    for (const char* line : {"pause 3", "crash 2 3", "crash all", "isolate 2 3", "isolate all", "split 3",
+                             "A: create /y", "A: cp -r / /copy", "create /x"})
+        EXPECT_NE(markOf({line}).find("does not allow this action"), std::string::npos) << line;
+    EXPECT_NE(markOf({"crash 3", "start 3", "crash 9"}).find("does not exist"), std::string::npos);
+    EXPECT_EQ(markOf({"A: create /x"}), "0 1");
+}
+
+TEST(Marking, LimitsTheNumberOfTurns) {
+    std::vector<std::string> lines(kMostTurns, "wait");
+    EXPECT_EQ(markOf(lines), "0 0");
+    lines.emplace_back("wait");
+    EXPECT_NE(markOf(lines).find("limited to 100"), std::string::npos);
+}
+
+TEST(ExerciseCheck, NamesWhatIsWrong) {
+    const auto problemOf = [](const std::string& text) {
+        return errorMessage(checkExercise(validExercise(text), sim::openSimulation)).english();
+    };
+    EXPECT_EQ(problemOf(kReplaceLeader + "    solution: [crash 3, start 3]\n    fewest: 2\n"), "");
+    for (const auto& [keys, problem] :
+         {std::pair("", "The exercise has no solution"),
+          {"    solution: crash 3\n", "The solution does not meet goal 2, “Second”"},
+          {"    solution: [start 1, crash 3, start 3]\n", "The solution failed"},
+          {"    solution: [crash 3, start 3]\n    fewest: 1\n", "The value of “fewest” is 1"}})
+        EXPECT_TRUE(problemOf(kReplaceLeader + keys).starts_with(problem)) << problem;
+
+    EXPECT_TRUE(
+        problemOf("title: T\nsteps: [{title: S, setup: [start all, 'A: ls /', split 3], solution: crash "
+                  "3, goals: {text: G, when: 2 is LEADING}}]")
+            .starts_with("All goals are met without any action"));
+}
+
+TEST(ExerciseReader, ReportsEachMistakeAtItsLine) {
+    for (const auto& [keys, problem] : {std::pair("    do: start 1\n", "cannot have “do”"),
+                                        {"    solution: pause 3\n", "does not allow this action"},
+                                        {"  - title: Later\n", "must be the last one"}}) {
+        const std::vector<Fault> faults = read(kReplaceLeader + keys).faults;
+        ASSERT_EQ(faults.size(), 1U) << keys;
+        EXPECT_EQ(faults[0].line, 9);
+        EXPECT_NE(faults[0].what.english().find(problem), std::string::npos) << faults[0].what;
+    }
+    for (const char* keys :
+         {"hints: H", "goals: []", "goals: {text: G}", "goals: {text: G, when: []}",
+          "goals: {text: G, when: 1 s has passed}", "goals: {text: G, when: A receives x}"})
+        EXPECT_EQ(read("title: T\nsteps: [{title: S, " + std::string(keys) + "}]").faults.size(), 1U) << keys;
+}
+
+// A condition, and its meaning in terms of the servers themselves instead of their events.
+struct TrueCondition {
+    std::string line;
+    std::function<bool(const std::vector<ensemble::ServerView>&)> holds;
+};
+
+TrueCondition randomCondition(std::mt19937& random, std::size_t servers) {
+    using State = trace::ServerState;
+    const std::size_t one = random() % servers, other = (one + 1 + random() % (servers - 1)) % servers;
+    const std::string id = std::to_string(one + 1);
+    const auto isIn = [&](State state) {
+        return TrueCondition{id + " is " + std::string(name(state)),
+                             [=](const auto& all) { return all[one].state == state; }};
+    };
+    const std::vector<TrueCondition> choices{
+        isIn(State::Leading),
+        isIn(State::Following),
+        isIn(State::Looking),
+        isIn(State::Crashed),
+        {id + " serves",
+         [=](const auto& all) { return all[one].serving && all[one].state != State::Paused; }},
+        {"nobody is LEADING",
+         [](const auto& all) {
+             return std::ranges::count(all, State::Leading, &ensemble::ServerView::state) == 0;
+         }},
+        {id + " is ahead of " + std::to_string(other + 1),
+         [=](const auto& all) { return all[one].zxid > all[other].zxid; }}};
+    return choices[random() % choices.size()];
+}
+
+TEST(Marking, AgreesWithTheServersAfterRandomActions) {
+    std::size_t marks = 0;
+    for (unsigned seed = 1; seed <= 150; ++seed) {
+        std::mt19937 random(seed);
+        const std::size_t servers = 3 + seed % 3;
+        std::vector<TrueCondition> goals;
+        std::string text =
+            "title: T\nseed: " + std::to_string(seed) + "\nservers: " + std::to_string(servers) +
+            "\nsteps:\n- title: S\n  setup: [start all, 'A@1+: create /x']\n  allow: [crash, start, "
+            "pause, resume, isolate, reconnect, heal, 'A: set /x 1']\n  goals:\n";
+        while (goals.size() < 6)
+            text +=
+                "  - {text: G, when: " + goals.emplace_back(randomCondition(random, servers)).line + "}\n";
+
+        Lesson attempt = validExercise(text);
+        const auto opened = sim::openSimulation(attempt.simulation());
+        Player player(attempt.seats, attempt.seed, *opened);
+        ASSERT_EQ(player.play(attempt.steps.back()).goalsMet, 0U);
+
+        std::size_t expected = 0;
+        for (int turn = 0; turn < 25 && expected < goals.size(); ++turn) {
+            const std::string id = std::to_string(1 + random() % servers);
+            const std::vector<std::string> lines{
+                "crash " + id,   "start " + id, "start " + id, "pause " + id, "resume " + id,
+                "isolate " + id, "heal all",    "A: set /x 1", "A: set /x 1", "wait"};
+            ASSERT_TRUE(addTurn(attempt, lines[random() % lines.size()]));
+            const StepResult played = player.play(attempt.steps.back());
+
+            while (expected < goals.size() && goals[expected].holds(opened->ensemble->view().servers))
+                ++expected;
+            ASSERT_EQ(played.goalsMet, expected) << text << testing::PrintToString(linesOf(attempt));
+        }
+        ASSERT_EQ(mark(attempt, linesOf(attempt), sim::openSimulation).value().goalsMet, expected) << text;
+        marks += expected;
+    }
+    EXPECT_GT(marks, 200U);
+}
+
+} // namespace
+} // namespace zk::lesson
