@@ -18,7 +18,7 @@ steps:
       - text:
           en: Let all five servers serve under server 3.
           zh: 让五台服务器都在服务器 3 的带领下工作。
-        when: [3 is LEADING, all serve]
+        when: [3 is LEADING, 4 and 5 are FOLLOWING, all serve]
     hints:
       - en: Server 3 must have the largest ID on the side that has a quorum.
         zh: 在过半的那一边，服务器 3 的 ID 必须最大。

@@ -50,6 +50,37 @@
     </message>
 </context>
 <context>
+    <name>ExerciseText</name>
+    <message numerus="yes">
+        <source>%Ln actions</source>
+        <translation>
+            <numerusform>%Ln action</numerusform>
+            <numerusform>%Ln actions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Solved in %Ln actions</source>
+        <translation>
+            <numerusform>Solved in %Ln action</numerusform>
+            <numerusform>Solved in %Ln actions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Solved in %Ln actions, the fewest possible</source>
+        <translation>
+            <numerusform>Solved in %Ln action, the fewest possible</numerusform>
+            <numerusform>Solved in %Ln actions, the fewest possible</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Solved in %Ln actions, but %1 would be enough</source>
+        <translation>
+            <numerusform>Solved in %Ln action, but %1 would be enough</numerusform>
+            <numerusform>Solved in %Ln actions, but %1 would be enough</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>HealthSummary</name>
     <message numerus="yes">
         <source>%Ln problems</source>

@@ -5459,6 +5459,138 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>键“%1”属于步骤。请检查这一行的缩进。</translation>
     </message>
     <message>
+        <source>The file is not a saved attempt, or it is damaged. Save the attempt again.</source>
+        <translation>该文件不是保存的作答，或者已损坏。请重新保存作答。</translation>
+    </message>
+    <message>
+        <source>The attempt has format version %1. To read it, upgrade Vivarium.</source>
+        <translation>该作答的格式版本为 %1。要读取它，请升级 Vivarium。</translation>
+    </message>
+    <message>
+        <source>The attempt is for another exercise, “%1”.</source>
+        <translation>该作答属于另一道练习“%1”。</translation>
+    </message>
+    <message>
+        <source>An attempt is limited to %1 actions and waits. Start again.</source>
+        <translation>一次作答最多包含 %1 次操作和等待。请重新开始。</translation>
+    </message>
+    <message>
+        <source>The exercise does not allow this action. It allows these, for one server at a time: %1.</source>
+        <translation>练习不允许此操作。允许的操作如下，每次只能针对一台服务器：%1。</translation>
+    </message>
+    <message>
+        <source>The set-up of the exercise failed. %1</source>
+        <translation>练习的准备步骤失败。%1</translation>
+    </message>
+    <message>
+        <source>The exercise has no solution. List its actions under “solution”.</source>
+        <translation>练习没有参考答案。请在“solution”下列出其操作。</translation>
+    </message>
+    <message>
+        <source>The solution failed. %1</source>
+        <translation>参考答案执行失败。%1</translation>
+    </message>
+    <message>
+        <source>The solution does not meet goal %1, “%2”. If the goal needs a timeout, add “wait” to the solution.</source>
+        <translation>参考答案没有达成目标 %1“%2”。如果该目标需要等待超时，请在参考答案中添加“wait”。</translation>
+    </message>
+    <message>
+        <source>The value of “fewest” is %1, but the solution needs %2. Change one of them.</source>
+        <translation>“fewest”的值是 %1，但参考答案需要 %2 次操作。请修改其中之一。</translation>
+    </message>
+    <message>
+        <source>All goals are met without any action. Change the goals or the set-up.</source>
+        <translation>不做任何操作就能达成全部目标。请修改目标或准备步骤。</translation>
+    </message>
+    <message>
+        <source>The key “%1” belongs to a goal. Check the indentation of this line.</source>
+        <translation>键“%1”属于目标。请检查这一行的缩进。</translation>
+    </message>
+    <message>
+        <source>Two servers have the client port %1. Give each server its own clientPort.</source>
+        <translation>有两台服务器的客户端端口都是 %1。请为每台服务器设置不同的 clientPort。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same dataDir, and so the same myid. Give each server its own directory.</source>
+        <translation>%1 和 %2 的 dataDir 相同，因此 myid 也相同。请为每台服务器使用单独的目录。</translation>
+    </message>
+    <message>
+        <source>Duplicate myid: %1/myid and %2/myid both contain %3. Give each server its own ID.</source>
+        <translation>myid 重复：%1/myid 和 %2/myid 的内容都是 %3。请为每台服务器设置不同的 ID。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different server.N lines. Use the same lines in all three files.</source>
+        <translation>%1 和 %2 的 server.N 行不一致。请在三个文件中使用相同的行。</translation>
+    </message>
+    <message>
+        <source>Nothing listens on port %1. Start that server, or read its log if it has exited.</source>
+        <translation>端口 %1 上没有程序在监听。请启动该服务器；如果它已退出，请查看其日志。</translation>
+    </message>
+    <message>
+        <source>Nothing listens on port %1. Start that server. If it exits, give this command the zoo.cfg files, so that it can look for mistakes such as a duplicate myid.</source>
+        <translation>端口 %1 上没有程序在监听。请启动该服务器。如果它启动后退出，请把 zoo.cfg 文件传给本命令，以便查找 myid 重复之类的错误。</translation>
+    </message>
+    <message>
+        <source>Port %1 accepts connections, but does not respond. Polling cannot decide whether that server is paused or only slow.</source>
+        <translation>端口 %1 接受连接，但没有响应。轮询无法判断该服务器是已暂停还是只是很慢。</translation>
+    </message>
+    <message>
+        <source>Port %1 does not respond to srvr like a ZooKeeper server. Check that no other program uses the port, and that 4lw.commands.whitelist includes srvr.</source>
+        <translation>端口 %1 对 srvr 的响应不像 ZooKeeper 服务器。请确认没有其他程序占用该端口，并且 4lw.commands.whitelist 包含 srvr。</translation>
+    </message>
+    <message>
+        <source>The server on port %1 is standalone. Add the three server.N lines to its zoo.cfg, and restart it.</source>
+        <translation>端口 %1 上的服务器处于单机模式。请在其 zoo.cfg 中添加三行 server.N，然后重启。</translation>
+    </message>
+    <message>
+        <source>The server on port %1 is an observer. Make it a voting server.</source>
+        <translation>端口 %1 上的服务器是观察者。请将其改为参与投票的服务器。</translation>
+    </message>
+    <message>
+        <source>The server on port %1 has no leader yet. If that lasts, check its myid and its server.N lines.</source>
+        <translation>端口 %1 上的服务器还没有 Leader。如果一直如此，请检查其 myid 和 server.N 行。</translation>
+    </message>
+    <message>
+        <source>The servers do not have exactly one leader. If that lasts, check that they all have the same server.N lines.</source>
+        <translation>这些服务器的 Leader 不是恰好一个。如果一直如此，请检查它们的 server.N 行是否一致。</translation>
+    </message>
+    <message>
+        <source>The leader changed between two polls, so polling cannot decide whether it was stopped. Stop the new leader, on port %1, and leave it stopped.</source>
+        <translation>Leader 在两次轮询之间发生了变化，因此轮询无法判断它是否被停止过。请停止端口 %1 上的新 Leader，并让它保持停止。</translation>
+    </message>
+    <message>
+        <source>Stop the leader, which is on port %1.</source>
+        <translation>请停止 Leader，它在端口 %1 上。</translation>
+    </message>
+    <message>
+        <source>The server on port %1 leads again. Stop it, and start it only after another server has taken over.</source>
+        <translation>端口 %1 上的服务器再次成为 Leader。请停止它，等其他服务器接任后再启动。</translation>
+    </message>
+    <message>
+        <source>Start the server on port %1 again.</source>
+        <translation>请重新启动端口 %1 上的服务器。</translation>
+    </message>
+    <message>
+        <source>A step with “goals” must be the last one. Move this step before it, or to another file.</source>
+        <translation>带有“goals”的步骤必须是最后一步。请把这一步移到它之前，或移到其他文件中。</translation>
+    </message>
+    <message>
+        <source>The key “%1” belongs to an exercise. Add “goals” to this step.</source>
+        <translation>键“%1”属于练习。请为这一步添加“goals”。</translation>
+    </message>
+    <message>
+        <source>A step with “goals” cannot have “%1”. To prepare the servers, use “setup” or an earlier step.</source>
+        <translation>带有“goals”的步骤不能有“%1”。要准备服务器，请使用“setup”或更早的步骤。</translation>
+    </message>
+    <message>
+        <source>A goal cannot depend on the time. Remove that condition.</source>
+        <translation>目标不能依赖时间。请删除该条件。</translation>
+    </message>
+    <message>
+        <source>An exercise must have between 1 and %1 goals.</source>
+        <translation>练习必须有 1 到 %1 个目标。</translation>
+    </message>
+    <message>
         <source>The key “%1” belongs to a question. Check the indentation of this line.</source>
         <translation>键“%1”属于问题。请检查这一行的缩进。</translation>
     </message>
@@ -13590,6 +13722,41 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     </message>
 </context>
 <context>
+    <name>ExerciseText</name>
+    <message numerus="yes">
+        <source>%Ln actions</source>
+        <translation>
+            <numerusform>%Ln 次操作</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Solved in %Ln actions</source>
+        <translation>
+            <numerusform>用 %Ln 次操作完成</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Solved in %Ln actions, the fewest possible</source>
+        <translation>
+            <numerusform>用 %Ln 次操作完成，已是最少</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Solved in %Ln actions, but %1 would be enough</source>
+        <translation>
+            <numerusform>用 %Ln 次操作完成，其实 %1 次就够了</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Solved. %1</source>
+        <translation>完成！%1</translation>
+    </message>
+    <message>
+        <source>Client %1 received: %2</source>
+        <translation>客户端 %1 收到：%2</translation>
+    </message>
+</context>
+<context>
     <name>Failure</name>
     <message>
         <source>%1 could not be read</source>
@@ -13713,6 +13880,17 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>Partitioned</source>
         <translation>已分区</translation>
+    </message>
+</context>
+<context>
+    <name>GoalText</name>
+    <message>
+        <source>Goal met: %1</source>
+        <translation>已达成目标：%1</translation>
+    </message>
+    <message>
+        <source>Goal: %1</source>
+        <translation>目标：%1</translation>
     </message>
 </context>
 <context>
@@ -18864,6 +19042,14 @@ The rest of the value cannot be shown. %1</source>
         <source>&amp;Discard the experiment</source>
         <translation>放弃实验(&amp;D)</translation>
     </message>
+    <message>
+        <source>Exercise on real servers: %1</source>
+        <translation>真实服务器上的练习：%1</translation>
+    </message>
+    <message>
+        <source>Exercise: %1</source>
+        <translation>练习：%1</translation>
+    </message>
 </context>
 <context>
     <name>viv::ClientSettingsDialog</name>
@@ -21584,6 +21770,129 @@ This lab runs in another process.</source>
     </message>
 </context>
 <context>
+    <name>viv::ExerciseBar</name>
+    <message>
+        <source>Client %1: %2</source>
+        <translation>客户端 %1：%2</translation>
+    </message>
+    <message>
+        <source>Hint</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Start again</source>
+        <translation>重新开始</translation>
+    </message>
+    <message>
+        <source>Partition…</source>
+        <translation>网络分区…</translation>
+    </message>
+    <message>
+        <source>Restore all links</source>
+        <translation>恢复全部链路</translation>
+    </message>
+    <message>
+        <source>Wait a minute</source>
+        <translation>等待一分钟</translation>
+    </message>
+    <message>
+        <source>Let timeouts expire. Waiting does not count as an action.</source>
+        <translation>让超时到期。等待不计入操作次数。</translation>
+    </message>
+    <message>
+        <source>Save the attempt…</source>
+        <translation>保存作答…</translation>
+    </message>
+    <message>
+        <source>Repeat this on real servers</source>
+        <translation>在真实服务器上再做一遍</translation>
+    </message>
+    <message>
+        <source>Lessons…</source>
+        <translation>课程…</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>Servers and links</source>
+        <translation>服务器和链路</translation>
+    </message>
+    <message>
+        <source>Start presentation mode</source>
+        <translation>进入演示模式</translation>
+    </message>
+    <message>
+        <source>Skip the exercise</source>
+        <translation>跳过练习</translation>
+    </message>
+    <message>
+        <source>Exercise</source>
+        <translation>练习</translation>
+    </message>
+    <message>
+        <source>Undo the last action</source>
+        <translation>撤销上一次操作</translation>
+    </message>
+    <message>
+        <source>Show a hint</source>
+        <translation>显示提示</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>Write</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Read or write</source>
+        <translation>读取或写入</translation>
+    </message>
+    <message>
+        <source>Finish the course</source>
+        <translation>结束入门课</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>下一课</translation>
+    </message>
+    <message>
+        <source>Waiting for the real servers…</source>
+        <translation>正在等待真实服务器…</translation>
+    </message>
+    <message>
+        <source>To crash or start a server, click it or type its number.</source>
+        <translation>单击服务器或键入其编号，可让它崩溃或启动。</translation>
+    </message>
+    <message>
+        <source>To crash a server, click it or type its number.</source>
+        <translation>单击服务器或键入其编号，可让它崩溃。</translation>
+    </message>
+    <message>
+        <source>To start a server, click it or type its number.</source>
+        <translation>单击服务器或键入其编号，可启动它。</translation>
+    </message>
+    <message>
+        <source>No action is available</source>
+        <translation>没有可用的操作</translation>
+    </message>
+    <message>
+        <source>Save the attempt</source>
+        <translation>保存作答</translation>
+    </message>
+    <message>
+        <source>Attempts (*.json)</source>
+        <translation>作答文件 (*.json)</translation>
+    </message>
+</context>
+<context>
     <name>viv::ExportJob</name>
     <message>
         <source>Cancel</source>
@@ -23571,6 +23880,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>Right-click a server for more actions.</source>
         <translation>右键单击服务器可进行更多操作。</translation>
     </message>
+    <message>
+        <source>Start the exercise</source>
+        <translation>开始练习</translation>
+    </message>
 </context>
 <context>
     <name>viv::LessonFiles</name>
@@ -23684,6 +23997,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>%1 (finished)</source>
         <translation>%1（已学完）</translation>
+    </message>
+    <message>
+        <source>You have finished the course. Try an exercise next.</source>
+        <translation>你已学完入门课。接下来试试练习吧。</translation>
     </message>
 </context>
 <context>

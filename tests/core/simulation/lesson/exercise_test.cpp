@@ -161,6 +161,7 @@ TEST(ExerciseReader, ReportsEachMistakeAtItsLine) {
 struct TrueCondition {
     std::string line;
     std::function<bool(const std::vector<ensemble::ServerView>&)> holds;
+    bool readsDisks = false;
 };
 
 TrueCondition randomCondition(std::mt19937& random, std::size_t servers) {
@@ -183,8 +184,19 @@ TrueCondition randomCondition(std::mt19937& random, std::size_t servers) {
              return std::ranges::count(all, State::Leading, &ensemble::ServerView::state) == 0;
          }},
         {id + " is ahead of " + std::to_string(other + 1),
-         [=](const auto& all) { return all[one].zxid > all[other].zxid; }}};
+         [=](const auto& all) { return all[one].zxid > all[other].zxid; }, true}};
     return choices[random() % choices.size()];
+}
+
+// Returns the servers with the last zxids on their disks. A running server reports only what it has applied,
+// so this repeats the attempt and crashes them all.
+std::vector<ensemble::ServerView> crashedAfter(Lesson attempt) {
+    attempt.steps.emplace_back().actions = {parseAction("crash all", attempt.seats).value()};
+    const auto opened = sim::openSimulation(attempt.simulation());
+    Player player(attempt.seats, attempt.seed, *opened);
+    for (const Step& step : attempt.steps)
+        player.play(step);
+    return opened->ensemble->view().servers;
 }
 
 TEST(Marking, AgreesWithTheServersAfterRandomActions) {
@@ -215,7 +227,10 @@ TEST(Marking, AgreesWithTheServersAfterRandomActions) {
             ASSERT_TRUE(addTurn(attempt, lines[random() % lines.size()]));
             const StepResult played = player.play(attempt.steps.back());
 
-            while (expected < goals.size() && goals[expected].holds(opened->ensemble->view().servers))
+            const auto isTrue = [&](const TrueCondition& goal) {
+                return goal.holds(goal.readsDisks ? crashedAfter(attempt) : opened->ensemble->view().servers);
+            };
+            while (expected < goals.size() && isTrue(goals[expected]))
                 ++expected;
             ASSERT_EQ(played.goalsMet, expected) << text << testing::PrintToString(linesOf(attempt));
         }
