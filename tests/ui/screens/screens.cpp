@@ -11,6 +11,7 @@
 #include "ui/common/views/command.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/link_strip.h"
+#include "ui/lessons/models/built_in_lessons.h"
 #include "ui/lessons/views/lesson_gallery.h"
 #include "ui/lessons/views/lesson_menu.h"
 #include "ui/lessons/views/lesson_problems_dialog.h"
@@ -308,6 +309,14 @@ void classroom(Tour& tour) {
     lessons->click();
     tour.look("lesson-gallery", *tour.dialog<LessonGallery>());
     tour.closeDialogs();
+    lessons->open(builtInLessons().size() - 1);
+    ASSERT_TRUE(tour.wait([&] {
+        return classroom->lesson() != nullptr && classroom->lesson()->isAttempt() &&
+               classroom->lesson()->isOver();
+    }));
+    tour.look("exercise", tour.window());
+    tour.look("menu-exercise", *tour.child<QPushButton>("exerciseMore", classroom)->menu());
+
     auto* problems = new LessonProblemsDialog(lessons);
     problems->setProblems(QStringLiteral("1"), {{}, {{3, zk::Sentence::data("1")}}});
     problems->open();

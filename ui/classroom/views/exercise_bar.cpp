@@ -282,8 +282,8 @@ void ExerciseBar::repeatOnRealServers() {
 
 void ExerciseBar::goForward() {
     if (!attempt_ || attempt_->isBusy()) return;
-    if (attempt_->isOver()) return Q_EMIT nextLessonRequested();
-    attempt_->goForward();
+    if (!attempt_->isOver()) return attempt_->goForward();
+    if (attempt_->isSolved() || zk::lesson::linesOf(attempt_->lesson()).empty()) Q_EMIT nextLessonRequested();
 }
 
 void ExerciseBar::askForFile() {

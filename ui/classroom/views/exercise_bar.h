@@ -28,7 +28,8 @@ class ExerciseBar : public QWidget {
   public:
     // The bar is visible while the model's lesson is an attempt. Its shortcuts are active in `page`.
     ExerciseBar(ClassroomModel& model, DiagramView& view, QWidget& page);
-    // Finishes the animation of the latest action, or else emits nextLessonRequested().
+    // Finishes the animation of the latest action, or else emits nextLessonRequested() unless that would
+    // discard an unfinished attempt.
     void goForward();
     // Writes the attempt to a file, and emits saved() or failed().
     void save(const QString& file);
